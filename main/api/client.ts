@@ -4,6 +4,7 @@ import {
   apiVersionOf,
   type KubeObject,
   type ObjectRef,
+  parseExact,
   type Resource,
   type ResourceInfo,
 } from '../../shared/kube/index.ts'
@@ -53,7 +54,7 @@ async function getObject(session: ClusterSession, ref: ObjectRef, signal?: Abort
     purpose: `get ${resource.resource} ${name}${namespace === '' ? '' : ` in namespace ${namespace}`}`,
     ...(signal === undefined ? {} : { signal }),
   })
-  return objectOf(await response.json(), session.context)
+  return objectOf(await response.json(parseExact), session.context)
 }
 
 function objectOf(value: unknown, context: string): KubeObject {
@@ -86,7 +87,7 @@ async function listObjects(
     purpose: `list ${resource.resource} in ${namespace === '' ? 'all namespaces' : `namespace ${namespace}`}`,
     ...(signal === undefined ? {} : { signal }),
   })
-  const list = fieldsOf(await response.json())
+  const list = fieldsOf(await response.json(parseExact))
   const metadata = fieldsOf(list.metadata)
   const { remainingItemCount } = metadata
   return {

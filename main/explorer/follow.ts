@@ -1,6 +1,7 @@
 import { isAppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import type { FollowEntry, FollowFrame, OpenState } from '../../shared/ipc/index.ts'
+import { parseExact } from '../../shared/kube/index.ts'
 import { type Fields, fieldsOf, textOf } from '../api/index.ts'
 import type { ClusterSession } from '../session/index.ts'
 import { LineSplitter } from '../watch/index.ts'
@@ -142,7 +143,7 @@ export class Follow implements OpenState<unknown, FollowFrame> {
 
 function parsed(line: string): Fields | null {
   try {
-    const value = fieldsOf(JSON.parse(line))
+    const value = fieldsOf(parseExact(line))
     return typeof value.type === 'string' ? value : null
   } catch {
     return null

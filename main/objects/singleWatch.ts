@@ -1,5 +1,5 @@
 import { AppError, type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
-import { isMapping, type KubeObject, type ObjectRef } from '../../shared/kube/index.ts'
+import { isMapping, type KubeObject, type ObjectRef, parseExact } from '../../shared/kube/index.ts'
 import { type ApiClient, resourcePath } from '../api/index.ts'
 import { linesOf } from './lines.ts'
 
@@ -105,7 +105,7 @@ function readEvent(line: string, purpose: string, context: string): SingleEvent 
 
 function parseLine(line: string): unknown {
   try {
-    return JSON.parse(line)
+    return parseExact(line)
   } catch {
     return undefined
   }

@@ -1,5 +1,5 @@
 import { isAppError } from '../../shared/errors/index.ts'
-import { apiVersionOf, type KubeObject, type ResourceInfo } from '../../shared/kube/index.ts'
+import { apiVersionOf, type KubeObject, parseExact, type ResourceInfo } from '../../shared/kube/index.ts'
 import { listAt, numberAt, textAt } from '../../shared/relations/index.ts'
 import { resourcePath } from '../api/index.ts'
 import type { Setup, Target } from './targets.ts'
@@ -84,7 +84,7 @@ async function readPage(
     purpose: `list ${info.resource} in ${namespace === '' ? 'all namespaces' : `namespace ${namespace}`}`,
     signal,
   })
-  const list = await response.json()
+  const list = await response.json(parseExact)
   return {
     items: listAt(list, 'items') as readonly KubeObject[],
     next: textAt(list, 'metadata', 'continue'),

@@ -58,7 +58,7 @@ export function toResponse(answer: Answer, options: ResponseOptions): ApiRespons
     warnings: parseWarnings(valuesOf(answer.headers.warning)),
     body: { [Symbol.asyncIterator]: read },
     text,
-    json: async () => parseJson(await text()),
+    json: async parse => parseJson(await text(), parse),
     dispose: () => {
       body.destroy()
       answer.body.destroy()
@@ -74,9 +74,9 @@ function decompressed(body: Readable): Readable {
 }
 
 /** An answer as JSON. @throws AppError `serverFault` for a text that is none */
-export function parseJson(text: string): unknown {
+export function parseJson(text: string, parse: (text: string) => unknown = JSON.parse): unknown {
   try {
-    return JSON.parse(text)
+    return parse(text)
   } catch {
     const message = 'The server sent an answer that is not readable as JSON.'
     // The parser's own words quote the answer; they go no further.

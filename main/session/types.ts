@@ -58,7 +58,8 @@ export interface ApiResponse {
   readonly warnings: readonly string[]
   readonly body: AsyncIterable<Uint8Array>
   text(): Promise<string>
-  json(): Promise<unknown>
+  /** @param parse in place of `JSON.parse`: `parseExact` for objects that may be written back. */
+  json(parse?: (text: string) => unknown): Promise<unknown>
   dispose(): void
 }
 

@@ -1,5 +1,5 @@
 import { printYaml } from '../../shared/diff/index.ts'
-import { isMapping } from '../../shared/kube/index.ts'
+import { isMapping, parseExact } from '../../shared/kube/index.ts'
 
 /** Characters of a body that are drawn; what is longer is copied, not read. */
 export const mostDrawn = 400_000
@@ -42,7 +42,7 @@ function cellText(value: unknown): string {
 
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text)
+    return parseExact(text)
   } catch {
     return undefined
   }

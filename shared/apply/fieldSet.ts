@@ -4,6 +4,7 @@ import {
   isMapping,
   isScalar,
   type PathElement,
+  parseExact,
   type Scalar,
 } from '../kube/index.ts'
 
@@ -173,7 +174,7 @@ function parseElement(name: string): PathElement | null {
   if (kind === 'i:') return /^\d+$/.test(text) ? Number(text) : null
   let value: unknown
   try {
-    value = kind === 'k:' || kind === 'v:' ? JSON.parse(text) : undefined
+    value = kind === 'k:' || kind === 'v:' ? parseExact(text) : undefined
   } catch {
     return null
   }

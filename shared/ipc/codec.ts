@@ -121,8 +121,9 @@ const tags = /\$(?:int64|bytes|literal)/
 
 // `$int64` and `$bytes` as the only key of an object: a cluster's own object of that shape is
 // wrapped in `$literal`, so content can never pass for a tagged value.
-function tag(this: unknown, _key: string, value: unknown): unknown {
-  if (typeof value === 'bigint') return { $int64: value.toString() }
+function tag(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
+  // `value` is what `toJSON` made of it.
+  if (typeof this[key] === 'bigint') return { $int64: String(this[key]) }
   if (value instanceof Uint8Array) return { $bytes: base64Of(value) }
   if (isTagged(value)) return { $literal: Object.entries(value) }
   return value

@@ -1,3 +1,4 @@
+import { parseExact } from './json.ts'
 import type { KubeObject, ManagedFieldsEntry } from './object.ts'
 import { type FieldPath, isMapping, isScalar, type PathElement, type Scalar } from './path.ts'
 
@@ -96,7 +97,7 @@ function parseElement(text: string): PathElement | null {
 
 function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text)
+    return parseExact(text)
   } catch {
     return undefined
   }

@@ -20,6 +20,7 @@ export {
   readOwnedFields,
   readOwnership,
 } from './fields.ts'
+export { parseExact } from './json.ts'
 export { matchesName } from './namePattern.ts'
 export { kindNames, longest } from './names.ts'
 export type { KubeObject, ManagedFieldsEntry, ObjectMeta, OwnerReference } from './object.ts'

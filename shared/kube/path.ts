@@ -1,4 +1,4 @@
-export type Scalar = string | number | boolean | null
+export type Scalar = string | number | bigint | boolean | null
 
 /** A list item named by the values of its key fields, in order of the field names. */
 export interface KeyElement {
@@ -52,7 +52,7 @@ export function isMapping(value: unknown): value is Readonly<Record<string, unkn
 }
 
 export function isScalar(value: unknown): value is Scalar {
-  return value === null || ['string', 'number', 'boolean'].includes(typeof value)
+  return value === null || ['string', 'number', 'bigint', 'boolean'].includes(typeof value)
 }
 
 /**

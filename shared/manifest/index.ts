@@ -8,7 +8,6 @@
 export { applyEdits } from './applyEdits.ts'
 export { editsFor } from './edits.ts'
 export { decodeText, encodeText, type FileEncoding } from './encoding.ts'
-export { jsonOf } from './json.ts'
 export { expandLists, type ManifestObject } from './lists.ts'
 export { type ManifestDocument, type ParsedManifest, parseManifest } from './parse.ts'
 export { type ManifestPath, type ManifestPlace, type PathRange, placeAt, rangeOf } from './place.ts'

@@ -1,6 +1,5 @@
 import type { DiffItem, DiffNode } from '../diff/index.ts'
 import { isMapping } from '../kube/index.ts'
-import { jsonOf } from './json.ts'
 import type { Additions } from './mapParts.ts'
 import type { Addition } from './parts.ts'
 
@@ -58,7 +57,7 @@ function isLike(before: unknown, after: unknown): boolean {
   const others = Object.keys(after)
   const common = names.filter(name => Object.hasOwn(after, name))
   if (common.length === names.length && common.length === others.length) return true
-  const same = common.filter(name => jsonOf(before[name]) === jsonOf(after[name])).length
+  const same = common.filter(name => JSON.stringify(before[name]) === JSON.stringify(after[name])).length
   return same * 2 >= Math.max(names.length, others.length)
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { decodeText, encodeText, expandLists, jsonOf, type ManifestProblem, parseManifest } from './index.ts'
+import { decodeText, encodeText, expandLists, type ManifestProblem, parseManifest } from './index.ts'
 
 /** Field 9 of the reports: as PowerShell, Windows editors and old tools write it. */
 const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n'
@@ -41,7 +41,9 @@ it.each([
   ['__proto__: {a: 1}\nconstructor: 1', '{"__proto__":{"a":1},"constructor":1}'],
 ])('%j is %s, as the API server reads it', (text, json) => {
   expect(told(`${text}\n`).filter(({ severity }) => severity === 'error')).toEqual([])
-  expect(jsonOf(sorted(firstValue(`${text}\n`)))).toBe(jsonOf(sorted(JSON.parse(json, keepDigits))))
+  expect(JSON.stringify(sorted(firstValue(`${text}\n`)))).toBe(
+    JSON.stringify(sorted(JSON.parse(json, keepDigits))),
+  )
 })
 
 function keepDigits(_key: string, value: unknown, context?: { readonly source?: string }): unknown {

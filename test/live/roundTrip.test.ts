@@ -14,7 +14,6 @@ import {
   editsFor,
   encodeText,
   expandLists,
-  jsonOf,
   parseManifest,
   rangeOf,
 } from '../../shared/manifest/index.ts'
@@ -77,8 +76,11 @@ async function roundTrip(file: string, number: number): Promise<string> {
   const objects = ours.flatMap(({ object }) => object ?? [])
   const faults = ours.flatMap(({ faults: told }) => told ?? [])
   // Where one object is refused kubectl prints none.
-  if (faults.length === 0 && jsonOf(objects.map(comparable)) !== jsonOf(theirs.objects.map(comparable)))
-    return `${file}: the dry runs differ\n ours ${jsonOf(objects.map(comparable))}\n kubectl ${jsonOf(theirs.objects.map(comparable))} ${theirs.failure}`
+  if (
+    faults.length === 0 &&
+    JSON.stringify(objects.map(comparable)) !== JSON.stringify(theirs.objects.map(comparable))
+  )
+    return `${file}: the dry runs differ\n ours ${JSON.stringify(objects.map(comparable))}\n kubectl ${JSON.stringify(theirs.objects.map(comparable))} ${theirs.failure}`
   const isSame =
     faults.length === 0 ? theirs.failure === '' : faults.every(fault => theirs.failure.includes(fault))
   return isSame ? '' : `${file}: the errors differ\n ours ${faults.join('; ')}\n kubectl ${theirs.failure}`
@@ -162,7 +164,7 @@ async function dryRun(object: KubeObject): Promise<DryRun> {
   const { namespace, ...rest } = place
   const query = 'fieldManager=gatehouse&fieldValidation=Strict&dryRun=All'
   const path = pathOf(namespace === undefined ? rest : { ...rest, namespace })
-  const answer = await patch(`${cluster.server}${path}?${query}`, jsonOf(object))
+  const answer = await patch(`${cluster.server}${path}?${query}`, JSON.stringify(object))
   const body: unknown = JSON.parse(answer.text)
   return answer.status < 300 ? { object: body as KubeObject } : { faults: faultsOf(body as StatusAnswer) }
 }

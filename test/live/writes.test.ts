@@ -227,6 +227,49 @@ it('fields that cannot be changed are named, with what they are and would be', a
   expect(step?.problem?.message).toMatch(/spec.selector cannot be changed/)
 })
 
+it('whole numbers of 64 bits keep every digit through edit, replace and undo, as values and as keys', async () => {
+  await app.write(`apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: counters.example.com }
+spec:
+  group: example.com
+  scope: Namespaced
+  names: { plural: counters, kind: Counter }
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+          properties: { ids: { type: array, x-kubernetes-list-type: set, items: { type: integer } } }
+---
+{ apiVersion: example.com/v1, kind: Counter, metadata: { name: c }, count: 9007199254740993,
+  ids: [9223372036854775807], whole: [-9223372036854775807, one] }`)
+  const { handlers } = app.engine
+  const { context } = app
+  const counter = ref({ group: 'example.com', version: 'v1', resource: 'counters' }, 'c')
+  const stored = async () =>
+    (await cluster.kubectl(['get', 'counter', 'c', '-o', 'jsonpath={.count} {.ids} {.whole}'])).stdout
+  const view = handlers['objects.watch']({ context, ref: counter }, () => undefined)
+  for (const method of [apply(), { type: 'replace' } as const]) {
+    const { id } = await handlers['writes.openDraft']({ context, ref: counter }, never)
+    const text = app.draftOf(id).text.replace('740993', '740992').replace('- one', '- two')
+    const plan = await app.plan(text, { draft: id, method })
+    expect(plan.steps[0]?.changes).toMatchObject([
+      { field: 'count', before: '9007199254740993', after: '9007199254740992', cause: { by: 'mine' } },
+      { field: 'whole' },
+    ])
+    const run = await app.over(await app.send(plan))
+    expect(await stored()).toBe('9007199254740992 [9223372036854775807] [-9223372036854775807,"two"]')
+    await app.over(await app.send(await handlers['writes.undo']({ entry: run.steps[0]?.entry ?? '' }, never)))
+    expect(await stored()).toBe('9007199254740993 [9223372036854775807] [-9223372036854775807,"one"]')
+    await eventually('the view has every digit', () => view.take()?.object?.count === 9007199254740993n)
+  }
+  view.close()
+})
+
 it('create, replace and the three patches are asked about and sent', async () => {
   const created = await app.write(configMap('methods', { a: '1' }), { method: { type: 'create' } })
   expect(created.phase).toBe('done')

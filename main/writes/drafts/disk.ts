@@ -1,6 +1,6 @@
 import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { KubeObject, ObjectRef } from '../../../shared/kube/index.ts'
+import { type KubeObject, type ObjectRef, parseExact } from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** A request that was on its way, as far as it takes to find out what became of it. */
@@ -93,7 +93,7 @@ export class DraftDisk {
   }
 
   async #read(id: string): Promise<StoredDraft> {
-    const head = JSON.parse(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as DraftHead
+    const head = parseExact(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as DraftHead
     const file = join(this.#folder, `${id}.txt`)
     const text = await readFile(file, 'utf8').catch(() => head.opened)
     const { mtimeMs } = await stat(file).catch(() => ({ mtimeMs: 0 }))

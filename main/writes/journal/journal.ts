@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { AppError } from '../../../shared/errors/index.ts'
 import { Observable } from '../../../shared/flow/index.ts'
 import type { JournalEntry } from '../../../shared/ipc/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 
 /** What an entry keeps so that it can be undone; nothing of a Secret. */
 export interface Before {
@@ -164,7 +164,7 @@ async function* entriesOf(file: string): AsyncGenerator<readonly StoredEntry[], 
 
 function entryIn(line: string): readonly StoredEntry[] {
   try {
-    const entry = JSON.parse(line) as StoredEntry
+    const entry = parseExact(line) as StoredEntry
     return typeof entry.id === 'string' && Array.isArray(entry.fields) ? [entry] : []
   } catch {
     return []

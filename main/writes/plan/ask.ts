@@ -1,5 +1,5 @@
 import { AppError, isAppError } from '../../../shared/errors/index.ts'
-import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { isMapping, type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { dryRunDeletion } from '../../session/index.ts'
 import type { PlannedRequest, WritesSources } from '../types.ts'
@@ -35,7 +35,7 @@ export async function askDryRun(
     whenThrottled: 'fail',
     signal,
   })
-  const value = await answer.json()
+  const value = await answer.json(parseExact)
   return { result: isDeletion || !isObject(value) ? null : value, warnings: answer.warnings }
 }
 

@@ -4,6 +4,7 @@ import {
   isScalar,
   type KeyElement,
   type PathElement,
+  parseExact,
   type Scalar,
 } from '../../../shared/kube/index.ts'
 
@@ -133,7 +134,7 @@ function itemIn(text: string): { readonly element: PathElement; readonly length:
 
 function scalarOf(text: string): Scalar {
   try {
-    const value: unknown = JSON.parse(text)
+    const value: unknown = parseExact(text)
     return isScalar(value) ? value : text
   } catch {
     return text

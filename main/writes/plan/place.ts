@@ -1,4 +1,4 @@
-import type { Resource } from '../../../shared/kube/index.ts'
+import { parseExact, type Resource } from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** Where the path of a request leads. */
@@ -26,7 +26,7 @@ export function placeOfRequest({ path }: Pick<PlannedRequest, 'path'>): RequestP
 export function bodyOf({ body }: Pick<PlannedRequest, 'body'>): Readonly<Record<string, unknown>> | null {
   if (typeof body !== 'string') return null
   try {
-    const value: unknown = JSON.parse(body)
+    const value: unknown = parseExact(body)
     return typeof value === 'object' && value !== null && !Array.isArray(value)
       ? (value as Readonly<Record<string, unknown>>)
       : null

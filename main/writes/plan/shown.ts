@@ -1,5 +1,5 @@
 import { printYaml } from '../../../shared/diff/index.ts'
-import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { isMapping, type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 import type { PlannedRequest, WritesSources } from '../types.ts'
 
 type Masking = Pick<WritesSources, 'isSecret' | 'maskSecret'>
@@ -49,7 +49,7 @@ function maskedBody(value: unknown, { maskSecret }: Masking): unknown {
 
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text) as unknown
+    return parseExact(text)
   } catch {
     return undefined
   }

@@ -1,6 +1,6 @@
 import { compare } from '../../../shared/diff/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
-import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { isMapping, type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 import { valueAt } from '../plan/fields.ts'
 import type { PlannedStep } from '../plan/step.ts'
 
@@ -39,7 +39,7 @@ export function refuseOvertaken(
  * sending must still hold when the server writes. Null where the body is no object.
  */
 export function boundTo(body: string, { metadata: { resourceVersion } }: KubeObject): string | null {
-  const applied: unknown = JSON.parse(body)
+  const applied: unknown = parseExact(body)
   if (!isMapping(applied) || !isMapping(applied.metadata) || resourceVersion === undefined) return null
   return JSON.stringify({ ...applied, metadata: { ...applied.metadata, resourceVersion } })
 }

@@ -1,6 +1,6 @@
 import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { type ConsentedRequest, consentTo, orAborted } from '../../session/index.ts'
 import { readLive } from '../plan/ask.ts'
@@ -160,7 +160,7 @@ async function pause(clock: Clock, millis: number, signal: AbortSignal): Promise
 /** Answers of what stands behind the server are of any form. */
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text) as unknown
+    return parseExact(text)
   } catch {
     return text
   }

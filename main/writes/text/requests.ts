@@ -1,7 +1,6 @@
 import { applyChanges, changesOf, compare, type Shape } from '../../../shared/diff/index.ts'
 import type { FieldConflict, WriteMethod } from '../../../shared/ipc/index.ts'
 import { formatPath, type KubeObject, type ObjectRef } from '../../../shared/kube/index.ts'
-import { jsonOf } from '../../../shared/manifest/index.ts'
 import { resourcePath } from '../../api/index.ts'
 import { sides } from '../plan/conflicts.ts'
 import { parseServerPath, valueAt, withoutValue } from '../plan/fields.ts'
@@ -65,7 +64,7 @@ export function requestsOf(document: Document, sending: Sending): readonly Plann
           ...head,
           ...{ title: `create ${name}`, method: 'POST', path: collection, contentType: json },
           query: { fieldManager: ownManager, fieldValidation },
-          body: jsonOf(object),
+          body: JSON.stringify(object),
         },
       ]
     case 'replace':
@@ -74,7 +73,7 @@ export function requestsOf(document: Document, sending: Sending): readonly Plann
           ...head,
           ...{ title: `replace ${name}`, method: 'PUT', path: pathOf(document), contentType: json },
           query: { fieldManager: ownManager, fieldValidation },
-          body: jsonOf(replacement(document)),
+          body: JSON.stringify(replacement(document)),
         },
       ]
     case 'apply':
@@ -118,7 +117,7 @@ function applying(
     ...head,
     ...{ title: `apply ${name}`, method: 'PATCH', path: pathOf(document), contentType: applyType },
     query: { fieldManager: manager, fieldValidation },
-    body: jsonOf(applied),
+    body: JSON.stringify(applied),
     intent: applied,
     dropped: drops.map(formatPath),
     force,
@@ -244,6 +243,6 @@ function preview(
     path: pathOf(document),
     query,
     contentType: json,
-    body: jsonOf(applyChanges(kept, changes, shape)),
+    body: JSON.stringify(applyChanges(kept, changes, shape)),
   }
 }

@@ -50,7 +50,7 @@ export function fact(term: string, ...parts: readonly (FactPart | null)[]): read
 /** A scalar as it stands in the object; null where there is none. */
 export function scalar(value: unknown): FactPart | null {
   if (typeof value === 'string') return value === '' ? null : code(value)
-  if (typeof value === 'number' || typeof value === 'boolean') return text(String(value))
+  if (['number', 'bigint', 'boolean'].includes(typeof value)) return text(String(value))
   return null
 }
 
