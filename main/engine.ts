@@ -19,7 +19,7 @@ import {
   noteNamespaces,
   resourceHandlers,
 } from './api/index.ts'
-import { atHome, createCompare, readAllManifests } from './compare/index.ts'
+import { atHome, createCompare } from './compare/index.ts'
 import {
   type BundleContext,
   createDiagnostics,
@@ -47,7 +47,7 @@ import {
 import { createTables } from './tables/index.ts'
 import { createUsage } from './usage/index.ts'
 import { createWatches, followKinds, type Watches } from './watch/index.ts'
-import { createWrites, type Writes } from './writes/index.ts'
+import { createWrites, readManifests, type Writes } from './writes/index.ts'
 
 export interface EngineOptions {
   readonly host: AppInfo['host']
@@ -317,7 +317,11 @@ function changesOf(
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, refuseUnlessTaken, contextName },
     namespaceOf: context => ownNamespace(kubeconfig, context),
     follow: objects.follow,
-    readManifests: async (path, signal) => readAllManifests(atHome(path, home), signal),
+    readManifests: (paths, signal) =>
+      readManifests(
+        paths.map(path => atHome(path, home)),
+        { signal },
+      ),
     admissionOf: (api, asked, signal) => changedByAdmission(traces, api, asked, signal),
     onBug: onBug('writes'),
   })
@@ -334,7 +338,7 @@ function changesOf(
       ...writes.handlers,
       ...operations.handlers,
       ...explorer.handlers,
-      ...createCompare({ contexts, writes, home, onBug: onBug('compare') }),
+      ...createCompare({ contexts, writes, home, maskSecret, onBug: onBug('compare') }),
     },
     close: async () => {
       explorer.close()

@@ -1,93 +1,83 @@
-import { readdir, readFile, stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import type { Command } from 'commander'
+import { isAppError } from '../../shared/errors/index.ts'
 import type { Plan } from '../../shared/ipc/index.ts'
-import { decodeText, parseManifest } from '../../shared/manifest/index.ts'
+import { type FilesPlan, faultText, readManifests } from '../writes/index.ts'
 import { WrongCommand } from './ending.ts'
-import { nameOfInput, readInput } from './input.ts'
-import type { OpenedSource } from './session.ts'
+import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 
-/** Texts of manifests by the name of their file. */
-export interface ManifestFile {
-  readonly file: string
-  readonly text: string
+export interface ManifestOptions extends SourceOptions {
+  readonly filename: readonly string[]
+  readonly recursive: boolean
+  readonly namespace: string
+  readonly forceConflicts: boolean
+  readonly fieldManager: string
 }
 
-/**
- * Files, folders (their .yaml, .yml and .json files, and those of folders in them where asked) and standard input, in
- * the order in which kubectl takes them.
- * @throws WrongCommand for what cannot be read, and a folder without a manifest
- */
-export async function readManifestFiles(
-  paths: readonly string[],
-  isRecursive: boolean,
-): Promise<readonly ManifestFile[]> {
-  if (paths.filter(path => path === '-').length > 1)
-    throw new WrongCommand('Standard input can be read once.')
-  const files: ManifestFile[] = []
-  for (const path of paths) {
-    if (path === '-') files.push({ file: nameOfInput(path), text: await readInput(path) })
-    else for (const file of await filesIn(path, isRecursive)) files.push({ file, text: await readText(file) })
-  }
-  return files
-}
-
-async function filesIn(path: string, isRecursive: boolean): Promise<readonly string[]> {
-  const found = await stat(path).catch(() => null)
-  // What is not there is told by reading it.
-  if (found === null || !found.isDirectory()) return [path]
-  const entries = await readdir(path, { recursive: isRecursive, withFileTypes: true })
-  const files = entries
-    .filter(entry => entry.isFile() && /\.(?:ya?ml|json)$/.test(entry.name))
-    .map(entry => join(entry.parentPath, entry.name))
-    .sort()
-  if (files.length === 0) throw new WrongCommand(`${path}: There is no .yaml, .yml or .json file in it.`)
-  return files
-}
-
-/** As their bytes say: UTF-8 or UTF-16, with a mark or without. */
-async function readText(file: string): Promise<string> {
-  await readInput(file)
-  return decodeText(await readFile(file)).text
-}
-
-/** Each file by itself, so that what is wrong is told with the file's own name and lines. */
-function refuseUnreadable(files: readonly ManifestFile[]): void {
-  const faults = files.flatMap(({ file, text }) =>
-    parseManifest(text)
-      .problems.filter(({ severity }) => severity === 'error')
-      .map(({ line, column, message }) => `${file}:${line}:${column}: ${message}`),
-  )
-  if (faults.length === 0) return
-  const more = faults.length - mostFaults
-  throw new WrongCommand(
-    [...faults.slice(0, mostFaults), ...(more > 0 ? [`and ${more} more`] : [])].join('\n'),
-  )
+export function withManifestOptions(command: Command): Command {
+  return command
+    .requiredOption(
+      '-f, --filename <path>',
+      'file, folder or - for standard input; several by repetition',
+      (path: string, previous: readonly string[] = []) => [...previous, path],
+    )
+    .option('-R, --recursive', 'folders in folders too', false)
+    .option('-n, --namespace <namespace>', 'namespace of what names none; default: that of the context', '')
+    .option('--force-conflicts', 'take fields of other managers', false)
+    .option('--field-manager <name>', 'manager that applies', 'gatehouse')
 }
 
 const mostFaults = 20
 
-/** All files as one text, so that what one defines is there for the others. */
-export function joined(files: readonly ManifestFile[]): string {
-  return files.map(({ text }) => (text.endsWith('\n') || text === '' ? text : `${text}\n`)).join('---\n')
+/**
+ * Runs a command on what applying the files would do; warnings and refusals of the server are told before.
+ * @throws WrongCommand where a file cannot be read; what `withSource` throws
+ */
+export async function withPlan<T>(
+  options: ManifestOptions,
+  version: string,
+  run: (steps: FilesPlan['steps'], plan: Plan, opened: OpenedSource) => Promise<T>,
+): Promise<T> {
+  const {
+    filename,
+    recursive: isRecursive,
+    namespace,
+    fieldManager: manager,
+    forceConflicts: force,
+  } = options
+  if (filename.filter(path => path === '-').length > 1)
+    throw new WrongCommand('Standard input can be read once.')
+  const files = await readManifests(filename, { isRecursive, takesPipes: true }).catch((error: unknown) => {
+    throw isAppError(error) ? new WrongCommand(error.body.message) : error
+  })
+  return withSource(options, version, async opened => {
+    const { plan, steps, faults } = await opened.engine.writes.planFiles(
+      files,
+      {
+        context: opened.entry.id,
+        namespace,
+        method: { type: 'apply', manager, force },
+        fieldValidation: 'Strict',
+      },
+      opened.ended,
+    )
+    const more = faults.length > mostFaults ? [`and ${faults.length - mostFaults} more`] : []
+    if (faults.length > 0)
+      throw new WrongCommand([...faults.slice(0, mostFaults).map(faultText), ...more].join('\n'))
+    if (plan === null) throw new WrongCommand('The manifests hold no object.')
+    for (const step of steps) tellTrouble(step)
+    return run(steps, plan, opened)
+  })
 }
 
-/** What the files would do, asked by server-side apply. @throws WrongCommand for a text that cannot be read; AppError */
-export async function planFiles(
-  { engine, entry, ended }: OpenedSource,
-  files: readonly ManifestFile[],
-  options: { readonly namespace: string; readonly force: boolean; readonly fieldManager: string },
-): Promise<Plan> {
-  refuseUnreadable(files)
-  return engine.handlers['writes.plan'](
-    {
-      context: entry.id,
-      text: joined(files),
-      draft: null,
-      method: { type: 'apply', manager: options.fieldManager, force: options.force },
-      namespace: options.namespace,
-      fieldValidation: 'Strict',
-      leave: [],
-    },
-    ended,
+function tellTrouble(step: FilesPlan['steps'][number]): void {
+  const { title, warnings, problem, conflicts } = step
+  const placed = (message: string): string => faultText({ ...step, message: `${title}: ${message}` })
+  for (const warning of warnings) console.error(`warning: ${placed(warning)}`)
+  if (problem === undefined) return
+  const isContested = problem.kind === 'conflict' && conflicts.length > 0
+  console.error(
+    `error: ${placed(isContested ? 'Others manage these fields. Leave them out, or add --force-conflicts.' : problem.message)}`,
   )
+  if (isContested)
+    for (const { field, managers } of conflicts) console.error(`  ${field}: ${managers.join(', ')}`)
 }

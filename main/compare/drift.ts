@@ -1,23 +1,20 @@
 import { randomUUID } from 'node:crypto'
-import { join } from 'node:path'
-import { changesOf, compareObjects } from '../../shared/diff/index.ts'
+import { basename, join, relative } from 'node:path'
+import { changesOf, compareObjects, kindKey, type Overlooked, overlookedIn } from '../../shared/diff/index.ts'
 import { isAppError } from '../../shared/errors/index.ts'
-import type { Drift, DriftRow, HandlersOf, Plan, PlanStep } from '../../shared/ipc/index.ts'
+import type { Drift, DriftRow, HandlersOf, PlanStep } from '../../shared/ipc/index.ts'
 import { formatPath, type KubeObject } from '../../shared/kube/index.ts'
-import type { OpenContexts } from '../api/index.ts'
-import { type ManifestFile, readManifests } from './manifests.ts'
+import { type FilesPlan, readManifests, type Writes } from '../writes/index.ts'
 
 type Asked = Parameters<HandlersOf<'compare'>['compare.drift']>[0]
 
 export interface DriftParts {
-  readonly contexts: OpenContexts
-  readonly plan: HandlersOf<'writes'>['writes.plan']
+  readonly writes: Pick<Writes, 'planFiles'>
   /** In place of `~`. */
   readonly home: string
 }
 
 const mostFields = 20
-const separator = '\n---\n'
 
 /** Says what applying a folder of manifests would change, by one plan of all of them. */
 export class DriftRun {
@@ -26,15 +23,14 @@ export class DriftRun {
   readonly #asked: Asked
   readonly #notify: () => void
   readonly #ended = new AbortController()
-  #plan: Plan | null = null
+  #steps: FilesPlan['steps'] = []
   #isChanged = true
   #state: Drift = {
     id: this.id,
     phase: 'reading',
     files: 0,
-    counts: { same: 0, different: 0, missing: 0, refused: 0 },
+    counts: { same: 0, different: 0, missing: 0, refused: 0, unread: 0 },
     rows: [],
-    skipped: [],
   }
 
   constructor(parts: DriftParts, asked: Asked, notify: () => void) {
@@ -48,18 +44,18 @@ export class DriftRun {
     const { path, context, namespace } = this.#asked
     const { signal } = this.#ended
     try {
-      const { files, skipped } = await readManifests(atHome(path, this.#parts.home), signal)
-      this.#set({ phase: 'asking', files: files.length, skipped })
-      this.#plan = await this.#parts.plan(
-        {
-          ...{ context, namespace, draft: null, leave: [], fieldValidation: 'Warn' },
-          text: files.map(({ text }) => text).join(separator),
-          // What apply would make of it: whoever else owns a field says nothing of whether it differs.
-          method: { type: 'apply', manager: 'gatehouse', force: true },
-        },
+      const root = atHome(path, this.#parts.home)
+      const files = await readManifests([root], { signal })
+      this.#set({ phase: 'asking', files: files.length })
+      // What apply would make of it: whoever else owns a field says nothing of whether it differs.
+      const method = { type: 'apply', manager: 'gatehouse', force: true } as const
+      const planned = await this.#parts.writes.planFiles(
+        files.map(each => ({ ...each, file: relative(root, each.file) || basename(root) })),
+        { context, namespace, method, fieldValidation: 'Warn' },
         signal,
       )
-      this.#set({ phase: 'done', ...this.#rows(this.#plan, files) })
+      this.#steps = planned.steps
+      this.#set({ phase: 'done', ...this.#rows(planned) })
     } catch (error) {
       if (signal.aborted) return
       const body = isAppError(error)
@@ -74,8 +70,8 @@ export class DriftRun {
     return this.#state
   }
 
-  get overlooked(): Asked['overlooked'] {
-    return this.#asked.overlooked
+  overlookedOf({ ref }: Pick<DriftRow, 'ref'>): Overlooked {
+    return overlookedIn(this.#asked.rules, ref === null ? '' : kindKey(ref.resource))
   }
 
   take(): Drift | undefined {
@@ -85,7 +81,7 @@ export class DriftRun {
   }
 
   objects(index: number): { readonly live: KubeObject | null; readonly result: KubeObject | null } {
-    const step = this.#plan?.steps[index]
+    const step = this.#steps[index]
     return { live: step?.live ?? null, result: step?.result ?? null }
   }
 
@@ -99,53 +95,34 @@ export class DriftRun {
     this.#notify()
   }
 
-  #rows({ steps }: Plan, files: readonly ManifestFile[]): Pick<Drift, 'rows' | 'counts'> {
-    const placeOf = placesIn(files)
-    const counts = { same: 0, different: 0, missing: 0, refused: 0 }
-    const rows = steps.map((step, index): DriftRow => {
-      const row = { ...this.#row(step), ...placeOf(step.at?.line ?? 1), index }
-      counts[row.state]++
-      return row
-    })
+  #rows({ steps, faults }: FilesPlan): Pick<Drift, 'rows' | 'counts'> {
+    const rows = [
+      ...steps.map(step => {
+        const { kind, ref, title, file, line, column } = step
+        return { kind, ref, title: title.replace(/^\w+ /, ''), file, line, column, ...this.#verdict(step) }
+      }),
+      ...faults.map(fault => ({
+        ...fault,
+        kind: '',
+        ref: null,
+        title: fault.file,
+        state: 'unread' as const,
+      })),
+    ].map((row, index): DriftRow => ({ index, changes: 0, fields: [], message: '', ...row }))
+    const counts = { ...this.#state.counts }
+    for (const { state } of rows) counts[state]++
     return { rows, counts }
   }
 
-  #row({
-    kind,
-    ref,
-    title,
-    live,
-    result,
-    problem,
-    changes: secretChanges,
-  }: PlanStep): Omit<DriftRow, 'index' | 'file' | 'line'> {
-    const row = { kind, ref, title: title.replace(/^apply /, ''), changes: 0, fields: [], message: '' }
-    if (problem !== undefined)
-      return { ...row, state: 'refused', message: [problem.message, ...(problem.causes ?? [])].join(' ') }
-    if (live === null) return { ...row, state: 'missing', message: 'The cluster has no such object.' }
-    if (result === null) return { ...row, state: 'refused', message: 'The server could not be asked.' }
-    // Values of Secrets are masked here; the plan was made of what they are.
-    const isMasked = kind === 'Secret' && result.apiVersion === 'v1'
-    const changes = isMasked ? secretChanges : changesOf(compareObjects(live, result, this.#asked.overlooked))
-    if (changes.length === 0) return { ...row, state: 'same' }
+  /** Values of Secrets are masked by now, and differ by their fingerprints. */
+  #verdict(step: PlanStep): Pick<DriftRow, 'state'> & Partial<DriftRow> {
+    const { live, result, problem, warnings } = step
+    if (problem !== undefined) return { state: 'refused', message: problem.message }
+    if (live === null) return { state: 'missing' }
+    if (result === null) return { state: 'refused', message: warnings.join(' ') }
+    const changes = changesOf(compareObjects(live, result, this.overlookedOf(step)))
     const fields = changes.slice(0, mostFields).map(({ path }) => formatPath(path))
-    return { ...row, state: 'different', changes: changes.length, fields }
-  }
-}
-
-/** Which file a line of the joined text belongs to, and where in it. */
-function placesIn(
-  files: readonly ManifestFile[],
-): (line: number) => { readonly file: string; readonly line: number } {
-  let from = 1
-  const starts = files.map(({ file, text }) => {
-    const start = { file, from }
-    from += text.split('\n').length - 1 + separator.split('\n').length - 1
-    return start
-  })
-  return line => {
-    const found = starts.findLast(each => each.from <= line)
-    return { file: found?.file ?? '', line: line - (found?.from ?? 1) + 1 }
+    return { state: changes.length === 0 ? 'same' : 'different', changes: changes.length, fields }
   }
 }
 

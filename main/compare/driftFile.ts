@@ -1,23 +1,24 @@
-import { compareObjects, diffLines } from '../../shared/diff/index.ts'
+import { comparedPart, printYaml, unifiedDiff } from '../../shared/diff/index.ts'
 import type { DriftRow } from '../../shared/ipc/index.ts'
+import { faultText } from '../writes/index.ts'
 import type { DriftRun } from './drift.ts'
 
 type Format = 'csv' | 'json' | 'patch'
 
 /** All rows of a comparison as a file: a line a document, everything, or the differences as kubectl diff prints them. */
 export function driftFile(run: DriftRun, format: Format): { readonly name: string; readonly text: string } {
-  const { rows, counts, skipped } = run.state
+  const { rows, counts } = run.state
   const name = `drift.${format}`
   switch (format) {
     case 'csv':
       return { name, text: [header, ...rows.map(csvRow)].join('\r\n').concat('\r\n') }
     case 'json':
-      return { name, text: `${JSON.stringify({ counts, skipped, documents: rows }, null, 2)}\n` }
+      return { name, text: `${JSON.stringify({ counts, documents: rows }, null, 2)}\n` }
     case 'patch':
       return {
         name,
         text: rows
-          .filter(({ state }) => state === 'different' || state === 'missing')
+          .filter(({ state }) => state !== 'same')
           .map(row => patchOf(run, row))
           .join(''),
       }
@@ -39,17 +40,14 @@ function cell(value: string | number): string {
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
 }
 
-function patchOf(run: DriftRun, { index, title, file }: DriftRow): string {
+/** What has no two sides stands as a comment: a patch that is empty says that nothing differs. */
+function patchOf(run: DriftRun, row: DriftRow): string {
+  const { index, title, file, state, message } = row
   const { live, result } = run.objects(index)
-  if (result === null) return ''
-  const empty = { apiVersion: result.apiVersion, kind: result.kind, metadata: { name: '' } }
-  const rows = diffLines(compareObjects(live ?? empty, result, run.overlooked))
-  const lines = rows.flatMap(row => {
-    if (row.kind === 'same') return [` ${row.before?.text ?? ''}`]
-    return [
-      ...(row.before === null ? [] : [`-${row.before.text}`]),
-      ...(row.after === null ? [] : [`+${row.after.text}`]),
-    ]
-  })
-  return `diff ${title}\n--- live\n+++ ${file}\n${lines.join('\n')}\n`
+  if (result === null)
+    return `# ${faultText({ ...row, message: `${title}: ${message || state}` }).replace(/\s+/g, ' ')}\n`
+  const [before = '', after = ''] = [live, result].map(side =>
+    side === null ? '' : printYaml(comparedPart(side, run.overlookedOf(row))),
+  )
+  return `${unifiedDiff(before, after, [`${title} (live)`, `${title} (${file})`]).join('\n')}\n`
 }

@@ -1,30 +1,36 @@
 /**
- * What two places have differently: all objects of a kind in two contexts, the values of two Secrets, and
+ * What two places have differently: all objects of a kind in two contexts, and
  * a folder of manifests against a cluster (drift), told by the server's own dry run. Nothing is written.
  */
 import { AppError, isAppError } from '../../shared/errors/index.ts'
 import type { HandlersOf } from '../../shared/ipc/index.ts'
-import type { OpenContexts } from '../api/index.ts'
+import type { KubeObject } from '../../shared/kube/index.ts'
+import { fieldsOf, type OpenContexts } from '../api/index.ts'
 import { writeNewFile } from '../diagnostics/index.ts'
 import type { Writes } from '../writes/index.ts'
 import { DriftRun } from './drift.ts'
 import { driftFile } from './driftFile.ts'
 import { KindRun } from './kind.ts'
-import { differingKeys } from './secrets.ts'
 
 export { atHome } from './drift.ts'
-export { readAllManifests } from './manifests.ts'
 
 export interface CompareSources {
   readonly contexts: OpenContexts
-  readonly writes: Pick<Writes, 'handlers'>
+  readonly writes: Pick<Writes, 'planFiles'>
+  readonly maskSecret: (object: KubeObject) => KubeObject
   /** In place of `~`. */
   readonly home: string
   /** Told of what no `AppError` explains. */
   readonly onBug: (error: unknown) => void
 }
 
-export function createCompare({ contexts, writes, home, onBug }: CompareSources): HandlersOf<'compare'> {
+export function createCompare({
+  contexts,
+  writes,
+  home,
+  maskSecret,
+  onBug,
+}: CompareSources): HandlersOf<'compare'> {
   const drifts = new Map<string, DriftRun>()
   const driftOf = (id: string): DriftRun => {
     const run = drifts.get(id)
@@ -41,9 +47,15 @@ export function createCompare({ contexts, writes, home, onBug }: CompareSources)
       run.start().catch(told)
       return { take: () => run.take(), update: () => undefined, close: () => run.close() }
     },
-    'compare.secrets': ({ before, after }, signal) => differingKeys(contexts, before, after, signal),
+    'compare.maskSecret': async ({ secret }) => {
+      // Servers keep what is given as `stringData` in `data`.
+      const { data, stringData, ...masked } = maskSecret(secret as KubeObject)
+      return (data ?? stringData) === undefined
+        ? masked
+        : { ...masked, data: { ...fieldsOf(data), ...fieldsOf(stringData) } }
+    },
     'compare.drift': (asked, notify) => {
-      const run = new DriftRun({ contexts, plan: writes.handlers['writes.plan'], home }, asked, notify)
+      const run = new DriftRun({ writes, home }, asked, notify)
       drifts.set(run.id, run)
       run.start().catch(told)
       return {

@@ -13,9 +13,11 @@ import type { ApiClient, OpenContexts } from '../api/index.ts'
 
 type Asked = Parameters<HandlersOf<'compare'>['compare.kind']>[0]
 
-const pageSize = 500
+const pageSize = 100
 /** Objects of one side; more would take memory that other views need. */
 const mostObjects = 20_000
+/** Of both sides together, as JSON without managedFields. */
+const mostBytes = 128_000_000
 const mostRows = 5000
 /** Differences that a row names. */
 const mostFields = 5
@@ -35,6 +37,7 @@ export class KindRun {
     rows: [],
   }
   #isChanged = true
+  #bytes = 0
 
   constructor(contexts: OpenContexts, asked: Asked, notify: () => void) {
     this.#contexts = contexts
@@ -101,8 +104,13 @@ export class KindRun {
         continue: next,
         signal: this.#ended.signal,
       })
-      for (const object of page.items) objects.set(keyOf(object), object)
-      if (objects.size > mostObjects) throw tooMany()
+      for (const object of page.items) {
+        const { managedFields: _owners, ...metadata } = object.metadata
+        const kept = { ...object, metadata }
+        objects.set(keyOf(kept), kept)
+        this.#bytes += JSON.stringify(kept).length
+      }
+      if (objects.size > mostObjects || this.#bytes > mostBytes) throw tooMany()
       this.#set({ read: { ...this.#state.read, [side]: objects.size } })
       next = page.continue
     } while (next !== '')
@@ -156,6 +164,6 @@ function tooMany(): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'TooMany',
-    message: `There are more than ${mostObjects.toLocaleString('en')} objects. Choose namespaces to compare fewer.`,
+    message: `There are more than ${mostObjects.toLocaleString('en')} objects or ${mostBytes / 1e6} MB. Choose namespaces to compare fewer.`,
   })
 }

@@ -56,33 +56,15 @@ export function sentOf(request: BuiltRequest, signal: AbortSignal) {
     query: Object.fromEntries(query),
     accept,
     ...(body === null ? {} : { body, contentType }),
-    // A server that finds a body in a DELETE reads no query, so a dry run has one that says so too.
-    ...(isDryDelete ? { body: dryRunDeletion(deletionOf(request)), contentType: 'application/json' } : {}),
+    // In the one form in which the session knows it for a dry run.
+    ...(isDryDelete
+      ? { body: dryRunDeletion(fieldsOf(parsed(String(body)))), contentType: 'application/json' }
+      : {}),
     whenThrottled: 'fail',
     purpose: `${operation.method} ${path}${queryText(query)}`.slice(0, 300),
     signal,
   } as const
 }
-
-/** Options of a deletion as its body has them, or else its query. */
-function deletionOf({ body, query, operation }: BuiltRequest): Readonly<Record<string, unknown>> {
-  if (typeof body === 'string') return fieldsOf(parsed(body))
-  const typed = operation.parameters.filter(({ name }) => ofDeletions.has(name))
-  return Object.fromEntries(
-    query.flatMap(([name, value]) => {
-      const type = typed.find(parameter => parameter.name === name)?.type
-      if (type === undefined) return []
-      return [[name, type === 'integer' ? Number(value) : type === 'boolean' ? value === 'true' : value]]
-    }),
-  )
-}
-
-const ofDeletions = new Set([
-  'gracePeriodSeconds',
-  'ignoreStoreReadErrorWithClusterBreakingPotential',
-  'orphanDependents',
-  'propagationPolicy',
-])
 
 export function headOf(
   response: ApiResponse,

@@ -1,3 +1,4 @@
+import { answersSecrets } from './masking.ts'
 import { type BuiltRequest, queryText } from './request.ts'
 
 /** Bodies longer than this are named as a file: nobody reads a command line of megabytes. */
@@ -14,15 +15,15 @@ export function quoted(text: string): string {
 export function curlOf(request: BuiltRequest): string {
   const { operation, route, body, contentType, accept } = request
   const isChannel = route === 'channel'
-  const data = dataOf(body)
+  const data = dataOf(request)
   const words = [
-    `curl --request ${operation.method}`,
+    `curl --request ${isChannel ? 'GET --http1.1 --include' : operation.method}`,
     ...(operation.method === 'HEAD' ? ['--head'] : []),
     ...(route === 'stream' ? ['--no-buffer'] : []),
     '--cacert "$CA_FILE"',
     '--header "Authorization: Bearer $TOKEN"',
     `--header ${quoted(`Accept: ${accept}`)}`,
-    ...(isChannel ? upgrade.map(header => `--http1.1 --include --header ${quoted(header)}`) : []),
+    ...(isChannel ? upgrade.map(header => `--header ${quoted(header)}`) : []),
     ...(body === null ? [] : [`--header ${quoted(`Content-Type: ${contentType}`)}`, data.option]),
     `"$SERVER"${quoted(`${request.path}${queryText(request.query)}`)}`,
   ]
@@ -37,9 +38,13 @@ const upgrade = [
   'Sec-WebSocket-Protocol: v5.channel.k8s.io',
 ]
 
-function dataOf(body: BuiltRequest['body']): { readonly option: string; readonly after: string } {
+function dataOf(request: BuiltRequest): { readonly option: string; readonly after: string } {
+  const { body, operation } = request
+  // Commands are pasted into chats, and shells remember them.
+  const isSecret =
+    (answersSecrets(request) && operation.method !== 'DELETE') || operation.resource === 'tokenreviews'
   if (body === null) return { option: '', after: '' }
-  if (typeof body !== 'string' || body.length > longestBody)
+  if (isSecret || typeof body !== 'string' || body.length > longestBody)
     return { option: '--data-binary @body', after: '' }
   let mark = 'BODY'
   while (body.split('\n').includes(mark)) mark += '_'
@@ -54,14 +59,14 @@ export function kubectlOf(request: BuiltRequest, contextName: string): string {
   const words = byVerb(request) ?? raw(request)
   if (words === null) return ''
   const context = contextName === '' ? [] : ['--context', contextName]
-  const [command, ...rest] = words
-  return [...['kubectl', ...context, command ?? '', ...rest].map(quoted)].join(' ')
+  return ['kubectl', ...context, ...words].map(quoted).join(' ')
 }
 
 /** What kubectl sends to a path as it stands. PATCH is not among it. */
 function raw(request: BuiltRequest): readonly string[] | null {
   const path = `${request.path}${queryText(request.query)}`
-  const file = request.body === null ? [] : ['-f', 'body.yaml']
+  // It names no content type, which servers take for JSON.
+  if (request.body !== null && request.contentType !== 'application/json') return null
   switch (request.operation.method) {
     case 'GET':
       return ['get', '--raw', path]
@@ -70,7 +75,8 @@ function raw(request: BuiltRequest): readonly string[] | null {
     case 'PUT':
       return ['replace', '--raw', path, '-f', 'body.yaml']
     case 'DELETE':
-      return ['delete', '--raw', path, ...file]
+      // Whatever a file held would count in place of the query, its dry run included.
+      return isAllInQuery(request) ? ['delete', '--raw', path] : null
     default:
       return null
   }
@@ -84,11 +90,10 @@ const options: Readonly<Record<string, Readonly<Record<string, Option>>>> = {
     labelSelector: value => ['-l', value],
     fieldSelector: value => ['--field-selector', value],
     watch: value => (value === 'true' ? ['--watch'] : null),
-    limit: value => [`--chunk-size=${value}`],
   },
   get: {},
   delete: {
-    gracePeriodSeconds: value => [`--grace-period=${value}`],
+    gracePeriodSeconds: value => [`--grace-period=${value}`, ...(value === '0' ? ['--force'] : [])],
     propagationPolicy: value => [`--cascade=${value.toLowerCase()}`],
     dryRun: value => (value === 'All' ? ['--dry-run=server'] : null),
   },
@@ -124,6 +129,7 @@ function byVerb(request: BuiltRequest): readonly string[] | null {
   const { operation, contentType, query, accept, path } = request
   const { action, subresource, resource, version, group } = operation
   if (resource === '' || !/json|yaml|\*/.test(accept)) return null
+  const output = accept.includes('as=Table') ? [] : ['-o', accept.includes('yaml') ? 'yaml' : 'json']
   const place = placeOf(path)
   const named = group === '' ? resource : `${resource}.${version}.${group}`
   const where = place.namespace === '' ? [] : ['-n', place.namespace]
@@ -143,13 +149,18 @@ function byVerb(request: BuiltRequest): readonly string[] | null {
   switch (action) {
     case 'get':
       if (subresource === 'log') return withOptions('log', ['logs', place.name])
-      return withOptions('get', ['get', named, place.name, ...of, '-o', 'json'])
+      return withOptions('get', ['get', named, place.name, ...of, ...output])
     case 'list':
-      return withOptions('list', ['get', named, ...(place.namespace === '' ? ['-A'] : []), '-o', 'json'])
+      return withOptions('list', ['get', named, ...(place.namespace === '' ? ['-A'] : []), ...output])
     case 'delete':
-      return request.body === null && subresource === ''
+      return isAllInQuery(request) && subresource === ''
         ? withOptions('delete', ['delete', named, place.name])
         : null
+    case 'create':
+    case 'replace':
+      return action === 'create' && subresource !== ''
+        ? null
+        : withOptions('apply', [action, ...of, '-f', 'body.yaml'])
     case 'patch': {
       if (contentType.includes('apply-patch'))
         return withOptions('apply', ['apply', '--server-side', ...of, '-f', 'body.yaml'])
@@ -172,12 +183,18 @@ function byVerb(request: BuiltRequest): readonly string[] | null {
   }
 }
 
+/** Whether the body of a deletion only repeats its query. */
+function isAllInQuery({ body, query, problems }: BuiltRequest): boolean {
+  if (problems.some(({ parameter }) => parameter === 'body')) return false
+  return Object.keys(JSON.parse(String(body)) ?? {}).every(name => query.some(([each]) => each === name))
+}
+
 function connectWords(
-  { operation: { subresource, method, resource }, query }: BuiltRequest,
+  { operation: { subresource, resource }, query }: BuiltRequest,
   { name }: Place,
   withOptions: (verb: string, words: readonly string[], skip?: readonly string[]) => readonly string[] | null,
 ): readonly string[] | null {
-  if (resource !== 'pods' || method !== 'GET') return null
+  if (resource !== 'pods') return null
   const values = (key: string) => query.filter(([each]) => each === key).map(([, value]) => value)
   if (subresource === 'portforward')
     return withOptions('portforward', ['port-forward', name, ...values('ports')], ['ports'])

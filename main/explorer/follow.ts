@@ -112,7 +112,7 @@ export class Follow implements OpenState<unknown, FollowFrame> {
 
   #add(line: string, isJson: boolean): void {
     const entry = {
-      ...(isJson ? this.#eventOf(line) : textEntry(line)),
+      ...this.#eventOf(line, isJson),
       seq: this.#total++,
       at: this.#options.clock.now(),
     }
@@ -127,9 +127,10 @@ export class Follow implements OpenState<unknown, FollowFrame> {
     this.#changed()
   }
 
-  #eventOf(line: string): Omit<FollowEntry, 'seq' | 'at'> {
-    const event = parsed(line)
-    if (event === null) return textEntry(line)
+  #eventOf(line: string, isJson: boolean): Omit<FollowEntry, 'seq' | 'at'> {
+    const event = isJson ? parsed(line) : null
+    // An event that was cut off, or is in another form, cannot be masked.
+    if (event === null) return textEntry(this.#isSecret ? '(hidden)' : line)
     const { reveal, mask } = this.#options
     const object = reveal ? event.object : maskedValue(event.object, mask, this.#isSecret)
     return {

@@ -78,7 +78,7 @@ const reading = [
 ]
 const following = ['allowWatchBookmarks', 'sendInitialEvents', 'shardSelector', 'timeoutSeconds']
 const writing = ['dryRun', 'fieldManager', 'fieldValidation']
-const deleting = [
+export const deleting = [
   ...['dryRun', 'gracePeriodSeconds', 'propagationPolicy', 'orphanDependents'],
   'ignoreStoreReadErrorWithClusterBreakingPotential',
 ]
@@ -123,7 +123,8 @@ export function readParameters(path: string, lists: readonly unknown[]): readonl
     const place = fields.in === 'path' ? 'path' : fields.in === 'query' ? 'query' : null
     const name = textOf(fields.name)
     if (place === null || name === '' || found.has(`${place} ${name}`)) continue
-    if (place === 'path' && !path.includes(`{${name}}`)) continue
+    // Proxies declare `path` twice; it is filled in once.
+    if ((place === 'path') !== path.includes(`{${name}}`)) continue
     found.set(`${place} ${name}`, declared(fields, name, place))
   }
   for (const parameter of pathParameters(path)) {

@@ -31,6 +31,9 @@ export function planOf(request: BuiltRequest, api: ApiClient): PlanRequest {
     title: `${title}${queryText(query)}`.slice(0, 200),
     requests: [planned],
     consequences: consequencesOf(request),
+    ...(isSweeping(request)
+      ? { typed: { text: target.ref?.name ?? operation.resource, why: 'This deletes many objects at once.' } }
+      : {}),
   }
 }
 
@@ -75,7 +78,13 @@ function placeholders(template: string, path: string): ReadonlyMap<string, strin
   )
 }
 
-function consequencesOf({ operation }: BuiltRequest): readonly Consequence[] {
+function isSweeping({ operation: { action, resource } }: BuiltRequest): boolean {
+  const holdsOthers = resource === 'namespaces' || resource === 'customresourcedefinitions'
+  return action === 'deletecollection' || (action === 'delete' && holdsOthers)
+}
+
+function consequencesOf(request: BuiltRequest): readonly Consequence[] {
+  const { operation } = request
   const say = (severity: Consequence['severity'], text: string): readonly Consequence[] => [
     { severity, text, refs: [], total: 0 },
   ]
@@ -89,5 +98,7 @@ function consequencesOf({ operation }: BuiltRequest): readonly Consequence[] {
       'danger',
       `Every ${operation.kind || operation.resource} that the selectors match is deleted; without selectors, every one there is.`,
     )
-  return []
+  return isSweeping(request)
+    ? say('danger', `Every object of this ${operation.kind} is deleted with it.`)
+    : []
 }

@@ -1,6 +1,8 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
+import { systemClock } from '../../shared/flow/index.ts'
 import type { ApiCall, ApiOperation } from '../../shared/ipc/index.ts'
 import { curlOf, kubectlOf, quoted } from './commands.ts'
+import { Follow } from './follow.ts'
 import { operationsOf } from './operations.ts'
 import { buildRequest, queryText } from './request.ts'
 
@@ -49,14 +51,22 @@ const document = {
           required: true,
         },
       },
-      delete: { 'x-kubernetes-action': 'delete', parameters: [query('gracePeriodSeconds', 'integer')] },
+      delete: {
+        'x-kubernetes-action': 'delete',
+        parameters: [query('gracePeriodSeconds', 'integer'), query('dryRun')],
+        requestBody: { content: { '*/*': {} } },
+      },
       parameters: [inPath('namespace'), inPath('name')],
     },
     [`${pod}/exec`]: {
       get: { 'x-kubernetes-action': 'connect', parameters: [query('command'), query('stdout', 'boolean')] },
     },
     [`${pod}/proxy`]: { get: { 'x-kubernetes-action': 'connect' } },
-    [`${pod}/proxy/{path}`]: { put: { 'x-kubernetes-action': 'connect' } },
+    [`${pod}/proxy/{path}`]: { put: { 'x-kubernetes-action': 'connect', parameters: [query('path')] } },
+    '/api/v1/namespaces/{namespace}/secrets': {
+      get: { 'x-kubernetes-action': 'watch' },
+      post: { 'x-kubernetes-action': 'post', requestBody: { content: { '*/*': {} } } },
+    },
     [`${pod}/log`]: {
       get: { 'x-kubernetes-action': 'get', parameters: [query('follow', 'boolean'), query('container')] },
     },
@@ -217,5 +227,42 @@ describe('its command lines', () => {
         "it's",
       ),
     ).toBe("kubectl --context 'it'\\''s' get --raw '/apis/apps/v1/namespaces/a/deployments?pretty=true'")
+  })
+})
+
+const named = (more: Readonly<Record<string, string>> = {}) =>
+  Object.entries({ namespace: 'a', name: 'b', ...more })
+
+it.each([
+  [{ dryRun: 'All' }, 'gracePeriodSeconds: 0', ''],
+  [{ gracePeriodSeconds: '0' }, 'dryRun: [All]', '--grace-period=0 --force --dry-run=server'],
+  [{ gracePeriodSeconds: '0', dryRun: 'All' }, '', '--grace-period=0 --force --dry-run=server'],
+])('a deletion with %j and the body %j is one dry run, also as a command', (values, body, flags) => {
+  const built = request(`DELETE ${root}/{name}`, named(values), { body, contentType: 'application/yaml' })
+  expect(built.route).toBe('read')
+  expect(JSON.parse(String(built.body))).toEqual({ dryRun: ['All'], gracePeriodSeconds: 0 })
+  expect(curlOf(built)).toContain('"dryRun":["All"]')
+  expect(kubectlOf(built, '')).toBe(flags && `kubectl delete deployments.v1.apps b -n a ${flags}`)
+})
+
+it('the path behind a proxy is not sent as a query too', () => {
+  expect(request(`PUT ${pod}/proxy/{path}`, named({ path: 'c' })).query).toEqual([])
+})
+
+describe('values of Secrets', () => {
+  const secrets = '/api/v1/namespaces/{namespace}/secrets'
+
+  it('stand in no command', () => {
+    const built = request(`POST ${secrets}`, named(), { body: 'stringData: {a: hunter2}' })
+    expect(curlOf(built)).toContain('--data-binary @body')
+    expect(curlOf(built) + kubectlOf(built, '')).not.toContain('hunter2')
+  })
+
+  it('do not leave in an event that was cut off', async () => {
+    const body = [Buffer.from('{"type":"ADDED","object":{"data":{"a":"hunter2"')]
+    const session = { request: async () => ({ headers: { 'content-type': 'application/json' }, body }) }
+    const options = { clock: systemClock, reveal: false, mask: vi.fn(), notify: vi.fn(), onBug: vi.fn() }
+    const follow = new Follow(session as never, request(`GET ${secrets}`, named()), options)
+    await expect.poll(() => follow.take()?.entries).toMatchObject([{ text: '(hidden)' }])
   })
 })

@@ -6,7 +6,11 @@ import type {
   CallRoute,
   RequestPreview,
 } from '../../shared/ipc/index.ts'
+import { isMapping } from '../../shared/kube/index.ts'
+import { parseManifest } from '../../shared/manifest/index.ts'
+import { listOf } from '../api/index.ts'
 import { isBinaryForm } from './operations.ts'
+import { deleting } from './parameters.ts'
 
 /** What a call says, as the session sends it. */
 export interface BuiltRequest {
@@ -24,6 +28,7 @@ export interface BuiltRequest {
 
 type Values = Pick<ApiCall, 'values' | 'accept' | 'contentType' | 'body'>
 
+const truth = /^(?:true|t|1)$/i
 const channels = new Set(['attach', 'exec', 'portforward'])
 
 /** Reviews ask and change nothing, though they are sent as something to create. */
@@ -62,20 +67,47 @@ export function buildRequest(operation: ApiOperation, call: Values): BuiltReques
   }
   // Servers answer `proxy` with a way to `proxy/`: the root of what stands behind.
   if (operation.action === 'connect' && path.endsWith('/proxy')) path = `${path}/`
-  const route = routeOf(operation, given)
   const contentType = call.contentType || (operation.body?.contentTypes[0] ?? '')
   const body =
     operation.body === null ? { body: null, problem: '' } : bodyOf(operation, call.body, contentType)
   if (body.problem !== '') problems.push({ parameter: 'body', message: body.problem })
   const accept = call.accept || (operation.accepts[0] ?? '*/*')
   if (/[\r\n]/.test(accept)) problems.push({ parameter: 'accept', message: 'An Accept header is one line.' })
-  if (route === 'stream' && isBinaryForm(accept))
+  const route = routeOf(operation, given)
+  if (route === 'stream' && !/json|\*/.test(accept))
     problems.push({ parameter: 'accept', message: 'A stream is shown as JSON: choose a form of JSON.' })
-  return {
+  const request = {
     ...{ operation, path, query, accept, route, problems },
     contentType: body.body === null ? '' : contentType,
     body: body.body,
   }
+  return operation.method === 'DELETE' && operation.action !== 'connect'
+    ? withOptionsInBody(request)
+    : request
+}
+
+/**
+ * A server that finds a body in a DELETE reads no option of the query, not even `dryRun`. So the body holds them all,
+ * as JSON: what is previewed, sent and copied as a command is the same deletion.
+ */
+function withOptionsInBody(request: BuiltRequest): BuiltRequest {
+  const { operation, query, body } = request
+  const written =
+    body === null ? {} : typeof body === 'string' ? parseManifest(body).documents[0]?.value : null
+  if (!isMapping(written)) {
+    const message = 'The options of a deletion are a mapping, in JSON or YAML.'
+    return { ...request, problems: [...request.problems, { parameter: 'body', message }] }
+  }
+  const options = { ...written }
+  for (const [name, value] of query.filter(([each]) => deleting.includes(each))) {
+    const type = operation.parameters.find(parameter => parameter.name === name)?.type
+    if (name === 'dryRun') options.dryRun = [value]
+    else options[name] = type === 'integer' ? Number(value) : type === 'boolean' ? truth.test(value) : value
+  }
+  if (Object.keys(options).length === 0) return { ...request, body: null, contentType: '' }
+  const whole = { ...request, body: JSON.stringify(options), contentType: 'application/json' }
+  const isDryByBody = request.route === 'plan' && listOf(options.dryRun).includes('All')
+  return isDryByBody ? { ...whole, route: 'read', query: [...query, ['dryRun', 'All']] } : whole
 }
 
 /** @throws AppError `invalid` for the first problem */
@@ -93,7 +125,7 @@ export function refuseProblems({ problems, operation }: BuiltRequest): void {
 
 function routeOf(operation: ApiOperation, given: (name: string) => readonly string[]): CallRoute {
   const { method, action, subresource, group, resource } = operation
-  const isOn = (name: string): boolean => given(name).some(value => value === 'true' || value === '1')
+  const isOn = (name: string): boolean => given(name).some(value => truth.test(value))
   // Those of POST ask for the same in an older protocol: they are opened as WebSockets, as the others are.
   if (action === 'connect') return channels.has(subresource) ? 'channel' : 'plan'
   if (method === 'GET')

@@ -9,7 +9,7 @@ import { inverseOf, Journal } from './journal/index.ts'
 import { Plans } from './plan/plans.ts'
 import { schemasOf } from './plan/schemas.ts'
 import { Runs } from './runs/runs.ts'
-import { joinedText, titleOfFiles } from './text/files.ts'
+import { joinedText, planFiles, titleOfFiles } from './text/files.ts'
 import { planText } from './text/plan.ts'
 import type { Writes, WritesSources } from './types.ts'
 import { Work } from './work/index.ts'
@@ -25,6 +25,11 @@ export function createWrites(sources: WritesSources): Writes {
   const parts: Parts = { sources, plans, journal, drafts, runs, work }
   return {
     plan: (context, request, signal) => plans.make(context, request, signal),
+    planFiles: (files, asked, signal) =>
+      planFiles(files, work, async text => {
+        const { id } = await planText(parts, { ...asked, text, draft: null, leave: [] }, signal)
+        return plans.find(id)
+      }),
     handlers: {
       ...draftHandlers(parts),
       ...runHandlers(parts),
@@ -78,7 +83,7 @@ function draftHandlers({ sources, drafts, work }: Parts): Pick<HandlersOf<'write
     },
     'writes.openDraft': (asked, signal) => drafts.open(asked, signal),
     'writes.openFiles': async ({ context, paths }, signal) => {
-      const text = await joinedText(paths, sources, signal)
+      const text = await joinedText(await sources.readManifests(paths, signal), work)
       return drafts.open({ context, ref: null, text, title: titleOfFiles(paths) }, signal)
     },
     'writes.draft': ({ id }, notify) => {

@@ -5,6 +5,8 @@ import type { ContextId, KubeObject, ObjectRef } from '../../shared/kube/index.t
 import type { ApiClient, OpenContexts } from '../api/index.ts'
 import type { ApiRequest } from '../session/index.ts'
 import type { SettingsStore } from '../settings/index.ts'
+import type { FilesAsked, FilesPlan } from './text/filePlan.ts'
+import type { ManifestFile } from './text/folders.ts'
 
 /** One request that somebody wants to send, before anybody was asked. */
 export interface PlannedRequest {
@@ -107,6 +109,8 @@ export interface Writes {
    * @throws AppError `notOpen`, `cancelled`; what a request meets stands in its step
    */
   plan(context: ContextId, request: PlanRequest, signal: AbortSignal): Promise<Plan>
+  /** The same for manifests, each step and fault with its place in its file. */
+  planFiles(files: readonly ManifestFile[], asked: FilesAsked, signal: AbortSignal): Promise<FilesPlan>
   readonly handlers: HandlersOf<'writes'>
   /** Where they are on disk: the folder of drafts, and the latest file of the journal. */
   readonly places: { readonly drafts: string; readonly journal: string }
@@ -146,7 +150,7 @@ export interface WritesSources {
   readonly namespaceOf: (context: ContextId) => string
   readonly isSecret: (ref: ObjectRef) => boolean
   /** Texts of the manifests of a file or folder. @throws AppError */
-  readonly readManifests: (path: string, signal: AbortSignal) => Promise<readonly { readonly text: string }[]>
+  readonly readManifests: (paths: readonly string[], signal: AbortSignal) => Promise<readonly ManifestFile[]>
   readonly maskSecret: (object: KubeObject) => KubeObject
   readonly follow: (
     context: ContextId,

@@ -1,4 +1,5 @@
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
+import { create } from 'zustand'
 import {
   changesOf,
   compareObjects,
@@ -6,14 +7,23 @@ import {
   type Overlooked,
   shapeOfSchema,
 } from '../../shared/diff/index.ts'
-import { type ContextId, formatPath, type KubeObject, parseApiVersion } from '../../shared/kube/index.ts'
+import {
+  type ContextId,
+  formatPath,
+  type KubeObject,
+  ownValue,
+  parseApiVersion,
+} from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { DiffView } from '../diff/index.ts'
-import { useCall } from '../live/index.ts'
-import { Button, Menu } from '../ui/index.ts'
+import { DiffView, UnifiedDiff, unifiedPatch } from '../diff/index.ts'
+import { copyText, useCall } from '../live/index.ts'
+import { LocalTable } from '../table/index.ts'
+import { Button, Menu, Select } from '../ui/index.ts'
 import styles from './Compare.module.css'
-import { OverlookedBar, save } from './OverlookedBar.tsx'
-import { setPaths, useOverlooked } from './overlooked.ts'
+import { changeRows } from './changeRows.ts'
+import { save } from './OverlookedBar.tsx'
+import { setPaths, useOverlooked, useRules } from './overlooked.ts'
+import { column } from './RowsAndDetail.tsx'
 
 export interface ComparisonProps {
   /** Context whose schema pairs the lists. */
@@ -24,40 +34,94 @@ export interface ComparisonProps {
   readonly after: KubeObject
   readonly beforeLabel: string
   readonly afterLabel: string
+  /** Stands at the end of its toolbar. */
+  readonly children?: ReactNode
 }
 
-/** Two objects side by side, with what is overlooked and where they differ. */
-export function Comparison({ context, kind, before, after, beforeLabel, afterLabel }: ComparisonProps) {
+const forms = [
+  { id: 'sides', label: 'side by side' },
+  { id: 'unified', label: 'unified' },
+  { id: 'paths', label: 'by path' },
+]
+/** The form that was chosen last holds for the next comparison too. */
+const useForm = create(() => ({ form: 'sides' }))
+const columns = ['Path', 'Change', 'Before', 'After', 'Managed by'].map(name => column(name))
+
+/** Two objects side by side, in one column, or as the list of their differences. */
+export function Comparison({
+  context,
+  kind,
+  before,
+  after,
+  beforeLabel,
+  afterLabel,
+  children,
+}: ComparisonProps) {
   const overlooked = useOverlooked(kind)
-  const { rows, fields } = useDifference(context, before, after, overlooked)
-  const { paths } = overlooked
+  const { rows, changes } = useDifference(context, before, after, overlooked)
+  const paths = ownValue(useRules().paths, kind) ?? []
+  const { form } = useForm()
+  const listed = useMemo(
+    () => (form === 'paths' ? changeRows(changes, [before, after]) : []),
+    [form, changes, before, after],
+  )
+  const Diff = form === 'unified' ? UnifiedDiff : DiffView
   return (
     <section className={styles.filled} aria-label="Comparison">
       <div className={styles.toolbar}>
         <span className={styles.quiet}>
-          {fields.length === 0 ? 'Equal in what is compared' : counted(fields.length, 'difference')}
+          {changes.length === 0 ? 'Equal in what is compared' : counted(changes.length, 'difference')}
         </span>
-        <span className={styles.gap} />
-        {fields.length > 0 && (
-          <Menu
-            label="Leave a field out of this comparison and later ones"
-            trigger={<Button>Leave out a field</Button>}
-            entries={fields.slice(0, mostFields).map(field => ({
-              id: field,
-              label: field,
-              run: () => save(setPaths(kind, [...paths, field])),
-            }))}
-          />
+        {changes.length > 0 && (
+          <>
+            <Select
+              label="Shown"
+              options={forms}
+              value={form}
+              onChange={id => useForm.setState({ form: id })}
+            />
+            <Button
+              onPress={() =>
+                void copyText(unifiedPatch(rows, `${after.metadata.name ?? after.kind}.yaml`), 'the patch')
+              }
+            >
+              Copy as patch
+            </Button>
+            <Menu
+              label="Leave a field out of this comparison and later ones"
+              trigger={<Button>Leave out a field</Button>}
+              entries={changes
+                .slice(0, mostFields)
+                .map(({ path }) => formatPath(path))
+                .map(field => ({
+                  id: field,
+                  label: field,
+                  run: () => save(setPaths(kind, [...paths, field])),
+                }))}
+            />
+          </>
         )}
-        <OverlookedBar kind={kind} />
+        <span className={styles.gap} />
+        {children}
       </div>
-      <DiffView
-        key={`${beforeLabel} ${afterLabel}`}
-        rows={rows}
-        beforeLabel={beforeLabel}
-        afterLabel={afterLabel}
-        sameDetail="Both are equal in what is compared. Fields that are hidden or left out may differ: the switches above bring them in."
-      />
+      {listed.length > 0 ? (
+        <LocalTable
+          label="Changes by path"
+          context={context}
+          columns={columns}
+          rows={listed}
+          firstSort={{ column: 'Path', descending: false }}
+          onOpen={({ name }) => void copyText(name, 'the path')}
+        />
+      ) : (
+        <Diff
+          key={`${beforeLabel} ${afterLabel}`}
+          rows={rows}
+          beforeLabel={beforeLabel}
+          afterLabel={afterLabel}
+          sameDetail="Both are equal in what is compared. Fields that are hidden or left out may differ: the switches above bring them in."
+        />
+      )}
     </section>
   )
 }
@@ -73,6 +137,6 @@ function useDifference(context: ContextId, before: KubeObject, after: KubeObject
   return useMemo(() => {
     const shape = schema === null ? undefined : shapeOfSchema(schema)
     const node = compareObjects(before, after, overlooked, shape)
-    return { rows: diffLines(node), fields: changesOf(node).map(({ path }) => formatPath(path)) }
+    return { rows: diffLines(node), changes: changesOf(node) }
   }, [before, after, overlooked, schema])
 }

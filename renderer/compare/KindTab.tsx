@@ -1,22 +1,28 @@
 import { useMemo, useState } from 'react'
+import { kindKey } from '../../shared/diff/index.ts'
 import type { KindComparison, KindDifference } from '../../shared/ipc/index.ts'
 import type { ContextId, Resource } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { useContextEntry, useStream } from '../live/index.ts'
+import { useContextEntry, useDiscovery, useNamespaces, useStream } from '../live/index.ts'
 import type { LocalRow } from '../table/index.ts'
-import { Banner, Button, EmptyState, FilterField, useLater } from '../ui/index.ts'
+import { Banner, Button, EmptyState, FilterField, MultiSelect, useLater } from '../ui/index.ts'
 import styles from './Compare.module.css'
 import { OverlookedBar } from './OverlookedBar.tsx'
-import { kindKey, useOverlooked } from './overlooked.ts'
+import { useOverlooked } from './overlooked.ts'
 import { RowComparison } from './RowComparison.tsx'
 import { column, RowsAndDetail } from './RowsAndDetail.tsx'
-import { ContextChoice, KindChoice } from './SideChoice.tsx'
+import { ContextChoice, KindChoice, resourceId } from './SideChoice.tsx'
 import type { CompareTabProps } from './tab.ts'
 
 /** All objects of a kind in this context and another one: read once, and again when asked. */
 export function KindTab({ context, place, onChange }: CompareTabProps) {
   const resource = resourceOf(place.kind)
   const [round, setRound] = useState(0)
+  const [namespaces, setNamespaces] = useState<readonly string[]>([])
+  const { names } = useNamespaces([context, place.other])
+  const isNamespaced = useDiscovery(context)?.resources.some(
+    info => info.namespaced && resourceId(info) === place.kind,
+  )
   const isReady = resource !== null && place.other !== ''
   return (
     <div className={styles.filled}>
@@ -24,11 +30,19 @@ export function KindTab({ context, place, onChange }: CompareTabProps) {
         <KindChoice
           context={context}
           value={resource}
-          onChange={({ group, version, resource: name }) =>
-            onChange({ kind: [group, version, name].join('/') })
-          }
+          onChange={chosen => onChange({ kind: resourceId(chosen) })}
         />
         <ContextChoice label="With" value={place.other} onChange={other => onChange({ other })} />
+        {isNamespaced && (
+          <MultiSelect
+            label="Namespaces"
+            options={names.map(name => ({ id: name, label: name }))}
+            selected={namespaces}
+            onChange={setNamespaces}
+            noneText="all"
+            allowsOthers
+          />
+        )}
         {isReady && <Button onPress={() => setRound(round + 1)}>Read again</Button>}
         <span className={styles.gap} />
         <OverlookedBar kind={resource === null ? '' : kindKey(resource)} />
@@ -39,6 +53,7 @@ export function KindTab({ context, place, onChange }: CompareTabProps) {
           before={context}
           after={place.other}
           resource={resource}
+          namespaces={isNamespaced ? namespaces : []}
         />
       ) : (
         <EmptyState
@@ -61,13 +76,18 @@ interface ResultProps {
   readonly resource: Resource
 }
 
-function Result({ before, after, resource }: ResultProps) {
+function Result({
+  before,
+  after,
+  resource,
+  namespaces,
+}: ResultProps & { readonly namespaces: readonly string[] }) {
   const overlooked = useOverlooked(kindKey(resource))
   const asked = {
     before,
     after,
     resource,
-    namespaces: [],
+    namespaces: [...namespaces],
     overlooked: { ...overlooked, paths: [...overlooked.paths] },
   }
   const { value, error } = useStream('compare.kind', asked)

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { kindKey } from '../../shared/diff/index.ts'
 import type { Drift, DriftRow } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
@@ -12,12 +13,12 @@ import {
   useStream,
 } from '../live/index.ts'
 import type { LocalRow } from '../table/index.ts'
-import { Banner, Button, EmptyState, FilterField, PathField, useLater } from '../ui/index.ts'
+import { Button, EmptyState, FilterField, PathField, useLater } from '../ui/index.ts'
 import styles from './Compare.module.css'
 import { Comparison } from './Comparison.tsx'
 import { DriftSave } from './DriftSave.tsx'
 import { OverlookedBar } from './OverlookedBar.tsx'
-import { useOverlooked } from './overlooked.ts'
+import { useRules } from './overlooked.ts'
 import { column, RowsAndDetail } from './RowsAndDetail.tsx'
 import type { CompareTabProps } from './tab.ts'
 
@@ -73,11 +74,7 @@ export function ManifestsTab({ context, place, onChange }: CompareTabProps) {
 }
 
 function Result({ context, path }: { readonly context: ContextId; readonly path: string }) {
-  const overlooked = useOverlooked('')
-  const { value, error } = useStream('compare.drift', {
-    ...{ context, path, namespace: '' },
-    overlooked: { ...overlooked, paths: [...overlooked.paths] },
-  })
+  const { value, error } = useStream('compare.drift', { context, path, namespace: '', rules: useRules() })
   const isPatient = useLater(200)
   const failure = error ?? value?.error
   if (failure !== undefined)
@@ -96,19 +93,20 @@ function Result({ context, path }: { readonly context: ContextId; readonly path:
 
 const columns = [
   ...[column('Name'), column('Kind'), column('Namespace'), column('State')],
-  ...[column('Differences', 'integer'), column('Where'), column('File')],
+  ...[column('Differences', 'integer'), column('File'), column('Where')],
 ]
 const words = {
   same: 'equal',
   different: 'different',
   missing: 'not in the cluster',
   refused: 'refused',
+  unread: 'unreadable',
 } as const
 
 function Rows({ context, drift }: { readonly context: ContextId; readonly drift: Drift }) {
   const [filter, setFilter] = useState('')
   const [onlyDrifted, setOnlyDrifted] = useState(true)
-  const { counts, skipped } = drift
+  const { counts } = drift
   const isEqual = counts.same === drift.rows.length
   const rows = useMemo(
     () => drift.rows.filter(({ state }) => isEqual || !onlyDrifted || state !== 'same').map(rowOf),
@@ -126,14 +124,14 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
           </Button>
         )}
         <span className={styles.quiet}>
-          {`${counts.different} differ · ${counts.missing} not in the cluster · ${counts.refused} refused · ${counts.same} equal`}
+          {(Object.keys(words) as DriftRow['state'][])
+            .filter(state => counts[state] > 0)
+            .map(state => `${counts[state]} ${words[state]}`)
+            .join(' · ')}
         </span>
         <span className={styles.gap} />
         <DriftSave id={drift.id} />
       </div>
-      {skipped.length > 0 && (
-        <Banner meaning="warning">{`${counted(skipped.length, 'file was', 'files were')} not read: ${skipped.map(({ file, why }) => `${file}: ${why}`).join(' ')}`}</Banner>
-      )}
       <RowsAndDetail
         label="Documents"
         context={context}
@@ -166,8 +164,8 @@ function rowOf({ index, kind, ref, title, state, changes, fields, file, line, me
     namespace,
     words[state],
     state === 'different' ? changes : null,
-    where,
     `${file}:${line}`,
+    where,
   ]
   return { key: String(index), namespace, name, cells, figures: {} }
 }
@@ -183,8 +181,14 @@ function Document({ context, id, row }: DocumentProps) {
   const name = useContextEntry(context)?.name ?? context
   const isPatient = useLater(300)
   if (error !== null) return <EmptyState meaning="bad" title="It cannot be shown" detail={error.message} />
-  if (row.state === 'refused')
-    return <EmptyState meaning="bad" title="The server would not take it" detail={row.message} />
+  if (row.state === 'refused' || row.state === 'unread')
+    return (
+      <EmptyState
+        meaning="bad"
+        title={row.state === 'unread' ? 'Nothing of this file was compared' : 'The server would not take it'}
+        detail={`${row.file}, line ${row.line}, column ${row.column}: ${row.message}`}
+      />
+    )
   if (value === null) return isPatient ? <EmptyState title="Reading…" /> : null
   if (value.live === null || value.result === null)
     return (
@@ -193,7 +197,7 @@ function Document({ context, id, row }: DocumentProps) {
   return (
     <Comparison
       context={context}
-      kind=""
+      kind={row.ref === null ? '' : kindKey(row.ref.resource)}
       before={value.live}
       after={value.result}
       beforeLabel={`live in ${name}`}

@@ -1,9 +1,9 @@
+import { kindKey } from '../../shared/diff/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { useCall } from '../live/index.ts'
-import { Banner, Button, EmptyState, useLater } from '../ui/index.ts'
+import { Button, EmptyState, useLater } from '../ui/index.ts'
 import styles from './Compare.module.css'
 import { Comparison } from './Comparison.tsx'
-import { kindKey } from './overlooked.ts'
+import { OverlookedBar } from './OverlookedBar.tsx'
 import { SideChoice } from './SideChoice.tsx'
 import type { CompareTabProps } from './tab.ts'
 import { type Side, useSide } from './useSide.ts'
@@ -50,54 +50,37 @@ interface SidesProps {
 
 function Sides({ context, before, after }: SidesProps) {
   const isPatient = useLater(300)
-  const secrets = useDifferingKeys(before, after)
   for (const side of [before, after]) {
     if (side.problem !== '')
-      return <EmptyState meaning="bad" title="This side cannot be read" detail={side.problem} />
+      return (
+        <EmptyState
+          meaning="bad"
+          title={`The side “${side === before ? 'Before' : 'After'}” cannot be read`}
+          detail={side.problem}
+        />
+      )
   }
   if (before.isMissing || after.isMissing)
     return (
       <EmptyState
         title="Choose what is compared"
-        detail="Each side is an object of an open context, one of its revisions, or a text that you paste."
+        detail="Each side is an object of an open context, one of its revisions, a file, or a text that you paste."
       />
     )
   if (before.object === null || after.object === null)
     return isPatient ? <EmptyState title="Reading both sides…" /> : null
+  const ref = after.ref ?? before.ref
+  const kind = ref === null || (before.text !== null && after.text !== null) ? '' : kindKey(ref.resource)
   return (
-    <>
-      {secrets !== null && (
-        <Banner meaning={secrets.length === 0 ? 'good' : 'unknown'}>
-          {secrets.length === 0
-            ? 'The values of both Secrets are equal; they are shown as their sizes.'
-            : `Values that differ: ${secrets.join(', ')}. They are shown as their sizes.`}
-        </Banner>
-      )}
-      <Comparison
-        context={after.context || context}
-        kind={after.ref === null ? '' : kindKey(after.ref.resource)}
-        before={before.object}
-        after={after.object}
-        beforeLabel={before.label}
-        afterLabel={after.label}
-      />
-    </>
+    <Comparison
+      context={after.context || context}
+      kind={kind}
+      before={before.object}
+      after={after.object}
+      beforeLabel={before.label}
+      afterLabel={after.label}
+    >
+      <OverlookedBar kind={kind} />
+    </Comparison>
   )
-}
-
-/** Values of Secrets stay in main, which tells the keys that differ. Null for what is no pair of Secrets. */
-function useDifferingKeys(before: Side, after: Side): readonly string[] | null {
-  const isSecret = ({ ref, revision }: Side): boolean =>
-    ref?.resource.group === '' && ref.resource.resource === 'secrets' && revision === ''
-  const isPair = isSecret(before) && isSecret(after) && before.ref !== null && after.ref !== null
-  const { value } = useCall(
-    'compare.secrets',
-    isPair
-      ? {
-          before: { context: before.context, ref: before.ref },
-          after: { context: after.context, ref: after.ref },
-        }
-      : null,
-  )
-  return value
 }

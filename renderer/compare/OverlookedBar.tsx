@@ -1,17 +1,17 @@
 import { useState } from 'react'
 import { parseIgnored } from '../../shared/diff/index.ts'
-import { defaultSettings } from '../../shared/ipc/index.ts'
-import { announce, errorBody, useSettings } from '../live/index.ts'
+import { ownValue } from '../../shared/kube/index.ts'
+import { announce, errorBody } from '../live/index.ts'
 import { Button, Dialog, TextField } from '../ui/index.ts'
 import styles from './Compare.module.css'
-import { choose, setPaths, useOverlooked } from './overlooked.ts'
+import { choose, setPaths, useOverlooked, useRules } from './overlooked.ts'
 
 /** Switches for what is overlooked, and the paths that a person chose. */
 export function OverlookedBar({ kind }: { readonly kind: string }) {
   const { serverFields, defaults, paths } = useOverlooked(kind)
   const [isOpen, setIsOpen] = useState(false)
   return (
-    <>
+    <div className={styles.choices}>
       <Button isPressed={serverFields} onPress={() => save(choose({ serverFields: !serverFields }))}>
         Hide status and server fields
       </Button>
@@ -22,7 +22,7 @@ export function OverlookedBar({ kind }: { readonly kind: string }) {
         {paths.length === 0 ? 'Leave out…' : `${paths.length} left out…`}
       </Button>
       {isOpen && <PathsDialog kind={kind} onClose={() => setIsOpen(false)} />}
-    </>
+    </div>
   )
 }
 
@@ -36,7 +36,7 @@ interface PathsDialogProps {
 }
 
 function PathsDialog({ kind, onClose }: PathsDialogProps) {
-  const paths = (useSettings()?.compare ?? defaultSettings.compare).paths
+  const { paths } = useRules()
   return (
     <Dialog
       title="Left out of comparisons"
@@ -52,8 +52,15 @@ function PathsDialog({ kind, onClose }: PathsDialogProps) {
         Paths as they are shown: spec.replicas, metadata.annotations["a/b"], spec.containers[*].image. They
         are kept for later comparisons.
       </p>
-      {kind !== '' && <Paths kind={kind} title={`Of ${kind}`} paths={paths[kind] ?? []} autoFocus />}
-      <Paths kind="" title="Of all kinds" paths={paths[''] ?? []} autoFocus={kind === ''} />
+      {(kind === '' ? [...new Set(['', ...Object.keys(paths)])] : [kind, '']).map(each => (
+        <Paths
+          key={each}
+          kind={each}
+          title={`Of ${each || 'all kinds'}`}
+          paths={ownValue(paths, each) ?? []}
+          autoFocus={each === kind}
+        />
+      ))}
     </Dialog>
   )
 }

@@ -1,9 +1,10 @@
+import { kindKey } from '../../shared/diff/index.ts'
 import type { KindDifference } from '../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../shared/kube/index.ts'
 import { addressOf, navigate, useContextEntry, useStream } from '../live/index.ts'
 import { Button, EmptyState } from '../ui/index.ts'
 import { Comparison } from './Comparison.tsx'
-import { kindKey } from './overlooked.ts'
+import { problemOf } from './useSide.ts'
 
 export interface RowComparisonProps {
   readonly before: ContextId
@@ -33,8 +34,8 @@ export function RowComparison({ before, after, objectRef, state }: RowComparison
       />
     )
   }
-  const error = left.error ?? right.error
-  if (error !== null) return <EmptyState meaning="bad" title="It cannot be read" detail={error.message} />
+  const problem = problemOf(left) || problemOf(right)
+  if (problem !== '') return <EmptyState meaning="bad" title="It cannot be read" detail={problem} />
   const [old, now] = [left.value?.object ?? null, right.value?.object ?? null]
   if (old === null || now === null) return null
   return (

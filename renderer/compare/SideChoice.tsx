@@ -19,12 +19,17 @@ export interface SideChoiceProps {
 
 const sources = [
   { id: 'object', label: 'an object' },
-  { id: 'text', label: 'a text' },
+  { id: 'text', label: 'a text or file' },
 ] as const
 
 /** What one side is: an object of an open context with its revisions, or a text. */
 export function SideChoice(props: SideChoiceProps) {
   const { label, side } = props
+  const change = (next: ComparedObject) => {
+    // A revision is of one object.
+    side.choose('')
+    props.onChange(next)
+  }
   return (
     <fieldset className={styles.side} aria-label={label}>
       <div className={styles.choices}>
@@ -35,8 +40,16 @@ export function SideChoice(props: SideChoiceProps) {
           value={side.text === null ? 'object' : 'text'}
           onChange={id => side.setText(id === 'text' ? '' : null)}
         />
-        {side.text === null && <ObjectChoice {...props} />}
+        {side.text === null && <ObjectChoice {...props} onChange={change} />}
         {side.text !== null && <FileButton onText={side.setText} />}
+        {side.choices.length > 1 && (
+          <Select
+            label={side.text === null ? 'As of' : 'Object'}
+            options={side.choices}
+            value={side.choices.some(({ id }) => id === side.chosen) ? side.chosen : ''}
+            onChange={side.choose}
+          />
+        )}
       </div>
       {side.text !== null && (
         <div className={styles.text}>
@@ -44,7 +57,7 @@ export function SideChoice(props: SideChoiceProps) {
             label={`${label}: text`}
             text={side.text}
             onChange={side.setText}
-            placeholder="Paste one object as YAML or JSON"
+            placeholder="Paste YAML or JSON"
           />
         </div>
       )}
@@ -76,17 +89,6 @@ function ObjectChoice({ context, side, other, onChange }: SideChoiceProps) {
           setChosen(null)
         }}
       />
-      {side.revisions.length > 1 && (
-        <Select
-          label="As of"
-          options={[
-            { id: '', label: 'now' },
-            ...side.revisions.slice(1).map(({ id, label }) => ({ id, label })),
-          ]}
-          value={side.revision}
-          onChange={side.setRevision}
-        />
-      )}
     </>
   )
 }
@@ -185,8 +187,8 @@ function NameChoice({ context, resource, value, onChange }: NameChoiceProps) {
       noneText={resource === null ? 'choose a kind first' : 'choose'}
       onText={setText}
       onChange={id => {
-        const [namespace = '', name = ''] = id.split('|')
-        onChange(namespace, name)
+        const [namespace = '', ...name] = id.split('|')
+        onChange(namespace, name.join('|'))
       }}
     />
   )

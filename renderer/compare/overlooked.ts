@@ -1,17 +1,15 @@
-import type { Overlooked } from '../../shared/diff/index.ts'
+import { useMemo } from 'react'
+import { type Overlooked, overlookedIn } from '../../shared/diff/index.ts'
 import { defaultSettings } from '../../shared/ipc/index.ts'
-import type { Resource } from '../../shared/kube/index.ts'
 import { changeSettings, currentSettings, useSettings } from '../live/index.ts'
 
-/** Name of a kind in the rules: without its version, which changes. */
-export function kindKey({ group, resource }: Pick<Resource, 'group' | 'resource'>): string {
-  return group === '' ? resource : `${group}/${resource}`
-}
+/** What is overlooked, as the settings keep it. */
+export const useRules = () => useSettings()?.compare ?? defaultSettings.compare
 
 /** What is overlooked in comparisons of a kind; empty: what holds for all kinds. */
 export function useOverlooked(kind: string): Overlooked {
-  const { serverFields, defaults, paths } = useSettings()?.compare ?? defaultSettings.compare
-  return { serverFields, defaults, paths: [...new Set([...(paths[''] ?? []), ...(paths[kind] ?? [])])] }
+  const rules = useRules()
+  return useMemo(() => overlookedIn(rules, kind), [rules, kind])
 }
 
 type Choices = Pick<Overlooked, 'serverFields' | 'defaults'>

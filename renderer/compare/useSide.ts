@@ -1,7 +1,8 @@
-import { useMemo, useState } from 'react'
-import type { Revision } from '../../shared/ipc/index.ts'
+import { useDeferredValue, useMemo, useState } from 'react'
+import type { AppErrorBody } from '../../shared/errors/index.ts'
+import type { ObjectState } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '../../shared/kube/index.ts'
-import { parseManifest } from '../../shared/manifest/index.ts'
+import { expandLists, parseManifest } from '../../shared/manifest/index.ts'
 import { type ComparedObject, useCall, useContextEntry, useStream } from '../live/index.ts'
 
 /** One side with what it takes to change it. */
@@ -11,10 +12,10 @@ export interface Side {
   /** Null: an object of a cluster. */
   readonly text: string | null
   readonly setText: (text: string | null) => void
-  /** Id of a revision; empty: as it is now. */
-  readonly revision: string
-  readonly setRevision: (id: string) => void
-  readonly revisions: readonly Revision[]
+  /** Revisions of an object, or objects of a text; the first has the empty id. */
+  readonly choices: readonly { readonly id: string; readonly label: string }[]
+  readonly chosen: string
+  readonly choose: (id: string) => void
   readonly object: KubeObject | null
   readonly label: string
   /** Why there is no object. */
@@ -32,57 +33,84 @@ export function useSide(view: ContextId, compared: ComparedObject, name: 'before
   const { ref } = compared
   const context = compared.context || view
   const [text, keepText] = useState(texts.get(`${view} ${name}`) ?? null)
-  const [revision, setRevision] = useState('')
+  const [chosen, choose] = useState('')
   const setText = (next: string | null) => {
     keepText(next)
+    if (next === null || text === null) choose('')
     if (next === null) texts.delete(`${view} ${name}`)
     else texts.set(`${view} ${name}`, next)
   }
   const entry = useContextEntry(context)
   const isObject = text === null && ref !== null
   const { value, error } = useStream('objects.watch', isObject ? { context, ref } : null)
-  const asked = useCall(
-    'objects.revision',
-    isObject && revision !== '' ? { context, ref, id: revision } : null,
-  )
-  const written = useMemo(() => (text === null ? null : objectOf(text)), [text])
-  const found = revision === '' ? (value?.object ?? null) : asked.value
-  const failed = error ?? asked.error ?? (value?.status.phase === 'failed' ? value.status.error : null)
-  const shown = value?.revisions.find(({ id }) => id === revision)
+  const asked = useCall('objects.revision', isObject && chosen !== '' ? { context, ref, id: chosen } : null)
+  const written = useWritten(useDeferredValue(text ?? ''), chosen)
+  const found = chosen === '' ? (value?.object ?? null) : asked.value
+  const shown = value?.revisions.find(({ id }) => id === chosen)
   const called =
     ref === null
       ? ''
       : `${ref.namespace === '' ? '' : `${ref.namespace}/`}${ref.name} in ${entry?.name ?? context}`
   return {
-    ...{ context, ref, text, setText, revision, setRevision },
-    revisions: value?.revisions ?? [],
-    object: text === null ? found : (written?.object ?? null),
-    label: text !== null ? 'text' : shown === undefined ? called : `${called} · ${shown.label}`,
-    problem: text === null ? problemOf(failed?.message, value?.status.phase) : (written?.problem ?? ''),
+    ...{ context, ref, text, setText, chosen, choose },
+    ...(text !== null
+      ? written
+      : {
+          object: found,
+          label: shown === undefined ? called : `${called} · ${shown.label}`,
+          problem: problemOf({ value, error: error ?? asked.error }),
+          choices: [
+            { id: '', label: 'now' },
+            ...(value?.revisions ?? []).slice(1).map(({ id, label }) => ({ id, label })),
+          ],
+        }),
     isMissing: text === null ? ref === null : text.trim() === '',
     swapWith: other => {
       setText(other.text)
       other.setText(text)
-      setRevision(other.revision)
-      other.setRevision(revision)
+      choose(other.chosen)
+      other.choose(chosen)
     },
   }
 }
 
-function problemOf(message: string | undefined, phase: string | undefined): string {
-  return message ?? (phase === 'deleted' ? 'The object is not there any more.' : '')
+/** Why a watched object is not to be had; empty where it is, or may still come. */
+export function problemOf({
+  value,
+  error,
+}: {
+  readonly value: ObjectState | null
+  readonly error: AppErrorBody | null
+}): string {
+  if (value?.status.phase === 'failed') return value.status.error.message
+  return error?.message ?? (value?.status.phase === 'deleted' ? 'The object is not there any more.' : '')
 }
 
-function objectOf(text: string): { readonly object: KubeObject | null; readonly problem: string } {
-  if (text.trim() === '') return { object: null, problem: '' }
+/** The objects of a text, and the chosen one as it is compared. */
+function useWritten(text: string, chosen: string) {
+  const { objects, problem } = useMemo(() => objectsOf(text), [text])
+  const object = objects[Number(chosen)] ?? objects[0] ?? null
+  const isSecret = object?.kind === 'Secret' && object.apiVersion === 'v1'
+  const masked = useCall('compare.maskSecret', isSecret ? { secret: object } : null)
+  return {
+    object: isSecret ? masked.value : object,
+    label: object === null ? '' : `${titleOf(object)} in the text`,
+    problem: masked.error?.message ?? problem,
+    choices: objects.map((each, index) => ({ id: index === 0 ? '' : String(index), label: titleOf(each) })),
+  }
+}
+
+const titleOf = ({ kind, metadata: { name } }: KubeObject): string =>
+  typeof name === 'string' ? `${kind} ${name}` : kind
+
+function objectsOf(text: string): { readonly objects: readonly KubeObject[]; readonly problem: string } {
   const { documents, problems } = parseManifest(text)
   const worst = problems.find(({ severity }) => severity === 'error')
   if (worst !== undefined)
-    return { object: null, problem: `Line ${worst.line}, column ${worst.column}: ${worst.message}` }
-  const [first, second] = documents.filter(({ isEmpty }) => !isEmpty)
-  if (second !== undefined)
-    return { object: null, problem: 'The text holds several documents. One of them can be compared.' }
-  return first?.object == null
-    ? { object: null, problem: 'The text holds no Kubernetes object.' }
-    : { object: first.object, problem: '' }
+    return { objects: [], problem: `Line ${worst.line}, column ${worst.column}: ${worst.message}` }
+  const objects = expandLists(documents).map(({ object }) => object)
+  return {
+    objects,
+    problem: objects.length > 0 || text.trim() === '' ? '' : 'The text holds no Kubernetes object.',
+  }
 }

@@ -53,8 +53,8 @@ function Content({ operation, sending }: { readonly operation: ApiOperation; rea
     case 'planned':
       return (
         <EmptyState
-          title="Under review"
-          detail="What it would do stands in the review. What the server answers after that is kept there and in the journal."
+          title="Handed to the review"
+          detail="Nothing is sent until you confirm it. Its run then has the answer, with status, time, audit id and warnings."
         />
       )
     case 'answer':
@@ -103,7 +103,14 @@ function Facts({ answer }: { readonly answer: ApiAnswer }) {
             term: 'Time',
             description: `${Math.round(millis)} ms, the head after ${Math.round(headMillis)} ms`,
           },
-          { term: 'Size', description: `${bytesText(bytes)}${contentType === '' ? '' : `, ${contentType}`}` },
+          ...(answer.error === undefined
+            ? [
+                {
+                  term: 'Size',
+                  description: `${bytesText(bytes)}${contentType === '' ? '' : `, ${contentType}`}`,
+                },
+              ]
+            : []),
           {
             term: 'Audit id',
             description: auditId === '' ? 'The server gave none.' : <code>{auditId}</code>,

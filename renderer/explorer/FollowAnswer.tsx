@@ -13,13 +13,6 @@ interface FollowAnswerProps {
   readonly entries: readonly FollowEntry[]
 }
 
-const phases: Readonly<Record<FollowFrame['phase'], string>> = {
-  connecting: 'connecting',
-  open: 'open',
-  ended: 'ended',
-  failed: 'failed',
-}
-
 /** Entries drawn at once; older ones are kept and come back by pausing. */
 const mostShown = 200
 
@@ -33,7 +26,7 @@ export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
   return (
     <Section
       title="Stream"
-      aside={<StatusChip status={status} reason={phases[phase]} />}
+      aside={<StatusChip status={status} reason={phase} />}
       actions={
         <Button
           look="quiet"
@@ -65,7 +58,7 @@ export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
       {total === 0 && phase === 'open' && <EmptyState title="Nothing has come yet" />}
       <ol className={styles.entries} aria-label="What came, the newest first">
         {shown
-          .slice(-mostShown)
+          .slice(paused === null ? -mostShown : 0)
           .toReversed()
           .map(entry => (
             <li key={entry.seq}>

@@ -1,3 +1,4 @@
+import { type KeyboardEvent, useState } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { useCall } from '../live/index.ts'
 import { Button, EmptyState, useIsWider, useLater } from '../ui/index.ts'
@@ -19,6 +20,7 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
   const { value: operation, error, again } = useCall('explorer.operation', { context, operation: id })
   const draft = useDraftCall(context, id)
   const sending = useSending(draft.call)
+  const [reveal, setReveal] = useState(false)
   const isWide = useIsWider(1500)
   const isLate = useLater(300)
   if (error !== null)
@@ -32,10 +34,29 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
     )
   if (operation === null) return isLate ? <EmptyState title="Reading the operation" /> : null
   const { preview } = draft
+  const send =
+    preview === null || preview.problems.length > 0 ? null : () => sending.send(preview.route, reveal)
+  const sendByKey = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
+    event.preventDefault()
+    event.stopPropagation()
+    send?.()
+  }
   return (
-    <article className={`${styles.panel} ${isWide ? styles.panelWide : ''}`} aria-label={id}>
+    <article
+      className={`${styles.panel} ${isWide ? styles.panelWide : ''}`}
+      aria-label={id}
+      onKeyDownCapture={sendByKey}
+    >
       <div className={styles.form}>
-        <RequestHead operation={operation} preview={preview} sending={sending} />
+        <RequestHead
+          operation={operation}
+          preview={preview}
+          sending={sending}
+          onSend={send}
+          reveal={reveal}
+          onReveal={setReveal}
+        />
         {operation.documentation !== '' && <p className={styles.text}>{operation.documentation}</p>}
         <CallForm context={context} operation={operation} draft={draft} />
       </div>

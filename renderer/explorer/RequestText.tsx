@@ -1,9 +1,8 @@
-import { useState } from 'react'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import { assertNever } from '../../shared/errors/index.ts'
 import type { ApiOperation, RequestPreview } from '../../shared/ipc/index.ts'
 import { copyText } from '../live/index.ts'
-import { Button, Checkbox, Chip, CodeBlock, Icon, Section } from '../ui/index.ts'
+import { Button, Checkbox, Chip, CodeBlock, Icon, keyLabel, Section } from '../ui/index.ts'
 import styles from './Explorer.module.css'
 import { MethodMark } from './MethodMark.tsx'
 import type { Sending } from './useSending.ts'
@@ -12,14 +11,16 @@ interface RequestProps {
   readonly operation: ApiOperation
   readonly preview: RequestPreview | null
   readonly sending: Sending
+  /** Null while the request is not whole. */
+  readonly onSend: (() => void) | null
+  readonly reveal: boolean
+  readonly onReveal: (reveal: boolean) => void
 }
 
 /** What is asked for, and the button that asks: in sight wherever the form is. */
-export function RequestHead({ operation, preview, sending }: RequestProps) {
-  const [reveal, setReveal] = useState(false)
+export function RequestHead({ operation, preview, sending, onSend, reveal, onReveal }: RequestProps) {
   const isSecret = operation.group === '' && operation.resource === 'secrets'
   const route = preview?.route ?? 'read'
-  const problems = preview?.problems ?? []
   return (
     <header className={styles.head}>
       <div className={styles.headLine}>
@@ -31,18 +32,16 @@ export function RequestHead({ operation, preview, sending }: RequestProps) {
         {sending.isBusy ? (
           <Button onPress={sending.stop}>Stop</Button>
         ) : (
-          <Button
-            look="primary"
-            isDisabled={preview === null || problems.length > 0}
-            onPress={() => sending.send(route, reveal && isSecret)}
-          >
+          <Button look="primary" isDisabled={onSend === null} onPress={() => onSend?.()}>
             {sendText(route)}
           </Button>
         )}
       </div>
-      <p className={styles.faint}>{routeText(operation, route)}</p>
+      <p
+        className={styles.faint}
+      >{`${routeText(operation, route)} ${preview?.problems[0]?.message ?? `${sendText(route).replace('…', '')} from any field by ${keyLabel('Mod Enter')}.`}`}</p>
       {isSecret && (
-        <Checkbox isChecked={reveal} onChange={setReveal}>
+        <Checkbox isChecked={reveal} onChange={onReveal}>
           Show values of Secrets in the answer
         </Checkbox>
       )}

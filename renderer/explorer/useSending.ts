@@ -53,7 +53,7 @@ export function useSending(call: ApiCall): Sending {
   const stop = () => {
     running.current?.()
     over()
-    setReceived(now => (now.type === 'waiting' ? { type: 'nothing' } : now))
+    setReceived(stopped)
   }
   const send = (route: CallRoute, reveal: boolean) => {
     running.current?.()
@@ -62,6 +62,12 @@ export function useSending(call: ApiCall): Sending {
     running.current = begin(route, call, reveal, setReceived, over)
   }
   return { received, isBusy, send, stop }
+}
+
+function stopped(now: Received): Received {
+  if (now.type === 'stream') return { ...now, frame: { ...now.frame, phase: 'ended' } }
+  if (now.type === 'channel') return { ...now, frame: { ...now.frame, phase: 'ended' } }
+  return now.type === 'waiting' ? { type: 'nothing' } : now
 }
 
 type Take = (received: Received) => void

@@ -1,5 +1,6 @@
 import { isMapping, type PathElement } from '../kube/index.ts'
 import { type DefaultRule, isDefaulted } from './defaults.ts'
+import { canonical, isRespelt } from './normal.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 import { orderNames, presentNames } from './yaml.ts'
@@ -10,7 +11,7 @@ export type DiffNode =
       readonly type: 'same'
       readonly before: unknown
       readonly after: unknown
-      /** False where they differ in defaults that were overlooked. */
+      /** False where they differ in defaults or spellings that were overlooked. */
       readonly isIdentical: boolean
     }
   | { readonly type: 'added'; readonly after: unknown }
@@ -52,10 +53,13 @@ export interface CompareOptions {
   readonly shape?: Shape
   /** Defaults to overlook: fields that only one side has and that hold what the server would fill in. */
   readonly defaults?: readonly DefaultRule[]
+  /** Quantities, and numbers that may be text, are the same in every spelling. */
+  readonly isByValue?: boolean
 }
 
 interface Walk {
   readonly defaults: readonly DefaultRule[] | null
+  readonly isByValue: boolean
 }
 
 /** The way to a place from the inside out: longer paths cost no copies. */
@@ -71,7 +75,7 @@ const deepest = 500
 
 /** Compares two values; key order never counts, types always do (`1` is not `"1"`, null not absent). */
 export function compare(before: unknown, after: unknown, options: CompareOptions = {}): DiffNode {
-  const walk: Walk = { defaults: options.defaults ?? null }
+  const walk: Walk = { defaults: options.defaults ?? null, isByValue: options.isByValue ?? false }
   return compareValues(before, after, options.shape ?? unknownShape, null, true, walk)
 }
 
@@ -84,7 +88,12 @@ function compareValues(
   walk: Walk,
 ): DiffNode {
   if (before === after) return { type: 'same', before, after, isIdentical: true }
-  if (place !== null && place.depth >= deepest) return { type: 'replaced', before, after }
+  if (walk.isByValue && isRespelt(before, after, shape))
+    return { type: 'same', before, after, isIdentical: false }
+  if (place !== null && place.depth >= deepest)
+    return canonical(before) === canonical(after)
+      ? { type: 'same', before, after, isIdentical: true }
+      : { type: 'replaced', before, after }
   if (isMapping(before) && isMapping(after)) return compareFields(before, after, shape, place, isRoot, walk)
   if (Array.isArray(before) && Array.isArray(after)) return compareItems(before, after, shape, place, walk)
   return { type: 'replaced', before, after }

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../kube/index.ts'
+import { type KubeObject, ownValue, type Resource } from '../kube/index.ts'
 import { compare, type DiffNode } from './compare.ts'
 import { defaultsOfKind } from './defaults.ts'
 import { withoutIgnored } from './ignore.ts'
@@ -15,26 +15,40 @@ export interface Overlooked {
   readonly paths: readonly string[]
 }
 
-/** Two objects laid over each other without what is overlooked. managedFields never count. */
+/** Name of a kind in the rules that are kept: without its version, which changes. */
+export function kindKey({ group, resource }: Pick<Resource, 'group' | 'resource'>): string {
+  return group === '' ? resource : `${group}/${resource}`
+}
+
+/** What rules overlook in one kind; their paths stand by `kindKey`, those of all kinds under the empty name. */
+export function overlookedIn(
+  {
+    paths,
+    ...switches
+  }: Omit<Overlooked, 'paths'> & { readonly paths: Readonly<Record<string, readonly string[]>> },
+  kind: string,
+): Overlooked {
+  return { ...switches, paths: [...new Set(['', kind].flatMap(each => ownValue(paths, each) ?? []))] }
+}
+
+/** Two objects laid over each other by value, without what is overlooked. */
 export function compareObjects(
   before: KubeObject,
   after: KubeObject,
   overlooked: Overlooked,
   shape: Shape = unknownShape,
 ): DiffNode {
-  const [left, right] = [before, after].map(object =>
-    withoutIgnored(
-      overlooked.serverFields ? withoutServerFields(object) : withoutManagedFields(object),
-      overlooked.paths,
-    ),
-  )
-  return compare(left, right, {
+  return compare(comparedPart(before, overlooked), comparedPart(after, overlooked), {
     shape,
+    isByValue: true,
     ...(overlooked.defaults ? { defaults: defaultsOfKind(after.kind) } : {}),
   })
 }
 
-function withoutManagedFields(object: KubeObject): KubeObject {
-  const { managedFields: _owners, ...metadata } = object.metadata
-  return { ...object, metadata }
+/** What counts of an object; managedFields never do. */
+export function comparedPart(object: KubeObject, { serverFields, paths }: Overlooked): unknown {
+  return withoutIgnored(serverFields ? withoutServerFields(object) : object, [
+    'metadata.managedFields',
+    ...paths,
+  ])
 }

@@ -46,6 +46,7 @@ const podRules: readonly DefaultRule[] = [
   rule('**.defaultMode', 420),
   rule('**.fieldRef.apiVersion', 'v1'),
   rule('**.httpGet.scheme', 'HTTP'),
+  rule('**.timeoutSeconds', 1),
   rule('**.periodSeconds', 10),
   rule('**.successThreshold', 1),
   rule('**.failureThreshold', 3),
@@ -56,6 +57,7 @@ const workloadRules: readonly DefaultRule[] = [
   rule('spec.replicas', 1),
   rule('spec.revisionHistoryLimit', 10),
   rule('spec.progressDeadlineSeconds', 600),
+  rule('spec.strategy', { type: 'RollingUpdate', rollingUpdate: { maxSurge: '25%', maxUnavailable: '25%' } }),
   rule('spec.podManagementPolicy', 'OrderedReady'),
   rule('spec.template.metadata.creationTimestamp', null),
 ]

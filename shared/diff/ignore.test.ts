@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest'
+import { formatPath } from '../kube/index.ts'
+import { changesOf } from './changes.ts'
+import { compare } from './compare.ts'
 import { parseIgnored, withoutIgnored } from './ignore.ts'
 
 const pod = {
@@ -26,7 +29,9 @@ it.each([
     'spec.containers[name="side"]',
     { ...pod, spec: { ...pod.spec, containers: [{ name: 'web', image: 'a' }] } },
   ],
-  ['spec.*', { ...pod, spec: {} }],
+  ['spec.*', { metadata: pod.metadata }],
+  ['spec.ports[0]', { ...pod, spec: { ...pod.spec, ports: [2] } }],
+  ['spec.ports[=2]', { ...pod, spec: { ...pod.spec, ports: [1] } }],
 ])('%s is left out', (path, left) => {
   expect(withoutIgnored(pod, [path])).toEqual(left)
 })
@@ -45,4 +50,18 @@ it('what is not there, or of another form, changes nothing', () => {
     'metadata[*][*][*]',
   ])
     expect(withoutIgnored(pod, [path]), path).toEqual(pod)
+})
+
+it('every path that a comparison shows can be left out, and nothing differs then', () => {
+  const of = (to: number) => ({
+    ports: [
+      { port: 80, to },
+      { port: 80, protocol: 'UDP', to },
+    ],
+    env: [{ name: 'a, "b"]', to }],
+    'a/b': to,
+  })
+  const paths = changesOf(compare(of(1), of(2))).map(({ path }) => formatPath(path))
+  expect(paths).toContain('ports[port=80,protocol=TCP].to')
+  expect(withoutIgnored(of(1), paths)).toEqual(withoutIgnored(of(2), paths))
 })

@@ -1,14 +1,16 @@
-import { isMapping } from '../kube/index.ts'
+import { isMapping, isScalar, ownValue } from '../kube/index.ts'
+import { guessedDefaults } from './pairing.ts'
 
-/** One step of a path that is left out: a field, an item by a field of its own, or any item or field. */
-type Step =
-  | { readonly type: 'field'; readonly name: string }
-  | { readonly type: 'item'; readonly key: string; readonly value: string }
-  | { readonly type: 'any' }
+/** One step of a path that is left out: whether it means a field (by name) or an item (by index). */
+type Step = (place: string | number, value: unknown) => boolean
 
 const longest = 1000
-const stepForm =
-  /^(?:\.?(?<name>[A-Za-z_][\w-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<any>\*)\]|\.(?<anyField>\*)|\[(?<key>[A-Za-z_]\w*)=(?<value>"(?:[^"\\]|\\.)*"|[^\]"]*)\])/
+const inQuotes = String.raw`"(?:[^"\\]|\\.)*"`
+/** `name=web`; without a name it is the item itself. */
+const keyForm = String.raw`([\w-]*)=(${inQuotes}|[^\]",]*)`
+const stepForm = new RegExp(
+  String.raw`^(?:\.?(?<name>[A-Za-z_][\w-]*)|\.\*|\[(?:\*|(?<quoted>${inQuotes})|(?<index>\d+)|(?<keys>${keyForm}(?:,${keyForm})*))\])`,
+)
 
 /**
  * Reads a path that comparisons leave out, in the form in which paths are shown: `metadata.annotations["a/b"]`,
@@ -20,14 +22,29 @@ export function parseIgnored(text: string): readonly Step[] | null {
   for (let rest = text.trim(); rest !== ''; ) {
     const found = stepForm.exec(rest)
     if (found?.groups === undefined) return null
-    const { name, quoted, any, anyField, key, value } = found.groups
-    if (name !== undefined) steps.push({ type: 'field', name })
-    else if (quoted !== undefined) steps.push({ type: 'field', name: unquoted(quoted) })
-    else if (any !== undefined || anyField !== undefined) steps.push({ type: 'any' })
-    else if (key !== undefined) steps.push({ type: 'item', key, value: unquoted(value ?? '') })
+    steps.push(stepOf(found.groups))
     rest = rest.slice(found[0].length)
   }
   return steps.length === 0 ? null : steps
+}
+
+function stepOf({ name, quoted, index, keys }: Readonly<Record<string, string>>): Step {
+  if (keys === undefined) {
+    const meant = index !== undefined ? Number(index) : quoted !== undefined ? unquoted(quoted) : name
+    return place => meant === undefined || place === meant
+  }
+  const pairs = [...keys.matchAll(new RegExp(keyForm, 'g'))]
+  return (place, item) =>
+    typeof place === 'number' &&
+    pairs.every(([, key = '', text = '']) => {
+      const value =
+        key === ''
+          ? item
+          : isMapping(item)
+            ? (ownValue(item, key) ?? guessedDefaults.get(key) ?? null)
+            : undefined
+      return isScalar(value) && String(value) === unquoted(text)
+    })
 }
 
 function unquoted(text: string): string {
@@ -39,36 +56,24 @@ function unquoted(text: string): string {
   }
 }
 
-/** The value without what stands at the paths; the value itself where nothing does. Paths that are none count for nothing. */
+/** The value without what stands at the paths; paths that are none count for nothing. */
 export function withoutIgnored<T>(value: T, paths: readonly string[]): T {
   return paths.reduce<unknown>((rest, path) => {
     const steps = parseIgnored(path)
-    return steps === null ? rest : without(rest, steps)
+    return steps === null ? rest : (without(rest, steps) ?? {})
   }, value) as T
 }
 
-function without(value: unknown, [step, ...rest]: readonly Step[]): unknown {
-  if (step === undefined) return value
-  if (Array.isArray(value)) return withoutItems(value, step, rest)
-  if (!isMapping(value) || step.type === 'item') return value
-  const names = step.type === 'any' ? Object.keys(value) : Object.hasOwn(value, step.name) ? [step.name] : []
-  if (names.length === 0) return value
-  const fields = new Map(Object.entries(value))
-  for (const name of names) {
-    if (rest.length === 0) fields.delete(name)
-    else fields.set(name, without(value[name], rest))
-  }
-  return Object.fromEntries(fields)
-}
-
-function withoutItems(items: readonly unknown[], step: Step, rest: readonly Step[]): unknown {
-  const isMeant = (item: unknown): boolean =>
-    step.type === 'any' ||
-    (step.type === 'item' &&
-      isMapping(item) &&
-      Object.hasOwn(item, step.key) &&
-      String(item[step.key]) === step.value)
-  return rest.length === 0
-    ? items.filter(item => !isMeant(item))
-    : items.map(item => (isMeant(item) ? without(item, rest) : item))
+/** Undefined where nothing is left: a mapping that held only what is left out equals one that is absent. */
+function without(value: unknown, [isMeant, ...rest]: readonly Step[]): unknown {
+  if (isMeant === undefined) return undefined
+  if (typeof value !== 'object' || value === null) return value
+  const parts: [string | number, unknown][] = Array.isArray(value)
+    ? [...value.entries()]
+    : Object.entries(value)
+  const left = parts
+    .map(([place, part]) => [place, isMeant(place, part) ? without(part, rest) : part] as const)
+    .filter(([, part]) => part !== undefined)
+  if (left.length === 0) return undefined
+  return Array.isArray(value) ? left.map(([, part]) => part) : Object.fromEntries(left)
 }

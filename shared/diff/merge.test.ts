@@ -12,6 +12,7 @@ const shape: Shape = shapeOfSchema({
     root: {
       properties: {
         cpu: { $ref: '#/components/schemas/io.k8s.apimachinery.pkg.api.resource.Quantity' },
+        limits: { additionalProperties: { 'x-kubernetes-int-or-string': true, pattern: '([KMGTPE]i)' } },
         port: { format: 'int-or-string' },
         selector: { 'x-kubernetes-map-type': 'atomic', additionalProperties: { type: 'string' } },
         args: { type: 'array', 'x-kubernetes-list-type': 'atomic', items: { type: 'string' } },
@@ -186,4 +187,24 @@ it('what differs, replayed, gives the other object, for random objects', () => {
       expect(applyChanges(before, changes, known), `seed ${seed}`).toEqual(after)
     }
   }
+})
+
+it('another spelling is no change, in merges and comparisons, however far inside it stands', () => {
+  const written = { cpu: 0.7, port: 80, limits: { memory: '1024Mi' } }
+  const stored = { cpu: '700m', port: '80', limits: { memory: '1Gi' } }
+  expect(merge(written, {}, stored)).toEqual([{}, []])
+  expect(compare(written, stored, { shape, isByValue: true }).type).toBe('same')
+  expect(
+    changesOf(compare(written, { ...stored, cpu: '701m', port: [80] }, { shape, isByValue: true })),
+  ).toHaveLength(2)
+})
+
+it.each([
+  ['mappings', (inner: unknown) => ({ inner })],
+  ['lists', (inner: unknown) => [inner]],
+])('20,000 levels of %s are merged', (_what, around) => {
+  const deep = (leaf: number) => Array.from({ length: 20_000 }).reduce(around, leaf)
+  const [base, theirs] = [deep(1), deep(3)]
+  expect(mergeThreeWay({ base, mine: deep(1), theirs }).merged === theirs).toBe(true)
+  expect(mergeThreeWay({ base, mine: deep(2), theirs }).conflicts.length).toBe(1)
 })

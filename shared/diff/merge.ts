@@ -1,5 +1,5 @@
-import { elementKey, type FieldPath, isMapping, type PathElement, quantityNumber } from '../kube/index.ts'
-import { canonical } from './normal.ts'
+import { elementKey, type FieldPath, isMapping, ownValue, type PathElement } from '../kube/index.ts'
+import { isRespelt } from './normal.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 
@@ -30,8 +30,8 @@ interface Walk {
   readonly taken: FieldPath[]
 }
 
-/** Levels that are merged one by one; what lies deeper changes as a whole. */
-const deepest = 500
+/** Levels that are merged one by one; what lies deeper changes as a whole. Each level looks at all below it. */
+const deepest = 32
 
 /**
  * Merges two versions that began as `base`. Mappings merge by field, lists by the keys of their items; what
@@ -78,9 +78,8 @@ function mergeFields(
   walk: Walk,
 ): Fields {
   const merged = new Map<string, unknown>()
-  const own = (side: Fields, name: string): unknown => (Object.hasOwn(side, name) ? side[name] : undefined)
   for (const name of new Set([...Object.keys(mine), ...Object.keys(theirs), ...Object.keys(base)])) {
-    const sides = { base: own(base, name), mine: own(mine, name), theirs: own(theirs, name) }
+    const sides = { base: ownValue(base, name), mine: ownValue(mine, name), theirs: ownValue(theirs, name) }
     const value = mergeAt(sides, shape.field(name), [...path, name], walk)
     if (value !== undefined) merged.set(name, value)
   }
@@ -154,16 +153,20 @@ function inOrder(
   return ['', ...first].flatMap(key => [...(key === '' ? [] : [key]), ...(followers.get(key) ?? [])])
 }
 
-function isSame(one: unknown, other: unknown, shape: Shape): boolean {
-  if (one === other) return true
-  if (one === undefined || other === undefined) return false
-  if (shape.sameness === 'intOrString' && !isMapping(one) && !isMapping(other))
-    return String(one) === String(other)
-  if (shape.sameness === 'quantity') {
-    const [left, right] = [quantityNumber(String(one)), quantityNumber(String(other))]
-    if (left !== null && left === right) return true
+/** By value, and without recursion: a server takes more levels than a call stack. */
+function isSame(...first: [one: unknown, other: unknown, shape: Shape]): boolean {
+  const open = [first]
+  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+    const [one, other, shape] = next
+    if (one === other) continue
+    if (Array.isArray(one) && Array.isArray(other) && one.length === other.length)
+      for (const [index, item] of one.entries()) open.push([item, other[index], shape.item()])
+    else if (isMapping(one) && isMapping(other))
+      for (const name of new Set([...Object.keys(one), ...Object.keys(other)]))
+        open.push([ownValue(one, name), ownValue(other, name), shape.field(name)])
+    else if (!isRespelt(one, other, shape)) return false
   }
-  return canonical(one) === canonical(other)
+  return true
 }
 
 function present({ base, mine, theirs }: Sides): Omit<MergeConflict, 'path'> {

@@ -1,15 +1,32 @@
-import { isMapping, type KubeObject } from '../kube/index.ts'
+import { isMapping, isScalar, type KubeObject, quantityNumber } from '../kube/index.ts'
+import type { Shape } from './shape.ts'
+import { presentNames } from './yaml.ts'
 
-/** Text that is equal for equal values whatever the order of their fields. */
-export function canonical(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`
-  if (isMapping(value)) {
-    const fields = Object.keys(value)
-      .filter(name => value[name] !== undefined)
-      .sort()
-    return `{${fields.map(name => `${JSON.stringify(name)}:${canonical(value[name])}`).join(',')}}`
+/** Text that is equal for equal values whatever the order of their fields, and however deep they are. */
+export function canonical(whole: unknown): string {
+  let text = ''
+  for (const open = [whole]; open.length > 0; ) {
+    const value = open.pop()
+    if (Array.isArray(value)) {
+      text += `[${value.length},`
+      for (const item of value) open.push(item)
+    } else if (isMapping(value)) {
+      const names = presentNames(value).sort()
+      text += `{${names.length},`
+      for (const name of names) open.push(value[name], name)
+    } else text += `${JSON.stringify(value ?? null)},`
   }
-  return typeof value === 'bigint' ? `${value}n` : (JSON.stringify(value) ?? 'null')
+  return text
+}
+
+/** Whether two single values are spellings of one: `500m` and `0.5` of a quantity, `80` and `"80"` of a port. */
+export function isRespelt(one: unknown, other: unknown, { sameness }: Shape): boolean {
+  if (sameness === 'text' || !isScalar(one) || !isScalar(other)) return false
+  if (String(one) === String(other)) return true
+  if (sameness !== 'quantity') return false
+  // To 15 digits: 700 thousandths are not the double that 0.7 is.
+  const [left, right] = [one, other].map(each => quantityNumber(String(each))?.toPrecision(15))
+  return left !== undefined && left === right
 }
 
 const serverMetadata: ReadonlySet<string> = new Set([

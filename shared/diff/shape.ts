@@ -124,6 +124,8 @@ function listTypeOf(extension: (name: string) => unknown, item: () => Shape): Li
 
 /** Names of the two types whose values have several spellings, as every server publishes them. */
 function samenessOf(target: Schema, outer: Schema): Shape['sameness'] {
+  // In custom resources a quantity is known by the pattern that controller-gen writes for it.
+  if (typeof target.pattern === 'string' && target.pattern.includes('[KMGTPE]i')) return 'quantity'
   if (target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string') return 'intOrString'
   return referenceOf(outer)?.endsWith('.api.resource.Quantity') === true ? 'quantity' : 'text'
 }

@@ -27,7 +27,9 @@ export function quotedString(text: string, isBlock = false): boolean {
     words.test(text) ||
     indicatorNeedsQuotes(text) ||
     unsafeInside.test(text) ||
-    (text.length < 64 && number.test(text)) ||
+    number.test(text) ||
+    // The API server's reader drops underscores wherever they stand in a number.
+    (/^[-+\d]/.test(text) && number.test(text.replaceAll('_', ''))) ||
     date.test(text) ||
     text.startsWith('---') ||
     text.startsWith('...')

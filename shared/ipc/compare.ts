@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '../errors/index.ts'
 import type { KubeObject, ObjectRef } from '../kube/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, objectRef, resource, z } from './schemas.ts'
+import { contextId, nothing, resource, z } from './schemas.ts'
 
 const overlooked = z.strictObject({
   serverFields: z.boolean(),
@@ -41,12 +41,13 @@ export interface DriftRow {
   readonly file: string
   /** From 1. */
   readonly line: number
+  readonly column: number
   readonly kind: string
   readonly ref: ObjectRef | null
   /** What it says. */
   readonly title: string
-  /** `refused`: the server would not take it, or it cannot be read; `message` says why. */
-  readonly state: 'same' | 'different' | 'missing' | 'refused'
+  /** `refused`: the server would not take it; `unread`: a fault for which its file is left out. `message` says why. */
+  readonly state: 'same' | 'different' | 'missing' | 'refused' | 'unread'
   readonly changes: number
   readonly fields: readonly string[]
   readonly message: string
@@ -59,8 +60,6 @@ export interface Drift {
   readonly files: number
   readonly counts: Readonly<Record<DriftRow['state'], number>>
   readonly rows: readonly DriftRow[]
-  /** Files that were left out, with why. */
-  readonly skipped: readonly { readonly file: string; readonly why: string }[]
   readonly error?: AppErrorBody
 }
 
@@ -79,13 +78,8 @@ export const compare = {
     }),
     nothing,
   ),
-  /** Keys of two Secrets whose values differ; the values stay in main. */
-  'compare.secrets': method<readonly string[]>()(
-    z.strictObject({
-      before: z.strictObject({ context: contextId, ref: objectRef }),
-      after: z.strictObject({ context: contextId, ref: objectRef }),
-    }),
-  ),
+  /** A Secret of a text, masked as those of clusters are, so that equal values compare as equal. */
+  'compare.maskSecret': method<KubeObject>()(z.strictObject({ secret: z.record(z.string(), z.unknown()) })),
   /** What applying the manifests of a file or folder would change, as the server's dry run says; writes nothing. */
   'compare.drift': stateStream<Drift>()(
     z.strictObject({
@@ -93,7 +87,8 @@ export const compare = {
       path: z.string().min(1).max(4096),
       /** For namespaced documents without one. */
       namespace: z.string().max(253),
-      overlooked,
+      /** As the settings keep them: with paths by kind. */
+      rules: overlooked.extend({ paths: z.record(z.string(), overlooked.shape.paths) }),
     }),
     nothing,
   ),

@@ -134,6 +134,12 @@ export function checkObject(root: MapNode, problems: ProblemList): void {
     )
       problems.add('error', `The field ${name} has to be a text.`, value ?? entry.key)
   }
+  const metadata = entryOf(root, 'metadata')?.value
+  for (const name of ['name', 'namespace']) {
+    const value = metadata?.type === 'map' ? entryOf(metadata, name)?.value : null
+    if (value?.type === 'scalar' && value.value !== null && typeof value.value !== 'string')
+      problems.add('error', `The ${name} has to be a text. Write "${value.text}".`, value, quotes(value))
+  }
   const version = entryOf(root, 'apiVersion')?.value
   const isBuiltIn =
     version?.type === 'scalar' && /^(?:[a-z0-9]+\/)?v\d[a-z0-9]*$|\.k8s\.io\//.test(version.text)

@@ -12,14 +12,12 @@ const mark = 0xfeff
 /**
  * The text of a file without its byte order mark, and how to write it back. UTF-16 is told by its
  * mark, else by where the zero bytes of the first letters are. Bytes that are no text of the
- * encoding become U+FFFD.
+ * encoding become a lone surrogate, which no text holds and `parseManifest` refuses at its place.
  */
 export function decodeText(bytes: Uint8Array): { readonly text: string; readonly encoding: FileEncoding } {
   const encoding = encodingOf(bytes)
   const text =
-    encoding.charset === 'utf-8'
-      ? new TextDecoder('utf-8').decode(bytes)
-      : textOfUnits(bytes, encoding.charset === 'utf-16le')
+    encoding.charset === 'utf-8' ? textOfUtf8(bytes) : textOfUnits(bytes, encoding.charset === 'utf-16le')
   return { text: text.charCodeAt(0) === mark ? text.slice(1) : text, encoding }
 }
 
@@ -43,6 +41,14 @@ function encodingOf(bytes: Uint8Array): FileEncoding {
   if (bytes.length % 2 !== 0 || bytes.length < 4) return plainUtf8
   if (a !== 0 && b === 0 && d === 0) return { charset: 'utf-16le', hasMark: false }
   return a === 0 && b !== 0 && c === 0 ? { charset: 'utf-16be', hasMark: false } : plainUtf8
+}
+
+function textOfUtf8(bytes: Uint8Array): string {
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
+  } catch {
+    return new TextDecoder('utf-8').decode(bytes).replaceAll('\ufffd', '\udcff')
+  }
 }
 
 /** Units a call of `String.fromCharCode` takes at once. */

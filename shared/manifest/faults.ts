@@ -3,7 +3,8 @@ import { tooDeep } from './limits.ts'
 import type { LineIndex } from './lines.ts'
 import type { ProblemList, TextEdit } from './problems.ts'
 
-const template = /\{\{-?\s*[^}]*\}\}/
+/** Braces where a line or a value begins; inside a text they are that text's own, as in rules of Prometheus. */
+const template = /^[ -]*(?:[\w./][\w./-]*: +)?\{\{/m
 /** The words of V8 for a recursion that ran out of stack. */
 const outOfStack = /call stack size/
 
@@ -13,7 +14,7 @@ export function tellFault(text: string, lines: LineIndex, error: YAMLError, prob
   const to = Math.max(from, Math.min(end, lines.endOf(from)))
   const tab = tabAt(text, lines, from)
   if (tab !== null) {
-    problems.add('error', tabWords, { from: tab, to: tab + 1 }, spacesForTabs(text))
+    problems.add('error', tabWords, { from: tab, to: tab + 1 }, spacesForTabs(text, tab))
     return
   }
   problems.add('error', wordsOf(error, text, lines.textOf(from)), { from, to: Math.max(to, from) })
@@ -30,10 +31,14 @@ function tabAt(text: string, lines: LineIndex, offset: number): number | null {
   return null
 }
 
-/** Two spaces for each tab that a line begins with. */
-function spacesForTabs(text: string): { readonly title: string; readonly edits: readonly TextEdit[] } {
+/** Two spaces for the tab of a fault and for those that lines begin with. Others may be text: a Makefile in a block. */
+function spacesForTabs(
+  text: string,
+  fault: number,
+): { readonly title: string; readonly edits: readonly TextEdit[] } {
   const edits: TextEdit[] = []
-  for (const match of text.matchAll(/^[ ]*\t[ \t]*/gm)) {
+  for (const match of text.matchAll(/\t[ \t]*/g)) {
+    if (match.index !== fault && text[match.index - 1] !== '\n') continue
     const [lead] = match
     edits.push({ from: match.index, to: match.index + lead.length, insert: lead.replaceAll('\t', '  ') })
     if (edits.length >= 10_000) break

@@ -1,5 +1,4 @@
 import { isMapping, type KubeObject } from '../kube/index.ts'
-import type { ManifestDocument } from './parse.ts'
 
 /** An object of a text and where it stands in it. */
 export interface ManifestObject {
@@ -12,24 +11,37 @@ export interface ManifestObject {
 /** Lists within Lists that are opened. */
 const deepestList = 8
 
-/** The objects of the documents, those in Lists (`kind: List`, `PodList` …) one by one. */
-export function expandLists(documents: readonly ManifestDocument[]): readonly ManifestObject[] {
-  return documents.flatMap(({ index, object }) => (object === null ? [] : [...objectsIn(object, index, [])]))
+/** The objects of the documents, those in Lists (`kind: List`, `PodList` …) one by one. Each has metadata. */
+export function expandLists(
+  documents: readonly { readonly index: number; readonly object: KubeObject | null }[],
+): readonly ManifestObject[] {
+  return documents.flatMap(({ index: document, object: whole }) =>
+    objectsIn(whole).flatMap(({ path, object }) =>
+      object === null ? [] : [{ document, path, object: { ...object, metadata: object.metadata ?? {} } }],
+    ),
+  )
 }
 
-function* objectsIn(
-  object: KubeObject,
-  document: number,
-  path: readonly (string | number)[],
-): Generator<ManifestObject> {
-  if (!object.kind.endsWith('List') || !Array.isArray(object.items) || path.length / 2 >= deepestList) {
-    yield { document, path, object }
-    return
-  }
-  for (const [index, item] of (object.items as readonly unknown[]).entries())
-    if (isObject(item)) yield* objectsIn(item, document, [...path, 'items', index])
+/** The object itself, or the items of a List; null for an item that is no object. */
+export function objectsIn(
+  object: KubeObject | null,
+  path: ManifestObject['path'] = [],
+): readonly { readonly path: ManifestObject['path']; readonly object: KubeObject | null }[] {
+  if (!object?.kind.endsWith('List') || !Array.isArray(object.items) || path.length / 2 >= deepestList)
+    return [{ path, object }]
+  // Items of a PodList, as a server answers it, do not name their kind.
+  const type = { apiVersion: object.apiVersion, kind: object.kind.slice(0, -'List'.length) }
+  return object.items.flatMap((item: unknown, index) =>
+    objectsIn(objectOf(isMapping(item) && item.kind === undefined ? { ...type, ...item } : item), [
+      ...path,
+      'items',
+      index,
+    ]),
+  )
 }
 
-function isObject(value: unknown): value is KubeObject {
-  return isMapping(value) && typeof value.apiVersion === 'string' && typeof value.kind === 'string'
+export function objectOf(value: unknown): KubeObject | null {
+  const isNamed =
+    isMapping(value) && [value.apiVersion, value.kind].every(name => typeof name === 'string' && name !== '')
+  return isNamed ? (value as KubeObject) : null
 }

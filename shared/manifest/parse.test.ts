@@ -1,5 +1,13 @@
 import { expect, it } from 'vitest'
-import { decodeText, encodeText, expandLists, type ManifestProblem, parseManifest } from './index.ts'
+import { printYaml } from '../diff/index.ts'
+import {
+  applyEdits,
+  decodeText,
+  encodeText,
+  expandLists,
+  type ManifestProblem,
+  parseManifest,
+} from './index.ts'
 
 /** Field 9 of the reports: as PowerShell, Windows editors and old tools write it. */
 const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n'
@@ -95,6 +103,10 @@ it.each([
   ['a: x\rb: y', 'error', 1, 5, /carriage return/],
   ['a: \u0001', 'error', 1, 4, /control character/],
   ['%YAML 1.2\n---\na: 1', 'error', 1, 1, /YAML 1.1/],
+  ['a: 1\r\n...\r\n# c\r\nb: 2', 'warning', 4, 1, /passed over/],
+  ['a: "on {{ $labels.pod }}"\nb: c: d', 'error', 2, 4, /holds a colon/],
+  ['metadata: {namespace: no}', 'error', 1, 23, /namespace has to be a text/],
+  ['{apiVersion: v1, kind: List, items: [{a: 1}]}', 'error', 1, 1, /items\[0\] is no object/],
   ['- a', 'error', 1, 1, /This document is a list/],
   ['a: 1\n...\nb: 2', 'warning', 3, 1, /passed over/],
 ] as const)('%j: %s in line %i, column %i', (text, severity, line, column, message) => {
@@ -180,4 +192,24 @@ it.each([
 it('what is typed twice a line apart is told once for each, and never without bound', () => {
   const text = Array.from({ length: 5000 }, (_, at) => `k${at}: yes`).join('\n')
   expect(parseManifest(text).problems.length).toBeLessThan(500)
+})
+
+it('items of a list of one kind are of that kind, and every object has metadata', () => {
+  const { documents } = parseManifest('{apiVersion: v1, kind: PodList, items: [{}]}')
+  expect(expandLists(documents).map(({ object }) => object)).toEqual([
+    { apiVersion: 'v1', kind: 'Pod', metadata: {} },
+  ])
+})
+
+it('a text that is printed is read as that text, however much it looks like a number', () => {
+  const letters = ['', ...'01_-+.ex']
+  const pairs = letters.flatMap(one => letters.map(other => one + other))
+  const texts = ['7'.repeat(64), ...new Set(pairs.flatMap(one => pairs.map(other => one + other)))]
+  expect(parseManifest(printYaml({ texts })).documents[0]?.value).toEqual({ texts })
+})
+
+it('replacing the tabs that indent leaves those that are text', () => {
+  const text = 'make: |\n  all:\n  \techo\nb:\n\tc: 1\n\td: 2\n'
+  const edits = parseManifest(text).problems[0]?.fix?.edits ?? []
+  expect(applyEdits(text, edits)).toBe('make: |\n  all:\n  \techo\nb:\n  c: 1\n  d: 2\n')
 })

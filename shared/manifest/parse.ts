@@ -1,10 +1,11 @@
 import { Composer, type Document, Parser } from 'yaml'
-import { isMapping, type KubeObject } from '../kube/index.ts'
+import { formatPath, isMapping, type KubeObject } from '../kube/index.ts'
 import { TreeBuilder } from './build.ts'
 import { checkObject, checkTree } from './checks.ts'
 import { tellFault } from './faults.ts'
 import { longestText, tooDeep } from './limits.ts'
 import { LineIndex } from './lines.ts'
+import { objectOf, objectsIn } from './lists.ts'
 import { type ManifestProblem, ProblemList } from './problems.ts'
 import type { TreeDocument, TreeNode } from './tree.ts'
 import { ValueReader } from './values.ts'
@@ -92,8 +93,7 @@ function partsOf(text: string, problems: ProblemList): readonly Part[] {
     const starts = composed.map(({ range }) => range[0])
     return composed.map((document, index) => {
       const from = starts[index] ?? 0
-      const isAfterEnd =
-        index > 0 && text.slice(from - 4, from).startsWith('...') && !text.startsWith('---', from)
+      const isAfterEnd = index > 0 && document.directives.docStart !== true
       return { from: index === 0 ? 0 : from, to: starts[index + 1] ?? text.length, document, isAfterEnd }
     })
   } catch (error) {
@@ -136,7 +136,13 @@ function readDocument(
     return { tree, document: { index, from, to, object: null, value: undefined, isEmpty: true } }
   }
   const value = readValue(root, text, lines, problems)
-  return { tree, document: { index, from, to, object: objectOf(value), value, isEmpty: value === null } }
+  const object = objectOf(value)
+  for (const { path } of object === null ? [] : objectsIn(object).filter(each => each.object === null))
+    problems.add('error', `The item ${formatPath(path)} is no object: it needs apiVersion and kind.`, {
+      from: root.from,
+      to: root.from + 1,
+    })
+  return { tree, document: { index, from, to, object, value, isEmpty: value === null } }
 }
 
 const afterEnd =
@@ -163,14 +169,6 @@ function readValue(root: TreeNode, text: string, lines: LineIndex, problems: Pro
     })
   }
   return withEmptyTexts(new ValueReader().read(root, problems))
-}
-
-function objectOf(value: unknown): KubeObject | null {
-  if (!isMapping(value)) return null
-  const { apiVersion, kind } = value
-  const isObject =
-    typeof apiVersion === 'string' && apiVersion !== '' && typeof kind === 'string' && kind !== ''
-  return isObject ? (value as KubeObject) : null
 }
 
 /**
@@ -215,6 +213,12 @@ function checkCharacters(text: string, problems: ProblemList): void {
         to: at + 1,
       },
     )
+  const broken = text.isWellFormed() ? -1 : text.search(/\p{Surrogate}/u)
+  if (broken >= 0)
+    problems.add('error', 'What stands here is neither UTF-8 nor UTF-16. Save the file as UTF-8.', {
+      from: broken,
+      to: broken + 1,
+    })
   const version = /^%YAML +(?!1\.1)\S+/m.exec(text)
   if (version !== null)
     problems.add('error', 'The API server reads YAML 1.1 and refuses other versions. Leave this line out.', {

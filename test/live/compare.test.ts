@@ -13,6 +13,7 @@ let context: string
 let folder: string
 
 const overlooked = { serverFields: true, defaults: true, paths: [] }
+const rules = { ...overlooked, paths: { configmaps: ['metadata.labels.noise'] } }
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const secrets = { group: '', version: 'v1', resource: 'secrets' }
 
@@ -25,7 +26,8 @@ beforeAll(async () => {
   ;({ cluster, product } = await startBoth())
   await cluster.apply('apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n')
   for (const name of ['same', 'changed']) await cluster.apply(manifest(name, '1'))
-  await cluster.apply([secret('one', 'aaaa'), secret('two', 'bbbb')].join('---\n'))
+  await cluster.apply(secret('one', 'aaaa'))
+  await cluster.kubectl(['apply', '-f', '-'], { input: manifest('by-kubectl', '1') })
   context = (await product.ready()).id
   folder = await mkdtemp(join(tmpdir(), 'compare-'))
 })
@@ -63,11 +65,21 @@ it('a kind is equal to itself, and what only one context has is told', async () 
   expect(found.counts.onlyBefore).toBeGreaterThan(0)
 })
 
-it('Secrets are compared by key, and no value is told', async () => {
-  const of = (name: string) => ({ context, ref: { resource: secrets, namespace: 'shop', name } })
-  expect(await product.client.call('compare.secrets', { before: of('one'), after: of('two') })).toEqual([
-    'other',
-  ])
+it('a Secret of a text is masked as that of a cluster: equal values are equal, and none is told', async () => {
+  const view = product.client.open('objects.watch', {
+    context,
+    ref: { resource: secrets, namespace: 'shop', name: 'one' },
+  })
+  const { object } = await view.until(state => state.object !== null)
+  view.close()
+  const masked = async (other: string) =>
+    (
+      await product.client.call('compare.maskSecret', {
+        secret: { data: { same: 'MQ==' }, stringData: { other } },
+      })
+    ).data
+  expect(await masked('aaaa')).toEqual(object?.data)
+  expect(await masked('bbbb')).not.toEqual(object?.data)
 })
 
 it('a folder of manifests is held against the cluster by its own dry run, and nothing is written', async () => {
@@ -79,21 +91,28 @@ it('a folder of manifests is held against the cluster by its own dry run, and no
   )
   await writeFile(join(folder, 'deep/c.json'), '{"apiVersion":"v1","kind":"Unheard","metadata":{"name":"x"}}')
   await writeFile(join(folder, 'deep/d.yaml'), secret('one', 'cccc'))
+  await writeFile(join(folder, 'broken.yaml'), 'kind: A\nopen: "quote')
+  await writeFile(
+    join(folder, 'c.yaml'),
+    `%YAML 1.1\n---\n${manifest('by-kubectl, labels: {noise: x}', '1')}`,
+  )
   await writeFile(join(folder, 'README.md'), 'no manifest')
-  const drift = product.client.open('compare.drift', { context, path: folder, namespace: '', overlooked })
+  const drift = product.client.open('compare.drift', { context, path: folder, namespace: '', rules })
   const told = await drift.until(({ phase }) => phase === 'done' || phase === 'failed')
   expect(told.error).toBeUndefined()
   const rows = told.rows.map(({ file, line, state, fields }) => ({ file, line, state, fields }))
-  expect(rows).toHaveLength(5)
+  expect(rows).toHaveLength(7)
   for (const row of [
     { file: 'a.yaml', line: 1, state: 'same', fields: [] },
     { file: 'a.yaml', line: 6, state: 'different', fields: ['data.key'] },
+    { file: 'broken.yaml', line: 2, state: 'unread', fields: [] },
+    { file: 'c.yaml', line: 3, state: 'same', fields: [] },
     { file: 'deep/b.yml', line: 1, state: 'missing', fields: [] },
     { file: 'deep/c.json', line: 1, state: 'refused', fields: [] },
     { file: 'deep/d.yaml', line: 1, state: 'different', fields: ['data.other'] },
   ])
     expect(rows).toContainEqual(row)
-  figure('compare.drift', `${rows.length}/5`, 'documents', 'all')
+  figure('compare.drift', `${rows.length}/7`, 'documents', 'all')
 
   const { id } = told
   const { text: csv } = await product.client.call('compare.exportDrift', { id, format: 'csv' })
@@ -101,6 +120,8 @@ it('a folder of manifests is held against the cluster by its own dry run, and no
   const { text: patch } = await product.client.call('compare.exportDrift', { id, format: 'patch' })
   expect(patch).toMatch(/^-.*key: "?1"?$/m)
   expect(patch).toMatch(/^\+.*key: "?2"?$/m)
+  expect(patch).toMatch(/^@@ -0,0 /m)
+  expect(patch).toMatch(/^# broken.yaml:2:\d+: /m)
   expect(patch + csv).not.toContain(Buffer.from('cccc').toString('base64'))
   drift.close()
   await expect(product.client.call('compare.exportDrift', { id, format: 'csv' })).rejects.toMatchObject({
@@ -112,9 +133,19 @@ it('a folder of manifests is held against the cluster by its own dry run, and no
 
 it('a path that is not there says so', async () => {
   const drift = product.client.open('compare.drift', {
-    ...{ context, path: join(folder, 'nowhere'), namespace: '', overlooked },
+    ...{ context, path: join(folder, 'nowhere'), namespace: '', rules },
   })
   const told = await drift.until(({ phase }) => phase === 'failed')
   expect(told.error).toMatchObject({ kind: 'badConfig', reason: 'ENOENT' })
+  drift.close()
+})
+
+it('the last of many large objects is compared as the first is', async () => {
+  const path = join(folder, 'large.yaml')
+  const large = Array.from({ length: 60 }, (_, at) => manifest(`large-${at}`, 'x'.repeat(70_000)))
+  await writeFile(path, [...large, manifest('changed', '2')].join('---\n'))
+  const drift = product.client.open('compare.drift', { context, path, namespace: '', rules })
+  const { counts } = await drift.until(({ phase }) => phase === 'done' || phase === 'failed')
+  expect(counts).toMatchObject({ missing: 60, different: 1 })
   drift.close()
 })

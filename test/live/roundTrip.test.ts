@@ -2,27 +2,26 @@
  * Every manifest of the corpus, opened, one line changed, saved: the text differs in that line alone, and
  * its dry run is what kubectl gets for the same file.
  */
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { Agent, request } from 'node:https'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { isMapping, type KubeObject, type ResourceInfo } from '../../shared/kube/index.ts'
+import { readManifests } from '../../main/writes/index.ts'
+import type { PlanStep } from '../../shared/ipc/index.ts'
+import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 import {
   applyEdits,
   decodeText,
   editsFor,
   encodeText,
-  expandLists,
   parseManifest,
   rangeOf,
 } from '../../shared/manifest/index.ts'
-import { pathOf, placeOf } from '../admission/address.ts'
-import { corpusFolder } from '../admission/corpus.ts'
-import { ApiServer } from '../admission/server.ts'
+import { corpusFolder, corpusObjects } from '../admission/corpus.ts'
 import { inParallel } from '../admission/writing.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { figure } from './figures.ts'
+import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
 
 const isThere = existsSync(corpusFolder)
 if (!isThere) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (set GATEHOUSE_SHARED)`)
@@ -31,35 +30,35 @@ if (!isThere) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (
 const seed = Number(process.env.GATEHOUSE_SOAK_SEED ?? 7)
 
 let cluster: Cluster
-let server: ApiServer
-let agent: Agent
-let offered: readonly ResourceInfo[]
+let app: WritingEngine
+const counts = { objects: 0, refusedFiles: 0 }
 let folder: string
 
 beforeAll(async () => {
   if (!isThere) return
   cluster = await startCluster()
-  server = new ApiServer(cluster)
-  agent = new Agent({ keepAlive: true, maxSockets: 4, ca: cluster.caPem })
-  offered = await server.resources()
+  app = await startWriting(cluster.kubeconfig)
   folder = mkdtempSync(join(tmpdir(), 'round-trip-'))
 })
 afterAll(async () => {
   if (folder !== undefined) rmSync(folder, { recursive: true, force: true })
-  agent?.destroy()
-  server?.close()
+  await app?.stop()
   await cluster?.stop()
 })
 
 describe.skipIf(!isThere)('manifests of public projects', () => {
   it('are saved with one line changed, and dry runs of them are those of kubectl', async () => {
     const files = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' })
-      .filter(file => /\.(?:yaml|invalid)$/.test(file))
+      .filter(file => !file.endsWith('.md') && statSync(join(corpusFolder, file)).isFile())
       .sort()
     const outcomes = await inParallel(files, 3, async (file, at = files.indexOf(file)) => roundTrip(file, at))
     const wrong = outcomes.filter(outcome => outcome !== '')
     figure('roundtrip.files', `${files.length - wrong.length}/${files.length}`, 'files', 'all')
+    console.log(
+      `${counts.objects} objects; ${counts.refusedFiles} files are refused by both in the same words`,
+    )
     expect(wrong).toEqual([])
+    expect(counts.objects).toBe(corpusObjects().length)
   }, 240_000)
 })
 
@@ -72,9 +71,10 @@ async function roundTrip(file: string, number: number): Promise<string> {
     return `${file}: ${changed} lines differ`
   const path = join(folder, `${number}.yaml`)
   writeFileSync(path, encodeText(saved, encoding))
-  const [ours, theirs] = await Promise.all([dryRuns(saved), kubectl(path)])
-  const objects = ours.flatMap(({ object }) => object ?? [])
-  const faults = ours.flatMap(({ faults: told }) => told ?? [])
+  writeFileSync(`${path}.kubectl`, encodeText(withoutManagedFields(saved), encoding))
+  const [{ objects, faults, count }, theirs] = await Promise.all([dryRuns(path), kubectl(`${path}.kubectl`)])
+  counts.objects += count
+  if (faults.length > 0) counts.refusedFiles++
   // Where one object is refused kubectl prints none.
   if (
     faults.length === 0 &&
@@ -84,6 +84,14 @@ async function roundTrip(file: string, number: number): Promise<string> {
   const isSame =
     faults.length === 0 ? theirs.failure === '' : faults.every(fault => theirs.failure.includes(fault))
   return isSame ? '' : `${file}: the errors differ\n ours ${faults.join('; ')}\n kubectl ${theirs.failure}`
+}
+
+/** Gatehouse never sends them; kubectl would, and be refused for that alone. */
+function withoutManagedFields(text: string): string {
+  const object = parseManifest(text).documents[0]?.object
+  if (object?.metadata?.managedFields === undefined) return text
+  const { managedFields: _owners, ...metadata } = object.metadata
+  return applyEdits(text, editsFor(text, 0, { ...object, metadata }))
 }
 
 /** One single value of the first document, on one line, is another one. */
@@ -132,70 +140,26 @@ function linesThatDiffer(before: string, after: string): number {
   return lines.length === old.length ? lines.filter((line, at) => line !== old[at]).length : -1
 }
 
-interface DryRun {
-  readonly object?: KubeObject
-  /** Parts of what kubectl says too. */
-  readonly faults?: readonly string[]
-}
-
-async function dryRuns(text: string): Promise<readonly DryRun[]> {
-  const { documents, problems } = parseManifest(text)
-  if (
-    problems.some(({ severity }) => severity === 'error') &&
-    documents.every(({ object }) => object === null)
+/** The file as the product reads and plans it; `faults` are parts of what kubectl says too. */
+async function dryRuns(path: string) {
+  const { steps, faults } = await app.engine.writes.planFiles(
+    await readManifests([path], {}),
+    { context: app.context, namespace: '', method: apply(), fieldValidation: 'Strict' },
+    new AbortController().signal,
   )
-    return [{ faults: ['error'] }]
-  const results: DryRun[] = []
-  for (const { object } of expandLists(documents)) results.push(await dryRun(object))
-  return results
-}
-
-/** The request of a server-side apply, to the byte as the product makes it. */
-async function dryRun(object: KubeObject): Promise<DryRun> {
-  const isNamed = isMapping(object.metadata) && typeof object.metadata.name === 'string'
-  const found = placeOf(isNamed ? object : { ...object, metadata: { name: '' } }, offered)
-  if (found === null)
-    return { faults: [`no matches for kind "${object.kind}" in version "${object.apiVersion}"`] }
-  if (!isNamed) return { faults: ['resource name may not be empty'] }
-  const isNamespaced = offered.some(
-    each => each.namespaced && each.group === found.group && each.resource === found.resource,
-  )
-  const place = { ...found, namespace: isNamespaced ? (found.namespace ?? 'default') : undefined }
-  const { namespace, ...rest } = place
-  const query = 'fieldManager=gatehouse&fieldValidation=Strict&dryRun=All'
-  const path = pathOf(namespace === undefined ? rest : { ...rest, namespace })
-  const answer = await patch(`${cluster.server}${path}?${query}`, JSON.stringify(object))
-  const body: unknown = JSON.parse(answer.text)
-  return answer.status < 300 ? { object: body as KubeObject } : { faults: faultsOf(body as StatusAnswer) }
-}
-
-interface StatusAnswer {
-  readonly message: string
-  readonly details?: { readonly causes?: readonly { readonly field?: string; readonly message: string }[] }
-}
-
-/** kubectl prints the causes one by one where there are any. */
-function faultsOf({ message, details }: StatusAnswer): readonly string[] {
-  const causes = details?.causes ?? []
-  return causes.length === 0 ? [oneLine(message)] : causes.map(cause => oneLine(cause.message))
-}
-
-function patch(url: string, body: string): Promise<{ readonly status: number; readonly text: string }> {
-  const headers = {
-    authorization: 'Bearer admin-token',
-    accept: 'application/json',
-    'content-type': 'application/apply-patch+yaml',
+  return {
+    objects: steps.toSorted((one, other) => one.line - other.line).flatMap(({ result }) => result ?? []),
+    faults: [...faults.map(() => 'error parsing'), ...steps.flatMap(faultsOf)],
+    count: steps.length,
   }
-  return new Promise((resolve, reject) => {
-    const sent = request(url, { method: 'PATCH', agent, headers }, response => {
-      const parts: Buffer[] = []
-      response.on('data', (part: Buffer) => parts.push(part))
-      response.once('error', reject).once('end', () => {
-        resolve({ status: response.statusCode ?? 0, text: Buffer.concat(parts).toString('utf8') })
-      })
-    })
-    sent.once('error', reject).end(body)
-  })
+}
+
+function faultsOf({ problem, kind }: PlanStep): readonly string[] {
+  if (problem === undefined) return []
+  if (problem.reason === 'NoName') return ['resource name may not be empty']
+  if (problem.reason === 'KindNotServed') return [`no matches for kind "${kind}"`]
+  // kubectl prints the causes one by one where there are any.
+  return (problem.causes ?? [problem.message]).map(oneLine)
 }
 
 interface KubectlRun {

@@ -18,7 +18,7 @@ afterAll(async () => {
   await rm(home, { recursive: true, force: true })
 })
 
-async function gatehouse(args: readonly string[], input = '') {
+async function gatehouse(args: readonly string[], input: string | Buffer = '') {
   const child = spawn(
     process.execPath,
     [
@@ -55,7 +55,7 @@ it('diff tells what would change and by its exit code whether, apply asks the se
   expect(fresh.stdout).toMatch(
     /^--- ConfigMap default\/one \(live\)\n\+\+\+ ConfigMap default\/one \(applied\)\n@@ -0,0/,
   )
-  expect(fresh.stdout).not.toContain('two')
+  expect(fresh.stdout).not.toMatch(/two|uid:/)
   const asked = await gatehouse(['apply', '-f', folder, '-R', '--dry-run=server'])
   expect(asked).toMatchObject({ code: 0, stdout: expect.stringContaining('created (server dry run)') })
   expect((await gatehouse(['diff', '-f', folder])).code).toBe(1)
@@ -65,11 +65,17 @@ it('diff tells what would change and by its exit code whether, apply asks the se
   expect(written).toMatchObject({ code: 0, stderr: '' })
   expect(written.stdout).toContain('apply ConfigMap default/two: done')
   expect(await gatehouse(['diff', '-f', folder, '-R'])).toMatchObject({ code: 0, stdout: '' })
-  const changed = await gatehouse(['diff', '-f', '-'], configMap('one', '2'))
+  const changed = await gatehouse(['diff', '-f', '-'], Buffer.from(configMap('one', '2'), 'utf16le'))
   expect(changed.code).toBe(1)
   expect(changed.stdout).toMatch(/^- {2}a: "1"\n\+ {2}a: "2"$/m)
   const refused = await gatehouse(['diff', '-f', '-'], configMap('one', '2').replace('"2"', '{ b: 1 }'))
   expect(refused.code).toBe(2)
-  expect(refused.stderr).toMatch(/error: apply ConfigMap default\/one/)
+  expect(refused.stderr).toMatch(/error: standard input:\d+:\d+: apply ConfigMap default\/one/)
+  await writeFile(join(folder, 'broken.yaml'), 'a: 1\nb: c: d')
+  expect(await gatehouse(['apply', '-f', folder, '--yes'])).toMatchObject({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringContaining('broken.yaml:2:4: '),
+  })
   expect((await gatehouse(['diff', '-f', join(home, 'nowhere.yaml')])).code).toBe(2)
 })

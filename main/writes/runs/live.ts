@@ -130,11 +130,21 @@ export class LiveRun {
     if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The run was cancelled.' })
     this.#set(index, { phase: 'sending' })
     try {
-      const { answer, warnings, outcome, entry } = await this.#sources.send(planned, override, signal)
+      const {
+        answer,
+        warnings,
+        outcome,
+        entry,
+        receipt = '',
+      } = await this.#sources.send(planned, override, signal)
       const isKept = planned.request.keepsAnswer === true && JSON.stringify(answer).length <= mostAnswer
       if (isKept) this.#answers.set(index, answer)
       const note =
-        outcome === undefined ? '' : `The connection was lost before the answer came. ${outcome.text}`
+        outcome === undefined
+          ? isKept
+            ? receipt
+            : ''
+          : `The connection was lost before the answer came. ${outcome.text}`
       this.#set(
         index,
         { phase: 'done', ...(note === '' ? {} : { note }) },

@@ -13,6 +13,8 @@ export interface Sent {
   readonly warnings: readonly string[]
   /** What was read where the answer was lost; absent where it came. */
   readonly outcome?: Outcome
+  /** Status, time and audit id of the answer, in words. */
+  readonly receipt?: string
   /** As it was right before. */
   readonly before: KubeObject | null
 }
@@ -87,6 +89,7 @@ async function send(
     ...(body === undefined ? {} : { body }),
   }
   try {
+    const began = clock.elapsed()
     const answer = await api.session.request({
       ...write,
       accept: request.accept ?? 'application/json',
@@ -94,7 +97,8 @@ async function send(
       consent: consentTo(write, title),
       whenThrottled: 'fail',
     })
-    return { answer: parsed(await answer.text()), warnings: answer.warnings, before }
+    const receipt = `Status ${answer.status} after ${Math.round(clock.elapsed() - began)} ms, audit id ${answer.headers['audit-id'] ?? 'none'}`
+    return { answer: parsed(await answer.text()), warnings: answer.warnings, before, receipt }
   } catch (error) {
     if (!isAppError(error) || !mayBeDone(error.body)) throw error
     const outcome = await findOut(api, request, before, result, clock, signal)

@@ -1,38 +1,84 @@
 import { basename } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { AppError } from '../../../shared/errors/index.ts'
-import type { WritesSources } from '../types.ts'
+import type { Plan, PlanStep } from '../../../shared/ipc/index.ts'
+import { visibleText } from '../../../shared/kube/index.ts'
+import type { Work } from '../work/index.ts'
+import { type FilePlace, type FilesPlan, faultText } from './filePlan.ts'
+import type { ManifestFile } from './folders.ts'
 
-/** Characters of a text that can be edited, as `writes.saveDraft` takes them. */
-const mostCharacters = 16_000_000
+/** What files would do together: what one defines is there for the others. */
+export async function planFiles(
+  files: readonly ManifestFile[],
+  work: Work,
+  planOf: (
+    text: string,
+  ) => Promise<{ readonly plan: Plan; readonly steps: readonly { readonly step: PlanStep }[] }>,
+): Promise<FilesPlan> {
+  const read = await readEach(files, work)
+  const faults = read.flatMap(each => each.faults)
+  const sound = read.filter(each => each.faults.length === 0 && each.hasObjects)
+  if (sound.length === 0) return { plan: null, steps: [], faults }
+  const { text, placeOf } = joined(sound)
+  const { plan, steps } = await planOf(text)
+  // What only settles who manages an object goes before the step that says what changes.
+  const told = steps.filter(({ step }) => step.title.startsWith('apply ') || step.problem !== undefined)
+  return { plan, faults, steps: told.map(({ step }) => ({ ...step, ...placeOf(step.at) })) }
+}
 
-/** All files as one text, so that what one defines is there for the others. @throws AppError */
-export async function joinedText(
-  paths: readonly string[],
-  { readManifests }: Pick<WritesSources, 'readManifests'>,
-  signal: AbortSignal,
-): Promise<string> {
-  const texts: string[] = []
-  for (const path of paths) for (const { text } of await readManifests(path, signal)) texts.push(text)
-  const whole = texts.map(text => (text.endsWith('\n') || text === '' ? text : `${text}\n`)).join('---\n')
-  if (whole.includes('\u0000'))
-    throw new AppError({
-      kind: 'invalid',
-      reason: 'NoText',
-      message: 'This is an archive or another binary file, which can only be opened as a dump.',
+/** Files as one text to edit. One alone is as it is; of several none may reach into the next. @throws AppError */
+export async function joinedText(files: readonly ManifestFile[], work: Work): Promise<string> {
+  const refusal = (reason: string, message: string) => new AppError({ kind: 'invalid', reason, message })
+  if (files.some(({ text }) => text.includes('\u0000')))
+    throw refusal('NoText', 'This is an archive or another binary file, which can only be opened as a dump.')
+  const [first] = files
+  if (files.length === 1 && first !== undefined && first.unread === undefined) return first.text
+  const [fault] = (await readEach(files, work)).flatMap(({ faults, isBroken }) => (isBroken ? faults : []))
+  if (fault !== undefined) throw refusal('UnreadableText', faultText(fault))
+  return joined(files).text
+}
+
+/** Each by itself: a quote that one leaves open would swallow the next. */
+async function readEach(files: readonly ManifestFile[], work: Work) {
+  const read = []
+  for (const { file, text, unread } of files) {
+    const { problems, objects, values } = await work.run({ type: 'read', text })
+    const errors =
+      unread === undefined
+        ? problems.filter(({ severity }) => severity === 'error')
+        : [{ line: 1, column: 1, message: unread }]
+    const faults = errors.map(({ line, column, message }) => ({ file, line, column, message }))
+    read.push({
+      file,
+      text,
+      faults,
+      hasObjects: objects.length > 0,
+      isBroken: unread !== undefined || values.includes(undefined),
     })
-  if (whole.length > mostCharacters)
-    throw new AppError({
-      kind: 'invalid',
-      reason: 'TooLarge',
-      message: 'The files hold more than 16 million characters. Open fewer of them together.',
-    })
-  if (whole.trim() === '')
-    throw new AppError({
-      kind: 'invalid',
-      reason: 'NoManifests',
-      message: 'There is no .yaml, .yml or .json file with anything in it.',
-    })
-  return whole
+    // Small files are read in this thread, and there may be thousands.
+    await setImmediate()
+  }
+  return read
+}
+
+/** One stream in which a line with its name goes before each file, and the way back from a place in it. */
+function joined(files: readonly ManifestFile[]) {
+  let whole = ''
+  let lines = 0
+  const starts = files.map(({ file, text }) => {
+    // Directives may only follow the end of a document.
+    const mark = whole === '' ? '' : /^%(?:YAML|TAG) /m.test(text.split(/^---/m, 1).join()) ? '... ' : '--- '
+    const part = `${mark}# ${visibleText(file).replace(/\s/g, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`
+    const before = lines + 1
+    whole += part
+    lines += part.split('\n').length - 1
+    return { file, before }
+  })
+  const placeOf = ({ line, column } = { line: 1, column: 1 }): FilePlace => {
+    const { file = '', before = 0 } = starts.findLast(start => start.before < line) ?? {}
+    return { file, line: line - before, column }
+  }
+  return { text: whole, placeOf }
 }
 
 export function titleOfFiles(paths: readonly string[]): string {

@@ -82,6 +82,17 @@ test('a text is compared with an object, and what is no object says where it is 
   await expect(active(page).getByText(/^Line 3/)).toBeVisible()
   await write(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: shop}\n')
   await expect(differences(page)).toContainText('replicas')
+  await write(
+    page,
+    '{apiVersion: v1, kind: Pod}\n---\n{apiVersion: apps/v1, kind: Deployment, spec: {replicas: 9007199254740993}}',
+  )
+  await after.getByRole('button', { name: /Object/ }).press('Enter')
+  await page.getByRole('option', { name: 'Deployment' }).press('Enter')
+  await active(page)
+    .getByRole('button', { name: /side by side/ })
+    .press('Enter')
+  await page.getByRole('option', { name: 'by path' }).press('Enter')
+  await expect(active(page).getByRole('row', { name: /spec.replicas/ })).toContainText('9007199254740993')
 })
 
 test('a folder of manifests is held against the cluster, and the differences are saved', async ({

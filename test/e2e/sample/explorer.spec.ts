@@ -33,10 +33,10 @@ test('an operation is found by keyboard, filled in, sent, and its answer read', 
   await panel.getByRole('textbox', { name: 'limit' }).fill('many')
   await expect(panel.getByRole('alert')).toHaveText('limit is a whole number.')
   await panel.getByRole('textbox', { name: 'limit' }).fill('2')
-  await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('get configmaps -o json -n shop')
+  await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('shop/configmaps?limit=2')
   await expect(panel.getByRole('region', { name: 'curl' })).toContainText('"$SERVER"')
   await expectAccessible(page)
-  await panel.getByRole('button', { name: 'Send' }).click()
+  await page.keyboard.press('Control+Enter')
   const answer = panel.getByRole('region', { name: 'Answer', exact: true })
   await expect(answer).toContainText('200', patient)
   await expect(answer.getByRole('region', { name: 'Body of the answer' })).toContainText(
@@ -96,6 +96,7 @@ test('a watch is shown as it comes, paused and stopped', async ({ page, open }) 
   await stream.getByRole('button', { name: /^Go on/ }).click()
   await panel.getByRole('button', { name: 'Stop' }).click()
   await expect(panel.getByRole('button', { name: 'Follow' })).toBeVisible()
+  await expect(stream).toContainText('200 ended')
 })
 
 test('values of Secrets are told by their sizes until they are asked for', async ({ page, open }) => {
@@ -121,10 +122,10 @@ test('what could change something is reviewed before it is sent', async ({ page,
   await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
   await panel.getByRole('button', { name: 'Begin with what is required' }).click()
   await expect(panel.getByRole('textbox', { name: 'Body' })).toContainText('kind: ConfigMap', patient)
-  await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('create --raw')
+  await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('create -f body.yaml -n shop')
   await expectAccessible(page)
   await panel.getByRole('button', { name: 'Review…' }).click()
-  await expect(panel).toContainText('Under review', patient)
+  await expect(panel).toContainText('Handed to the review', patient)
 })
 
 test('a kind is explained: its tree by keyboard, its fields by words, its versions compared', async ({

@@ -1,4 +1,4 @@
-import { alignSequences } from '../../shared/diff/index.ts'
+import { alignSequences } from './align.ts'
 
 /** Unchanged lines around each change. */
 const around = 3
