@@ -61,15 +61,13 @@ function forecastOf({ title, isUnchanged, isPreviewed, live, changes }: PlanStep
 /** What is typed to confirm; null: not confirmed. */
 async function confirmation({ typed, title }: Plan, isAgreed: boolean): Promise<string | null> {
   if (isAgreed) return typed?.text ?? ''
-  const reader = createInterface({ input: process.stdin, output: process.stderr })
-  try {
-    const wanted = typed?.text ?? 'yes'
-    // Ctrl+C and Ctrl+D reject: they are a no.
-    const answer = await reader.question(`${title}? Type ${wanted} to go on: `).catch(() => '')
-    return answer.trim() === wanted ? (typed?.text ?? '') : null
-  } finally {
-    reader.close()
-  }
+  const wanted = typed?.text ?? 'yes'
+  // The terminal edits the line itself: codes that move its cursor would be shown as marks (`guardTerminal`).
+  process.stderr.write(`${title}? Type ${wanted} to go on: `)
+  const lines = createInterface({ input: process.stdin })
+  const { value: answer = '' } = await lines[Symbol.asyncIterator]().next()
+  lines.close()
+  return answer.trim() === wanted ? (typed?.text ?? '') : null
 }
 
 /** Whether all was written. Each write is told as it is done: who interrupts knows how far it came. */

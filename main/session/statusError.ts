@@ -23,7 +23,7 @@ export function statusError(answer: FailedAnswer, context: string, purpose: stri
     context,
     resource: purpose,
     status: answer.status,
-    message: text(field(status, 'message')) || plainMessage(answer),
+    message: withoutEcho(text(field(status, 'message'))) || plainMessage(answer),
     ...(reason === '' ? {} : { reason }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(answer.headers['audit-id'] ? { auditId: answer.headers['audit-id'] } : {}),
@@ -31,6 +31,18 @@ export function statusError(answer: FailedAnswer, context: string, purpose: stri
     ...(retryAfterSeconds === null ? {} : { retryAfterSeconds }),
   }
   return new AppError(body)
+}
+
+/**
+ * A server that cannot decode a patched object quotes all of it, stored values included, and one that cannot type an
+ * apply quotes the value. The first buries the reason for any kind; of a Secret neither may be passed on.
+ */
+function withoutEcho(message: string): string {
+  const short = message.replace(
+    /(?:^ "" is invalid: )?patch: Invalid value: "(?:[^"\\]|\\.)*"/,
+    'patch: Invalid value',
+  )
+  return short.includes('/v1, Kind=Secret)') ? short.replace(/, got .*/s, '') : short
 }
 
 function kindOf(status: number): AppErrorKind {
@@ -72,7 +84,7 @@ function causesOf(details: unknown): readonly string[] {
   if (!Array.isArray(causes)) return []
   return causes
     .map(cause => [text(field(cause, 'field')), text(field(cause, 'message'))].filter(part => part !== ''))
-    .map(parts => parts.join(': '))
+    .map(parts => withoutEcho(parts.join(': ')))
     .filter(line => line !== '')
 }
 

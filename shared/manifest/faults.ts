@@ -12,6 +12,13 @@ const outOfStack = /call stack size/
 export function tellFault(text: string, lines: LineIndex, error: YAMLError, problems: ProblemList): void {
   const [from, end] = error.pos
   const to = Math.max(from, Math.min(end, lines.endOf(from)))
+  const quote = /^Missing closing (.)quote/.exec(error.message)?.[1]
+  if (quote !== undefined) {
+    // The reader notices it where it gives up, which may be pages later.
+    const opened = text.lastIndexOf(quote, from - 1)
+    problems.add('error', 'This quote is never closed.', { from: opened, to: opened + 1 })
+    return
+  }
   const tab = tabAt(text, lines, from)
   if (tab !== null) {
     problems.add('error', tabWords, { from: tab, to: tab + 1 }, spacesForTabs(text, tab))
@@ -49,6 +56,10 @@ function spacesForTabs(
 function wordsOf({ code, message }: YAMLError, text: string, line: string): string {
   if (template.test(line) || template.test(text.slice(0, 4000)))
     return 'This is a template, not YAML: render it first, with `helm template` for instance.'
+  if (line.includes('\u00a0')) return 'This line holds a no-break space (U+00A0), which is no space to YAML.'
+  if (line.startsWith('```')) return 'This is a fence of Markdown: leave its lines out.'
+  if (/flow-map-start at node end/.test(message))
+    return 'A second object begins here: put a line of --- between them.'
   if (outOfStack.test(message)) return tooDeep
   if (code === 'BAD_INDENT' && /must start at the same column/.test(message))
     return 'This line is indented otherwise than the fields beside it.'

@@ -107,6 +107,10 @@ it.each([
   ['a: "on {{ $labels.pod }}"\nb: c: d', 'error', 2, 4, /holds a colon/],
   ['metadata: {namespace: no}', 'error', 1, 23, /namespace has to be a text/],
   ['{apiVersion: v1, kind: List, items: [{a: 1}]}', 'error', 1, 1, /items\[0\] is no object/],
+  ['a:\n  b: "x\n    y\n    z', 'error', 2, 6, /quote is never closed/],
+  ['a:\u00a0b\nc: d', 'error', 1, 1, /no-break space/],
+  ['```yaml\na: b', 'error', 1, 1, /Markdown/],
+  ['{"a":1}\n{"a":2}', 'error', 2, 1, /second object/],
   ['- a', 'error', 1, 1, /This document is a list/],
   ['a: 1\n...\nb: 2', 'warning', 3, 1, /passed over/],
 ] as const)('%j: %s in line %i, column %i', (text, severity, line, column, message) => {

@@ -149,3 +149,22 @@ it('the last of many large objects is compared as the first is', async () => {
   expect(counts).toMatchObject({ missing: 60, different: 1 })
   drift.close()
 })
+
+it.each([
+  ['merge-patch+json', '{"type":1}', /cannot unmarshal number/],
+  ['json-patch+json', '[{"op":"add","path":"/data/b","value":"!"}]', /illegal base64/],
+  ['strategic-merge-patch+json', '{"type":1,"stringData":{"b":"hunter2"}}', /cannot convert/],
+  [
+    'apply-patch+yaml',
+    '{apiVersion: v1, kind: Secret, stringData: {b: [hunter2]}}',
+    /stringData.b: expected string/,
+  ],
+])('a refused %s of a Secret tells why, and no value', async (form, body, why) => {
+  const { error } = await product.client.call('explorer.call', {
+    ...{ context, body, accept: '', contentType: `application/${form}`, reveal: false },
+    operation: 'PATCH /api/v1/namespaces/{namespace}/secrets/{name}',
+    values: Object.entries({ namespace: 'shop', name: 'one', dryRun: 'All', fieldManager: 'test' }),
+  })
+  expect(error?.message).toMatch(why)
+  expect(JSON.stringify(error)).not.toMatch(/hunter2|YWFhYQ/)
+})
