@@ -17,13 +17,12 @@ import {
 import { counted } from '../../shared/words/index.ts'
 import { DiffView, UnifiedDiff, unifiedPatch } from '../diff/index.ts'
 import { copyText, useCall } from '../live/index.ts'
-import { LocalTable } from '../table/index.ts'
 import { Button, Menu, Select } from '../ui/index.ts'
+import { ChangeList } from './ChangeList.tsx'
 import styles from './Compare.module.css'
 import { changeRows } from './changeRows.ts'
 import { save } from './OverlookedBar.tsx'
 import { setPaths, useOverlooked, useRules } from './overlooked.ts'
-import { column } from './RowsAndDetail.tsx'
 
 export interface ComparisonProps {
   /** Context whose schema pairs the lists. */
@@ -45,7 +44,6 @@ const forms = [
 ]
 /** The form that was chosen last holds for the next comparison too. */
 const useForm = create(() => ({ form: 'sides' }))
-const columns = ['Path', 'Change', 'Before', 'After', 'Managed by'].map(name => column(name))
 
 /** Two objects side by side, in one column, or as the list of their differences. */
 export function Comparison({
@@ -105,14 +103,7 @@ export function Comparison({
         {children}
       </div>
       {listed.length > 0 ? (
-        <LocalTable
-          label="Changes by path"
-          context={context}
-          columns={columns}
-          rows={listed}
-          firstSort={{ column: 'Path', descending: false }}
-          onOpen={({ name }) => void copyText(name, 'the path')}
-        />
+        <ChangeList rows={listed} />
       ) : (
         <Diff
           key={`${beforeLabel} ${afterLabel}`}

@@ -142,7 +142,7 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
           <FilterField label="Filter the differences" value={filter} onChange={setFilter} />
         </div>
         <span className={styles.quiet}>
-          {`${counts.different} differ · ${counts.onlyBefore} only in ${names[0]} · ${counts.onlyAfter} only in ${names[1]} · ${counts.same} equal`}
+          {`${counts.different} different · ${counts.onlyBefore} only in ${names[0]} · ${counts.onlyAfter} only in ${names[1]} · ${counts.same} equal`}
         </span>
       </div>
       {total > rows.length && (
@@ -154,7 +154,6 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
         columns={columns}
         rows={rows}
         filter={filter}
-        sortedBy="Name"
         detail={chosen => {
           const shown = comparison.rows.find(row => keyOf(row) === chosen)
           if (shown === undefined)

@@ -138,7 +138,6 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
         columns={columns}
         rows={rows}
         filter={filter}
-        sortedBy="State"
         detail={chosen => {
           const shown = drift.rows.find(({ index }) => String(index) === chosen)
           return shown === undefined ? (

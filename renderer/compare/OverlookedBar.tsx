@@ -19,7 +19,7 @@ export function OverlookedBar({ kind }: { readonly kind: string }) {
         Hide defaults
       </Button>
       <Button onPress={() => setIsOpen(true)}>
-        {paths.length === 0 ? 'Leave out…' : `${paths.length} left out…`}
+        {paths.length === 0 ? 'Rules…' : `${paths.length} left out…`}
       </Button>
       {isOpen && <PathsDialog kind={kind} onClose={() => setIsOpen(false)} />}
     </div>

@@ -17,28 +17,26 @@ export interface RowsAndDetailProps {
   readonly columns: readonly Column[]
   readonly rows: readonly LocalRow[]
   readonly filter: string
-  /** Column by which the rows stand at first. */
-  readonly sortedBy: string
   /** What stands below for a row; null: none is chosen. */
   readonly detail: (key: string | null) => ReactNode
 }
 
 /** What differs as a table, and both sides of the chosen row below it. */
 export function RowsAndDetail(props: RowsAndDetailProps) {
-  const { label, context, columns, rows, filter, sortedBy, detail } = props
+  const { label, context, columns, rows, filter, detail } = props
   const [chosen, setChosen] = useState<string | null>(null)
   return (
     <SplitPane
       direction="rows"
       label="Size of the comparison"
-      share={45}
+      share={60}
       first={
         <LocalTable
           label={label}
           context={context}
           columns={columns}
           rows={filteredRows(rows, filter)}
-          firstSort={{ column: sortedBy, descending: false }}
+          firstSort={{ column: 'State', descending: false }}
           onOpen={row => setChosen(row.key)}
           onActive={row => setChosen(row?.key ?? null)}
         />

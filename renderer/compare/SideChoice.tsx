@@ -33,9 +33,8 @@ export function SideChoice(props: SideChoiceProps) {
   return (
     <fieldset className={styles.side} aria-label={label}>
       <div className={styles.choices}>
-        <span className={styles.sideLabel}>{label}</span>
         <Select
-          label="Is"
+          label={label}
           options={sources}
           value={side.text === null ? 'object' : 'text'}
           onChange={id => side.setText(id === 'text' ? '' : null)}

@@ -24,8 +24,8 @@ it('what others put into a webhook is told with its manager', () => {
     webhooks: [{ name: 'a', namespaceSelector: { a: 2 }, clientConfig: { caBundle: 'x' } }],
   }
   const changes = changesOf(compareObjects(wanted, live, { serverFields: true, defaults: true, paths: [] }))
-  expect(changeRows(changes, [wanted, live]).map(({ cells }) => cells)).toEqual([
-    ['webhooks[name=a].clientConfig', 'added', '', '{"caBundle":"x"}', 'injector'],
-    ['webhooks[name=a].namespaceSelector.a', 'changed', '1', '2', 'enforcer'],
+  expect(changeRows(changes, [wanted, live])).toEqual([
+    ['webhooks[name=a].clientConfig', 'absent', '{"caBundle":"x"}', 'injector'],
+    ['webhooks[name=a].namespaceSelector.a', '1', '2', 'enforcer'],
   ])
 })

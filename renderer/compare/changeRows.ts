@@ -1,27 +1,30 @@
 import type { Change } from '../../shared/diff/index.ts'
 import { type FieldPath, formatPath, type KubeObject, readOwnedFields } from '../../shared/kube/index.ts'
-import type { LocalRow } from '../table/index.ts'
 
-/** A row for each change: its path, what it is, both values, and who manages the field on either side. */
-export function changeRows(changes: readonly Change[], sides: readonly KubeObject[]): readonly LocalRow[] {
+/** A row for each change: its path, both values, and who manages the field on either side. */
+export function changeRows(
+  changes: readonly Change[],
+  sides: readonly KubeObject[],
+): readonly (readonly string[])[] {
   const owners = sides.flatMap(readOwnedFields).map(({ owner, paths }) => ({ ...owner, owns: owning(paths) }))
   return changes.map(change => {
     const { path, kind } = change
-    const name = formatPath(path)
     const values = [
       'before' in change ? change.before : undefined,
       'after' in change ? change.after : undefined,
     ]
-    const texts = values.map(value => (kind === 'moved' ? '' : (JSON.stringify(value)?.slice(0, 200) ?? '')))
+    const texts = kind === 'moved' ? ['', 'in another order'] : values.map(textOf)
     const managers = new Set(owners.filter(({ owns }) => owns(path)).map(({ manager }) => manager))
-    return {
-      key: name,
-      namespace: '',
-      name,
-      cells: [name, kind, ...texts, [...managers].join(', ')],
-      figures: {},
-    }
+    return [formatPath(path), ...texts, [...managers].join(', ')]
   })
+}
+
+/** Characters of a value; the YAML has all of it. */
+const longest = 80
+
+function textOf(value: unknown): string {
+  const text = JSON.stringify(value) ?? 'absent'
+  return text.length > longest ? `${text.slice(0, longest)}…` : text
 }
 
 /** Who has these paths owns something of all that is above them, and all inside those that end in a whole. */

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { assertNever } from '../../shared/errors/index.ts'
 import type { ApiAnswer, ApiOperation } from '../../shared/ipc/index.ts'
 import { bytesText } from '../../shared/words/index.ts'
@@ -19,14 +19,9 @@ export function Answer({
   readonly operation: ApiOperation
   readonly sending: Sending
 }) {
-  const place = useRef<HTMLDivElement>(null)
-  const { received } = sending
-  useEffect(() => {
-    if (received.type !== 'nothing' && received.type !== 'waiting')
-      place.current?.scrollIntoView({ block: 'start' })
-  }, [received.type])
   return (
-    <div ref={place} className={styles.answer}>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
+    <div className={styles.answer} tabIndex={0}>
       <Content operation={operation} sending={sending} />
     </div>
   )

@@ -1,6 +1,7 @@
 import { lazy, Suspense, useState } from 'react'
 import type { ApiOperation, ApiParameter } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
+import { counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
 import { announce, errorBody } from '../live/index.ts'
 import { Button, Section, Select } from '../ui/index.ts'
@@ -86,7 +87,7 @@ function Query({
   return (
     <Section
       title="Query"
-      aside={given === 0 ? `${parameters.length} parameters` : `${given} of ${parameters.length} given`}
+      aside={given === 0 ? counted(parameters.length, 'parameter') : `${given} of ${parameters.length} given`}
       actions={
         <Button look="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>
           {isOpen ? 'Hide' : 'Show'}
@@ -103,7 +104,7 @@ function Body({ context, operation, draft }: CallFormProps) {
   if (body === null) return null
   const begin = () => {
     engine.call('explorer.template', { context, operation: operation.id }).then(
-      text => draft.change({ body: text }),
+      text => draft.change({ body: text, contentType: 'application/yaml' }),
       (error: unknown) => announce(errorBody(error).message),
     )
   }

@@ -60,7 +60,7 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
         {operation.documentation !== '' && <p className={styles.text}>{operation.documentation}</p>}
         <CallForm context={context} operation={operation} draft={draft} />
       </div>
-      <Answer operation={operation} sending={sending} />
+      {(isWide || sending.received.type !== 'nothing') && <Answer operation={operation} sending={sending} />}
     </article>
   )
 }

@@ -2,7 +2,7 @@ import type { AppErrorBody } from '../../shared/errors/index.ts'
 import { assertNever } from '../../shared/errors/index.ts'
 import type { ApiOperation, RequestPreview } from '../../shared/ipc/index.ts'
 import { copyText } from '../live/index.ts'
-import { Button, Checkbox, Chip, CodeBlock, Icon, keyLabel, Section } from '../ui/index.ts'
+import { Button, Checkbox, Chip, CodeBlock, Icon, KeyHint, Section } from '../ui/index.ts'
 import styles from './Explorer.module.css'
 import { MethodMark } from './MethodMark.tsx'
 import type { Sending } from './useSending.ts'
@@ -33,13 +33,11 @@ export function RequestHead({ operation, preview, sending, onSend, reveal, onRev
           <Button onPress={sending.stop}>Stop</Button>
         ) : (
           <Button look="primary" isDisabled={onSend === null} onPress={() => onSend?.()}>
-            {sendText(route)}
+            {sendText(route)} <KeyHint keys="Mod ↵" />
           </Button>
         )}
       </div>
-      <p
-        className={styles.faint}
-      >{`${routeText(operation, route)} ${preview?.problems[0]?.message ?? `${sendText(route).replace('…', '')} from any field by ${keyLabel('Mod Enter')}.`}`}</p>
+      <p className={styles.faint}>{routeText(operation, route)}</p>
       {isSecret && (
         <Checkbox isChecked={reveal} onChange={onReveal}>
           Show values of Secrets in the answer
