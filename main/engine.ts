@@ -313,12 +313,21 @@ function changesOf(
     (error: unknown): void =>
       log.error(part, { error: String(error) })
   const contextName = (context: ContextId): string => kubeconfig.find(context)?.name ?? context
-  const writes = createWrites({
+  const writes: Writes = createWrites({
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, refuseUnlessTaken, contextName },
     namespaceOf: context => ownNamespace(kubeconfig, context),
     follow: objects.follow,
     readManifests: async (path, signal) => readAllManifests(atHome(path, home), signal),
     admissionOf: (api, asked, signal) => changedByAdmission(traces, api, asked, signal),
+    deletionOf: (context, refs, signal) => {
+      const operation = {
+        type: 'delete',
+        propagation: 'Background',
+        grace: -1,
+        preconditions: 'uid',
+      } as const
+      return operations.handlers['operations.plan']({ context, targets: [...refs], operation }, signal)
+    },
     onBug: onBug('writes'),
   })
   const operations = createOperations({ contexts, watches, clock, writes, onBug: onBug('operations') })

@@ -7,7 +7,6 @@ import { rebase, takeRebase } from './drafts/rebase.ts'
 import { endDraft, pendingOf, tellOutcomes } from './drafts/sent.ts'
 import { inverseOf, Journal } from './journal/index.ts'
 import { Plans } from './plan/plans.ts'
-import { schemasOf } from './plan/schemas.ts'
 import { Runs } from './runs/runs.ts'
 import { joinedText, titleOfFiles } from './text/files.ts'
 import { planText } from './text/plan.ts'
@@ -20,7 +19,7 @@ export function createWrites(sources: WritesSources): Writes {
   const plans = new Plans(sources, work)
   const journal = new Journal(sources.folder, sources.onBug)
   const draftsFolder = join(sources.folder, 'drafts')
-  const drafts = new Drafts(sources, work, draftsFolder)
+  const drafts = new Drafts(sources, draftsFolder)
   const runs = new Runs({ ...sources, journal, ended: run => void endDraft(drafts, run, sources.onBug) })
   const parts: Parts = { sources, plans, journal, drafts, runs, work }
   return {
@@ -31,10 +30,10 @@ export function createWrites(sources: WritesSources): Writes {
       'writes.plan': (asked, signal) => planText({ sources, plans, drafts, work }, asked, signal),
       'writes.journal': asked => journal.search(asked),
       'writes.journalVersion': (_params, notify) => observeState(journal.version, notify),
-      'writes.undo': async ({ entry }, signal) => {
-        const found = await journal.find(entry)
-        const api = sources.contexts.get(found.context)
-        return plans.make(found.context, await inverseOf(api, found, schemasOf(api), signal), signal)
+      'writes.undo': async ({ entries }, signal) => {
+        const found = await Promise.all(entries.map(entry => journal.find(entry)))
+        const api = sources.contexts.get(found[0]?.context ?? '')
+        return plans.make(api.context, await inverseOf(api, found, sources, signal), signal)
       },
     },
     places: { drafts: draftsFolder, journal: journal.file },
@@ -107,8 +106,8 @@ function draftHandlers({ sources, drafts, work }: Parts): Pick<HandlersOf<'write
       return null
     },
     'writes.rebase': (asked, signal) => rebase(drafts, sources, work, asked, signal),
-    'writes.rebased': async ({ id, text, resourceVersion }) => {
-      await takeRebase(drafts, id, text, resourceVersion)
+    'writes.rebased': async asked => {
+      await takeRebase(drafts, asked)
       return null
     },
   }
@@ -141,7 +140,7 @@ function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>,
           reason: 'NotTyped',
           message: `To confirm, type “${plan.typed.text}” as it stands.`,
         })
-      const kept = plans.take(id)
+      const kept = { ...plans.take(id), ...(draft === null ? {} : { draftText: drafts.find(draft).text }) }
       // Before anything leaves: if the program ends now, the draft says that it may have been written.
       if (draft !== null) await drafts.markSent(draft, pendingOf(steps))
       return { run: runs.start(kept, only ?? null).id }

@@ -1,6 +1,7 @@
+import type { ApplyConflict } from '../../shared/apply/index.ts'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
-import type { Consequence, FieldConflict, HandlersOf, Plan, StepPhase } from '../../shared/ipc/index.ts'
+import type { Consequence, HandlersOf, Plan, StepPhase } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
 import type { ApiRequest } from '../session/index.ts'
@@ -32,6 +33,10 @@ export interface PlannedRequest {
   ) => Pick<PlannedRequest, 'method' | 'path' | 'query' | 'contentType' | 'body'>
   /** Steps that have to be done before, by their index. */
   readonly after?: readonly number[]
+  /** Of those, the ones without which the server may refuse it in any way: the account of a pod, a newer schema. */
+  readonly enabledBy?: readonly number[]
+  /** Steps of different stages are never under way at once. */
+  readonly stage?: number
   /** The answer stays in memory for `writes.answer`. */
   readonly keepsAnswer?: boolean
   /**
@@ -44,11 +49,11 @@ export interface PlannedRequest {
   readonly force?: boolean
   /** Set while planning: the fields that are taken, as `FieldConflict.field`. */
   readonly takes?: readonly string[]
-  /** Known beforehand: what is to go and belongs to others. */
-  readonly conflicts?: readonly FieldConflict[]
-  /** The body for the object as it is right before sending; null: there is nothing left to do. */
-  readonly renewed?: (live: KubeObject) => string | null
-  /** Known beforehand, so that the server is not asked. */
+  /** Fields of other managers, where the dry run would not tell of them. */
+  readonly conflicts?: readonly ApplyConflict[]
+  /** The body for the object as it is right before sending. @throws AppError */
+  readonly renewed?: (live: KubeObject) => string
+  /** Known beforehand, so that the server is not asked; it is never sent. */
   readonly problem?: AppErrorBody
   /** Place of the document in the text. */
   readonly at?: { readonly line: number; readonly column: number }
@@ -80,10 +85,7 @@ export interface RunHandle {
    * Sends a step: consent, journal, and its outcome where the connection was lost. Sets the phase of the step.
    * @throws AppError where it failed or nobody knows; the step says so already
    */
-  send(
-    index: number,
-    override?: { readonly body?: string },
-  ): Promise<{ readonly answer: unknown; readonly warnings: readonly string[] }>
+  send(index: number): Promise<{ readonly answer: unknown; readonly warnings: readonly string[] }>
   set(
     index: number,
     state: { readonly phase: StepPhase; readonly note?: string; readonly error?: AppErrorBody },
@@ -131,8 +133,8 @@ export interface FollowedObject {
 export interface AdmissionChange {
   /** As `FieldConflict.field`; what lies below belongs to it. */
   readonly field: string
-  /** Name of the policy or webhook. */
-  readonly by: string
+  /** `policy team-label`, `webhook a or b`; null: it is no default, and who made it is not known. */
+  readonly by: string | null
 }
 
 export interface WritesSources {
@@ -168,9 +170,20 @@ export interface WritesSources {
   /** What admission would change of an object, as far as it can be told; empty where nothing is known. */
   readonly admissionOf: (
     api: ApiClient,
-    asked: { readonly object: KubeObject; readonly old: KubeObject | null; readonly ref: ObjectRef },
+    asked: {
+      readonly object: KubeObject
+      readonly old: KubeObject | null
+      readonly stored: KubeObject
+      readonly ref: ObjectRef
+    },
     signal: AbortSignal,
   ) => Promise<readonly AdmissionChange[]>
+  /** What it would bring about to delete objects of one kind. @throws AppError */
+  readonly deletionOf: (
+    context: ContextId,
+    refs: readonly ObjectRef[],
+    signal: AbortSignal,
+  ) => Promise<Pick<Plan, 'consequences' | 'typed'>>
   /** Told of what no `AppError` explains. */
   readonly onBug: (error: unknown) => void
 }

@@ -1,65 +1,93 @@
-import type { FieldConflict, Plan } from '../../shared/ipc/index.ts'
-import { visibleText } from '../../shared/kube/index.ts'
+import type { Ref } from 'react'
+import { counted } from '../../shared/words/index.ts'
 import { Button, Chip } from '../ui/index.ts'
+import type { Contested, Decision } from './contested.ts'
 import styles from './Writes.module.css'
-
-/** `take`: from its managers; `leave`: to them, with their value; `release`: gatehouse manages it no longer. */
-export type Decision = 'take' | 'leave' | 'release'
-export type Decisions = ReadonlyMap<string, Decision>
+import { briefly } from './words.ts'
 
 export interface ConflictListProps {
-  readonly plan: Plan
-  readonly decisions: Decisions
-  readonly onDecide: (field: string, decision: Decision) => void
+  readonly contested: readonly Contested[]
+  /** The text is of several objects, so that each is named. */
+  readonly namesObjects: boolean
+  readonly onDecide: (those: readonly Contested[], decision: Decision) => void
+  readonly ref: Ref<HTMLElement>
 }
 
+const words = {
+  take: { button: 'Take over', state: 'taken over' },
+  leave: { button: 'Keep theirs', state: 'stays theirs' },
+  release: { button: 'Stop managing', state: 'not managed' },
+} as const
+
+/** Rows that are drawn, the undecided ones first where there are more. */
+const mostRows = 100
+
 /** Fields that others manage, each with what can be done about it. */
-export function ConflictList({ plan, decisions, onDecide }: ConflictListProps) {
-  const conflicts = plan.steps.flatMap(step => step.conflicts)
-  if (conflicts.length === 0) return null
+export function ConflictList({ contested, namesObjects, onDecide, ref }: ConflictListProps) {
+  const open = contested.filter(({ decision }) => decision === null)
+  const rows =
+    contested.length > mostRows ? [...new Set([...open, ...contested])].slice(0, mostRows) : contested
   return (
-    <section className={styles.conflicts} aria-label="Conflicts">
-      <p className={styles.quiet}>Decide each, then ask for a dry run again.</p>
+    <section
+      ref={ref}
+      className={styles.conflicts}
+      aria-label="Conflicts"
+      tabIndex={-1}
+      hidden={rows.length === 0}
+    >
+      <div className={styles.conflict}>
+        <span className={styles.words} role="status">
+          <strong>
+            {open.length > 0 ? `${counted(open.length, 'conflict')} to decide. ` : 'All decided. '}
+          </strong>
+          <span className={styles.quiet}>A manager may set again what is taken from it.</span>
+        </span>
+        {contested.length > 1 && (
+          <>
+            <Button look="quiet" onPress={() => onDecide(contested, 'take')}>
+              Take over all
+            </Button>
+            <Button look="quiet" onPress={() => onDecide(contested, 'leave')}>
+              Keep all theirs
+            </Button>
+          </>
+        )}
+      </div>
       <ul className={styles.conflictList}>
-        {conflicts.map(conflict => (
-          <li key={conflict.field} className={styles.conflict}>
-            <Chip meaning="warning">conflict</Chip>
-            <Words conflict={conflict} />
-            <span className={styles.gap} />
-            {(['take', 'leave', 'release'] as const).map(decision => (
-              <Button
-                key={decision}
-                label={`${labelOf(decision, conflict)} ${conflict.field}`}
-                isPressed={decisions.get(conflict.field) === decision}
-                onPress={() => onDecide(conflict.field, decision)}
-              >
-                {labelOf(decision, conflict)}
-              </Button>
-            ))}
-          </li>
-        ))}
+        {rows.map(one => {
+          const { key, field, managers, mine, theirs, decision } = one
+          const where = namesObjects
+            ? ` of ${one.kind} ${[one.ref.namespace, one.ref.name].filter(Boolean).join('/')}`
+            : ''
+          return (
+            <li key={key} className={styles.conflict}>
+              <span className={styles.state}>
+                {decision === null ? (
+                  <Chip meaning="warning">conflict</Chip>
+                ) : (
+                  <Chip>{words[decision].state}</Chip>
+                )}
+              </span>
+              <span className={styles.words}>
+                <code>{field}</code>
+                {where} is managed by <strong>{managers.join(', ')}</strong>
+                {theirs !== undefined && `, which has ${briefly(theirs)}`}
+                {mine === undefined ? '; the draft removes it' : `; the draft has ${briefly(mine)}`}
+              </span>
+              {(['take', 'leave', 'release'] as const).map(each => (
+                <Button
+                  key={each}
+                  label={`${words[each].button} ${field}${where}`}
+                  isPressed={decision === each}
+                  onPress={() => onDecide([one], each)}
+                >
+                  {words[each].button}
+                </Button>
+              ))}
+            </li>
+          )
+        })}
       </ul>
     </section>
   )
-}
-
-function Words({ conflict: { field, managers, mine, theirs } }: { readonly conflict: FieldConflict }) {
-  return (
-    <span>
-      <code>{visibleText(field)}</code> is managed by <strong>{visibleText(managers.join(', '))}</strong>
-      {theirs !== undefined && `, which has ${visibleText(theirs.trim())}`}
-      {mine !== undefined && `; the draft has ${visibleText(mine.trim())}`}
-    </span>
-  )
-}
-
-function labelOf(decision: Decision, { managers }: FieldConflict): string {
-  switch (decision) {
-    case 'take':
-      return 'Take over'
-    case 'leave':
-      return `Leave to ${managers.length === 1 ? visibleText(managers[0] ?? '') : 'them'}`
-    case 'release':
-      return 'Stop managing'
-  }
 }

@@ -1,7 +1,7 @@
 import type { ContextId } from '../../shared/kube/index.ts'
-import { engine } from '../bridge/index.ts'
 import { announce, editPlaceOf, errorBody, openEditor, useContextEntry, useStream } from '../live/index.ts'
 import { Age, Button, Chip, DockTable, EmptyState } from '../ui/index.ts'
+import { DiscardButton } from './DiscardButton.tsx'
 import styles from './Writes.module.css'
 
 /** Texts of a context that are not written to it yet. */
@@ -52,9 +52,7 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
                   <Age since={draft.changedAt} />
                 </td>
                 <td>
-                  <Button look="quiet" label={`Discard ${draft.title}`} onPress={() => discard(draft.id)}>
-                    Discard
-                  </Button>
+                  <DiscardButton draft={draft} />
                 </td>
               </tr>
             </tbody>
@@ -63,8 +61,4 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
       )}
     </div>
   )
-}
-
-function discard(id: string): void {
-  engine.call('writes.discardDraft', { id }).catch((error: unknown) => announce(errorBody(error).message))
 }

@@ -8,12 +8,12 @@ import styles from './Writes.module.css'
 export interface EditHeadProps {
   readonly open: OpenDraft
   readonly planning: Planning
-  readonly onReview: () => void
 }
 
 /** What is edited, whether it is kept, and how it will be sent. */
-export function EditHead({ open, planning, onReview }: EditHeadProps) {
+export function EditHead({ open, planning }: EditHeadProps) {
   const { draft } = open
+  const { choices, choose, isBusy } = planning
   return (
     <div className={styles.bar}>
       <h1 className={styles.title}>{visibleText(draft?.title ?? 'Draft')}</h1>
@@ -21,19 +21,19 @@ export function EditHead({ open, planning, onReview }: EditHeadProps) {
       <span className={styles.gap} />
       <Select
         label="Method"
-        value={planning.name}
+        value={choices.name}
         options={methodOptions(draft?.ref !== null)}
-        onChange={name => planning.setName(name as MethodName)}
+        onChange={name => choose({ name: name as MethodName })}
       />
       <Select
         label="Unknown fields"
-        value={planning.validation}
+        value={choices.fieldValidation}
         options={[
           { id: 'Strict', label: 'refused' },
           { id: 'Warn', label: 'warned of' },
           { id: 'Ignore', label: 'ignored' },
         ]}
-        onChange={value => planning.setValidation(value as Validation)}
+        onChange={value => choose({ fieldValidation: value as Validation })}
       />
       {draft?.ref === null && (
         <div className={styles.namespace}>
@@ -41,13 +41,16 @@ export function EditHead({ open, planning, onReview }: EditHeadProps) {
             label="Namespace where none is named"
             isLabelHidden
             placeholder="default namespace"
-            value={planning.namespace}
-            onChange={planning.setNamespace}
+            value={choices.namespace}
+            onChange={namespace => choose({ namespace })}
           />
         </div>
       )}
-      <Button look="primary" keys="Mod S" isDisabled={planning.isBusy} onPress={onReview}>
-        {planning.isBusy ? 'Asking the server…' : 'Dry run'}
+      <Button
+        keys={isBusy ? undefined : 'Mod ↵'}
+        onPress={isBusy ? planning.cancel : () => void planning.ask()}
+      >
+        {isBusy ? 'Cancel dry run' : 'Dry run'}
       </Button>
     </div>
   )
@@ -55,10 +58,8 @@ export function EditHead({ open, planning, onReview }: EditHeadProps) {
 
 function Kept({ open: { draft, isSaved, saveError } }: Pick<EditHeadProps, 'open'>) {
   if (saveError !== null) return <Chip meaning="bad">{`not kept: ${saveError}`}</Chip>
+  if (draft?.isSending === true) return <Chip>being written…</Chip>
   if (!isSaved) return <Chip>keeping…</Chip>
-  return (
-    <Chip meaning="good">
-      {draft?.isOnDisk === false ? 'in memory only: holds Secret values' : 'kept on disk'}
-    </Chip>
-  )
+  if (draft?.isOnDisk === false) return <Chip meaning="warning">in memory only: holds Secret values</Chip>
+  return <Chip meaning="good">kept on disk</Chip>
 }

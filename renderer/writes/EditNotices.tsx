@@ -3,6 +3,7 @@ import { counted } from '../../shared/words/index.ts'
 import { Banner, Button } from '../ui/index.ts'
 import type { Merging } from './useMerging.ts'
 import styles from './Writes.module.css'
+import { briefly } from './words.ts'
 
 export interface EditNoticesProps {
   readonly draft: Draft | null
@@ -21,9 +22,9 @@ export function EditNotices({ draft, merging, error, isProtected }: EditNoticesP
           This context is protected: the draft can be edited and is kept, and nothing of it can be sent.
         </Banner>
       )}
-      {draft?.state === 'sent' && (
+      {draft?.isSending === false && (draft.state === 'sent' || draft.outcome !== undefined) && (
         <Banner meaning="warning">
-          {draft.outcome ?? 'Gatehouse ended after this was sent and before the answer came.'}
+          {draft.outcome ?? 'This was sent, and no answer was seen. The object is being read to find out.'}
         </Banner>
       )}
       {draft?.liveState === 'gone' && (
@@ -62,17 +63,17 @@ function Question({ conflict, merging }: { readonly conflict: FieldConflict; rea
       meaning="warning"
       actions={
         <>
-          <Button label={`Keep mine: ${field}`} onPress={() => merging.keepMine(conflict)}>
+          <Button label={`Keep mine: ${field}`} onPress={() => merging.decide(conflict, 'mine')}>
             Keep mine
           </Button>
-          <Button label={`Take theirs: ${field}`} onPress={() => void merging.takeTheirs(conflict)}>
+          <Button label={`Take theirs: ${field}`} onPress={() => merging.decide(conflict, 'theirs')}>
             Take theirs
           </Button>
         </>
       }
     >
       <code>{field}</code>
-      {` changed in the cluster too. ${who} ${theirs === undefined ? 'removed it' : `set ${theirs.trim()}`}; the draft ${mine === undefined ? 'removes it' : `has ${mine.trim()}`}.`}
+      {` changed in the cluster too. ${who} ${theirs === undefined ? 'removed it' : `set ${briefly(theirs)}`}; the draft ${mine === undefined ? 'removes it' : `has ${briefly(mine)}`}.`}
     </Banner>
   )
 }

@@ -1,28 +1,21 @@
 import { type KeyboardEvent, useCallback, useRef, useState } from 'react'
-import type { Draft } from '../../shared/ipc/index.ts'
+import type { Draft, Plan } from '../../shared/ipc/index.ts'
 import { type ContextId, parseApiVersion, visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import {
-  addressOf,
-  announce,
-  errorBody,
-  goBack,
-  historyReach,
-  navigate,
-  useContextEntry,
-} from '../live/index.ts'
+import { addressOf, announce, goBack, historyReach, navigate, useContextEntry } from '../live/index.ts'
 import { Button, ContextName, EmptyState, SplitPane } from '../ui/index.ts'
 import { ManifestEditor, type ManifestEditorHandle } from '../yaml/index.ts'
 import { ConflictList } from './ConflictList.tsx'
+import { DiscardButton } from './DiscardButton.tsx'
 import { EditDiff } from './EditDiff.tsx'
 import { EditHead } from './EditHead.tsx'
 import { EditNotices } from './EditNotices.tsx'
-import { leavesOutFields, type MethodName } from './methods.ts'
+import { formOf, type MethodName } from './methods.ts'
 import { PlanReview } from './PlanReview.tsx'
 import { Recreation } from './Recreation.tsx'
 import { type OpenDraft, useDraft } from './useDraft.ts'
 import { useMerging } from './useMerging.ts'
-import { usePlanning } from './usePlanning.ts'
+import { type Planning, usePlanning } from './usePlanning.ts'
 import styles from './Writes.module.css'
 
 export interface EditViewProps {
@@ -53,7 +46,7 @@ function Over({ context, draft }: OverProps) {
       actions={
         <>
           {ref !== null && (
-            <Button look="primary" onPress={() => navigate(addressOf.object(context, ref))}>
+            <Button look="primary" autoFocus onPress={() => navigate(addressOf.object(context, ref))}>
               {`Open ${visibleText(ref.name)}`}
             </Button>
           )}
@@ -73,28 +66,23 @@ function Editing({ context, open }: EditingProps) {
   const { draft, text, change } = open
   const entry = useContextEntry(context)
   const editor = useRef<ManifestEditorHandle>(null)
-  const merging = useMerging(open, editor)
   const planning = usePlanning(context, open)
-  const recreation = useRecreation(planning.plan)
-  const [isReviewing, setIsReviewing] = useState(false)
-  const isUndecided = merging.conflicts.length > 0
-  const review = async (method?: MethodName) => {
-    if (!(await planning.ask(method))) return
-    if (isUndecided) announce('Decide first what both changed: keep mine, or take theirs.')
-    else setIsReviewing(true)
-  }
-  const latest = useRef(review)
-  latest.current = review
-  const create = useCallback(() => void latest.current('create'), [])
   const { plan } = planning
+  const form = formOf(planning.choices.name)
+  const [reviewed, setReviewed] = useState<Plan | null>(null)
+  const isStill = planning.isBusy || reviewed !== null || draft?.state === 'sent' || form === 'patch'
+  const merging = useMerging(open, editor, isStill)
+  const { review, conflicts } = useReviewing(planning, setReviewed)
+  const recreation = useRecreation(plan, () => review('create'))
+  const isSending = draft?.isSending === true
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: shortcuts for the buttons within, not a control of its own
     <div
       className={styles.view}
       tabIndex={-1}
-      onKeyDown={event => onKeyDown(event, context, () => void review())}
+      onKeyDown={event => onKeyDown(event, context, isSending ? {} : { s: review, Enter: planning.ask })}
     >
-      <EditHead open={open} planning={planning} onReview={() => void review()} />
+      <EditHead open={open} planning={planning} />
       <EditNotices
         draft={draft}
         merging={merging}
@@ -106,7 +94,7 @@ function Editing({ context, open }: EditingProps) {
           context={context}
           plan={recreation.plan}
           isGone={draft?.liveState === 'gone'}
-          onCreate={create}
+          onCreate={recreation.create}
           onClose={recreation.close}
         />
       )}
@@ -122,29 +110,50 @@ function Editing({ context, open }: EditingProps) {
               text={text}
               autoFocus
               placeholder="Paste or write YAML: any number of documents, parted by ---"
-              isPartial={leavesOutFields(planning.name)}
+              form={form}
+              isReadOnly={isSending}
               problems={planning.problems}
               schemaOf={(apiVersion, kind) => schemaOf(context, apiVersion, kind)}
               onChange={change}
             />
           </div>
         }
-        second={<EditDiff open={open} plan={plan} onRecreate={recreation.start} />}
+        second={<EditDiff open={open} plan={plan} isPatch={form === 'patch'} onRecreate={recreation.start} />}
       />
-      {plan !== null && (
-        <ConflictList plan={plan} decisions={planning.decisions} onDecide={planning.decide} />
-      )}
+      <ConflictList
+        ref={conflicts}
+        contested={planning.contested}
+        namesObjects={draft?.ref === null}
+        onDecide={planning.decide}
+      />
       <EditFoot
         context={context}
         open={open}
-        isDisabled={planning.isBusy || text.trim() === '' || entry?.isProtected === true || isUndecided}
-        onReview={() => void review()}
+        isDisabled={isSending || text.trim() === ''}
+        onReview={review}
       />
-      {isReviewing && plan !== null && (
-        <PlanReview key={plan.id} plan={plan} onClose={() => setIsReviewing(false)} />
+      {reviewed !== null && (
+        <PlanReview plan={reviewed} onSent={planning.forget} onClose={() => setReviewed(null)} />
       )}
     </div>
   )
+}
+
+/** Asks the server, and goes on to what comes next: conflicts to decide, or the review where there is something to send. */
+function useReviewing(planning: Planning, onReview: (plan: Plan) => void) {
+  const conflicts = useRef<HTMLElement>(null)
+  const review = async (method?: MethodName): Promise<void> => {
+    const asked = await planning.ask(method)
+    if (asked === null) return
+    const { plan, isDecided } = asked
+    if (!isDecided) requestAnimationFrame(() => conflicts.current?.focus())
+    else if (plan.canSend || plan.isProtected) onReview(plan)
+    else
+      announce(
+        `Nothing to send: ${plan.steps.every(step => step.isUnchanged) ? 'nothing would change' : 'it is refused'}.`,
+      )
+  }
+  return { review, conflicts }
 }
 
 interface EditFootProps extends EditingProps {
@@ -161,8 +170,15 @@ function EditFoot({ context, open, isDisabled, onReview }: EditFootProps) {
         Writes to <ContextName entry={entry} />
       </span>
       <span className={styles.gap} />
-      <Button onPress={() => discard(open, context)}>Discard</Button>
-      <Button look="primary" isDisabled={isDisabled} onPress={onReview}>
+      {open.draft !== null && (
+        <DiscardButton draft={open.draft} isUntouched={open.text === open.draft.opened} />
+      )}
+      <Button
+        look="primary"
+        keys="Mod S"
+        isDisabled={isDisabled || entry?.isProtected === true}
+        onPress={onReview}
+      >
         {`Review and apply to ${entry?.name ?? context}`}
       </Button>
     </footer>
@@ -170,21 +186,27 @@ function EditFoot({ context, open, isDisabled, onReview }: EditFootProps) {
 }
 
 /** The plan whose object is to be deleted and created anew; it outlives its text. */
-function useRecreation(current: OpenPlan) {
-  const [plan, setPlan] = useState<OpenPlan>(null)
+function useRecreation(current: Plan | null, onCreate: () => void) {
+  const [plan, setPlan] = useState<Plan | null>(null)
+  const latest = useRef(onCreate)
+  latest.current = onCreate
   const close = useCallback(() => setPlan(null), [])
-  return { plan, start: () => setPlan(current), close }
+  const create = useCallback(() => latest.current(), [])
+  return { plan, start: () => setPlan(current), create, close }
 }
 
-type OpenPlan = ReturnType<typeof usePlanning>['plan']
-
-function onKeyDown(event: KeyboardEvent<HTMLElement>, context: ContextId, review: () => void): void {
+/** @param withMod what keys do together with Ctrl or Cmd */
+function onKeyDown(
+  event: KeyboardEvent<HTMLElement>,
+  context: ContextId,
+  withMod: Readonly<Record<string, () => void>>,
+): void {
   const { currentTarget, target } = event
   // Events of dialogs come through here too, though they stand elsewhere in the page.
   if (event.defaultPrevented || !(target instanceof Element) || !currentTarget.contains(target)) return
   if ((event.ctrlKey || event.metaKey) && (event.key === 's' || event.key === 'Enter')) {
     event.preventDefault()
-    review()
+    if (!event.repeat) withMod[event.key]?.()
   } else if (event.key === 'Escape') {
     event.preventDefault()
     event.stopPropagation()
@@ -199,12 +221,4 @@ function onKeyDown(event: KeyboardEvent<HTMLElement>, context: ContextId, review
 async function schemaOf(context: ContextId, apiVersion: string, kind: string) {
   const { group, version } = parseApiVersion(apiVersion)
   return engine.call('resources.schema', { context, group, version, kind }).catch(() => null)
-}
-
-function discard({ draft }: OpenDraft, context: ContextId): void {
-  if (draft === null) return
-  engine.call('writes.discardDraft', { id: draft.id }).then(
-    () => navigate(addressOf.drafts(context)),
-    (error: unknown) => announce(errorBody(error).message),
-  )
 }

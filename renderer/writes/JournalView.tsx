@@ -108,7 +108,7 @@ function Entry({ entry }: { readonly entry: JournalEntry }) {
         </td>
         <td>
           {entry.canUndo ? (
-            <Button look="quiet" label={`Undo ${entry.title}`} onPress={() => void undo(entry.id)}>
+            <Button look="quiet" label={`Undo ${entry.title}`} onPress={() => void undo([entry.id])}>
               Undo…
             </Button>
           ) : (

@@ -1,12 +1,11 @@
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { Plan } from '../../shared/ipc/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody, followRun, useContextEntry } from '../live/index.ts'
 import { Banner, Button, ContextName, Dialog, TextField } from '../ui/index.ts'
 import { Consequences } from './Consequences.tsx'
-import { StepDetail } from './StepDetail.tsx'
-import { StepTable } from './StepTable.tsx'
+import { Steps } from './StepTable.tsx'
 import { sendableOf, sentOf } from './sendable.ts'
 import styles from './Writes.module.css'
 
@@ -34,11 +33,17 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
   useEffect(() => {
     if (plan.typed === null) content.current?.focus()
   }, [plan.typed])
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
-    event.preventDefault()
-    if (isReady) void send()
-  }
+  // Wherever the focus is in the dialog; a key that is still held from the dialog before sends nothing.
+  useLayoutEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
+      event.preventDefault()
+      event.stopPropagation()
+      if (isReady && !event.repeat) void send()
+    }
+    document.addEventListener('keydown', onKeyDown, true)
+    return () => document.removeEventListener('keydown', onKeyDown, true)
+  })
   return (
     <Dialog
       title={plan.title}
@@ -58,8 +63,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
         </>
       }
     >
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the button below, not a control of its own */}
-      <div ref={content} className={styles.review} tabIndex={-1} onKeyDown={onKeyDown}>
+      <div ref={content} className={styles.review} tabIndex={-1}>
         {plan.isProtected && (
           <Banner meaning="bad">
             {`${entry?.name ?? plan.context} is protected: nothing is written to it. Settings say which contexts are.`}
@@ -67,32 +71,20 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
         )}
         {error !== null && <Banner meaning="bad">{error}</Banner>}
         <Consequences consequences={plan.consequences} />
-        <Steps plan={plan} chosen={chosen} onChoose={setChosen} />
-        {plan.typed !== null && !plan.isProtected && (
-          <TextField
-            label={`Type ${plan.typed.text} to confirm`}
-            description={plan.typed.why}
-            value={typed}
-            isMono
-            autoFocus
-            onChange={setTyped}
-          />
-        )}
+        <Steps steps={plan.steps} choice={{ chosen, onChoose: setChosen }} />
       </div>
+      {plan.typed !== null && !plan.isProtected && (
+        <TextField
+          label={`Type ${plan.typed.text} to confirm`}
+          description={plan.typed.why}
+          value={typed}
+          isMono
+          autoFocus
+          onChange={setTyped}
+        />
+      )}
     </Dialog>
   )
-}
-
-interface StepsProps {
-  readonly plan: Plan
-  readonly chosen: ReadonlySet<number>
-  readonly onChoose: (chosen: ReadonlySet<number>) => void
-}
-
-function Steps({ plan, chosen, onChoose }: StepsProps) {
-  const [first] = plan.steps
-  if (plan.steps.length > 1) return <StepTable steps={plan.steps} chosen={chosen} onChoose={onChoose} />
-  return first === undefined ? <p>There is nothing to send.</p> : <StepDetail step={first} />
 }
 
 function sendWord(plan: Plan, count: number): string {

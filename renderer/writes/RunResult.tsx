@@ -28,7 +28,7 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
         <RunAnswer run={run.id} step={step} />
       </div>
       {entry !== undefined && step.phase === 'done' && (
-        <Button look="quiet" label={`Undo ${step.title}`} onPress={() => void undo(entry)}>
+        <Button look="quiet" label={`Undo ${step.title}`} onPress={() => void undo([entry])}>
           Undo…
         </Button>
       )}
@@ -36,10 +36,10 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
   )
 }
 
-/** The inverse of a write, reviewed like any other. */
-export async function undo(entry: string): Promise<void> {
+/** The inverse of writes, reviewed like any other. */
+export async function undo(entries: readonly string[]): Promise<void> {
   try {
-    openReview(await engine.call('writes.undo', { entry }))
+    openReview(await engine.call('writes.undo', { entries: [...entries] }))
   } catch (error) {
     announce(errorBody(error).message)
   }

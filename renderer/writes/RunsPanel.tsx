@@ -3,7 +3,7 @@ import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { announce, errorBody, followRun, useContextEntry, useFollowedRun, useStream } from '../live/index.ts'
 import { Button, ContextName, EmptyState, Select } from '../ui/index.ts'
-import { RunResult } from './RunResult.tsx'
+import { RunResult, undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
 /** What was sent: how it goes, with a result for each request. */
@@ -21,32 +21,29 @@ export function RunsPanel() {
     )
   return (
     <section className={styles.runs} aria-label="Writes">
-      {runs.length > 1 && (
-        <div className={styles.bar}>
-          <Select
-            label="Run"
-            value={shown.id}
-            options={runs.map(run => ({ id: run.id, label: `${visibleText(run.title)}, ${run.phase}` }))}
-            onChange={followRun}
-          />
-        </div>
-      )}
-      <RunDetail key={shown.id} summary={shown} />
+      <RunDetail key={shown.id} summary={shown} runs={runs} />
     </section>
   )
 }
 
-/** Rows that are shown; failed ones come first among them. */
+/** Rows that are shown; those that need a look come first among them. */
 const mostSteps = 500
+const urgent: ReadonlySet<string> = new Set(['failed', 'unknown', 'held'])
 
-function RunDetail({ summary }: { readonly summary: RunSummary }) {
+function RunDetail({
+  summary,
+  runs,
+}: {
+  readonly summary: RunSummary
+  readonly runs: readonly RunSummary[]
+}) {
   const run = useStream('writes.run', { id: summary.id }).value
   const entry = useContextEntry(summary.context)
   if (run === null) return null
   const left = run.counts.waiting + run.counts.sending + run.counts.held
   const ended = run.steps.length - left
   const steps = run.steps.toSorted(
-    (one, other) => Number(other.phase === 'failed') - Number(one.phase === 'failed'),
+    (one, other) => Number(urgent.has(other.phase)) - Number(urgent.has(one.phase)),
   )
   return (
     <>
@@ -62,6 +59,18 @@ function RunDetail({ summary }: { readonly summary: RunSummary }) {
         )}
         <span className={styles.gap} />
         <RunActions run={run} />
+        {runs.length > 1 && (
+          <Select
+            label="Run"
+            value={run.id}
+            options={runs.map(({ id, title, phase }, at) => ({
+              id,
+              label: `${at + 1} of ${runs.length}`,
+              detail: `${visibleText(title)}, ${phase}`,
+            }))}
+            onChange={followRun}
+          />
+        )}
       </div>
       <ul className={styles.results} aria-label="Results">
         {steps.slice(0, mostSteps).map(step => (
@@ -73,8 +82,9 @@ function RunDetail({ summary }: { readonly summary: RunSummary }) {
   )
 }
 
-function RunActions({ run: { id, phase, canResume, counts } }: { readonly run: Run }) {
+function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly run: Run }) {
   if (phase === 'running') return <Button onPress={() => ask('writes.cancelRun', { id })}>Cancel</Button>
+  const entries = steps.flatMap(({ entry }) => entry ?? [])
   return (
     <>
       {canResume && counts.waiting + counts.held > 0 && (
@@ -82,6 +92,9 @@ function RunActions({ run: { id, phase, canResume, counts } }: { readonly run: R
       )}
       {counts.failed > 0 && (
         <Button onPress={() => ask('writes.resumeRun', { id, failedToo: true })}>Try the failed again</Button>
+      )}
+      {entries.length > 1 && (
+        <Button onPress={() => void undo(entries)}>{`Undo all ${entries.length}…`}</Button>
       )}
       <Button look="quiet" onPress={() => ask('writes.forgetRun', { id })}>
         Forget

@@ -1,5 +1,12 @@
 import { useMemo, useState } from 'react'
-import { compare, diffLines, withoutServerFields } from '../../shared/diff/index.ts'
+import {
+  compare,
+  diffLines,
+  diffTexts,
+  printYaml,
+  withoutBookkeeping,
+  withoutServerFields,
+} from '../../shared/diff/index.ts'
 import type { AttributedChange, PlanStep } from '../../shared/ipc/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
@@ -7,35 +14,46 @@ import { DiffView, mergePatch, UnifiedDiff, unifiedPatch } from '../diff/index.t
 import { copyText } from '../live/index.ts'
 import { Banner, Button, Chip, CodeBlock, Section } from '../ui/index.ts'
 import styles from './Writes.module.css'
-import { causeText, problemText } from './words.ts'
+import { briefly, causeText, problemText } from './words.ts'
 
 export interface StepDetailProps {
   readonly step: PlanStep
+  /** Requests that go before it and change no value. */
+  readonly earlier?: readonly PlanStep[]
+  /** Beside the editor, which leaves little room, and has its own list of conflicts. */
+  readonly isBeside?: boolean
 }
 
 /** What one request would do: who changes what, what the server says, the diff, and the request as sent. */
-export function StepDetail({ step }: StepDetailProps) {
+export function StepDetail({ step, earlier = [], isBeside = false }: StepDetailProps) {
   return (
     <div className={styles.detail}>
-      <StepNotes step={step} />
+      <StepNotes step={step} isBeside={isBeside} />
       <ChangeList changes={step.changes} />
-      <StepDiff step={step} />
-      <Section title="The request">
-        <p className={styles.quiet}>
-          <code>{`${step.method} ${step.path}`}</code>
-        </p>
-        {step.body !== '' && (
-          <div className={styles.body}>
-            <CodeBlock label="Body of the request">{step.body}</CodeBlock>
-          </div>
-        )}
-      </Section>
+      <StepDiff step={step} isBeside={isBeside} />
+      {[...earlier, step].map(each => each.path !== '/' && <Request key={each.index} step={each} />)}
     </div>
   )
 }
 
+/** Folded away where a dry run says more than it does. */
+function Request({ step: { title, method, path, body, isPreviewed, problem } }: StepDetailProps) {
+  const [isOpen, setIsOpen] = useState(!isPreviewed && problem === undefined)
+  return (
+    <details className={styles.request} open={isOpen} onToggle={event => setIsOpen(event.currentTarget.open)}>
+      <summary>{`The request: ${title}`}</summary>
+      <code>{`${method} ${path}`}</code>
+      {isOpen && body !== '' && (
+        <div className={styles.body}>
+          <CodeBlock label="Body of the request">{body}</CodeBlock>
+        </div>
+      )}
+    </details>
+  )
+}
+
 /** Why it is refused, which fields cannot change, and what the server warns of. */
-export function StepNotes({ step }: StepDetailProps) {
+function StepNotes({ step, isBeside }: StepDetailProps) {
   const { problem, immutable, conflicts, warnings, isPreviewed, at } = step
   return (
     <>
@@ -46,15 +64,17 @@ export function StepNotes({ step }: StepDetailProps) {
         </Banner>
       )}
       {problem === undefined &&
-        conflicts.map(({ field, managers }) => (
-          <Banner key={field} meaning="warning">
-            {`Takes ${field} from ${managers.join(', ')}, which may set it again.`}
+        !isBeside &&
+        [...Map.groupBy(conflicts, ({ managers }) => managers.join(', '))].map(([managers, all]) => (
+          <Banner key={managers} meaning="warning">
+            {`Takes ${all.map(({ field }) => field).join(', ')} from ${managers}, which may set ${all.length > 1 ? 'them' : 'it'} again.`}
           </Banner>
         ))}
       {immutable.map(({ field, before, after }) => (
-        <Banner key={field} meaning="bad">
-          {`${field} cannot be changed once it is set (${before.trim()} to ${after.trim()}). The object would have to be deleted and created anew, which ends what depends on it.`}
-        </Banner>
+        <div key={field} className={styles.change}>
+          <Values field={field} before={before} after={after} />
+          <Chip meaning="bad">immutable</Chip>
+        </div>
       ))}
       {warnings.map(warning => (
         <Banner key={warning} meaning="warning">
@@ -77,12 +97,8 @@ function ChangeList({ changes }: { readonly changes: readonly AttributedChange[]
       <ul className={styles.changes}>
         {changes.slice(0, mostChanges).map(change => (
           <li key={`${change.kind} ${change.field}`} className={styles.change}>
-            <code className={styles.field}>{change.field}</code>
-            <span className={styles.values}>
-              {change.before !== undefined && <del className={styles.before}>{change.before.trim()}</del>}
-              {change.after !== undefined && <ins className={styles.after}>{change.after.trim()}</ins>}
-            </span>
-            <Chip meaning={change.cause.by === 'mine' ? undefined : 'unknown'} title={change.cause.text}>
+            <Values {...change} />
+            <Chip meaning={causeMeanings[change.cause.by]} title={causeText(change.cause)}>
               {causeText(change.cause)}
             </Chip>
           </li>
@@ -97,15 +113,35 @@ function ChangeList({ changes }: { readonly changes: readonly AttributedChange[]
   )
 }
 
+const causeMeanings = {
+  mine: undefined,
+  defaulting: undefined,
+  admission: 'warning',
+  other: 'warning',
+  unknown: 'unknown',
+} as const
+
+function Values({ field, before, after }: Pick<AttributedChange, 'field' | 'before' | 'after'>) {
+  return (
+    <span className={styles.values}>
+      <code>{field}</code>
+      {before !== undefined && <del className={styles.before}>{briefly(before)}</del>}
+      {after !== undefined && <ins className={styles.after}>{briefly(after)}</ins>}
+    </span>
+  )
+}
+
 /** Rows of the list; the diff shows all. */
 const mostChanges = 200
 
-function StepDiff({ step }: StepDetailProps) {
-  const [isUnified, setIsUnified] = useState(false)
+function StepDiff({ step, isBeside = false }: StepDetailProps) {
+  const [isUnified, setIsUnified] = useState(isBeside || step.live === null || step.result === null)
   const rows = useRows(step.live, step.result)
   // What is refused, or not known beforehand, has no result: that is no removal.
   const isRemoval = step.method === 'DELETE'
   if (rows === null || step.problem !== undefined || (step.result === null && !isRemoval)) return null
+  // The answer of a subresource is no version of its object.
+  if (step.live !== null && step.result !== null && step.live.kind !== step.result.kind) return null
   const Diff = isUnified ? UnifiedDiff : DiffView
   return (
     <Section
@@ -152,13 +188,11 @@ function mergePatchText(live: KubeObject | null, result: KubeObject | null): str
 function useRows(live: KubeObject | null, result: KubeObject | null) {
   return useMemo(() => {
     if (live === null && result === null) return null
-    return diffLines(compare(readable(live), readable(result)))
+    if (live !== null && result !== null)
+      return diffLines(compare(withoutBookkeeping(live), withoutBookkeeping(result)))
+    return diffTexts(textOf(live), textOf(result))
   }, [live, result])
 }
 
-/** Who manages which field is told by the causes. */
-function readable(object: KubeObject | null): unknown {
-  if (object === null) return {}
-  const { managedFields: _, ...metadata } = object.metadata ?? {}
-  return { ...object, metadata }
-}
+const textOf = (object: KubeObject | null): string =>
+  object === null ? '' : printYaml(withoutBookkeeping(object))

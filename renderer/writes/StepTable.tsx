@@ -5,19 +5,32 @@ import { visibleText } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { Button, Checkbox, Chip, FilterField } from '../ui/index.ts'
 import { StepDetail } from './StepDetail.tsx'
-import { heldBy, sendableOf } from './sendable.ts'
+import { heldBy, mainStepOf, sendableOf } from './sendable.ts'
 import styles from './Writes.module.css'
 import { stepState } from './words.ts'
 
-export interface StepTableProps {
-  readonly steps: readonly PlanStep[]
+interface Choice {
   /** Indices of the steps that will be sent. */
   readonly chosen: ReadonlySet<number>
   readonly onChoose: (chosen: ReadonlySet<number>) => void
 }
 
+export interface StepsProps {
+  readonly steps: readonly PlanStep[]
+  /** Null beside the editor, where they are only looked at. */
+  readonly choice: Choice | null
+}
+
+/** What the steps of a plan would do: of one object in detail, of many as a list. */
+export function Steps({ steps, choice }: StepsProps) {
+  const main = mainStepOf(steps)
+  if (steps.length === 0) return <p>There is nothing to send.</p>
+  if (main === null) return <StepTable steps={steps} choice={choice} />
+  return <StepDetail step={main} earlier={steps.slice(0, -1)} isBeside={choice === null} />
+}
+
 /** Many requests: which of them are sent, what the server said of each, and the detail of one. */
-export function StepTable({ steps, chosen, onChoose }: StepTableProps) {
+function StepTable({ steps, choice }: StepsProps) {
   const [filter, setFilter] = useState('')
   const [shown, setShown] = useState<number | null>(null)
   const words = filter.toLowerCase()
@@ -30,43 +43,51 @@ export function StepTable({ steps, chosen, onChoose }: StepTableProps) {
   if (detail !== undefined)
     return (
       <>
-        <p className={styles.bar}>
-          <Button onPress={() => setShown(null)}>All requests</Button>
+        <p className={styles.tools}>
+          <Button autoFocus onPress={() => setShown(null)}>
+            All requests
+          </Button>
           <strong>{visibleText(detail.title)}</strong>
         </p>
-        <StepDetail step={detail} />
+        <StepDetail step={detail} isBeside={choice === null} />
       </>
     )
   return (
     <>
-      <div className={styles.bar}>
+      <div className={styles.tools}>
         <div className={styles.search}>
           <FilterField label="Filter the requests" value={filter} onChange={setFilter} takesSlash={false} />
         </div>
-        <span className={styles.quiet}>{`${chosen.size} of ${counted(steps.length, 'request')} chosen`}</span>
-        <Button
-          onPress={() =>
-            onChoose(new Set(rows.map(({ index }) => index).filter(index => sendable.has(index))))
-          }
-        >
-          Choose those shown
-        </Button>
+        <span className={styles.gap} />
+        {choice !== null && (
+          <>
+            <span
+              className={styles.quiet}
+            >{`${choice.chosen.size} of ${counted(steps.length, 'request')} chosen`}</span>
+            <Button
+              onPress={() =>
+                choice.onChoose(new Set(rows.map(({ index }) => index).filter(index => sendable.has(index))))
+              }
+            >
+              Choose those shown
+            </Button>
+          </>
+        )}
       </div>
-      <StepRows {...{ rows, chosen, onChoose, sendable, held }} onShow={setShown} />
+      <StepRows {...{ rows, choice, sendable, held }} onShow={setShown} />
     </>
   )
 }
 
 interface StepRowsProps {
   readonly rows: readonly PlanStep[]
-  readonly chosen: ReadonlySet<number>
-  readonly onChoose: (chosen: ReadonlySet<number>) => void
+  readonly choice: Choice | null
   readonly onShow: (index: number) => void
   readonly sendable: ReadonlySet<number>
   readonly held: ReadonlyMap<number, PlanStep>
 }
 
-function StepRows({ rows, chosen, onChoose, onShow, sendable, held }: StepRowsProps) {
+function StepRows({ rows, choice, onShow, sendable, held }: StepRowsProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -75,28 +96,37 @@ function StepRows({ rows, chosen, onChoose, onShow, sendable, held }: StepRowsPr
     overscan: 20,
   })
   const toggle = (index: number, isChosen: boolean) => {
-    const next = new Set(chosen)
+    const next = new Set(choice?.chosen)
     if (isChosen) next.add(index)
     else next.delete(index)
-    onChoose(next)
+    choice?.onChoose(next)
   }
   return (
     <div ref={scroller} className={styles.steps}>
-      <ul aria-label="Requests" className={styles.stepList} style={{ height: virtualizer.getTotalSize() }}>
+      <ul
+        aria-label={choice === null ? 'Documents' : 'Requests'}
+        className={styles.stepList}
+        style={{ height: virtualizer.getTotalSize() }}
+      >
         {virtualizer.getVirtualItems().map(({ index, start }) => {
           const step = rows[index]
           if (step === undefined) return null
           const state = stepState(step, held)
           return (
             <li key={step.index} className={styles.step} style={{ transform: `translateY(${start}px)` }}>
-              <Checkbox
-                isChecked={chosen.has(step.index)}
-                isDisabled={!sendable.has(step.index)}
-                onChange={isChosen => toggle(step.index, isChosen)}
-              >
-                {visibleText(step.title)}
-              </Checkbox>
-              <span className={styles.gap} />
+              <span className={styles.stepTitle}>
+                {choice === null ? (
+                  step.title
+                ) : (
+                  <Checkbox
+                    isChecked={choice.chosen.has(step.index)}
+                    isDisabled={!sendable.has(step.index)}
+                    onChange={isChosen => toggle(step.index, isChosen)}
+                  >
+                    {visibleText(step.title)}
+                  </Checkbox>
+                )}
+              </span>
               {step.changes.length > 0 && (
                 <span className={styles.quiet}>{counted(step.changes.length, 'change')}</span>
               )}

@@ -2,6 +2,7 @@ import type { ComponentProps } from 'react'
 import { assertNever } from '../../shared/errors/index.ts'
 import type { WriteMethod } from '../../shared/ipc/index.ts'
 import type { Select } from '../ui/index.ts'
+import type { TextForm } from '../yaml/index.ts'
 
 type Option = ComponentProps<typeof Select>['options'][number]
 
@@ -14,7 +15,7 @@ const whole: readonly Option[] = [
     detail: 'What the text has is managed by gatehouse; the rest stays.',
   },
   { id: 'create', label: 'create', detail: 'Refused where the object is there already.' },
-  { id: 'replace', label: 'replace', detail: 'The whole object as written, where nobody changed it since.' },
+  { id: 'replace', label: 'replace', detail: 'The whole object as written, whoever manages its fields.' },
 ]
 const patches: readonly Option[] = [
   { id: 'merge', label: 'merge patch', detail: 'The text is the patch; null removes a field.' },
@@ -26,9 +27,10 @@ const patches: readonly Option[] = [
   },
 ]
 
-/** Whether a text sent so may leave out what its kind requires: the object has it already. */
-export function leavesOutFields(name: MethodName): boolean {
-  return name !== 'create' && name !== 'replace'
+/** What a text has to be that is sent so. */
+export function formOf(name: MethodName): TextForm {
+  if (name === 'apply') return 'partial'
+  return name === 'create' || name === 'replace' ? 'whole' : 'patch'
 }
 
 /** Patches are of one object. */
@@ -36,11 +38,11 @@ export function methodOptions(hasObject: boolean): readonly Option[] {
   return hasObject ? [...whole, ...patches] : whole
 }
 
-/** @param force fields that others manage are taken from them */
-export function methodOf(name: MethodName, force: boolean): WriteMethod {
+/** An apply is planned as if it took what others manage, so that its result can be shown; it is reviewed once that is decided. */
+export function methodOf(name: MethodName): WriteMethod {
   switch (name) {
     case 'apply':
-      return { type: 'apply', manager: 'gatehouse', force }
+      return { type: 'apply', manager: 'gatehouse', force: true }
     case 'create':
     case 'replace':
       return { type: name }

@@ -1,14 +1,14 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
 import type { FieldConflict } from '../../shared/ipc/index.ts'
+import type { FieldPath } from '../../shared/kube/index.ts'
 import { applyEdits } from '../../shared/manifest/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, errorBody } from '../live/index.ts'
+import { errorBody } from '../live/index.ts'
 import type { ManifestEditorHandle } from '../yaml/index.ts'
-import { textWithFieldFrom } from './fieldFrom.ts'
 import type { OpenDraft } from './useDraft.ts'
 
-/** Milliseconds after a key before a text with open questions is merged again. */
-const questionDelay = 400
+/** Milliseconds between two merges: an object may change faster than it can be read. */
+const mergeDelay = 250
 
 export interface Merging {
   /** In words, what came into the text by itself. */
@@ -16,83 +16,84 @@ export interface Merging {
   /** Fields that both changed and that are not decided yet. */
   readonly conflicts: readonly FieldConflict[]
   readonly error: string | null
-  readonly keepMine: (conflict: FieldConflict) => void
-  readonly takeTheirs: (conflict: FieldConflict) => Promise<void>
+  readonly decide: (conflict: FieldConflict, side: Side) => void
 }
 
-/** Keeping mine is decided against one value of theirs: another one is another question. */
-const questionOf = ({ field, theirs }: FieldConflict): string => `${field}\n${theirs ?? ''}`
+type Side = 'mine' | 'theirs'
+type Decided = readonly { readonly conflict: FieldConflict; readonly side: Side }[]
 
 /**
- * Live changes come into the text by themselves, except where both changed the same field. As long as one of those is
- * not decided the draft keeps its old base, so that a reload asks again.
+ * Live changes come into the text by themselves, except where both changed the same field: that is asked about until
+ * it is decided, after a reload too.
+ * @param isPaused the text has to stay as it is: it is being reviewed or sent, or it is a patch
  */
-export function useMerging(open: OpenDraft, editor: RefObject<ManifestEditorHandle | null>): Merging {
-  const { draft, text, change } = open
+export function useMerging(
+  open: OpenDraft,
+  editor: RefObject<ManifestEditorHandle | null>,
+  isPaused: boolean,
+): Merging {
   const [taken, setTaken] = useState<readonly string[]>([])
   const [conflicts, setConflicts] = useState<readonly FieldConflict[]>([])
-  const [kept, setKept] = useState<ReadonlySet<string>>(new Set())
+  const [decided, setDecided] = useState<Decided>([])
   const [error, setError] = useState<string | null>(null)
-  const latest = useRef(text)
-  latest.current = text
-  const isAsking = conflicts.length > 0
-  const isChanged = draft?.liveState === 'changed'
-  const seen = draft?.live?.metadata?.resourceVersion
-  const id = draft?.id
-  // biome-ignore lint/correctness/useExhaustiveDependencies: every further version of the object is merged anew
-  useEffect(() => {
-    if (!isChanged || id === undefined) {
-      setConflicts([])
-      setError(null)
-      return
-    }
-    const controller = new AbortController()
-    const before = latest.current
-    const merge = async () => {
-      const found = await engine.call('writes.rebase', { id, text: before }, controller.signal)
-      // Typed meanwhile: the next look merges into that.
-      if (controller.signal.aborted || latest.current !== before) return
-      if (found.edits.length > 0) {
-        if (editor.current !== null) editor.current.applyEdits(found.edits)
-        else change(applyEdits(before, found.edits))
-      }
-      const undecided = found.conflicts.filter(conflict => !kept.has(questionOf(conflict)))
-      const asked = new Set(found.conflicts.map(({ field }) => field))
-      const came = found.taken.filter(one => ![...asked].some(field => one.endsWith(` ${field}`)))
-      setTaken(old => [...new Set([...old, ...came])])
-      setConflicts(undecided)
-      setError(null)
-      if (undecided.length > 0) return
-      const merged = applyEdits(before, found.edits)
-      await engine.call('writes.rebased', { id, text: merged, resourceVersion: found.resourceVersion })
-      // That kept the merged text, over what was typed while it did.
-      if (latest.current !== merged) await engine.call('writes.saveDraft', { id, text: latest.current })
-    }
-    const run = () =>
-      merge().catch((problem: unknown) => {
-        if (!controller.signal.aborted) setError(errorBody(problem).message)
-      })
-    const timer = setTimeout(() => void run(), isAsking ? questionDelay : 0)
-    return () => {
-      clearTimeout(timer)
-      controller.abort()
-    }
-  }, [isChanged, id, seen, text, kept])
-  const takeTheirs = async (conflict: FieldConflict) => {
-    if (draft === null) return
-    const before = latest.current
-    try {
-      // Without my change theirs is no conflict, and comes in by the merge: in clear too where it is masked here.
-      const without = textWithFieldFrom(before, draft.opened, conflict.path)
-      const { edits } = await engine.call('writes.rebase', { id: draft.id, text: without })
-      if (latest.current === before) change(applyEdits(without, edits))
-      else announce('The text changed meanwhile, so nothing was put into it. Choose again.')
-    } catch (problem) {
-      setError(errorBody(problem).message)
-    }
+  const id = open.draft?.id ?? ''
+  const isChanged = open.draft?.liveState === 'changed'
+  const merge = async (signal: AbortSignal): Promise<void> => {
+    const before = open.latest()
+    const theirs = decided.flatMap(({ conflict, side }): FieldPath[] =>
+      side === 'theirs' ? [conflict.path] : [],
+    )
+    const found = await engine.call('writes.rebase', { id, text: before, theirs }, signal)
+    // Typed meanwhile: the next turn merges into that.
+    if (signal.aborted || open.latest() !== before) return
+    const text = applyEdits(before, found.edits)
+    editor.current?.merge(found.edits)
+    open.merged(text)
+    // Mine is kept against one value of theirs: another one is another question.
+    const asked = found.conflicts.filter(
+      ({ field, theirs }) =>
+        !decided.some(({ conflict }) => conflict.field === field && conflict.theirs === theirs),
+    )
+    const came = found.taken.filter(one => !found.conflicts.some(({ field }) => one.endsWith(` ${field}`)))
+    const undecided = asked.map(({ path }) => path)
+    await engine.call('writes.rebased', { id, text, resourceVersion: found.resourceVersion, undecided })
+    setTaken(old => [...new Set([...old, ...came])])
+    setConflicts(asked)
+    setDecided(old => old.filter(one => !decided.includes(one)))
+    setError(null)
   }
+  const occasion = `${open.draft?.liveVersion} ${open.typings} ${decided.map(({ conflict }) => conflict.field)}`
+  useInTurns(isChanged && !isPaused, occasion, signal =>
+    merge(signal).catch((problem: unknown) => {
+      const { reason, message } = errorBody(problem)
+      // In the midst of typing a text is often none that can be read.
+      if (!signal.aborted && reason !== 'UnreadableText') setError(message)
+    }),
+  )
   return {
-    ...{ taken, conflicts, error, takeTheirs },
-    keepMine: conflict => setKept(old => new Set(old).add(questionOf(conflict))),
+    taken,
+    conflicts: isChanged ? conflicts : [],
+    error: isChanged ? error : null,
+    decide: (conflict, side) => setDecided(old => [...old, { conflict, side }]),
   }
+}
+
+/** While it is on, does work whenever the occasion is another one: never twice at once, and each to its end. */
+function useInTurns(isOn: boolean, occasion: string, work: (signal: AbortSignal) => Promise<void>): void {
+  const latest = useRef({ occasion, work })
+  latest.current = { occasion, work }
+  useEffect(() => {
+    if (!isOn) return
+    const controller = new AbortController()
+    let done: string | null = null
+    const turn = async (): Promise<void> => {
+      if (controller.signal.aborted) return
+      const { occasion, work } = latest.current
+      if (occasion !== done) await work(controller.signal)
+      done = occasion
+      setTimeout(turn, mergeDelay)
+    }
+    setTimeout(turn, mergeDelay)
+    return () => controller.abort()
+  }, [isOn])
 }

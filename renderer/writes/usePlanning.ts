@@ -1,67 +1,98 @@
-import { useMemo, useState } from 'react'
-import type { Plan, WriteMethod } from '../../shared/ipc/index.ts'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import type { Plan } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody } from '../live/index.ts'
 import type { EditorProblem } from '../yaml/index.ts'
-import type { Decision, Decisions } from './ConflictList.tsx'
+import { type Contested, contestedIn, type Decision } from './contested.ts'
 import { type MethodName, methodOf } from './methods.ts'
 import type { OpenDraft } from './useDraft.ts'
+import { problemText } from './words.ts'
 
 export type Validation = 'Strict' | 'Warn' | 'Ignore'
 export type Planning = ReturnType<typeof usePlanning>
 
-/** The choices of how to send, and the plan that the server was asked for last. */
-export function usePlanning(context: ContextId, { draft, text, save }: OpenDraft) {
-  const [name, setName] = useState<MethodName>('apply')
-  const [validation, setValidation] = useState<Validation>('Strict')
-  const [namespace, setNamespace] = useState('')
-  const [decisions, setDecisions] = useState<Decisions>(new Map())
-  const [asked, setAsked] = useState<{ readonly plan: Plan; readonly text: string } | null>(null)
-  const [error, setError] = useState<string | null>(null)
+interface Choices {
+  readonly name: MethodName
+  readonly fieldValidation: Validation
+  readonly namespace: string
+}
+
+interface Asked {
+  readonly plan: Plan
+  /** What it was asked for: the plan says nothing of another text, or of other choices. */
+  readonly typings: number
+  readonly choices: Choices
+}
+
+/** The choices of how to send, what was decided of conflicts, and the plan that the server was asked for last. */
+export function usePlanning(context: ContextId, { draft, latest, typings, save }: OpenDraft) {
+  const [choices, setChoices] = useState<Choices>({ name: 'apply', fieldValidation: 'Strict', namespace: '' })
+  const [contested, setContested] = useState<readonly Contested[]>([])
+  const [asked, setAsked] = useState<Asked | null>(null)
+  const [failure, setFailure] = useState<{ readonly message: string; readonly typings: number } | null>(null)
   const [isBusy, setIsBusy] = useState(false)
-  const fieldsOf = (decision: Decision) =>
-    [...decisions].filter(([, one]) => one === decision).map(([field]) => field)
-  /** True where the plan can be reviewed. @param as the method, where it is another than the chosen one */
-  const ask = async (as: MethodName = name): Promise<boolean> => {
+  const asking = useRef<AbortController | null>(null)
+  useEffect(() => () => asking.current?.abort(), [])
+  const askWith = async (chosen: Choices, known: readonly Contested[]) => {
+    asking.current?.abort()
+    const controller = new AbortController()
+    asking.current = controller
+    const { name, ...options } = chosen
+    const decided = name === 'apply' ? known : []
+    const fieldsOf = (decision: Decision) =>
+      decided.filter(one => one.decision === decision).map(({ ref, path }) => ({ ref, path }))
+    const text = latest()
     setIsBusy(true)
-    setError(null)
-    setName(as)
-    const method: WriteMethod = methodOf(as, fieldsOf('take').length > 0)
+    setFailure(null)
+    setChoices(chosen)
+    setContested(decided)
     try {
-      await save()
-      const plan = await engine.call('writes.plan', {
-        ...{ context, text, draft: draft?.id ?? null, method, namespace, fieldValidation: validation },
-        ...{ leave: fieldsOf('leave'), release: fieldsOf('release') },
-      })
-      setAsked({ plan, text })
-      // A forced apply takes whatever it meets: nothing goes on that was not decided by name.
-      return plan.steps.every(step => step.conflicts.every(({ field }) => decisions.get(field) === 'take'))
+      // A disk that refuses the draft is said beside its title, and no reason not to write it to the cluster.
+      await save().catch(() => null)
+      const params = { context, text, draft: draft?.id ?? null, method: methodOf(name), ...options }
+      const fields = { leave: fieldsOf('leave'), release: fieldsOf('release') }
+      const plan = await engine.call('writes.plan', { ...params, ...fields }, controller.signal)
+      const all = contestedIn(plan, decided)
+      setAsked({ plan, typings, choices: chosen })
+      setContested(all)
+      return latest() === text ? { plan, isDecided: all.every(({ decision }) => decision !== null) } : null
     } catch (problem) {
-      setError(errorBody(problem).message)
-      return false
+      if (!controller.signal.aborted) setFailure({ message: errorBody(problem).message, typings })
+      return null
     } finally {
-      setIsBusy(false)
+      if (asking.current === controller) setIsBusy(false)
     }
   }
-  const decide = (field: string, decision: Decision) => setDecisions(new Map(decisions).set(field, decision))
-  const plan = asked?.text === text ? asked.plan : null
-  const problems = useMemo(() => problemsOf(plan), [plan])
+  const plan = asked?.typings === typings && asked.choices === choices ? asked.plan : null
   return {
-    ...{ name, setName, validation, setValidation, namespace, setNamespace, decisions, decide },
-    ...{ ask, error, isBusy, plan, problems },
+    ...{ choices, isBusy, plan },
+    contested: choices.name === 'apply' ? contested : [],
+    error: failure?.typings === typings ? failure.message : null,
+    problems: useMemo(() => problemsOf(plan), [plan]),
+    choose: (change: Partial<Choices>) => setChoices({ ...choices, ...change }),
+    /** Null where the server could not be asked, or the text is another one by now. */
+    ask: (name = choices.name) => askWith({ ...choices, name }, contested),
+    decide: (those: readonly Contested[], decision: Decision) =>
+      void askWith(
+        choices,
+        contested.map(one => (those.includes(one) ? { ...one, decision } : one)),
+      ),
+    cancel: () => asking.current?.abort(),
+    /** The plan was sent, and says nothing of what is live any more. */
+    forget: () => setAsked(null),
   }
 }
 
 /** What the server refuses, at its place in the text. */
 function problemsOf(plan: Plan | null): readonly EditorProblem[] {
-  return (plan?.steps ?? []).flatMap(({ problem, at, title, conflicts }) =>
-    problem === undefined || at === undefined || conflicts.length > 0
+  return (plan?.steps ?? []).flatMap(({ problem, at, title }) =>
+    problem === undefined || at === undefined
       ? []
       : [
           {
             severity: 'error' as const,
-            message: `The server refuses to ${title}: ${[problem.message, ...(problem.causes ?? [])].join(' ')}`,
+            message: `The server refuses to ${title}: ${problemText(problem)}`,
             ...at,
           },
         ],

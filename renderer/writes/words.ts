@@ -4,18 +4,14 @@ import type { Meaning } from '../ui/index.ts'
 
 /** Who made a change, as it stands behind it. */
 export function causeText({ by, text }: ChangeCause): string {
-  switch (by) {
-    case 'mine':
-      return 'you'
-    case 'defaulting':
-      return text === '' ? 'default' : `default: ${text}`
-    case 'admission':
-      return text
-    case 'other':
-      return `other manager: ${text}`
-    case 'unknown':
-      return text === '' ? 'unknown' : text
-  }
+  if (by === 'mine') return 'you'
+  return by === 'other' ? `other manager: ${text}` : text
+}
+
+/** A value within a sentence; the diff has all of it. */
+export function briefly(value: string): string {
+  const line = value.trim().replaceAll(/\s+/g, ' ')
+  return line.length > 80 ? `${line.slice(0, 80)}…` : line || '""'
 }
 
 export const phaseWords: Readonly<
@@ -41,14 +37,10 @@ export function stepState(
   step: PlanStep,
   held: ReadonlyMap<number, PlanStep> = new Map(),
 ): { readonly text: string; readonly meaning: Meaning | undefined } {
-  if (step.conflicts.length > 0)
-    return {
-      text: `${step.conflicts.length} ${step.problem === undefined ? 'taken over' : 'in conflict'}`,
-      meaning: 'warning',
-    }
   if (step.immutable.length > 0) return { text: 'immutable field', meaning: 'bad' }
   if (step.problem !== undefined) return { text: 'refused', meaning: 'bad' }
   if (held.has(step.index)) return { text: 'held back', meaning: 'warning' }
+  if (step.conflicts.length > 0) return { text: 'takes fields over', meaning: 'warning' }
   if (!step.isPreviewed && step.after.length > 0) return { text: 'after another', meaning: undefined }
   if (!step.isPreviewed) return { text: 'no dry run', meaning: 'unknown' }
   if (step.isUnchanged) return { text: 'unchanged', meaning: undefined }

@@ -6,10 +6,11 @@ import styles from './ManifestEditor.module.css'
 import { type EditorProblem, ManifestView } from './manifestView.ts'
 import { ProblemList } from './ProblemList.tsx'
 import type { SchemaOf } from './reader.ts'
+import type { TextForm } from './reading.ts'
 
 export interface ManifestEditorHandle {
-  /** Replacements by offsets of the text as `onChange` told it; one step of the history, and told as a change. */
-  applyEdits(edits: readonly TextEdit[]): void
+  /** What others changed, by offsets of the text as `onChange` told it; not told as a change, and no step of the history. */
+  merge(edits: readonly TextEdit[]): void
   /** Line and column from 1. */
   goTo(line: number, column: number): void
   focus(): void
@@ -23,8 +24,7 @@ export interface ManifestEditorProps {
   readonly placeholder?: string
   readonly isReadOnly?: boolean
   readonly autoFocus?: boolean
-  /** What its kind requires may be missing: the text is applied to what has it, or is a patch of it. */
-  readonly isPartial?: boolean
+  readonly form?: TextForm
   /** What others found, such as the server, by line and column. Must be the same list while it says the same. */
   readonly problems?: readonly EditorProblem[]
   /** The schema of a kind, for checks, completion and documentation; null where there is none. Asked once for each kind. */
@@ -40,7 +40,7 @@ const none: readonly EditorProblem[] = []
  * completion and documentation from the schemas of the kinds. Tab indents; Escape, then Tab, leaves.
  */
 export function ManifestEditor(props: ManifestEditorProps) {
-  const { text, problems = none, isReadOnly = false, isPartial = false, ref } = props
+  const { text, problems = none, isReadOnly = false, form = 'whole', ref } = props
   const place = useRef<HTMLDivElement>(null)
   const view = useRef<ManifestView | null>(null)
   const latest = useRef(props)
@@ -59,7 +59,7 @@ export function ManifestEditor(props: ManifestEditorProps) {
   useEffect(() => view.current?.setText(text), [text])
   useEffect(() => view.current?.setLook(look), [look])
   useEffect(() => view.current?.setReadOnly(isReadOnly), [isReadOnly])
-  useEffect(() => view.current?.setPartial(isPartial), [isPartial])
+  useEffect(() => view.current?.setForm(form), [form])
   useEffect(() => view.current?.setProblems(problems), [problems])
   useImperativeHandle(ref, () => handleOf(view), [])
   const fix = ({ fix: offered }: EditorProblem): void => {
@@ -102,7 +102,7 @@ function viewIn(
 
 function handleOf(view: { readonly current: ManifestView | null }): ManifestEditorHandle {
   return {
-    applyEdits: edits => view.current?.applyEdits(edits),
+    merge: edits => view.current?.merge(edits),
     goTo: (line, column) => view.current?.goTo(line, column),
     focus: () => view.current?.focus(),
   }

@@ -2,7 +2,7 @@ import { completionKeymap } from '@codemirror/autocomplete'
 import { defaultKeymap, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { foldKeymap } from '@codemirror/language'
 import { searchKeymap } from '@codemirror/search'
-import { Compartment, EditorState, type Extension } from '@codemirror/state'
+import { Compartment, EditorState, type Extension, Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import type { EditorSettings } from '../../shared/ipc/index.ts'
 import type { TextEdit } from '../../shared/manifest/index.ts'
@@ -19,7 +19,7 @@ import {
   showProblems,
 } from './problemMarks.ts'
 import { ManifestReader, type SchemaOf } from './reader.ts'
-import type { Reading } from './reading.ts'
+import type { Reading, TextForm } from './reading.ts'
 import { replacementOf } from './replacement.ts'
 import { writing } from './writing.ts'
 import { yamlLook } from './yamlLook.ts'
@@ -103,7 +103,8 @@ export class ManifestView {
         ...historyKeymap,
         ...searchKeymap,
         ...foldKeymap,
-        ...defaultKeymap,
+        // That key is the view's: it asks for a dry run.
+        ...defaultKeymap.filter(({ key }) => key !== 'Mod-Enter'),
         indentWithTab,
       ]),
     ]
@@ -126,15 +127,25 @@ export class ManifestView {
 
   /** Replacements in the text with its own line ends, as one step of the history. The cursor keeps its place. */
   applyEdits(edits: readonly TextEdit[]): void {
+    this.#view.dispatch({ changes: this.#changesOf(edits), userEvent: 'input' })
+  }
+
+  /** The same for what others changed: it is not told as written, and no undo takes it back. */
+  merge(edits: readonly TextEdit[]): void {
+    this.#isSetting = true
+    this.#view.dispatch({ changes: this.#changesOf(edits), annotations: Transaction.addToHistory.of(false) })
+    this.#isSetting = false
+  }
+
+  #changesOf(edits: readonly TextEdit[]): readonly TextEdit[] {
     const whole = this.text
-    const changes = edits
+    return edits
       .map(({ from, to, insert }) => ({
         from: insideOffset(whole, from),
         to: insideOffset(whole, to),
         insert: insert.replace(/\r\n/g, '\n'),
       }))
       .sort((a, b) => a.from - b.from)
-    if (changes.length > 0) this.#view.dispatch({ changes, userEvent: 'input' })
   }
 
   setLook(settings: EditorSettings): void {
@@ -145,9 +156,8 @@ export class ManifestView {
     this.#view.dispatch({ effects: this.#editable.reconfigure(EditorState.readOnly.of(isReadOnly)) })
   }
 
-  /** Whether the text may leave out what its kind requires. */
-  setPartial(isPartial: boolean): void {
-    this.#wanted = this.#reader.setPartial(isPartial)
+  setForm(form: TextForm): void {
+    this.#wanted = this.#reader.setForm(form)
   }
 
   /** What others say of the text, such as the server: marked beside what was read in it. */

@@ -1,5 +1,5 @@
 import type { KindSchemaLike } from '../../shared/manifest/index.ts'
-import { type Reading, schemaKey } from './reading.ts'
+import { type Reading, schemaKey, type TextForm } from './reading.ts'
 import type { ReadingAnswer, ReadingQuestion } from './reading.worker.ts'
 
 export type SchemaOf = (apiVersion: string, kind: string) => Promise<KindSchemaLike | null>
@@ -18,7 +18,7 @@ export class ManifestReader {
   #waiting: string | null = null
   #latest = ''
   #isClosed = false
-  #isPartial = false
+  #form: TextForm = 'whole'
 
   /** @param told what was read of the latest text; `number` is what `read` gave for it */
   constructor(schemaOf: SchemaOf, told: (reading: Reading, number: number) => void) {
@@ -43,9 +43,8 @@ export class ManifestReader {
     return this.#number
   }
 
-  /** What a kind requires may be missing, or is a problem again. */
-  setPartial(isPartial: boolean): number {
-    this.#isPartial = isPartial
+  setForm(form: TextForm): number {
+    this.#form = form
     return this.read(this.#latest)
   }
 
@@ -57,7 +56,7 @@ export class ManifestReader {
   #send(text: string): void {
     this.#isBusy = true
     this.#waiting = null
-    const question = { type: 'text', number: this.#number, text, isPartial: this.#isPartial } as const
+    const question = { type: 'text', number: this.#number, text, form: this.#form } as const
     this.#thread.postMessage(question satisfies ReadingQuestion)
   }
 

@@ -2,8 +2,12 @@ import {
   type KindSchemaLike,
   type ManifestProblem,
   parseManifest,
+  parsePatch,
   schemaProblems,
 } from '../../shared/manifest/index.ts'
+
+/** `partial`: what its kind requires may be missing, since it is applied to what has it. A `patch` need be no object. */
+export type TextForm = 'whole' | 'partial' | 'patch'
 
 export interface Reading {
   readonly problems: readonly ManifestProblem[]
@@ -17,8 +21,10 @@ export const schemaKey = (apiVersion: string, kind: string): string => `${apiVer
 export function readProblems(
   text: string,
   schemas: ReadonlyMap<string, KindSchemaLike>,
-  isPartial: boolean,
+  form: TextForm,
 ): Reading {
+  if (form === 'patch') return { problems: parsePatch(text).problems, kinds: [] }
+  const isPartial = form === 'partial'
   const { documents, problems } = parseManifest(text)
   const found = [...problems]
   const kinds = new Map<string, { readonly apiVersion: string; readonly kind: string }>()

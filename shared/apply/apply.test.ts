@@ -1,7 +1,15 @@
 import { expect, it } from 'vitest'
 import { type Shape, shapeOfSchema } from '../diff/index.ts'
 import type { KubeObject } from '../kube/index.ts'
-import { migratedFromClientSide, ownersOfPaths, predictApply, predictUpdate } from './index.ts'
+import {
+  configurationFor,
+  conflictsOfUpdate,
+  managersOf,
+  migratedFromClientSide,
+  predictApply,
+  predictUpdate,
+  released,
+} from './index.ts'
 
 const shape: Shape = shapeOfSchema({
   root: 'root',
@@ -51,7 +59,7 @@ it('a change of what another owns conflicts, and force takes it', () => {
     conflicts: [{ path: ['data', 'a'], managers: ['other'] }],
   })
   const taken = apply(live, { a: '2' }, 'me', true).object
-  expect(ownersOfPaths(taken, [['data', 'a']])[0]?.owners.map(({ manager }) => manager)).toEqual(['me'])
+  expect(managersOf(taken)(['data', 'a'])).toEqual(['me'])
 })
 
 it('the same apply once more changes nothing, the time included', () => {
@@ -68,11 +76,7 @@ it('an update takes what it changes', () => {
     shape,
     now: later,
   })
-  const owners = ownersOfPaths(updated, [
-    ['data', 'a'],
-    ['data', 'b'],
-  ])
-  expect(owners.map(({ owners: [owner] }) => owner?.manager)).toEqual(['me', 'other'])
+  expect(['a', 'b'].flatMap(key => managersOf(updated)(['data', key]))).toEqual(['me', 'other'])
 })
 
 it('after migration from client-side apply, a dropped field goes away', () => {
@@ -85,4 +89,19 @@ it('after migration from client-side apply, a dropped field goes away', () => {
   expect(apply(migrated, { a: '1' }).object).toMatchObject({ data: { a: '1' } })
   expect((apply(migrated, { a: '1' }).object as { data?: object }).data).toEqual({ a: '1' })
   expect(migratedFromClientSide(migrated, 'me')).toBe(migrated)
+})
+
+it('a field that is released keeps its value when it is left out', () => {
+  const live = released(apply(null, { a: '1', b: '2' }).object, 'me', [['data', 'b']])
+  expect(apply(live, { a: '1' }).object.data).toEqual({ a: '1', b: '2' })
+  expect(released(live, 'me', [['data', 'b']])).toBe(live)
+})
+
+it('what is applied for an edit is what differs and what was applied before; no apply removes what is another’s', () => {
+  const live = apply(apply(null, { a: '1', b: '2' }, 'other').object, { c: '3' }).object
+  const wish = (data: Record<string, string>) => ({ live, wanted: configMap(data), manager: 'me', shape })
+  expect(configurationFor(wish({ a: '9', b: '2', c: '3' }))).toEqual(configMap({ a: '9', c: '3' }))
+  expect(configurationFor(wish({ a: '1', b: '2', d: '4' }))).toEqual(configMap({ d: '4' }))
+  expect(configurationFor(wish({ a: '1', c: '3' }))).toBeNull()
+  expect(conflictsOfUpdate(wish({ a: '1', c: '9' }))).toEqual([{ path: ['data', 'b'], managers: ['other'] }])
 })

@@ -151,6 +151,12 @@ export class FieldSetBuilder {
   }
 }
 
+export function setOf(paths: readonly FieldPath[]): FieldSet {
+  const builder = new FieldSetBuilder()
+  for (const path of paths) builder.add(path)
+  return builder.build()
+}
+
 /** Reads `fieldsV1`. Names that are none of its encoding count for nothing. */
 export function readFieldSet(fields: unknown): FieldSet {
   const nodes = new Map<string, Node>()

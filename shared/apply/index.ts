@@ -2,7 +2,8 @@
  * What server-side apply, and any other write, makes of an object and of who owns its fields: the rules of
  * sigs.k8s.io/structured-merge-diff v6 and of apimachinery's managed fields, as Kubernetes 1.36 has them.
  */
-export { type FieldOwner, migratedFromClientSide, ownersOfPaths } from './owners.ts'
+export { configurationFor, conflictsOfUpdate } from './configuration.ts'
+export { clientSideManager, managersOf, migratedFromClientSide, released } from './owners.ts'
 export { serverPath } from './pathText.ts'
 export {
   type ApplyConflict,

@@ -1,50 +1,35 @@
-import { elementKey, type FieldPath, type KubeObject, type ManagedFieldsEntry } from '../kube/index.ts'
-import { FieldSet, printFieldSet, readFieldSet } from './fieldSet.ts'
+import type { FieldPath, KubeObject, ManagedFieldsEntry } from '../kube/index.ts'
+import { FieldSet, printFieldSet, readFieldSet, setOf } from './fieldSet.ts'
 
-/** Who has a field, as `managedFields` tells. */
-export interface FieldOwner {
-  readonly manager: string
-  readonly operation: 'Apply' | 'Update'
-  /** Empty: the object itself. */
-  readonly subresource: string
-}
-
-/**
- * Who owns each of some paths after a write: those that own the path itself, a part that holds it as a whole,
- * or something below it. Empty where nobody does, as with what the server counts by itself.
- */
-export function ownersOfPaths(
-  object: KubeObject,
-  paths: readonly FieldPath[],
-): readonly { readonly path: FieldPath; readonly owners: readonly FieldOwner[] }[] {
-  const entries = (object.metadata.managedFields ?? []).map(entry => ({
-    owner: {
-      manager: entry.manager ?? '',
-      operation: entry.operation === 'Apply' ? ('Apply' as const) : ('Update' as const),
-      subresource: entry.subresource ?? '',
-    },
-    set: readFieldSet(entry.fieldsV1),
+/** Tells who manages a place of an object, or anything below it. Nobody manages what the server counts by itself. */
+export function managersOf({ metadata }: KubeObject): (path: FieldPath) => readonly string[] {
+  const entries = (metadata.managedFields ?? []).map(({ manager = '', fieldsV1 }) => ({
+    manager,
+    set: readFieldSet(fieldsV1),
   }))
-  return paths.map(path => ({
-    path,
-    owners: entries.filter(({ set }) => touches(set, path)).map(({ owner }) => owner),
-  }))
+  const has = (set: FieldSet | undefined, path: FieldPath): boolean =>
+    path.reduce((inner, element) => inner?.child(element)?.below, set) !== undefined
+  return path => [...new Set(entries.filter(({ set }) => has(set, path)).map(({ manager }) => manager))]
 }
 
-/** Whether the set has the path, a leaf above it or anything below it. */
-function touches(set: FieldSet, path: FieldPath): boolean {
-  let here = set
-  for (const element of path) {
-    const node = here.nodes.get(elementKey(element))
-    if (node === undefined) return false
-    // A member with nothing below it is owned as a whole.
-    if (node.isMember && node.below.isEmpty) return true
-    here = node.below
-  }
-  return true
+/** Whether an entry is what a manager applied to the object itself. */
+export function isAppliedBy(entry: ManagedFieldsEntry, manager: string): boolean {
+  return entry.manager === manager && entry.operation === 'Apply' && (entry.subresource ?? '') === ''
 }
 
-const clientSideManager = 'kubectl-client-side-apply'
+/** The object of which a manager has these places no more; the same object where it has none of them. */
+export function released(object: KubeObject, manager: string, paths: readonly FieldPath[]): KubeObject {
+  if (!paths.some(path => managersOf(object)(path).includes(manager))) return object
+  const managedFields = (object.metadata.managedFields ?? []).flatMap(entry => {
+    if (entry.manager !== manager) return [entry]
+    const left = readFieldSet(entry.fieldsV1).withoutBelow(setOf(paths))
+    return left.isEmpty ? [] : [{ ...entry, fieldsV1: printFieldSet(left) }]
+  })
+  return { ...object, metadata: { ...object.metadata, managedFields } }
+}
+
+/** The manager under which kubectl applies on the client's side. Source: kubectl, pkg/cmd/apply. */
+export const clientSideManager = 'kubectl-client-side-apply'
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /**
@@ -59,13 +44,14 @@ export function migratedFromClientSide(object: KubeObject, manager: string): Kub
   const theirs = entries.filter(isClientSide)
   const [first] = theirs
   if (first === undefined) return object
-  const isOwn = (entry: ManagedFieldsEntry): boolean =>
-    entry.manager === manager && entry.operation === 'Apply' && (entry.subresource ?? '') === ''
+  const isOwn = (entry: ManagedFieldsEntry): boolean => isAppliedBy(entry, manager)
   const own = entries.find(isOwn)
   const given = [...theirs, ...(own === undefined ? [] : [own])]
     .map(entry => readFieldSet(entry.fieldsV1))
     .reduce((union, set) => union.union(set), new FieldSet())
-  const annotation = readFieldSet({ 'f:metadata': { 'f:annotations': { [`f:${lastApplied}`]: {} } } })
+  const annotation = readFieldSet({
+    'f:metadata': { 'f:annotations': { '.': {}, [`f:${lastApplied}`]: {} } },
+  })
   const migrated: ManagedFieldsEntry = {
     ...(own ?? first),
     manager,

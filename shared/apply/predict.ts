@@ -1,6 +1,6 @@
 import type { Shape } from '../diff/index.ts'
 import type { FieldPath, KubeObject, ManagedFieldsEntry } from '../kube/index.ts'
-import { FieldSet, FieldSetBuilder, printFieldSet, readFieldSet } from './fieldSet.ts'
+import { FieldSet, printFieldSet, readFieldSet, setOf } from './fieldSet.ts'
 import { prunedOf } from './prune.ts'
 import { differenceOf, fieldSetOf, isEqual, mergedWith } from './walk.ts'
 
@@ -132,7 +132,7 @@ function ownersOf(object: KubeObject | null): readonly Owner[] {
 }
 
 /** Without managedFields, which are no part of what is owned. */
-function contentOf(object: KubeObject): Readonly<Record<string, unknown>> {
+export function contentOf(object: KubeObject): Readonly<Record<string, unknown>> {
   const { managedFields: _owners, ...metadata } = object.metadata
   return { ...object, metadata }
 }
@@ -204,10 +204,4 @@ function ownable(set: FieldSet, request: Request): FieldSet {
 
 function ignoring(set: FieldSet, { resets, subresource = '' }: Request): FieldSet {
   return set.withoutBelow(setOf(resets ?? (subresource === '' ? [['status']] : [])))
-}
-
-function setOf(paths: readonly FieldPath[]): FieldSet {
-  const builder = new FieldSetBuilder()
-  for (const path of paths) builder.add(path)
-  return builder.build()
 }

@@ -14,9 +14,16 @@ export { type CompareOptions, compare, type DiffItem, type DiffNode } from './co
 export { compareObjects, type Overlooked } from './comparison.ts'
 export { type DefaultRule, defaultsOfKind } from './defaults.ts'
 export { parseIgnored } from './ignore.ts'
-export { type DiffRow, type DiffSegment, type DiffSide, diffLines, foldUnchanged } from './lines.ts'
+export {
+  type DiffRow,
+  type DiffSegment,
+  type DiffSide,
+  diffLines,
+  diffTexts,
+  foldUnchanged,
+} from './lines.ts'
 export { type MergeConflict, type Merged, mergeThreeWay } from './merge.ts'
-export { withoutServerFields } from './normal.ts'
+export { withoutBookkeeping, withoutServerFields } from './normal.ts'
 export { type ListPairing, type SchemaSet, type Shape, shapeOfSchema, unknownShape } from './shape.ts'
 export { type LinePath, printYaml, type YamlLine, yamlLines } from './yaml.ts'
 export { doubleQuoted, quotedString, yamlKey, yamlScalar } from './yamlScalar.ts'

@@ -30,6 +30,20 @@ export function diffLines(node: DiffNode): readonly DiffRow[] {
   return writer.rows
 }
 
+/** Two texts side by side as they are written, line by line. */
+export function diffTexts(before: string, after: string): readonly DiffRow[] {
+  const linesOf = (whole: string): readonly YamlLine[] =>
+    whole === ''
+      ? []
+      : whole
+          .replace(/\r?\n$/, '')
+          .split(/\r?\n/)
+          .map(text => ({ text, path: null }))
+  const writer = new RowWriter()
+  writer.replaced(linesOf(before), linesOf(after))
+  return writer.rows
+}
+
 /**
  * Splits rows so that long unchanged runs fold away, with `context` unchanged rows kept around
  * each change. Runs that would hide fewer than four rows stay open.
@@ -89,7 +103,7 @@ class RowWriter {
     } else if (node.type === 'same') this.#same(yamlLines(node.before), yamlLines(node.after))
     else {
       const before = node.type === 'added' ? [] : yamlLines(node.before)
-      this.#replaced(before, node.type === 'removed' ? [] : yamlLines(node.after))
+      this.replaced(before, node.type === 'removed' ? [] : yamlLines(node.after))
     }
   }
 
@@ -152,7 +166,7 @@ class RowWriter {
       leads.after = indent
     }
     if (node.type === 'same') this.#same(before, after)
-    else this.#replaced(before, after)
+    else this.replaced(before, after)
   }
 
   /** `key:` of a field that both sides have; its lead may differ when items were added before it. */
@@ -168,7 +182,7 @@ class RowWriter {
       this.#push('same', before[index], after[index])
   }
 
-  #replaced(before: readonly YamlLine[], after: readonly YamlLine[]): void {
+  replaced(before: readonly YamlLine[], after: readonly YamlLine[]): void {
     const anchors = alignSequences(
       before.map(line => line.text),
       after.map(line => line.text),

@@ -39,3 +39,9 @@ export function withoutServerFields(object: KubeObject): KubeObject {
   }
   return { ...rest, metadata } as unknown as KubeObject
 }
+
+/** The same with its status: without what every write changes, and that nobody asks about. */
+export function withoutBookkeeping(object: KubeObject): KubeObject {
+  const { status } = object
+  return { ...withoutServerFields(object), ...(status === undefined ? {} : { status }) }
+}

@@ -14,7 +14,7 @@ const writeMethod = z.discriminatedUnion('type', [
   /** Server-side apply. `force`: fields of these managers are taken (by path, see `FieldConflict`). */
   z.strictObject({ type: z.literal('apply'), manager: z.string().min(1).max(128), force: z.boolean() }),
   z.strictObject({ type: z.literal('create') }),
-  /** PUT with the resourceVersion that the text was opened with. */
+  /** PUT with a resourceVersion: the one that the text names, else the one into which an edit was merged. */
   z.strictObject({ type: z.literal('replace') }),
   /** The text is the patch, of the object of the draft. */
   z.strictObject({ type: z.literal('patch'), form: z.enum(['json', 'merge', 'strategic']) }),
@@ -131,7 +131,7 @@ export interface RunStep {
   readonly warnings: readonly string[]
   /** Something was answered that is kept in memory for `writes.answer`: a token, an object. */
   readonly hasAnswer: boolean
-  /** Its entry in the journal. */
+  /** Its entry in the journal, where it can be undone. */
   readonly entry?: string
 }
 
@@ -173,8 +173,10 @@ export interface Draft extends DraftSummary {
   readonly version: number
   /** The text as it was opened, for the diff of what was typed. */
   readonly opened: string
-  /** What is live now: null before it was read, or where there is none. */
-  readonly live: KubeObject | null
+  /** Its run is under way. */
+  readonly isSending: boolean
+  /** The resourceVersion of what is live; empty before it was read, or where there is none. */
+  readonly liveVersion: string
   readonly liveState: 'loading' | 'same' | 'changed' | 'gone' | 'new' | 'failed'
   readonly liveError?: AppErrorBody
 }
@@ -212,6 +214,15 @@ export interface JournalEntry {
 
 const id = z.uuid()
 const text = z.string().max(16_000_000)
+const scalar = z.union([z.string(), z.number(), z.bigint(), z.boolean(), z.null()])
+const key = z.array(z.tuple([z.string(), scalar]).readonly()).readonly()
+const path = z
+  .array(z.union([z.string(), z.int(), z.strictObject({ key }), z.strictObject({ value: scalar })]))
+  .min(1)
+  .max(500)
+  .readonly()
+const paths = z.array(path).max(10_000)
+const fieldsOfObjects = z.array(z.strictObject({ ref: objectRef, path })).max(10_000)
 
 export const writes = {
   'writes.drafts': stateStream<readonly DraftSummary[]>()(nothing, nothing),
@@ -233,10 +244,12 @@ export const writes = {
   /** Resolves when the text is on disk (or in memory, for Secrets). */
   'writes.saveDraft': method<{ readonly version: number }>()(z.strictObject({ id, text })),
   'writes.discardDraft': method<null>()(z.strictObject({ id })),
-  /** Merges what changed in the cluster since the draft was opened (or rebased) into the text. */
-  'writes.rebase': method<Rebase>()(z.strictObject({ id, text })),
-  /** Takes the live state that `writes.rebase` told of as the new base; `mine` or `theirs` for each conflict was put into the text. */
-  'writes.rebased': method<null>()(z.strictObject({ id, text, resourceVersion: z.string().max(200) })),
+  /** Merges what changed in the cluster since the draft was opened (or rebased) into the text; `theirs`: conflicts that go their way. */
+  'writes.rebase': method<Rebase>()(z.strictObject({ id, text, theirs: paths.optional() })),
+  /** Takes the live state that `writes.rebase` told of as the new base, but for `undecided`, which stay conflicts. */
+  'writes.rebased': method<null>()(
+    z.strictObject({ id, text, resourceVersion: z.string().max(200), undecided: paths.optional() }),
+  ),
   /** Asks the server about every document of a text by dry run; writes nothing. */
   'writes.plan': method<Plan>()(
     z.strictObject({
@@ -248,9 +261,9 @@ export const writes = {
       namespace: z.string().max(253),
       fieldValidation: z.enum(['Strict', 'Warn', 'Ignore']),
       /** Fields of conflicts to leave to their managers: taken out of what is applied. */
-      leave: z.array(z.string().max(4000)).max(1000),
+      leave: fieldsOfObjects,
       /** Fields that the manager stops managing: they stay as they are, and are left out of what is applied. */
-      release: z.array(z.string().max(4000)).max(1000).optional(),
+      release: fieldsOfObjects.optional(),
     }),
   ),
   /** Sends what was planned. `typed` must equal the plan's text where it has one. @throws AppError when the plan is gone, used or refused */
@@ -276,6 +289,6 @@ export const writes = {
   ),
   /** Counts up whenever the journal got an entry or was emptied. */
   'writes.journalVersion': stateStream<number>()(nothing, nothing),
-  /** The inverse of a write, planned like any other. */
-  'writes.undo': method<Plan>()(z.strictObject({ entry: id })),
+  /** The inverse of writes to one context, the last one first, planned like any other. */
+  'writes.undo': method<Plan>()(z.strictObject({ entries: z.array(id).min(1).max(100_000) })),
 }

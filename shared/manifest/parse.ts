@@ -56,7 +56,14 @@ export function parseManifest(text: string): ParsedManifest {
   return readText(text).manifest
 }
 
-function readAnew(text: string): ReadText {
+/** The same for the text of a patch: it need be no object, and a label that is null stays so, to be removed. */
+export function parsePatch(text: string): ParsedManifest {
+  return readAnew(text, (root, problems) => new ValueReader().read(root, problems)).manifest
+}
+
+type ReadValue = (root: TreeNode, problems: ProblemList, lines: LineIndex) => unknown
+
+function readAnew(text: string, readValue: ReadValue = readObject): ReadText {
   const lines = new LineIndex(text)
   const problems = new ProblemList(lines)
   if (text.length > longestText) {
@@ -71,7 +78,7 @@ function readAnew(text: string): ReadText {
   checkCharacters(text, problems)
   for (const [index, part] of partsOf(text, problems).entries()) {
     problems.document = index
-    const { tree, document } = readDocument(text, lines, index, part, problems)
+    const { tree, document } = readDocument(text, lines, index, part, problems, readValue)
     trees.push(tree)
     documents.push(document)
   }
@@ -119,6 +126,7 @@ function readDocument(
   index: number,
   { from, to, document, isAfterEnd }: Part,
   problems: ProblemList,
+  readValue: ReadValue,
 ): { readonly tree: TreeDocument; readonly document: ManifestDocument } {
   const errors = document?.errors ?? []
   // What follows the first fault is mostly made by it.
@@ -135,7 +143,8 @@ function readDocument(
     problems.add('warning', afterEnd, { from: root.from, to: lines.endOf(root.from) })
     return { tree, document: { index, from, to, object: null, value: undefined, isEmpty: true } }
   }
-  const value = readValue(root, text, lines, problems)
+  checkTree(root, text, lines, problems)
+  const value = readValue(root, problems, lines)
   return { tree, document: { index, from, to, object: objectOf(value), value, isEmpty: value === null } }
 }
 
@@ -152,8 +161,7 @@ function treeOf(text: string, document: Document.Parsed, problems: ProblemList):
   }
 }
 
-function readValue(root: TreeNode, text: string, lines: LineIndex, problems: ProblemList): unknown {
-  checkTree(root, text, lines, problems)
+function readObject(root: TreeNode, problems: ProblemList, lines: LineIndex): unknown {
   if (root.type === 'map') checkObject(root, problems)
   else if (root.type !== 'scalar' || root.value !== null) {
     const what = root.type === 'list' ? 'a list' : 'a single value'

@@ -126,7 +126,12 @@ function container(draw: Draw, name: string): Fields {
     image: draw.of(['one', 'two']),
     ...maybe(draw, {
       args: () => some(draw),
-      env: () => some(draw).map(each => ({ name: each, value: draw.of(letters) })),
+      env: () =>
+        (draw.isOneIn(2) ? some(draw) : some(draw).toReversed()).map(each =>
+          each === 'b'
+            ? { name: each, valueFrom: { secretKeyRef: { name: 's', key: draw.of(letters) } } }
+            : { name: each, value: draw.of(letters) },
+        ),
       ports: () =>
         [80, 81]
           .filter(() => draw.isOneIn(2))

@@ -467,7 +467,7 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
   expect(partOf(await test.get(target()))).not.toEqual(before)
   // Who writes the status of a workload may come between; then it is planned again.
   await eventually('it is undone', async () => {
-    const plan = await test.engine.handlers['writes.undo']({ entry: run.steps[0]?.entry ?? '' }, signal)
+    const plan = await test.engine.handlers['writes.undo']({ entries: [run.steps[0]?.entry ?? ''] }, signal)
     const undone = await (await test.send(plan)).over()
     const [step] = undone.steps
     if (step?.phase === 'failed' && step.error?.kind !== 'conflict') throw new Error(step.error?.message)

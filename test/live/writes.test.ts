@@ -114,8 +114,9 @@ it('fields of other managers are conflicts: taken, left, or not managed any more
     { field: 'spec.replicas', managers: ['test'], mine: '3', theirs: '2' },
     { field: 'spec.template.spec.containers[name=web].image', mine: 'nginx:2', theirs: 'nginx:1' },
   ])
+  const replicas = [{ ref: ref(deployments, 'contested'), path: ['spec', 'replicas'] }]
   // One is left to its manager, the other is taken.
-  const some = await app.plan(text, { method: apply(true), leave: ['spec.replicas'] })
+  const some = await app.plan(text, { method: apply(true), leave: replicas })
   expect(some.steps[0]?.problem).toBeUndefined()
   expect(some.steps[0]?.changes.map(({ field, cause }) => [field, cause.by])).toEqual([
     ['spec.template.spec.containers[name=web].image', 'mine'],
@@ -137,7 +138,7 @@ it('fields of other managers are conflicts: taken, left, or not managed any more
   const again = await app.plan(deployment('contested', 'nginx:3', 5), { method: apply(true) })
   expect((await app.over(await app.send(again))).phase).toBe('done')
   // The field stays, and an apply without it does not remove it.
-  const owned = await app.plan(deployment('contested', 'nginx:3', 5), { release: ['spec.replicas'] })
+  const owned = await app.plan(deployment('contested', 'nginx:3', 5), { release: replicas })
   const done = await app.over(await app.send(owned))
   expect(done.phase).toBe('done')
   expect((await app.get(ref(deployments, 'contested'))).spec).toMatchObject({ replicas: 5 })
@@ -175,18 +176,15 @@ it('an edited object applies what was edited, and what was dropped goes, whoever
   const edited = text.replace('a: "1"', 'a: "9"').replace('  b: "2"\n', '')
   await handlers['writes.saveDraft']({ id, text: edited }, never)
   const asked = await app.plan(edited, { draft: id })
-  expect(asked.steps[0]?.conflicts.map(({ field }) => field)).toEqual(['data.b'])
+  expect(asked.steps[0]?.conflicts.map(({ field }) => field)).toEqual(['data.a', 'data.b'])
   const plan = await app.plan(edited, { draft: id, method: apply(true) })
-  expect(plan.steps.map(({ title }) => title)).toEqual([
-    'take over fields of ConfigMap default/edited',
-    'apply ConfigMap default/edited',
-  ])
-  expect(plan.steps[1]?.changes.map(({ field, kind, cause }) => [field, kind, cause.by])).toEqual([
+  expect(plan.steps).toMatchObject([{ method: 'PUT', conflicts: [{ field: 'data.a' }, { field: 'data.b' }] }])
+  expect(plan.steps[0]?.changes.map(({ field, kind, cause }) => [field, kind, cause.by])).toEqual([
     ['data.a', 'changed', 'mine'],
     ['data.b', 'removed', 'mine'],
   ])
   const run = await app.over(await app.send(plan))
-  expect(run.steps.map(({ phase }) => phase)).toEqual(['done', 'done'])
+  expect(run.steps.map(({ phase }) => phase)).toEqual(['done'])
   const object = await app.get(ref(configMaps, 'edited'))
   expect(object.data).toEqual({ a: '9', c: '3' })
   const ours = object.metadata.managedFields?.find(({ manager }) => manager === 'gatehouse')
@@ -202,16 +200,17 @@ it('an edited object applies what was edited, and what was dropped goes, whoever
 it('what kubectl applied on the client side is taken over, so that dropped fields are dropped', async () => {
   const before = configMap('migrated', { kept: '1', dropped: '2' })
   await cluster.kubectl(['apply', '-f', '-'], { input: before })
-  const plan = await app.plan(configMap('migrated', { kept: '1' }))
+  const plan = await app.plan(configMap('migrated', { kept: '3' }))
   expect(plan.consequences.map(({ text }) => text).join()).toMatch(
     /kubectl applied this on the client's side/,
   )
   expect(plan.steps[1]?.changes.map(({ field, kind }) => [field, kind])).toEqual([
     ['data.dropped', 'removed'],
+    ['data.kept', 'changed'],
   ])
   expect((await app.over(await app.send(plan))).phase).toBe('done')
   const object = await app.get(ref(configMaps, 'migrated'))
-  expect(object.data).toEqual({ kept: '1' })
+  expect(object.data).toEqual({ kept: '3' })
   expect(object.metadata.managedFields?.map(({ manager, operation }) => [manager, operation])).toEqual([
     ['gatehouse', 'Apply'],
   ])
@@ -263,7 +262,9 @@ spec:
     ])
     const run = await app.over(await app.send(plan))
     expect(await stored()).toBe('9007199254740992 [9223372036854775807] [-9223372036854775807,"two"]')
-    await app.over(await app.send(await handlers['writes.undo']({ entry: run.steps[0]?.entry ?? '' }, never)))
+    await app.over(
+      await app.send(await handlers['writes.undo']({ entries: [run.steps[0]?.entry ?? ''] }, never)),
+    )
     expect(await stored()).toBe('9007199254740993 [9223372036854775807] [-9223372036854775807,"one"]')
     await eventually('the view has every digit', () => view.take()?.object?.count === 9007199254740993n)
   }
@@ -305,7 +306,7 @@ it('a write is undone from the journal, later changes of others stay, and nothin
     return entry
   }
   const undo = async () => {
-    const plan = await handlers['writes.undo']({ entry: (await last()).id }, never)
+    const plan = await handlers['writes.undo']({ entries: [(await last()).id] }, never)
     return app.over(await app.send(plan))
   }
   await app.write(configMap('undone', { a: '1', b: '1' }))
@@ -318,7 +319,7 @@ it('a write is undone from the journal, later changes of others stay, and nothin
   })
   await cluster.kubectl(['patch', 'configmap', 'undone', '--type=merge', '-p', '{"data":{"z":"theirs"}}'])
   // Another version by the time it is sent is no obstacle: nobody touched what it puts back.
-  const reviewed = await handlers['writes.undo']({ entry: (await last()).id }, never)
+  const reviewed = await handlers['writes.undo']({ entries: [(await last()).id] }, never)
   await cluster.kubectl(['annotate', 'configmap', 'undone', 'seen=by-another'])
   expect((await app.over(await app.send(reviewed))).phase).toBe('done')
   const undone = await app.get(ref(configMaps, 'undone'))
@@ -326,7 +327,7 @@ it('a write is undone from the journal, later changes of others stay, and nothin
     { a: '1', b: '1', z: 'theirs' },
     { seen: 'by-another' },
   ])
-  const plan = await handlers['writes.undo']({ entry: creation.id }, never)
+  const plan = await handlers['writes.undo']({ entries: [creation.id] }, never)
   expect(plan.steps[0]?.method).toBe('DELETE')
   expect((await app.over(await app.send(plan))).phase).toBe('done')
   expect((await undo()).phase).toBe('done')
@@ -337,8 +338,11 @@ it('a write is undone from the journal, later changes of others stay, and nothin
   expect(JSON.stringify(shown)).not.toMatch(/hunter2|aHVudGVyMg/)
   expect((await app.over(await app.send(shown))).phase).toBe('done')
   const entry = await last()
-  expect(entry).toMatchObject({ canUndo: false, fields: ['data', 'type'] })
+  expect(entry.fields).toEqual(['data', 'type'])
+  await app.write(secret.replace('hunter2', 'hunter3'))
+  expect((await undo()).phase).toBe('done')
   const secretRef = ref({ group: '', version: 'v1', resource: 'secrets' }, 'hidden')
+  expect((await app.get(secretRef)).data).toEqual({ password: 'aHVudGVyMg==' })
   const { id } = await handlers['writes.openDraft']({ context: app.context, ref: secretRef }, never)
   await handlers['writes.saveDraft'](
     { id, text: app.draftOf(id).text.replace('aHVudGVyMg==', 'aHVudGVyMw==') },
@@ -405,7 +409,7 @@ spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
     [...(await causes()).keys()].some(field => field.startsWith('metadata.labels')),
   )
   const told = await causes()
-  expect(told.get('metadata.labels')).toBe('admission: team-label')
+  expect(told.get('metadata.labels')).toBe('admission: policy team-label')
   expect(told.get('spec.selector')).toBe('mine: asked for')
   expect(told.get('spec.type')).toMatch(/^defaulting/)
   expect((await app.write(text)).phase).toBe('done')

@@ -97,6 +97,11 @@ async function faultOf(thief: AnswerThief, end: End, index: number): Promise<str
         ...{ resource: { group: '', version: 'v1', resource: 'configmaps' }, namespace: 'default', name },
       })
       const stored = isMapping(data) ? String(data.typed) : ''
+      const journal = await app.engine.handlers['writes.journal'](
+        { search: name, context: '', from: 0, count: 1 },
+        new AbortController().signal,
+      )
+      if (stored !== '0' && journal.total !== 1) return 'it was written and the journal does not say so'
       if (draft === undefined) return stored.length === 40 ? '' : 'the draft is gone and was not written'
       const kept = /typed: "?(x*|0)"?/.exec(app.draftOf(draft.id).text)?.[1] ?? ''
       const length = kept === '0' ? 0 : kept.length

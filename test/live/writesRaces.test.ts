@@ -5,6 +5,7 @@ import { applyEdits } from '../../shared/manifest/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { startThief } from './answerThief.ts'
 import { figure } from './figures.ts'
+import { eventually } from './operationsEngine.ts'
 import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
 
 let cluster: Cluster
@@ -29,7 +30,7 @@ const ref = (name: string): ObjectRef => ({ resource: configMaps, namespace: 'de
 const configMap = (name: string, data: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n  namespace: default\ndata:\n${data}`
 
-/** Another manager that changes its own field, and now and then one that is being edited, every 100 ms. */
+/** Another manager that changes its own field every 100 ms. */
 function writer(name: string): { stop(): Promise<number> } {
   let count = 0
   let isOver = false
@@ -54,7 +55,6 @@ it('an object that another one changes all the time is edited and saved without 
   const rounds = 20
   let whole = 0
   const { handlers } = app.engine
-  const methods = [apply(), { type: 'replace' }] as const
   for (let round = 0; round < rounds; round++) {
     const name = `raced-${round}`
     await other.write(configMap(name, '  mine: "0"\n  theirs: "0"\n  kept: "1"\n'), {
@@ -68,21 +68,22 @@ it('an object that another one changes all the time is edited and saved without 
     try {
       let text = app.draftOf(id).text.replace('mine: "0"', `mine: "edited ${round}"`)
       await handlers['writes.saveDraft']({ id, text }, never)
-      // A writer may come between any two steps: what is refused for it is merged and tried again.
-      for (let attempt = 0; attempt < 30; attempt++) {
-        const { edits, conflicts, resourceVersion } = await handlers['writes.rebase']({ id, text }, never)
-        expect(conflicts).toEqual([])
-        text = applyEdits(text, edits)
-        await handlers['writes.rebased']({ id, text, resourceVersion }, never)
-        const method = methods[round % 2] ?? apply()
-        const plan = await app.plan(text, {
-          draft: id,
-          method: method.type === 'apply' ? apply(true) : method,
-        })
-        if (!plan.canSend) continue
-        const run = await app.over(await app.send(plan))
-        if (run.phase === 'done') break
-      }
+      const { edits, conflicts, resourceVersion } = await handlers['writes.rebase']({ id, text }, never)
+      expect(conflicts).toEqual([])
+      text = applyEdits(text, edits)
+      await handlers['writes.rebased']({ id, text, resourceVersion }, never)
+      const plan = await app.plan(text, {
+        draft: id,
+        method: round % 2 === 0 ? apply(true) : { type: 'replace' },
+      })
+      // The review is read while the other one goes on; it is sent once, and never tried again.
+      await eventually(
+        'the other one wrote since',
+        async () =>
+          (await other.get(ref(name))).metadata.resourceVersion !==
+          plan.steps[0]?.live?.metadata.resourceVersion,
+      )
+      await app.over(await app.send(plan))
     } finally {
       const count = await running.stop()
       const { data } = await other.get(ref(name))
@@ -145,7 +146,7 @@ it('a connection cut between sending and the answer: the outcome is found out, a
         { search: 'cut-gone', context: '', from: 0, count: 1 },
         never,
       )
-      const plan = await handlers['writes.undo']({ entry: entries[0]?.id ?? '' }, never)
+      const plan = await handlers['writes.undo']({ entries: [entries[0]?.id ?? ''] }, never)
       thief.stealNext('cut-gone')
       const run = await behind.over(await behind.send(plan))
       const [step] = run.steps

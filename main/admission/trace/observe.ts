@@ -72,7 +72,7 @@ function withStored(
 }
 
 /** Whether it is not known what a step left of the object. */
-function mayHaveChanged({ phase, outcome }: TraceStep): boolean {
+export function mayHaveChanged({ phase, outcome }: TraceStep): boolean {
   const isMutating = phase === 'mutatingWebhook' || phase === 'mutatingPolicy'
   return isMutating && (outcome === 'called' || outcome === 'unknown')
 }

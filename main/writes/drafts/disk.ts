@@ -1,6 +1,7 @@
 import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type KubeObject, type ObjectRef, parseExact } from '../../../shared/kube/index.ts'
+import type { Mark } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** A request that was on its way, as far as it takes to find out what became of it. */
@@ -8,6 +9,7 @@ export interface PendingRequest {
   readonly request: Pick<PlannedRequest, 'ref' | 'kind' | 'title' | 'method' | 'path' | 'query' | 'dryRun'>
   /** Identity and owners of the object as it was. */
   readonly before: KubeObject | null
+  readonly marks?: readonly Mark[]
 }
 
 /** What is on disk of a draft beside its text. */

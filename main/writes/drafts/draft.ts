@@ -1,4 +1,4 @@
-import { compare, withoutServerFields } from '../../../shared/diff/index.ts'
+import { compare, printYaml, withoutServerFields } from '../../../shared/diff/index.ts'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { Draft, DraftSummary } from '../../../shared/ipc/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
@@ -20,15 +20,9 @@ export interface OpenDraft {
   told: KubeObject | null
 }
 
-/** What is edited of an object: neither its status nor what servers set. */
-export function editedOf(object: KubeObject): KubeObject {
-  return withoutServerFields(object)
-}
-
-/** The object as it is kept beside a draft. */
-export function baseOf(object: KubeObject): KubeObject {
-  const { managedFields: _owners, ...metadata } = object.metadata
-  return { ...object, metadata }
+/** The text in which an object is edited: neither its status nor what servers set. */
+export function textOf(object: KubeObject): string {
+  return printYaml(withoutServerFields(object))
 }
 
 export function summaryOf({ head, changedAt, isOnDisk }: OpenDraft): DraftSummary {
@@ -46,14 +40,14 @@ export function summaryOf({ head, changedAt, isOnDisk }: OpenDraft): DraftSummar
   }
 }
 
-export function draftOf(draft: OpenDraft, mask: (object: KubeObject) => KubeObject): Draft {
+export function draftOf(draft: OpenDraft, isSending: boolean): Draft {
   const { text, version, head, followed } = draft
   const { liveState, liveError } = liveStateOf(draft)
   const live = followed === null || followed.phase === 'deleted' ? null : followed.object
   return {
     ...summaryOf(draft),
-    ...{ text, version, opened: head.opened, liveState },
-    live: live === null ? null : mask(live),
+    ...{ text, version, opened: head.opened, liveState, isSending },
+    liveVersion: live?.metadata.resourceVersion ?? '',
     ...(liveError === undefined ? {} : { liveError }),
   }
 }
@@ -80,5 +74,5 @@ function isSameEdited(base: KubeObject | null, live: KubeObject): boolean {
   if (base === null) return false
   if (base.metadata.resourceVersion === live.metadata.resourceVersion) return true
   if (base.metadata.uid !== live.metadata.uid) return false
-  return compare(editedOf(base), editedOf(live)).type === 'same'
+  return compare(withoutServerFields(base), withoutServerFields(live)).type === 'same'
 }

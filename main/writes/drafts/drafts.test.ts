@@ -5,11 +5,9 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { systemClock } from '../../../shared/flow/index.ts'
 import type { WritesSources } from '../types.ts'
-import { Work } from '../work/index.ts'
 import { Drafts } from './drafts.ts'
 
 let folder: string
-let work: Work
 const never = new AbortController().signal
 /** All that texts of no object need. */
 const sources = {
@@ -21,14 +19,12 @@ const sources = {
 
 beforeEach(() => {
   folder = join(mkdtempSync(join(tmpdir(), 'drafts-')), 'drafts')
-  work = new Work()
 })
 afterEach(() => {
-  work.close()
   rmSync(join(folder, '..'), { recursive: true, force: true })
 })
 
-const begin = () => new Drafts(sources, work, folder)
+const begin = () => new Drafts(sources, folder)
 const openIn = async (drafts: Drafts, text: string) =>
   (await drafts.open({ context: 'c', ref: null, text }, never)).id
 const idsOf = (drafts: Drafts) => drafts.summaries.get().map(({ id }) => id)
@@ -86,4 +82,11 @@ it('without a folder there is nothing to clear, and a disk that refuses says so'
   await drafts.clear()
   writeFileSync(folder, 'a file where the folder should be')
   await expect(drafts.clear()).rejects.toThrow('ENOTDIR')
+})
+
+it('a text that was opened with a Secret stays in memory when that is taken out: the draft remembers it', async () => {
+  const drafts = begin()
+  const plain = await openIn(drafts, 'a: 1')
+  await drafts.save(await openIn(drafts, 'kind: Secret\ndata: { a: aHVudGVyMg== }'), 'a: 1')
+  expect(idsOnDisk()).toEqual(new Set([plain]))
 })

@@ -2,13 +2,14 @@ import { randomUUID } from 'node:crypto'
 import { AppError } from '../../../shared/errors/index.ts'
 import { Observable } from '../../../shared/flow/index.ts'
 import type { Draft, DraftSummary } from '../../../shared/ipc/index.ts'
-import { type ContextId, type KubeObject, type ObjectRef, refKey } from '../../../shared/kube/index.ts'
+import { type ContextId, type ObjectRef, refKey } from '../../../shared/kube/index.ts'
 import { readLive } from '../plan/ask.ts'
+import { withoutOwners } from '../plan/fields.ts'
+import { nameOf } from '../plan/place.ts'
 import type { WritesSources } from '../types.ts'
-import type { Work } from '../work/index.ts'
 import { DraftDisk, type DraftHead, type PendingRequest } from './disk.ts'
-import { baseOf, draftOf, editedOf, type OpenDraft, summaryOf } from './draft.ts'
-import { couldBeSecret } from './secret.ts'
+import { draftOf, type OpenDraft, summaryOf, textOf } from './draft.ts'
+import { signsOfSecrets } from './secret.ts'
 
 interface Opening {
   readonly context: ContextId
@@ -23,7 +24,6 @@ const mostDrafts = 500
 export class Drafts {
   readonly summaries = new Observable<readonly DraftSummary[]>([])
   readonly #sources: WritesSources
-  readonly #work: Work
   readonly #disk: DraftDisk
   readonly #drafts = new Map<string, OpenDraft>()
   readonly #listeners = new Map<string, Set<() => void>>()
@@ -33,8 +33,7 @@ export class Drafts {
   readonly #opening = new Map<string, Promise<{ readonly id: string }>>()
   readonly #ready: Promise<void>
 
-  constructor(sources: WritesSources, work: Work, folder: string) {
-    this.#work = work
+  constructor(sources: WritesSources, folder: string) {
     this.#sources = sources
     this.#disk = new DraftDisk(folder)
     this.#ready = this.#restore().catch(error => sources.onBug(error))
@@ -59,11 +58,6 @@ export class Drafts {
     return opening
   }
 
-  /** The text in which an object is edited. */
-  textOf(object: KubeObject): Promise<string> {
-    return this.#work.run({ type: 'print', value: editedOf(object) })
-  }
-
   /** @throws AppError `gone` */
   find(id: string): OpenDraft {
     const draft = this.#drafts.get(id)
@@ -81,7 +75,8 @@ export class Drafts {
     const draft = this.find(id)
     draft.text = text
     // Whoever goes on writing has read what became of it.
-    if (draft.head.state === 'sent' && !this.isBusy(id)) await this.change(id, { state: 'open', pending: [] })
+    const isTold = draft.head.state === 'sent' || draft.head.outcome !== undefined
+    if (isTold && !this.isBusy(id)) await this.change(id, { state: 'open', pending: [] })
     draft.version++
     draft.changedAt = this.#sources.clock.now()
     const { version } = draft
@@ -155,8 +150,6 @@ export class Drafts {
     const listeners = this.#listeners.get(id) ?? new Set()
     this.#listeners.set(id, listeners.add(listener))
     const { ref, context } = draft.head
-    const mask = (object: KubeObject): KubeObject =>
-      ref !== null && this.#sources.isSecret(ref) ? this.#sources.maskSecret(object) : object
     const followed =
       ref === null
         ? null
@@ -165,7 +158,7 @@ export class Drafts {
             listener()
           })
     return {
-      take: () => draftOf(this.find(id), mask),
+      take: () => draftOf(this.find(id), this.isBusy(id)),
       close: () => {
         followed?.close()
         listeners.delete(listener)
@@ -193,20 +186,20 @@ export class Drafts {
         kind: 'invalid',
         message: `There are ${mostDrafts} drafts. Write or discard some first.`,
       })
-    const object = ref === null ? null : await this.#read(context, ref, signal)
+    const object = ref === null ? null : await readLive(this.#sources.contexts.get(context), { ref }, signal)
     if (ref !== null && object === null && text === undefined)
       throw new AppError({
         kind: 'gone',
         context,
         message: `There is no ${ref.resource.resource} ${ref.name} any more.`,
       })
-    const opened = object === null ? '' : await this.textOf(object)
+    const opened = object === null ? '' : textOf(object)
     const kind = object?.kind ?? ''
     const head: DraftHead = {
       ...{ id: randomUUID(), context, ref, kind, state: 'open', pending: [] },
-      title: title ?? (ref === null ? 'Manifest' : `${kind} ${ref.name}`),
+      title: title ?? (ref === null ? 'Manifest' : nameOf(kind, ref)),
       opened: opened === '' ? (text ?? '') : opened,
-      base: object === null ? null : baseOf(object),
+      base: object === null ? null : withoutOwners(object),
     }
     const draft: OpenDraft = {
       ...{ head, text: text ?? opened, version: 0, savedVersion: 0, changedAt: this.#sources.clock.now() },
@@ -219,11 +212,6 @@ export class Drafts {
     })
     this.#tell(head.id)
     return { id: head.id }
-  }
-
-  #read(context: ContextId, ref: ObjectRef, signal: AbortSignal): Promise<KubeObject | null> {
-    const api = this.#sources.contexts.get(context)
-    return readLive(api, { ref, kind: '', title: '', method: 'GET', path: '/', dryRun: 'none' }, signal)
   }
 
   async #restore(): Promise<void> {
@@ -244,19 +232,26 @@ export class Drafts {
 
   /** Does what is to be written where a draft may be on disk, and takes it from there where it may not. */
   async #keep(draft: OpenDraft, write: () => Promise<void>): Promise<void> {
-    const { id, ref } = draft.head
-    const isSecret = ref === null ? couldBeSecret(draft.text) : this.#sources.isSecret(ref)
-    const wasOnDisk = draft.isOnDisk
-    draft.isOnDisk = !isSecret
-    if (wasOnDisk !== draft.isOnDisk) this.#tell(id)
+    const { id } = draft.head
+    // Judged when its turn has come: what is written is the text as it is then.
     await this.#after(id, async () => {
-      if (isSecret) return this.#disk.remove(id)
-      await write()
+      const wasOnDisk = draft.isOnDisk
+      draft.isOnDisk = !this.#holdsSecret(draft)
+      if (wasOnDisk !== draft.isOnDisk) this.#tell(id)
+      if (!draft.isOnDisk || !this.#drafts.has(id)) return this.#disk.remove(id)
+      if (wasOnDisk) return write()
       // What was in memory only until now needs all its parts.
-      if (wasOnDisk) return
       await this.#disk.saveText(id, draft.text)
       await this.#disk.saveHead(draft.head)
     })
+  }
+
+  #holdsSecret({ text, head: { ref, base, opened } }: OpenDraft): boolean {
+    if (ref !== null && this.#sources.isSecret(ref)) return true
+    // An object may refer to Secrets; what is typed beside it may be one.
+    return base === null
+      ? signsOfSecrets(`${opened}\n${text}`) > 0
+      : signsOfSecrets(text) > signsOfSecrets(opened) || /^kind: Secret\b/m.test(text)
   }
 
   async #after(id: string, work: () => Promise<void>): Promise<void> {

@@ -1,13 +1,15 @@
+import { managersOf } from '../../../shared/apply/index.ts'
+import { withoutServerFields } from '../../../shared/diff/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
-import type { FieldConflict, Rebase } from '../../../shared/ipc/index.ts'
-import { type FieldPath, formatPath, type KubeObject } from '../../../shared/kube/index.ts'
+import type { Contract, ParamsOf, Rebase } from '../../../shared/ipc/index.ts'
+import { formatPath, type KubeObject } from '../../../shared/kube/index.ts'
 import { readLive } from '../plan/ask.ts'
 import { sides } from '../plan/conflicts.ts'
+import { withFieldFrom, withoutOwners, withoutValue } from '../plan/fields.ts'
 import { schemasOf } from '../plan/schemas.ts'
-import { ownersOf } from '../text/owners.ts'
 import type { WritesSources } from '../types.ts'
 import type { Work } from '../work/index.ts'
-import { baseOf, editedOf } from './draft.ts'
+import { textOf } from './draft.ts'
 import type { Drafts } from './drafts.ts'
 
 /**
@@ -19,55 +21,46 @@ export async function rebase(
   drafts: Drafts,
   sources: WritesSources,
   work: Work,
-  { id, text }: { readonly id: string; readonly text: string },
+  { id, text, theirs: yielded = [] }: ParamsOf<Contract['writes.rebase']>,
   signal: AbortSignal,
 ): Promise<Rebase> {
   const draft = drafts.find(id)
-  const { ref, context, base, kind } = draft.head
+  const { ref, context, base } = draft.head
   const api = sources.contexts.get(context)
-  const live =
-    ref === null
-      ? null
-      : await readLive(api, { ref, kind, title: '', method: 'GET', path: '/', dryRun: 'none' }, signal)
+  const live = await readLive(api, { ref }, signal)
   if (ref === null || base === null || live === null)
     throw new AppError({
       kind: 'gone',
       context,
       message: 'There is nothing in the cluster to merge into this text.',
     })
-  const [before, theirs] = [editedOf(base), editedOf(live)]
+  const [before, theirs] = [withoutServerFields(base), withoutServerFields(live)]
   const schema = await schemasOf(api)(live)
-  const merged = await work.run({ type: 'merge', text, base: before, theirs, schema })
+  const merged = await work.run({ type: 'merge', text, base: before, theirs, yielded, schema })
   if (merged === null)
     throw new AppError({
       kind: 'invalid',
       reason: 'UnreadableText',
-      message: 'Changes can be merged into a text that is one object. Mend what cannot be read first.',
+      message: 'Changes are merged once the text can be read and holds the object.',
     })
   draft.told = live
   const isSecret = sources.isSecret(ref)
   const shown = (object: KubeObject): KubeObject => (isSecret ? sources.maskSecret(object) : object)
+  const managersAt = managersOf(live)
   return {
     edits: merged.edits,
-    conflicts: merged.conflicts.map(path => conflictAt(path, shown(merged.mine), shown(live))),
+    conflicts: merged.conflicts.map(path => ({
+      path,
+      field: formatPath(path),
+      managers: managersAt(path),
+      ...sides(shown(merged.mine), shown(live), path),
+    })),
     taken: merged.taken.map(({ path, kind }) => {
-      const [who = 'somebody'] = kind === 'removed' ? [] : managersAt(live, path)
+      const [who = 'somebody'] = managersAt(path)
       return `${who} ${verbs[kind]} ${formatPath(path)}`
     }),
     resourceVersion: live.metadata.resourceVersion ?? '',
   }
-}
-
-function conflictAt(path: FieldPath, mine: KubeObject, live: KubeObject): FieldConflict {
-  return { path, field: formatPath(path), managers: managersAt(live, path), ...sides(mine, live, path) }
-}
-
-function managersAt(live: KubeObject, path: FieldPath): readonly string[] {
-  for (let length = path.length; length > 0; length--) {
-    const owners = ownersOf(live, path.slice(0, length))
-    if (owners.length > 0) return [...new Set(owners.map(owner => owner.manager ?? ''))]
-  }
-  return []
 }
 
 const verbs = { added: 'added', removed: 'removed', changed: 'changed', moved: 'reordered' } as const
@@ -75,15 +68,19 @@ const verbs = { added: 'added', removed: 'removed', changed: 'changed', moved: '
 /** Takes what a rebase told of as the base from now on. @throws AppError where that is something else by now */
 export async function takeRebase(
   drafts: Drafts,
-  id: string,
-  text: string,
-  resourceVersion: string,
+  { id, text, resourceVersion, undecided = [] }: ParamsOf<Contract['writes.rebased']>,
 ): Promise<void> {
   const draft = drafts.find(id)
-  const { told } = draft
+  const { told, head } = draft
   if (told === null || told.metadata.resourceVersion !== resourceVersion)
     throw new AppError({ kind: 'conflict', message: 'The object changed again meanwhile. Merge once more.' })
   draft.told = null
-  await drafts.change(id, { base: baseOf(told), opened: await drafts.textOf(told) })
+  // What is not decided keeps its old base, so that it is asked about again: such a base is no version of the server's.
+  const base = undecided.reduce<unknown>(
+    (object, path) => withoutValue(withFieldFrom(object, head.base, path), ['metadata', 'resourceVersion']),
+    withoutOwners(told),
+  ) as KubeObject
+  // The text goes to disk first: beside the new base an old text would read as the wish to take the others' changes back.
   await drafts.save(id, text)
+  await drafts.change(id, { base, opened: textOf(base) })
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { couldBeSecret } from './secret.ts'
+import { signsOfSecrets } from './secret.ts'
 
 it.each([
   'kind: Secret',
@@ -9,15 +9,19 @@ it.each([
   'kind: "Sec\\\n  ret"',
   '? kind\n: Secret',
   'kind: SecretList',
+  'kind: !!str Secret # of the shop',
+  'kind: &kind Secret',
+  'kind: >-\n  Secret',
   'stringData: { a: b }',
 ])('a text that could hold a Secret stays in memory: %s', text => {
-  expect(couldBeSecret(text)).toBe(true)
+  expect(signsOfSecrets(text)).toBeGreaterThan(0)
 })
 
 it.each([
   'kind: Deployment\nspec: { secretName: a }',
   'env: [{ valueFrom: { secretKeyRef: { name: a } } }]',
+  'description: Secret that holds the key, or the name of a Secret',
   'run: "printf \\x1b[0m"',
 ])('others are kept: %s', text => {
-  expect(couldBeSecret(text)).toBe(false)
+  expect(signsOfSecrets(text)).toBe(0)
 })

@@ -1,9 +1,13 @@
 /**
- * Whether a text could hold a Secret. YAML has many ways to write a kind, so that the word counts wherever it stands,
- * with characters escaped or a line broken in it too: rather one draft too many is not kept on disk.
+ * Places of a text that could make it a Secret. YAML has many ways to write a kind, so that the word counts wherever
+ * it is no part of a sentence, with characters escaped or a line broken in it too: rather one draft too many is not
+ * kept on disk.
  */
-export function couldBeSecret(text: string): boolean {
-  return /\bSecret(?:List)?\b|\bstringData\b/.test(unescaped(text))
+export function signsOfSecrets(text: string): number {
+  return (
+    unescaped(text).match(/\b(?:Secret(?:List)?|stringData)\b(?<!\s[A-Za-z]+ \w+)(?!\.| [A-Za-z])/g)
+      ?.length ?? 0
+  )
 }
 
 function unescaped(text: string): string {

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../shared/kube/index.ts'
 import { readLive } from '../plan/ask.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { LiveRun } from '../runs/live.ts'
-import { canBeFoundOut, outcomeOf } from '../runs/outcome.ts'
+import { canBeFoundOut, marksOf, outcomeOf } from '../runs/outcome.ts'
 import type { WritesSources } from '../types.ts'
 import type { DraftHead, PendingRequest } from './disk.ts'
 import type { Drafts } from './drafts.ts'
@@ -11,11 +11,13 @@ import type { Drafts } from './drafts.ts'
 export function pendingOf(steps: readonly PlannedStep[]): readonly PendingRequest[] {
   return steps
     .filter(({ step }) => step.problem === undefined && !step.isUnchanged)
-    .map(({ request, live }) => {
+    .map(planned => {
+      const { request, live } = planned
       const { ref, kind, title, method, path, query = {}, dryRun } = request
       return {
         request: { ref, kind, title, method, path, query, dryRun },
         before: live === null ? null : tracesOf(live),
+        marks: marksOf(planned),
       }
     })
 }
@@ -32,11 +34,12 @@ function tracesOf({ apiVersion, kind, metadata }: KubeObject): KubeObject {
 
 /** The answers are known: what was written needs no draft any more, what was not is open again. */
 export async function endDraft(drafts: Drafts, run: LiveRun, onBug: (error: unknown) => void): Promise<void> {
-  const { draft } = run.plan
-  if (draft === null) return
+  const { draft, draftText } = run.plan
+  if (draft === null || !drafts.summaries.get().some(({ id }) => id === draft)) return
   const { phase, counts } = run.state.get()
   try {
-    if (phase === 'done' && counts.skipped === 0) await drafts.discard(draft)
+    if (phase === 'done' && counts.skipped === 0 && drafts.find(draft).text === draftText)
+      await drafts.discard(draft)
     else if (counts.unknown > 0) drafts.leaveSent(draft)
     else await drafts.change(draft, { state: 'open', pending: [], ...outcomeText(run) })
   } catch (error) {
@@ -52,7 +55,7 @@ function outcomeText(run: LiveRun): Pick<DraftHead, 'outcome'> {
     return step?.error === undefined ? {} : { outcome: step.error.message }
   }
   return {
-    outcome: `${done + unchanged} of ${steps.length} documents were written; ${counts.failed} failed, ${counts.unknown} are not known.`,
+    outcome: `${done + unchanged} of ${steps.length} requests are done${counts.failed > 0 ? `, ${counts.failed} failed` : ''}. The draft stays until all of it is written.`,
   }
 }
 
@@ -68,12 +71,12 @@ export async function tellOutcomes(drafts: Drafts, sources: WritesSources): Prom
     try {
       const api = sources.contexts.get(context)
       const texts: string[] = []
-      for (const { request, before } of drafts.find(id).head.pending) {
+      for (const { request, before, marks = [] } of drafts.find(id).head.pending) {
         const now = canBeFoundOut(request) ? await readLive(api, request) : undefined
         const text =
           now === undefined
             ? 'It is not known whether it was written.'
-            : outcomeOf(request, before, now, null).text
+            : outcomeOf(request, before, now, marks).text
         texts.push(drafts.find(id).head.pending.length === 1 ? text : `${request.title}: ${text}`)
       }
       await drafts.change(id, { outcome: texts.join('\n') })

@@ -1,157 +1,128 @@
 import { mergeThreeWay, withoutServerFields } from '../../../shared/diff/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
+import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence } from '../../../shared/ipc/index.ts'
-import { formatPath, isMapping, type KubeObject, type ObjectRef } from '../../../shared/kube/index.ts'
+import { formatPath, type KubeObject, type ObjectRef, resourceKey } from '../../../shared/kube/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import { readLive } from '../plan/ask.ts'
-import { placeOfRequest } from '../plan/place.ts'
-import type { SchemaOf } from '../plan/schemas.ts'
-import type { PlannedRequest, PlanRequest } from '../types.ts'
+import { valueAt, withoutOwners, withoutValue } from '../plan/fields.ts'
+import { nameOf, ownManager, placeOfRequest } from '../plan/place.ts'
+import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
+import { updateTo } from '../plan/update.ts'
+import type { PlannedRequest, PlanRequest, WritesSources } from '../types.ts'
 import { shapeFor } from '../work/index.ts'
 import type { Before, StoredEntry } from './journal.ts'
 
-interface Undone {
-  readonly request: PlannedRequest
-  readonly consequences: readonly Consequence[]
+type Undoable = StoredEntry & { readonly ref: ObjectRef; readonly before: Before }
+
+interface Undone extends Pick<PlannedRequest, 'method' | 'path' | 'query' | 'body' | 'renewed' | 'problem'> {
+  readonly verb: string
+  readonly warning?: string
 }
 
-/** What takes a write back, from what is live now; changes of others since then stay. @throws AppError */
+const readAtOnce = 8
+const query = { fieldManager: ownManager }
+
+/** What takes writes back, the last one first, from what is live now; changes of others since stay. @throws AppError */
 export async function inverseOf(
   api: ApiClient,
-  entry: StoredEntry,
-  schemaOf: SchemaOf,
+  entries: readonly StoredEntry[],
+  { deletionOf }: WritesSources,
   signal: AbortSignal,
 ): Promise<PlanRequest> {
-  const { ref, before, title } = entry
-  if (!entry.canUndo || before === undefined || ref === null)
-    throw new AppError({
-      kind: 'invalid',
-      reason: 'NoUndo',
-      message: entry.noUndo ?? 'It cannot be made undone.',
-    })
-  const undone = await undo(api, entry, ref, before, schemaOf, signal)
-  return { title: `Undo: ${title}`, requests: [undone.request], consequences: undone.consequences }
+  const schemaOf = schemasOf(api)
+  const undoable = entries.map(entry => undoableIn(api, entry)).reverse()
+  const kinds = [...new Set(undoable.map(({ kind }) => kind))]
+  const undone = await mapAtOnce(undoable, readAtOnce, async entry => {
+    const { ref, kind } = entry
+    const { verb, warning = '', ...sent } = await undo(api, entry, schemaOf, signal)
+    const request: PlannedRequest = {
+      ...{ ref, kind, title: `${verb} ${nameOf(kind, ref)}`, stage: kinds.indexOf(kind) },
+      ...{ ...sent, contentType: 'application/json', dryRun: 'query' },
+    }
+    return { ref, kind, warning, request }
+  })
+  const warnings = [...Map.groupBy(undone, ({ warning }) => warning)]
+    .filter(([text]) => text !== '')
+    .map(
+      ([text, all]): Consequence => ({
+        ...{ severity: 'warning', text, total: all.length },
+        refs: all.map(({ kind, ref }) => ({ kind, ref })),
+      }),
+    )
+  // What was created may hold much by now: its deletion is told and confirmed as any other.
+  const deleted = undone.filter(({ request }) => request.method === 'DELETE').map(({ ref }) => ref)
+  const byKind = [...Map.groupBy(deleted, ({ resource }) => resourceKey(resource)).values()]
+  const deletions = await mapAtOnce(byKind, 1, refs => deletionOf(api.context, refs, signal))
+  return {
+    title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} writes`,
+    requests: undone.map(({ request }) => request),
+    consequences: [...warnings, ...deletions.flatMap(({ consequences }) => consequences)],
+    typed: deletions.findLast(({ typed }) => typed !== null)?.typed ?? null,
+  }
+}
+
+function undoableIn(api: ApiClient, entry: StoredEntry): Undoable {
+  const { ref, before, context, noUndo = 'It cannot be undone.' } = entry
+  if (before !== undefined && ref !== null && context === api.context) return { ...entry, ref, before }
+  throw new AppError({ kind: 'invalid', reason: 'NoUndo', message: noUndo })
 }
 
 async function undo(
   api: ApiClient,
-  entry: StoredEntry,
-  ref: ObjectRef,
-  before: Before,
+  entry: Undoable,
   schemaOf: SchemaOf,
   signal: AbortSignal,
 ): Promise<Undone> {
-  const { path, kind } = entry
-  const head = { ref, kind, dryRun: 'query' } as const
-  if (before.object === null) return { request: removal(head, ref, before.uid), consequences: [] }
-  if (entry.method === 'DELETE') return remaking(head, ref, before.object)
-  const live = await readLive(api, { ...head, path, title: '', method: 'PUT' }, signal)
-  if (live === null) return remaking(head, ref, before.object)
-  return restoring(
-    head,
-    ref,
-    { before, live, subresource: placeOfRequest({ path })?.subresource ?? '' },
-    schemaOf,
-  )
-}
-
-type Head = Pick<PlannedRequest, 'ref' | 'kind' | 'dryRun'>
-const manager = { fieldManager: 'gatehouse' }
-const json = 'application/json'
-
-function removal(head: Head, ref: ObjectRef, uid: string): PlannedRequest {
-  const options = { apiVersion: 'v1', kind: 'DeleteOptions', preconditions: { uid } }
-  return {
-    ...head,
-    title: `delete ${nameOf(head.kind, ref)}`,
-    method: 'DELETE',
-    path: resourcePath(ref.resource, ref),
-    body: JSON.stringify(options),
+  const { ref, path, before } = entry
+  const { object, after, uid } = before
+  if (entry.method === 'DELETE' && object !== null) return remaking(ref, object)
+  const live = await readLive(api, { ref, path }, signal)
+  if (live === null || after === null || live.metadata.uid !== uid) {
+    const message = `It was deleted since${live === null ? '' : ', and another one has its name'}: there is nothing to take back.`
+    return { verb: 'restore', method: 'PUT', path, problem: { kind: 'gone', reason: 'NoUndo', message } }
   }
-}
-
-function remaking(head: Head, ref: ObjectRef, object: KubeObject): Undone {
-  const { metadata, ...rest } = withoutServerFields(object)
-  const {
-    deletionTimestamp: _at,
-    deletionGracePeriodSeconds: _grace,
-    ownerReferences,
-    ...kept
-  } = metadata as KubeObject['metadata'] & { deletionGracePeriodSeconds?: number }
-  const text =
-    'It is made anew with another UID. What was deleted with it does not come back, nor does its status.'
-  return {
-    request: {
-      ...head,
-      title: `create ${nameOf(head.kind, ref)}`,
-      method: 'POST',
-      path: resourcePath(ref.resource, { namespace: ref.namespace }),
-      query: manager,
-      contentType: json,
-      body: JSON.stringify({
-        ...rest,
-        metadata: { ...kept, ...(ownerReferences === undefined ? {} : { ownerReferences }) },
-      }),
-    },
-    consequences: [{ severity: 'warning', text, refs: [{ kind: head.kind, ref }], total: 1 }],
+  if (object === null) {
+    const options = { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background' }
+    const body = JSON.stringify({ ...options, preconditions: { uid } })
+    return { verb: 'delete', method: 'DELETE', path: resourcePath(ref.resource, ref), body }
   }
-}
-
-async function restoring(
-  head: Head,
-  ref: ObjectRef,
-  { before, live, subresource }: { before: Before; live: KubeObject; subresource: string },
-  schemaOf: SchemaOf,
-): Promise<Undone> {
   const shape = shapeFor(await schemaOf(live))
-  const { uid } = live.metadata
-  const onto = (present: KubeObject) =>
-    mergeThreeWay({
-      base: contentOf(before.after ?? live, subresource),
-      mine: contentOf(before.object ?? live, subresource),
-      theirs: contentOf(present, subresource),
-      shape,
-    })
-  const bodyOn = (present: KubeObject): string => {
-    const { merged } = onto(present)
-    const { metadata, ...rest } = isMapping(merged) ? (merged as unknown as KubeObject) : present
-    const { resourceVersion } = present.metadata
-    return JSON.stringify({ ...rest, metadata: { ...metadata, resourceVersion, uid } })
+  const isOfStatus = placeOfRequest({ path })?.subresource === 'status'
+  const written = ({ status, metadata, ...rest }: KubeObject) => {
+    const { resourceVersion: _version, generation: _generation, ...kept } = metadata
+    return { ...rest, metadata: kept, ...(isOfStatus ? { status } : {}) }
   }
-  const { conflicts } = onto(live)
-  const fields = conflicts.map(({ path }) => formatPath(path)).join(', ')
-  const text = `Changed since by others, and put back to what it was before the write all the same: ${fields}.`
+  const sides = { base: written(after), mine: written(object), theirs: withoutOwners(live) }
+  const { merged, conflicts } = mergeThreeWay({ ...sides, shape })
+  const fields = conflicts.map(conflict => formatPath(conflict.path)).join(', ')
   return {
-    request: {
-      ...head,
-      title: `restore ${nameOf(head.kind, ref)}`,
-      method: 'PUT',
-      path: resourcePath(ref.resource, { ...ref, ...(subresource === '' ? {} : { subresource }) }),
-      query: manager,
-      contentType: json,
-      body: bodyOn(live),
-      // Controllers write status all the time: the way back is worked out anew for what is there then.
-      renewed: bodyOn,
-    },
-    consequences:
-      conflicts.length === 0
-        ? []
-        : [{ severity: 'warning', text, refs: [{ kind: head.kind, ref }], total: 1 }],
+    ...{ verb: 'restore', method: 'PUT', path, query },
+    ...updateTo(merged as KubeObject, live, shape),
+    warning:
+      fields &&
+      `Changed since by others, and put back to what it was before the write all the same: ${fields}.`,
   }
 }
 
-/** What is written back: of a subresource `status` that alone, else all but it. */
-function contentOf(object: KubeObject, subresource: string): KubeObject {
-  const { status, ...rest } = object
-  const {
-    managedFields: _owners,
-    resourceVersion: _version,
-    generation: _generation,
-    ...metadata
-  } = object.metadata
-  return { ...rest, metadata, ...(subresource === 'status' ? { status } : {}) } as KubeObject
-}
+const ofDeletion = ['deletionTimestamp', 'deletionGracePeriodSeconds'].map(name => ['metadata', name])
+/** What the server made of the UID of a Job, and refuses in a new one. */
+const ofJob = [
+  ['spec', 'selector'],
+  ...['controller-uid', 'batch.kubernetes.io/controller-uid'].flatMap(label => [
+    ['metadata', 'labels', label],
+    ['spec', 'template', 'metadata', 'labels', label],
+  ]),
+]
 
-function nameOf(kind: string, { namespace, name }: ObjectRef): string {
-  return `${kind} ${namespace === '' ? name : `${namespace}/${name}`}`
+function remaking(ref: ObjectRef, object: KubeObject): Undone {
+  const isJob = object.apiVersion === 'batch/v1' && valueAt(object, ['spec', 'manualSelector']) === false
+  const stale = [...ofDeletion, ...(isJob ? ofJob : [])]
+  return {
+    ...{ verb: 'create', method: 'POST', query },
+    path: resourcePath(ref.resource, { namespace: ref.namespace }),
+    body: JSON.stringify(stale.reduce<unknown>(withoutValue, withoutServerFields(object))),
+    warning:
+      'It is made anew with another UID. What was deleted with it does not come back, nor does its status.',
+  }
 }

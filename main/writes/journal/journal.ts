@@ -7,7 +7,7 @@ import { Observable } from '../../../shared/flow/index.ts'
 import type { JournalEntry } from '../../../shared/ipc/index.ts'
 import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 
-/** What an entry keeps so that it can be undone; nothing of a Secret. */
+/** What an entry keeps so that it can be undone. */
 export interface Before {
   /** As it was; null: there was none. */
   readonly object: KubeObject | null
@@ -19,12 +19,20 @@ export interface Before {
 
 export interface StoredEntry extends JournalEntry {
   readonly before?: Before
+  /** `before` is of a Secret: it stays in memory (decision 12). */
+  readonly isSecret?: boolean
 }
 
 /** Bytes of the file, behind which the older half becomes the file beside it. */
 const mostBytes = 16 * 1024 * 1024
 /** Bytes of one entry's objects; larger ones cannot be undone. */
 export const mostBeforeBytes = 2 * 1024 * 1024
+
+const forgotten = {
+  before: undefined,
+  canUndo: false,
+  noUndo: 'Values of Secrets are never written to disk: the way back ended with the program.',
+}
 
 /** Entries that are read before others get a turn. */
 const readAtOnce = 200
@@ -36,7 +44,7 @@ export class Journal {
   readonly #onBug: (error: unknown) => void
   /** Of earlier runs of the program, read when first asked for. */
   #earlier: Promise<readonly StoredEntry[]> | null = null
-  readonly #added: StoredEntry[] = []
+  readonly #added = new Map<string, StoredEntry>()
   #isBegun = false
 
   constructor(folder: string, onBug: (error: unknown) => void) {
@@ -44,15 +52,16 @@ export class Journal {
     this.#onBug = onBug
   }
 
-  add(entry: Omit<StoredEntry, 'id'>): string {
-    const stored: StoredEntry = { id: randomUUID(), ...entry }
-    this.#added.push(stored)
+  /** @param id of an earlier entry of the same write, whose place this one takes */
+  add(entry: Omit<StoredEntry, 'id'>, id: string = randomUUID()): string {
+    const stored: StoredEntry = { id, ...entry }
     try {
-      this.#append(`${JSON.stringify(stored)}\n`)
+      this.#append(`${JSON.stringify(entry.isSecret === true ? { ...stored, ...forgotten } : stored)}\n`)
     } catch (error) {
       // The write was made: that it could not be written down must not look like its failure.
       this.#onBug(error)
     }
+    this.#added.set(id, stored)
     this.version.set(this.version.get() + 1)
     return stored.id
   }
@@ -74,12 +83,15 @@ export class Journal {
       return words.every(word => text.includes(word))
     })
     const page = found.toReversed().slice(asked.from, asked.from + asked.count)
-    return { entries: page.map(({ before: _before, ...entry }) => entry), total: found.length }
+    return {
+      entries: page.map(({ before: _before, isSecret: _isSecret, ...entry }) => entry),
+      total: found.length,
+    }
   }
 
   /** @throws AppError `gone` */
   async find(id: string): Promise<StoredEntry> {
-    const found = (await this.#all()).find(entry => entry.id === id)
+    const found = this.#added.get(id) ?? (await this.#all()).find(entry => entry.id === id)
     if (found !== undefined) return found
     throw new AppError({ kind: 'gone', message: 'This entry of the journal is not kept any more.' })
   }
@@ -93,7 +105,7 @@ export class Journal {
   clear(): void {
     try {
       for (const file of [`${this.file}.1`, this.file]) rmSync(file, { force: true })
-      this.#added.length = 0
+      this.#added.clear()
     } finally {
       this.#earlier = null
       this.version.set(this.version.get() + 1)
@@ -102,10 +114,8 @@ export class Journal {
 
   async #all(): Promise<readonly StoredEntry[]> {
     this.#earlier ??= this.#read()
-    const earlier = await this.#earlier
-    // What was added while the files were read may be in them.
-    const added = new Set(this.#added.map(({ id }) => id))
-    return [...earlier.filter(({ id }) => !added.has(id)), ...this.#added]
+    const earlier = (await this.#earlier).map(entry => [entry.id, entry] as const)
+    return [...new Map([...earlier, ...this.#added]).values()].sort((a, b) => a.at - b.at)
   }
 
   async #read(): Promise<readonly StoredEntry[]> {
@@ -122,6 +132,7 @@ export class Journal {
       renameSync(this.file, `${this.file}.1`)
       // What the older file held is forgotten with it.
       this.#earlier = null
+      for (const [id, { isSecret }] of this.#added) if (isSecret !== true) this.#added.delete(id)
     }
     // The line before it may have been cut off when the program ended.
     appendFileSync(this.file, this.#isBegun ? line : `\n${line}`, { mode: 0o600 })

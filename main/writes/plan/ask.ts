@@ -45,7 +45,7 @@ function optionsOf(body: string | Uint8Array | undefined): Readonly<Record<strin
   return isMapping(value) ? value : {}
 }
 
-function isObject(value: unknown): value is KubeObject {
+export function isObject(value: unknown): value is KubeObject {
   return isMapping(value) && value.kind !== 'Status' && isMapping(value.metadata)
 }
 
@@ -53,10 +53,21 @@ function notAsked(message: string): AppError {
   return new AppError({ kind: 'invalid', reason: 'NoDryRun', message })
 }
 
+/** An object, and the path of a request where that may lead to a subresource of it. */
+type Place = Pick<PlannedRequest, 'ref'> & { readonly path?: string }
+
+/** As `readLive`, and null too where it may not be read: what may be written need not be readable. */
+export function readIfAllowed(api: ApiClient, place: Place, signal: AbortSignal): Promise<KubeObject | null> {
+  return readLive(api, place, signal).catch((error: unknown) => {
+    if (isAppError(error) && error.body.kind === 'denied') return null
+    throw error
+  })
+}
+
 /** What is live of the object of a request; null where there is none. @throws AppError where it cannot be read */
 export async function readLive(
   api: ApiClient,
-  { ref, path }: PlannedRequest,
+  { ref, path = '/' }: Place,
   signal?: AbortSignal,
 ): Promise<KubeObject | null> {
   if (ref === null) return null

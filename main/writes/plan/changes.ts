@@ -1,4 +1,10 @@
-import { type Change, changesOf, compare, type Shape } from '../../../shared/diff/index.ts'
+import {
+  type Change,
+  changesOf,
+  compare,
+  type Shape,
+  withoutBookkeeping,
+} from '../../../shared/diff/index.ts'
 import type { AttributedChange, ChangeCause } from '../../../shared/ipc/index.ts'
 import {
   type FieldPath,
@@ -21,12 +27,10 @@ export interface Attribution {
   readonly isWhole: boolean
   readonly dropped: readonly string[]
   readonly manager: string
-  readonly admission: readonly AdmissionChange[]
+  /** Null where admission was not traced: then a default cannot be told from its work. */
+  readonly admission: readonly AdmissionChange[] | null
   readonly shape: Shape
 }
-
-/** Fields that each write changes, and that nobody asks about. */
-const noise = ['managedFields', 'resourceVersion', 'generation', 'uid', 'creationTimestamp', 'selfLink']
 
 /** The most changes that one step tells of. */
 const mostChanges = 2000
@@ -38,8 +42,8 @@ export function attributedChanges(
   attribution: Attribution,
 ): readonly AttributedChange[] {
   const { shape } = attribution
-  const before = live === null ? identityOf(result) : withoutNoise(live)
-  const changes = changesOf(compare(before, withoutNoise(result), { shape }))
+  const before = live === null ? identityOf(result) : withoutBookkeeping(live)
+  const changes = changesOf(compare(before, withoutBookkeeping(result), { shape }))
   const ownership = readOwnership(result)
   const owners = (path: FieldPath): readonly string[] => {
     const places = indicesOf(result, path)
@@ -54,12 +58,6 @@ export function attributedChanges(
 /** What a new object is called is no change of it. */
 function identityOf({ apiVersion, kind, metadata: { name, namespace } }: KubeObject): object {
   return { apiVersion, kind, metadata: { name, ...(namespace === undefined ? {} : { namespace }) } }
-}
-
-function withoutNoise(object: KubeObject): object {
-  if (!isMapping(object.metadata)) return object
-  const metadata = Object.entries(object.metadata).filter(([name]) => !noise.includes(name))
-  return { ...object, metadata: Object.fromEntries(metadata) }
 }
 
 /** What came as a whole, in the parts that were asked for and those that were not. */
@@ -94,7 +92,7 @@ function keysAt(path: FieldPath, shape: Shape) {
 }
 
 /** What the schema says of a place. */
-export function shapeAt(path: FieldPath, shape: Shape): Shape {
+function shapeAt(path: FieldPath, shape: Shape): Shape {
   return path.reduce<Shape>(
     (inner, element) => (typeof element === 'string' ? inner.field(element) : inner.item()),
     shape,
@@ -108,28 +106,28 @@ function causeOf(
 ): ChangeCause {
   const field = formatPath(change.path)
   const mine = { by: 'mine', text: 'asked for' } as const
-  if (change.kind === 'removed') {
-    if (dropped.includes(field) || dropped.some(each => field.startsWith(each))) return mine
-    if (isWhole && valueAt(intent, change.path) === undefined) return mine
-  } else if (change.kind === 'moved') {
-    if (valueAt(intent, change.path) !== undefined) return mine
-  } else {
-    const asked = valueAt(intent, change.path)
-    if (asked !== undefined && isSame(asked, change.after)) return mine
-  }
-  const policy = admission.find(each => field.startsWith(each.field) || each.field.startsWith(field))
-  if (policy !== undefined) return { by: 'admission', text: policy.by }
   const asked = valueAt(intent, change.path)
-  if (asked !== undefined)
-    return { by: 'unknown', text: 'asked for otherwise; the server or its admission made this of it' }
+  const isGone =
+    asked === null || (isWhole && asked === undefined) || dropped.some(each => isWithin(field, each))
+  if (change.kind === 'removed' ? isGone : isSame(asked, change.after)) return mine
+  if (change.kind === 'moved' && asked !== undefined) return mine
+  const acting = (admission ?? []).filter(each => isWithin(field, each.field) || isWithin(each.field, field))
+  const names = [...new Set(acting.flatMap(({ by }) => by ?? []))]
+  const isChangedByMe = asked !== undefined && !isSame(asked, sidesOf(change)[0])
+  const after = (who: string): string => (isChangedByMe ? `you, then ${who}` : who)
+  if (names.length > 0) return { by: 'admission', text: after(names.join(', then ')) }
+  // What is owned as a whole has the server's defaults within it.
+  if (change.kind === 'removed' ? asked === undefined : isContained(change.after, asked)) return mine
+  if (asked !== undefined) return { by: 'unknown', text: after('the server') }
   const others = owners(change.path).filter(owner => owner !== manager)
   if (others.length > 0) return { by: 'other', text: [...new Set(others)].join(', ') }
-  if (change.kind === 'removed')
-    return isWhole || intent === null ? { by: 'unknown', text: 'removed by the server' } : mine
-  return {
-    by: 'defaulting',
-    text: change.path[0] === 'status' ? 'set by the server' : 'default of the server',
-  }
+  if (change.path[0] === 'status') return { by: 'defaulting', text: 'set by the server' }
+  if (admission === null || acting.length > 0) return { by: 'unknown', text: 'a default or admission' }
+  return { by: 'defaulting', text: 'default' }
+}
+
+function isWithin(field: string, outer: string): boolean {
+  return field.startsWith(outer) && /^[.[]?$/.test(field.charAt(outer.length))
 }
 
 function told(change: Change, cause: ChangeCause): AttributedChange {
@@ -170,6 +168,15 @@ export function isSame(a: unknown, b: unknown): boolean {
     )
   }
   return isSameAmount(a, b)
+}
+
+/** Whether a value has all that is asked for; it may have more, which the server filled in. */
+export function isContained(value: unknown, asked: unknown): boolean {
+  if (isMapping(value) && isMapping(asked))
+    return Object.entries(asked).every(([name, inner]) => inner === null || isContained(value[name], inner))
+  if (Array.isArray(value) && Array.isArray(asked))
+    return value.length === asked.length && asked.every((item, index) => isContained(value[index], item))
+  return isSame(value, asked)
 }
 
 function isSameAmount(a: unknown, b: unknown): boolean {

@@ -3,10 +3,17 @@ import {
   isMapping,
   isScalar,
   type KeyElement,
+  type KubeObject,
   type PathElement,
   parseExact,
   type Scalar,
 } from '../../../shared/kube/index.ts'
+
+/** The object without who manages it: that is neither kept nor sent back. */
+export function withoutOwners(object: KubeObject): KubeObject {
+  const { managedFields: _owners, ...metadata } = object.metadata
+  return { ...object, metadata }
+}
 
 /** What stands at a path; undefined where it leads nowhere. */
 export function valueAt(value: unknown, path: FieldPath): unknown {
@@ -59,6 +66,16 @@ export function withValue(value: unknown, path: FieldPath, put: unknown): unknow
 function newItem(element: Exclude<PathElement, string>): unknown {
   if (typeof element === 'number') return undefined
   return 'value' in element ? element.value : Object.fromEntries(element.key)
+}
+
+/** A copy with one place as another version has it: an item where it stands there, and nothing where that has none. */
+export function withFieldFrom(value: unknown, other: unknown, path: FieldPath): unknown {
+  const [outer, last] = [path.slice(0, -1), path.slice(-1)]
+  const [parent, siblings, put] = [valueAt(value, outer), valueAt(other, outer), valueAt(other, path)]
+  const isThere = valueAt(parent, last) !== undefined
+  if (put === undefined) return isThere ? withValue(value, outer, withoutValue(parent, last)) : value
+  if (isThere || !Array.isArray(parent) || !Array.isArray(siblings)) return withValue(value, path, put)
+  return withValue(value, outer, parent.toSpliced(siblings.indexOf(put), 0, put))
 }
 
 /** A copy without what stands at a path; mappings and items that it leaves empty go too, but for the root. */

@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { PlanStep } from '../../../shared/ipc/index.ts'
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
-import { isSame } from './changes.ts'
+import { isContained } from './changes.ts'
 import { parseServerPath, valueAt } from './fields.ts'
 import { shownValue } from './shown.ts'
 
@@ -67,18 +67,9 @@ export function immutableChanges(live: KubeObject | null, intent: unknown): Immu
     .filter(path => {
       const before = valueAt(live, path)
       const after = valueAt(intent, path)
-      return before !== undefined && before !== '' && after !== undefined && !holds(before, after)
+      return before !== undefined && before !== '' && after !== undefined && !isContained(before, after)
     })
     .map(path => entryOf(path, live, intent))
-}
-
-/** Whether a value has all that is asked for; it may have more, which the server filled in. */
-function holds(value: unknown, asked: unknown): boolean {
-  if (isMapping(value) && isMapping(asked))
-    return Object.entries(asked).every(([name, inner]) => inner === null || holds(value[name], inner))
-  if (Array.isArray(value) && Array.isArray(asked))
-    return value.length === asked.length && asked.every((item, index) => holds(value[index], item))
-  return isSame(value, asked)
 }
 
 const immutableForm =

@@ -1,5 +1,14 @@
-import { parseExact, type Resource } from '../../../shared/kube/index.ts'
+import { isMapping, type ObjectRef, parseExact, type Resource } from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
+
+/** The field manager under which Gatehouse writes. */
+export const ownManager = 'gatehouse'
+export const applyType = 'application/apply-patch+yaml'
+
+/** `Deployment shop/web`, `Node a`. */
+export function nameOf(kind: string, { namespace, name }: Pick<ObjectRef, 'namespace' | 'name'>): string {
+  return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
+}
 
 /** Where the path of a request leads. */
 export interface RequestPlace extends Resource {
@@ -24,13 +33,15 @@ export function placeOfRequest({ path }: Pick<PlannedRequest, 'path'>): RequestP
 
 /** The body as an object; null for one that is none. */
 export function bodyOf({ body }: Pick<PlannedRequest, 'body'>): Readonly<Record<string, unknown>> | null {
-  if (typeof body !== 'string') return null
+  const value = typeof body === 'string' ? parsed(body) : null
+  return isMapping(value) ? value : null
+}
+
+/** Undefined for a text that is no JSON: bodies of the explorer, and answers of what stands behind a server. */
+export function parsed(text: string): unknown {
   try {
-    const value: unknown = parseExact(body)
-    return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? (value as Readonly<Record<string, unknown>>)
-      : null
+    return parseExact(text)
   } catch {
-    return null
+    return undefined
   }
 }

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { AppError } from '../../../shared/errors/index.ts'
+import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence, Plan } from '../../../shared/ipc/index.ts'
 import { type ContextId, matchesName } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
@@ -16,6 +17,8 @@ export interface KeptPlan {
   readonly execute?: Executor
   /** The draft whose text it is of. */
   readonly draft: string | null
+  /** What the draft held when the plan was sent: whatever was typed since is not written by it. */
+  readonly draftText?: string
 }
 
 /** Steps that the server is asked about at once. */
@@ -91,16 +94,11 @@ export class Plans {
       signal,
       traces: { left: mostTraces },
     }
-    const steps: PlannedStep[] = []
-    let next = 0
-    const work = async (): Promise<void> => {
-      for (let at = next++; at < requests.length; at = next++) {
-        const request = requests[at]
-        if (request !== undefined) steps[at] = await planStep(request, at, asking)
-      }
-    }
-    await orAborted(Promise.all(Array.from({ length: askedAtOnce }, work)), signal)
-    return steps
+    const asked = mapAtOnce([...requests.entries()], askedAtOnce, ([at, request]) =>
+      planStep(request, at, asking),
+    )
+    const steps = await orAborted(asked, signal)
+    return steps.map(step => deferred(step, steps))
   }
 
   #typedFor(context: ContextId): Plan['typed'] {
@@ -123,6 +121,19 @@ export class Plans {
     const now = this.#sources.clock.elapsed()
     for (const [id, { at }] of this.#kept) if (now - at > keptMillis) this.#kept.delete(id)
   }
+}
+
+/** A refusal says nothing while an earlier step has yet to write what the server looks up for it. */
+function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedStep {
+  const { problem, ...step } = planned.step
+  const { request } = planned
+  const awaited = request.enabledBy
+    ?.map(index => steps[index]?.step)
+    .find(each => each?.isUnchanged === false)
+  if (problem === undefined || awaited === undefined) return planned
+  if (request.problem !== undefined || step.conflicts.length + step.immutable.length > 0) return planned
+  const warning = `It is sent after “${awaited.title}”. Until then the server refuses it: ${problem.message}`
+  return { ...planned, step: { ...step, isPreviewed: false, warnings: [...step.warnings, warning] } }
 }
 
 const protection: Consequence = {

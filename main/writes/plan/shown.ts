@@ -1,6 +1,7 @@
 import { printYaml } from '../../../shared/diff/index.ts'
-import { isMapping, type KubeObject, parseExact } from '../../../shared/kube/index.ts'
+import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import type { PlannedRequest, WritesSources } from '../types.ts'
+import { parsed } from './place.ts'
 
 type Masking = Pick<WritesSources, 'isSecret' | 'maskSecret'>
 
@@ -26,18 +27,14 @@ export function shownObject(
 const mostShown = 2_000_000
 
 /** What will be sent, for a person to read. */
-export async function shownBody(
-  request: PlannedRequest,
-  masking: Masking,
-  print: (value: unknown) => Promise<string>,
-): Promise<string> {
+export function shownBody(request: PlannedRequest, masking: Masking): string {
   const { body } = request
   if (body === undefined) return ''
   if (typeof body !== 'string') return `(${body.length} bytes)`
   const value = parsed(body)
   if (value === undefined) return isOfSecret(request, masking) ? '(hidden)' : body.slice(0, mostShown)
   const shown = isOfSecret(request, masking) ? maskedBody(value, masking) : value
-  return (await print(shown)).slice(0, mostShown)
+  return printYaml(shown).slice(0, mostShown)
 }
 
 /** A JSON Patch repeats values as it likes; other bodies hold them where the object does. */
@@ -45,14 +42,6 @@ function maskedBody(value: unknown, { maskSecret }: Masking): unknown {
   if (isMapping(value)) return maskSecret(value as unknown as KubeObject)
   if (!Array.isArray(value)) return '(hidden)'
   return value.map(each => (isMapping(each) && 'value' in each ? { ...each, value: '(hidden)' } : each))
-}
-
-function parsed(text: string): unknown {
-  try {
-    return parseExact(text)
-  } catch {
-    return undefined
-  }
 }
 
 /** The most of one value that stands in a list of changes, in UTF-16 units. */

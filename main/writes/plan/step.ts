@@ -1,14 +1,24 @@
-import { applyChanges, compare, changesOf as objectChanges, type Shape } from '../../../shared/diff/index.ts'
+import { applyJsonPatch } from '../../../shared/admission/patch/index.ts'
+import type { Json } from '../../../shared/cel/kubernetes/index.ts'
+import {
+  applyChanges,
+  type Change,
+  compare,
+  changesOf as objectChanges,
+  type Shape,
+} from '../../../shared/diff/index.ts'
 import { type AppErrorBody, isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import type { FieldConflict, PlanStep } from '../../../shared/ipc/index.ts'
 import { formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { AdmissionChange, PlannedRequest, WritesSources } from '../types.ts'
 import { isLargeValue, shapeFor, type Work } from '../work/index.ts'
-import { type Asked, askDryRun, readLive } from './ask.ts'
-import { conflictsOf } from './conflicts.ts'
+import { type Asked, askDryRun, readIfAllowed } from './ask.ts'
+import { isSame } from './changes.ts'
+import { conflictsOf, sides } from './conflicts.ts'
+import { valueAt } from './fields.ts'
 import { immutableChanges, refusedChanges } from './immutable.ts'
-import { bodyOf, placeOfRequest } from './place.ts'
+import { bodyOf, parsed, placeOfRequest } from './place.ts'
 import type { SchemaOf } from './schemas.ts'
 import { isOfSecret, shownBody, shownObject } from './shown.ts'
 
@@ -44,17 +54,26 @@ export async function planStep(
   const seen = await look(request, asking)
   const live = shownObject(seen.live, request, sources)
   const result = shownObject(seen.result, request, sources)
-  const intent = shownIntent(request, sources)
-  const changes =
-    result === null ? deletionChanges() : await changesOf(request, { live, result, intent, seen }, asking)
+  const intent = shownIntent(request, seen.live, sources)
+  const changes = result === null ? [] : await changesOf(request, { live, result, intent, seen }, asking)
   const { problem } = seen
   const conflicts = [
     ...(problem === undefined ? [] : conflictsOf(problem, intent, live)),
     ...(seen.conflicts ?? []),
+    ...(request.conflicts ?? []).map(each => ({
+      ...each,
+      field: formatPath(each.path),
+      ...sides(intent, live, each.path),
+    })),
   ]
   const refused = problem === undefined ? [] : refusedChanges(problem, live, intent)
-  const known = request.method === 'PUT' || request.method === 'PATCH' ? immutableChanges(live, intent) : []
-  const immutable = [...known, ...refused.filter(({ field }) => !known.some(each => each.field === field))]
+  // The server decides: some of them may change in some states, as the template of a Job that is suspended.
+  const isUpdate = request.method === 'PUT' || request.method === 'PATCH'
+  const known = isUpdate && result === null ? immutableChanges(live, intent) : []
+  const immutable = [
+    ...known,
+    ...refused.filter(({ field }) => !known.some(each => each.field.startsWith(field))),
+  ]
   const at = await placeInText(request, problem)
   return {
     request: seen.takes === undefined ? request : forced(request, seen.takes),
@@ -64,7 +83,7 @@ export async function planStep(
       ...{ index, context: api.context, ref: request.ref, kind: request.kind, title: request.title },
       method: methodOf(request),
       path: pathWithQuery(seen.takes === undefined ? request : forced(request, seen.takes)),
-      body: await shownBody(request, sources, value => asking.work.run({ type: 'print', value })),
+      body: shownBody(request, sources),
       ...{ live, result, changes, immutable },
       conflicts,
       warnings: [...(request.warnings ?? []), ...seen.warnings],
@@ -96,7 +115,7 @@ function isForLive({ preview, renewed }: PlannedRequest): boolean {
 function asShown(request: PlannedRequest, live: KubeObject | null): PlannedRequest {
   if (live === null) return request
   const body = request.renewed?.(live)
-  return { ...request, ...(body === undefined || body === null ? {} : { body }), ...request.preview?.(live) }
+  return { ...request, ...(body === undefined ? {} : { body }), ...request.preview?.(live) }
 }
 
 function isOvertakenError(error: unknown): boolean {
@@ -116,8 +135,7 @@ function forced(request: PlannedRequest, takes: readonly string[]): PlannedReque
 async function look(request: PlannedRequest, asking: StepSources): Promise<Seen> {
   const { api, sources, signal } = asking
   const none = { result: null, warnings: [], isPreviewed: false }
-  // What may be written need not be readable.
-  let live = await readLive(api, request, signal).catch(nullIfDenied)
+  let live = await readIfAllowed(api, request, signal)
   if (request.problem !== undefined) return { ...none, live, problem: request.problem }
   if (request.dryRun === 'none') return { ...none, live }
   const askFor = async (seen: KubeObject | null): Promise<Asked> => {
@@ -127,20 +145,15 @@ async function look(request: PlannedRequest, asking: StepSources): Promise<Seen>
       } catch (error) {
         // Another writer came in between: it is worked out for what is there now.
         if (left <= 0 || !isOvertakenError(error) || !isForLive(request)) throw error
-        seen = await readLive(api, request, signal).catch(nullIfDenied)
+        seen = await readIfAllowed(api, request, signal)
         live = seen
       }
     }
   }
-  if (request.conflicts !== undefined)
-    return { ...none, live, problem: conflictError, conflicts: request.conflicts }
   try {
-    // What it is shown by is another request, which meets no managers.
-    if (request.preview !== undefined && request.force !== undefined)
-      await askDryRun(api, request, sources, signal)
     let asked = await askFor(live)
     for (let reading = 1; reading < readings && isOvertaken(live, asked.result); reading++) {
-      live = await readLive(api, request, signal).catch(nullIfDenied)
+      live = await readIfAllowed(api, request, signal)
       if (!isOvertaken(live, asked.result)) break
       asked = await askFor(live)
     }
@@ -148,7 +161,11 @@ async function look(request: PlannedRequest, asking: StepSources): Promise<Seen>
   } catch (error) {
     if (!isAppError(error) || isCancelled(error)) throw error
     const { body } = error
-    const conflicts = conflictsOf(body, shownIntent(request, sources), shownObject(live, request, sources))
+    const conflicts = conflictsOf(
+      body,
+      shownIntent(request, live, sources),
+      shownObject(live, request, sources),
+    )
     if (request.takes === undefined && mayTake(request, conflicts)) {
       const takes = conflicts.map(({ field }) => field)
       const taken = await look(forced(request, takes), asking)
@@ -176,18 +193,6 @@ function mayTake(request: PlannedRequest, conflicts: readonly FieldConflict[]): 
   return request.force || conflicts.every(({ managers }) => isOnlyOurs(request, managers))
 }
 
-const conflictError: AppErrorBody = {
-  kind: 'conflict',
-  status: 409,
-  reason: 'Conflict',
-  message: 'Fields that are to go are managed by others.',
-}
-
-function nullIfDenied(error: unknown): null {
-  if (isAppError(error) && error.body.kind === 'denied') return null
-  throw error
-}
-
 /** A patch is made of the object as it is when it arrives, which another writer may have changed. */
 function isOvertaken(live: KubeObject | null, result: KubeObject | null): boolean {
   if (live === null || result === null) return false
@@ -211,58 +216,72 @@ async function changesOf(
     isWhole: request.method === 'PUT' || request.method === 'POST',
     dropped: request.dropped ?? [],
     manager: String(request.query?.fieldManager ?? ''),
-    admission: [],
   }
   const schema = await asking.schemaOf(result)
-  const told = (admission: readonly AdmissionChange[]) =>
+  const told = (admission: readonly AdmissionChange[] | null) =>
     asking.work.run({ type: 'changes', live, result, attribution: { ...attribution, admission }, schema })
-  const changes = await told([])
-  const isOpen = changes.some(({ cause, path }) => cause.by !== 'mine' && path[0] !== 'status')
+  const changes = await told(null)
+  const isOpen = changes.some(
+    ({ path }) => path[0] !== 'status' && !isSame(valueAt(intent, path), valueAt(result, path)),
+  )
   // Who did it matters less than that nobody has to wait for it.
   if (!isOpen || isLargeValue(result)) return changes
-  const admission = await admissionOf(request, seen, changes, shapeFor(schema), asking)
-  return admission.length === 0 ? changes : told(admission)
+  const admission = await admissionOf(request, seen, intent, shapeFor(schema), asking)
+  return admission === null ? changes : told(admission)
 }
 
-/** What policies and webhooks make of the object as it was asked for. */
+/** What policies and webhooks make of the object as it was asked for; null where that is not traced. */
 async function admissionOf(
   request: PlannedRequest,
   { live, result }: Seen,
-  changes: PlanStep['changes'],
+  intent: unknown,
   shape: Shape,
   { api, sources, signal, traces }: StepSources,
-): Promise<readonly AdmissionChange[]> {
+): Promise<readonly AdmissionChange[] | null> {
   const { ref } = request
   const isSubresource = (placeOfRequest(request)?.subresource ?? '') !== ''
   if (ref === null || result === null || isSubresource || isOfSecret(request, sources) || traces.left <= 0)
-    return []
+    return null
   traces.left--
   try {
-    const object = live === null ? bodyOf(request) : askedFor(live, result, changes, shape)
-    if (object === null) return []
-    return await sources.admissionOf(api, { object: object as KubeObject, old: live, ref }, signal)
+    const object = live === null ? intent : askedFor(live, result, intent, shape)
+    if (object === null) return null
+    return await sources.admissionOf(
+      api,
+      { object: object as KubeObject, old: live, stored: result, ref },
+      signal,
+    )
   } catch (error) {
     // Who did it is good to know; that it is done stands already.
-    if (isAppError(error) && !signal.aborted) return []
+    if (isAppError(error) && !signal.aborted) return null
     throw error
   }
 }
 
 /** What is live with what was asked for, as admission gets to see it. */
-function askedFor(live: KubeObject, result: KubeObject, changes: PlanStep['changes'], shape: Shape): unknown {
-  const mine = new Set(changes.filter(({ cause }) => cause.by === 'mine').map(({ field }) => field))
-  const all = objectChanges(compare(live, result, { shape }))
-  return applyChanges(
-    live,
-    all.filter(({ path }) => mine.has(formatPath(path))),
-    shape,
-  )
+function askedFor(live: KubeObject, result: KubeObject, intent: unknown, shape: Shape): unknown {
+  const asked = objectChanges(compare(live, result, { shape })).flatMap((change): readonly Change[] => {
+    const after = valueAt(intent, change.path) ?? undefined
+    if (change.kind === 'moved') return [change]
+    if (change.kind === 'removed') return after === undefined ? [change] : []
+    return after === undefined ? [] : [{ ...change, after }]
+  })
+  return applyChanges(live, asked, shape)
 }
 
-const deletionChanges = (): PlanStep['changes'] => []
+/** What a request asks for, as an object. A JSON patch is a list of steps: it asks for what they make of what is live. */
+function intentOf(request: PlannedRequest, live: KubeObject | null): unknown {
+  const { body, contentType, intent } = request
+  if (contentType === 'application/json-patch+json' && live !== null && typeof body === 'string') {
+    const steps = parsed(body)
+    const patched = Array.isArray(steps) ? applyJsonPatch(live as unknown as Json, steps) : null
+    if (patched?.type === 'patched') return patched.document
+  }
+  return intent ?? bodyOf(request)
+}
 
-function shownIntent(request: PlannedRequest, sources: WritesSources): unknown {
-  const intent = request.intent ?? bodyOf(request)
+function shownIntent(request: PlannedRequest, live: KubeObject | null, sources: WritesSources): unknown {
+  const intent = intentOf(request, live)
   if (!isMapping(intent)) return null
   return isOfSecret(request, sources)
     ? shownSecret(sources.maskSecret(intent as unknown as KubeObject))
@@ -279,6 +298,8 @@ function shownSecret({ stringData, ...secret }: KubeObject): unknown {
 function isUnchanged(request: PlannedRequest, { live, result, problem }: Seen, changes: number): boolean {
   if (request.isAlwaysSent === true || problem !== undefined || live === null || result === null) return false
   if (changes > 0 || live.kind !== result.kind) return false
+  // Some annotations are in no list of changes.
+  if (compare(live.metadata.annotations, result.metadata.annotations).type !== 'same') return false
   return live.metadata.resourceVersion === result.metadata.resourceVersion && hasSameOwners(live, result)
 }
 
@@ -321,7 +342,7 @@ function worded(
   conflicts: readonly FieldConflict[],
   immutable: PlanStep['immutable'],
 ): AppErrorBody {
-  if (conflicts.length > 0) {
+  if (conflicts.length > 0 && problem.status === 409) {
     const managers = [...new Set(conflicts.flatMap(each => each.managers))].join(', ')
     const fields = conflicts.length === 1 ? `${conflicts[0]?.field} is` : `${conflicts.length} fields are`
     return {

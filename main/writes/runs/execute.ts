@@ -10,7 +10,7 @@ export type Ready = (
 ) => Promise<void>
 
 /**
- * Sends steps in their order, four at once where none needs another one first.
+ * Sends steps in their order, stage by stage, four at once where none needs another one first.
  * @param untilReady waits until what a step made can be used: a CustomResourceDefinition that is served
  */
 export function inOrder(untilReady: Ready): Executor {
@@ -23,7 +23,9 @@ export function inOrder(untilReady: Ready): Executor {
     for (;;) {
       for (const index of left) {
         if (running.size >= sentAtOnce || signal.aborted) break
-        if (!(steps[index]?.after ?? []).every(before => isOver.has(before))) continue
+        const { after = [], stage } = steps[index] ?? {}
+        if ([...running.keys()].some(other => steps[other]?.stage !== stage)) break
+        if (!after.every(before => isOver.has(before))) continue
         left.delete(index)
         const work = sendStep(run, index, steps, isOver, signal, untilReady).then(isDone => {
           isOver.set(index, isDone)
@@ -64,7 +66,7 @@ async function sendStep(
     if (!isAppError(error)) throw error
     // It waits on: a run that is resumed sends it.
     if (signal.aborted && error.body.kind === 'cancelled') run.set(index, { phase: 'waiting' })
-    else if (error.body.reason === 'NotReady') run.set(index, { phase: 'failed', error: error.body })
+    else if (run.phase(index) !== 'unknown') run.set(index, { phase: 'failed', error: error.body })
     return false
   }
 }

@@ -10,11 +10,7 @@ import { type Sent, Unanswered } from './send.ts'
 export interface RunSources {
   readonly clock: Clock
   /** Sends a step and writes it down. */
-  readonly send: (
-    step: PlannedStep,
-    override: { readonly body?: string },
-    signal: AbortSignal,
-  ) => Promise<Sent & { readonly entry: string }>
+  readonly send: (step: PlannedStep, signal: AbortSignal) => Promise<Sent & { readonly entry?: string }>
   readonly execute: Executor
   readonly onBug: (error: unknown) => void
   /** Told once, when the run ended for the first time or again. */
@@ -96,7 +92,7 @@ export class LiveRun {
 
   async #run(indices: readonly number[], signal: AbortSignal): Promise<void> {
     const handle: RunHandle = {
-      send: (index, override = {}) => this.#send(index, override, signal),
+      send: index => this.#send(index, signal),
       set: (index, state) => this.#set(index, state),
       phase: index => this.#steps[index]?.phase ?? 'skipped',
     }
@@ -122,7 +118,6 @@ export class LiveRun {
 
   async #send(
     index: number,
-    override: { readonly body?: string },
     signal: AbortSignal,
   ): Promise<{ readonly answer: unknown; readonly warnings: readonly string[] }> {
     const planned = this.plan.steps[index]
@@ -130,7 +125,7 @@ export class LiveRun {
     if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The run was cancelled.' })
     this.#set(index, { phase: 'sending' })
     try {
-      const { answer, warnings, outcome, entry } = await this.#sources.send(planned, override, signal)
+      const { answer, warnings, outcome, entry } = await this.#sources.send(planned, signal)
       const isKept = planned.request.keepsAnswer === true && JSON.stringify(answer).length <= mostAnswer
       if (isKept) this.#answers.set(index, answer)
       const note =
@@ -138,13 +133,15 @@ export class LiveRun {
       this.#set(
         index,
         { phase: 'done', ...(note === '' ? {} : { note }) },
-        { warnings, entry, hasAnswer: isKept },
+        { warnings, hasAnswer: isKept, ...(entry === undefined ? {} : { entry }) },
       )
       return { answer, warnings }
     } catch (error) {
       if (!isAppError(error)) throw error
       const isUnknown = error instanceof Unanswered && error.outcome.state === 'unknown'
-      this.#set(index, { phase: isUnknown ? 'unknown' : 'failed', error: error.body })
+      if (error.body.kind === 'cancelled' && !(error instanceof Unanswered))
+        this.#set(index, { phase: 'waiting' })
+      else this.#set(index, { phase: isUnknown ? 'unknown' : 'failed', error: error.body })
       throw error
     }
   }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
-import { mayBeDone, outcomeOf } from './outcome.ts'
+import { digestAt, mayBeDone, outcomeOf } from './outcome.ts'
 
 const ref = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'a', name: 'x' }
 const request = (change: Partial<PlannedRequest> = {}): PlannedRequest => ({
@@ -18,7 +18,7 @@ const by = (manager: string, time: string) => ({ managedFields: [{ manager, oper
 it.each([
   ['an object that is as it was', request(), pod('1'), pod('1'), 'notDone'],
   ['an entry of ours that is newer', request(), pod('1', by('me', '1')), pod('2', by('me', '2')), 'done'],
-  ['an entry of another', request(), pod('1', by('other', '1')), pod('2', by('other', '2')), 'notDone'],
+  ['an entry of another', request(), pod('1', by('other', '1')), pod('2', by('other', '2')), 'unknown'],
   ['a change that nobody signed', request(), pod('1'), pod('2'), 'unknown'],
   ['an object that was made anew', request(), pod('1'), pod('2', {}, 'v'), 'unknown'],
   ['an object that is gone', request(), pod('1'), null, 'unknown'],
@@ -42,7 +42,7 @@ it.each([
     'done',
   ],
 ] as const)('%s', (_what, asked, before, now, state) => {
-  expect(outcomeOf(asked, before, now, null).state).toBe(state)
+  expect(outcomeOf(asked, before, now, []).state).toBe(state)
 })
 
 it('what the server refused, or what never left, needs no finding out', () => {
@@ -53,3 +53,20 @@ it('what the server refused, or what never left, needs no finding out', () => {
   expect(mayBeDone({ kind: 'serverFault', message: 'timed out', status: 504 })).toBe(true)
   expect(mayBeDone({ kind: 'serverFault', message: 'failed calling webhook "x"', status: 500 })).toBe(false)
 })
+
+it.each([
+  ['new', 'new', 'done'],
+  ['new', 'old', 'notDone'],
+  ['new', 'of a third', 'unknown'],
+  [undefined, undefined, 'done'],
+] as const)(
+  'where managers tell nothing the values do: %s is wanted, %s is there',
+  (wanted, there, state) => {
+    const path = ['metadata', 'labels', 'a']
+    const labelled = (version: string, a?: string) =>
+      pod(version, { ...by('me', '1'), labels: { a, version } })
+    const before = labelled('1', 'old')
+    const marks = [{ path, before: digestAt(before, path), after: digestAt(labelled('1', wanted), path) }]
+    expect(outcomeOf(request(), before, labelled('3', there), marks).state).toBe(state)
+  },
+)

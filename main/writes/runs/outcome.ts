@@ -1,7 +1,9 @@
+import { createHash } from 'node:crypto'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
-import { isMapping, type KubeObject, type ManagedFieldsEntry } from '../../../shared/kube/index.ts'
-import { isSame } from '../plan/changes.ts'
+import { type FieldPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { valueAt } from '../plan/fields.ts'
 import { bodyOf, placeOfRequest } from '../plan/place.ts'
+import type { PlannedStep } from '../plan/step.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** What became of a write whose answer was lost. */
@@ -11,6 +13,26 @@ export interface Outcome {
   readonly text: string
   /** The object as it was read, where it was done. */
   readonly object?: KubeObject | null
+}
+
+/** A field that a write changes, with digests of its value before and after. */
+export interface Mark {
+  readonly path: FieldPath
+  readonly before: string
+  readonly after: string
+}
+
+/** What tells a write by its values. Managers do not suffice: their times are in seconds, and a removal leaves none. */
+export function marksOf({ step, live, result }: PlannedStep): readonly Mark[] {
+  return step.changes
+    .filter(({ cause }) => cause.by === 'mine')
+    .map(({ path }) => ({ path, before: digestAt(live, path), after: digestAt(result, path) }))
+}
+
+export function digestAt(object: unknown, path: FieldPath): string {
+  return createHash('sha256')
+    .update(JSON.stringify([valueAt(object, path)]))
+    .digest('base64')
 }
 
 /** Whether a write may have been carried out all the same: nobody said that it was not. */
@@ -39,13 +61,12 @@ export function canBeFoundOut(request: PlannedRequest): boolean {
  * What an object tells of a write that was sent to it. What it cannot tell is unknown, never guessed.
  * @param before as it was last seen before sending
  * @param now as it is; null: not there
- * @param wanted as the dry run said that it would be
  */
 export function outcomeOf(
   request: PlannedRequest,
   before: KubeObject | null,
   now: KubeObject | null,
-  wanted: KubeObject | null,
+  marks: readonly Mark[],
 ): Outcome {
   const subresource = placeOfRequest(request)?.subresource ?? ''
   if (request.method === 'DELETE' || subresource === 'eviction') return ofDeletion(before, now)
@@ -58,7 +79,7 @@ export function outcomeOf(
   if (before !== null && before.metadata.resourceVersion === now.metadata.resourceVersion)
     return { state: 'notDone', text: 'The object is as it was before: the write was not carried out.' }
   if (subresource === 'binding') return ofBinding(request, now)
-  return ofFields(request, before, now, wanted)
+  return ofFields(request, before, now, marks)
 }
 
 function ofDeletion(before: KubeObject | null, now: KubeObject | null): Outcome {
@@ -93,32 +114,34 @@ function ofFields(
   request: PlannedRequest,
   before: KubeObject | null,
   now: KubeObject,
-  wanted: KubeObject | null,
+  marks: readonly Mark[],
 ): Outcome {
   const manager = String(request.query?.fieldManager ?? '')
-  const isOurs = manager !== '' && entriesOf(now, manager) !== entriesOf(before, manager)
-  if (isOurs)
+  if (lastWrite(now, manager) > lastWrite(before, manager))
     return { state: 'done', text: `The object says that ${manager} wrote it: the write was carried out.` }
-  if (before === null)
+  if (before === null && manager !== '' && (now.metadata.managedFields ?? []).length > 0)
     return {
       state: 'notDone',
       text: 'Somebody else made an object of this name: the write was not carried out.',
     }
-  const isAsked = wanted !== null && isSame(contentOf(now), contentOf(wanted))
-  if (isAsked) return { state: 'done', text: 'The object is as this write makes it.' }
-  if ((now.metadata.managedFields ?? []).length > 0)
-    return { state: 'notDone', text: 'The object was changed by others and not by this write.' }
-  return { state: 'unknown', text: 'The object was changed meanwhile, and does not say by whom.' }
+  const isAs = (side: 'before' | 'after'): boolean =>
+    marks.length > 0 && marks.every(mark => digestAt(now, mark.path) === mark[side])
+  if (isAs('after')) return { state: 'done', text: 'The object is as this write makes it.' }
+  if (isAs('before'))
+    return { state: 'notDone', text: 'Its fields are as they were before: the write was not carried out.' }
+  return {
+    state: 'unknown',
+    text: 'Others changed the object meanwhile, so that it does not tell what became of the write.',
+  }
 }
 
-/** What a manager wrote and when, as the object tells it. */
-function entriesOf(object: KubeObject | null, manager: string): string {
-  const entries: readonly ManagedFieldsEntry[] = object?.metadata.managedFields ?? []
-  return JSON.stringify(entries.filter(entry => entry.manager === manager))
-}
-
-function contentOf(object: KubeObject): unknown {
-  const { metadata, status: _status, ...rest } = object
-  const { managedFields: _owners, resourceVersion: _version, generation: _generation, ...kept } = metadata
-  return { ...rest, metadata: kept }
+/** When a manager wrote last, as the object tells it; empty for never. */
+function lastWrite(object: KubeObject | null, manager: string): string {
+  const entries = (object?.metadata.managedFields ?? []).filter(entry => entry.manager === manager)
+  return (
+    entries
+      .map(({ time = '' }) => time)
+      .sort()
+      .at(-1) ?? ''
+  )
 }

@@ -1,14 +1,12 @@
-import { compare } from '../../../shared/diff/index.ts'
-import { AppError } from '../../../shared/errors/index.ts'
-import { isMapping, type KubeObject, parseExact } from '../../../shared/kube/index.ts'
+import { changesOf, compare, withoutServerFields } from '../../../shared/diff/index.ts'
+import { type FieldPath, isMapping, type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 import { valueAt } from '../plan/fields.ts'
+import { applyType, bodyOf } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
-
-/** Fields that a refusal names. */
-const named = 5
+import { changedSince } from '../plan/update.ts'
 
 /**
- * Refuses what would overwrite a value that nobody was shown: of the fields that the plan changes, one is neither
+ * Refuses what would overwrite a value that nobody was shown: of the fields that the plan sets, one is neither
  * as it was then nor as it is wanted. A forced apply would take it without a word, and so would a patch.
  * @param before the object as it is right before sending
  * @throws AppError `conflict`
@@ -17,21 +15,26 @@ export function refuseOvertaken(
   { step, request, live, result }: PlannedStep,
   before: KubeObject | null,
 ): void {
-  if (request.method === 'DELETE' || before === null || result === null) return
-  const overtaken = step.changes.filter(({ path, cause }) => {
-    if (cause.by !== 'mine') return false
+  if (request.method !== 'PATCH' && request.method !== 'PUT') return
+  // An apply would make a new object of the few fields that were edited.
+  if (live !== null && live.metadata.uid !== before?.metadata.uid) throw changedSince([])
+  if (before === null || before.metadata.resourceVersion === live?.metadata.resourceVersion) return
+  const applied = request.contentType === applyType ? bodyOf(request) : null
+  const overtaken = [
+    ...step.changes.filter(({ cause }) => cause.by === 'mine').map(({ path }) => path),
+    ...(applied === null || live === null ? [] : changedOf(applied, live, before)),
+  ].filter(path => {
     const now = valueAt(before, path)
-    return !isSame(now, valueAt(live, path)) && !isSame(now, valueAt(result, path))
+    return !isSame(now, valueAt(live, path)) && !isSame(now, valueAt(result ?? applied, path))
   })
-  if (overtaken.length === 0) return
-  const fields = overtaken.slice(0, named).map(({ field }) => field)
-  const more = overtaken.length - fields.length
-  throw new AppError({
-    kind: 'conflict',
-    reason: 'ChangedSince',
-    resource: request.title,
-    message: `Somebody else changed ${fields.join(', ')}${more > 0 ? ` and ${more} more` : ''} since this was reviewed. Nothing was written: ask for a new review, which shows what is there now.`,
-  })
+  if (overtaken.length > 0) throw changedSince(overtaken)
+}
+
+/** An apply also sets what its review showed as unchanged. */
+function changedOf(applied: unknown, live: KubeObject, now: KubeObject): readonly FieldPath[] {
+  return changesOf(compare(withoutServerFields(live), withoutServerFields(now)))
+    .map(({ path }) => path)
+    .filter(path => valueAt(applied, path) !== undefined)
 }
 
 /**
@@ -41,7 +44,7 @@ export function refuseOvertaken(
 export function boundTo(body: string, { metadata: { resourceVersion } }: KubeObject): string | null {
   const applied: unknown = parseExact(body)
   if (!isMapping(applied) || !isMapping(applied.metadata) || resourceVersion === undefined) return null
-  return JSON.stringify({ ...applied, metadata: { ...applied.metadata, resourceVersion } })
+  return JSON.stringify({ ...applied, metadata: { resourceVersion, ...applied.metadata } })
 }
 
 const isSame = (one: unknown, other: unknown): boolean => compare(one, other).type === 'same'

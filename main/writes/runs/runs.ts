@@ -1,10 +1,11 @@
-import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
+import { AppError, isAppError } from '../../../shared/errors/index.ts'
 import { Observable } from '../../../shared/flow/index.ts'
 import type { RunSummary } from '../../../shared/ipc/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { entryOf, type Journal } from '../journal/index.ts'
 import { askDryRun } from '../plan/ask.ts'
 import { conflictsOf } from '../plan/conflicts.ts'
+import { bodyOf } from '../plan/place.ts'
 import type { KeptPlan } from '../plan/plans.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { WritesSources } from '../types.ts'
@@ -15,6 +16,11 @@ import { untilUsable } from './usable.ts'
 
 /** Runs that ended and are remembered. */
 const mostEnded = 50
+
+const unanswered = {
+  outcome: 'unknown',
+  error: { kind: 'unreachable', message: 'Sent, and no answer was seen.' },
+} as const
 
 export interface RunsSources extends WritesSources {
   readonly journal: Journal
@@ -38,7 +44,7 @@ export class Runs {
       clock: sources.clock,
       onBug: sources.onBug,
       ended: sources.ended,
-      send: (step, override, signal) => this.#send(step, override, signal),
+      send: (step, signal) => this.#send(step, signal),
       execute: inOrder((request, signal, held) =>
         untilUsable(sources.contexts.get(context), request, signal, held, sources.clock),
       ),
@@ -86,22 +92,26 @@ export class Runs {
   }
 
   /** Sends a step and writes down that it did. @throws AppError */
-  async #send(
-    step: PlannedStep,
-    override: { readonly body?: string },
-    signal: AbortSignal,
-  ): Promise<Sent & { readonly entry: string }> {
+  async #send(step: PlannedStep, signal: AbortSignal): Promise<Sent & { readonly entry?: string }> {
     const { contexts, clock, journal } = this.#sources
+    if (step.request.problem !== undefined) throw new AppError(step.step.problem ?? step.request.problem)
     const api = contexts.get(step.step.context)
     await this.#refuseOtherConflicts(api, step, signal)
+    let id: string | undefined
+    // Written down first, so that a write is in the journal even if the program ends before its answer.
+    const onLeaving = (): void => {
+      if (!api.session.isProtected) id ??= journal.add(entryOf(step, unanswered, this.#sources))
+    }
     try {
-      const sent = await sendOnce(api, step, override, clock, signal)
-      return { ...sent, entry: journal.add(entryOf(step, { outcome: 'done', sent }, this.#sources)) }
+      const sent = await sendOnce(api, step, onLeaving, clock, signal)
+      const entry = entryOf(step, { outcome: 'done', sent }, this.#sources)
+      id = journal.add(entry, id)
+      return entry.canUndo ? { ...sent, entry: id } : sent
     } catch (error) {
-      if (isAppError(error) && wasSent(error.body)) {
+      if (isAppError(error) && id !== undefined) {
         const outcome =
           error instanceof Unanswered && error.outcome.state === 'unknown' ? 'unknown' : 'failed'
-        journal.add(entryOf(step, { outcome, error: error.body }, this.#sources))
+        journal.add(entryOf(step, { outcome, error: error.body }, this.#sources), id)
       }
       throw error
     }
@@ -120,17 +130,10 @@ export class Runs {
       await askDryRun(api, { ...request, query }, this.#sources, signal)
     } catch (error) {
       if (!isAppError(error)) throw error
-      const conflicts = conflictsOf(error.body, request.intent, live)
+      const conflicts = conflictsOf(error.body, bodyOf(request), live)
       const others = conflicts.filter(({ field }) => !takes.includes(field))
       if (conflicts.length > 0 && others.length === 0) return
       throw error
     }
   }
-}
-
-/** What never left this machine is no entry. */
-function wasSent({ kind, reason }: AppErrorBody): boolean {
-  return (
-    kind !== 'notOpen' && kind !== 'loginNeeded' && reason !== 'ProtectedContext' && reason !== 'ReadOnly'
-  )
 }

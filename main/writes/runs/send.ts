@@ -1,12 +1,14 @@
 import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
-import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
+import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
-import { type ConsentedRequest, consentTo, orAborted } from '../../session/index.ts'
+import { type ConsentedRequest, consentTo } from '../../session/index.ts'
 import { readLive } from '../plan/ask.ts'
+import { applyType, parsed } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
-import { canBeFoundOut, mayBeDone, type Outcome, outcomeOf } from './outcome.ts'
+import { canBeFoundOut, marksOf, mayBeDone, type Outcome, outcomeOf } from './outcome.ts'
 import { boundTo, refuseOvertaken } from './overtaken.ts'
+import { pause } from './usable.ts'
 
 export interface Sent {
   readonly answer: unknown
@@ -15,6 +17,8 @@ export interface Sent {
   readonly outcome?: Outcome
   /** As it was right before. */
   readonly before: KubeObject | null
+  /** There was none: `before` is also null where it may not be read. */
+  readonly isCreated: boolean
 }
 
 /** Milliseconds after which an object is read once more to find out; a server may still be at it. */
@@ -35,19 +39,20 @@ export class Unanswered extends AppError {
 /**
  * Sends one request, once, by a consent equal to the byte. Where its answer is lost, the object is read until it tells
  * what became of it.
+ * @param onLeaving told right before a request leaves
  * @throws Unanswered where that was not to be found out, or the write was not carried out; AppError what the server says
  */
 export async function sendOnce(
   api: ApiClient,
   step: PlannedStep,
-  override: { readonly body?: string },
+  onLeaving: () => void,
   clock: Clock,
   signal: AbortSignal,
 ): Promise<Sent> {
   const isRenewed = step.request.renewed !== undefined || isApply(step.request)
   for (let left = isRenewed ? overtakenTries : 0; ; left--) {
     try {
-      return await send(api, step, override, clock, signal)
+      return await send(api, step, onLeaving, clock, signal)
     } catch (error) {
       // Refused for another writer's change in between: worked out anew for what is there now.
       if (left <= 0 || !isAppError(error) || !isOvertaken(error.body) || signal.aborted) throw error
@@ -57,8 +62,7 @@ export async function sendOnce(
 
 const overtakenTries = 20
 
-const isApply = ({ contentType }: PlannedStep['request']): boolean =>
-  contentType === 'application/apply-patch+yaml'
+const isApply = ({ contentType }: PlannedStep['request']): boolean => contentType === applyType
 
 /** The object has another version by now; conflicts of an apply have causes, and no other reading mends them. */
 const isOvertaken = ({ status, causes = [] }: AppErrorBody): boolean => status === 409 && causes.length === 0
@@ -66,17 +70,16 @@ const isOvertaken = ({ status, causes = [] }: AppErrorBody): boolean => status =
 async function send(
   api: ApiClient,
   step: PlannedStep,
-  override: { readonly body?: string },
+  onLeaving: () => void,
   clock: Clock,
   signal: AbortSignal,
 ): Promise<Sent> {
-  const { request, live, result } = step
+  const { request, live } = step
   const { method, path, query, contentType, title } = request
   const before = await presentOf(api, request, live, signal)
   refuseOvertaken(step, before)
   const renewed = before === null ? undefined : request.renewed?.(before)
-  if (renewed === null) return { answer: null, warnings: [], before }
-  const asked = override.body ?? renewed ?? request.body
+  const asked = renewed ?? request.body
   const bound =
     isApply(request) && before !== null && typeof asked === 'string' ? boundTo(asked, before) : null
   const body = bound ?? asked
@@ -86,6 +89,7 @@ async function send(
     ...(contentType === undefined ? {} : { contentType }),
     ...(body === undefined ? {} : { body }),
   }
+  onLeaving()
   try {
     const answer = await api.session.request({
       ...write,
@@ -94,11 +98,18 @@ async function send(
       consent: consentTo(write, title),
       whenThrottled: 'fail',
     })
-    return { answer: parsed(await answer.text()), warnings: answer.warnings, before }
+    const text = await answer.text()
+    return {
+      answer: parsed(text) ?? text,
+      warnings: answer.warnings,
+      before,
+      isCreated: answer.status === 201,
+    }
   } catch (error) {
     if (!isAppError(error) || !mayBeDone(error.body)) throw error
-    const outcome = await findOut(api, request, before, result, clock, signal)
-    if (outcome.state === 'done') return { answer: outcome.object ?? null, warnings: [], outcome, before }
+    const outcome = await findOut(api, step, before, clock, signal)
+    if (outcome.state === 'done')
+      return { answer: outcome.object ?? null, warnings: [], outcome, before, isCreated: before === null }
     throw new Unanswered(error.body, outcome)
   }
 }
@@ -111,17 +122,21 @@ async function presentOf(
   signal: AbortSignal,
 ): Promise<KubeObject | null> {
   if (!canBeFoundOut(request)) return live
-  return readLive(api, request, signal).catch(() => live)
+  return readLive(api, request, signal).catch((error: unknown) => {
+    // What could not be read when it was planned is sent unseen; all else is not, since others may have changed it.
+    if (live === null && !signal.aborted) return null
+    throw error
+  })
 }
 
 async function findOut(
   api: ApiClient,
-  request: PlannedStep['request'],
+  step: PlannedStep,
   before: KubeObject | null,
-  wanted: KubeObject | null,
   clock: Clock,
   signal: AbortSignal,
 ): Promise<Outcome> {
+  const { request } = step
   if (!canBeFoundOut(request))
     return { state: 'unknown', text: 'It cannot be found out whether it was carried out.' }
   let untouched = 0
@@ -135,7 +150,7 @@ async function findOut(
     if (signal.aborted && last.state !== 'unknown') return last
     try {
       const now = await readLive(api, request)
-      last = outcomeOf(request, before, now, wanted)
+      last = outcomeOf(request, before, now, marksOf(step))
       if (last.state === 'done') return { ...last, object: now }
     } catch {
       // Not reachable yet: the next look may be.
@@ -145,23 +160,4 @@ async function findOut(
     if (++untouched >= untouchedLooks) return last
   }
   return last
-}
-
-async function pause(clock: Clock, millis: number, signal: AbortSignal): Promise<void> {
-  const { promise, resolve } = Promise.withResolvers<void>()
-  const timer = clock.after(millis, resolve)
-  try {
-    await orAborted(promise, signal)
-  } finally {
-    timer.cancel()
-  }
-}
-
-/** Answers of what stands behind the server are of any form. */
-function parsed(text: string): unknown {
-  try {
-    return parseExact(text)
-  } catch {
-    return text
-  }
 }

@@ -85,7 +85,8 @@ function notReady(why: string): AppError {
   })
 }
 
-async function pause(clock: Clock, millis: number, signal: AbortSignal): Promise<void> {
+/** @throws AppError `cancelled` */
+export async function pause(clock: Clock, millis: number, signal: AbortSignal): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>()
   const timer = clock.after(millis, resolve)
   try {

@@ -1,9 +1,10 @@
+import { clientSideManager, migratedFromClientSide } from '../../../shared/apply/index.ts'
 import type { Consequence, WriteMethod } from '../../../shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
-import { isSame } from '../plan/changes.ts'
-import { valueAt } from '../plan/fields.ts'
+import { isContained, isSame } from '../plan/changes.ts'
+import { valueAt, withoutValue } from '../plan/fields.ts'
 import type { PlannedDocument } from './items.ts'
-import { clientSideManager, migrated } from './owners.ts'
+import type { Document } from './requests.ts'
 
 type Found = Omit<Consequence, 'refs' | 'total'>
 
@@ -17,10 +18,7 @@ export function consequencesOf(
   const found = new Map<string, { consequence: Found; refs: Consequence['refs'][number][]; total: number }>()
   for (const { item, document } of planned) {
     if (document === null || item.ref === null) continue
-    for (const consequence of [
-      ...ofManagers(document.live, document.opened, method),
-      ...ofChange(document.live, item.object),
-    ]) {
+    for (const consequence of [...ofManagers(document, method), ...ofChange(document)]) {
       const known = found.get(consequence.text) ?? { consequence, refs: [], total: 0 }
       known.total++
       if (known.refs.length < shownRefs) known.refs.push({ kind: item.object.kind, ref: item.ref })
@@ -30,30 +28,25 @@ export function consequencesOf(
   return [...found.values()].map(({ consequence, refs, total }) => ({ ...consequence, refs, total }))
 }
 
-function ofManagers(
-  live: KubeObject | null,
-  opened: KubeObject | null,
-  method: WriteMethod,
-): readonly Found[] {
-  if (method.type !== 'apply' || opened !== null || live === null) return []
-  if (migrated(live, method.manager) === null) return []
+function ofManagers({ live, edit }: Document, method: WriteMethod): readonly Found[] {
+  if (method.type !== 'apply' || edit !== null || live === null) return []
+  if (migratedFromClientSide(live, method.manager) === live) return []
   return [
     {
       severity: 'warning',
-      text: `kubectl applied this on the client's side (${clientSideManager}). ${method.manager} takes over what it managed, as kubectl apply --server-side does: fields that the text does not have any more are removed. Its record of what it last applied stays as it is.`,
+      text: `kubectl applied this on the client's side (${clientSideManager}). ${method.manager} takes over what it managed, as kubectl apply --server-side does: fields that the text does not have any more are removed.`,
     },
   ]
 }
 
 const templated = ['Deployment', 'StatefulSet', 'DaemonSet']
 
-function ofChange(live: KubeObject | null, object: KubeObject): readonly Found[] {
+function ofChange({ live, edit, left, object: written }: Document): readonly Found[] {
   const found: Found[] = []
-  const changes = (path: readonly string[]): boolean => {
-    const after = valueAt(object, path)
-    return after !== undefined && !isContained(valueAt(live, path), after)
-  }
-  if (live !== null && templated.includes(object.kind) && changes(['spec', 'template']))
+  const object = edit?.wanted ?? (left.reduce<unknown>(withoutValue, written) as KubeObject)
+  const [before, after] = [live, object].map(each => valueAt(each, ['spec', 'template']))
+  const isKept = after === undefined || (edit === null ? isContained : isSame)(before, after)
+  if (live !== null && templated.includes(object.kind) && !isKept)
     found.push({ severity: 'warning', text: 'The pod template changes: its pods are replaced.' })
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)
@@ -72,15 +65,6 @@ function ofChange(live: KubeObject | null, object: KubeObject): readonly Found[]
   if (role === 'cluster-admin' && !isSame(valueAt(live, ['subjects']), valueAt(object, ['subjects'])))
     found.push({ severity: 'danger', text: 'It gives all rights in the cluster (cluster-admin).' })
   return found
-}
-
-/** Whether a value has all that is asked for; what the server filled in beside that is no change. */
-function isContained(value: unknown, asked: unknown): boolean {
-  if (isMapping(value) && isMapping(asked))
-    return Object.entries(asked).every(([name, inner]) => isContained(value[name], inner))
-  if (Array.isArray(value) && Array.isArray(asked))
-    return value.length === asked.length && asked.every((inner, index) => isContained(value[index], inner))
-  return isSame(value, asked)
 }
 
 function lostVersions(live: KubeObject, object: KubeObject): readonly string[] {

@@ -1,9 +1,11 @@
 import { AppError, type AppErrorBody } from '../../../shared/errors/index.ts'
+import { isMapping, type ObjectMeta } from '../../../shared/kube/index.ts'
 import {
   expandLists,
   type ManifestObject,
   type ManifestProblem,
   parseManifest,
+  parsePatch,
   rangeOf,
 } from '../../../shared/manifest/index.ts'
 
@@ -20,11 +22,18 @@ export interface ReadDocuments {
   readonly values: readonly unknown[]
 }
 
-export function readDocuments(text: string): ReadDocuments {
-  const { documents, problems } = parseManifest(text)
+export function readDocuments(text: string, isPatch = false): ReadDocuments {
+  const { documents, problems } = (isPatch ? parsePatch : parseManifest)(text)
   const objects = expandLists(documents).map(({ document, path, object }) => {
     const place = rangeOf(text, document, path)
-    return { document, path, object, line: place?.line ?? 1, column: place?.column ?? 1 }
+    const metadata = (isMapping(object.metadata) ? object.metadata : {}) as ObjectMeta
+    return {
+      document,
+      path,
+      object: { ...object, metadata },
+      line: place?.line ?? 1,
+      column: place?.column ?? 1,
+    }
   })
   return { objects, problems, values: documents.filter(each => !each.isEmpty).map(({ value }) => value) }
 }

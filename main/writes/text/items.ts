@@ -1,4 +1,5 @@
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
+import type { PlannedRequest } from '../types.ts'
 import type { PlacedObject } from './documents.ts'
 import type { Ordered } from './order.ts'
 import type { Document } from './requests.ts'
@@ -14,4 +15,5 @@ export interface PlannedDocument {
   readonly item: Item
   /** Null where it cannot be sent. */
   readonly document: Document | null
+  readonly requests: readonly PlannedRequest[]
 }

@@ -1,4 +1,5 @@
-import { type KubeObject, type ObjectRef, refKey } from '../../../shared/kube/index.ts'
+import type { KubeObject, ObjectRef } from '../../../shared/kube/index.ts'
+import { valueAt } from '../plan/fields.ts'
 import type { ResolvedKind } from './resolve.ts'
 
 export interface Ordered {
@@ -11,41 +12,31 @@ export interface Ordered {
 const first = [
   ...['Namespace', 'CustomResourceDefinition', 'PriorityClass', 'StorageClass', 'ServiceAccount', 'Secret'],
   ...['ConfigMap', 'PersistentVolume', 'PersistentVolumeClaim', 'ClusterRole', 'ClusterRoleBinding', 'Role'],
-  ...['RoleBinding', 'Service'],
+  ...['RoleBinding', 'RuntimeClass', 'Service'],
 ]
 /** Refuse what they judge while what they call is not there yet: they come last. */
-const last = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration', 'APIService']
+const last = /^(?:(?:Validating|Mutating)(?:WebhookConfiguration|AdmissionPolicyBinding)|APIService)$/
 
-/** Indices in the order in which they are sent. */
-export function sendingOrder(items: readonly Ordered[]): readonly number[] {
-  const rank = ({ object }: Ordered): number => {
-    const at = first.indexOf(object.kind)
-    if (at >= 0) return at
-    return last.includes(object.kind) ? first.length + 1 : first.length
-  }
-  return [...items.keys()].sort((a, b) => rankAt(items, a, rank) - rankAt(items, b, rank) || a - b)
+/** Objects are sent stage by stage, from 0 on. */
+export function stageOf({ kind }: KubeObject): number {
+  if (first.includes(kind)) return first.indexOf(kind)
+  return last.test(kind) ? first.length + 1 : first.length
 }
 
-function rankAt(items: readonly Ordered[], index: number, rank: (item: Ordered) => number): number {
-  const item = items[index]
-  return item === undefined ? 0 : rank(item)
+/** How an object of a text is called by those that need it. */
+export function keyOf({ object, ref }: Ordered): string {
+  return `${object.kind}/${ref?.namespace}/${ref?.name}`
 }
 
-/** For each item the items of the text that have to be there before it. */
-export function needsOf(items: readonly Ordered[]): readonly (readonly number[])[] {
-  const namespaces = new Map<string, number>()
-  const seen = new Map<string, number>()
-  for (const [index, { object }] of items.entries())
-    if (object.kind === 'Namespace' && object.apiVersion === 'v1') namespaces.set(object.metadata.name, index)
-  return items.map(({ ref, resolved }, index) => {
-    const needs = new Set<number>()
-    const namespace = namespaces.get(ref?.namespace ?? '')
-    if (namespace !== undefined && namespace !== index) needs.add(namespace)
-    if (resolved !== null && resolved.definedBy !== null) needs.add(resolved.definedBy)
-    const key = ref === null ? null : refKey(ref)
-    const twin = key === null ? undefined : seen.get(key)
-    if (twin !== undefined) needs.add(twin)
-    if (key !== null) seen.set(key, index)
-    return [...needs]
-  })
+/** What admission and validation look up when they judge an object, beside its namespace; as `keyOf` has it. */
+export function lookedUpFor({ object, ref, resolved }: Ordered): readonly string[] {
+  const at = (...path: readonly string[]) => String(valueAt(object, path))
+  const role = at('roleRef', 'kind')
+  return [
+    `CustomResourceDefinition//${resolved?.resource}.${resolved?.group}`,
+    `ServiceAccount/${ref?.namespace}/${at('spec', 'serviceAccountName')}`,
+    `PriorityClass//${at('spec', 'priorityClassName')}`,
+    `RuntimeClass//${at('spec', 'runtimeClassName')}`,
+    `${role}/${role === 'Role' ? ref?.namespace : ''}/${at('roleRef', 'name')}`,
+  ]
 }

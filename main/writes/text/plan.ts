@@ -1,11 +1,13 @@
-import { AppError, isAppError } from '../../../shared/errors/index.ts'
+import { released } from '../../../shared/apply/index.ts'
+import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../../shared/errors/index.ts'
+import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { HandlersOf, Plan } from '../../../shared/ipc/index.ts'
-import { isMapping, type KubeObject, type ObjectRef } from '../../../shared/kube/index.ts'
+import { isMapping, type KubeObject, type ObjectRef, refKey } from '../../../shared/kube/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import type { DraftHead } from '../drafts/disk.ts'
-import { editedOf } from '../drafts/draft.ts'
 import type { Drafts } from '../drafts/drafts.ts'
-import { readLive } from '../plan/ask.ts'
+import { readIfAllowed } from '../plan/ask.ts'
+import { nameOf, ownManager } from '../plan/place.ts'
 import type { Plans } from '../plan/plans.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
 import type { PlannedRequest, WritesSources } from '../types.ts'
@@ -13,7 +15,7 @@ import { shapeFor, type Work } from '../work/index.ts'
 import { consequencesOf } from './consequences.ts'
 import { type PlacedObject, refuseUnreadable } from './documents.ts'
 import type { Item, PlannedDocument } from './items.ts'
-import { needsOf, sendingOrder } from './order.ts'
+import { keyOf, lookedUpFor, stageOf } from './order.ts'
 import { type Document, requestsOf, type Sending } from './requests.ts'
 import { type ResolvedKind, resolveKinds } from './resolve.ts'
 
@@ -37,11 +39,11 @@ export async function planText(
   const { context, text, method } = asked
   const api = sources.contexts.get(context)
   const head = asked.draft === null ? null : drafts.find(asked.draft).head
-  const read = await work.run({ type: 'read', text })
+  const read = await work.run({ type: 'read', text, isPatch: method.type === 'patch' })
+  refuseUnreadable(read)
   const name = sources.contextName(context)
   if (method.type === 'patch') {
-    if (read.values.includes(undefined)) refuseUnreadable(read)
-    const request = patchRequest(head, method.form, read.values)
+    const request = patchRequest(head, method.form, read.values, asked.fieldValidation)
     return plans.make(
       context,
       { title: `Patch ${request.title.slice(6)} in ${name}`, requests: [request] },
@@ -49,21 +51,16 @@ export async function planText(
       asked.draft,
     )
   }
-  refuseUnreadable(read)
   const fallback = asked.namespace || sources.namespaceOf(context) || 'default'
   const items = await itemsOf(api, read.objects, fallback)
-  const sending: Sending = {
-    method,
-    fieldValidation: asked.fieldValidation,
-    ...{ leave: asked.leave, release: asked.release ?? [] },
-  }
-  const planned = await documentsOf(api, items, { head, method, work, signal })
+  const reading = { ...asked, method, api, head, work, signal, schemaOf: schemasOf(api) }
+  const planned = await mapAtOnce(items, readAtOnce, item => plannedOf(item, reading))
   const locate =
     ({ document, path }: PlacedObject) =>
     (field: string) =>
       work.run({ type: 'locate', text, document, path, field })
-  const requests = sequence(planned, sending, locate)
-  const title = `${verbs[method.type]} ${planned.length === 1 ? (requests.at(-1)?.title.split(' ').slice(1).join(' ') ?? '') : `${planned.length} objects`} to ${name}`
+  const requests = sequence(planned, locate)
+  const title = `${verbs[method.type]} ${planned.length === 1 ? (requests.at(-1)?.title.split(' ').slice(1).join(' ') ?? '') : `${planned.length} objects`} ${method.type === 'apply' ? 'to' : 'in'} ${name}`
   return plans.make(
     context,
     { title, requests, consequences: consequencesOf(planned, method) },
@@ -97,7 +94,7 @@ async function itemsOf(
 
 function placedItem(placed: PlacedObject, resolved: ResolvedKind, fallback: string): Item {
   const { metadata } = placed.object
-  const namespace = resolved.isNamespaced ? (metadata.namespace ?? fallback) : ''
+  const namespace = resolved.isNamespaced ? String(metadata.namespace || fallback) : ''
   const { managedFields: _owners, ...kept } = metadata
   const object = {
     ...placed.object,
@@ -110,129 +107,88 @@ function placedItem(placed: PlacedObject, resolved: ResolvedKind, fallback: stri
   return { placed, object, namespace, ref, resolved, problem: null }
 }
 
-interface Reading {
+interface Reading extends Sending, Pick<Asked, 'leave' | 'release'> {
+  readonly api: ApiClient
   readonly head: DraftHead | null
-  readonly method: Sending['method']
+  readonly schemaOf: SchemaOf
   readonly work: Work
   readonly signal: AbortSignal
 }
 
-async function documentsOf(
-  api: ApiClient,
-  items: readonly Item[],
-  reading: Reading,
-): Promise<readonly PlannedDocument[]> {
-  const schemaOf = schemasOf(api)
-  const planned: PlannedDocument[] = []
-  let next = 0
-  const read = async (): Promise<void> => {
-    for (let at = next++; at < items.length; at = next++) {
-      const item = items[at]
-      if (item !== undefined) planned[at] = { item, document: await documentOf(api, item, schemaOf, reading) }
-    }
+const unnamed: AppErrorBody = {
+  kind: 'invalid',
+  reason: 'NoName',
+  message:
+    'It has no metadata.name. Only what is created can have its name made by the server (generateName).',
+}
+
+/** What is wrong with one document stands in its step, and keeps no other from being asked about. */
+async function plannedOf(item: Item, reading: Reading): Promise<PlannedDocument> {
+  const { object, ref, resolved, problem } = item
+  const isGenerated = reading.method.type === 'create' && 'generateName' in object.metadata
+  try {
+    if (resolved === null || (ref === null && !isGenerated)) throw new AppError(problem ?? unnamed)
+    const document = await documentOf({ ...item, resolved }, reading)
+    return { item, document, requests: requestsOf(document, reading) }
+  } catch (error) {
+    if (!isAppError(error) || isCancelled(error) || error.body.kind === 'unreachable') throw error
+    return { item, document: null, requests: [refused(object, error.body)] }
   }
-  await Promise.all(Array.from({ length: readAtOnce }, read))
-  return planned
 }
 
 async function documentOf(
-  api: ApiClient,
-  { object, ref, resolved, namespace }: Item,
-  schemaOf: SchemaOf,
-  { head, method, work, signal }: Reading,
-): Promise<Document | null> {
-  if (resolved === null) return null
-  const place: PlannedRequest = {
-    ref,
-    kind: object.kind,
-    title: '',
-    method: 'GET',
-    path: '/',
-    dryRun: 'none',
-  }
-  // What may not be read is told of by its step.
-  const live =
-    resolved.definedBy === null ? await readLive(api, place, signal).catch(nullUnlessCancelled) : null
-  const isOpened = head?.ref?.name === ref?.name && head?.ref?.namespace === ref?.namespace
-  const base = isOpened ? (head?.base ?? null) : null
+  { object, ref, resolved, namespace }: Item & { readonly resolved: ResolvedKind },
+  { api, head, method, schemaOf, work, signal, ...decided }: Reading,
+): Promise<Document> {
+  const isIt = (other: ObjectRef | null = null) =>
+    ref !== null && other !== null && refKey(other) === refKey(ref)
+  const pathsOf = (fields: Asked['leave'] = []) =>
+    fields.filter(each => isIt(each.ref)).map(({ path }) => path)
+  const release = pathsOf(decided.release)
+  const left = [...pathsOf(decided.leave), ...release]
+  const live = resolved.definedBy === null ? await readIfAllowed(api, { ref }, signal) : null
   const schema = await schemaOf(object)
-  const document = { object, ref, resolved, namespace, live, shape: shapeFor(schema) }
-  const whole = { applied: object, dropped: [] }
-  if (base === null) return { ...document, opened: null, intent: whole, replaced: null }
-  const opened = namespaced(editedOf(base), object)
-  const edit = { opened, edited: object, schema }
-  return {
-    ...{ ...document, opened },
-    intent:
-      method.type === 'apply' && live !== null
-        ? await work.run({ type: 'intent', ...edit, live, manager: method.manager })
-        : whole,
-    replaced: method.type === 'replace' ? await work.run({ type: 'replace', ...edit, base }) : null,
-  }
-}
-
-function nullUnlessCancelled(error: unknown): null {
-  if (isAppError(error) && error.body.kind !== 'cancelled') return null
-  throw error
-}
-
-/** The namespace that was filled in is no change. */
-function namespaced(opened: KubeObject, { metadata }: KubeObject): KubeObject {
-  return metadata.namespace === undefined
-    ? opened
-    : { ...opened, metadata: { ...opened.metadata, namespace: metadata.namespace } }
+  const document = { object, ref, resolved, namespace, live, left, release, shape: shapeFor(schema) }
+  const base = isIt(head?.ref) ? (head?.base ?? null) : null
+  if (base === null || live === null) return { ...document, edit: null }
+  const manager = method.type === 'apply' ? method.manager : ownManager
+  const editing = { base, edited: object, live: released(live, manager, release), manager, left }
+  return { ...document, edit: await work.run({ type: 'edit', ...editing, schema }) }
 }
 
 /** All requests in their order, each with the steps that it needs. */
 function sequence(
   planned: readonly PlannedDocument[],
-  sending: Sending,
   locate: (placed: PlacedObject) => NonNullable<PlannedRequest['locate']>,
 ): readonly PlannedRequest[] {
-  const items = planned.map(({ item }) => item)
-  const needs = needsOf(items)
-  const requests: PlannedRequest[] = []
-  const lastStep = new Map<number, number>()
-  for (const index of sendingOrder(items)) {
-    const { item, document } = planned[index] ?? {}
-    if (item === undefined) continue
-    const before = (needs[index] ?? []).flatMap(each => lastStep.get(each) ?? [])
-    const from = requests.length
+  const all: PlannedRequest[] = []
+  const lastStep = new Map<string, number>()
+  const stepsOf = (keys: readonly string[]) => keys.flatMap(key => lastStep.get(key) ?? [])
+  for (const { item, requests } of planned.toSorted(
+    (a, b) => stageOf(a.item.object) - stageOf(b.item.object),
+  )) {
+    const enabledBy = stepsOf(lookedUpFor(item))
+    // An object that stands twice in the text is sent in that order.
+    const before = [...stepsOf([`Namespace//${item.namespace}`, keyOf(item)]), ...enabledBy]
+    const from = all.length
     const { line, column } = item.placed
-    for (const request of document === null || document === undefined
-      ? [refused(item)]
-      : made(document, sending)) {
-      const after = [...before, ...(request.after ?? []).map(each => each + from)]
-      requests.push({
+    for (const request of requests)
+      all.push({
         ...request,
         at: { line, column },
         locate: locate(item.placed),
-        ...(after.length === 0 ? {} : { after }),
+        stage: stageOf(item.object),
+        after: [...before, ...(request.after ?? []).map(each => each + from)],
+        enabledBy,
       })
-    }
-    lastStep.set(index, requests.length - 1)
+    if (item.ref !== null) lastStep.set(keyOf(item), all.length - 1)
   }
-  return requests
+  return all
 }
 
-function made(document: Document, sending: Sending): readonly PlannedRequest[] {
-  const { object, ref } = document
-  const isGenerated =
-    sending.method.type === 'create' &&
-    typeof (object.metadata as { generateName?: unknown }).generateName === 'string'
-  if (ref !== null || isGenerated) return requestsOf(document, sending)
-  const message =
-    'It has no metadata.name. Only what is created can have its name made by the server (generateName).'
-  return [{ ...nothingOf(object), problem: { kind: 'invalid', reason: 'NoName', message } }]
-}
-
-function refused({ object, problem }: Item): PlannedRequest {
-  return { ...nothingOf(object), ...(problem === null ? {} : { problem }) }
-}
-
-function nothingOf({ kind, metadata }: KubeObject): PlannedRequest {
+function refused({ kind, metadata }: KubeObject, problem: AppErrorBody): PlannedRequest {
   const title = `write ${kind} ${metadata.name ?? ''}`.trim()
-  return { ref: null, kind, title, method: 'PATCH', path: '/', dryRun: 'none' }
+  return { ref: null, kind, title, method: 'PATCH', path: '/', dryRun: 'none', problem }
 }
 
 const patchTypes = {
@@ -245,6 +201,7 @@ function patchRequest(
   head: DraftHead | null,
   form: keyof typeof patchTypes,
   values: readonly unknown[],
+  fieldValidation: string,
 ): PlannedRequest {
   const [patch] = values
   if (head === null || head.ref === null)
@@ -258,10 +215,14 @@ function patchRequest(
           : 'A merge patch is one mapping of fields.',
     })
   const { ref, kind } = head
-  const name = `${kind} ${ref.namespace === '' ? '' : `${ref.namespace}/`}${ref.name}`
+  const name = nameOf(kind, ref)
   return {
     ...{ ref, kind, title: `patch ${name}`, method: 'PATCH', path: resourcePath(ref.resource, ref) },
-    ...{ query: { fieldManager: 'gatehouse' }, contentType: patchTypes[form], dryRun: 'query' },
+    ...{
+      query: { fieldManager: ownManager, fieldValidation },
+      contentType: patchTypes[form],
+      dryRun: 'query',
+    },
     body: JSON.stringify(patch),
   }
 }

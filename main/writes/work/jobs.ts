@@ -1,9 +1,7 @@
 import {
-  applyChanges,
   changesOf,
   compare,
   mergeThreeWay,
-  printYaml,
   type Shape,
   shapeOfSchema,
   unknownShape,
@@ -13,12 +11,13 @@ import type { AttributedChange, KindSchema } from '../../../shared/ipc/index.ts'
 import type { FieldPath, KubeObject } from '../../../shared/kube/index.ts'
 import { editsFor, type TextEdit } from '../../../shared/manifest/index.ts'
 import { type Attribution, attributedChanges } from '../plan/changes.ts'
+import { withFieldFrom } from '../plan/fields.ts'
 import { placeOfServerField, type ReadDocuments, readDocuments } from '../text/documents.ts'
-import { type Intent, intentOf } from '../text/intent.ts'
+import { type Edit, type Editing, editOf } from '../text/edit.ts'
 
 /** Work on texts and objects that may be large: a function of what it is given. */
 export type Job =
-  | { readonly type: 'read'; readonly text: string }
+  | { readonly type: 'read'; readonly text: string; readonly isPatch: boolean }
   | {
       readonly type: 'locate'
       readonly text: string
@@ -26,24 +25,7 @@ export type Job =
       readonly path: readonly (string | number)[]
       readonly field: string
     }
-  | { readonly type: 'print'; readonly value: unknown }
-  /** What an edited object asks for. */
-  | {
-      readonly type: 'intent'
-      readonly opened: KubeObject
-      readonly edited: KubeObject
-      readonly live: KubeObject
-      readonly manager: string
-      readonly schema: KindSchema | null
-    }
-  /** The object as it was opened, with what was edited. */
-  | {
-      readonly type: 'replace'
-      readonly opened: KubeObject
-      readonly edited: KubeObject
-      readonly base: KubeObject
-      readonly schema: KindSchema | null
-    }
+  | (Editing & { readonly type: 'edit'; readonly schema: KindSchema | null })
   | {
       readonly type: 'changes'
       readonly live: KubeObject | null
@@ -56,17 +38,17 @@ export type Job =
       readonly text: string
       readonly base: KubeObject
       readonly theirs: KubeObject
+      /** Places where mine gives way. */
+      readonly yielded: readonly FieldPath[]
       readonly schema: KindSchema | null
     }
 
 export interface Answers {
   readonly read: ReadDocuments
   readonly locate: { readonly line: number; readonly column: number } | null
-  readonly print: string
-  readonly intent: Intent
-  readonly replace: KubeObject
+  readonly edit: Edit
   readonly changes: readonly AttributedChange[]
-  /** Null where the text is not one object that can be read. */
+  /** Null where the text cannot be read, or does not hold the object. */
   readonly merge: {
     readonly mine: KubeObject
     readonly edits: readonly TextEdit[]
@@ -98,21 +80,11 @@ export function answerTo<J extends Job>(job: J): Answers[J['type']] {
 function answer(job: Job): Answers[Job['type']] {
   switch (job.type) {
     case 'read':
-      return readDocuments(job.text)
+      return readDocuments(job.text, job.isPatch)
     case 'locate':
       return placeOfServerField(job.text, job.document, job.path, job.field)
-    case 'print':
-      return printYaml(job.value)
-    case 'intent':
-      return intentOf(job, job.manager, shapeFor(job.schema))
-    case 'replace': {
-      const shape = shapeFor(job.schema)
-      return applyChanges(
-        job.base,
-        changesOf(compare(job.opened, job.edited, { shape })),
-        shape,
-      ) as KubeObject
-    }
+    case 'edit':
+      return editOf(job, shapeFor(job.schema))
     case 'changes':
       return attributedChanges(job.live, job.result, { ...job.attribution, shape: shapeFor(job.schema) })
     case 'merge':
@@ -124,11 +96,16 @@ function answer(job: Job): Answers[Job['type']] {
 
 const mostTaken = 200
 
-function merged({ text, base, theirs, schema }: Extract<Job, { type: 'merge' }>): Answers['merge'] {
+function merged({ text, base, theirs, yielded, schema }: Extract<Job, { type: 'merge' }>): Answers['merge'] {
   const shape = shapeFor(schema)
-  const [mine, ...others] = readDocuments(text).objects
-  if (mine === undefined || others.length > 0) return null
-  const { merged: whole, conflicts } = mergeThreeWay({ base, mine: mine.object, theirs, shape })
+  const { objects, problems } = readDocuments(text)
+  const mine = objects.find(
+    ({ object }) => object.kind === base.kind && object.metadata.name === base.metadata.name,
+  )
+  if (mine === undefined || mine.path.length > 0 || problems.some(({ severity }) => severity === 'error'))
+    return null
+  const kept = yielded.reduce<unknown>((object, path) => withFieldFrom(object, theirs, path), mine.object)
+  const { merged: whole, conflicts } = mergeThreeWay({ base, mine: kept, theirs, shape })
   return {
     mine: mine.object,
     edits: editsFor(text, mine.document, whole, shape),

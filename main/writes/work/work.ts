@@ -87,7 +87,7 @@ export class Work {
 
 function isLarge(job: Job): boolean {
   if ('text' in job) return job.text.length > manyCharacters
-  const { schema: _schema, ...values } = { schema: null, ...job }
+  const { schema: _schema, ...values } = job
   return isLargeValue(values)
 }
 

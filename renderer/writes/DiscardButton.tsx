@@ -1,0 +1,45 @@
+import { useState } from 'react'
+import type { DraftSummary } from '../../shared/ipc/index.ts'
+import { engine } from '../bridge/index.ts'
+import { announce, errorBody } from '../live/index.ts'
+import { Button, Dialog } from '../ui/index.ts'
+
+export interface DiscardButtonProps {
+  readonly draft: DraftSummary
+  /** Nothing was typed, so that nothing can be lost. */
+  readonly isUntouched?: boolean
+}
+
+/** Discards a draft, after a question where work would go with it. */
+export function DiscardButton({ draft: { id, title }, isUntouched = false }: DiscardButtonProps) {
+  const [isAsking, setIsAsking] = useState(false)
+  const close = () => setIsAsking(false)
+  const discard = () => {
+    close()
+    engine.call('writes.discardDraft', { id }).catch((error: unknown) => announce(errorBody(error).message))
+  }
+  return (
+    <>
+      <Button label={`Discard ${title}`} onPress={isUntouched ? discard : () => setIsAsking(true)}>
+        {isUntouched ? 'Discard' : 'Discard…'}
+      </Button>
+      <Dialog
+        title={`Discard ${title}?`}
+        isOpen={isAsking}
+        onClose={close}
+        actions={
+          <>
+            <Button autoFocus onPress={close}>
+              Keep it
+            </Button>
+            <Button look="primary" onPress={discard}>
+              Discard the draft
+            </Button>
+          </>
+        }
+      >
+        <p>What was typed cannot be had back. Nothing changes in the cluster.</p>
+      </Dialog>
+    </>
+  )
+}
