@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import type { ApiCatalog, ApiOperationSummary } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { useStream } from '../live/index.ts'
-import { EmptyState, FilterField, SplitPane, useIsWider } from '../ui/index.ts'
+import { EmptyState, FilterField, SplitPane } from '../ui/index.ts'
 import styles from './Explorer.module.css'
 import { MethodMark } from './MethodMark.tsx'
 import { OperationPanel } from './OperationPanel.tsx'
@@ -19,7 +19,6 @@ export interface OperationsTabProps {
 /** Every operation as a tree, and the chosen one beside it. */
 export function OperationsTab({ context, operation, onGo }: OperationsTabProps) {
   const { value: catalog, error } = useStream('explorer.catalog', { context })
-  const isWide = useIsWider(1500)
   if (error !== null)
     return (
       <EmptyState
@@ -33,7 +32,7 @@ export function OperationsTab({ context, operation, onGo }: OperationsTabProps) 
     <SplitPane
       direction="columns"
       label="Width of the operation"
-      share={isWide ? 78 : 68}
+      share={68}
       first={<Operations catalog={catalog} chosen={operation} onChoose={id => onGo({ operation: id })} />}
       second={
         operation === '' ? (

@@ -54,9 +54,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     const outcomes = await inParallel(files, 3, async (file, at = files.indexOf(file)) => roundTrip(file, at))
     const wrong = outcomes.filter(outcome => outcome !== '')
     figure('roundtrip.files', `${files.length - wrong.length}/${files.length}`, 'files', 'all')
-    console.log(
-      `${counts.objects} objects; ${counts.refusedFiles} files are refused by both in the same words`,
-    )
+    console.log(`${counts.objects} objects; ${counts.refusedFiles} files are refused by both`)
     expect(wrong).toEqual([])
     expect(counts.objects).toBe(corpusObjects().length)
   }, 240_000)

@@ -42,7 +42,7 @@ export async function joinedText(files: readonly ManifestFile[], work: Work): Pr
 async function readEach(files: readonly ManifestFile[], work: Work) {
   const read = []
   for (const { file, text, unread } of files) {
-    const { problems, objects, values } = await work.run({ type: 'read', text })
+    const { problems, objects, values } = await work.run({ type: 'read', text, isPatch: false })
     const errors =
       unread === undefined
         ? problems.filter(({ severity }) => severity === 'error')

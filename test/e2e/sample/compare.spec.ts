@@ -93,6 +93,7 @@ test('a text is compared with an object, and what is no object says where it is 
     .press('Enter')
   await page.getByRole('option', { name: 'by path' }).press('Enter')
   await expect(active(page).getByRole('row', { name: /spec.replicas/ })).toContainText('9007199254740993')
+  await expectAccessible(page)
 })
 
 test('a folder of manifests is held against the cluster, and the differences are saved', async ({
