@@ -1,5 +1,5 @@
 // What takes hours: change and faults on a real control plane, with random seeds; with --fuzz admission, with
-// --streams terminals, forwards, copies and logs, with --apply predictions of server-side apply.
+// --streams terminals, forwards, copies and logs, with --apply predictions of server-side apply, and edits.
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { run, runPackage } from '../run-tool.ts'
@@ -20,7 +20,7 @@ if (process.argv.includes('--fuzz')) {
 }
 if (process.argv.includes('--apply')) {
   const seed = process.env.APPLY_SEED ?? String(Date.now() % 1_000_000_000)
-  const applied = await runPackage('vitest', ['run', '--project', 'live', 'test/live/applyRandom.test.ts'], {
+  const applied = await runPackage('vitest', ['run', '--project', 'live', 'applyRandom', 'writesEdits'], {
     env: { APPLY_SEED: seed, APPLY_COUNT: process.env.APPLY_COUNT ?? '5000' },
   })
   process.exit(applied.code)

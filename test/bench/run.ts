@@ -15,6 +15,7 @@ import { benchBundle } from './bundle.ts'
 import { benchChurn } from './churn.ts'
 import { benchContexts } from './contexts.ts'
 import { benchDump } from './dump.ts'
+import { benchEdit } from './edit.ts'
 import { type Figure, reported } from './figures.ts'
 import { benchHeap } from './heap.ts'
 import { benchIdle } from './idle.ts'
@@ -34,6 +35,7 @@ import { benchYaml } from './yaml.ts'
 const benches: Readonly<Record<string, () => Promise<void>>> = {
   bundle: benchBundle,
   yaml: benchYaml,
+  edit: benchEdit,
   admission: benchAdmission,
   audit: benchAudit,
   trace: benchTrace,

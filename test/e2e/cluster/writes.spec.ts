@@ -1,3 +1,5 @@
+import type { Page } from '@playwright/test'
+import { startWriting } from '../../live/writesEngine.ts'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 
@@ -59,23 +61,37 @@ kind: Namespace
 metadata: {name: written}
 `
 
-test('by keyboard: a text goes in the order of its needs, one is refused by a policy, and is done when tried again', async ({
-  page,
-  open,
-}) => {
-  await open({ kubeconfig: cluster.kubeconfig })
+async function connect(page: Page): Promise<void> {
   await expect(page.getByRole('row', { name: /127\.0\.0\.1/ })).toBeVisible()
   await page.keyboard.press('/')
   await page.keyboard.type('127.0.0.1')
   await page.keyboard.press('Enter')
   await page.keyboard.press('Enter')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
+}
+
+/** Pastes a text into a new draft. */
+async function applyYaml(page: Page, text: string): Promise<void> {
   await page.keyboard.press('Control+k')
   await page.keyboard.type('apply yaml')
   await page.keyboard.press('Enter')
-  const manifest = page.getByRole('textbox', { name: 'Manifest' })
-  await manifest.focus()
-  await page.keyboard.insertText(manifests)
+  await page.getByRole('textbox', { name: 'Manifest' }).evaluate((editor, pasted) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', pasted)
+    editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData }))
+  }, text)
+}
+
+const configMap = (name: string, data: string, namespace = 'default'): string =>
+  `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: ${namespace}}\ndata: {${data}}\n`
+
+test('by keyboard: a text goes in the order of its needs, one is refused by a policy, and is done when tried again', async ({
+  page,
+  open,
+}) => {
+  await open({ kubeconfig: cluster.kubeconfig })
+  await connect(page)
+  await applyYaml(page, manifests)
   await page.keyboard.press('Control+s')
   const requests = page.getByRole('list', { name: 'Requests' }).getByRole('listitem')
   await expect(requests).toHaveCount(4)
@@ -126,4 +142,76 @@ test('nothing can be sent to a protected context, and the review says so', async
   await expect(review).toBeVisible()
   const { stdout } = await cluster.kubectl(['get', 'configmaps', '-n', 'default', '-o', 'name'])
   expect(stdout).not.toContain('never')
+})
+
+test('by keyboard: an object that changes every 100 ms is edited, its conflicts decided, written and undone', async ({ page, open }) => {
+  await cluster.apply(configMap('busy', 'first: old, second: old'))
+  const other = await startWriting(cluster.kubeconfig)
+  const ref = { resource: { group: '', version: 'v1', resource: 'configmaps' }, namespace: 'default', name: 'busy' }
+  const ticker = { method: { type: 'apply', manager: 'ticker', force: false } } as const
+  let isOver = false
+  const ticking = (async () => {
+    for (let tick = 0; !isOver; tick++) {
+      // Were its field ever set back or taken, it would meet a conflict.
+      expect((await other.write(configMap('busy', `tick: t${tick}`), ticker)).phase).toBe('done')
+      await new Promise(resolve => setTimeout(resolve, 100))
+    }
+  })()
+  try {
+    await open({ kubeconfig: cluster.kubeconfig })
+    await connect(page)
+    await page.goto(page.url().replace(/(#\/c\/[^/]+).*/, '$1/o/core/v1/configmaps/default/busy/summary'))
+    await page.getByRole('button', { name: /^Edit( e)?$/ }).press('Enter')
+    const manifest = page.getByRole('textbox', { name: 'Manifest' })
+    await expect(page.getByText(/ticker changed data.tick/)).toBeVisible()
+    for (const key of ['first', 'second']) {
+      await manifest.getByText(`${key}: old`).click()
+      await page.keyboard.press('End')
+      await page.keyboard.type('-and-mine', { delay: 40 })
+    }
+    await page.keyboard.press('Control+s')
+    const conflicts = page.getByRole('region', { name: 'Conflicts' })
+    await expect(conflicts).toBeFocused()
+    await conflicts.getByRole('button', { name: 'Take over all' }).press('Enter')
+    await conflicts.getByRole('button', { name: 'Stop managing data.second' }).press('Enter')
+    await expect(conflicts.getByRole('listitem')).toContainText(['taken over', 'not managed'])
+    await expectAccessible(page)
+    await page.keyboard.press('Control+s')
+    const review = page.getByRole('dialog')
+    await expect(review.getByRole('listitem')).toHaveText([/data.first.*old-and-mine.*you/])
+    await expectAccessible(page)
+    await page.keyboard.press('Control+Enter')
+    const results = page.getByRole('list', { name: 'Results' })
+    await expect(results).toContainText('done')
+    await expect(manifest).toHaveCount(0)
+    expect((await other.get(ref)).data).toMatchObject({ first: 'old-and-mine', second: 'old' })
+    await results.getByRole('button', { name: /^Undo/ }).press('Enter')
+    await review.getByRole('button', { name: /^Send/ }).press('Enter')
+    await expect(results).toContainText(/done.*restore/)
+    expect((await other.get(ref)).data).toMatchObject({ first: 'old' })
+  } finally {
+    isOver = true
+    await ticking.finally(() => other.stop())
+  }
+})
+
+test('500 documents are cancelled on their way and resumed; undoing them with their namespace takes its name', async ({ page, open }) => {
+  await open({ kubeconfig: cluster.kubeconfig })
+  await connect(page)
+  const maps = Array.from({ length: 499 }, (_, index) => configMap(`many-${index}`, 'a: b', 'many'))
+  await applyYaml(page, [...maps, 'apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n'].join('---\n'))
+  await page.keyboard.press('Control+s')
+  const review = page.getByRole('dialog')
+  await review.getByRole('button', { name: /^Send 500/ }).press('Enter')
+  const writes = page.getByRole('region', { name: 'Writes' })
+  await writes.getByRole('button', { name: 'Cancel' }).press('Enter')
+  await expect(writes.getByRole('status')).toContainText('cancelled')
+  await expect(page.getByText(/The draft stays until all of it is written/)).toBeVisible()
+  await writes.getByRole('button', { name: 'Send the rest' }).press('Enter')
+  await writes.getByRole('button', { name: 'Undo all 500…' }).press('Enter')
+  const send = review.getByRole('button', { name: /^Send 500/ })
+  await review.getByRole('textbox', { name: 'Type many to confirm' }).fill('man')
+  await expect(send).toBeDisabled()
+  await page.keyboard.type('y')
+  await expect(send).toBeEnabled()
 })

@@ -123,7 +123,7 @@ test('an object that another writer deletes is told of, and the draft of it stay
   await expect(manifest(page)).toContainText('# mine')
 })
 
-test('by keyboard: Escape leaves the editor, then the view, and the draft stays', async ({ page, open }) => {
+test('by keyboard: Escape leaves the editor, then the view, and the draft stays until it is discarded', async ({ page, open }) => {
   await open()
   await show(page, object)
   await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
@@ -141,6 +141,10 @@ test('by keyboard: Escape leaves the editor, then the view, and the draft stays'
   await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('# a note of mine')
+  await active(page).getByRole('button', { name: /^Discard/ }).press('Enter')
+  await expect(page.getByRole('button', { name: 'Keep it' })).toBeFocused()
+  await page.getByRole('button', { name: 'Discard the draft' }).press('Enter')
+  await expect(manifest(page)).toHaveCount(0)
 })
 
 test('by keyboard: n and p go through the changes, folds open in one column, and the patch is copied', async ({
@@ -175,7 +179,7 @@ test('by keyboard: n and p go through the changes, folds open in one column, and
   await active(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
-    .toMatch(/^--- a\/Deployment-web\.yaml\n\+\+\+ b\/Deployment-web\.yaml\n@@ /)
+    .toMatch(/^--- a\/Deployment-shop-web\.yaml\n\+\+\+ b\/Deployment-shop-web\.yaml\n@@ /)
 })
 
 test('a field that cannot be changed is named with both values, marked at its line, and leads to a reviewed deletion', async ({

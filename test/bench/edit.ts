@@ -1,0 +1,73 @@
+import { existsSync, readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import { startCluster } from '../cluster/harness/index.ts'
+import { startApp } from '../e2e/app.ts'
+import { lastInput, launchBrowser, openContext, openPage, pause } from './browser.ts'
+import { largeDefinition } from './corpus.ts'
+import { reportSpread } from './figures.ts'
+
+const runs = 5
+const definition = 'o/apiextensions.k8s.io/v1/customresourcedefinitions/_/applicationsets.argoproj.io/summary'
+
+/** A definition of 1.4 MB on a real server, in a browser: opened for editing, typed in, compared, asked about. */
+export async function benchEdit(): Promise<void> {
+  const file = largeDefinition()
+  if (!existsSync(file)) {
+    console.log(`edit: skipped, because ${file} is not here; GATEHOUSE_SHARED names another folder.`)
+    return
+  }
+  await using cluster = await startCluster()
+  await cluster.apply(readFileSync(file, 'utf8'))
+  const name = (await cluster.kubectl(['config', 'current-context'])).stdout.trim()
+  await using browser = await launchBrowser()
+  const app = await startApp({ kubeconfig: cluster.kubeconfig })
+  try {
+    const page = await openPage(browser)
+    await page.goto(app.address)
+    await openContext(page, cluster.kubeconfig, name)
+    const address = page.url().replace(/l\/core.*/, definition)
+    const all = []
+    for (let run = 0; run < runs; run++) {
+      await page.goto(address)
+      const times = await edited(page)
+      const began = performance.now()
+      await cluster.kubectl(['diff', '--server-side', '-f', file])
+      all.push({ ...times, kubectl: performance.now() - began })
+    }
+    reportSpread('edit.open', all.map(({ open }) => open), '500')
+    reportSpread('edit.diff', all.map(({ diff }) => diff), '1000')
+    reportSpread('edit.key', all.flatMap(({ keys }) => keys), 'report')
+    reportSpread('edit.dryRun', all.map(({ dryRun }) => dryRun), 'report')
+    reportSpread('edit.kubectlDiff', all.map(({ kubectl }) => kubectl), 'report')
+  } finally {
+    await app.stop()
+  }
+}
+
+/** Milliseconds from each key to the frame that shows what it does. */
+async function edited(page: Page) {
+  const view = page.locator('[data-view-active]')
+  await view.getByRole('button', { name: /^Edit/ }).waitFor()
+  await pause(2000)
+  const open = await pressed(page, 'e', '[aria-label="Manifest"] .cm-line')
+  await view.getByText('app.kubernetes.io/part-of').first().click()
+  await page.keyboard.press('End')
+  await pause(2000)
+  const diff = await pressed(page, 'x', '[aria-label="Differences"] mark')
+  await page.keyboard.type('typed-at-a-usual-pace', { delay: 120 })
+  await pause(2000)
+  const keys = await page.evaluate(() => window.bench.keys.slice(-21))
+  const dryRun = await pressed(page, 'Control+Enter', '[aria-label="What changes"] ins')
+  await view.getByRole('button', { name: /^Discard/ }).click()
+  await page.getByRole('button', { name: 'Discard the draft' }).click()
+  return { open, diff, keys, dryRun }
+}
+
+async function pressed(page: Page, key: string, shows: string): Promise<number> {
+  const painted = page.evaluate(
+    selector => window.bench.painted(() => document.querySelector(selector) !== null),
+    `[data-view-active] ${shows}`,
+  )
+  await page.keyboard.press(key)
+  return (await painted) - (await lastInput(page))
+}
