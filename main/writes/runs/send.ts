@@ -15,6 +15,8 @@ export interface Sent {
   readonly warnings: readonly string[]
   /** What was read where the answer was lost; absent where it came. */
   readonly outcome?: Outcome
+  /** Status, time and audit id of the answer, in words. */
+  readonly receipt?: string
   /** As it was right before. */
   readonly before: KubeObject | null
   /** There was none: `before` is also null where it may not be read. */
@@ -91,6 +93,7 @@ async function send(
   }
   onLeaving()
   try {
+    const began = clock.elapsed()
     const answer = await api.session.request({
       ...write,
       accept: request.accept ?? 'application/json',
@@ -103,6 +106,7 @@ async function send(
       answer: parsed(text) ?? text,
       warnings: answer.warnings,
       before,
+      receipt: `Status ${answer.status} after ${Math.round(clock.elapsed() - began)} ms, audit id ${answer.headers['audit-id'] ?? 'none'}`,
       isCreated: answer.status === 201,
     }
   } catch (error) {
