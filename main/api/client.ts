@@ -113,18 +113,29 @@ async function allowedNamespaces(
   const waiting = [...candidates]
   const work = async (): Promise<void> => {
     for (let namespace = waiting.shift(); namespace !== undefined; namespace = waiting.shift()) {
-      if (await isAllowed(session, verb, resource, namespace)) allowed.add(namespace)
+      if (await isAllowed(session, { verb, namespace, group: resource.group, resource: resource.resource }))
+        allowed.add(namespace)
     }
   }
   await Promise.all(Array.from({ length: reviewsAtOnce }, work))
   return candidates.filter(namespace => allowed.has(namespace))
 }
 
-async function isAllowed(
+/** What a request needs to be authorized. */
+export interface Right {
+  readonly verb: string
+  readonly group: string
+  readonly resource: string
+  readonly subresource?: string
+  readonly namespace: string
+  readonly name?: string
+}
+
+/** Whether the user has a right, by the server's own word. @throws AppError */
+export async function isAllowed(
   session: ClusterSession,
-  verb: string,
-  resource: Resource,
-  namespace: string,
+  right: Right,
+  signal?: AbortSignal,
 ): Promise<boolean> {
   const response = await session.request({
     method: 'POST',
@@ -134,9 +145,10 @@ async function isAllowed(
     body: JSON.stringify({
       apiVersion: 'authorization.k8s.io/v1',
       kind: 'SelfSubjectAccessReview',
-      spec: { resourceAttributes: { verb, namespace, group: resource.group, resource: resource.resource } },
+      spec: { resourceAttributes: right },
     }),
-    purpose: `ask whether you may ${verb} ${resource.resource} in namespace ${namespace}`,
+    purpose: `ask whether you may ${right.verb} ${right.resource}${right.namespace && ` in namespace ${right.namespace}`}`,
+    ...(signal === undefined ? {} : { signal }),
   })
   return fieldsOf(fieldsOf(await response.json()).status).allowed === true
 }

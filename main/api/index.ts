@@ -3,7 +3,7 @@
  * OpenAPI schemas on demand, and the verbs that read. Any kind a server offers works through
  * it, custom ones too.
  */
-export { createApi } from './client.ts'
+export { createApi, isAllowed, type Right } from './client.ts'
 export { type Contexts, type ContextsSources, contextHandlers, createContexts } from './contexts.ts'
 export { resourceHandlers } from './handlers.ts'
 export { resourcePath } from './paths.ts'

@@ -1,5 +1,5 @@
 import type { Operation } from '../../shared/ipc/index.ts'
-import { quantityNumber } from '../../shared/kube/index.ts'
+import { ownValue, quantityNumber } from '../../shared/kube/index.ts'
 import { podSpecOf } from '../../shared/relations/index.ts'
 import { kindKey, needsKind } from './kinds.ts'
 import { listAt, textAt } from './reading.ts'
@@ -42,7 +42,7 @@ export async function planContainers(
       'Immutable',
       'Of the containers of a running pod only the image can be changed this way. Change resources by resizing, and the environment in the workload that made the pod.',
     )
-  for (const [name, { requests, limits }] of changed) checkQuantities(name, { ...requests, ...limits })
+  for (const [name, { requests, limits }] of changed) checkQuantities(name, requests, limits)
   const requests = forEachTarget(setup, targets, 'change containers of', target => {
     const spec = specPatch(target, Object.fromEntries(changed))
     const patch = (templates[kindKey(setup.info)] ?? []).reduceRight<unknown>(
@@ -75,14 +75,11 @@ function reaching({ info }: Setup, { found }: Targets) {
       return [
         consequence(
           'info',
-          'Pods that are there stay as they are; new ones have it. A ReplicaSet of a Deployment is set back by it.',
+          'Pods that are there stay as they are; new ones have it. A ReplicaSet of a Deployment is replaced by it with another.',
         ),
       ]
     default:
-      return [
-        consequence('info', 'The pods are made anew, as the update strategy has it.'),
-        ...restartConsequences(found),
-      ]
+      return restartConsequences(found)
   }
 }
 
@@ -99,25 +96,48 @@ function specPatch(target: Target, changes: Readonly<Record<string, Container>>)
       `${nameOf(target.kind, target.ref)} has no container ${unknown.join(', ')}; it has ${lists.flatMap(namesOf).join(', ')}.`,
     )
   for (const list of lists) {
-    const changed = namesOf(list).filter(name => Object.hasOwn(changes, name))
-    if (changed.length > 0) spec[list] = changed.map(name => containerPatch(name, changes[name] ?? {}))
+    const changed = listAt(podSpecOf(target.object), list).flatMap(container => {
+      const change = ownValue(changes, textAt(container, 'name'))
+      return change === undefined ? [] : [containerPatch(container, change)]
+    })
+    if (changed.length > 0) spec[list] = changed
   }
   return spec
 }
 
-function containerPatch(name: string, { image, env, requests, limits }: Container): unknown {
+function containerPatch(container: unknown, { image, env, requests, limits }: Container): unknown {
+  const name = textAt(container, 'name')
   const resources = resourcesPatch(requests, limits)
   return {
     name,
     ...(image === undefined ? {} : { image: checkedImage(name, image) }),
-    ...(env === undefined
-      ? {}
-      : {
-          env: Object.entries(env).map(([key, value]) =>
-            value === null ? { name: key, $patch: 'delete' } : { name: key, value, valueFrom: null },
-          ),
-        }),
+    ...(env === undefined ? {} : environmentPatch(container, env)),
     ...(resources === null ? {} : { resources }),
+  }
+}
+
+/**
+ * Variables keep their places and new ones come last, because `$(NAME)` sees only what stands before it. Without
+ * the order a server puts new ones first.
+ * @throws AppError for a variable that stands twice: the first would be changed, and the last counts
+ */
+function environmentPatch(container: unknown, env: NonNullable<Container['env']>) {
+  const present = listAt(container, 'env').map(variable => textAt(variable, 'name'))
+  const twice = present.find((name, index) => present.indexOf(name) !== index && ownValue(env, name) !== null)
+  if (twice !== undefined)
+    throw refusal(
+      'Ambiguous',
+      `Container ${textAt(container, 'name')} has ${twice} more than once, which a patch cannot tell apart. Remove it, or edit the YAML.`,
+    )
+  const order = [...new Set([...present, ...Object.keys(env)])].filter(name => ownValue(env, name) !== null)
+  return {
+    ...(order.length === 0 ? {} : { '$setElementOrder/env': order.map(name => ({ name })) }),
+    env: [
+      ...order
+        .filter(name => Object.hasOwn(env, name))
+        .map(name => ({ name, value: env[name], valueFrom: null })),
+      ...present.filter(name => ownValue(env, name) === null).map(name => ({ name, $patch: 'delete' })),
+    ],
   }
 }
 
@@ -142,8 +162,8 @@ function removing(quantities: Quantities): Readonly<Record<string, string | null
   )
 }
 
-function checkQuantities(container: string, quantities: Quantities): void {
-  for (const [name, text] of Object.entries(quantities)) {
+function checkQuantities(container: string, requests: Quantities = {}, limits: Quantities = {}): void {
+  for (const [name, text] of [...Object.entries(requests), ...Object.entries(limits)]) {
     const value = text === '' ? 0 : quantityNumber(text)
     if (value === null || value < 0)
       throw refusal(
@@ -168,7 +188,7 @@ export async function planResize(
   const names = Object.keys(containers)
   if (names.length === 0) throw refusal('NothingToDo', 'Say which container to resize.')
   for (const [name, { requests, limits }] of Object.entries(containers))
-    checkQuantities(name, { ...requests, ...limits })
+    checkQuantities(name, requests, limits)
   const requests = forEachTarget(setup, targets, 'resize', target => {
     const name = nameOf(target.kind, target.ref)
     const phase = textAt(target.object, 'status', 'phase')
@@ -206,7 +226,9 @@ function isRestarted(
   name: string,
   change: Resize['containers'][string] | undefined,
 ): boolean {
-  const container = listAt(object, 'spec', 'containers').find(one => textAt(one, 'name') === name)
+  const container = ['initContainers', 'containers']
+    .flatMap(list => listAt(object, 'spec', list))
+    .find(one => textAt(one, 'name') === name)
   const changed = Object.keys({ ...change?.requests, ...change?.limits })
   return listAt(container, 'resizePolicy').some(
     policy =>

@@ -11,11 +11,13 @@ const sentAtOnce = 4
 export const sendIndependently: Executor = async (run, steps, signal, indices) => {
   await mapAtOnce(indices, sentAtOnce, async index => {
     if (signal.aborted) return
+    const step = steps[index]
+    // No request could be made for it: there is nothing to try again.
+    if (step?.problem !== undefined) return run.set(index, { phase: 'failed', error: step.problem })
     try {
       await run.send(index)
     } catch (error) {
       if (!isAppError(error)) throw error
-      const step = steps[index]
       if (signal.aborted && error.body.kind === 'cancelled') run.set(index, { phase: 'waiting' })
       else if (step !== undefined && isTestFailed(step, error.body))
         run.set(index, { phase: 'failed', error: changedMeanwhile(error.body) })

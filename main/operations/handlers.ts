@@ -6,6 +6,7 @@ import type { OpenContexts } from '../api/index.ts'
 import { writeNewFile } from '../diagnostics/index.ts'
 import type { Watches } from '../watch/index.ts'
 import type { Writes } from '../writes/index.ts'
+import { denialOf } from './access.ts'
 import { previewDeletion } from './deletion/preview.ts'
 import { explainStuck } from './deletion/stuck.ts'
 import { sendIndependently } from './execute.ts'
@@ -49,6 +50,8 @@ export function createOperations(sources: OperationsSources): {
         const { title, requests, ...rest } = await planOperation(setup, targets, operation)
         return sources.writes.plan(context, { title, requests, execute: sendIndependently, ...rest }, signal)
       },
+      'operations.denial': async ({ context, type, targets }, signal) =>
+        denialOf(sources.contexts.get(context), type, targets, signal),
       'operations.revisions': async ({ context, ref }, signal) => {
         const { setup, target } = await single(context, ref, signal)
         return listRevisions(setup, target)

@@ -1,6 +1,7 @@
+import { isDeepStrictEqual } from 'node:util'
 import { AppError } from '../../shared/errors/index.ts'
-import type { KeyValue } from '../../shared/ipc/index.ts'
-import { isMapping } from '../../shared/kube/index.ts'
+import type { KeyValue, Operation } from '../../shared/ipc/index.ts'
+import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 import { podSpecOf } from '../../shared/relations/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { needsKind } from './kinds.ts'
@@ -9,7 +10,7 @@ import { checkKeys } from './metadata.ts'
 import { at, listAt, textAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { mapAtOnce, nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 /** Bytes of all values together. Source: kubernetes, pkg/apis/core, MaxSecretSize. */
 const mostBytes = 1024 * 1024
@@ -65,7 +66,11 @@ function textOrNull(bytes: Uint8Array): string | null {
 }
 
 /** Sets and removes keys, bytes as they are; other keys stay. */
-export async function planKeys(setup: Setup, targets: Targets, set: Changes): Promise<PlannedOperation> {
+export async function planKeys(
+  setup: Setup,
+  targets: Targets,
+  { set, shown = {} }: Extract<Operation, { readonly type: 'keys' }>,
+): Promise<PlannedOperation> {
   needsKind(setup, ['/ConfigMap', '/Secret'], 'Only ConfigMaps and Secrets have keys.')
   const keys = Object.keys(set)
   if (keys.length === 0) throw refusal('NothingToDo', 'Say which keys to set or to remove.')
@@ -73,10 +78,32 @@ export async function planKeys(setup: Setup, targets: Targets, set: Changes): Pr
   const requests = forEachTarget(setup, targets, 'change keys of', target => {
     checkChange(target, set)
     const title = `${verbFor(keys, set)} of ${nameOf(target.kind, target.ref)}`
-    return patchOf(target, title, 'merge', {
-      // Another writer may have changed the same key.
-      metadata: { resourceVersion: target.object.metadata.resourceVersion },
-      ...(target.kind === 'Secret' ? secretPatch(set) : configPatch(target, set)),
+    const values = valuesOf(target)
+    const [stale] =
+      Object.entries(shown).find(
+        ([key, bytes]) =>
+          Object.hasOwn(set, key) && base64(bytes) !== base64(values.get(key) ?? new Uint8Array()),
+      ) ?? []
+    if (stale !== undefined)
+      throw refusal(
+        'ChangedMeanwhile',
+        `Somebody else changed ${stale} since it was shown. Copy your value, take the change back and show the key again.`,
+      )
+    const change = target.kind === 'Secret' ? secretPatch(set) : configPatch(target, set)
+    const patchFor = ({ metadata: { resourceVersion } }: KubeObject) => ({
+      metadata: { resourceVersion },
+      ...change,
+    })
+    const touched = (object: KubeObject) => [
+      object.metadata.uid,
+      keys.map(key => [at(object, 'data', key), at(object, 'binaryData', key)]),
+    ]
+    return patchOf(target, title, 'merge', patchFor(target.object), {
+      // Others may write other keys; where they wrote these, the old version makes the server refuse it.
+      renewed: live =>
+        JSON.stringify(
+          patchFor(isDeepStrictEqual(touched(live), touched(target.object)) ? live : target.object),
+        ),
     })
   })
   return {
@@ -142,22 +169,22 @@ function base64(bytes: Uint8Array): string {
 /** Pods that read a ConfigMap or Secret: once when a container starts, or from a volume that follows it. */
 export async function podsReading(
   setup: Setup,
-  target: Target,
+  targets: readonly Target[],
 ): Promise<{ readonly atStart: readonly Target[]; readonly mounted: readonly Target[] }> {
-  const { found } = await listIfReadable(
-    setup,
-    { group: '', kind: 'Pod' },
-    { namespace: target.ref.namespace },
+  const lists = await mapAtOnce([...new Set(targets.map(({ ref }) => ref.namespace))], 4, namespace =>
+    listIfReadable(setup, { group: '', kind: 'Pod' }, { namespace }),
   )
-  const atStart = found.filter(pod => readsAtStart(pod, target))
-  return { atStart, mounted: found.filter(pod => mounts(pod, target) && !atStart.includes(pod)) }
+  const podsThat = (use: typeof mounts) =>
+    lists
+      .flatMap(({ found }) => found)
+      .filter(pod => targets.some(target => target.ref.namespace === pod.ref.namespace && use(pod, target)))
+  const atStart = podsThat(readsAtStart)
+  return { atStart, mounted: podsThat(mounts).filter(pod => !atStart.includes(pod)) }
 }
 
 /** When those who read it see the change. */
 async function users(setup: Setup, targets: readonly Target[]) {
-  const [target] = targets
-  if (target === undefined || targets.length > 1) return []
-  const { atStart, mounted } = await podsReading(setup, target)
+  const { atStart, mounted } = await podsReading(setup, targets)
   const isOne = { atStart: atStart.length === 1, mounted: mounted.length === 1 }
   return [
     ...(atStart.length === 0

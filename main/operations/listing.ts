@@ -16,7 +16,7 @@ interface Asked {
 
 export interface Listing {
   readonly found: readonly Target[]
-  /** All that there are, as far as the server counted. */
+  /** All that there are. */
   readonly total: number
   /** Not all of it was read: too many, or not to be read (`unreadable`). */
   readonly isComplete: boolean
@@ -49,14 +49,22 @@ export async function listKind(setup: Setup, info: ResourceInfo, asked: Asked = 
       const { items, next, remaining } = await readPage(setup, info, { ...asked, namespace }, token)
       found.push(...items.map(object => targetOf(info, object)))
       token = next
-      if (token !== '' && found.length >= most)
-        return { found, total: found.length + (remaining ?? 1), isComplete: false, unreadable: null }
+      if (token !== '' && found.length >= most) {
+        // With a selector the server does not say how many are left.
+        const left = remaining ?? (await countFrom(setup, info, asked, token))
+        return { found, total: found.length + left, isComplete: false, unreadable: null }
+      }
     } while (token !== '')
     return { found, total: found.length, isComplete: true, unreadable: null }
   } catch (error) {
     if (!isAppError(error) || setup.signal.aborted) throw error
     return { found, total: found.length, isComplete: false, unreadable: error.body.message }
   }
+}
+
+async function countFrom(setup: Setup, info: ResourceInfo, asked: Asked, token: string): Promise<number> {
+  const { items, next } = await readPage(setup, info, { ...asked, isMetadata: true, most: pageSize }, token)
+  return items.length + (next === '' ? 0 : await countFrom(setup, info, asked, next))
 }
 
 interface Page {

@@ -1,7 +1,7 @@
 import { fileNameFaults, labelValueFaults, qualifiedNameFaults } from '../../shared/admission/index.ts'
 import { AppError } from '../../shared/errors/index.ts'
 import type { Consequence, Operation } from '../../shared/ipc/index.ts'
-import { isMapping, matchesLabels } from '../../shared/kube/index.ts'
+import { type LabelSelector, matchesLabels } from '../../shared/kube/index.ts'
 import { mainOwner, selectorAt } from '../../shared/relations/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { at, textsAt } from './reading.ts'
@@ -89,39 +89,40 @@ function checkSize(name: string, annotations: Changes): void {
     )
 }
 
-/** Owners that are looked at: more say nothing new. */
-const mostOwners = 50
-
 /** Objects whose controller selects them by what is changed: it lets go of them, and makes others. */
 async function leavers(
   setup: Setup,
   targets: readonly Target[],
   changes: Changes,
 ): Promise<readonly Consequence[]> {
-  const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true).slice(0, mostOwners)
-  const leaving = await mapAtOnce(owned, 8, async target =>
-    (await isLeaving(setup, target, changes)) ? [target] : [],
-  )
+  const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true)
+  const families = Map.groupBy(owned, ({ ref, object }) => JSON.stringify([ref.namespace, mainOwner(object)]))
+  const leaving = await mapAtOnce([...families.values()], 8, async family => {
+    const selector = family[0] && (await selectorOfOwner(setup, family[0]))
+    return selector ? family.filter(target => isLeaving(selector, target, changes)) : []
+  })
   const found = leaving.flat()
   if (found.length === 0) return []
   const text = `${counted(found.length, 'object')} no longer ${found.length === 1 ? 'matches' : 'match'} the selector of its controller, which lets go of it and makes another in its place.`
   return [consequence('danger', text, found)]
 }
 
-async function isLeaving(
+async function selectorOfOwner(
   { api, signal }: Setup,
   { ref, object }: Target,
-  changes: Changes,
-): Promise<boolean> {
+): Promise<LabelSelector | null> {
   const owner = mainOwner(object)
   const info = owner && api.findKind(owner.kind.group, owner.kind.kind)
-  if (!owner || !info) return false
+  if (!owner || !info) return null
   const controller = await api
     .get({ resource: info, namespace: info.namespaced ? ref.namespace : '', name: owner.name }, signal)
     .catch(unlessCancelled(signal))
   // ReplicationControllers have a plain map; all others a LabelSelector.
-  const selector = controller && selectorAt(controller, 'spec', 'selector')
-  if (!selector || selector.length === 0 || !isMapping(at(controller, 'spec'))) return false
+  const selector = at(controller, 'spec', 'selector')
+  return selectorAt(info.kind === 'ReplicationController' ? { matchLabels: selector } : selector)
+}
+
+function isLeaving(selector: LabelSelector, { object }: Target, changes: Changes): boolean {
   const before = textsAt(object, 'metadata', 'labels') ?? {}
   const after = Object.fromEntries(
     Object.entries({ ...before, ...changes }).filter((pair): pair is [string, string] => pair[1] !== null),

@@ -126,7 +126,7 @@ async function driven(
   const text =
     going.length === 0
       ? `No pod there now is driven away by ${words}.${more}`
-      : `${counted(going.length, 'pod')} ${going.length === 1 ? 'is' : 'are'} driven away by ${words}, at once and without regard to budgets.${more}`
+      : `${counted(going.length, 'pod')} ${going.length === 1 ? 'is' : 'are'} driven away by ${words} without regard to budgets: at once, or when a toleration's seconds are over.${more}`
   return [consequence(going.length === 0 && !unread ? 'info' : 'danger', text, going)]
 }
 

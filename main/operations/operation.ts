@@ -75,7 +75,7 @@ async function planFor(setup: Setup, targets: Targets, operation: OnTargets): Pr
     case 'trigger':
       return planTrigger(setup, targets, operation.jobName)
     case 'keys':
-      return planKeys(setup, targets, operation.set)
+      return planKeys(setup, targets, operation)
     case 'delete':
       return planDelete(setup, targets, operation)
     case 'removeFinalizers':

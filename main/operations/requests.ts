@@ -73,6 +73,17 @@ export function postOf(
   }
 }
 
+/** A whole object sent to a subresource of its own; the version in it keeps what others wrote since. */
+export function putOf(
+  { ref, kind, object }: Target,
+  title: string,
+  subresource: string,
+  noUndo: string,
+): PlannedRequest {
+  const path = resourcePath(ref.resource, { namespace: ref.namespace, name: ref.name, subresource })
+  return postOf({ ref, kind, title, path }, object, { method: 'PUT', undo: 'none', noUndo })
+}
+
 /**
  * Requests for each target; one that is refused keeps its place in the plan, with the reason.
  * @throws AppError where there is a single target, and it is refused
@@ -96,7 +107,10 @@ export function forEachTarget(
 
 function refused(ref: ObjectRef, kind: string, verb: string, problem: AppErrorBody): PlannedRequest {
   const title = `${verb} ${nameOf(kind, ref)}`
-  return { ...patchOf({ ref, kind }, title, 'merge', {}), dryRun: 'none', problem }
+  const nothing = patchOf({ ref, kind }, title, 'merge', {})
+  // What is as wished already is no failure: the dry run finds it unchanged.
+  if (problem.reason === 'NothingToDo') return { ...nothing, warnings: [problem.message] }
+  return { ...nothing, dryRun: 'none', problem }
 }
 
 /** `Restart Deployment shop/web`, `Restart 3 Deployments`. */
@@ -130,4 +144,13 @@ export function consequence(
     refs: objects.slice(0, mostNamed).map(({ kind, ref }) => ({ kind, ref })),
     total,
   }
+}
+
+/** A consequence, where there are objects that it concerns. */
+export function concerning(
+  objects: readonly Target[],
+  severity: Consequence['severity'],
+  text: string,
+): readonly Consequence[] {
+  return objects.length === 0 ? [] : [consequence(severity, text, objects)]
 }

@@ -1,7 +1,14 @@
 import type { Consequence } from '../../shared/ipc/index.ts'
 import { at, numberAt, textAt } from '../../shared/relations/index.ts'
 import { needsKind } from './kinds.ts'
-import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
+import {
+  concerning,
+  consequence,
+  forEachTarget,
+  type PlannedOperation,
+  patchOf,
+  titleOf,
+} from './requests.ts'
 import { nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 const restartedAt = 'kubectl.kubernetes.io/restartedAt'
@@ -19,7 +26,7 @@ export async function planRestart(setup: Setup, targets: Targets): Promise<Plann
   const patch = { spec: { template: { metadata: { annotations: { [restartedAt]: now } } } } }
   const requests = forEachTarget(setup, targets, 'restart', target => {
     const name = nameOf(target.kind, target.ref)
-    if (at(target.object, 'spec', 'paused') === true)
+    if (isOnHold(target))
       throw refusal('Paused', `${name} is paused: no pod would be made anew. Resume it first.`)
     return patchOf(target, `restart ${name}`, 'merge', patch, { isAlwaysSent: true })
   })
@@ -33,23 +40,33 @@ export async function planRestart(setup: Setup, targets: Targets): Promise<Plann
 /** What a change of the template means for the pods that run. */
 export function restartConsequences(targets: readonly Target[]): readonly Consequence[] {
   const said = [
+    [isOnHold, 'warning', 'While the rollout is paused no pod is made anew.'],
     [isWaiting, 'info', 'With update strategy OnDelete no pod is made anew before somebody deletes it.'],
     [isStopped, 'info', 'With 0 replicas there is no pod to make anew.'],
+    [
+      isPartitioned,
+      'warning',
+      'Pods whose number is below the partition of the update strategy stay as they are.',
+    ],
     [
       isRecreated,
       'warning',
       'With strategy Recreate all pods end before the first new one starts: there is an interruption.',
     ],
     [isSingle, 'warning', 'With a single replica there may be an interruption while its pod is made anew.'],
+    [() => true, 'info', 'The pods are made anew, as the update strategy has it.'],
   ] as const
   let rest = targets
   return said.flatMap(([is, severity, text]) => {
     const concerned = rest.filter(is)
     rest = rest.filter(target => !concerned.includes(target))
-    return concerned.length === 0 ? [] : [consequence(severity, text, concerned)]
+    return concerning(concerned, severity, text)
   })
 }
 
+const isOnHold = ({ object }: Target): boolean => at(object, 'spec', 'paused') === true
+const isPartitioned = ({ object }: Target): boolean =>
+  (numberAt(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0) > 0
 const isWaiting = ({ object }: Target): boolean =>
   textAt(object, 'spec', 'updateStrategy', 'type') === 'OnDelete'
 const isStopped = ({ object }: Target): boolean => numberAt(object, 'spec', 'replicas') === 0
@@ -66,8 +83,7 @@ export async function planPause(setup: Setup, targets: Targets, pauses: boolean)
   needsKind(setup, ['apps/Deployment'], `Only Deployments can be ${verb}d.`)
   const requests = forEachTarget(setup, targets, verb, target => {
     const name = nameOf(target.kind, target.ref)
-    const isPaused = at(target.object, 'spec', 'paused') === true
-    if (isPaused === pauses)
+    if (isOnHold(target) === pauses)
       throw refusal('NothingToDo', `${name} is ${pauses ? 'paused already' : 'not paused'}.`)
     return patchOf(target, `${verb} ${name}`, 'merge', { spec: { paused: pauses ? true : null } })
   })

@@ -1,12 +1,20 @@
+import { isAppError } from '../../shared/errors/index.ts'
 import type { Consequence, Operation } from '../../shared/ipc/index.ts'
-import { type KubeObject, ownValue } from '../../shared/kube/index.ts'
-import { at, listAt, numberAt, textAt } from '../../shared/relations/index.ts'
+import { type KubeObject, ownValue, parseApiVersion } from '../../shared/kube/index.ts'
+import { at, listAt, mainOwner, numberAt, textAt } from '../../shared/relations/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
 import { kindKey } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
-import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
+import {
+  concerning,
+  consequence,
+  forEachTarget,
+  type PlannedOperation,
+  patchOf,
+  titleOf,
+} from './requests.ts'
 import { mapAtOnce, nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Scale = Extract<Operation, { readonly type: 'scale' }>
@@ -33,19 +41,26 @@ export async function planScale(
   const scales = new Map(
     await mapAtOnce(targets.found, 8, async target => {
       const { resource, namespace, name } = target.ref
-      const answer = await api.session.request({
-        method: 'GET',
-        path: resourcePath(resource, { namespace, name, subresource: 'scale' }),
-        accept: 'application/json',
-        purpose: `read the scale of ${nameOf(target.kind, target.ref)}`,
-        signal,
-      })
-      return [target, await answer.json()] as const
+      const answer = await api.session
+        .request({
+          method: 'GET',
+          path: resourcePath(resource, { namespace, name, subresource: 'scale' }),
+          accept: 'application/json',
+          purpose: `read the scale of ${nameOf(target.kind, target.ref)}`,
+          signal,
+        })
+        .catch((error: unknown) => {
+          if (!isAppError(error) || signal.aborted) throw error
+          return error
+        })
+      return [target, isAppError(answer) ? answer : await answer.json()] as const
     }),
   )
   const requests = forEachTarget(setup, targets, 'scale', target => {
-    const steps = scaleSteps(scales.get(target), replicas)
-    const title = `scale ${nameOf(target.kind, target.ref)} from ${replicasOf(scales.get(target))} to ${replicas}`
+    const scale = scales.get(target)
+    if (isAppError(scale)) throw scale
+    const steps = scaleSteps(scale, replicas)
+    const title = `scale ${nameOf(target.kind, target.ref)} from ${replicasOf(scale)} to ${replicas}`
     return patchOf(target, title, 'json', steps, {
       subresource: 'scale',
       // Servers leave the field out where it is 0.
@@ -61,7 +76,8 @@ export async function planScale(
     requests,
     consequences: [
       ...(await autoscaling(setup, targets.found, replicas)),
-      ...toNothing(setup, targets.found, scales, replicas),
+      ...toNothing(targets.found, scales, replicas),
+      ...sideEffects(targets.found, replicas),
     ],
   }
 }
@@ -77,19 +93,40 @@ function scaleSteps(scale: unknown, replicas: number): readonly PatchStep[] {
 }
 
 function toNothing(
-  { info }: Setup,
   targets: readonly Target[],
   scales: ReadonlyMap<Target, unknown>,
   replicas: number,
 ): readonly Consequence[] {
   const stopped = replicas > 0 ? [] : targets.filter(target => replicasOf(scales.get(target)) > 0)
-  if (stopped.length === 0) return []
   const pods = stopped.reduce((sum, target) => sum + replicasOf(scales.get(target)), 0)
-  const text =
-    info.kind === 'StatefulSet'
-      ? `All ${counted(pods, 'pod')} end, the last one first; their claims stay unless the retention policy says otherwise.`
-      : `All ${counted(pods, 'replica')} end: nothing is left that serves.`
-  return [consequence('warning', text, stopped)]
+  return concerning(
+    stopped,
+    'warning',
+    `${counted(pods, 'replica ends', 'replicas end')}: nothing is left that serves.`,
+  )
+}
+
+/** Data that goes with replicas, and controllers that have a number of their own. */
+export function sideEffects(targets: readonly Target[], replicas: number): readonly Consequence[] {
+  const losing = targets.filter(
+    ({ object }) =>
+      replicasOf(object) > replicas &&
+      listAt(object, 'spec', 'volumeClaimTemplates').length > 0 &&
+      textAt(object, 'spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled') === 'Delete',
+  )
+  const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true)
+  return [
+    ...concerning(
+      losing,
+      'danger',
+      'The claims of the pods that end are deleted, as the retention policy says. Scaling up again does not bring their data back.',
+    ),
+    ...concerning(
+      owned,
+      'warning',
+      'It belongs to a controller, which may set the number back. Scale its owner.',
+    ),
+  ]
 }
 
 /** What HorizontalPodAutoscalers of the targets will make of it. */
@@ -112,7 +149,7 @@ async function autoscaling(
 
 function isOf(scaler: KubeObject, { ref, kind }: Target): boolean {
   const target = at(scaler, 'spec', 'scaleTargetRef')
-  const [group = ''] = textAt(target, 'apiVersion').split('/')
+  const { group } = parseApiVersion(textAt(target, 'apiVersion'))
   return (
     scaler.metadata.namespace === ref.namespace &&
     textAt(target, 'kind') === kind &&

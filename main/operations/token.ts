@@ -36,7 +36,7 @@ export async function planToken(setup: Setup, targets: Targets, token: Token): P
         apiVersion: 'authentication.k8s.io/v1',
         kind: 'TokenRequest',
         spec: {
-          audiences,
+          audiences: audiences.filter(audience => audience !== ''),
           ...(seconds > 0 ? { expirationSeconds: seconds } : {}),
           ...(pod === null ? {} : { boundObjectRef: pod }),
         },

@@ -94,7 +94,12 @@ export const operation = z.discriminatedUnion('type', [
   /** A Job from a CronJob. */
   z.strictObject({ type: z.literal('trigger'), jobName: name }),
   /** Keys of a ConfigMap or Secret, bytes as they are; `null` removes one. */
-  z.strictObject({ type: z.literal('keys'), set: z.record(z.string().max(253), bytes.nullable()) }),
+  z.strictObject({
+    type: z.literal('keys'),
+    set: z.record(z.string().max(253), bytes.nullable()),
+    /** Values as they were when they were shown: a change of one that is another by now is refused. */
+    shown: z.record(z.string().max(253), bytes).optional(),
+  }),
   z.strictObject({
     type: z.literal('delete'),
     propagation: propagation.nullable(),
@@ -150,6 +155,14 @@ export const operations = {
   /** What an operation on these objects (of one kind) would do; writes nothing. */
   'operations.plan': method<Plan>()(
     z.strictObject({ context: contextId, targets: z.array(objectRef).min(1).max(10_000), operation }),
+  ),
+  /** The right that the user lacks for an operation on every one of these objects, as a sentence; else null. */
+  'operations.denial': method<string | null>()(
+    z.strictObject({
+      context: contextId,
+      targets: z.array(objectRef).min(1).max(10_000),
+      type: z.enum(operation.options.map(({ shape }) => shape.type.value)),
+    }),
   ),
   /** Revisions that a workload can go back to, newest first. */
   'operations.revisions': method<

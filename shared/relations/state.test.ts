@@ -9,6 +9,11 @@ const object = (kind: string, rest: Record<string, unknown>, metadata = {}): Kub
   ...rest,
 })
 const status = (value: Record<string, unknown>) => ({ status: value })
+const rolling = (partition: number) =>
+  object('StatefulSet', {
+    spec: { replicas: 3, updateStrategy: { rollingUpdate: { partition } } },
+    status: { readyReplicas: 3, updatedReplicas: 1, currentRevision: 'a', updateRevision: 'b' },
+  })
 
 describe('health', () => {
   it.each<[string, KubeObject, string, string | null]>([
@@ -33,6 +38,14 @@ describe('health', () => {
       '2/2',
       'good',
     ],
+    [
+      'a daemon set whose ready pods are all old',
+      object('DaemonSet', status({ observedGeneration: 2, desiredNumberScheduled: 2, numberReady: 2 })),
+      '2/2, 0 updated',
+      'warning',
+    ],
+    ['a stateful set whose rollout stands', rolling(0), '3/3, 1 updated', 'warning'],
+    ['a stateful set rolled out up to its partition', rolling(2), '3/3', 'good'],
     [
       'a pod without a node',
       object(

@@ -20,11 +20,8 @@ const byKind: ReadonlyMap<string, (object: KubeObject) => ObjectHealth> = new Ma
   ['Pod', podHealth],
   ['Deployment', deploymentHealth],
   ['ReplicaSet', replicaSetHealth],
-  ['StatefulSet', (object: KubeObject) => replicaHealth(object, 'spec', 'replicas', 'readyReplicas')],
-  [
-    'DaemonSet',
-    (object: KubeObject) => replicaHealth(object, 'status', 'desiredNumberScheduled', 'numberReady'),
-  ],
+  ['StatefulSet', statefulSetHealth],
+  ['DaemonSet', daemonSetHealth],
   [
     'ReplicationController',
     (object: KubeObject) => replicaHealth(object, 'spec', 'replicas', 'readyReplicas'),
@@ -60,6 +57,31 @@ function deploymentHealth(object: KubeObject): ObjectHealth {
     return { state: textAt(progressing, 'reason') || 'Not progressing', meaning: 'bad' }
   const unavailable = numberAt(object, 'status', 'unavailableReplicas') ?? 0
   return unavailable > 0 && health.meaning === 'good' ? { ...health, meaning: 'warning' } : health
+}
+
+function statefulSetHealth(object: KubeObject): ObjectHealth {
+  const health = replicaHealth(object, 'spec', 'replicas', 'readyReplicas')
+  if (textAt(object, 'status', 'updateRevision') === textAt(object, 'status', 'currentRevision'))
+    return health
+  const partition = numberAt(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0
+  const wanted = (numberAt(object, 'spec', 'replicas') ?? 1) - partition
+  return withRollout(health, numberAt(object, 'status', 'updatedReplicas') ?? 0, wanted)
+}
+
+function daemonSetHealth(object: KubeObject): ObjectHealth {
+  const health = replicaHealth(object, 'status', 'desiredNumberScheduled', 'numberReady')
+  if (numberAt(object, 'status', 'observedGeneration') === null) return health
+  const wanted = numberAt(object, 'status', 'desiredNumberScheduled') ?? 0
+  return withRollout(health, numberAt(object, 'status', 'updatedNumberScheduled') ?? 0, wanted)
+}
+
+/** These kinds have no deadline: only pods of an older template tell of a rollout that does not end. */
+function withRollout(health: ObjectHealth, updated: number, wanted: number): ObjectHealth {
+  if (updated >= wanted) return health
+  return {
+    state: `${health.state}, ${updated} updated`,
+    meaning: health.meaning === 'bad' ? 'bad' : 'warning',
+  }
 }
 
 /** An old ReplicaSet kept for its revision is neither good nor bad. */

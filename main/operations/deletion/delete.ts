@@ -37,7 +37,8 @@ export async function planDelete(
   const requests = forEachTarget(setup, targets, 'delete', target => {
     const { ref, kind, object } = target
     const name = nameOf(kind, ref)
-    if (object.metadata.deletionTimestamp !== undefined && grace !== 0)
+    // A grace that is running can be shortened.
+    if (object.metadata.deletionTimestamp !== undefined && grace < 0)
       throw refusal('Deleting', `${name} is being deleted already.`)
     return {
       ref,
@@ -63,14 +64,15 @@ function typedFor({ info }: Setup, targets: readonly Target[], grace: number): P
   const [first] = targets
   if (first === undefined) return null
   const isGrave = grave.has(kindKey(info))
-  if (targets.length >= manyTargets || (isGrave && targets.length > 1))
+  const isForced = grace === 0 && info.kind === 'Pod'
+  if (targets.length >= manyTargets || ((isGrave || isForced) && targets.length > 1))
     return {
       text: String(targets.length),
       why: `Type the number of objects: ${counted(targets.length, info.kind, pluralOf(info.kind))} are deleted.`,
     }
   if (isGrave)
     return { text: first.ref.name, why: `Type the name of the ${info.kind}: more goes with it than itself.` }
-  if (grace === 0 && info.kind === 'Pod')
+  if (isForced)
     return {
       text: first.ref.name,
       why: 'Type the name of the pod: with a grace of 0 it may still run on its node.',

@@ -6,7 +6,7 @@ import { podsReading } from '../keys.ts'
 import { kindKey } from '../kinds.ts'
 import { type Listing, listIfReadable, listKind } from '../listing.ts'
 import { at, listAt, textAt } from '../reading.ts'
-import { consequence, pluralOf } from '../requests.ts'
+import { concerning, consequence, pluralOf } from '../requests.ts'
 import { mapAtOnce, type Setup, type Target } from '../targets.ts'
 
 export interface Effects {
@@ -90,7 +90,12 @@ async function namespaceContents(setup: Setup, targets: readonly Target[]): Prom
       taken: counts.flatMap(({ found }) => found),
     }
   })
-  return { said: read.flatMap(({ said }) => said), taken: read.flatMap(({ taken }) => taken) }
+  const unseen = concerning(
+    targets.slice(mostNamespaces),
+    'danger',
+    'Everything in these namespaces goes too; it was not counted.',
+  )
+  return { said: [...read.flatMap(({ said }) => said), ...unseen], taken: read.flatMap(({ taken }) => taken) }
 }
 
 function contentText(
@@ -101,7 +106,9 @@ function contentText(
   const unread = counts.filter(({ unreadable }) => unreadable !== null).map(({ info }) => info.resource)
   const words = there.map(({ info, total }) => counted(total, info.kind, pluralOf(info.kind))).join(', ')
   const text =
-    words === '' ? `Namespace ${namespace} is empty.` : `Everything in namespace ${namespace} goes: ${words}.`
+    words === '' && unread.length === 0
+      ? `Namespace ${namespace} is empty.`
+      : `Everything in namespace ${namespace} goes${words && `: ${words}`}.`
   const gap = unread.length === 0 ? '' : ` Not to be read, and gone as well: ${unread.join(', ')}.`
   const firsts = there.flatMap(({ found }) => found.slice(0, 1))
   const total = there.reduce((sum, each) => sum + each.total, 0)
@@ -190,11 +197,17 @@ async function volumesLost(_setup: Setup, targets: readonly Target[]): Promise<r
   const bound = targets.filter(({ object }) => textAt(object, 'status', 'phase') === 'Bound')
   const text = (one: Target): string =>
     `Volume ${one.ref.name} is bound to claim ${textAt(one.object, 'spec', 'claimRef', 'namespace')}/${textAt(one.object, 'spec', 'claimRef', 'name')}: it stays in deletion until the claim is gone. Its reclaim policy is ${textAt(one.object, 'spec', 'persistentVolumeReclaimPolicy')}.`
-  return bound.slice(0, 20).map(one => consequence('warning', text(one), [one]))
+  const lost = targets.filter(
+    ({ object }) => textAt(object, 'spec', 'persistentVolumeReclaimPolicy') === 'Delete',
+  )
+  return [
+    ...concerning(lost, 'danger', 'The reclaim policy is Delete: the data may go with the volume.'),
+    ...bound.slice(0, 20).map(one => consequence('warning', text(one), [one])),
+  ]
 }
 
 async function podsOfNodes(setup: Setup, targets: readonly Target[]): Promise<readonly Consequence[]> {
-  const lists = await mapAtOnce(targets.slice(0, 50), 4, ({ ref }) =>
+  const lists = await mapAtOnce(targets, 4, ({ ref }) =>
     listIfReadable(
       setup,
       { group: '', kind: 'Pod' },
@@ -222,15 +235,16 @@ async function podsOfNodes(setup: Setup, targets: readonly Target[]): Promise<re
 
 async function balancers(_setup: Setup, targets: readonly Target[]): Promise<readonly Consequence[]> {
   const balanced = targets.filter(({ object }) => textAt(object, 'spec', 'type') === 'LoadBalancer')
+  const addressed = targets.filter(
+    ({ object }) => !['', 'None'].includes(textAt(object, 'spec', 'clusterIP')),
+  )
   return [
-    consequence(
+    ...concerning(
+      addressed,
       'warning',
       'Its cluster address is given back: a new Service of the same name gets another one.',
-      targets,
     ),
-    ...(balanced.length === 0
-      ? []
-      : [consequence('danger', 'The load balancer and its public address are given back.', balanced)]),
+    ...concerning(balanced, 'danger', 'The load balancer and its public address are given back.'),
   ]
 }
 
@@ -312,8 +326,8 @@ async function pastBudgets(setup: Setup, targets: readonly Target[]): Promise<re
 }
 
 async function podsUsing(setup: Setup, targets: readonly Target[]): Promise<readonly Consequence[]> {
-  const users = await mapAtOnce(targets.slice(0, mostNamespaces), 4, target => podsReading(setup, target))
-  const pods = users.flatMap(({ atStart, mounted }) => [...atStart, ...mounted])
+  const { atStart, mounted } = await podsReading(setup, targets)
+  const pods = [...atStart, ...mounted]
   if (pods.length === 0) return []
   return [
     consequence(

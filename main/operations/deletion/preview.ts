@@ -31,7 +31,7 @@ export async function previewDeletion(
   )
   const effects = await effectsOf(setup, targets)
   const consequences = [
-    ...(wish.grace === 0 ? [noGrace()] : []),
+    ...(wish.grace === 0 && setup.info.kind === 'Pod' ? [noGrace()] : []),
     ...goingConsequences(going, wish),
     ...stayingConsequences(staying),
     ...orphanConsequences(orphans, orphaning, wish),
@@ -46,7 +46,7 @@ export async function previewDeletion(
   return {
     consequences,
     dependents: going.map(({ kind, ref, depth, isBlocking }) => ({ kind, ref, depth, isBlocking })),
-    isComplete: unreadable.length + unfinished.length === 0,
+    isComplete: [unreadable, unfinished, orphans.unreadable, orphans.unfinished].flat().length === 0,
   }
 }
 
@@ -59,7 +59,7 @@ function goingConsequences(
   const how =
     propagation === 'Foreground'
       ? ` The object itself stays until those that block it are gone (${blocking.length}).`
-      : ' The object goes at once, they follow.'
+      : ' The object goes first, they follow.'
   const isOne = going.length === 1
   return [consequence('warning', `${kindsIn(going)} ${isOne ? 'goes' : 'go'} with it.${how}`, going)]
 }

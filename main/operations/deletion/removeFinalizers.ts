@@ -1,10 +1,9 @@
 import type { Consequence, Plan } from '../../../shared/ipc/index.ts'
 import { counted } from '../../../shared/words/index.ts'
-import { resourcePath } from '../../api/index.ts'
 import type { PlannedRequest } from '../../writes/index.ts'
 import { replaceIfUnchanged } from '../patches.ts'
 import { at, listAt } from '../reading.ts'
-import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from '../requests.ts'
+import { consequence, forEachTarget, type PlannedOperation, patchOf, putOf, titleOf } from '../requests.ts'
 import { refsOf } from '../rollouts.ts'
 import { nameOf, refusal, type Setup, type Target, type Targets } from '../targets.ts'
 import { FinalizerOwners, finalizersOf } from './finalizers.ts'
@@ -48,27 +47,16 @@ function typedFor({ info }: Setup, targets: Targets): Plan['typed'] {
 function requestOf(target: Target, names: readonly string[]): PlannedRequest {
   const { ref, kind, object } = target
   const title = `remove ${names.join(', ')} of ${nameOf(kind, ref)}`
+  const left = (object.metadata.finalizers ?? []).filter(name => !names.includes(name))
   const own = listAt(object, 'spec', 'finalizers')
   if (kind === 'Namespace' && own.some(name => names.includes(String(name)))) {
     const spec = {
       ...(at(object, 'spec') as object),
       finalizers: own.filter(name => !names.includes(String(name))),
     }
-    return {
-      ref,
-      kind,
-      title,
-      method: 'PUT',
-      path: resourcePath(ref.resource, { name: ref.name, subresource: 'finalize' }),
-      query: { fieldManager: 'gatehouse' },
-      contentType: 'application/json',
-      body: JSON.stringify({ ...object, spec }),
-      dryRun: 'query',
-      undo: 'none',
-      noUndo,
-    }
+    const metadata = { ...object.metadata, finalizers: left }
+    return putOf({ ...target, object: { ...object, metadata, spec } }, title, 'finalize', noUndo)
   }
-  const left = (object.metadata.finalizers ?? []).filter(name => !names.includes(name))
   const steps = replaceIfUnchanged(object, ['metadata', 'finalizers'], left.length === 0 ? undefined : left)
   return patchOf(target, title, 'json', steps, { undo: 'none', noUndo })
 }

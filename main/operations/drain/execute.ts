@@ -3,16 +3,24 @@ import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../../s
 import { backoffDelays } from '../../../shared/flow/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import type { Executor, RunHandle } from '../../writes/index.ts'
+import { explainStuck } from '../deletion/stuck.ts'
+import { isCordoned } from '../nodes.ts'
 import { numberAt } from '../reading.ts'
-import { nameOf, type Setup, type Target } from '../targets.ts'
+import { nameOf, readTarget, refusal, type Setup, type Target } from '../targets.ts'
 import { Places } from './places.ts'
 import { PodsOfNodes } from './podsOfNodes.ts'
+import { nodeOf } from './sorting.ts'
 import { Verdicts } from './verdicts.ts'
 
 interface DrainSteps {
+  readonly nodes: readonly Target[]
+  /** Pods that a drain of the node would have to move now. @throws AppError */
+  readonly leavingNow: (node: Target, signal: AbortSignal) => Promise<readonly Target[]>
   /** The first steps cordon; each of the others evicts the pod of its place. */
   readonly cordons: number
   readonly pods: readonly Target[]
+  /** Seconds; -1: each pod's own. */
+  readonly grace: number
   /** Seconds; 0: no limit. */
   readonly timeout: number
 }
@@ -22,6 +30,9 @@ const sentAtOnce = 5
 /** Milliseconds until budgets are looked at again. kubectl asks the server again after 5 s. */
 const heldDelays = { initial: 1000, factor: 1.5, maximum: 10_000, jitter: 0.3 }
 
+/** Milliseconds beyond its grace after which it is asked why a pod is still there. */
+const slackMillis = 3000
+
 type Answer =
   | { readonly type: 'evicted' }
   | { readonly type: 'waits' | 'never'; readonly text: string }
@@ -29,15 +40,25 @@ type Answer =
 
 /** Cordons, then evicts. What is done stays done, whatever ends it; resumed, it goes on with what is left. */
 export function drainExecutor(setup: Setup, drain: DrainSteps): Executor {
-  return async (run, _steps, signal, indices) => {
+  return async (run, steps, signal, indices) => {
     const ended = AbortSignal.any([signal, setup.closing])
     // Every pod waits for it.
     setMaxListeners(0, ended)
-    for (const index of indices.filter(one => one < drain.cordons)) {
-      if (ended.aborted) return
-      await run.send(index)
+    const hindrances = new Map<string, AppErrorBody | null>()
+    for (const node of drain.nodes) {
+      const cordon = indices.find(index => index < drain.cordons && steps[index]?.ref?.name === node.ref.name)
+      hindrances.set(node.ref.name, await closeNode({ ...setup, signal: ended }, drain, run, node, cordon))
     }
-    const left = indices.filter(index => index >= drain.cordons)
+    const left: number[] = []
+    for (const index of indices) {
+      const pod = drain.pods[index - drain.cordons]
+      if (pod === undefined) continue
+      // A budget may have been changed since; what the user did not permit stays so.
+      const problem = steps[index]?.problem
+      const error = problem?.reason === 'Stays' ? problem : hindrances.get(nodeOf(pod))
+      if (error) run.set(index, { phase: 'failed', error })
+      else left.push(index)
+    }
     const pods = left.flatMap(index => drain.pods[index - drain.cordons] ?? [])
     const watch = new PodsOfNodes({ ...setup, signal: ended }, pods)
     try {
@@ -45,6 +66,36 @@ export function drainExecutor(setup: Setup, drain: DrainSteps): Executor {
     } finally {
       watch.close()
     }
+  }
+}
+
+/**
+ * Sends the step that cordons a node, if there is one left; it tells of pods that came since the plan was made.
+ * @returns why no pod of the node may be evicted; null where they may
+ */
+async function closeNode(
+  setup: Setup,
+  drain: DrainSteps,
+  run: RunHandle,
+  node: Target,
+  cordon: number | undefined,
+): Promise<AppErrorBody | null> {
+  try {
+    if (cordon === undefined) {
+      const text = `Not evicted: node ${node.ref.name} is not cordoned, so that new pods would come back to it.`
+      return isCordoned(await readTarget(setup, node.ref)) ? null : refusal('NotCordoned', text).body
+    }
+    await run.send(cordon)
+    const planned = new Set(drain.pods.map(({ object }) => object.metadata.uid))
+    const late = (await drain.leavingNow(node, setup.signal)).filter(
+      ({ object }) => !planned.has(object.metadata.uid),
+    )
+    const text = `It is cordoned, but ${counted(late.length, 'pod')} came after the review and will not be evicted: ${late.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain it again.`
+    if (late.length > 0) run.set(cordon, { phase: 'failed', error: refusal('CameLater', text).body })
+    return null
+  } catch (error) {
+    if (!isAppError(error) || setup.signal.aborted) throw error
+    return error.body
   }
 }
 
@@ -137,15 +188,28 @@ class Draining {
 
   /** Waits for the pod to go, by its identity: another of its name is another pod. */
   async #awaitEnd(index: number, pod: Target): Promise<void> {
-    const grace = graceOf(this.#watch.latest(pod))
+    const grace = this.#drain.grace < 0 ? graceOf(this.#watch.latest(pod)) : this.#drain.grace
     this.#run.set(index, {
       phase: 'sending',
       note: `Evicted; its processes have ${counted(grace, 'second')} to end.`,
     })
+    const overdue = this.#setup.clock.elapsed() + grace * 1000 + slackMillis
+    const isInTime = await this.#watch.gone(pod, Math.min(overdue, this.#deadline))
+    const note = `It was evicted, and has not ended yet.${isInTime ? '' : await this.#whyThere(pod)}`
+    if (!isInTime) this.#run.set(index, { phase: 'held', note })
     const isGone = await this.#watch.gone(pod, this.#deadline)
     if (isGone) this.#run.set(index, { phase: 'done', note: 'Evicted, and gone.' })
-    else if (!this.#setup.signal.aborted) this.#late(index, 'It was evicted, and has not ended yet.')
-    else this.#run.set(index, { phase: 'done', note: 'Evicted; it has not ended yet.' })
+    else if (!this.#setup.signal.aborted) this.#late(index, note)
+  }
+
+  async #whyThere(pod: Target): Promise<string> {
+    const info = this.#setup.api.find(pod.ref.resource)
+    if (info === null || this.#setup.signal.aborted) return ''
+    const stuck = await explainStuck({ ...this.#setup, info }, this.#watch.latest(pod))
+    return [
+      ...(stuck?.finalizers ?? []).map(({ name, owner }) => ` Finalizer ${name} is cleared by ${owner}.`),
+      ...(stuck?.causes ?? []).map(({ text }) => ` ${text}`),
+    ].join('')
   }
 
   /** False when the time is over. */

@@ -12,7 +12,7 @@ import { refsOf } from '../rollouts.ts'
 import { mapAtOnce, nameOf, refusal, type Setup, type Target, type Targets } from '../targets.ts'
 import { allowedBy, type Budgets, budgetsOf, type Judgement, judge, ruleOf } from './budgets.ts'
 import { drainExecutor } from './execute.ts'
-import { type StayReason, whyStays } from './sorting.ts'
+import { isOfNode, nodeOf, type StayReason, whyStays } from './sorting.ts'
 
 type Drain = Extract<Operation, { readonly type: 'drain' }>
 
@@ -45,13 +45,20 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
   const going = judged.filter(({ stays, judgement }) => stays === null && judgement.type !== 'never')
   const cordons = targets.found.filter(node => !isCordoned(node))
   if (going.length + cordons.length === 0) throw nothingToDo(judged)
+  // What ought to go and cannot is a step too, so that no run is done while it is there.
+  const leaving = [...going, ...judged.filter(one => !isOfNode(one.stays) && !going.includes(one))]
+  const permitted = leaving.filter(({ stays }) => stays === null)
   const requests: readonly PlannedRequest[] = [
     ...cordons.map(node => cordonRequest(node, true)),
-    ...going.map(({ pod, judgement }) => ({
-      ...evictionOf(pod, drain.grace),
-      after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(pod) ? [index] : [])),
-      // The server would refuse it now; that it waits is said.
-      dryRun: judgement.type === 'waits' ? ('none' as const) : ('query' as const),
+    ...leaving.map(one => ({
+      ...evictionOf(one.pod, drain.grace),
+      after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(one.pod) ? [index] : [])),
+      // The server may refuse it now; that it waits is said.
+      dryRun:
+        one.judgement.type === 'waits' || budgets.unreadable !== null
+          ? ('none' as const)
+          : ('query' as const),
+      ...obstacleOf(one),
     })),
   ]
   return {
@@ -61,21 +68,30 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
       ...goingText(going, cordons),
       ...stayTexts(judged),
       ...budgetTexts(judged, budgets),
-      ...lonely(going.map(({ pod }) => pod)),
-      ...lostData(going),
+      ...lonely(permitted.map(({ pod }) => pod)),
+      ...lostData(permitted),
       ...targets.missing.map(({ ref, error }) =>
         consequence('warning', `${nameOf('Node', ref)} is left out: ${error.message}`),
       ),
     ],
     execute: drainExecutor(setup, {
+      nodes: targets.found,
       cordons: cordons.length,
-      pods: going.map(({ pod }) => pod),
+      pods: leaving.map(({ pod }) => pod),
+      leavingNow: async (node, signal) =>
+        (await sortPods({ ...setup, signal }, [node], drain))
+          .filter(({ stays }) => !isOfNode(stays))
+          .map(({ pod }) => pod),
+      grace: drain.grace,
       timeout: drain.timeout,
     }),
   }
 }
 
-const nodeOf = ({ object }: Target): string => textAt(object, 'spec', 'nodeName')
+function obstacleOf({ stays, judgement }: Sorted): Pick<PlannedRequest, 'problem'> {
+  if (stays !== null) return { problem: refusal('Stays', `It will not move: ${stayWords[stays][1]}.`).body }
+  return judgement.type === 'never' ? { problem: refusal('NeverMet', judgement.text).body } : {}
+}
 
 async function sortPods(
   setup: Setup,
@@ -99,15 +115,16 @@ async function sortPods(
 }
 
 function nothingToDo(judged: readonly Sorted[]) {
-  const stuck = judged.find(({ stays, judgement }) => stays === null && judgement.type === 'never')
-  if (stuck === undefined || stuck.judgement.type !== 'never')
+  const stuck = judged.find(({ stays }) => !isOfNode(stays))
+  const problem = stuck && obstacleOf(stuck).problem
+  if (stuck === undefined || problem === undefined)
     return refusal(
       'NothingToDo',
       'There is nothing to evict: the nodes are cordoned, and what runs there stays.',
     )
   return refusal(
-    'NeverMet',
-    `Nothing can be evicted. ${nameOf('Pod', stuck.pod.ref)}: ${stuck.judgement.text}`,
+    problem.reason ?? '',
+    `Nothing can be evicted. ${nameOf('Pod', stuck.pod.ref)}: ${problem.message}`,
   )
 }
 
@@ -144,7 +161,6 @@ const stayWords: Readonly<Record<StayReason, readonly [Consequence['severity'], 
     'it is the mirror of a static pod: the kubelet runs it from a file of the node',
     'they are mirrors of static pods: the kubelet runs them from files of the node',
   ],
-  ending: ['info', 'it is ending already', 'they are ending already'],
   unmanaged: [
     'danger',
     'it has no controller that makes it anew; it is left, unless you say that it may be deleted',

@@ -1,8 +1,8 @@
 import { isAppError } from '../../../shared/errors/index.ts'
 import type { Unsubscribe } from '../../../shared/flow/index.ts'
 import type { ObjectWatch } from '../../watch/index.ts'
-import { textAt } from '../reading.ts'
 import type { Setup, Target } from '../targets.ts'
+import { nodeOf } from './sorting.ts'
 
 interface Followed {
   readonly watch: ObjectWatch
@@ -105,5 +105,3 @@ export class PodsOfNodes {
     return this.#watchOf(pod)?.objects.get(`${pod.ref.namespace}/${pod.ref.name}`)
   }
 }
-
-const nodeOf = ({ object }: Target): string => textAt(object, 'spec', 'nodeName')

@@ -24,12 +24,7 @@ it.each([
     wish,
     'mirror',
   ],
-  [
-    'ending',
-    targetFixture('Pod', running, { ...owner('ReplicaSet'), deletionTimestamp: 'now' }),
-    wish,
-    'ending',
-  ],
+  ['ending, which is waited for', targetFixture('Pod', running, { deletionTimestamp: 'now' }), wish, null],
   ['of nobody', targetFixture('Pod', running), wish, 'unmanaged'],
   [
     'of nobody, where that is wished',
