@@ -48,6 +48,7 @@ export async function changeScreenshots(page: Page, folder: string, scheme: 'dar
   await page.getByText(/pods are evicted/).waitFor()
   await draw('drain')
   await page.keyboard.press('Escape')
+  await page.getByRole('dialog', { name: 'Drain mill-b1' }).getByRole('button', { name: 'Cancel' }).click()
 
   await show(
     page,

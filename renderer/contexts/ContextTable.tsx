@@ -1,7 +1,7 @@
-import { type MouseEvent, useCallback, useMemo, useState } from 'react'
+import { useCallback, useMemo, useState } from 'react'
 import type { ContextEntry, ContextList, Row } from '../../shared/ipc/index.ts'
 import { useSessions, useSettings } from '../live/index.ts'
-import { focusRows, type ShownColumn, type Sort, VirtualTable } from '../table/index.ts'
+import { focusRows, type MenuAsked, type ShownColumn, type Sort, VirtualTable } from '../table/index.ts'
 import { Button, EmptyState, PointMenu, SplitPane } from '../ui/index.ts'
 import { ContextCell } from './ContextCell.tsx'
 import { ContextDetails } from './ContextDetails.tsx'
@@ -50,18 +50,9 @@ export function ContextTable({
     const entry = entries.get(row.key)
     if (entry !== undefined) opening.open(entry)
   }
-  const showMenu = (row: Row | undefined, at: MenuPlace['at']) => {
-    const entry = entries.get(row?.key ?? '')
+  const showMenu = ({ row, at }: MenuAsked) => {
+    const entry = entries.get(row.key)
     if (entry !== undefined) setMenu({ entry, at })
-  }
-  const onContextMenu = (event: MouseEvent) => {
-    if (!(event.target instanceof Element)) return
-    const place = event.target.closest('[role=row]')?.getAttribute('aria-rowindex')
-    const row = snapshot.rows[Number(place ?? 1) - 2]
-    if (row === undefined) return
-    event.preventDefault()
-    setKey(row.key)
-    showMenu(row, { x: event.clientX, y: event.clientY })
   }
   if (snapshot.matching === 0) return <NoContexts hasFilter={filter !== ''} onClear={() => onFilter('')} />
   const chosen = entries.get(key ?? '')
@@ -74,8 +65,7 @@ export function ContextTable({
         label="Width of the details"
         share={25}
         first={
-          // biome-ignore lint/a11y/noStaticElementInteractions: the menu key and the button of the details do the same
-          <div className={styles.table} onContextMenu={onContextMenu}>
+          <div className={styles.table}>
             <VirtualTable
               label="Contexts"
               snapshot={snapshot}
@@ -89,10 +79,10 @@ export function ContextTable({
                 setKey(row?.key)
                 onRow(row !== undefined)
               }}
-              onKey={(event, row) => {
-                if (event.key === 'i') onDetails()
-                else if (event.key === 'm' || event.key === 'ContextMenu') showMenu(row, activeRowPlace())
-                else return
+              onMenu={showMenu}
+              onKey={event => {
+                if (event.key !== 'i') return
+                onDetails()
                 event.preventDefault()
               }}
               contextName={row => row.name}
@@ -151,13 +141,6 @@ function RowMenu({ at, onClose, ...sources }: RowMenuProps) {
   }
   const label = `Actions for ${sources.entry.name}`
   return <PointMenu label={label} at={at} entries={contextActions(sources)} onClose={close} />
-}
-
-/** Below the active row, for a menu that the keyboard opened. */
-function activeRowPlace(): MenuPlace['at'] {
-  const id = document.activeElement?.getAttribute('aria-activedescendant')
-  const box = document.getElementById(id ?? '')?.getBoundingClientRect()
-  return box === undefined ? { x: 80, y: 120 } : { x: box.left + 24, y: box.bottom }
 }
 
 function NoContexts({ hasFilter, onClear }: { readonly hasFilter: boolean; readonly onClear: () => void }) {

@@ -44,6 +44,7 @@ function ContainerFields({
   isFirst,
   onChange,
   onSubmit,
+  onProblem,
 }: ContainerFieldsProps) {
   const name = textAt(container, 'name')
   const isPod = object?.kind === 'Pod'
@@ -71,23 +72,25 @@ function ContainerFields({
           onSubmit={onSubmit}
         />
       )}
-      {(operation.type === 'resize' || !isPod) &&
-        sides.map(side => (
-          <div key={side} className={styles.row}>
-            {names.map(resource => (
+      {(operation.type === 'resize' || !isPod) && (
+        <div className={styles.row}>
+          {sides.flatMap(side =>
+            names.map(resource => (
               <TextField
-                key={resource}
+                key={`${resource} ${side}`}
                 label={`${resource} ${side}`}
                 value={quantity(side, resource)}
                 isMono
                 onChange={value => setQuantity(side, resource, value.trim())}
                 onSubmit={onSubmit}
               />
-            ))}
-          </div>
-        ))}
+            )),
+          )}
+        </div>
+      )}
       {operation.type === 'containers' && !isPod && (
         <EnvironmentFields
+          onProblem={onProblem}
           container={container}
           changes={operation.containers[name]?.env ?? {}}
           onChange={env => onChange(withEnvironment(operation, name, env))}

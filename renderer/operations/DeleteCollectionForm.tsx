@@ -60,7 +60,7 @@ export function DeleteCollectionForm({
         value={operation.grace}
         least={-1}
         most={86_400}
-        description="-1: each object's own."
+        unset="each object's own"
         onChange={grace => onChange({ ...operation, grace })}
         {...{ onProblem, onSubmit }}
       />

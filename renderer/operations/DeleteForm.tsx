@@ -1,6 +1,6 @@
 import { visibleText } from '../../shared/kube/index.ts'
 import { useCall } from '../live/index.ts'
-import { Banner, Button, Select } from '../ui/index.ts'
+import { Banner, Button, Consequences, Select } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
 import styles from './Operations.module.css'
@@ -40,7 +40,8 @@ export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: 
         least={-1}
         most={86_400}
         autoFocus
-        description="-1: each object's own. 0 forgets a pod before it has ended."
+        description="For pods: 0 forgets one before it has ended."
+        unset="each object's own"
         onChange={grace => onChange({ ...operation, grace })}
         {...{ onProblem, onSubmit }}
       />
@@ -67,7 +68,6 @@ function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'o
         Looking for what goes with it…
       </p>
     )
-  const shown = value.dependents.slice(0, 200)
   return (
     <>
       {asked.targets.length > 1000 && (
@@ -75,41 +75,8 @@ function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'o
           Only the first 1,000 objects were looked at for what goes with them.
         </Banner>
       )}
-      {!value.isComplete && (
-        <Banner meaning="warning">The list is not complete: a kind could not be read.</Banner>
-      )}
-      {value.consequences.map(({ severity, text }) => (
-        <Banner
-          key={text}
-          meaning={severity === 'danger' ? 'bad' : severity === 'warning' ? 'warning' : 'unknown'}
-        >
-          {visibleText(text)}
-        </Banner>
-      ))}
-      {/* How many go or stay is what the consequences say. */}
-      {value.dependents.length === 0 && (
-        <p className={styles.quiet}>
-          {value.isComplete ? 'Nothing else depends on it.' : 'Nothing else was found.'}
-        </p>
-      )}
-      {shown.length < value.dependents.length && (
-        <p className={styles.quiet}>
-          The first {shown.length} of {value.dependents.length} are shown.
-        </p>
-      )}
-      {shown.length > 0 && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must scroll by keyboard
-        <ul className={styles.entries} aria-label="Dependents" tabIndex={0}>
-          {shown.map(({ kind, ref, isBlocking }) => (
-            <li key={`${kind} ${ref.namespace}/${ref.name}`} className={styles.entry}>
-              <span className={styles.name}>{visibleText(`${kind} ${ref.name}`)}</span>
-              {isBlocking && operation.propagation === 'Foreground' && (
-                <span className={styles.quiet}>waited for</span>
-              )}
-            </li>
-          ))}
-        </ul>
-      )}
+      <Consequences consequences={value.consequences} />
+      {value.consequences.length === 0 && <p className={styles.quiet}>Nothing else goes with it.</p>}
     </>
   )
 }

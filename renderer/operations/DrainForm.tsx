@@ -25,24 +25,27 @@ export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProp
       >
         Evict pods without a controller
       </Checkbox>
-      <NumberField
-        label="Grace period in seconds"
-        value={operation.grace}
-        least={-1}
-        most={86_400}
-        description="-1: each pod's own."
-        onChange={grace => onChange({ ...operation, grace })}
-        {...{ onProblem, onSubmit }}
-      />
-      <NumberField
-        label="Time limit in seconds"
-        value={operation.timeout}
-        least={0}
-        most={86_400}
-        description="0: no limit."
-        onChange={timeout => onChange({ ...operation, timeout })}
-        {...{ onProblem, onSubmit }}
-      />
+      <div className={styles.row}>
+        <NumberField
+          label="Grace period in seconds"
+          value={operation.grace}
+          least={-1}
+          most={86_400}
+          unset="each pod's own"
+          autoFocus
+          onChange={grace => onChange({ ...operation, grace })}
+          {...{ onProblem, onSubmit }}
+        />
+        <NumberField
+          label="Time limit in seconds"
+          value={operation.timeout}
+          least={0}
+          most={86_400}
+          unset="no limit"
+          onChange={timeout => onChange({ ...operation, timeout })}
+          {...{ onProblem, onSubmit }}
+        />
+      </div>
       <TextField
         label="Only pods with these labels"
         value={operation.podSelector}

@@ -1,12 +1,14 @@
-import { useState } from 'react'
 import { isMapping, visibleText } from '../../shared/kube/index.ts'
 import { at, listAt, textAt } from '../../shared/relations/index.ts'
 import { Button, TextField } from '../ui/index.ts'
+import type { FormProps } from './form.ts'
+import { keepLineEnds, plainLineEnds } from './lineEnds.ts'
 import styles from './Operations.module.css'
+import { emptyPair, usePair } from './PairFields.tsx'
 
 type Changes = Readonly<Record<string, string | null>>
 
-export interface EnvironmentFieldsProps {
+export interface EnvironmentFieldsProps extends Pick<FormProps, 'onProblem'> {
   readonly container: unknown
   /** `null` removes. */
   readonly changes: Changes
@@ -14,7 +16,7 @@ export interface EnvironmentFieldsProps {
 }
 
 /** The environment of a container: values are edited, sources of values are shown and kept. */
-export function EnvironmentFields({ container, changes, onChange }: EnvironmentFieldsProps) {
+export function EnvironmentFields({ container, changes, onChange, onProblem }: EnvironmentFieldsProps) {
   const there = listAt(container, 'env')
   const known = there.map(each => textAt(each, 'name'))
   const added = Object.keys(changes).filter(name => !known.includes(name))
@@ -40,7 +42,12 @@ export function EnvironmentFields({ container, changes, onChange }: EnvironmentF
             onTakeBack={() => takeBack(name)}
           />
         ))}
-        <AddVariable taken={[...known, ...added]} onAdd={(name, value) => set(name, value)} />
+        <AddVariable
+          container={textAt(container, 'name')}
+          onProblem={onProblem}
+          taken={[...known, ...added]}
+          onAdd={(name, value) => set(name, value)}
+        />
       </div>
     </details>
   )
@@ -69,6 +76,17 @@ function Variable({ name, variable, changed, onSet, onRemove, onTakeBack }: Vari
         <span className={styles.name}>
           {visibleText(name)} <span className={styles.quiet}>{visibleText(source)}</span>
         </span>
+      ) : before !== null && /[\r\n]/.test(before) ? (
+        // A field of one line would drop the line ends.
+        <label className={styles.name}>
+          {name}
+          <textarea
+            className={styles.text}
+            spellCheck={false}
+            value={plainLineEnds(changed ?? before)}
+            onChange={({ target }) => onSet(keepLineEnds(changed ?? before, target.value), before)}
+          />
+        </label>
       ) : (
         <TextField
           label={visibleText(name)}
@@ -95,20 +113,19 @@ function Variable({ name, variable, changed, onSet, onRemove, onTakeBack }: Vari
   )
 }
 
-interface AddVariableProps {
+interface AddVariableProps extends Pick<FormProps, 'onProblem'> {
+  readonly container: string
   readonly taken: readonly string[]
   readonly onAdd: (name: string, value: string) => void
 }
 
-function AddVariable({ taken, onAdd }: AddVariableProps) {
-  const [name, setName] = useState('')
-  const [value, setValue] = useState('')
+function AddVariable({ container, taken, onAdd, onProblem }: AddVariableProps) {
+  const [{ key: name, value }, setPair] = usePair(container, onProblem)
   const problem = taken.includes(name) ? 'There is a variable of this name.' : nameProblem(name)
   const add = () => {
     if (problem !== null) return
     onAdd(name, value)
-    setName('')
-    setValue('')
+    setPair(emptyPair)
   }
   return (
     <div className={styles.row}>
@@ -116,11 +133,17 @@ function AddVariable({ taken, onAdd }: AddVariableProps) {
         label="New variable"
         value={name}
         isMono
-        onChange={setName}
+        onChange={key => setPair({ key, value })}
         onSubmit={add}
         error={name === '' ? undefined : (problem ?? undefined)}
       />
-      <TextField label="Its value" value={value} isMono onChange={setValue} onSubmit={add} />
+      <TextField
+        label="Its value"
+        value={value}
+        isMono
+        onChange={text => setPair({ key: name, value: text })}
+        onSubmit={add}
+      />
       <Button isDisabled={problem !== null} onPress={add}>
         Add
       </Button>

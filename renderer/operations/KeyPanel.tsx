@@ -18,12 +18,23 @@ export interface KeyPanelProps {
   readonly own: KeyBytes | null
   readonly nameProblem: (key: string) => string | null
   readonly onSet: (bytes: KeyBytes | null) => void
+  /** What the server has was read. */
+  readonly onRead: (bytes: KeyBytes) => void
   readonly onTakeBack: () => void
   readonly onRename: (to: string, bytes: KeyBytes) => void
 }
 
 /** One key: its value on the reader's wish, and what can be done with it. */
-export function KeyPanel({ place, line, own, nameProblem, onSet, onTakeBack, onRename }: KeyPanelProps) {
+export function KeyPanel({
+  place,
+  line,
+  own,
+  nameProblem,
+  onSet,
+  onRead,
+  onTakeBack,
+  onRename,
+}: KeyPanelProps) {
   const { key } = place
   const [read, setRead] = useState<KeyBytes | null>(null)
   const [isShown, setIsShown] = useState(line.state === 'added' && line.bytes === 0)
@@ -35,6 +46,7 @@ export function KeyPanel({ place, line, own, nameProblem, onSet, onTakeBack, onR
     setFailure(null)
     try {
       const found = own ?? new Uint8Array(await engine.call('operations.keyValue', place))
+      if (own === null) onRead(found)
       setRead(found)
       return found
     } catch (problem) {

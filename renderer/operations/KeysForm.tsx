@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { visibleText } from '../../shared/kube/index.ts'
+import { ownValue, visibleText } from '../../shared/kube/index.ts'
 import { useCall } from '../live/index.ts'
 import { Button, EmptyState, FilterField, KeyList, TextField } from '../ui/index.ts'
 import { dataKeyProblem } from './draft.ts'
@@ -23,6 +23,7 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
   )
   const [filter, setFilter] = useState('')
   const [chosen, setChosen] = useState<string | null>(null)
+  const [read] = useState(() => new Map<string, KeyBytes>())
   if (error !== null)
     return (
       <EmptyState
@@ -35,7 +36,8 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
     )
   if (value === null || ref === undefined) return <EmptyState title="Reading its keys…" />
   const { set } = operation
-  const change = (next: KeyChanges) => onChange({ ...operation, set: next })
+  const change = (next: KeyChanges) =>
+    onChange({ ...operation, set: next, shown: { ...operation.shown, ...Object.fromEntries(read) } })
   const all = keyLines(value, set)
   const shown = all.filter(({ key }) => key.toLowerCase().includes(filter.toLowerCase()))
   const line = all.find(({ key }) => key === chosen)
@@ -74,8 +76,9 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
           key={line.key}
           place={{ context: asked.context, ref, key: line.key }}
           line={line}
-          own={set[line.key] ?? null}
+          own={ownValue(set, line.key) ?? null}
           nameProblem={nameProblem}
+          onRead={bytes => read.set(line.key, bytes)}
           onSet={bytes => change(withChange(set, line.key, bytes))}
           onTakeBack={() => change(withoutChange(set, line.key))}
           onRename={(to, bytes) => {

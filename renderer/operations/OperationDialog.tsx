@@ -1,9 +1,18 @@
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react'
 import { type AppErrorBody, isCancelled } from '../../shared/errors/index.ts'
 import type { Operation } from '../../shared/ipc/index.ts'
 import { type KubeObject, visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody, type OperationQuestion, openReview, useContextEntry, useStream } from '../live/index.ts'
+import {
+  errorBody,
+  type OperationQuestion,
+  openReview,
+  useCall,
+  useContextEntry,
+  useFollowedRun,
+  useReview,
+  useStream,
+} from '../live/index.ts'
 import { Banner, Button, ContextName, Dialog, EmptyState } from '../ui/index.ts'
 import { initialOperation, missingOf, plainTypes } from './draft.ts'
 import { OperationForm } from './OperationForm.tsx'
@@ -25,7 +34,8 @@ export function OperationDialog({ asked, onClose }: OperationDialogProps) {
   const title = titleOf(asked)
   if (plainTypes.has(asked.type))
     return <PlanDialog {...{ asked, title, onClose }} object={null} isReadable isPlain />
-  const failure = error ?? (value?.status.phase === 'failed' ? value.status.error : null)
+  const failure =
+    error ?? (value?.status.phase === 'failed' || value?.status.phase === 'deleted' ? value.status : null)
   const object = value?.object ?? null
   if (object === null && failure === null)
     return (
@@ -34,6 +44,19 @@ export function OperationDialog({ asked, onClose }: OperationDialogProps) {
       </Dialog>
     )
   return <PlanDialog {...{ asked, title, onClose, object }} isReadable={failure === null} isPlain={false} />
+}
+
+const wideTypes: ReadonlySet<Operation['type']> = new Set([
+  'keys',
+  'rollBack',
+  'containers',
+  'resize',
+  'delete',
+  'taints',
+])
+
+function focusUnlessInside(form: HTMLElement | null): void {
+  if (form?.contains(document.activeElement) === false) form.focus()
 }
 
 interface PlanDialogProps extends OperationDialogProps {
@@ -49,35 +72,48 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
   )
   const [problems, setProblems] = useState<Readonly<Record<string, string | null>>>({})
   const problem = Object.values(problems).find(each => each !== null) ?? null
-  const { plan, isPlanning, failure } = usePlanning(asked, onClose)
+  const { plan, isPlanning, isAway, failure } = usePlanning(asked, onClose)
+  const denial = useCall(
+    'operations.denial',
+    isPlain ? null : { context: asked.context, type: asked.type, targets: [...asked.targets] },
+  ).value
   useEffect(() => {
     if (isPlain) plan(initialOperation(asked.type, null))
   }, [isPlain, asked.type, plan])
   const missing = problem ?? missingOf(operation)
   const mayPlan = missing === null && !isPlanning
+  const submit = () => mayPlan && plan(operation)
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || !mayPlan) return
+    event.preventDefault()
+    event.stopPropagation()
+    submit()
+  }
+  if (isAway) return null
   return (
     <Dialog
       title={title}
       isOpen
-      isWide={
-        asked.type === 'keys' ||
-        asked.type === 'rollBack' ||
-        asked.type === 'containers' ||
-        asked.type === 'resize'
-      }
+      isWide={wideTypes.has(asked.type)}
       onClose={onClose}
       actions={
         <>
           {missing !== null && !isPlain && <span className={styles.missing}>{missing}</span>}
           <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" isDisabled={!mayPlan} onPress={() => plan(operation)}>
+          <Button look="primary" isDisabled={!mayPlan} keys="Mod ↵" onPress={submit}>
             {failure === null ? 'Review' : 'Ask again'}
           </Button>
         </>
       }
     >
-      <div className={styles.form}>
+      <div
+        ref={focusUnlessInside}
+        className={`${styles.form} ${styles.body}`}
+        tabIndex={-1}
+        onKeyDownCapture={onKeyDown}
+      >
         <Where asked={asked} />
+        {denial !== null && <Banner meaning="bad">{denial}</Banner>}
         {!isReadable && (
           <Banner meaning="unknown">
             {visibleText(asked.targets[0]?.name ?? '')} cannot be read, so what it has now is not shown.
@@ -88,21 +124,24 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
             {...{ asked, object, operation }}
             onChange={setOperation}
             onProblem={(field, found) => setProblems(last => ({ ...last, [field]: found }))}
-            onSubmit={() => mayPlan && plan(operation)}
+            onSubmit={submit}
           />
         )}
-        {isPlanning && (
-          <p className={styles.quiet} role="status">
-            Asking the server what it would do. Nothing is written yet.
-          </p>
-        )}
-        {failure !== null && <Failure failure={failure} />}
       </div>
+      {isPlanning && (
+        <p className={styles.quiet} role="status">
+          Asking the server what it would do. Nothing is written yet.
+        </p>
+      )}
+      {failure !== null && <Failure failure={failure} />}
     </Dialog>
   )
 }
 
-/** Makes the plan and hands it to the review; what is under way ends with the dialog. */
+/**
+ * Makes the plan and hands it to the review; what is under way ends with the dialog. A review that is left without
+ * sending leads back to the form, with all that was put into it.
+ */
 function usePlanning(asked: OperationQuestion, onClose: () => void) {
   const [isPlanning, setIsPlanning] = useState(false)
   const [failure, setFailure] = useState<AppErrorBody | null>(null)
@@ -110,6 +149,12 @@ function usePlanning(asked: OperationQuestion, onClose: () => void) {
   const close = useRef(onClose)
   close.current = onClose
   useEffect(() => () => asking.current?.abort(), [])
+  const run = useFollowedRun()
+  const isSent = useRef(run).current !== run
+  const isAway = useReview() !== null || isSent
+  useEffect(() => {
+    if (isSent) close.current()
+  }, [isSent])
   const plan = useCallback(
     (operation: Operation) => {
       asking.current?.abort()
@@ -121,7 +166,8 @@ function usePlanning(asked: OperationQuestion, onClose: () => void) {
       engine.call('operations.plan', { context, targets: [...targets], operation }, controller.signal).then(
         made => {
           if (controller.signal.aborted) return
-          close.current()
+          if (plainTypes.has(asked.type)) close.current()
+          setIsPlanning(false)
           openReview(made)
         },
         (problem: unknown) => {
@@ -133,7 +179,7 @@ function usePlanning(asked: OperationQuestion, onClose: () => void) {
     },
     [asked],
   )
-  return { plan, isPlanning, failure }
+  return { plan, isPlanning, isAway, failure }
 }
 
 function Where({ asked: { type, context, targets } }: { readonly asked: OperationQuestion }) {

@@ -1,5 +1,7 @@
+import { useRef, useState } from 'react'
 import { TextField } from '../ui/index.ts'
 import { labelValueProblem, pairKeyProblem } from './draft.ts'
+import type { FormProps } from './form.ts'
 
 export interface Pair {
   readonly key: string
@@ -7,6 +9,16 @@ export interface Pair {
 }
 
 export const emptyPair: Pair = { key: '', value: '' }
+
+/** A pair that is being typed. No review leaves it out: there is none until it is in the list or wiped. */
+export function usePair(field: string, onProblem: FormProps['onProblem']) {
+  const [pair, setPair] = useState(emptyPair)
+  const change = (next: Pair) => {
+    setPair(next)
+    onProblem(field, next.key + next.value === '' ? null : 'Enter adds what you typed.')
+  }
+  return [pair, change] as const
+}
 
 /** What is wrong with a pair; values of annotations may be anything. */
 export function pairProblems({ key, value }: Pair, isFreeValue = false) {
@@ -22,9 +34,11 @@ export interface PairFieldsProps {
 
 /** Key and value of a label, an annotation or a taint. */
 export function PairFields({ pair, problems, onChange, onSubmit }: PairFieldsProps) {
+  const first = useRef<HTMLInputElement>(null)
   return (
     <>
       <TextField
+        ref={first}
         label="Key"
         value={pair.key}
         isMono
@@ -38,7 +52,10 @@ export function PairFields({ pair, problems, onChange, onSubmit }: PairFieldsPro
         value={pair.value}
         isMono
         onChange={value => onChange({ ...pair, value })}
-        onSubmit={onSubmit}
+        onSubmit={() => {
+          if (problems.value === null) first.current?.focus()
+          onSubmit()
+        }}
         error={problems.value ?? undefined}
       />
     </>

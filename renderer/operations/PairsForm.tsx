@@ -1,13 +1,18 @@
-import { useState } from 'react'
 import { visibleText } from '../../shared/kube/index.ts'
 import { textsAt } from '../../shared/relations/index.ts'
 import { Button } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
-import { emptyPair, PairFields, pairProblems } from './PairFields.tsx'
+import { emptyPair, PairFields, pairProblems, usePair } from './PairFields.tsx'
 
 /** Labels or annotations: of one object as they are, of several what is added, replaced and removed. */
-export function PairsForm({ object, asked, operation, onChange }: FormProps<'labels' | 'annotations'>) {
+export function PairsForm({
+  object,
+  asked,
+  operation,
+  onChange,
+  onProblem,
+}: FormProps<'labels' | 'annotations'>) {
   const { changes } = operation
   const isBulk = asked.targets.length > 1
   const present = isBulk ? {} : (textsAt(object, 'metadata', operation.type) ?? {})
@@ -26,7 +31,12 @@ export function PairsForm({ object, asked, operation, onChange }: FormProps<'lab
           Set or removed on each of the {asked.targets.length}. The review shows what each has now.
         </p>
       )}
-      <AddPair isLabel={operation.type === 'labels'} isBulk={isBulk} onChange={change} />
+      <AddPair
+        isLabel={operation.type === 'labels'}
+        isBulk={isBulk}
+        onChange={change}
+        onProblem={onProblem}
+      />
       {names.length > 0 && (
         <ul className={styles.entries} aria-label={operation.type}>
           {names.map(key => {
@@ -55,14 +65,14 @@ export function PairsForm({ object, asked, operation, onChange }: FormProps<'lab
   )
 }
 
-interface AddPairProps {
+interface AddPairProps extends Pick<FormProps, 'onProblem'> {
   readonly isLabel: boolean
   readonly isBulk: boolean
   readonly onChange: (key: string, value: string | null) => void
 }
 
-function AddPair({ isLabel, isBulk, onChange }: AddPairProps) {
-  const [pair, setPair] = useState(emptyPair)
+function AddPair({ isLabel, isBulk, onChange, onProblem }: AddPairProps) {
+  const [pair, setPair] = usePair('pair', onProblem)
   const problems = pairProblems(pair, !isLabel)
   const isReady = problems.key === null && problems.value === null
   const put = (next: string | null) => {

@@ -1,6 +1,6 @@
 import { visibleText } from '../../shared/kube/index.ts'
-import { listAt, numberAt, textAt } from '../../shared/relations/index.ts'
-import { Banner, DefinitionList, TextField } from '../ui/index.ts'
+import { finalizersOf, listAt, numberAt, textAt } from '../../shared/relations/index.ts'
+import { Banner, Checkbox, DefinitionList, TextField } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
 import styles from './Operations.module.css'
@@ -18,7 +18,9 @@ export function ScaleForm({ object, asked, operation, onChange, onProblem, onSub
         description={
           asked.targets.length > 1
             ? `For each of the ${asked.targets.length}.`
-            : `Now ${current ?? 'not set'}.`
+            : current === null
+              ? 'The review shows the number it has now.'
+              : `Now ${current}.`
         }
         onChange={replicas => onChange({ ...operation, replicas })}
         {...{ onProblem, onSubmit }}
@@ -38,7 +40,8 @@ export function EvictForm({ operation, onChange, onProblem, onSubmit }: FormProp
       least={-1}
       most={86_400}
       autoFocus
-      description="-1: the pod's own. A disruption budget can refuse an eviction."
+      unset="the pod's own"
+      description="A disruption budget can refuse an eviction."
       onChange={grace => onChange({ ...operation, grace })}
       {...{ onProblem, onSubmit }}
     />
@@ -89,7 +92,8 @@ export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProp
         value={operation.seconds}
         least={0}
         most={1_000_000_000}
-        description="0: the server's choice. The server takes no less than 600."
+        unset="the server's choice"
+        description="The server takes no less than 600."
         onChange={seconds => onChange({ ...operation, seconds })}
         {...{ onProblem, onSubmit }}
       />
@@ -105,16 +109,27 @@ export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProp
   )
 }
 
-export function DecisionForm({ object, operation, onChange, onSubmit }: FormProps<'approve' | 'deny'>) {
+export function DecisionForm({
+  asked,
+  object,
+  operation,
+  onChange,
+  onSubmit,
+}: FormProps<'approve' | 'deny'>) {
   return (
     <>
-      <DefinitionList
-        items={[
-          { term: 'Asked by', description: visibleText(textAt(object, 'spec', 'username') || 'unknown') },
-          { term: 'Signer', description: visibleText(textAt(object, 'spec', 'signerName') || 'unknown') },
-          { term: 'Usages', description: visibleText(listAt(object, 'spec', 'usages').join(', ') || 'none') },
-        ]}
-      />
+      {asked.targets.length === 1 && (
+        <DefinitionList
+          items={[
+            { term: 'Asked by', description: visibleText(textAt(object, 'spec', 'username') || 'unknown') },
+            { term: 'Signer', description: visibleText(textAt(object, 'spec', 'signerName') || 'unknown') },
+            {
+              term: 'Usages',
+              description: visibleText(listAt(object, 'spec', 'usages').join(', ') || 'none'),
+            },
+          ]}
+        />
+      )}
       <TextField
         label="Reason"
         value={operation.reason}
@@ -132,20 +147,29 @@ export function DecisionForm({ object, operation, onChange, onSubmit }: FormProp
   )
 }
 
-export function FinalizersForm({ operation }: FormProps<'removeFinalizers'>) {
+export function FinalizersForm({ object, operation, onChange }: FormProps<'removeFinalizers'>) {
   return (
     <>
       <Banner meaning="warning">
         What these finalizers stand for is not cleaned up when they are removed by hand: volumes, load
         balancers and records elsewhere may stay behind for good.
       </Banner>
-      <ul className={styles.entries}>
-        {operation.finalizers.map(finalizer => (
-          <li key={finalizer} className={styles.entry}>
-            <span className={styles.name}>{visibleText(finalizer)}</span>
-          </li>
-        ))}
-      </ul>
+      {finalizersOf(object).map(name => (
+        <Checkbox
+          key={name}
+          isChecked={operation.finalizers.includes(name)}
+          onChange={isChosen =>
+            onChange({
+              ...operation,
+              finalizers: isChosen
+                ? [...operation.finalizers, name]
+                : operation.finalizers.filter(each => each !== name),
+            })
+          }
+        >
+          <code>{name}</code>
+        </Checkbox>
+      ))}
     </>
   )
 }

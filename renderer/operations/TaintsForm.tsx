@@ -4,21 +4,32 @@ import { listAt, textAt } from '../../shared/relations/index.ts'
 import { Button, Select } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
-import { emptyPair, PairFields, pairProblems } from './PairFields.tsx'
+import { emptyPair, PairFields, pairProblems, usePair } from './PairFields.tsx'
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const
 type Effect = (typeof effects)[number]
 const effectOf = (text: string): Effect => effects.find(each => each === text) ?? 'NoSchedule'
 
 /** Taints of nodes: those there are, for one node; what is set and removed, for several. */
-export function TaintsForm({ object, asked, operation, onChange }: FormProps<'taints'>) {
+export function TaintsForm({ object, asked, operation, onChange, onProblem }: FormProps<'taints'>) {
   const { set, remove } = operation
-  const present = asked.targets.length > 1 ? [] : listAt(object, 'spec', 'taints')
+  const isBulk = asked.targets.length > 1
+  const present = isBulk ? remove : listAt(object, 'spec', 'taints')
   const isSame = (key: string, effect: string) => (each: { key: string; effect: string }) =>
     each.key === key && each.effect === effect
   return (
     <>
       <AddTaint
+        onProblem={onProblem}
+        onRemove={
+          isBulk
+            ? taint =>
+                onChange({
+                  ...operation,
+                  remove: [...remove.filter(each => !isSame(taint.key, taint.effect)(each)), taint],
+                })
+            : null
+        }
         onAdd={taint =>
           onChange({
             ...operation,
@@ -61,18 +72,22 @@ export function TaintsForm({ object, asked, operation, onChange }: FormProps<'ta
             </Button>
           </li>
         ))}
-        {present.length + set.length === 0 && <li className={styles.entry}>No taints yet.</li>}
+        {present.length + set.length === 0 && (
+          <li className={styles.entry}>{isBulk ? 'Nothing is set or removed yet.' : 'No taints yet.'}</li>
+        )}
       </ul>
     </>
   )
 }
 
-interface AddTaintProps {
+interface AddTaintProps extends Pick<FormProps, 'onProblem'> {
+  /** Where the taints that are there cannot be listed. */
+  readonly onRemove: ((taint: { key: string; effect: Effect }) => void) | null
   readonly onAdd: (taint: { key: string; value: string; effect: Effect }) => void
 }
 
-function AddTaint({ onAdd }: AddTaintProps) {
-  const [pair, setPair] = useState(emptyPair)
+function AddTaint({ onAdd, onRemove, onProblem }: AddTaintProps) {
+  const [pair, setPair] = usePair('taint', onProblem)
   const [effect, setEffect] = useState<Effect>('NoSchedule')
   const problems = pairProblems(pair)
   const isReady = problems.key === null && problems.value === null
@@ -93,6 +108,17 @@ function AddTaint({ onAdd }: AddTaintProps) {
       <Button isDisabled={!isReady} onPress={add}>
         Set
       </Button>
+      {onRemove !== null && (
+        <Button
+          isDisabled={problems.key !== null}
+          onPress={() => {
+            onRemove({ key: pair.key, effect })
+            setPair(emptyPair)
+          }}
+        >
+          Remove
+        </Button>
+      )}
     </div>
   )
 }

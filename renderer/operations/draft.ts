@@ -1,6 +1,6 @@
 import type { Operation, OperationType } from '../../shared/ipc/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
-import { listAt, numberAt } from '../../shared/relations/index.ts'
+import { numberAt } from '../../shared/relations/index.ts'
 
 /** Operations with nothing to choose: they go to their review at once. */
 export const plainTypes: ReadonlySet<OperationType> = new Set([
@@ -56,7 +56,7 @@ export function initialOperation(type: OperationType, object: KubeObject | null)
         grace: -1,
       }
     case 'removeFinalizers':
-      return { type, finalizers: object === null ? [] : listAt(object, 'metadata', 'finalizers').map(String) }
+      return { type, finalizers: [] }
     default:
       return { type }
   }
@@ -64,7 +64,7 @@ export function initialOperation(type: OperationType, object: KubeObject | null)
 
 /** A Job's name has at most 63 characters, because it becomes a label of its pods. */
 function jobNameOf(name: string): string {
-  return `${name.slice(0, 48)}-${Date.now().toString(36)}`
+  return `${name.slice(0, 48).replace(/\.$/, '')}-${Date.now().toString(36)}`
 }
 
 const qualified = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)$/
@@ -114,7 +114,7 @@ export function missingOf(operation: Operation): string | null {
     case 'keys':
       return Object.keys(operation.set).length === 0 ? 'Change a key first.' : null
     case 'removeFinalizers':
-      return operation.finalizers.length === 0 ? 'The object has no finalizer.' : null
+      return operation.finalizers.length === 0 ? 'Choose a finalizer first.' : null
     default:
       return null
   }

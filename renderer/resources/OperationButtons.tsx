@@ -1,4 +1,4 @@
-import { Button, Icon, Menu } from '../ui/index.ts'
+import { Button, Icon, Menu, type MenuEntry } from '../ui/index.ts'
 import type { OperationAction } from './operationActions.ts'
 
 /** Operations on what is in front: the first few as buttons, the others in a menu. */
@@ -29,20 +29,18 @@ export function OperationButtons({
               {first.length === 0 ? 'Change' : 'More'} <Icon name="chevronDown" />
             </Button>
           }
-          entries={[
-            ...(others[0]?.refusal == null
-              ? []
-              : [{ id: 'why', label: others[0].refusal, isDisabled: true, run: () => undefined }]),
-            ...others.map(({ id, label, keys, refusal, run }) => ({
-              id,
-              label,
-              run,
-              isDisabled: refusal !== null,
-              ...(keys === undefined ? {} : { keys }),
-            })),
-          ]}
+          entries={operationEntries(others)}
         />
       )}
     </>
   )
+}
+
+/** Operations as lines of a menu, under the reason where they are refused. */
+export function operationEntries(actions: readonly OperationAction[]): readonly MenuEntry[] {
+  const why = actions[0]?.refusal ?? null
+  return [
+    ...(why === null ? [] : [{ id: 'why', label: why, isDisabled: true, run: () => undefined }]),
+    ...actions.map(action => ({ ...action, isDisabled: action.refusal !== null })),
+  ]
 }

@@ -1,5 +1,14 @@
 // biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by hand
-import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  type SyntheticEvent,
+  useId,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import { createPortal, flushSync } from 'react-dom'
 import type { Row } from '../../shared/ipc/index.ts'
 import type { ShownColumn } from './columns.ts'
@@ -12,6 +21,13 @@ import { TableGrid } from './TableGrid.ts'
 import { type Sort, TableHead } from './TableHead.tsx'
 import styles from './VirtualTable.module.css'
 import type { RowWindow } from './window.ts'
+
+export interface MenuAsked {
+  /** In pixels of the window. */
+  readonly at: { readonly x: number; readonly y: number }
+  readonly row: Row
+  readonly selected: ReadonlySet<string>
+}
 
 export interface VirtualTableProps {
   /** Accessible name, e.g. `Pods`. */
@@ -31,6 +47,8 @@ export interface VirtualTableProps {
    * when it is pressed: `onCursor` tells of them a little later.
    */
   readonly onKey: (event: KeyboardEvent, row: Row | undefined, selected: ReadonlySet<string>) => void
+  /** The menu of the active row is asked for, by the secondary button, Shift+F10, the menu key or `m`. */
+  readonly onMenu?: (asked: MenuAsked) => void
   readonly contextName: (row: Row) => string
   readonly contextColour: (row: Row) => number
   /** Draws a cell of its own; undefined leaves it to the table. */
@@ -74,6 +92,11 @@ export function VirtualTable(props: VirtualTableProps) {
     grid.current?.follow(view)
     isRendering.current = false
   })
+  const askMenu = (event: SyntheticEvent, at: MenuAsked['at']) => {
+    if (props.onMenu === undefined || grid.current?.activeRow === undefined) return
+    event.preventDefault()
+    props.onMenu({ at, row: grid.current.activeRow, selected: grid.current.selected })
+  }
   return (
     <div
       ref={scroller}
@@ -90,7 +113,8 @@ export function VirtualTable(props: VirtualTableProps) {
         if (grid.current?.key(event) === true) {
           event.preventDefault()
           event.stopPropagation()
-        } else props.onKey(event, grid.current?.activeRow, grid.current?.selected ?? new Set())
+        } else if (isMenuKey(event)) askMenu(event, belowActiveRow(event.currentTarget))
+        else props.onKey(event, grid.current?.activeRow, grid.current?.selected ?? new Set())
       }}
     >
       <TableHead
@@ -113,6 +137,7 @@ export function VirtualTable(props: VirtualTableProps) {
         className={styles.body}
         role="rowgroup"
         onMouseDown={event => grid.current?.press(event.target as Element, event)}
+        onContextMenu={event => askMenu(event, { x: event.clientX, y: event.clientY })}
         onDoubleClick={event => grid.current?.open(event.target as Element)}
       >
         {/* Inside of the body for React too, or presses on these cells would pass it by. */}
@@ -120,6 +145,18 @@ export function VirtualTable(props: VirtualTableProps) {
       </div>
     </div>
   )
+}
+
+function isMenuKey({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  return (
+    !ctrlKey && !metaKey && !altKey && (key === 'm' || key === 'ContextMenu' || (shiftKey && key === 'F10'))
+  )
+}
+
+function belowActiveRow(grid: Element): MenuAsked['at'] {
+  const row = document.getElementById(grid.getAttribute('aria-activedescendant') ?? '')
+  const { left, top } = grid.getBoundingClientRect()
+  return { x: left + 24, y: row?.getBoundingClientRect().bottom ?? top }
 }
 
 /** Widths chosen by hand, with the one that is being pulled at. */

@@ -150,7 +150,7 @@ function contentWidth(column: ShownColumn, characters: number): number {
 function columnText(column: ShownColumn, row: Row, now: number, contextName: (row: Row) => string): string {
   switch (column.type) {
     case 'name':
-      return row.deleting ? `${row.name} deleting…` : row.name
+      return row.deleting ? `${row.name} (▲ being deleted)` : row.name
     case 'figure':
       return ''
     case 'namespace':

@@ -77,8 +77,10 @@ export class TableCursor {
 
   pressRow(index: number, press: Press, snapshot: TableSnapshot): Outcome {
     const key = rowAt(snapshot, index)?.key
-    if (press.button !== 0 || key === undefined) return nothing
-    if (isChord(press)) this.#toggle(key)
+    if ((press.button !== 0 && press.button !== 2) || key === undefined) return nothing
+    // A menu is of the selection where it is asked for on a row of it.
+    if (press.button === 2) this.#selected = this.#selected.has(key) ? this.#selected : noKeys
+    else if (isChord(press)) this.#toggle(key)
     else if (press.shiftKey) this.#selected = keysBetween(snapshot, this.#anchor, index)
     else this.#selected = noKeys
     this.#index = index

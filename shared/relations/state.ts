@@ -192,3 +192,9 @@ function conditionHealth(object: KubeObject): ObjectHealth {
 function conditionOf(object: KubeObject, type: string): unknown {
   return listAt(object, 'status', 'conditions').find(condition => textAt(condition, 'type') === type)
 }
+
+/** Finalizers of an object; those of a namespace's own list too. */
+export function finalizersOf(object: KubeObject | null): readonly string[] {
+  const own = object?.kind === 'Namespace' ? listAt(object, 'spec', 'finalizers') : []
+  return [...listAt(object, 'metadata', 'finalizers'), ...own].filter(name => typeof name === 'string')
+}

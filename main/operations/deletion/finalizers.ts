@@ -2,7 +2,7 @@ import { isAppError } from '../../../shared/errors/index.ts'
 import { formatAge, ownersAt, readOwnership } from '../../../shared/kube/index.ts'
 import type { Listing } from '../listing.ts'
 import { listIfReadable } from '../listing.ts'
-import { at, listAt, numberAt, textAt } from '../reading.ts'
+import { at, numberAt, textAt } from '../reading.ts'
 import { nameOf, type Setup, type Target } from '../targets.ts'
 import { knownFinalizer, type Runner } from './knownFinalizers.ts'
 
@@ -19,12 +19,6 @@ export interface HoldingFinalizer {
 
 /** A lease that was not renewed for so long belongs to nobody that runs: leaders renew within 10 s. */
 const deadLeaseMillis = 60_000
-
-/** Finalizers of an object; those of a namespace's own list too. */
-export function finalizersOf({ object, kind }: Pick<Target, 'object' | 'kind'>): readonly string[] {
-  const own = kind === 'Namespace' ? listAt(object, 'spec', 'finalizers') : []
-  return [...listAt(object, 'metadata', 'finalizers'), ...own].filter(name => typeof name === 'string')
-}
 
 /** Looks into who clears finalizers; asks for each lease and for the workloads once. */
 export class FinalizerOwners {

@@ -1,12 +1,12 @@
 import type { Consequence, DeletionPreview } from '../../../shared/ipc/index.ts'
-import { mainOwner } from '../../../shared/relations/index.ts'
+import { finalizersOf, mainOwner } from '../../../shared/relations/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { noGrace } from '../pods.ts'
 import { consequence, pluralOf } from '../requests.ts'
 import type { Setup, Target } from '../targets.ts'
 import { type Dependent, type Dependents, findDependents } from './dependents.ts'
 import { effectsOf } from './effects.ts'
-import { FinalizerOwners, finalizersOf, type HoldingFinalizer } from './finalizers.ts'
+import { FinalizerOwners, type HoldingFinalizer } from './finalizers.ts'
 import { type DeletionWish, effectivePropagation } from './options.ts'
 
 /** What contains others, which go without naming it as their owner. */
@@ -121,7 +121,7 @@ async function held(
 ): Promise<readonly Consequence[]> {
   const byName = new Map<string, Target[]>()
   for (const target of [...targets, ...going].slice(0, mostHeld))
-    for (const name of finalizersOf(target)) byName.set(name, [...(byName.get(name) ?? []), target])
+    for (const name of finalizersOf(target.object)) byName.set(name, [...(byName.get(name) ?? []), target])
   const owners = new FinalizerOwners(setup)
   const consequences: Consequence[] = []
   for (const [name, objects] of byName) {

@@ -1,4 +1,5 @@
 import type { Consequence, Plan } from '../../../shared/ipc/index.ts'
+import { finalizersOf } from '../../../shared/relations/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import type { PlannedRequest } from '../../writes/index.ts'
 import { replaceIfUnchanged } from '../patches.ts'
@@ -6,7 +7,7 @@ import { at, listAt } from '../reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, putOf, titleOf } from '../requests.ts'
 import { refsOf } from '../rollouts.ts'
 import { nameOf, refusal, type Setup, type Target, type Targets } from '../targets.ts'
-import { FinalizerOwners, finalizersOf } from './finalizers.ts'
+import { FinalizerOwners } from './finalizers.ts'
 
 const noUndo = 'What the finalizer waited for is skipped once the object is gone.'
 
@@ -18,7 +19,7 @@ export async function planRemoveFinalizers(
 ): Promise<PlannedOperation> {
   if (names.length === 0) throw refusal('NothingToDo', 'Say which finalizers to remove.')
   const requests = forEachTarget(setup, targets, 'remove finalizers of', target => {
-    const missing = names.filter(name => !finalizersOf(target).includes(name))
+    const missing = names.filter(name => !finalizersOf(target.object).includes(name))
     if (missing.length === names.length)
       throw refusal(
         'NothingToDo',
@@ -69,7 +70,7 @@ async function undone(
   const owners = new FinalizerOwners(setup)
   const consequences: Consequence[] = []
   for (const name of names) {
-    const holding = targets.filter(target => finalizersOf(target).includes(name))
+    const holding = targets.filter(target => finalizersOf(target.object).includes(name))
     const [first] = holding
     if (first === undefined) continue
     const { owner, state, leftBehind, waitsFor } = await owners.read(name, first)
@@ -85,7 +86,7 @@ async function undone(
   const going = targets.filter(
     target =>
       target.object.metadata.deletionTimestamp !== undefined &&
-      finalizersOf(target).every(name => names.includes(name)),
+      finalizersOf(target.object).every(name => names.includes(name)),
   )
   if (going.length > 0)
     consequences.push(

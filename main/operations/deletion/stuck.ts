@@ -1,6 +1,7 @@
 import { isAppError } from '../../../shared/errors/index.ts'
 import type { Consequence, StuckDeletion } from '../../../shared/ipc/index.ts'
 import { formatAge } from '../../../shared/kube/index.ts'
+import { finalizersOf } from '../../../shared/relations/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { kindKey } from '../kinds.ts'
 import { listIfReadable, listKind } from '../listing.ts'
@@ -8,7 +9,7 @@ import { listAt, numberAt, textAt } from '../reading.ts'
 import { consequence } from '../requests.ts'
 import { mapAtOnce, type Setup, type Target } from '../targets.ts'
 import { findDependents } from './dependents.ts'
-import { FinalizerOwners, finalizersOf } from './finalizers.ts'
+import { FinalizerOwners } from './finalizers.ts'
 import { kindsIn } from './preview.ts'
 
 /** Why an object that is being deleted is still there; null where it is not being deleted. */
@@ -16,7 +17,7 @@ export async function explainStuck(setup: Setup, target: Target): Promise<StuckD
   const { deletionTimestamp } = target.object.metadata
   if (deletionTimestamp === undefined) return null
   const owners = new FinalizerOwners(setup)
-  const names = finalizersOf(target)
+  const names = finalizersOf(target.object)
   const finalizers = await mapAtOnce(names, 2, async name => {
     const { owner, state, waitsFor } = await owners.read(name, target)
     return { name, owner, state: `${state}. ${waitsFor}` }
@@ -79,7 +80,9 @@ async function namespaceCauses(setup: Setup, target: Target): Promise<readonly C
     const objects =
       type === 'NamespaceDeletionDiscoveryFailure' ? broken : type.endsWith('Remaining') ? left : []
     const shown =
-      type === 'NamespaceFinalizersRemaining' ? objects.filter(one => finalizersOf(one).length > 0) : objects
+      type === 'NamespaceFinalizersRemaining'
+        ? objects.filter(one => finalizersOf(one.object).length > 0)
+        : objects
     return [consequence(known[0], `${known[1]} The server says: ${textAt(condition, 'message')}`, shown)]
   })
 }
@@ -129,9 +132,7 @@ async function podCauses(setup: Setup, { object, ref }: Target): Promise<readonl
     )
     if (textAt(ready, 'status') === 'True') {
       const text = `The grace is over since ${formatAge(-left)}, and node ${node} is ready: its kubelet has not ended the pod yet. Its log says why.`
-      return finalizersOf({ object, kind: 'Pod' }).length > 0
-        ? []
-        : [consequence('warning', text, [plain(nodeTarget)])]
+      return finalizersOf(object).length > 0 ? [] : [consequence('warning', text, [plain(nodeTarget)])]
     }
     return [
       consequence(
@@ -188,7 +189,7 @@ async function definitionCauses(setup: Setup, { object }: Target): Promise<reado
     { isMetadata: true, most: 50 },
   )
   if (total === 0) return []
-  const holding = found.filter(one => finalizersOf(one).length > 0)
+  const holding = found.filter(one => finalizersOf(one.object).length > 0)
   const why = holding.length === 0 ? '' : ' Those named have finalizers that nobody has cleared.'
   return [
     consequence(

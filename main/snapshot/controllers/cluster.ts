@@ -26,6 +26,7 @@ export const places = {
   slices: { group: 'discovery.k8s.io', resource: 'endpointslices' },
   namespaces: core('namespaces'),
   claims: core('persistentvolumeclaims'),
+  volumes: core('persistentvolumes'),
   accounts: core('serviceaccounts'),
   configMaps: core('configmaps'),
   deployments: apps('deployments'),

@@ -13,6 +13,7 @@ import { Kubelet } from './kubelet.ts'
 import { emptyNamespace, furnish } from './namespaces.ts'
 import { tendReplicaSet } from './replicas.ts'
 import { tendStatefulSet } from './statefulSets.ts'
+import { tendStorage } from './storage.ts'
 
 /** Milliseconds between what is noticed and what is done about it, so that changes can be followed. */
 const pace = 250
@@ -157,6 +158,7 @@ export class Controllers {
     this.#tendWorkloads()
     const next = this.#kubelet.run()
     this.#garbage.run()
+    tendStorage(this.#cluster)
     this.#tendBudgets()
     this.#tendServices()
     if (next !== null) this.#wake(Math.max(pace, next))

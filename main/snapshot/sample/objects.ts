@@ -30,6 +30,7 @@ export function suffixOf(length: number, ...parts: readonly string[]): string {
 export interface Described {
   readonly labels?: Readonly<Record<string, string>>
   readonly annotations?: Readonly<Record<string, string>>
+  readonly finalizers?: readonly string[]
   readonly owner?: KubeObject
   readonly generation?: number
   readonly [field: string]: unknown
@@ -45,7 +46,7 @@ export function make(
   namespace: string,
   name: string,
   created: number,
-  { labels, annotations, owner, generation, ...content }: Described = {},
+  { labels, annotations, owner, generation, finalizers, ...content }: Described = {},
 ): KubeObject {
   const metadata: ObjectMeta = {
     name,
@@ -55,6 +56,7 @@ export function make(
     creationTimestamp: stamp(created),
     ...(labels === undefined ? {} : { labels }),
     ...(annotations === undefined ? {} : { annotations }),
+    ...(finalizers === undefined ? {} : { finalizers }),
     ...(owner === undefined ? {} : { ownerReferences: [ownerReference(owner)] }),
   }
   return { apiVersion: kinds[kind].apiVersion, kind, metadata, ...content }

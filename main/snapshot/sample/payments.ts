@@ -134,6 +134,8 @@ function addObjects(builder: SampleBuilder): void {
     }),
     make('ConfigMap', namespace, 'settlement-calendar', created, {
       labels: { team },
+      // Nobody clears it: deleting this, or its namespace, gets stuck.
+      finalizers: ['lanternfish.example/archive'],
       data: { holidays: '2026-12-25\n2027-01-01\n', cutoff: '02:30' },
     }),
   ]

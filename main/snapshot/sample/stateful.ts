@@ -144,6 +144,7 @@ function addVolume(
   const common = { accessModes: ['ReadWriteOnce'], storageClassName: storageClass, volumeMode: 'Filesystem' }
   const bound = make('PersistentVolumeClaim', namespace, claim, created, {
     labels,
+    finalizers: ['kubernetes.io/pvc-protection'],
     annotations: { 'pv.kubernetes.io/bind-completed': 'yes' },
   })
   const volume = `pvc-${bound.metadata.uid}`
@@ -176,6 +177,7 @@ function addVolume(
   }
   const object = make('PersistentVolume', '', volume, created + 3000, {
     annotations: { 'pv.kubernetes.io/provisioned-by': 'block.csi.lanternfish.example' },
+    finalizers: ['kubernetes.io/pv-protection'],
     spec: volumeSpec,
     status: { phase: 'Bound' },
   })

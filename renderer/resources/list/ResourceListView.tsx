@@ -4,6 +4,7 @@ import type { ContextId, Resource, ResourceInfo } from '../../../shared/kube/ind
 import { addressOf, type ListQuery, navigate, useSettings } from '../../live/index.ts'
 import {
   type Cursor,
+  type MenuAsked,
   shownColumns,
   type Table,
   useTable,
@@ -20,6 +21,7 @@ import { ListToolbar } from './ListToolbar.tsx'
 import { deleteRows, markedRows, operationsOfRows } from './operationsOfRows.ts'
 import { objectRefOf, servedResource, viewParams } from './params.ts'
 import styles from './ResourceList.module.css'
+import { type RowDeeds, RowMenu } from './RowMenu.tsx'
 import { SourceStrip } from './SourceStrip.tsx'
 import { useChosenRows } from './useChosenRows.ts'
 import { type ColumnChoice, useColumnChoice, useWidths } from './useColumnChoice.ts'
@@ -50,6 +52,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const { snapshot } = table
   const [focus, setFocus] = useState<Focus>(noFocus)
   const [wish, setWish] = useState<boolean | null>(null)
+  const [menu, setMenu] = useState<MenuAsked | null>(null)
   const isRoomy = useIsWider(roomy)
   const hasInspector = wish ?? isRoomy
   const looks = useContextLooks(snapshot.sources)
@@ -82,18 +85,16 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
     refOf,
     operations,
   })
-  const onKey = (event: KeyboardEvent, row: Row | undefined, selected: ReadonlySet<string>) => {
-    if (isDeleteKey(event)) {
-      event.preventDefault()
-      // The rows that are marked now, which what stands beside them may not have followed yet.
-      const marked = markedRows(selected, row, [...chosen, ...snapshot.rows])
-      return deleteRows(operationsOfRows(marked, selected.size, kind, refOf, snapshot.columns))
-    }
-    const tab = tabOfKey(event)
-    if (tab === 'inspector') setWish(!hasInspector)
-    else if (row !== undefined && tab !== null) open(row, tab)
-    else if (!event.ctrlKey && !event.metaKey && !event.altKey) runRowKey(event.key, row, refOf)
-  }
+  // The rows that are marked now, which what stands beside them may not have followed yet.
+  const operationsOf = ({ row, selected }: Pick<Focus, 'row' | 'selected'>) =>
+    operationsOfRows(
+      markedRows(selected, row, [...chosen, ...snapshot.rows]),
+      selected.size,
+      kind,
+      refOf,
+      snapshot.columns,
+    )
+  const onKey = rowKeys({ operationsOf, open, refOf }, () => setWish(!hasInspector))
   const place = { table, plural, query, params, change, looks, columns, context, resource, usage }
   const peek = hasInspector && snapshot.matching > 0
   const isMerged = query.merged.length > 0
@@ -101,12 +102,8 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
     <div className={styles.view}>
       <ListToolbar
         {...place}
-        kind={kind}
-        snapshot={snapshot}
+        {...{ kind, snapshot, chosen, yaml, operations }}
         selected={focus.selected}
-        chosen={chosen}
-        yaml={yaml}
-        operations={operations}
         contextName={looks.nameOf}
         hasInspector={hasInspector}
         onInspector={() => setWish(!hasInspector)}
@@ -114,11 +111,14 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
       {isMerged && (
         <SourceStrip {...place} snapshot={snapshot} contexts={params.sources.map(source => source.context)} />
       )}
+      {menu !== null && (
+        <RowMenu {...menu} {...{ refOf, open, operationsOf }} onClose={() => setMenu(null)} />
+      )}
       <SplitPane
         direction="columns"
         label="Width of the details"
         share={26}
-        first={<ListRows {...place} onOpen={open} onCursor={setFocus} onKey={onKey} />}
+        first={<ListRows {...place} onOpen={open} onCursor={setFocus} onKey={onKey} onMenu={setMenu} />}
         second={
           peek ? (
             <Inspector
@@ -137,7 +137,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   )
 }
 
-interface ListRowsProps extends Pick<VirtualTableProps, 'onOpen' | 'onCursor' | 'onKey'> {
+interface ListRowsProps extends Pick<VirtualTableProps, 'onOpen' | 'onCursor' | 'onKey' | 'onMenu'> {
   readonly table: Table
   readonly plural: string
   readonly resource: Resource
@@ -205,6 +205,23 @@ function ListRows({
       )}
     </div>
   )
+}
+
+/** What keys do with rows, beside moving among them. */
+function rowKeys(
+  { operationsOf, open, refOf }: RowDeeds,
+  onInspector: () => void,
+): VirtualTableProps['onKey'] {
+  return (event, row, selected) => {
+    if (isDeleteKey(event)) {
+      event.preventDefault()
+      return deleteRows(operationsOf({ row, selected }))
+    }
+    const tab = tabOfKey(event)
+    if (tab === 'inspector') onInspector()
+    else if (row !== undefined && tab !== null) open(row, tab)
+    else if (!event.ctrlKey && !event.metaKey && !event.altKey) runRowKey(event.key, row, refOf)
+  }
 }
 
 /** Delete, and Ctrl+D as in k9s. */

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useRef } from 'react'
-import { useDock } from '../../live/index.ts'
+import { dockKey, useDock } from '../../live/index.ts'
 import styles from './Dock.module.css'
 import { useDockKeeping } from './useDockKeeping.ts'
 
@@ -11,13 +11,15 @@ export function DockPlace() {
   const isOpen = useDock(state => state.isOpen)
   const isMaximised = useDock(state => state.isMaximised)
   const height = useDock(state => state.height)
+  // Results of writes take the lines that they need; logs and terminals take all there is.
+  const isFitted = useDock(state => state.front === dockKey({ kind: 'runs' }))
   const wasOpen = useRef(false)
   if (isOpen) wasOpen.current = true
   if (!wasOpen.current) return null
   return (
     <div
       className={`${styles.place} ${isMaximised ? styles.large : ''}`}
-      style={isMaximised ? undefined : { height }}
+      style={isMaximised ? undefined : isFitted ? { maxHeight: `min(${height}px, var(--most))` } : { height }}
       hidden={!isOpen}
     >
       <Suspense fallback={null}>

@@ -112,7 +112,7 @@ export function partWritten(subresource: string, left: JsonObject, old: JsonObje
     case 'scale':
       return { ...old, spec: sent }
     case 'finalize':
-      return withManagers(left, { ...old, spec: { ...spec, finalizers: sent.finalizers ?? [] } })
+      return { ...old, metadata: left.metadata ?? {}, spec: { ...spec, finalizers: sent.finalizers ?? [] } }
     case 'ephemeralcontainers': {
       const ephemeralContainers = sent.ephemeralContainers ?? []
       return withManagers(left, { ...old, spec: { ...spec, ephemeralContainers } })
