@@ -10,6 +10,9 @@ import { changedTaints, tolerates } from './nodes.ts'
 import { targetFixture } from './operations.fixture.ts'
 import { askedBy, replaceIfUnchanged } from './patches.ts'
 import { pluralOf } from './requests.ts'
+import { restartConsequences } from './rollouts.ts'
+import { sideEffects } from './scale.ts'
+import { identityAsked } from './signingRequest.ts'
 
 describe('a field is set only where it is as it was read', () => {
   const object = { spec: { a: { 'x/y~z': 1 }, none: null } }
@@ -220,4 +223,34 @@ it.each(['nightly', 'a'.repeat(52), `${'b'.repeat(47)}.c-d`])('a Job of %s has a
   expect(made.length).toBeLessThanOrEqual(63)
   expect(made).toMatch(/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/)
   expect(made).not.toMatch(/[-.]{2}/)
+})
+
+it.each([
+  [{}, /^The pods are made anew/],
+  [{ paused: true }, /no pod is made anew/],
+  [{ updateStrategy: { type: 'OnDelete' } }, /no pod is made anew/],
+  [{ updateStrategy: { rollingUpdate: { partition: 2 } } }, /below the partition/],
+])('of a changed template with %j one thing is said', (spec, text) => {
+  expect(restartConsequences([targetFixture('Deployment', { spec })])).toMatchObject([
+    { text: expect.stringMatching(text) },
+  ])
+})
+
+it.each([
+  ['Delete', 2, ['danger']],
+  ['Delete', 4, []],
+  ['Retain', 0, []],
+])('scaling says where data is lost: whenScaled %s, from 3 to %i', (whenScaled, replicas, said) => {
+  const spec = {
+    replicas: 3,
+    volumeClaimTemplates: [{}],
+    persistentVolumeClaimRetentionPolicy: { whenScaled },
+  }
+  expect(
+    sideEffects([targetFixture('StatefulSet', { spec })], replicas).map(({ severity }) => severity),
+  ).toEqual(said)
+})
+
+it.each(['', 'MA==', 'MP8A', 'MIT/////MIA='])('a broken signing request %j names nobody', body => {
+  expect(identityAsked(btoa(`-----BEGIN CERTIFICATE REQUEST-----\n${body}\n-----END`))).toEqual([])
 })

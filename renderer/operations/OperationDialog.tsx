@@ -56,7 +56,8 @@ const wideTypes: ReadonlySet<Operation['type']> = new Set([
 ])
 
 function focusUnlessInside(form: HTMLElement | null): void {
-  if (form?.contains(document.activeElement) === false) form.focus()
+  if (form?.contains(document.activeElement) === false)
+    (form.querySelector<HTMLElement>('input') ?? form).focus()
 }
 
 interface PlanDialogProps extends OperationDialogProps {

@@ -45,7 +45,7 @@ export function RevisionsForm({ asked, object, operation, onChange }: FormProps<
             <span>{revision}</span>
             <span className={styles.name}>{visibleText(images.join(', '))}</span>
             <span className={styles.quiet}>
-              {isCurrent ? 'now' : visibleText(cause)} <Age since={at} />
+              {isCurrent ? 'current,' : visibleText(cause)} <Age since={at} />
             </span>
           </label>
         ))}

@@ -22,7 +22,7 @@ const verbs: Readonly<Record<OperationType, string>> = {
   deny: 'Deny',
   bind: 'Bind',
   suspend: 'Suspend',
-  unsuspend: 'Go on with',
+  unsuspend: 'Unsuspend',
   trigger: 'Run',
   keys: 'Keys of',
   delete: 'Delete',

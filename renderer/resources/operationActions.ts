@@ -145,7 +145,7 @@ const words: Readonly<Record<OperationType, Words>> = {
   deny: { label: 'Deny…', aliases: ['deny'] },
   bind: { label: 'Bind to a node…', aliases: ['bind'] },
   suspend: { label: 'Suspend', aliases: ['suspend'] },
-  unsuspend: { label: 'Go on', aliases: ['unsuspend', 'resume'] },
+  unsuspend: { label: 'Unsuspend', aliases: ['unsuspend', 'resume'] },
   trigger: { label: 'Run now…', aliases: ['trigger', 'run'] },
   keys: { label: 'Keys…', aliases: ['keys', 'data'] },
   delete: { label: 'Delete…', aliases: ['delete', 'remove'], keys: 'Delete' },

@@ -132,7 +132,9 @@ const isReady = (pod: unknown): boolean =>
     one => textAt(one, 'type') === 'Ready' && textAt(one, 'status') === 'True',
   ) && at(pod, 'metadata', 'deletionTimestamp') === undefined
 const names = (plan: Plan): readonly string[] =>
-  plan.steps.map(({ ref }) => (ref?.name ?? '').split('-')[0] ?? '')
+  plan.steps
+    .filter(({ problem }) => problem === undefined)
+    .map(({ ref }) => (ref?.name ?? '').split('-')[0] ?? '')
 const stepsOf = (run: Run, app: string) => run.steps.filter(({ ref }) => ref?.name.startsWith(`${app}-`))
 const texts = (plan: Plan): string =>
   plan.consequences.map(({ severity, text }) => `${severity}: ${text}`).join('\n')
@@ -142,7 +144,7 @@ it('what will not move is said before, with the reason, and not waited for', asy
   expect(names(plan).toSorted()).toEqual(['node', 'tight', 'tight', 'web', 'web', 'web'])
   const said = texts(plan)
   const expected = [
-    /danger: 1 pod will not move\. Budget never \(maxUnavailable: 0\) wants all 1 of its pods healthy/,
+    /danger: 1 pod will not move\. Budget never \(maxUnavailable: 0\) wants its only pod healthy/,
     /danger: 2 pods will not move\. Budget all \(minAvailable: 2\) wants all 2 of its pods healthy/,
     /danger: 1 pod will not move\. Budgets twice and twice-too both select it/,
     /danger: 1 pod will not move: it has no controller/,
@@ -231,8 +233,14 @@ it('what is not gone in time is reported with what holds it, and goes once that 
   await test.cluster.kubectl(['delete', 'pdb', 'tight', '-n', ns])
   await test.engine.handlers['writes.resumeRun']({ id: run.id, failedToo: true }, signal)
   const resumed = await run.again()
-  expect(resumed.steps.map(({ phase }) => phase)).toEqual(['done'])
-  figure('operations.drained', resumed.phase, 'run', 'done')
+  expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
+  // Trying again evicts nothing that was not permitted, and the run is not done while pods are left.
+  const blocked = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()
+  figure('operations.drainBlocked', blocked.length, 'pods', '6')
+  expect([resumed.phase, blocked.join()]).toEqual([
+    'failed',
+    'NeverMet,NeverMet,NeverMet,NeverMet,Stays,Stays',
+  ])
 })
 
 it('only what can never go is left: the plan is refused with the reason', async () => {
@@ -242,4 +250,30 @@ it('only what can never go is left: the plan is refused with the reason', async 
       message: expect.stringMatching(/Nothing can be evicted\. Pod drain\/\S+: Budget/),
     },
   })
+})
+
+const held = (name: string): string => `
+apiVersion: v1
+kind: Pod
+metadata: {name: ${name}, namespace: ${ns}, labels: {app: held}, finalizers: [test.dev/hold]}
+spec: {nodeName: node-2, terminationGracePeriodSeconds: 1, containers: [{name: main, image: x}]}
+`
+const ofHeld = drain({ podSelector: 'app=held', deletesUnmanaged: true, timeout: 1 })
+
+it('nothing is evicted from a node that is not cordoned', async () => {
+  await test.cluster.apply(held('first'))
+  await test.carryOut({ type: 'cordon' }, node('node-2'))
+  const plan = await test.plan(ofHeld, node('node-2'))
+  await test.carryOut({ type: 'uncordon' }, node('node-2'))
+  expect((await (await test.send(plan)).over()).steps).toMatchObject([{ error: { reason: 'NotCordoned' } }])
+})
+
+it('a pod that came after the review is named, and one that does not end says what holds it', async () => {
+  const plan = await test.plan(ofHeld, node('node-2'))
+  await test.cluster.apply(held('second'))
+  const { steps } = await (await test.send(plan)).over()
+  expect(steps.map(({ error }) => error?.message)).toEqual([
+    expect.stringContaining('1 pod came after the review and will not be evicted: drain/second'),
+    expect.stringContaining('has not ended yet. Finalizer test.dev/hold'),
+  ])
 })

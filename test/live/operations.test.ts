@@ -7,6 +7,7 @@ import { at, listAt, textAt } from '../../shared/relations/index.ts'
 import { figure } from './figures.ts'
 import { type EngineUnderTest, eventually, startEngine } from './operationsEngine.ts'
 import { binary, operationObjects, signingRequests, texts, widget } from './operationsObjects.ts'
+import { operationRules } from './operationsRules.ts'
 
 let test: EngineUnderTest
 const signal = new AbortController().signal
@@ -494,3 +495,5 @@ it('scaling says what an autoscaler will make of it', async () => {
     'The HorizontalPodAutoscaler web will set it back to at most 4.',
   )
 })
+
+operationRules(() => test)

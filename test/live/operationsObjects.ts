@@ -163,11 +163,25 @@ export function signingRequests(): string {
   try {
     execFileSync(
       'openssl',
-      ['req', '-new', '-newkey', 'rsa:2048', '-nodes', '-keyout', 'k', '-out', 'r', '-subj', '/CN=someone'],
+      [
+        'req',
+        '-new',
+        '-newkey',
+        'rsa:2048',
+        '-nodes',
+        '-keyout',
+        'k',
+        '-out',
+        'r',
+        '-subj',
+        '/O=system:masters/CN=someone',
+        '-addext',
+        'subjectAltName=DNS:a.test,IP:10.0.0.1',
+      ],
       { cwd: folder, stdio: 'pipe' },
     )
     const request = readFileSync(join(folder, 'r')).toString('base64')
-    return ['good', 'bad']
+    return ['good', 'bad', 'open']
       .map(
         name => `
 apiVersion: certificates.k8s.io/v1

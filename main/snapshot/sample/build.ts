@@ -9,6 +9,7 @@ import { addMutatingPolicies } from './mutatingPolicies.ts'
 import { addPayments } from './payments.ts'
 import { addPlatform } from './platform.ts'
 import { addShop } from './shop.ts'
+import { addSigningRequests } from './signingRequests.ts'
 import { addValidatingPolicies } from './validatingPolicies.ts'
 import { addWebhooks } from './webhooks.ts'
 
@@ -20,6 +21,7 @@ export function sampleObjects(now: number): readonly KubeObject[] {
   addPlatform(builder)
   addShop(builder)
   addPayments(builder)
+  addSigningRequests(builder)
   addWebhooks(builder)
   addValidatingPolicies(builder)
   addMutatingPolicies(builder)

@@ -121,13 +121,14 @@ function addNode(builder: SampleBuilder, name: string): void {
       ? { 'node-role.kubernetes.io/control-plane': '' }
       : { 'node-role.kubernetes.io/worker': '' }),
   }
+  const podCIDR = `10.42.${nodeNames.indexOf(name as 'mill-a1') + 1}.0/24`
   const taints =
     name === 'mill-b1'
       ? { taints: [{ key: 'maintenance', value: 'planned', effect: 'PreferNoSchedule' }] }
       : {}
   const node = make('Node', '', name, created, {
     labels,
-    spec: { podCIDR: `10.42.${nodeNames.indexOf(name as 'mill-a1') + 1}.0/24`, ...taints },
+    spec: { podCIDR, podCIDRs: [podCIDR], ...taints },
     status,
   })
   builder.add(applied(node, 'kubelet', created, 'kubelet', builder.ago(2 * minutes)))

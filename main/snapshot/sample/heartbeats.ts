@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { SnapshotStore } from '../store/index.ts'
+import { at, integer, list } from '../tables/index.ts'
 import { nodeNames } from './builder.ts'
 import { backOff, started } from './incidents.ts'
 import { kinds, storedAs } from './kinds.ts'
@@ -24,31 +25,24 @@ export function beatHeart(store: SnapshotStore, now: number): void {
   }
 }
 
-interface AutoscalerStatus {
-  readonly currentMetrics: readonly { readonly type: string; readonly resource: { readonly name: string } }[]
-}
-
 /** Moves the load that the autoscaler of `web` sees. */
 export function scaleSignals(store: SnapshotStore, _now: number, random: () => number): void {
   const autoscaler = store.get(kinds.HorizontalPodAutoscaler, 'shop', 'web')
   if (autoscaler === null) return
   const utilization = 48 + Math.round(random() * 20)
-  const { currentMetrics } = autoscaler.status as AutoscalerStatus
   const current = { averageUtilization: utilization, averageValue: `${Math.round(utilization * 2.5)}m` }
-  const metrics = currentMetrics.map(metric => ({ ...metric, resource: { ...metric.resource, current } }))
+  const metrics = [{ type: 'Resource', resource: { name: 'cpu', current } }]
   store.put(kinds.HorizontalPodAutoscaler, change(autoscaler, 'status', { currentMetrics: metrics }))
-}
-
-interface Restarted {
-  readonly containerStatuses: readonly { readonly restartCount: number }[]
 }
 
 /** One more crash of the pod that keeps crashing, with its events. */
 export function recordCrash(store: SnapshotStore, now: number): void {
   for (const pod of store.collection(kinds.Pod).list('payments')) {
     if (pod.metadata.labels?.['app.kubernetes.io/name'] !== fraudChoice.name || isPodReady(pod)) continue
-    const { containerStatuses } = pod.status as Restarted
-    const restarts = (containerStatuses[0]?.restartCount ?? 0) + 1
+    const before = integer(at(list(at(pod, 'status', 'containerStatuses'))[0], 'restartCount'))
+    // One that took its place may not even have a node yet.
+    if (before === 0) continue
+    const restarts = before + 1
     const container = containerOf(fraudChoice, fraudChoice.tags.at(-1) ?? '')
     const status = containerStatus(pod, container, { is: 'crashLooping', restarts, lastRestartAge: 0 }, now)
     const crashed = store.put(

@@ -16,6 +16,7 @@ export const kinds = {
   ClusterRole: kind('rbac.authorization.k8s.io/v1', 'clusterroles'),
   ClusterRoleBinding: kind('rbac.authorization.k8s.io/v1', 'clusterrolebindings'),
   Certificate: kind('cert-manager.io/v1', 'certificates'),
+  CertificateSigningRequest: kind('certificates.k8s.io/v1', 'certificatesigningrequests'),
   ConfigMap: kind('v1', 'configmaps'),
   ControllerRevision: kind('apps/v1', 'controllerrevisions'),
   CronJob: kind('batch/v1', 'cronjobs'),

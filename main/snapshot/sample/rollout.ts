@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { SnapshotStore } from '../store/index.ts'
+import { at } from '../tables/index.ts'
 import { SampleBuilder } from './builder.ts'
 import { makeEvent } from './events.ts'
 import { change, touched } from './heartbeats.ts'
@@ -40,6 +41,14 @@ export class RollingUpdate {
   step(now: number): 'more' | 'done' {
     const uid = this.#deployment()?.metadata.uid
     if (uid === undefined || this.#isTended(uid)) return 'done'
+    // Its pods pass no scheduler, and would come to a node that was drained.
+    if (
+      this.#store
+        .collection(kinds.Node)
+        .list()
+        .some(node => at(node, 'spec', 'unschedulable') === true)
+    )
+      return 'done'
     if (this.#replaced === null) {
       this.#begin(now)
       this.#replaced = 0

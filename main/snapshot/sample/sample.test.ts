@@ -287,6 +287,27 @@ describe('its life', () => {
     expect(first.store.version).toBe(version)
   })
 
+  it.each([{}, undefined])('goes on where everything was made anew, with status %j', status => {
+    const { store, clock } = live(0)
+    for (const kind of Object.values(kinds))
+      for (const object of [...store.collection(kind).list()]) store.put(kind, { ...object, status })
+    expect(() => clock.advance(2 * minutes)).not.toThrow()
+  })
+
+  it('puts no pod on a cordoned node', () => {
+    const { store, clock } = live(0)
+    const pods = () =>
+      store
+        .collection(kinds.Pod)
+        .list('shop')
+        .map(({ metadata }) => metadata.name)
+    const before = pods()
+    for (const node of [...store.collection(kinds.Node).list()])
+      store.put(kinds.Node, { ...node, spec: { unschedulable: true } })
+    clock.advance(2 * minutes)
+    expect(pods()).toEqual(before)
+  })
+
   it('crashes a pod again and again, and counts its events up', () => {
     const { store } = live(10 * minutes)
     const pod = store

@@ -266,3 +266,13 @@ describe('workloads, simulated', () => {
     expect(crashing.every(pod => pod.metadata.deletionTimestamp === undefined)).toBe(true)
   })
 })
+
+it('a claim stays while a pod uses it, and takes its volume with it when it goes', async () => {
+  const claim = () => find(core('persistentvolumeclaims'), 'data-ledger-0', 'payments')
+  const volume = text(at(claim(), 'spec', 'volumeName'))
+  await cluster.send('DELETE', '/api/v1/namespaces/payments/persistentvolumeclaims/data-ledger-0')
+  await new Promise(resolve => setTimeout(resolve, 400))
+  expect(claim()?.metadata.finalizers).toEqual(['kubernetes.io/pvc-protection'])
+  await cluster.send('DELETE', `${apps}/payments/statefulsets/ledger`)
+  await expect.poll(() => [claim(), find(core('persistentvolumes'), volume, '')], slow).toEqual([null, null])
+})

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../shared/kube/index.ts'
-import { ageCell } from './duration.ts'
+import { ageCell, humanDuration } from './duration.ts'
 import { at, count, integer, list, mapping, text } from './fields.ts'
 import { accessModesCell, createdAt, type Printer } from './print.ts'
 
@@ -125,7 +125,25 @@ const printEvent: Printer = (event, now) => {
   ]
 }
 
+const printSigningRequest: Printer = (object, now) => {
+  const types = list(at(object, 'status', 'conditions')).map(condition => at(condition, 'type'))
+  const seconds = integer(at(object, 'spec', 'expirationSeconds'))
+  const states = [
+    ['Denied', 'Approved'].find(type => types.includes(type)) ?? 'Pending',
+    ...(types.includes('Failed') ? ['Failed'] : []),
+    ...(text(at(object, 'status', 'certificate')) === '' ? [] : ['Issued']),
+  ]
+  return [
+    age(object, now),
+    text(at(object, 'spec', 'signerName'), '<none>'),
+    text(at(object, 'spec', 'username')),
+    seconds === 0 ? '<none>' : humanDuration(seconds * 1000),
+    states.join(','),
+  ]
+}
+
 export const clusterPrinters: Readonly<Record<string, Printer>> = {
+  'certificates.k8s.io/certificatesigningrequests': printSigningRequest,
   '/configmaps': (object, now) => [
     count(at(object, 'data')) + count(at(object, 'binaryData')),
     age(object, now),
