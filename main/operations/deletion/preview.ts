@@ -1,12 +1,12 @@
 import type { Consequence, DeletionPreview } from '../../../shared/ipc/index.ts'
-import { mainOwner } from '../../../shared/relations/index.ts'
+import { finalizersOf, mainOwner } from '../../../shared/relations/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { noGrace } from '../pods.ts'
 import { consequence, pluralOf } from '../requests.ts'
 import type { Setup, Target } from '../targets.ts'
 import { type Dependent, type Dependents, findDependents } from './dependents.ts'
 import { effectsOf } from './effects.ts'
-import { FinalizerOwners, finalizersOf, type HoldingFinalizer } from './finalizers.ts'
+import { FinalizerOwners, type HoldingFinalizer } from './finalizers.ts'
 import { type DeletionWish, effectivePropagation } from './options.ts'
 
 /** What contains others, which go without naming it as their owner. */
@@ -31,7 +31,7 @@ export async function previewDeletion(
   )
   const effects = await effectsOf(setup, targets)
   const consequences = [
-    ...(wish.grace === 0 ? [noGrace()] : []),
+    ...(wish.grace === 0 && setup.info.kind === 'Pod' ? [noGrace()] : []),
     ...goingConsequences(going, wish),
     ...stayingConsequences(staying),
     ...orphanConsequences(orphans, orphaning, wish),
@@ -46,7 +46,7 @@ export async function previewDeletion(
   return {
     consequences,
     dependents: going.map(({ kind, ref, depth, isBlocking }) => ({ kind, ref, depth, isBlocking })),
-    isComplete: unreadable.length + unfinished.length === 0,
+    isComplete: [unreadable, unfinished, orphans.unreadable, orphans.unfinished].flat().length === 0,
   }
 }
 
@@ -59,7 +59,7 @@ function goingConsequences(
   const how =
     propagation === 'Foreground'
       ? ` The object itself stays until those that block it are gone (${blocking.length}).`
-      : ' The object goes at once, they follow.'
+      : ' The object goes first, they follow.'
   const isOne = going.length === 1
   return [consequence('warning', `${kindsIn(going)} ${isOne ? 'goes' : 'go'} with it.${how}`, going)]
 }
@@ -121,7 +121,7 @@ async function held(
 ): Promise<readonly Consequence[]> {
   const byName = new Map<string, Target[]>()
   for (const target of [...targets, ...going].slice(0, mostHeld))
-    for (const name of finalizersOf(target)) byName.set(name, [...(byName.get(name) ?? []), target])
+    for (const name of finalizersOf(target.object)) byName.set(name, [...(byName.get(name) ?? []), target])
   const owners = new FinalizerOwners(setup)
   const consequences: Consequence[] = []
   for (const [name, objects] of byName) {
