@@ -1,7 +1,10 @@
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { AppError } from '../../shared/errors/index.ts'
 import { observeState } from '../../shared/flow/index.ts'
 import type { HandlersOf } from '../../shared/ipc/index.ts'
+import { encodeText } from '../../shared/manifest/index.ts'
+import { writeNewFile } from '../diagnostics/index.ts'
+import { fileNameOf } from './drafts/draft.ts'
 import { Drafts } from './drafts/drafts.ts'
 import { rebase, takeRebase } from './drafts/rebase.ts'
 import { endDraft, pendingOf, tellOutcomes } from './drafts/sent.ts'
@@ -70,6 +73,7 @@ type DraftNames =
   | 'writes.openFiles'
   | 'writes.draft'
   | 'writes.saveDraft'
+  | 'writes.saveFile'
   | 'writes.discardDraft'
   | 'writes.rebase'
   | 'writes.rebased'
@@ -82,8 +86,16 @@ function draftHandlers({ sources, drafts, work }: Parts): Pick<HandlersOf<'write
     },
     'writes.openDraft': (asked, signal) => drafts.open(asked, signal),
     'writes.openFiles': async ({ context, paths }, signal) => {
-      const text = await joinedText(await sources.readManifests(paths, signal), work)
-      return drafts.open({ context, ref: null, text, title: titleOfFiles(paths) }, signal)
+      const files = await sources.readManifests(paths, signal)
+      const text = await joinedText(files, work)
+      const [only] = files.length === 1 ? files : []
+      const source = only?.encoding && { name: basename(only.file), encoding: only.encoding }
+      return drafts.open({ context, ref: null, text, title: titleOfFiles(paths), source }, signal)
+    },
+    'writes.saveFile': async ({ id, text, folder }) => {
+      const { head } = drafts.find(id)
+      const content = head.source === undefined ? text : encodeText(text, head.source.encoding)
+      return { path: await writeNewFile({ folder, name: fileNameOf(head), content, what: 'The draft' }) }
     },
     'writes.draft': ({ id }, notify) => {
       let isChanged = true

@@ -11,6 +11,7 @@ import {
   useSession,
   useSettings,
   useSnapshot,
+  useStream,
 } from '../live/index.ts'
 import {
   groupKinds,
@@ -63,6 +64,7 @@ export function ClusterNav({ context, address }: ClusterNavProps) {
             isCurrent={address.view === 'explorer'}
             to={asLeft(context, addressOf.explorer(context))}
           />
+          <WritesItems context={context} address={address} />
         </ul>
         <h2 className={styles.heading}>Admission</h2>
         <ul>
@@ -261,6 +263,22 @@ function KindItem({ kind, context, address, isAmbiguous = false }: KindItemProps
         </Button>
       )}
     </Item>
+  )
+}
+
+/** What is not written yet, and what was. */
+function WritesItems({ context, address }: { readonly context: ContextId; readonly address: Address }) {
+  const count = useStream('writes.drafts', {}).value?.filter(draft => draft.context === context).length
+  return (
+    <>
+      <Item
+        title="Drafts"
+        isCurrent={address.view === 'drafts'}
+        to={addressOf.drafts(context)}
+        count={count || null}
+      />
+      <Item title="Journal" isCurrent={address.view === 'journal'} to={addressOf.journal(context)} />
+    </>
   )
 }
 

@@ -18,7 +18,7 @@ import { Button, EmptyState, useLater } from '../ui/index.ts'
 import { closeContext } from './actions.ts'
 import { Fault } from './Fault.tsx'
 import { useKeptViews } from './keptViews.ts'
-import { closeAllTabs, useOpenIdentities } from './tabStore.ts'
+import { closeAllTabs, leaveTab, useOpenIdentities } from './tabStore.ts'
 import { identityOf } from './tabs.ts'
 import { useFocusAsLeft } from './useFocusAsLeft.ts'
 import styles from './ViewHost.module.css'
@@ -191,7 +191,14 @@ function ContextContent({ address }: { readonly address: ContextAddress }) {
     case 'explorer':
       return <ExplorerView context={address.context} place={address.place} />
     case 'edit':
-      return <EditView key={address.draft} context={address.context} draft={address.draft} />
+      return (
+        <EditView
+          key={address.draft}
+          context={address.context}
+          draft={address.draft}
+          onOver={() => leaveTab(address.context, address)}
+        />
+      )
     case 'drafts':
       return <DraftsView context={address.context} />
     case 'journal':

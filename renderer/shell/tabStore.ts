@@ -124,6 +124,14 @@ export function closeTabAt(context: ContextId, index: number): void {
   navigate(tabs.addresses[tabs.active] ?? addressOf.contexts(), { replace: true })
 }
 
+/** Closes the tab in front, which has nothing to show any more, for the one before it: it was opened from there. */
+export function leaveTab(context: ContextId, address: Address): void {
+  const tabs = tabsOf(store.getState(), context)
+  if (tabs.addresses[tabs.active] !== formatAddress(address)) return
+  setTabs(context, closeTab({ ...tabs, active: Math.max(0, tabs.active - 1) }, tabs.active))
+  navigate(addressOfContext(context), { replace: true })
+}
+
 export function closeActiveTab(context: ContextId): void {
   closeTabAt(context, tabsOf(store.getState(), context).active)
 }

@@ -2,10 +2,10 @@ import { useDeferredValue, useMemo } from 'react'
 import { diffTexts } from '../../shared/diff/index.ts'
 import type { Plan } from '../../shared/ipc/index.ts'
 import { parseManifest } from '../../shared/manifest/index.ts'
-import { mergePatch, UnifiedDiff, unifiedPatch } from '../diff/index.ts'
-import { announce, copyText } from '../live/index.ts'
+import { UnifiedDiff } from '../diff/index.ts'
 import { Button, Chip, EmptyState } from '../ui/index.ts'
 import { Consequences } from './Consequences.tsx'
+import { PatchMenu } from './PatchMenu.tsx'
 import { Steps } from './StepTable.tsx'
 import { mainStepOf } from './sendable.ts'
 import type { OpenDraft } from './useDraft.ts'
@@ -78,17 +78,11 @@ function Typed({ open: { draft, text } }: { readonly open: OpenDraft }) {
         <span>What you changed</span>
         <span className={styles.gap} />
         {rows.length > 0 && (
-          <Button
-            look="quiet"
-            onPress={() => void copyText(unifiedPatch(rows, `${draft?.title}.yaml`), 'the patch')}
-          >
-            Copy as patch
-          </Button>
-        )}
-        {rows.length > 0 && draft?.ref !== null && (
-          <Button look="quiet" onPress={() => copyMergePatch(opened, typed)}>
-            Copy as merge patch
-          </Button>
+          <PatchMenu
+            rows={rows}
+            file={draft?.file ?? ''}
+            versions={draft?.ref === null ? null : () => [opened, typed].map(objectIn)}
+          />
         )}
       </div>
       <UnifiedDiff
@@ -101,10 +95,4 @@ function Typed({ open: { draft, text } }: { readonly open: OpenDraft }) {
   )
 }
 
-function copyMergePatch(opened: string, typed: string): void {
-  const [before, after] = [opened, typed].map(
-    text => parseManifest(text).documents.find(({ isEmpty }) => !isEmpty)?.object,
-  )
-  if (before && after) void copyText(JSON.stringify(mergePatch(before, after)), 'the merge patch')
-  else announce('The text is no object that can be read: mend its problems first.')
-}
+const objectIn = (text: string) => parseManifest(text).documents.find(({ isEmpty }) => !isEmpty)?.object

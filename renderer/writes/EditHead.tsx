@@ -1,5 +1,5 @@
 import { visibleText } from '../../shared/kube/index.ts'
-import { Button, Chip, Select, TextField } from '../ui/index.ts'
+import { Chip, Select, TextField } from '../ui/index.ts'
 import { type MethodName, methodOptions } from './methods.ts'
 import type { OpenDraft } from './useDraft.ts'
 import type { Planning, Validation } from './usePlanning.ts'
@@ -13,7 +13,7 @@ export interface EditHeadProps {
 /** What is edited, whether it is kept, and how it will be sent. */
 export function EditHead({ open, planning }: EditHeadProps) {
   const { draft } = open
-  const { choices, choose, isBusy } = planning
+  const { choices, choose } = planning
   return (
     <div className={styles.bar}>
       <h1 className={styles.title}>{visibleText(draft?.title ?? 'Draft')}</h1>
@@ -46,12 +46,6 @@ export function EditHead({ open, planning }: EditHeadProps) {
           />
         </div>
       )}
-      <Button
-        keys={isBusy ? undefined : 'Mod ↵'}
-        onPress={isBusy ? planning.cancel : () => void planning.ask()}
-      >
-        {isBusy ? 'Cancel dry run' : 'Dry run'}
-      </Button>
     </div>
   )
 }

@@ -1,13 +1,21 @@
-import { type KeyboardEvent, useCallback, useRef, useState } from 'react'
-import type { Draft, Plan } from '../../shared/ipc/index.ts'
-import { type ContextId, parseApiVersion, visibleText } from '../../shared/kube/index.ts'
+import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react'
+import type { Plan } from '../../shared/ipc/index.ts'
+import { type ContextId, parseApiVersion } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { addressOf, announce, goBack, historyReach, navigate, useContextEntry } from '../live/index.ts'
-import { Button, ContextName, EmptyState, SplitPane } from '../ui/index.ts'
+import {
+  addressOf,
+  announce,
+  goBack,
+  historyReach,
+  navigate,
+  useContextEntry,
+  useIsViewActive,
+} from '../live/index.ts'
+import { Button, EmptyState, SplitPane } from '../ui/index.ts'
 import { ManifestEditor, type ManifestEditorHandle } from '../yaml/index.ts'
 import { ConflictList } from './ConflictList.tsx'
-import { DiscardButton } from './DiscardButton.tsx'
 import { EditDiff } from './EditDiff.tsx'
+import { EditFoot } from './EditFoot.tsx'
 import { EditHead } from './EditHead.tsx'
 import { EditNotices } from './EditNotices.tsx'
 import { formOf, type MethodName } from './methods.ts'
@@ -21,38 +29,24 @@ import styles from './Writes.module.css'
 export interface EditViewProps {
   readonly context: ContextId
   readonly draft: string
+  /** The draft that was shown here was written or discarded. */
+  readonly onOver: () => void
 }
 
 /** An object or any YAML in an editor, beside what it would make of what is live; sent after a review. */
-export function EditView({ context, draft: id }: EditViewProps) {
+export function EditView({ context, draft: id, onOver }: EditViewProps) {
   const open = useDraft(id)
-  if (open.error !== null) return <Over context={context} draft={open.draft} />
-  return open.draft === null ? null : <Editing context={context} open={open} />
-}
-
-interface OverProps {
-  readonly context: ContextId
-  /** Null where the page never had it open. */
-  readonly draft: Draft | null
-}
-
-/** In place of a draft that was written or discarded. */
-function Over({ context, draft }: OverProps) {
-  const ref = draft?.ref ?? null
+  const { draft, error } = open
+  const isOver = useIsViewActive() && draft !== null && error?.reason === 'NoDraft'
+  useEffect(() => {
+    if (isOver) onOver()
+  }, [isOver, onOver])
+  if (error === null) return draft === null ? null : <Editing context={context} open={open} />
   return (
     <EmptyState
-      title={draft === null ? 'This draft is not there any more' : 'Nothing is left to edit here'}
-      detail="The text was written to the cluster or discarded. What was written stands in the dock under Writes and in the journal, from where it can be undone."
-      actions={
-        <>
-          {ref !== null && (
-            <Button look="primary" autoFocus onPress={() => navigate(addressOf.object(context, ref))}>
-              {`Open ${visibleText(ref.name)}`}
-            </Button>
-          )}
-          <Button onPress={() => navigate(addressOf.journal(context))}>Journal</Button>
-        </>
-      }
+      title="There is nothing to edit here"
+      detail={error.message}
+      actions={<Button onPress={() => navigate(addressOf.journal(context))}>Journal</Button>}
     />
   )
 }
@@ -126,12 +120,7 @@ function Editing({ context, open }: EditingProps) {
         namesObjects={draft?.ref === null}
         onDecide={planning.decide}
       />
-      <EditFoot
-        context={context}
-        open={open}
-        isDisabled={isSending || text.trim() === ''}
-        onReview={review}
-      />
+      <EditFoot context={context} open={open} planning={planning} onReview={review} />
       {reviewed !== null && (
         <PlanReview plan={reviewed} onSent={planning.forget} onClose={() => setReviewed(null)} />
       )}
@@ -154,35 +143,6 @@ function useReviewing(planning: Planning, onReview: (plan: Plan) => void) {
       )
   }
   return { review, conflicts }
-}
-
-interface EditFootProps extends EditingProps {
-  readonly isDisabled: boolean
-  readonly onReview: () => void
-}
-
-function EditFoot({ context, open, isDisabled, onReview }: EditFootProps) {
-  const entry = useContextEntry(context)
-  return (
-    <footer className={styles.foot} data-context-colour={entry?.colour ?? 11}>
-      <span className={styles.stripe} />
-      <span>
-        Writes to <ContextName entry={entry} />
-      </span>
-      <span className={styles.gap} />
-      {open.draft !== null && (
-        <DiscardButton draft={open.draft} isUntouched={open.text === open.draft.opened} />
-      )}
-      <Button
-        look="primary"
-        keys="Mod S"
-        isDisabled={isDisabled || entry?.isProtected === true}
-        onPress={onReview}
-      >
-        {`Review and apply to ${entry?.name ?? context}`}
-      </Button>
-    </footer>
-  )
 }
 
 /** The plan whose object is to be deleted and created anew; it outlives its text. */

@@ -51,7 +51,7 @@ function RunDetail({
         <strong>{visibleText(run.title)}</strong>
         <ContextName entry={entry} />
         <span role="status" className={styles.quiet}>
-          {`${run.phase}: ${ended} of ${run.steps.length}`}
+          {`${run.phase === 'failed' ? 'ended' : run.phase}: ${run.counts.done + run.counts.unchanged} of ${run.steps.length}`}
           {run.counts.failed > 0 && `, ${run.counts.failed} failed`}
         </span>
         {run.phase === 'running' && (

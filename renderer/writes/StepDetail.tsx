@@ -10,9 +10,9 @@ import {
 import type { AttributedChange, PlanStep } from '../../shared/ipc/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { DiffView, mergePatch, UnifiedDiff, unifiedPatch } from '../diff/index.ts'
-import { copyText } from '../live/index.ts'
+import { DiffView, UnifiedDiff } from '../diff/index.ts'
 import { Banner, Button, Chip, CodeBlock, Section } from '../ui/index.ts'
+import { PatchMenu } from './PatchMenu.tsx'
 import styles from './Writes.module.css'
 import { briefly, causeText, problemText } from './words.ts'
 
@@ -145,23 +145,13 @@ function StepDiff({ step, isBeside = false }: StepDetailProps) {
   const Diff = isUnified ? UnifiedDiff : DiffView
   return (
     <Section
-      title="Live and result"
+      title={isRemoval ? 'What is deleted' : step.live === null ? 'What is created' : 'Live and result'}
       actions={
         <>
           <Button look="quiet" isPressed={isUnified} onPress={() => setIsUnified(!isUnified)}>
             Unified
           </Button>
-          <Button look="quiet" onPress={() => void copyText(unifiedPatch(rows, fileOf(step)), 'the patch')}>
-            Copy as patch
-          </Button>
-          {step.live !== null && step.result !== null && (
-            <Button
-              look="quiet"
-              onPress={() => void copyText(mergePatchText(step.live, step.result), 'the merge patch')}
-            >
-              Copy as merge patch
-            </Button>
-          )}
+          <PatchMenu rows={rows} file={fileOf(step)} versions={versionsOf(step)} />
         </>
       }
     >
@@ -180,9 +170,11 @@ function StepDiff({ step, isBeside = false }: StepDetailProps) {
 const fileOf = ({ kind, ref }: PlanStep): string => `${kind.toLowerCase()}-${ref?.name ?? 'new'}.yaml`
 
 /** What servers set of a version is no part of it: the patch would be refused over it. */
-function mergePatchText(live: KubeObject | null, result: KubeObject | null): string {
-  const [before, after] = [live, result].map(object => (object === null ? {} : withoutServerFields(object)))
-  return JSON.stringify(mergePatch(before, after))
+function versionsOf({ live, result, kind }: PlanStep) {
+  // Masked values would be written in the place of the real ones.
+  return live === null || result === null || kind === 'Secret'
+    ? null
+    : () => [live, result].map(withoutServerFields)
 }
 
 function useRows(live: KubeObject | null, result: KubeObject | null) {

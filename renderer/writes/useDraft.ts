@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
+import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { Draft } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody, useStream } from '../live/index.ts'
@@ -8,7 +9,7 @@ const saveDelay = 300
 
 export interface OpenDraft {
   readonly draft: Draft | null
-  readonly error: string | null
+  readonly error: AppErrorBody | null
   /** As typed. */
   readonly text: string
   readonly isSaved: boolean
@@ -70,7 +71,7 @@ export function useDraft(id: string): OpenDraft {
   }, [save])
   return {
     draft: value,
-    error: error?.message ?? null,
+    error,
     text: text ?? value?.text ?? '',
     isSaved,
     saveError,

@@ -7,7 +7,6 @@ import type { EditorProblem } from '../yaml/index.ts'
 import { type Contested, contestedIn, type Decision } from './contested.ts'
 import { type MethodName, methodOf } from './methods.ts'
 import type { OpenDraft } from './useDraft.ts'
-import { problemText } from './words.ts'
 
 export type Validation = 'Strict' | 'Warn' | 'Ignore'
 export type Planning = ReturnType<typeof usePlanning>
@@ -92,7 +91,7 @@ function problemsOf(plan: Plan | null): readonly EditorProblem[] {
       : [
           {
             severity: 'error' as const,
-            message: `The server refuses to ${title}: ${problemText(problem)}`,
+            message: `The server refuses to ${title}: ${problem.causes?.[0] ?? problem.message}`,
             ...at,
           },
         ],

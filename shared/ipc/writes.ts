@@ -173,6 +173,8 @@ export interface Draft extends DraftSummary {
   readonly version: number
   /** The text as it was opened, for the diff of what was typed. */
   readonly opened: string
+  /** Its name as a file. */
+  readonly file: string
   /** Its run is under way. */
   readonly isSending: boolean
   /** The resourceVersion of what is live; empty before it was read, or where there is none. */
@@ -243,6 +245,10 @@ export const writes = {
   'writes.draft': stateStream<Draft>()(z.strictObject({ id }), nothing),
   /** Resolves when the text is on disk (or in memory, for Secrets). */
   'writes.saveDraft': method<{ readonly version: number }>()(z.strictObject({ id, text })),
+  /** Saves the text as a new file, in the encoding of the one that it was opened from. @throws AppError */
+  'writes.saveFile': method<{ readonly path: string }>()(
+    z.strictObject({ id, text, folder: z.string().min(1).max(4096) }),
+  ),
   'writes.discardDraft': method<null>()(z.strictObject({ id })),
   /** Merges what changed in the cluster since the draft was opened (or rebased) into the text; `theirs`: conflicts that go their way. */
   'writes.rebase': method<Rebase>()(z.strictObject({ id, text, theirs: paths.optional() })),

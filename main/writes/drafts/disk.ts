@@ -1,6 +1,7 @@
 import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type KubeObject, type ObjectRef, parseExact } from '../../../shared/kube/index.ts'
+import type { FileEncoding } from '../../../shared/manifest/index.ts'
 import type { Mark } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
 
@@ -22,6 +23,8 @@ export interface DraftHead {
   readonly state: 'open' | 'sent'
   readonly outcome?: string
   readonly opened: string
+  /** The one file that it was opened from. */
+  readonly source?: { readonly name: string; readonly encoding: FileEncoding } | undefined
   /** The object that the text was opened with, or last rebased on; without who manages it. */
   readonly base: KubeObject | null
   readonly pending: readonly PendingRequest[]

@@ -25,6 +25,10 @@ export function textOf(object: KubeObject): string {
   return printYaml(withoutServerFields(object))
 }
 
+export function fileNameOf({ source, title }: DraftHead): string {
+  return source?.name ?? `${title.replaceAll(/[^\w.]+/g, '-').slice(0, 200)}.yaml`
+}
+
 export function summaryOf({ head, changedAt, isOnDisk }: OpenDraft): DraftSummary {
   const { id, context, ref, kind, title, state, outcome } = head
   return {
@@ -47,6 +51,7 @@ export function draftOf(draft: OpenDraft, isSending: boolean): Draft {
   return {
     ...summaryOf(draft),
     ...{ text, version, opened: head.opened, liveState, isSending },
+    file: fileNameOf(head),
     liveVersion: live?.metadata.resourceVersion ?? '',
     ...(liveError === undefined ? {} : { liveError }),
   }

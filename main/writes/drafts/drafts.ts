@@ -11,7 +11,7 @@ import { DraftDisk, type DraftHead, type PendingRequest } from './disk.ts'
 import { draftOf, type OpenDraft, summaryOf, textOf } from './draft.ts'
 import { signsOfSecrets } from './secret.ts'
 
-interface Opening {
+interface Opening extends Pick<DraftHead, 'source'> {
   readonly context: ContextId
   readonly ref: ObjectRef | null
   readonly text?: string | undefined
@@ -180,7 +180,10 @@ export class Drafts {
     )
   }
 
-  async #make({ context, ref, text, title }: Opening, signal: AbortSignal): Promise<{ readonly id: string }> {
+  async #make(
+    { context, ref, text, title, source }: Opening,
+    signal: AbortSignal,
+  ): Promise<{ readonly id: string }> {
     if (this.#drafts.size >= mostDrafts)
       throw new AppError({
         kind: 'invalid',
@@ -196,7 +199,7 @@ export class Drafts {
     const opened = object === null ? '' : textOf(object)
     const kind = object?.kind ?? ''
     const head: DraftHead = {
-      ...{ id: randomUUID(), context, ref, kind, state: 'open', pending: [] },
+      ...{ id: randomUUID(), context, ref, kind, source, state: 'open', pending: [] },
       title: title ?? (ref === null ? 'Manifest' : nameOf(kind, ref)),
       opened: opened === '' ? (text ?? '') : opened,
       base: object === null ? null : withoutOwners(object),

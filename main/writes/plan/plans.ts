@@ -21,6 +21,11 @@ export interface KeptPlan {
   readonly draftText?: string
 }
 
+interface Wanted extends PlanRequest {
+  /** Those that follow from the answers of the server. */
+  readonly consequencesOf?: (steps: readonly PlannedStep[]) => readonly Consequence[]
+}
+
 /** Steps that the server is asked about at once. */
 const askedAtOnce = 8
 const mostTraces = 20
@@ -42,7 +47,7 @@ export class Plans {
 
   async make(
     context: ContextId,
-    { title, requests, consequences = [], typed, execute }: PlanRequest,
+    { title, requests, consequences = [], consequencesOf, typed, execute }: Wanted,
     signal: AbortSignal,
     draft: string | null = null,
   ): Promise<Plan> {
@@ -53,7 +58,11 @@ export class Plans {
       id: randomUUID(),
       ...{ title, context, isProtected },
       steps: bounded(steps),
-      consequences: [...consequences, ...(isProtected ? [protection] : [])],
+      consequences: [
+        ...consequences,
+        ...(consequencesOf?.(steps) ?? []),
+        ...(isProtected ? [protection] : []),
+      ],
       typed: typed ?? this.#typedFor(context),
       canSend: !isProtected && steps.some(({ step }) => step.problem === undefined && !step.isUnchanged),
     }

@@ -2,12 +2,13 @@ import { createReadStream } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { AppError } from '../../../shared/errors/index.ts'
-import { decodeText } from '../../../shared/manifest/index.ts'
+import { decodeText, type FileEncoding } from '../../../shared/manifest/index.ts'
 
 export interface ManifestFile {
   /** Its path. */
   readonly file: string
   readonly text: string
+  readonly encoding?: FileEncoding
   /** Why it could not be read, in a sentence; it has no text then. */
   readonly unread?: string
 }
@@ -35,7 +36,7 @@ export async function readManifests(
   const budget = { bytes: mostBytes }
   for (const path of paths) {
     if (path === '-' && reading.takesPipes) {
-      files.push({ file: 'standard input', text: await textOf(process.stdin, budget) })
+      files.push({ file: 'standard input', ...(await textOf(process.stdin, budget)) })
       continue
     }
     const names = await filesAt(path, reading).catch((error: NodeJS.ErrnoException) => {
@@ -71,21 +72,24 @@ async function filesAt(path: string, { isRecursive = true, signal }: Reading): P
 async function readOne(file: string, takesPipe: boolean, budget: { bytes: number }): Promise<ManifestFile> {
   try {
     if (takesPipe || (await stat(file)).isFile())
-      return { file, text: await textOf(createReadStream(file), budget) }
+      return { file, ...(await textOf(createReadStream(file), budget)) }
     return { file, text: '', unread: 'It is a device, a pipe or a link to a folder, and may never end.' }
   } catch (error) {
     return { file, text: '', unread: whyUnread(error) }
   }
 }
 
-async function textOf(stream: AsyncIterable<Buffer>, budget: { bytes: number }): Promise<string> {
+async function textOf(
+  stream: AsyncIterable<Buffer>,
+  budget: { bytes: number },
+): Promise<ReturnType<typeof decodeText>> {
   const chunks: Buffer[] = []
   for await (const chunk of stream) {
     budget.bytes -= chunk.length
     if (budget.bytes < 0) throw tooLarge()
     chunks.push(chunk)
   }
-  return decodeText(Buffer.concat(chunks)).text
+  return decodeText(Buffer.concat(chunks))
 }
 
 const refusal = (reason: string, message: string): AppError =>

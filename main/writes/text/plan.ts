@@ -14,8 +14,7 @@ import type { PlannedRequest, WritesSources } from '../types.ts'
 import { shapeFor, type Work } from '../work/index.ts'
 import { consequencesOf } from './consequences.ts'
 import { type PlacedObject, refuseUnreadable } from './documents.ts'
-import type { Item, PlannedDocument } from './items.ts'
-import { keyOf, lookedUpFor, stageOf } from './order.ts'
+import { keyOf, lookedUpFor, type Ordered, stageOf } from './order.ts'
 import { type Document, requestsOf, type Sending } from './requests.ts'
 import { type ResolvedKind, resolveKinds } from './resolve.ts'
 
@@ -26,6 +25,18 @@ interface Parts {
   readonly plans: Plans
   readonly drafts: Drafts
   readonly work: Work
+}
+
+/** An object of a text, with where it goes. */
+interface Item extends Ordered {
+  readonly placed: PlacedObject
+  readonly namespace: string
+  readonly problem: AppErrorBody | null
+}
+
+interface PlannedDocument {
+  readonly item: Item
+  readonly requests: readonly PlannedRequest[]
 }
 
 const readAtOnce = 8
@@ -46,7 +57,7 @@ export async function planText(
     const request = patchRequest(head, method.form, read.values, asked.fieldValidation)
     return plans.make(
       context,
-      { title: `Patch ${request.title.slice(6)} in ${name}`, requests: [request] },
+      { title: `Patch ${request.title.slice(6)} in ${name}`, requests: [request], consequencesOf },
       signal,
       asked.draft,
     )
@@ -61,12 +72,7 @@ export async function planText(
       work.run({ type: 'locate', text, document, path, field })
   const requests = sequence(planned, locate)
   const title = `${verbs[method.type]} ${planned.length === 1 ? (requests.at(-1)?.title.split(' ').slice(1).join(' ') ?? '') : `${planned.length} objects`} ${method.type === 'apply' ? 'to' : 'in'} ${name}`
-  return plans.make(
-    context,
-    { title, requests, consequences: consequencesOf(planned, method) },
-    signal,
-    asked.draft,
-  )
+  return plans.make(context, { title, requests, consequencesOf }, signal, asked.draft)
 }
 
 const verbs = { apply: 'Apply', create: 'Create', replace: 'Replace' } as const
@@ -129,10 +135,10 @@ async function plannedOf(item: Item, reading: Reading): Promise<PlannedDocument>
   try {
     if (resolved === null || (ref === null && !isGenerated)) throw new AppError(problem ?? unnamed)
     const document = await documentOf({ ...item, resolved }, reading)
-    return { item, document, requests: requestsOf(document, reading) }
+    return { item, requests: requestsOf(document, reading) }
   } catch (error) {
     if (!isAppError(error) || isCancelled(error) || error.body.kind === 'unreachable') throw error
-    return { item, document: null, requests: [refused(object, error.body)] }
+    return { item, requests: [refused(object, error.body)] }
   }
 }
 

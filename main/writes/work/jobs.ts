@@ -17,7 +17,7 @@ import { type Edit, type Editing, editOf } from '../text/edit.ts'
 
 /** Work on texts and objects that may be large: a function of what it is given. */
 export type Job =
-  | { readonly type: 'read'; readonly text: string; readonly isPatch: boolean }
+  | { readonly type: 'read'; readonly text: string; readonly isPatch?: boolean }
   | {
       readonly type: 'locate'
       readonly text: string

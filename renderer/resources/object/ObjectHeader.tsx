@@ -1,7 +1,7 @@
 import type { ObjectPhase, ObjectState } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { healthOf, mainOwner } from '../../../shared/relations/index.ts'
-import { addressOf, copyText, useContextEntry } from '../../live/index.ts'
+import { addressOf, copyText, editObject, useContextEntry } from '../../live/index.ts'
 import { Age, Button, Chip, Icon, Menu } from '../../ui/index.ts'
 import { OperationButtons } from '../OperationButtons.tsx'
 import { kindOf, needlessFor, operationActions } from '../operationActions.ts'
@@ -47,6 +47,11 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
         )}
         <span className={styles.gap} />
         <StreamActions />
+        {entry?.origin !== 'snapshot' && (
+          <Button keys="e" onPress={() => editObject(context, ref)}>
+            Edit
+          </Button>
+        )}
         <Operations />
         <CopyMenu />
       </div>

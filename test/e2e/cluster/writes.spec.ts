@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { startWriting } from '../../live/writesEngine.ts'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
+import { startWriting } from '../../live/writesEngine.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 
 let cluster: Cluster
@@ -144,10 +144,17 @@ test('nothing can be sent to a protected context, and the review says so', async
   expect(stdout).not.toContain('never')
 })
 
-test('by keyboard: an object that changes every 100 ms is edited, its conflicts decided, written and undone', async ({ page, open }) => {
+test('by keyboard: an object that changes every 100 ms is edited, its conflicts decided, written and undone', async ({
+  page,
+  open,
+}) => {
   await cluster.apply(configMap('busy', 'first: old, second: old'))
   const other = await startWriting(cluster.kubeconfig)
-  const ref = { resource: { group: '', version: 'v1', resource: 'configmaps' }, namespace: 'default', name: 'busy' }
+  const ref = {
+    resource: { group: '', version: 'v1', resource: 'configmaps' },
+    namespace: 'default',
+    name: 'busy',
+  }
   const ticker = { method: { type: 'apply', manager: 'ticker', force: false } } as const
   let isOver = false
   const ticking = (async () => {
@@ -161,7 +168,7 @@ test('by keyboard: an object that changes every 100 ms is edited, its conflicts 
     await open({ kubeconfig: cluster.kubeconfig })
     await connect(page)
     await page.goto(page.url().replace(/(#\/c\/[^/]+).*/, '$1/o/core/v1/configmaps/default/busy/summary'))
-    await page.getByRole('button', { name: /^Edit( e)?$/ }).press('Enter')
+    await page.getByRole('button', { name: 'Edit', exact: true }).press('Enter')
     const manifest = page.getByRole('textbox', { name: 'Manifest' })
     await expect(page.getByText(/ticker changed data.tick/)).toBeVisible()
     for (const key of ['first', 'second']) {
@@ -195,7 +202,10 @@ test('by keyboard: an object that changes every 100 ms is edited, its conflicts 
   }
 })
 
-test('500 documents are cancelled on their way and resumed; undoing them with their namespace takes its name', async ({ page, open }) => {
+test('500 documents are cancelled on their way and resumed; undoing them with their namespace takes its name', async ({
+  page,
+  open,
+}) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await connect(page)
   const maps = Array.from({ length: 499 }, (_, index) => configMap(`many-${index}`, 'a: b', 'many'))

@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
@@ -171,10 +171,15 @@ test('several documents are applied together, with a result for each', async ({ 
   await expect(page.getByRole('list', { name: 'Results' }).getByText('done', { exact: true })).toHaveCount(2)
 })
 
-test('by keyboard: files are opened to be applied, from where dumps are opened', async ({ page, open }) => {
+test('by keyboard: a file is opened to be applied, and saved with no other byte changed than what was typed', async ({
+  page,
+  open,
+}) => {
   const { dataFolder } = await open()
   const file = join(dataFolder, 'settings.yaml')
-  await writeFile(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: from-file\n  namespace: shop\n')
+  const text =
+    '\ufeffapiVersion: v1 # as PowerShell writes\r\nkind: "ConfigMap"\r\nmetadata:\r\n    name: from-file\r\n'
+  await writeFile(file, text, 'utf16le')
   await show(page, '#/')
   await page.getByRole('button', { name: 'Open YAML or a dump…' }).press('Enter')
   const door = page.getByRole('dialog', { name: 'Open YAML or a dump' })
@@ -182,4 +187,13 @@ test('by keyboard: files are opened to be applied, from where dumps are opened',
   await door.getByRole('button', { name: 'Apply to Sample cluster…' }).press('Enter')
   await expect(manifest(page)).toContainText('from-file')
   await expect(active(page).getByRole('heading', { name: 'Apply settings.yaml' })).toBeVisible()
+  await manifest(page).press('Control+End')
+  await page.keyboard.press('ArrowLeft')
+  await page.keyboard.type('-too')
+  await active(page).getByRole('button', { name: 'Save as file…' }).press('Enter')
+  await page.getByRole('textbox', { name: 'Folder' }).press('Enter')
+  await expect(page.getByRole('dialog')).toContainText('settings-2.yaml')
+  expect(await readFile(join(dataFolder, 'settings-2.yaml'), 'utf16le')).toBe(
+    text.replace('-file', '-file-too'),
+  )
 })

@@ -123,7 +123,10 @@ test('an object that another writer deletes is told of, and the draft of it stay
   await expect(manifest(page)).toContainText('# mine')
 })
 
-test('by keyboard: Escape leaves the editor, then the view, and the draft stays until it is discarded', async ({ page, open }) => {
+test('by keyboard: Escape leaves the editor, then the view, and the draft stays until it is discarded', async ({
+  page,
+  open,
+}) => {
   await open()
   await show(page, object)
   await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
@@ -141,7 +144,9 @@ test('by keyboard: Escape leaves the editor, then the view, and the draft stays 
   await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('# a note of mine')
-  await active(page).getByRole('button', { name: /^Discard/ }).press('Enter')
+  await active(page)
+    .getByRole('button', { name: /^Discard/ })
+    .press('Enter')
   await expect(page.getByRole('button', { name: 'Keep it' })).toBeFocused()
   await page.getByRole('button', { name: 'Discard the draft' }).press('Enter')
   await expect(manifest(page)).toHaveCount(0)
@@ -174,9 +179,11 @@ test('by keyboard: n and p go through the changes, folds open in one column, and
   const before = await folds.count()
   await folds.first().press('Enter')
   await expect(folds).toHaveCount(before - 1)
-  await active(page).getByRole('button', { name: 'Copy as merge patch' }).press('Enter')
+  await active(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
+  await page.getByRole('menuitem', { name: /^Merge patch/ }).press('Enter')
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe('{"spec":{"replicas":5}}')
   await active(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
+  await page.getByRole('menuitem', { name: /^Unified diff/ }).press('Enter')
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
     .toMatch(/^--- a\/Deployment-shop-web\.yaml\n\+\+\+ b\/Deployment-shop-web\.yaml\n@@ /)

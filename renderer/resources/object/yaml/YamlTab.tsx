@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { defaultSettings, type EditorSettings } from '../../../../shared/ipc/index.ts'
 import { parseApiVersion, visibleText } from '../../../../shared/kube/index.ts'
-import { chordOf, copyText, editObject, useCall, useIsViewActive, useSettings } from '../../../live/index.ts'
+import { chordOf, copyText, useCall, useIsViewActive, useSettings } from '../../../live/index.ts'
 import { Age, Button } from '../../../ui/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
@@ -12,7 +12,7 @@ import yamlStyles from './Yaml.module.css'
 
 /** The object as YAML: folding, search, and the documentation of each field. */
 export function YamlTab() {
-  const { context, object, ref } = useSubject()
+  const { object, ref } = useSubject()
   const settings = useSettings()?.editor ?? defaultSettings.editor
   const [withRecords, setWithRecords] = useState(settings.showsManagedFields)
   const [hasBlame, setHasBlame] = useState(false)
@@ -37,9 +37,6 @@ export function YamlTab() {
   return (
     <div className={styles.filled}>
       <div className={styles.toolbar}>
-        <Button keys="e" onPress={() => editObject(context, ref)}>
-          Edit
-        </Button>
         <Button onPress={() => viewer.current?.find()} keys="Mod F">
           Find
         </Button>
