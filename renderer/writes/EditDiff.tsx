@@ -1,4 +1,4 @@
-import { useDeferredValue, useMemo } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { diffTexts } from '../../shared/diff/index.ts'
 import type { Plan } from '../../shared/ipc/index.ts'
 import { parseManifest } from '../../shared/manifest/index.ts'
@@ -68,9 +68,16 @@ function Planned({ plan, onRecreate }: { readonly plan: Plan; readonly onRecreat
   )
 }
 
+/** Milliseconds without a key before the text is compared: no key waits for the comparison of a long one. */
+const comparePause = 150
+
 function Typed({ open: { draft, text } }: { readonly open: OpenDraft }) {
-  const typed = useDeferredValue(text)
-  const opened = draft?.opened ?? ''
+  const base = draft?.opened ?? ''
+  const [{ opened, typed }, setCompared] = useState({ opened: base, typed: text })
+  useEffect(() => {
+    const timer = setTimeout(() => setCompared({ opened: base, typed: text }), comparePause)
+    return () => clearTimeout(timer)
+  }, [base, text])
   const rows = useMemo(() => (typed === opened ? [] : diffTexts(opened, typed)), [opened, typed])
   return (
     <>

@@ -40,7 +40,7 @@ export function EditHead({ open, planning }: EditHeadProps) {
           <TextField
             label="Namespace where none is named"
             isLabelHidden
-            placeholder="default namespace"
+            placeholder="namespace"
             value={choices.namespace}
             onChange={namespace => choose({ namespace })}
           />

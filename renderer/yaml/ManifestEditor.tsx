@@ -1,4 +1,4 @@
-import { type Ref, useEffect, useImperativeHandle, useRef, useState } from 'react'
+import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
 import { defaultSettings } from '../../shared/ipc/index.ts'
 import type { TextEdit } from '../../shared/manifest/index.ts'
 import { useSettings } from '../live/index.ts'
@@ -56,7 +56,8 @@ export function ManifestEditor(props: ManifestEditorProps) {
       created.destroy()
     }
   }, [])
-  useEffect(() => view.current?.setText(text), [text])
+  // At once: a key that came in between would be taken back by the text before it.
+  useLayoutEffect(() => view.current?.setText(text), [text])
   useEffect(() => view.current?.setLook(look), [look])
   useEffect(() => view.current?.setReadOnly(isReadOnly), [isReadOnly])
   useEffect(() => view.current?.setForm(form), [form])

@@ -80,7 +80,9 @@ export class Drafts {
     draft.version++
     draft.changedAt = this.#sources.clock.now()
     const { version } = draft
-    this.#tell(id)
+    // Who types has the text, which may be megabytes: only a second window needs it.
+    if ((this.#listeners.get(id)?.size ?? 0) > 1) this.#tell(id)
+    else this.#tellAll()
     await this.#keep(draft, async () => {
       // An earlier save took this text with it.
       if (draft.savedVersion >= version) return

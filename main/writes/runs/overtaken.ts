@@ -1,5 +1,5 @@
 import { changesOf, compare, withoutServerFields } from '../../../shared/diff/index.ts'
-import { type FieldPath, isMapping, type KubeObject, parseExact } from '../../../shared/kube/index.ts'
+import { type FieldPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import { valueAt } from '../plan/fields.ts'
 import { applyType, bodyOf } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
@@ -41,10 +41,13 @@ function changedOf(applied: unknown, live: KubeObject, now: KubeObject): readonl
  * The body of an apply that the server takes only for the object as it was read: what is checked right before
  * sending must still hold when the server writes. Null where the body is no object.
  */
-export function boundTo(body: string, { metadata: { resourceVersion } }: KubeObject): string | null {
-  const applied: unknown = parseExact(body)
-  if (!isMapping(applied) || !isMapping(applied.metadata) || resourceVersion === undefined) return null
-  return JSON.stringify({ ...applied, metadata: { resourceVersion, ...applied.metadata } })
+export function boundTo(body: string, { metadata }: KubeObject, by: Binding): string | null {
+  const applied = bodyOf({ body })
+  if (!isMapping(applied?.metadata)) return null
+  return JSON.stringify({ ...applied, metadata: { [by]: metadata[by], ...applied.metadata } })
 }
+
+/** This very version of the object, or any version of it. */
+export type Binding = 'resourceVersion' | 'uid'
 
 const isSame = (one: unknown, other: unknown): boolean => compare(one, other).type === 'same'

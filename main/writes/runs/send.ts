@@ -7,7 +7,7 @@ import { readLive } from '../plan/ask.ts'
 import { applyType, parsed } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import { canBeFoundOut, marksOf, mayBeDone, type Outcome, outcomeOf } from './outcome.ts'
-import { boundTo, refuseOvertaken } from './overtaken.ts'
+import { type Binding, boundTo, refuseOvertaken } from './overtaken.ts'
 import { pause } from './usable.ts'
 
 export interface Sent {
@@ -52,17 +52,26 @@ export async function sendOnce(
   signal: AbortSignal,
 ): Promise<Sent> {
   const isRenewed = step.request.renewed !== undefined || isApply(step.request)
-  for (let left = isRenewed ? overtakenTries : 0; ; left--) {
+  for (let tries = 0; ; tries++) {
     try {
-      return await send(api, step, onLeaving, clock, signal)
+      return await send(api, step, tries < boundTries ? 'resourceVersion' : 'uid', onLeaving, clock, signal)
     } catch (error) {
       // Refused for another writer's change in between: worked out anew for what is there now.
-      if (left <= 0 || !isAppError(error) || !isOvertaken(error.body) || signal.aborted) throw error
+      if (
+        !isRenewed ||
+        tries >= overtakenTries ||
+        !isAppError(error) ||
+        !isOvertaken(error.body) ||
+        signal.aborted
+      )
+        throw error
     }
   }
 }
 
 const overtakenTries = 20
+/** An object may change faster than a request travels. After so many tries an apply is checked beforehand only. */
+const boundTries = 3
 
 const isApply = ({ contentType }: PlannedStep['request']): boolean => contentType === applyType
 
@@ -72,6 +81,7 @@ const isOvertaken = ({ status, causes = [] }: AppErrorBody): boolean => status =
 async function send(
   api: ApiClient,
   step: PlannedStep,
+  binding: Binding,
   onLeaving: () => void,
   clock: Clock,
   signal: AbortSignal,
@@ -83,7 +93,7 @@ async function send(
   const renewed = before === null ? undefined : request.renewed?.(before)
   const asked = renewed ?? request.body
   const bound =
-    isApply(request) && before !== null && typeof asked === 'string' ? boundTo(asked, before) : null
+    isApply(request) && before !== null && typeof asked === 'string' ? boundTo(asked, before, binding) : null
   const body = bound ?? asked
   const write: ConsentedRequest = {
     ...{ method, path },

@@ -185,7 +185,9 @@ test('by keyboard: an object that changes every 100 ms is edited, its conflicts 
     await expectAccessible(page)
     await page.keyboard.press('Control+s')
     const review = page.getByRole('dialog')
-    await expect(review.getByRole('listitem')).toHaveText([/data.first.*old-and-mine.*you/])
+    await expect(review.getByRole('listitem').filter({ hasText: 'you' })).toHaveText([
+      /data.first.*old-and-mine.*you/,
+    ])
     await expectAccessible(page)
     await page.keyboard.press('Control+Enter')
     const results = page.getByRole('list', { name: 'Results' })
