@@ -34,11 +34,31 @@ export async function benchEdit(): Promise<void> {
       await cluster.kubectl(['diff', '--server-side', '-f', file])
       all.push({ ...times, kubectl: performance.now() - began })
     }
-    reportSpread('edit.open', all.map(({ open }) => open), '500')
-    reportSpread('edit.diff', all.map(({ diff }) => diff), '1000')
-    reportSpread('edit.key', all.flatMap(({ keys }) => keys), 'report')
-    reportSpread('edit.dryRun', all.map(({ dryRun }) => dryRun), 'report')
-    reportSpread('edit.kubectlDiff', all.map(({ kubectl }) => kubectl), 'report')
+    reportSpread(
+      'edit.open',
+      all.map(({ open }) => open),
+      '500',
+    )
+    reportSpread(
+      'edit.diff',
+      all.map(({ diff }) => diff),
+      '1000',
+    )
+    reportSpread(
+      'edit.key',
+      all.flatMap(({ keys }) => keys),
+      'report',
+    )
+    reportSpread(
+      'edit.dryRun',
+      all.map(({ dryRun }) => dryRun),
+      'report',
+    )
+    reportSpread(
+      'edit.kubectlDiff',
+      all.map(({ kubectl }) => kubectl),
+      'report',
+    )
   } finally {
     await app.stop()
   }
