@@ -38,6 +38,14 @@ beforeAll(async () => {
   if (!isThere) return
   cluster = await startCluster()
   app = await startWriting(cluster.kubeconfig)
+  const namespaces = new Set(
+    corpusObjects().flatMap(({ object }) => (object as KubeObject).metadata?.namespace ?? []),
+  )
+  await app.write(
+    [...namespaces]
+      .map(name => `apiVersion: v1\nkind: Namespace\nmetadata: { name: ${JSON.stringify(name)} }\n`)
+      .join('---\n'),
+  )
   folder = mkdtempSync(join(tmpdir(), 'round-trip-'))
 })
 afterAll(async () => {
@@ -56,6 +64,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     figure('roundtrip.files', `${files.length - wrong.length}/${files.length}`, 'files', 'all')
     console.log(`${counts.objects} objects; ${counts.refusedFiles} files are refused by both`)
     expect(wrong).toEqual([])
+    expect(counts.refusedFiles).toBeLessThan(files.length / 2)
     expect(counts.objects).toBe(corpusObjects().length)
   }, 240_000)
 })
@@ -100,7 +109,10 @@ function withOneLineChanged(text: string, number: number): string {
     const range = rangeOf(text, 0, path)
     return range !== null && !text.slice(range.from, range.to).includes('\n')
   })
-  const place = places[(number * 7919 + seed) % Math.max(1, places.length)]
+  // Any other value is mostly refused with a letter more; then errors would be compared, and hardly an object.
+  const free = places.filter(({ path }) => /^(?:name|description|message|image)$/.test(String(path.at(-1))))
+  const among = number % 4 === 0 || free.length === 0 ? places : free
+  const place = among[(number * 7919 + seed) % Math.max(1, among.length)]
   if (place === undefined) return text
   const after = structuredClone(first.object) as unknown as Record<string, unknown>
   let owner: Record<string | number, unknown> = after

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { isMapping, type ObjectRef } from '../../shared/kube/index.ts'
 import { applyEdits } from '../../shared/manifest/index.ts'
-import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { type Cluster, startCluster, startProxy } from '../cluster/harness/index.ts'
 import { startThief } from './answerThief.ts'
 import { figure } from './figures.ts'
 import { eventually } from './operationsEngine.ts'
@@ -95,6 +95,19 @@ it('an object that another one changes all the time is edited and saved without 
   }
   figure('writes.races', `${whole}/${rounds}`, 'runs', 'all')
   expect(whole).toBe(rounds)
+})
+
+it('an apply gets through where the object changes faster than a request travels', async () => {
+  await using proxy = await startProxy(cluster)
+  const far = await startWriting(proxy.kubeconfig)
+  await other.write(configMap('far', '  mine: "0"\n'))
+  const plan = await far.plan(configMap('far', '  mine: "1"\n'))
+  await proxy.addFault({ action: 'delay', delayMillis: 500, match: { method: 'PATCH' } })
+  const running = writer('far')
+  const run = await far.over(await far.send(plan)).finally(running.stop)
+  await far.stop()
+  expect(run.phase).toBe('done')
+  expect((await other.get(ref('far'))).data).toEqual({ mine: '1', theirs: `${await running.stop()}` })
 })
 
 it('a connection cut between sending and the answer: the outcome is found out, and nothing is written twice', async () => {
