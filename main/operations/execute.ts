@@ -1,4 +1,5 @@
 import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
+import { finalizersOf } from '../../shared/relations/index.ts'
 import type { Executor, PlannedRequest } from '../writes/index.ts'
 import { mapAtOnce } from './targets.ts'
 
@@ -15,7 +16,13 @@ export const sendIndependently: Executor = async (run, steps, signal, indices) =
     // No request could be made for it: there is nothing to try again.
     if (step?.problem !== undefined) return run.set(index, { phase: 'failed', error: step.problem })
     try {
-      await run.send(index)
+      const { answer } = await run.send(index)
+      const holding = step?.method === 'DELETE' ? finalizersOf(answer) : []
+      if (holding.length > 0)
+        run.set(index, {
+          phase: 'done',
+          note: `Marked for deletion. It stays until its finalizers are cleared: ${holding.join(', ')}.`,
+        })
     } catch (error) {
       if (!isAppError(error)) throw error
       if (signal.aborted && error.body.kind === 'cancelled') run.set(index, { phase: 'waiting' })

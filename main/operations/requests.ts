@@ -130,7 +130,7 @@ export function pluralOf(kind: string): string {
 }
 
 /** Objects that a consequence names, at most. */
-const mostNamed = 50
+const mostNamed = 200
 
 export function consequence(
   severity: Consequence['severity'],

@@ -33,18 +33,17 @@ export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: 
             onChange({ ...operation, preconditions: preconditions.find(each => each.id === id)?.id ?? 'uid' })
           }
         />
+        <NumberField
+          label="Grace period in seconds"
+          value={operation.grace}
+          least={-1}
+          most={86_400}
+          autoFocus
+          unset="each object's own"
+          onChange={grace => onChange({ ...operation, grace })}
+          {...{ onProblem, onSubmit }}
+        />
       </div>
-      <NumberField
-        label="Grace period in seconds"
-        value={operation.grace}
-        least={-1}
-        most={86_400}
-        autoFocus
-        description="For pods: 0 forgets one before it has ended."
-        unset="each object's own"
-        onChange={grace => onChange({ ...operation, grace })}
-        {...{ onProblem, onSubmit }}
-      />
       <Dependents asked={asked} operation={operation} />
     </>
   )

@@ -156,6 +156,14 @@ function usePlanning(asked: OperationQuestion, onClose: () => void) {
   useEffect(() => {
     if (isSent) close.current()
   }, [isSent])
+  useEffect(() => {
+    if (!isAway) return
+    // The keys that lead to the review send from it: held down, they must not do both.
+    const hold = (event: globalThis.KeyboardEvent) =>
+      event.repeat && event.key === 'Enter' && event.stopPropagation()
+    window.addEventListener('keydown', hold, true)
+    return () => window.removeEventListener('keydown', hold, true)
+  }, [isAway])
   const plan = useCallback(
     (operation: Operation) => {
       asking.current?.abort()

@@ -194,7 +194,7 @@ function conditionOf(object: KubeObject, type: string): unknown {
 }
 
 /** Finalizers of an object; those of a namespace's own list too. */
-export function finalizersOf(object: KubeObject | null): readonly string[] {
-  const own = object?.kind === 'Namespace' ? listAt(object, 'spec', 'finalizers') : []
+export function finalizersOf(object: unknown): readonly string[] {
+  const own = at(object, 'kind') === 'Namespace' ? listAt(object, 'spec', 'finalizers') : []
   return [...listAt(object, 'metadata', 'finalizers'), ...own].filter(name => typeof name === 'string')
 }

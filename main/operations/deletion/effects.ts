@@ -110,9 +110,9 @@ function contentText(
       ? `Namespace ${namespace} is empty.`
       : `Everything in namespace ${namespace} goes${words && `: ${words}`}.`
   const gap = unread.length === 0 ? '' : ` Not to be read, and gone as well: ${unread.join(', ')}.`
-  const firsts = there.flatMap(({ found }) => found.slice(0, 1))
+  const objects = there.flatMap(({ found }) => found)
   const total = there.reduce((sum, each) => sum + each.total, 0)
-  return consequence(words === '' && gap === '' ? 'info' : 'danger', text + gap, firsts, total)
+  return consequence(words === '' && gap === '' ? 'info' : 'danger', text + gap, objects, total)
 }
 
 async function claimsIn(setup: Setup, namespace: string): Promise<readonly Consequence[]> {

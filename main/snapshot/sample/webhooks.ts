@@ -197,7 +197,7 @@ function tenantQuota(builder: SampleBuilder): readonly Webhook[] {
     webhook(
       'namespaces.quota',
       service('platform', 'tenant-quota', '/namespaces', caBundle(builder, 'quota')),
-      [rule([''], ['namespaces'], ['CREATE', 'UPDATE', 'DELETE'], { scope: 'Cluster' })],
+      [rule([''], ['namespaces'], ['CREATE', 'UPDATE'], { scope: 'Cluster' })],
       { sideEffects: 'NoneOnDryRun' },
     ),
   ]

@@ -100,6 +100,57 @@ test('by keyboard: a text goes in the order of its needs, one is refused by a po
   expect(stdout.trim().split('\n')).toEqual(['deployment.apps/web', 'lantern.example.com/first'])
 })
 
+test('one of 5,500 keys is changed without a wait, by a user who is told beforehand what they may not do', async ({
+  page,
+  open,
+}) => {
+  const data = Object.fromEntries(
+    Array.from({ length: 5500 }, (_, index) => [`key-${index}`, `value ${index}`]),
+  )
+  const input = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'many' }, data })
+  await cluster.kubectl(['create', '-f', '-'], { input })
+  await cluster.kubectl([
+    'create',
+    'clusterrole',
+    'keys',
+    '--verb=get,list,watch,patch',
+    '--resource=configmaps',
+  ])
+  await cluster.kubectl(['create', 'clusterrolebinding', 'keys', '--clusterrole=keys', '--user=viewer'])
+  await open({ kubeconfig: cluster.userKubeconfig('viewer') })
+  await page.getByRole('row', { name: /127\.0\.0\.1/ }).dblclick()
+  await page.getByPlaceholder('Filter kinds').fill('configmaps')
+  await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'ConfigMaps' }).click()
+  const row = page.getByRole('row', { name: /many/ })
+  await row.click()
+  await page.keyboard.press('Delete')
+  await expect(page.getByRole('dialog')).toContainText('You may not delete configmaps in namespace default')
+  await page.keyboard.press('Escape')
+  await row.click({ button: 'right' })
+  const timed = async (id: string, most: number, act: () => Promise<void>, text: string) => {
+    const start = performance.now()
+    await act()
+    await page.waitForFunction(
+      text => document.querySelector('[role=dialog]')?.textContent?.includes(text),
+      text,
+    )
+    const millis = Math.round(performance.now() - start)
+    console.log(`figure operations.keys5500.${id} ${millis} ms must ${most}`)
+    expect(millis).toBeLessThan(most)
+  }
+  await timed('open', 2000, () => page.getByRole('menuitem', { name: 'Keys…' }).press('Enter'), 'key-0')
+  expect(await page.getByRole('option').count()).toBeLessThan(40)
+  await timed('filter', 1000, () => page.getByLabel('Filter keys').fill('5499'), '1 of 5,500')
+  await page.getByRole('option').click()
+  await page.getByRole('button', { name: 'Show and edit' }).click()
+  await page.getByLabel('Value of key-5499').fill('changed')
+  await timed('review', 8000, () => page.keyboard.press('Control+Enter'), 'Send to')
+  await page.getByRole('button', { name: /^Send to/ }).click()
+  await expect(page.getByRole('list', { name: 'Results' })).toContainText('done')
+  const { stdout } = await cluster.kubectl(['get', 'configmap', 'many', '-o', 'json'])
+  expect(JSON.parse(stdout).data).toEqual({ ...data, 'key-5499': 'changed' })
+})
+
 test('nothing can be sent to a protected context, and the review says so', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   const row = page.getByRole('row', { name: /127\.0\.0\.1/ })
