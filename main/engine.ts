@@ -19,7 +19,7 @@ import {
   noteNamespaces,
   resourceHandlers,
 } from './api/index.ts'
-import { atHome, createCompare, readAllManifests } from './compare/index.ts'
+import { atHome, createCompare } from './compare/index.ts'
 import {
   type BundleContext,
   createDiagnostics,
@@ -47,7 +47,7 @@ import {
 import { createTables } from './tables/index.ts'
 import { createUsage } from './usage/index.ts'
 import { createWatches, followKinds, type Watches } from './watch/index.ts'
-import { createWrites, type Writes } from './writes/index.ts'
+import { createWrites, readManifests, type Writes } from './writes/index.ts'
 
 export interface EngineOptions {
   readonly host: AppInfo['host']
@@ -313,12 +313,25 @@ function changesOf(
     (error: unknown): void =>
       log.error(part, { error: String(error) })
   const contextName = (context: ContextId): string => kubeconfig.find(context)?.name ?? context
-  const writes = createWrites({
+  const writes: Writes = createWrites({
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, refuseUnlessTaken, contextName },
     namespaceOf: context => ownNamespace(kubeconfig, context),
     follow: objects.follow,
-    readManifests: async (path, signal) => readAllManifests(atHome(path, home), signal),
+    readManifests: (paths, signal) =>
+      readManifests(
+        paths.map(path => atHome(path, home)),
+        { signal },
+      ),
     admissionOf: (api, asked, signal) => changedByAdmission(traces, api, asked, signal),
+    deletionOf: (context, refs, signal) => {
+      const operation = {
+        type: 'delete',
+        propagation: 'Background',
+        grace: -1,
+        preconditions: 'uid',
+      } as const
+      return operations.handlers['operations.plan']({ context, targets: [...refs], operation }, signal)
+    },
     onBug: onBug('writes'),
   })
   const operations = createOperations({ contexts, watches, clock, writes, onBug: onBug('operations') })
@@ -334,7 +347,7 @@ function changesOf(
       ...writes.handlers,
       ...operations.handlers,
       ...explorer.handlers,
-      ...createCompare({ contexts, writes, home, onBug: onBug('compare') }),
+      ...createCompare({ contexts, writes, home, maskSecret, onBug: onBug('compare') }),
     },
     close: async () => {
       explorer.close()

@@ -1,5 +1,6 @@
 import { isAppError } from '../../shared/errors/index.ts'
 import type { ApiAnswer } from '../../shared/ipc/index.ts'
+import { parseExact } from '../../shared/kube/index.ts'
 import { fieldsOf } from '../api/index.ts'
 import { type ApiResponse, type ClusterSession, dryRunDeletion } from '../session/index.ts'
 import { answersSecrets, type Mask, maskedValue } from './masking.ts'
@@ -55,33 +56,15 @@ export function sentOf(request: BuiltRequest, signal: AbortSignal) {
     query: Object.fromEntries(query),
     accept,
     ...(body === null ? {} : { body, contentType }),
-    // A server that finds a body in a DELETE reads no query, so a dry run has one that says so too.
-    ...(isDryDelete ? { body: dryRunDeletion(deletionOf(request)), contentType: 'application/json' } : {}),
+    // In the one form in which the session knows it for a dry run.
+    ...(isDryDelete
+      ? { body: dryRunDeletion(fieldsOf(parsed(String(body)))), contentType: 'application/json' }
+      : {}),
     whenThrottled: 'fail',
     purpose: `${operation.method} ${path}${queryText(query)}`.slice(0, 300),
     signal,
   } as const
 }
-
-/** Options of a deletion as its body has them, or else its query. */
-function deletionOf({ body, query, operation }: BuiltRequest): Readonly<Record<string, unknown>> {
-  if (typeof body === 'string') return fieldsOf(parsed(body))
-  const typed = operation.parameters.filter(({ name }) => ofDeletions.has(name))
-  return Object.fromEntries(
-    query.flatMap(([name, value]) => {
-      const type = typed.find(parameter => parameter.name === name)?.type
-      if (type === undefined) return []
-      return [[name, type === 'integer' ? Number(value) : type === 'boolean' ? value === 'true' : value]]
-    }),
-  )
-}
-
-const ofDeletions = new Set([
-  'gracePeriodSeconds',
-  'ignoreStoreReadErrorWithClusterBreakingPotential',
-  'orphanDependents',
-  'propagationPolicy',
-])
 
 export function headOf(
   response: ApiResponse,
@@ -139,7 +122,7 @@ function shownOf(
 
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text)
+    return parseExact(text)
   } catch {
     return undefined
   }

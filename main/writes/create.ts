@@ -1,15 +1,17 @@
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { AppError } from '../../shared/errors/index.ts'
 import { observeState } from '../../shared/flow/index.ts'
 import type { HandlersOf } from '../../shared/ipc/index.ts'
+import { encodeText } from '../../shared/manifest/index.ts'
+import { writeNewFile } from '../diagnostics/index.ts'
+import { fileNameOf } from './drafts/draft.ts'
 import { Drafts } from './drafts/drafts.ts'
 import { rebase, takeRebase } from './drafts/rebase.ts'
 import { endDraft, pendingOf, tellOutcomes } from './drafts/sent.ts'
 import { inverseOf, Journal } from './journal/index.ts'
 import { Plans } from './plan/plans.ts'
-import { schemasOf } from './plan/schemas.ts'
 import { Runs } from './runs/runs.ts'
-import { joinedText, titleOfFiles } from './text/files.ts'
+import { joinedText, planFiles, titleOfFiles } from './text/files.ts'
 import { planText } from './text/plan.ts'
 import type { Writes, WritesSources } from './types.ts'
 import { Work } from './work/index.ts'
@@ -20,21 +22,26 @@ export function createWrites(sources: WritesSources): Writes {
   const plans = new Plans(sources, work)
   const journal = new Journal(sources.folder, sources.onBug)
   const draftsFolder = join(sources.folder, 'drafts')
-  const drafts = new Drafts(sources, work, draftsFolder)
+  const drafts = new Drafts(sources, draftsFolder)
   const runs = new Runs({ ...sources, journal, ended: run => void endDraft(drafts, run, sources.onBug) })
   const parts: Parts = { sources, plans, journal, drafts, runs, work }
   return {
     plan: (context, request, signal) => plans.make(context, request, signal),
+    planFiles: (files, asked, signal) =>
+      planFiles(files, work, async text => {
+        const { id } = await planText(parts, { ...asked, text, draft: null, leave: [] }, signal)
+        return plans.find(id)
+      }),
     handlers: {
       ...draftHandlers(parts),
       ...runHandlers(parts),
       'writes.plan': (asked, signal) => planText({ sources, plans, drafts, work }, asked, signal),
       'writes.journal': asked => journal.search(asked),
       'writes.journalVersion': (_params, notify) => observeState(journal.version, notify),
-      'writes.undo': async ({ entry }, signal) => {
-        const found = await journal.find(entry)
-        const api = sources.contexts.get(found.context)
-        return plans.make(found.context, await inverseOf(api, found, schemasOf(api), signal), signal)
+      'writes.undo': async ({ entries }, signal) => {
+        const found = await Promise.all(entries.map(entry => journal.find(entry)))
+        const api = sources.contexts.get(found[0]?.context ?? '')
+        return plans.make(api.context, await inverseOf(api, found, sources, signal), signal)
       },
     },
     places: { drafts: draftsFolder, journal: journal.file },
@@ -66,6 +73,7 @@ type DraftNames =
   | 'writes.openFiles'
   | 'writes.draft'
   | 'writes.saveDraft'
+  | 'writes.saveFile'
   | 'writes.discardDraft'
   | 'writes.rebase'
   | 'writes.rebased'
@@ -78,8 +86,16 @@ function draftHandlers({ sources, drafts, work }: Parts): Pick<HandlersOf<'write
     },
     'writes.openDraft': (asked, signal) => drafts.open(asked, signal),
     'writes.openFiles': async ({ context, paths }, signal) => {
-      const text = await joinedText(paths, sources, signal)
-      return drafts.open({ context, ref: null, text, title: titleOfFiles(paths) }, signal)
+      const files = await sources.readManifests(paths, signal)
+      const text = await joinedText(files, work)
+      const [only] = files.length === 1 ? files : []
+      const source = only?.encoding && { name: basename(only.file), encoding: only.encoding }
+      return drafts.open({ context, ref: null, text, title: titleOfFiles(paths), source }, signal)
+    },
+    'writes.saveFile': async ({ id, text, folder }) => {
+      const { head } = drafts.find(id)
+      const content = head.source === undefined ? text : encodeText(text, head.source.encoding)
+      return { path: await writeNewFile({ folder, name: fileNameOf(head), content, what: 'The draft' }) }
     },
     'writes.draft': ({ id }, notify) => {
       let isChanged = true
@@ -107,8 +123,8 @@ function draftHandlers({ sources, drafts, work }: Parts): Pick<HandlersOf<'write
       return null
     },
     'writes.rebase': (asked, signal) => rebase(drafts, sources, work, asked, signal),
-    'writes.rebased': async ({ id, text, resourceVersion }) => {
-      await takeRebase(drafts, id, text, resourceVersion)
+    'writes.rebased': async asked => {
+      await takeRebase(drafts, asked)
       return null
     },
   }
@@ -141,7 +157,7 @@ function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>,
           reason: 'NotTyped',
           message: `To confirm, type “${plan.typed.text}” as it stands.`,
         })
-      const kept = plans.take(id)
+      const kept = { ...plans.take(id), ...(draft === null ? {} : { draftText: drafts.find(draft).text }) }
       // Before anything leaves: if the program ends now, the draft says that it may have been written.
       if (draft !== null) await drafts.markSent(draft, pendingOf(steps))
       return { run: runs.start(kept, only ?? null).id }

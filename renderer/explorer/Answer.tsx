@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { assertNever } from '../../shared/errors/index.ts'
 import type { ApiAnswer, ApiOperation } from '../../shared/ipc/index.ts'
 import { bytesText } from '../../shared/words/index.ts'
@@ -19,14 +19,9 @@ export function Answer({
   readonly operation: ApiOperation
   readonly sending: Sending
 }) {
-  const place = useRef<HTMLDivElement>(null)
-  const { received } = sending
-  useEffect(() => {
-    if (received.type !== 'nothing' && received.type !== 'waiting')
-      place.current?.scrollIntoView({ block: 'start' })
-  }, [received.type])
   return (
-    <div ref={place} className={styles.answer}>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
+    <div className={styles.answer} tabIndex={0}>
       <Content operation={operation} sending={sending} />
     </div>
   )
@@ -53,8 +48,8 @@ function Content({ operation, sending }: { readonly operation: ApiOperation; rea
     case 'planned':
       return (
         <EmptyState
-          title="Under review"
-          detail="What it would do stands in the review. What the server answers after that is kept there and in the journal."
+          title="Handed to the review"
+          detail="Nothing is sent until you confirm it. Its run then has the answer, with status, time, audit id and warnings."
         />
       )
     case 'answer':
@@ -103,7 +98,14 @@ function Facts({ answer }: { readonly answer: ApiAnswer }) {
             term: 'Time',
             description: `${Math.round(millis)} ms, the head after ${Math.round(headMillis)} ms`,
           },
-          { term: 'Size', description: `${bytesText(bytes)}${contentType === '' ? '' : `, ${contentType}`}` },
+          ...(answer.error === undefined
+            ? [
+                {
+                  term: 'Size',
+                  description: `${bytesText(bytes)}${contentType === '' ? '' : `, ${contentType}`}`,
+                },
+              ]
+            : []),
           {
             term: 'Audit id',
             description: auditId === '' ? 'The server gave none.' : <code>{auditId}</code>,

@@ -4,6 +4,7 @@ import {
   isMapping,
   isScalar,
   type PathElement,
+  parseExact,
   type Scalar,
 } from '../kube/index.ts'
 
@@ -150,6 +151,12 @@ export class FieldSetBuilder {
   }
 }
 
+export function setOf(paths: readonly FieldPath[]): FieldSet {
+  const builder = new FieldSetBuilder()
+  for (const path of paths) builder.add(path)
+  return builder.build()
+}
+
 /** Reads `fieldsV1`. Names that are none of its encoding count for nothing. */
 export function readFieldSet(fields: unknown): FieldSet {
   const nodes = new Map<string, Node>()
@@ -173,7 +180,7 @@ function parseElement(name: string): PathElement | null {
   if (kind === 'i:') return /^\d+$/.test(text) ? Number(text) : null
   let value: unknown
   try {
-    value = kind === 'k:' || kind === 'v:' ? JSON.parse(text) : undefined
+    value = kind === 'k:' || kind === 'v:' ? parseExact(text) : undefined
   } catch {
     return null
   }

@@ -3,7 +3,8 @@ import { tooDeep } from './limits.ts'
 import type { LineIndex } from './lines.ts'
 import type { ProblemList, TextEdit } from './problems.ts'
 
-const template = /\{\{-?\s*[^}]*\}\}/
+/** Braces where a line or a value begins; inside a text they are that text's own, as in rules of Prometheus. */
+const template = /^[ -]*(?:[\w./][\w./-]*: +)?\{\{/m
 /** The words of V8 for a recursion that ran out of stack. */
 const outOfStack = /call stack size/
 
@@ -11,9 +12,16 @@ const outOfStack = /call stack size/
 export function tellFault(text: string, lines: LineIndex, error: YAMLError, problems: ProblemList): void {
   const [from, end] = error.pos
   const to = Math.max(from, Math.min(end, lines.endOf(from)))
+  const quote = /^Missing closing (.)quote/.exec(error.message)?.[1]
+  if (quote !== undefined) {
+    // The reader notices it where it gives up, which may be pages later.
+    const opened = text.lastIndexOf(quote, from - 1)
+    problems.add('error', 'This quote is never closed.', { from: opened, to: opened + 1 })
+    return
+  }
   const tab = tabAt(text, lines, from)
   if (tab !== null) {
-    problems.add('error', tabWords, { from: tab, to: tab + 1 }, spacesForTabs(text))
+    problems.add('error', tabWords, { from: tab, to: tab + 1 }, spacesForTabs(text, tab))
     return
   }
   problems.add('error', wordsOf(error, text, lines.textOf(from)), { from, to: Math.max(to, from) })
@@ -30,10 +38,14 @@ function tabAt(text: string, lines: LineIndex, offset: number): number | null {
   return null
 }
 
-/** Two spaces for each tab that a line begins with. */
-function spacesForTabs(text: string): { readonly title: string; readonly edits: readonly TextEdit[] } {
+/** Two spaces for the tab of a fault and for those that lines begin with. Others may be text: a Makefile in a block. */
+function spacesForTabs(
+  text: string,
+  fault: number,
+): { readonly title: string; readonly edits: readonly TextEdit[] } {
   const edits: TextEdit[] = []
-  for (const match of text.matchAll(/^[ ]*\t[ \t]*/gm)) {
+  for (const match of text.matchAll(/\t[ \t]*/g)) {
+    if (match.index !== fault && text[match.index - 1] !== '\n') continue
     const [lead] = match
     edits.push({ from: match.index, to: match.index + lead.length, insert: lead.replaceAll('\t', '  ') })
     if (edits.length >= 10_000) break
@@ -44,6 +56,10 @@ function spacesForTabs(text: string): { readonly title: string; readonly edits: 
 function wordsOf({ code, message }: YAMLError, text: string, line: string): string {
   if (template.test(line) || template.test(text.slice(0, 4000)))
     return 'This is a template, not YAML: render it first, with `helm template` for instance.'
+  if (line.includes('\u00a0')) return 'This line holds a no-break space (U+00A0), which is no space to YAML.'
+  if (line.startsWith('```')) return 'This is a fence of Markdown: leave its lines out.'
+  if (/flow-map-start at node end/.test(message))
+    return 'A second object begins here: put a line of --- between them.'
   if (outOfStack.test(message)) return tooDeep
   if (code === 'BAD_INDENT' && /must start at the same column/.test(message))
     return 'This line is indented otherwise than the fields beside it.'

@@ -1,6 +1,8 @@
 import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { KubeObject, ObjectRef } from '../../../shared/kube/index.ts'
+import { type KubeObject, type ObjectRef, parseExact } from '../../../shared/kube/index.ts'
+import type { FileEncoding } from '../../../shared/manifest/index.ts'
+import type { Mark } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** A request that was on its way, as far as it takes to find out what became of it. */
@@ -8,6 +10,7 @@ export interface PendingRequest {
   readonly request: Pick<PlannedRequest, 'ref' | 'kind' | 'title' | 'method' | 'path' | 'query' | 'dryRun'>
   /** Identity and owners of the object as it was. */
   readonly before: KubeObject | null
+  readonly marks?: readonly Mark[]
 }
 
 /** What is on disk of a draft beside its text. */
@@ -20,6 +23,8 @@ export interface DraftHead {
   readonly state: 'open' | 'sent'
   readonly outcome?: string
   readonly opened: string
+  /** The one file that it was opened from. */
+  readonly source?: { readonly name: string; readonly encoding: FileEncoding } | undefined
   /** The object that the text was opened with, or last rebased on; without who manages it. */
   readonly base: KubeObject | null
   readonly pending: readonly PendingRequest[]
@@ -93,7 +98,7 @@ export class DraftDisk {
   }
 
   async #read(id: string): Promise<StoredDraft> {
-    const head = JSON.parse(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as DraftHead
+    const head = parseExact(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as DraftHead
     const file = join(this.#folder, `${id}.txt`)
     const text = await readFile(file, 'utf8').catch(() => head.opened)
     const { mtimeMs } = await stat(file).catch(() => ({ mtimeMs: 0 }))
