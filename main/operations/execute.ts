@@ -13,8 +13,6 @@ export const sendIndependently: Executor = async (run, steps, signal, indices) =
   await mapAtOnce(indices, sentAtOnce, async index => {
     if (signal.aborted) return
     const step = steps[index]
-    // No request could be made for it: there is nothing to try again.
-    if (step?.problem !== undefined) return run.set(index, { phase: 'failed', error: step.problem })
     try {
       const { answer } = await run.send(index)
       const holding = step?.method === 'DELETE' ? finalizersOf(answer) : []

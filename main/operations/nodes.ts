@@ -1,10 +1,9 @@
 import type { Consequence, Operation } from '../../shared/ipc/index.ts'
-import { isMapping } from '../../shared/kube/index.ts'
+import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { needsKind } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
 import { checkPairs } from './metadata.ts'
-import { replaceIfUnchanged } from './patches.ts'
 import { at, listAt, textAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
@@ -69,12 +68,21 @@ export async function planTaints(
     const after = changedTaints(before, operation)
     if (JSON.stringify(after) === JSON.stringify(before))
       throw refusal('NothingToDo', `${nameOf('Node', target.ref)} has these taints already.`)
-    const steps = replaceIfUnchanged(
-      target.object,
-      ['spec', 'taints'],
-      after.length === 0 ? undefined : after,
+    // The list is written whole, and controllers put taints of their own into it at any time.
+    const patchFor = (node: KubeObject) => {
+      const taints = changedTaints(listAt(node, 'spec', 'taints'), operation)
+      return {
+        metadata: { resourceVersion: node.metadata.resourceVersion },
+        spec: { taints: taints.length === 0 ? null : taints },
+      }
+    }
+    return patchOf(
+      target,
+      `taint ${nameOf('Node', target.ref)}: ${words}`,
+      'merge',
+      patchFor(target.object),
+      { renewed: live => JSON.stringify(patchFor(live)) },
     )
-    return patchOf(target, `taint ${nameOf('Node', target.ref)}: ${words}`, 'json', steps)
   })
   return {
     title: titleOf('Taint', setup, refsOf(targets)),

@@ -52,7 +52,7 @@ export const shortcutGroups: readonly ShortcutGroup[] = [
   },
   {
     title: 'In the list of contexts',
-    shortcuts: [{ id: 'menu', keys: ['m'], what: 'Menu of the context' }],
+    shortcuts: [{ id: 'menu', keys: ['m'], what: 'Menu of the context; in a list, of the row' }],
   },
   {
     title: 'In a list',
@@ -65,7 +65,7 @@ export const shortcutGroups: readonly ShortcutGroup[] = [
       { id: null, keys: ['↓', '↑', 'Home', 'End'], what: 'Move' },
       { id: null, keys: ['Enter'], what: 'Open; of a log the line in full' },
       { id: null, keys: ['Space'], what: 'Select the row; Shift with arrows a range; in logs pause' },
-      { id: null, keys: ['m', 'Shift F10'], what: 'Menu of the row, or of the selected ones' },
+      { id: null, keys: ['Shift F10'], what: 'Menu of the row, or of the selected ones' },
       { id: null, keys: ['Mod A'], what: 'Select the rows at hand' },
     ],
   },

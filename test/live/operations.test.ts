@@ -148,7 +148,7 @@ const cases: readonly Case[] = [
       ],
       remove: [],
     },
-    () => node('node-2'),
+    () => node('node-1'),
     object =>
       expect(listAt(object, 'spec', 'taints')).toEqual([
         { key: 'dev/only', value: 'yes', effect: 'NoSchedule' },
@@ -164,7 +164,7 @@ const cases: readonly Case[] = [
         { key: 'other', effect: 'PreferNoSchedule' },
       ],
     },
-    () => node('node-2'),
+    () => node('node-1'),
     object => expect(listAt(object, 'spec', 'taints')).toEqual([]),
   ),
   done(
@@ -444,7 +444,7 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
   [
     'tainting',
     () => ({ type: 'taints', set: [{ key: 'undo', value: 'x', effect: 'NoSchedule' }], remove: [] }),
-    () => node('node-2'),
+    () => node('node-1'),
     'spec',
   ],
   [

@@ -58,6 +58,15 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
     await expect(from('1')).rejects.toThrow(/Somebody else changed theirs/)
     expect((await from('2')).canSend).toBe(true)
   },
+  'a taint that came since the review is not lost': async test => {
+    const ref = test.ref('nodes', 'node-1')
+    const plan = (key: string) =>
+      test.plan({ type: 'taints', set: [{ key, value: '', effect: 'PreferNoSchedule' }], remove: [] }, ref)
+    const mine = await plan('mine')
+    await (await test.send(await plan('theirs'))).over()
+    expect((await (await test.send(mine)).over()).steps).toMatchObject([{ error: { kind: 'conflict' } }])
+    expect(listAt(await test.get(ref), 'spec', 'taints')).toMatchObject([{ key: 'theirs' }])
+  },
   'finalizers of both lists of a namespace are removed together': async test => {
     await test.cluster.apply(
       'apiVersion: v1\nkind: Namespace\nmetadata: {name: both, finalizers: [a.dev/a, b.dev/b]}',

@@ -53,9 +53,7 @@ export function drainExecutor(setup: Setup, drain: DrainSteps): Executor {
     for (const index of indices) {
       const pod = drain.pods[index - drain.cordons]
       if (pod === undefined) continue
-      // A budget may have been changed since; what the user did not permit stays so.
-      const problem = steps[index]?.problem
-      const error = problem?.reason === 'Stays' ? problem : hindrances.get(nodeOf(pod))
+      const error = steps[index]?.problem ?? hindrances.get(nodeOf(pod))
       if (error) run.set(index, { phase: 'failed', error })
       else left.push(index)
     }

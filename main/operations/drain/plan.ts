@@ -47,7 +47,6 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
   if (going.length + cordons.length === 0) throw nothingToDo(judged)
   // What ought to go and cannot is a step too, so that no run is done while it is there.
   const leaving = [...going, ...judged.filter(one => !isOfNode(one.stays) && !going.includes(one))]
-  const permitted = leaving.filter(({ stays }) => stays === null)
   const requests: readonly PlannedRequest[] = [
     ...cordons.map(node => cordonRequest(node, true)),
     ...leaving.map(one => ({
@@ -68,8 +67,8 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
       ...goingText(going, cordons),
       ...stayTexts(judged),
       ...budgetTexts(judged, budgets),
-      ...lonely(permitted.map(({ pod }) => pod)),
-      ...lostData(permitted),
+      ...lonely(going.map(({ pod }) => pod)),
+      ...lostData(going),
       ...targets.missing.map(({ ref, error }) =>
         consequence('warning', `${nameOf('Node', ref)} is left out: ${error.message}`),
       ),
@@ -90,7 +89,9 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
 
 function obstacleOf({ stays, judgement }: Sorted): Pick<PlannedRequest, 'problem'> {
   if (stays !== null) return { problem: refusal('Stays', `It will not move: ${stayWords[stays][1]}.`).body }
-  return judgement.type === 'never' ? { problem: refusal('NeverMet', judgement.text).body } : {}
+  return judgement.type === 'never'
+    ? { problem: refusal('NeverMet', `${judgement.text} Then drain again.`).body }
+    : {}
 }
 
 async function sortPods(
