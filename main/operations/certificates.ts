@@ -1,10 +1,11 @@
 import type { Operation } from '../../shared/ipc/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { needsKind } from './kinds.ts'
 import { at, listAt, textAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, putOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
 import { identityAsked } from './signingRequest.ts'
-import { nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Review = Extract<Operation, { readonly type: 'approve' | 'deny' }>
 

@@ -1,11 +1,12 @@
 import type { Operation } from '../../shared/ipc/index.ts'
 import { ownValue, quantityNumber } from '../../shared/kube/index.ts'
 import { podSpecOf } from '../../shared/relations/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { kindKey, needsKind } from './kinds.ts'
 import { listAt, textAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { refsOf, restartConsequences } from './rollouts.ts'
-import { nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Containers = Extract<Operation, { readonly type: 'containers' }>
 type Resize = Extract<Operation, { readonly type: 'resize' }>

@@ -1,7 +1,7 @@
 import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
+import { mapAtOnce } from '../../shared/flow/index.ts'
 import { finalizersOf } from '../../shared/relations/index.ts'
 import type { Executor, PlannedRequest } from '../writes/index.ts'
-import { mapAtOnce } from './targets.ts'
 
 const sentAtOnce = 4
 

@@ -3,11 +3,12 @@ import { isMapping } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
 import type { PlannedRequest } from '../writes/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { kindKey, needsKind } from './kinds.ts'
 import { at, listAt, numberAt, textAt, textsAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, postOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 /** Stops what starts by itself, or lets it go on: CronJobs, Jobs, and custom kinds that have `spec.suspend`. */
 export async function planSuspend(

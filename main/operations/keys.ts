@@ -1,16 +1,18 @@
 import { isDeepStrictEqual } from 'node:util'
 import { AppError } from '../../shared/errors/index.ts'
+import { mapAtOnce } from '../../shared/flow/index.ts'
 import type { KeyValue, Operation } from '../../shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 import { podSpecOf } from '../../shared/relations/index.ts'
 import { counted } from '../../shared/words/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { needsKind } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
 import { checkKeys } from './metadata.ts'
 import { at, listAt, textAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { mapAtOnce, nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 /** Bytes of all values together. Source: kubernetes, pkg/apis/core, MaxSecretSize. */
 const mostBytes = 1024 * 1024

@@ -1,13 +1,15 @@
 import { fileNameFaults, labelValueFaults, qualifiedNameFaults } from '../../shared/admission/index.ts'
 import { AppError } from '../../shared/errors/index.ts'
+import { mapAtOnce } from '../../shared/flow/index.ts'
 import type { Consequence, Operation } from '../../shared/ipc/index.ts'
 import { type LabelSelector, matchesLabels } from '../../shared/kube/index.ts'
 import { mainOwner, selectorAt } from '../../shared/relations/index.ts'
 import { counted } from '../../shared/words/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { at, textsAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { mapAtOnce, nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Metadata = Extract<Operation, { readonly type: 'labels' | 'annotations' }>
 type Changes = Readonly<Record<string, string | null>>

@@ -1,13 +1,15 @@
+import { mapAtOnce } from '../../shared/flow/index.ts'
 import type { Consequence, Operation } from '../../shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { needsKind } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
 import { checkPairs } from './metadata.ts'
 import { at, listAt, textAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { mapAtOnce, nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 /** Lets the scheduler put no more pods on a node, or again. */
 export async function planCordon(

@@ -4,12 +4,13 @@ import { mainOwner } from '../../shared/relations/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
 import type { PlannedRequest } from '../writes/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { budgetsOf, type Judgement, judge } from './drain/budgets.ts'
 import { needsKind } from './kinds.ts'
 import { at, listAt, textAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, postOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Evict = Extract<Operation, { readonly type: 'evict' }>
 

@@ -5,8 +5,9 @@ import type { ObjectRef } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
 import type { Executor, PlannedRequest } from '../writes/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { askedBy, type PatchForm } from './patches.ts'
-import { nameOf, type Setup, type Target, type Targets } from './targets.ts'
+import type { Setup, Target, Targets } from './targets.ts'
 
 /** An operation as `main/writes` takes it. */
 export interface PlannedOperation {

@@ -1,11 +1,13 @@
+import { mapAtOnce } from '../../shared/flow/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import type { PlannedRequest } from '../writes/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
 import { at, textsAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { changeCause, type KnownRevision, listRevisions } from './revisions.ts'
 import { refsOf, restartConsequences } from './rollouts.ts'
-import { mapAtOnce, nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 /** Back to the pod template of a revision; 0: the one before. It becomes the newest revision. */
 export async function planRollBack(

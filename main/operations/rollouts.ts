@@ -1,5 +1,6 @@
 import type { Consequence } from '../../shared/ipc/index.ts'
 import { at, numberAt, textAt } from '../../shared/relations/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { needsKind } from './kinds.ts'
 import {
   concerning,
@@ -9,7 +10,7 @@ import {
   patchOf,
   titleOf,
 } from './requests.ts'
-import { nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 const restartedAt = 'kubectl.kubernetes.io/restartedAt'
 const withTemplate = ['apps/Deployment', 'apps/StatefulSet', 'apps/DaemonSet']

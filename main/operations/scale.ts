@@ -1,9 +1,11 @@
 import { isAppError } from '../../shared/errors/index.ts'
+import { mapAtOnce } from '../../shared/flow/index.ts'
 import type { Consequence, Operation } from '../../shared/ipc/index.ts'
 import { type KubeObject, ownValue, parseApiVersion } from '../../shared/kube/index.ts'
 import { at, listAt, mainOwner, numberAt, textAt } from '../../shared/relations/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { kindKey } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
@@ -15,7 +17,7 @@ import {
   patchOf,
   titleOf,
 } from './requests.ts'
-import { mapAtOnce, nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Scale = Extract<Operation, { readonly type: 'scale' }>
 

@@ -1,5 +1,6 @@
 import { AppError, type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
+import { mapAtOnce } from '../../shared/flow/index.ts'
 import type { KubeObject, ObjectRef, ResourceInfo } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { Watches } from '../watch/index.ts'
@@ -54,27 +55,6 @@ export async function readTargets(setup: Setup, refs: readonly ObjectRef[]): Pro
     found: read.filter(one => 'object' in one),
     missing: read.filter(one => 'error' in one),
   }
-}
-
-/** Results in the order of the items, so many of them under way at once. */
-export async function mapAtOnce<Item, Result>(
-  items: readonly Item[],
-  atOnce: number,
-  work: (item: Item) => Promise<Result>,
-): Promise<readonly Result[]> {
-  const results: Result[] = []
-  const waiting = [...items.entries()].reverse()
-  const worker = async (): Promise<void> => {
-    for (let next = waiting.pop(); next !== undefined; next = waiting.pop())
-      results[next[0]] = await work(next[1])
-  }
-  await Promise.all(Array.from({ length: Math.min(atOnce, items.length) }, worker))
-  return results
-}
-
-/** `Deployment shop/web`, `Node a`. */
-export function nameOf(kind: string, { namespace, name }: Pick<ObjectRef, 'namespace' | 'name'>): string {
-  return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
 }
 
 /** What makes no sense for an object, in words. */

@@ -1,10 +1,11 @@
 import type { Operation } from '../../shared/ipc/index.ts'
 import { resourcePath } from '../api/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { needsKind } from './kinds.ts'
 import { textAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, postOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { nameOf, refusal, type Setup, type Target, type Targets } from './targets.ts'
+import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Token = Extract<Operation, { readonly type: 'token' }>
 

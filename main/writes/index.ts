@@ -5,6 +5,7 @@
  * sent is an entry of the journal, which knows its inverse. Texts that are not written yet are drafts on disk.
  */
 export { createWrites } from './create.ts'
+export { nameOf } from './plan/place.ts'
 export { type FilesPlan, faultText } from './text/filePlan.ts'
 export { readManifests, whyUnread } from './text/folders.ts'
 export type { Executor, PlannedRequest, PlanRequest, RunHandle, Writes, WritesSources } from './types.ts'

@@ -1,10 +1,11 @@
 import type { Operation, Plan } from '../../../shared/ipc/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { resourcePath } from '../../api/index.ts'
+import { nameOf } from '../../writes/index.ts'
 import { kindKey } from '../kinds.ts'
 import { forEachTarget, type PlannedOperation, pluralOf, titleOf } from '../requests.ts'
 import { refsOf } from '../rollouts.ts'
-import { nameOf, refusal, type Setup, type Target, type Targets } from '../targets.ts'
+import { refusal, type Setup, type Target, type Targets } from '../targets.ts'
 import { deleteOptions } from './options.ts'
 import { previewDeletion } from './preview.ts'
 

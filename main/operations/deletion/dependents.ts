@@ -1,8 +1,9 @@
 import { isAppError } from '../../../shared/errors/index.ts'
+import { mapAtOnce } from '../../../shared/flow/index.ts'
 import { type KubeObject, parseApiVersion, type ResourceInfo } from '../../../shared/kube/index.ts'
 import { listKind } from '../listing.ts'
 import { at, listAt, textAt } from '../reading.ts'
-import { mapAtOnce, type Setup, type Target } from '../targets.ts'
+import type { Setup, Target } from '../targets.ts'
 
 /** An object that names one that goes as its owner. */
 export interface Dependent extends Target {

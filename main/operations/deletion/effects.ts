@@ -1,3 +1,4 @@
+import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence } from '../../../shared/ipc/index.ts'
 import type { ResourceInfo } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
@@ -7,7 +8,7 @@ import { kindKey } from '../kinds.ts'
 import { type Listing, listIfReadable, listKind } from '../listing.ts'
 import { at, listAt, textAt } from '../reading.ts'
 import { concerning, consequence, pluralOf } from '../requests.ts'
-import { mapAtOnce, type Setup, type Target } from '../targets.ts'
+import type { Setup, Target } from '../targets.ts'
 
 export interface Effects {
   readonly said: readonly Consequence[]

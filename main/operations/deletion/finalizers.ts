@@ -1,9 +1,10 @@
 import { isAppError } from '../../../shared/errors/index.ts'
 import { formatAge, ownersAt, readOwnership } from '../../../shared/kube/index.ts'
+import { nameOf } from '../../writes/index.ts'
 import type { Listing } from '../listing.ts'
 import { listIfReadable } from '../listing.ts'
 import { at, numberAt, textAt } from '../reading.ts'
-import { nameOf, type Setup, type Target } from '../targets.ts'
+import type { Setup, Target } from '../targets.ts'
 import { knownFinalizer, type Runner } from './knownFinalizers.ts'
 
 /** A finalizer with who clears it, and how that one is doing. */

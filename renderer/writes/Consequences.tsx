@@ -1,1 +1,0 @@
-export { Consequences } from '../ui/index.ts'
