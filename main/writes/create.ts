@@ -123,10 +123,7 @@ function draftHandlers({ sources, drafts, work }: Parts): Pick<HandlersOf<'write
       return null
     },
     'writes.rebase': (asked, signal) => rebase(drafts, sources, work, asked, signal),
-    'writes.rebased': async asked => {
-      await takeRebase(drafts, asked)
-      return null
-    },
+    'writes.rebased': asked => takeRebase(drafts, asked),
   }
 }
 

@@ -70,8 +70,7 @@ function Planned({ plan, onRecreate }: { readonly plan: Plan; readonly onRecreat
 /** Milliseconds without a key before the text is compared: no key waits for the comparison of a long one. */
 const comparePause = 150
 
-function Typed({ open: { draft, text } }: { readonly open: OpenDraft }) {
-  const base = draft?.opened ?? ''
+function Typed({ open: { draft, text, opened: base } }: { readonly open: OpenDraft }) {
   const [{ opened, typed }, setCompared] = useState({ opened: base, typed: text })
   useEffect(() => {
     const timer = setTimeout(() => setCompared({ opened: base, typed: text }), comparePause)

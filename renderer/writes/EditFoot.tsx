@@ -16,7 +16,7 @@ export interface EditFootProps {
 }
 
 /** Where a draft goes, and what can be done with it. */
-export function EditFoot({ context, open: { draft, text }, planning, onReview }: EditFootProps) {
+export function EditFoot({ context, open: { draft, text, opened }, planning, onReview }: EditFootProps) {
   const entry = useContextEntry(context)
   const [isSaving, setIsSaving] = useState(false)
   if (draft === null) return null
@@ -32,7 +32,7 @@ export function EditFoot({ context, open: { draft, text }, planning, onReview }:
       <Button look="quiet" onPress={() => setIsSaving(true)}>
         Save as file…
       </Button>
-      <DiscardButton draft={draft} isUntouched={draft.ref === null ? text === '' : text === draft.opened} />
+      <DiscardButton draft={draft} isUntouched={draft.ref === null ? text === '' : text === opened} />
       <Button
         keys={isBusy ? undefined : 'Mod ↵'}
         isDisabled={isDisabled}

@@ -62,7 +62,7 @@ function Editing({ context, open }: EditingProps) {
   const editor = useRef<ManifestEditorHandle>(null)
   const planning = usePlanning(context, open)
   const { plan } = planning
-  const form = formOf(planning.choices.name)
+  const form = formOf(planning.choices.name, draft?.ref !== null)
   const [reviewed, setReviewed] = useState<Plan | null>(null)
   const isStill = planning.isBusy || reviewed !== null || draft?.state === 'sent' || form === 'patch'
   const merging = useMerging(open, editor, isStill)

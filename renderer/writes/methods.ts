@@ -12,7 +12,7 @@ const whole: readonly Option[] = [
   {
     id: 'apply',
     label: 'server-side apply',
-    detail: 'What the text has is managed by gatehouse; the rest stays.',
+    detail: 'As gatehouse; fields of other managers are asked about.',
   },
   { id: 'create', label: 'create', detail: 'Refused where the object is there already.' },
   { id: 'replace', label: 'replace', detail: 'The whole object as written, whoever manages its fields.' },
@@ -28,8 +28,9 @@ const patches: readonly Option[] = [
 ]
 
 /** What a text has to be that is sent so. */
-export function formOf(name: MethodName): TextForm {
-  if (name === 'apply') return 'partial'
+export function formOf(name: MethodName, hasObject: boolean): TextForm {
+  // What the text of an opened object lacks is removed from it.
+  if (name === 'apply') return hasObject ? 'whole' : 'partial'
   return name === 'create' || name === 'replace' ? 'whole' : 'patch'
 }
 

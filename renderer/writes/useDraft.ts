@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { Draft } from '../../shared/ipc/index.ts'
+import type { FieldPath } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody, useStream } from '../live/index.ts'
 
@@ -12,13 +13,18 @@ export interface OpenDraft {
   readonly error: AppErrorBody | null
   /** As typed. */
   readonly text: string
+  /** As it was opened, with what was merged in since. */
+  readonly opened: string
   readonly isSaved: boolean
   readonly saveError: string | null
   /** Counts what was typed; what is merged in does not count. */
   readonly typings: number
   readonly change: (text: string) => void
-  /** Takes a text with the changes of others in it, which the engine keeps by itself. */
-  readonly merged: (text: string) => void
+  /** Takes a text with the changes of others in it, and their version as the new base. */
+  readonly merged: (
+    text: string,
+    rebased: { resourceVersion: string; undecided: FieldPath[] },
+  ) => Promise<void>
   /** The text of this very moment, which may not be drawn yet. */
   readonly latest: () => string
   /** Resolves once all that was typed is kept. */
@@ -33,6 +39,7 @@ export function useDraft(id: string): OpenDraft {
   const [saveError, setSaveError] = useState<string | null>(null)
   const [typings, setTypings] = useState(0)
   const latest = useRef<string | null>(null)
+  const own = useRef(0)
   const pending = useRef<string | null>(null)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   const save = useCallback(async () => {
@@ -41,7 +48,8 @@ export function useDraft(id: string): OpenDraft {
     const kept = pending.current
     if (kept === null) return
     try {
-      await engine.call('writes.saveDraft', { id, text: kept })
+      const { version } = await engine.call('writes.saveDraft', { id, text: kept })
+      own.current = Math.max(own.current, version)
       if (pending.current === kept) pending.current = null
       setIsSaved(pending.current === null)
       setSaveError(null)
@@ -69,20 +77,32 @@ export function useDraft(id: string): OpenDraft {
       saveNow()
     }
   }, [save])
+  // What another window saved takes the place of this text, which would else be saved over it.
+  useEffect(() => {
+    if (value === null || pending.current !== null || value.version <= own.current) return
+    own.current = value.version
+    if (value.text !== latest.current) setTypings(count => count + 1)
+    latest.current = value.text
+    setText(value.text)
+  }, [value])
   return {
     draft: value,
     error,
     text: text ?? value?.text ?? '',
+    opened: value?.opened ?? value?.text ?? '',
     isSaved,
     saveError,
     typings,
     change,
-    merged: next => {
+    merged: async (next, rebased) => {
       setText(next)
       latest.current = next
-      if (pending.current === null) return
       pending.current = next
       timer.current ??= setTimeout(() => save().catch(alreadySaid), saveDelay)
+      const { version } = await engine.call('writes.rebased', { id, text: next, ...rebased })
+      own.current = Math.max(own.current, version)
+      if (pending.current === next) pending.current = null
+      setIsSaved(pending.current === null)
     },
     latest: () => latest.current ?? value?.text ?? '',
     save,

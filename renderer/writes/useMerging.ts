@@ -48,7 +48,6 @@ export function useMerging(
     if (signal.aborted || open.latest() !== before) return
     const text = applyEdits(before, found.edits)
     editor.current?.merge(found.edits)
-    open.merged(text)
     // Mine is kept against one value of theirs: another one is another question.
     const asked = found.conflicts.filter(
       ({ field, theirs }) =>
@@ -56,7 +55,7 @@ export function useMerging(
     )
     const came = found.taken.filter(one => !found.conflicts.some(({ field }) => one.endsWith(` ${field}`)))
     const undecided = asked.map(({ path }) => path)
-    await engine.call('writes.rebased', { id, text, resourceVersion: found.resourceVersion, undecided })
+    await open.merged(text, { resourceVersion: found.resourceVersion, undecided })
     setTaken(old => [...new Set([...old, ...came])])
     setConflicts(asked)
     setDecided(old => old.filter(one => !decided.includes(one)))

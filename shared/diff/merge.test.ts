@@ -110,6 +110,7 @@ it.each([
   ],
   ['a quantity in another spelling', { cpu: '1' }, { cpu: '2' }, { cpu: '1000m' }, { cpu: '2' }, []],
   ['quantities that are equal', { cpu: '1' }, { cpu: '2000m' }, { cpu: '2' }, { cpu: '2000m' }, []],
+  ['a text made a number', { port: '80' }, { port: 80 }, { port: '80', cpu: 1 }, { port: 80, cpu: 1 }, []],
   ['a number that may be text', { port: 80 }, { port: '81' }, { port: '80' }, { port: '81' }, []],
 ])('%s', (_name, base, mine, theirs, merged, conflicts) => {
   expect(merge(base, mine, theirs)).toEqual([merged, conflicts])

@@ -49,12 +49,13 @@ export function mergeThreeWay({
 
 function mergeAt(sides: Sides, shape: Shape, path: FieldPath, walk: Walk): unknown {
   const { base, mine, theirs } = sides
-  if (isSame(mine, theirs, shape)) return mine
-  if (isSame(base, mine, shape)) {
-    walk.taken.push(path)
-    return theirs
+  const take = (side: 'mine' | 'theirs'): unknown => {
+    if (side === 'theirs') walk.taken.push(path)
+    return sides[side]
   }
-  if (isSame(base, theirs, shape)) return mine
+  // As written first: to some fields `"80"` is a name and `80` a port, so a spelling gives way only to a change.
+  const changed = changedSide(sides, unknownShape)
+  if (changed !== null) return take(changed)
   if (path.length < deepest) {
     if (isMapping(mine) && isMapping(theirs) && !shape.isAtomicMap)
       return mergeFields(isMapping(base) ? base : {}, mine, theirs, shape, path, walk)
@@ -63,8 +64,17 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, walk: Walk): unkno
       if (list !== null) return list
     }
   }
+  const changedByValue = changedSide(sides, shape)
+  if (changedByValue !== null) return take(changedByValue)
   walk.conflicts.push({ path, ...present(sides) })
   return mine
+}
+
+/** The side that has all that was changed; null where each has a change of its own. */
+function changedSide({ base, mine, theirs }: Sides, shape: Shape): 'mine' | 'theirs' | null {
+  if (isSame(mine, theirs, shape)) return 'mine'
+  if (isSame(base, mine, shape)) return 'theirs'
+  return isSame(base, theirs, shape) ? 'mine' : null
 }
 
 type Fields = Readonly<Record<string, unknown>>

@@ -171,8 +171,8 @@ export interface Draft extends DraftSummary {
   readonly text: string
   /** Counts the saves; `writes.saveDraft` answers with it. */
   readonly version: number
-  /** The text as it was opened, for the diff of what was typed. */
-  readonly opened: string
+  /** The text as it was opened, for the diff of what was typed; null where that is `text`, which may be megabytes. */
+  readonly opened: string | null
   /** Its name as a file. */
   readonly file: string
   /** Its run is under way. */
@@ -253,7 +253,7 @@ export const writes = {
   /** Merges what changed in the cluster since the draft was opened (or rebased) into the text; `theirs`: conflicts that go their way. */
   'writes.rebase': method<Rebase>()(z.strictObject({ id, text, theirs: paths.optional() })),
   /** Takes the live state that `writes.rebase` told of as the new base, but for `undecided`, which stay conflicts. */
-  'writes.rebased': method<null>()(
+  'writes.rebased': method<{ readonly version: number }>()(
     z.strictObject({ id, text, resourceVersion: z.string().max(200), undecided: paths.optional() }),
   ),
   /** Asks the server about every document of a text by dry run; writes nothing. */
@@ -274,7 +274,7 @@ export const writes = {
   ),
   /** Sends what was planned. `typed` must equal the plan's text where it has one. @throws AppError when the plan is gone, used or refused */
   'writes.send': method<{ readonly run: string }>()(
-    z.strictObject({ plan: id, typed: z.string().max(300), only: z.array(z.int()).max(100_000).optional() }),
+    z.strictObject({ plan: id, typed: z.string().max(5000), only: z.array(z.int()).max(100_000).optional() }),
   ),
   'writes.runs': stateStream<readonly RunSummary[]>()(nothing, nothing),
   'writes.run': stateStream<Run>()(z.strictObject({ id }), nothing),

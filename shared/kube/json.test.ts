@@ -13,3 +13,7 @@ test.each([
   const whole = `{"__proto__":${text},"list":[${text},9223372036854775807]}`
   expect(JSON.stringify(parseExact(whole))).toBe(whole)
 })
+
+test('what is nested as deep as a server allows is read, whatever numbers stand beside it', () => {
+  expect(parseExact(`[9007199254740993,${'['.repeat(9000)}${']'.repeat(9000)}]`)).toHaveLength(2)
+})

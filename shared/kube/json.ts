@@ -15,7 +15,13 @@ const longNumber = /(?<![\w".])\d{16}/
 
 /** `JSON.parse` without a digit lost: for all that is compared or may be written back. @throws SyntaxError */
 export function parseExact(text: string): unknown {
-  return longNumber.test(text) ? JSON.parse(text, exact) : JSON.parse(text)
+  try {
+    return longNumber.test(text) ? JSON.parse(text, exact) : JSON.parse(text)
+  } catch (error) {
+    // A reviver takes fewer levels than a server: one object of thousands of them must not hide a whole list.
+    if (error instanceof RangeError) return JSON.parse(text)
+    throw error
+  }
 }
 
 /** The same numbers are bigints as in YAML (`shared/manifest`), so that a printed object reads as itself. */

@@ -238,8 +238,9 @@ it('a webhook comes after all that it would refuse, a pod after its account; all
   )
   const backwards = ['MutatingWebhookConfiguration', 'Pod', 'ConfigMap', 'ServiceAccount', 'Namespace']
   expect(entries.map(({ kind }) => kind)).toEqual(backwards)
+  await app.engine.handlers['settings.change']({ confirmTyping: ['*'] }, never)
   const undo = await undoOf(run)
-  expect([undo.steps.map(({ kind }) => kind), undo.typed?.text]).toEqual([backwards, 'staged'])
+  expect([undo.steps.map(({ kind }) => kind), undo.typed?.text]).toEqual([backwards, 'test-cluster/staged'])
   expect((await sent(undo)).phase).toBe('done')
 })
 
@@ -259,4 +260,38 @@ spec: { suspend: true, template: { spec: { restartPolicy: Never, containers: [{ 
     { phase: 'done', title: expect.stringMatching(/^delete Job default\/made-/) },
   ])
   expect(phasesOf(await sent(await undoOf(deleted)))).toEqual(['done'])
+})
+
+it('an undo takes the first label back and leaves the second, which is another’s', async () => {
+  await app.write(textOf(core('ConfigMap', 'shared')))
+  const run = await app.write(textOf(core('ConfigMap', 'shared', {}, { labels: { mine: 'a' } })))
+  await app.write(textOf(core('ConfigMap', 'shared', {}, { labels: { theirs: 'b' } })), by('other'))
+  await sent(await undoOf(run))
+  expect((await app.get(ref('shared'))).metadata.labels).toEqual({ theirs: 'b' })
+})
+
+it('what is taken as a whole is not taken with a part that came after the review', async () => {
+  const service = (selector: object) =>
+    textOf(core('Service', 'whole', { spec: { selector, ports: [{ port: 80 }] } }))
+  await app.write(service({ a: '1' }), by('other'))
+  const plan = await app.plan(service({ a: '2' }), { method: apply(true) })
+  await app.write(service({ a: '1', b: 'new' }), by('other'))
+  expect((await sent(plan)).steps[0]?.error?.message).toContain('spec.selector.b')
+})
+
+it('a fault of its own is told of a pod beforehand, though its account is still to come', async () => {
+  const pod = core('Pod', 'misspelt', { spec: { serviceAccountName: 'later', contianers: [] } })
+  const { steps } = await app.plan(textOf(pod, core('ServiceAccount', 'later')))
+  expect(steps[1]?.problem?.message).toContain('contianers')
+})
+
+it('the draft of an object that refers to a Secret is on disk until a Secret is typed into it', async () => {
+  await app.write(textOf(core('ConfigMap', 'refers', { data: { kind: 'Secret' } })))
+  const id = await draftOf(ref('refers'))
+  const { text } = app.draftOf(id)
+  const secret = core('Secret', 's', { data: { a: 'aHVudGVyMg==' } })
+  for (const typed of [JSON.stringify(secret), `${text}---\n${textOf(secret)}`, text]) {
+    await app.engine.handlers['writes.saveDraft']({ id, text: typed }, never)
+    expect(app.draftOf(id).isOnDisk, typed).toBe(typed === text)
+  }
 })

@@ -14,6 +14,8 @@ export interface OpenDraft {
   savedVersion: number
   changedAt: number
   isOnDisk: boolean
+  /** Both its files are written, so that it suffices to write what changes. */
+  isStored: boolean
   /** What the object is now, while somebody looks at the draft. */
   followed: FollowedObject | null
   /** The state that a rebase told of, until it is taken. */
@@ -50,7 +52,7 @@ export function draftOf(draft: OpenDraft, isSending: boolean): Draft {
   const live = followed === null || followed.phase === 'deleted' ? null : followed.object
   return {
     ...summaryOf(draft),
-    ...{ text, version, opened: head.opened, liveState, isSending },
+    ...{ text, version, opened: head.opened === text ? null : head.opened, liveState, isSending },
     file: fileNameOf(head),
     liveVersion: live?.metadata.resourceVersion ?? '',
     ...(liveError === undefined ? {} : { liveError }),

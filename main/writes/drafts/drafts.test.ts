@@ -90,3 +90,17 @@ it('a text that was opened with a Secret stays in memory when that is taken out:
   await drafts.save(await openIn(drafts, 'kind: Secret\ndata: { a: aHVudGVyMg== }'), 'a: 1')
   expect(idsOnDisk()).toEqual(new Set([plain]))
 })
+
+it('a disk that refuses keeps no draft from being sent, and has all of it once it takes it again', async () => {
+  const drafts = begin()
+  const id = await openIn(drafts, 'a: 1')
+  rmSync(folder, { recursive: true })
+  writeFileSync(folder, 'a file where the folder should be')
+  await drafts.markSent(id, [])
+  await expect(drafts.save(id, 'a: 2')).rejects.toThrow('could not be written')
+  rmSync(folder)
+  await drafts.save(id, 'a: 3')
+  const later = begin()
+  await later.ready
+  expect(later.find(id).text).toBe('a: 3')
+})

@@ -143,7 +143,8 @@ export class Drafts {
   /** Written down before anything leaves, so that an end of the program in between is known of. */
   async markSent(id: string, pending: readonly PendingRequest[]): Promise<void> {
     this.#sending.add(id)
-    await this.change(id, { state: 'sent', pending })
+    // A disk that refuses is one more reason to get the text into the cluster.
+    await this.change(id, { state: 'sent', pending }).catch(() => null)
   }
 
   /** The latest state, and a word whenever there is a newer one. */
@@ -208,13 +209,14 @@ export class Drafts {
     }
     const draft: OpenDraft = {
       ...{ head, text: text ?? opened, version: 0, savedVersion: 0, changedAt: this.#sources.clock.now() },
-      ...{ followed: null, told: null, isOnDisk: true },
+      ...{ followed: null, told: null, isOnDisk: true, isStored: false },
     }
     this.#drafts.set(head.id, draft)
-    await this.#keep(draft, async () => {
-      await this.#disk.saveText(head.id, draft.text)
-      await this.#disk.saveHead(head)
-    })
+    draft.isOnDisk = !this.#holdsSecret(draft)
+    const kept = this.#keep(draft, () => this.#disk.saveHead(head))
+    // An object as it is holds no work yet: nobody waits for the disk, and the first save tells if that refuses.
+    if (text === undefined) kept.catch(() => null)
+    else await kept
     this.#tell(head.id)
     return { id: head.id }
   }
@@ -227,6 +229,7 @@ export class Drafts {
         savedVersion: 0,
         changedAt,
         isOnDisk: true,
+        isStored: true,
         followed: null,
         told: null,
       }
@@ -243,20 +246,25 @@ export class Drafts {
       const wasOnDisk = draft.isOnDisk
       draft.isOnDisk = !this.#holdsSecret(draft)
       if (wasOnDisk !== draft.isOnDisk) this.#tell(id)
+      const { isStored } = draft
+      draft.isStored = false
       if (!draft.isOnDisk || !this.#drafts.has(id)) return this.#disk.remove(id)
-      if (wasOnDisk) return write()
-      // What was in memory only until now needs all its parts.
-      await this.#disk.saveText(id, draft.text)
-      await this.#disk.saveHead(draft.head)
+      if (isStored) await write()
+      else {
+        await this.#disk.saveText(id, draft.text)
+        await this.#disk.saveHead(draft.head)
+      }
+      draft.isStored = true
     })
   }
 
   #holdsSecret({ text, head: { ref, base, opened } }: OpenDraft): boolean {
     if (ref !== null && this.#sources.isSecret(ref)) return true
-    // An object may refer to Secrets; what is typed beside it may be one.
-    return base === null
-      ? signsOfSecrets(`${opened}\n${text}`) > 0
-      : signsOfSecrets(text) > signsOfSecrets(opened) || /^kind: Secret\b/m.test(text)
+    if (base === null) return signsOfSecrets(`${opened}\n${text}`).length > 0
+    // An object may refer to Secrets; what is typed beside it, or in its place, may be one.
+    const [known, signs] = [signsOfSecrets(opened), signsOfSecrets(text)]
+    const isStillIt = text.includes(`\nkind: ${base.kind}\n`) && signs.length <= known.length
+    return signs.some(line => !isStillIt || !known.includes(line))
   }
 
   async #after(id: string, work: () => Promise<void>): Promise<void> {

@@ -69,7 +69,7 @@ const verbs = { added: 'added', removed: 'removed', changed: 'changed', moved: '
 export async function takeRebase(
   drafts: Drafts,
   { id, text, resourceVersion, undecided = [] }: ParamsOf<Contract['writes.rebased']>,
-): Promise<void> {
+): Promise<{ readonly version: number }> {
   const draft = drafts.find(id)
   const { told, head } = draft
   if (told === null || told.metadata.resourceVersion !== resourceVersion)
@@ -81,6 +81,7 @@ export async function takeRebase(
     withoutOwners(told),
   ) as KubeObject
   // The text goes to disk first: beside the new base an old text would read as the wish to take the others' changes back.
-  await drafts.save(id, text)
+  const saved = await drafts.save(id, text)
   await drafts.change(id, { base, opened: textOf(base) })
+  return saved
 }

@@ -14,7 +14,7 @@ it.each([
   'kind: >-\n  Secret',
   'stringData: { a: b }',
 ])('a text that could hold a Secret stays in memory: %s', text => {
-  expect(signsOfSecrets(text)).toBeGreaterThan(0)
+  expect(signsOfSecrets(text)).not.toEqual([])
 })
 
 it.each([
@@ -23,5 +23,5 @@ it.each([
   'description: Secret that holds the key, or the name of a Secret',
   'run: "printf \\x1b[0m"',
 ])('others are kept: %s', text => {
-  expect(signsOfSecrets(text)).toBe(0)
+  expect(signsOfSecrets(text)).toEqual([])
 })

@@ -1,11 +1,17 @@
-import { mergeThreeWay, withoutServerFields } from '../../../shared/diff/index.ts'
+import { type Merged, mergeThreeWay, withoutServerFields } from '../../../shared/diff/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
 import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence } from '../../../shared/ipc/index.ts'
-import { formatPath, type KubeObject, type ObjectRef, resourceKey } from '../../../shared/kube/index.ts'
+import {
+  formatPath,
+  isScalar,
+  type KubeObject,
+  type ObjectRef,
+  resourceKey,
+} from '../../../shared/kube/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import { readLive } from '../plan/ask.ts'
-import { valueAt, withoutOwners, withoutValue } from '../plan/fields.ts'
+import { valueAt, withoutOwners, withoutValue, withValue } from '../plan/fields.ts'
 import { nameOf, ownManager, placeOfRequest } from '../plan/place.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
 import { updateTo } from '../plan/update.ts'
@@ -94,7 +100,7 @@ async function undo(
     return { ...rest, metadata: kept, ...(isOfStatus ? { status } : {}) }
   }
   const sides = { base: written(after), mine: written(object), theirs: withoutOwners(live) }
-  const { merged, conflicts } = mergeThreeWay({ ...sides, shape })
+  const { merged, conflicts } = takenBack({ ...sides, shape })
   const fields = conflicts.map(conflict => formatPath(conflict.path)).join(', ')
   return {
     ...{ verb: 'restore', method: 'PUT', path, query },
@@ -103,6 +109,19 @@ async function undo(
       fields &&
       `Changed since by others, and put back to what it was before the write all the same: ${fields}.`,
   }
+}
+
+/** Where a write made a mapping or a list to which others added since, only what it put there goes. */
+function takenBack(sides: Parameters<typeof mergeThreeWay>[0]): Merged {
+  const found = mergeThreeWay(sides)
+  const shared = found.conflicts.find(
+    ({ path, mine, theirs }) => mine === undefined && !isScalar(theirs) && typeof path.at(-1) === 'string',
+  )
+  if (shared === undefined) return found
+  return takenBack({
+    ...sides,
+    mine: withValue(sides.mine, shared.path, Array.isArray(shared.theirs) ? [] : {}),
+  })
 }
 
 const ofDeletion = ['deletionTimestamp', 'deletionGracePeriodSeconds'].map(name => ['metadata', name])

@@ -126,7 +126,8 @@ function causeOf(
   return { by: 'defaulting', text: 'default' }
 }
 
-function isWithin(field: string, outer: string): boolean {
+/** Whether a field, in words, is another one or lies below it. */
+export function isWithin(field: string, outer: string): boolean {
   return field.startsWith(outer) && /^[.[]?$/.test(field.charAt(outer.length))
 }
 

@@ -63,7 +63,7 @@ export class Plans {
         ...(consequencesOf?.(steps) ?? []),
         ...(isProtected ? [protection] : []),
       ],
-      typed: typed ?? this.#typedFor(context),
+      typed: this.#typedFor(context, typed ?? null),
       canSend: !isProtected && steps.some(({ step }) => step.problem === undefined && !step.isUnchanged),
     }
     this.#keep({ plan, steps, draft, ...(execute === undefined ? {} : { execute }) })
@@ -110,10 +110,15 @@ export class Plans {
     return steps.map(step => deferred(step, steps))
   }
 
-  #typedFor(context: ContextId): Plan['typed'] {
+  #typedFor(context: ContextId, own: Plan['typed']): Plan['typed'] {
     const name = this.#sources.contextName(context)
     const { confirmTyping } = this.#sources.settings.value.get()
-    if (!confirmTyping.some(pattern => matchesName(pattern, name))) return null
+    if (!confirmTyping.some(pattern => matchesName(pattern, name))) return own
+    if (own !== null)
+      return {
+        text: `${name}/${own.text}`,
+        why: `${own.why} The settings ask for the name of the context before it.`,
+      }
     return {
       text: name,
       why: 'The settings ask that the name of this context is typed before anything is written to it.',
@@ -137,8 +142,12 @@ function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedS
   const { problem, ...step } = planned.step
   const { request } = planned
   const awaited = request.enabledBy
-    ?.map(index => steps[index]?.step)
-    .find(each => each?.isUnchanged === false)
+    ?.flatMap(index => steps[index]?.step ?? [])
+    .find(({ kind, live, changes }) => {
+      const isNews = live === null || changes.some(({ path }) => path[0] !== 'metadata')
+      // A schema decides what is valid; without an account, a class or a role a request is forbidden, and no more.
+      return isNews && (kind === 'CustomResourceDefinition' || problem?.status === 403)
+    })
   if (problem === undefined || awaited === undefined) return planned
   if (request.problem !== undefined || step.conflicts.length + step.immutable.length > 0) return planned
   const warning = `It is sent after “${awaited.title}”. Until then the server refuses it: ${problem.message}`

@@ -117,15 +117,15 @@ function ofFields(
   marks: readonly Mark[],
 ): Outcome {
   const manager = String(request.query?.fieldManager ?? '')
-  if (lastWrite(now, manager) > lastWrite(before, manager))
+  const isAs = (side: 'before' | 'after'): boolean =>
+    marks.length > 0 && marks.every(mark => digestAt(now, mark.path) === mark[side])
+  if (!isAs('before') && lastWrite(now, manager) > lastWrite(before, manager))
     return { state: 'done', text: `The object says that ${manager} wrote it: the write was carried out.` }
   if (before === null && manager !== '' && (now.metadata.managedFields ?? []).length > 0)
     return {
       state: 'notDone',
       text: 'Somebody else made an object of this name: the write was not carried out.',
     }
-  const isAs = (side: 'before' | 'after'): boolean =>
-    marks.length > 0 && marks.every(mark => digestAt(now, mark.path) === mark[side])
   if (isAs('after')) return { state: 'done', text: 'The object is as this write makes it.' }
   if (isAs('before'))
     return { state: 'notDone', text: 'Its fields are as they were before: the write was not carried out.' }

@@ -1,5 +1,6 @@
 import { changesOf, compare, withoutServerFields } from '../../../shared/diff/index.ts'
-import { type FieldPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { type FieldPath, formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { isWithin } from '../plan/changes.ts'
 import { valueAt } from '../plan/fields.ts'
 import { applyType, bodyOf } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
@@ -22,7 +23,7 @@ export function refuseOvertaken(
   const applied = request.contentType === applyType ? bodyOf(request) : null
   const overtaken = [
     ...step.changes.filter(({ cause }) => cause.by === 'mine').map(({ path }) => path),
-    ...(applied === null || live === null ? [] : changedOf(applied, live, before)),
+    ...(applied === null || live === null ? [] : changedOf(applied, request.takes ?? [], live, before)),
   ].filter(path => {
     const now = valueAt(before, path)
     return !isSame(now, valueAt(live, path)) && !isSame(now, valueAt(result ?? applied, path))
@@ -30,11 +31,18 @@ export function refuseOvertaken(
   if (overtaken.length > 0) throw changedSince(overtaken)
 }
 
-/** An apply also sets what its review showed as unchanged. */
-function changedOf(applied: unknown, live: KubeObject, now: KubeObject): readonly FieldPath[] {
+/** An apply also sets what its review showed as unchanged, and what it takes it takes with all that is in it. */
+function changedOf(
+  applied: unknown,
+  takes: readonly string[],
+  live: KubeObject,
+  now: KubeObject,
+): readonly FieldPath[] {
   return changesOf(compare(withoutServerFields(live), withoutServerFields(now)))
     .map(({ path }) => path)
-    .filter(path => valueAt(applied, path) !== undefined)
+    .filter(
+      path => valueAt(applied, path) !== undefined || takes.some(field => isWithin(formatPath(path), field)),
+    )
 }
 
 /**

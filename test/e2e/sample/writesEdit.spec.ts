@@ -24,7 +24,7 @@ async function write(page: Page, text: string): Promise<void> {
 /** Another window of the same engine, which writes to the object as well. */
 async function secondWriter(
   page: Page,
-): Promise<{ apply(text: string): Promise<void>; remove(): Promise<void> }> {
+): Promise<{ other: Page; apply(text: string): Promise<void>; remove(): Promise<void> }> {
   const session = await page.evaluate(() => Object.entries(sessionStorage))
   const other = await page.context().newPage()
   await other.addInitScript(entries => {
@@ -39,6 +39,7 @@ async function secondWriter(
     await expect(other.getByRole('list', { name: 'Results' })).toContainText('done')
   }
   return {
+    other,
     apply: async text => {
       await other.keyboard.press('Control+k')
       await other.keyboard.type('apply yaml')
@@ -109,15 +110,20 @@ test('by keyboard: what both changed is asked about, again after a reload, and n
   await expect(kept(page)).toBeVisible()
 })
 
-test('an object that another writer deletes is told of, and the draft of it stays', async ({
+test('a draft is one in two windows; an object that another writer deletes is told of, and its draft stays', async ({
   page,
   open,
 }) => {
   await open()
   await show(page, '#/c/sample/journal')
-  const { apply, remove } = await secondWriter(page)
+  const { other, apply, remove } = await secondWriter(page)
   await apply(config('  colour: green\n  size: small\n'))
   await editShared(page)
+  await other.goto(page.url())
+  await expect(manifest(other)).toContainText('# mine')
+  await manifest(other).press('Control+End')
+  await other.keyboard.insertText('# of the other window')
+  await expect(manifest(page)).toContainText('# of the other window')
   await remove()
   await expect(active(page).getByText('The object was deleted meanwhile')).toBeVisible()
   await expect(manifest(page)).toContainText('# mine')
