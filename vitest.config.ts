@@ -33,8 +33,8 @@ export default defineConfig({
           testTimeout: 120_000,
           retry: tries,
           hookTimeout: 180_000,
-          // Two control planes at a time: they wait more than they compute.
-          maxWorkers: 2,
+          // Three control planes at a time: they wait more than they compute.
+          maxWorkers: 3,
         },
       },
     ],

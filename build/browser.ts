@@ -7,7 +7,7 @@ import { run, runPackage } from './run-tool.ts'
  * Debian's package. Returns why there is none, or null.
  */
 export async function ensureBrowser(): Promise<string | null> {
-  if (process.env.GATEHOUSE_CHROMIUM !== undefined || existsSync(debianChromium)) return null
+  if (process.env.GATEHOUSE_CHROMIUM !== undefined || debianChromium() !== undefined) return null
   console.error('Fetching a Chromium for the browser tests …')
   const own = await runPackage('playwright', ['install', '--with-deps', 'chromium'], { quiet: true })
   if (own.code === 0) return null
@@ -15,11 +15,11 @@ export async function ensureBrowser(): Promise<string | null> {
     return `Playwright could not download Chromium: ${lastLine(own.output)}`
   console.error('Playwright could not download one; installing Debian’s package chromium …')
   await run('apt-get', ['update', '-qq'], { quiet: true })
-  const package_ = await run('apt-get', ['install', '-y', '-qq', 'chromium'], {
+  const package_ = await run('apt-get', ['install', '-y', '-qq', 'chromium', 'chromium-headless-shell'], {
     quiet: true,
     env: { DEBIAN_FRONTEND: 'noninteractive' },
   })
-  return package_.code === 0 && existsSync(debianChromium)
+  return package_.code === 0 && debianChromium() !== undefined
     ? null
     : `apt-get install chromium failed: ${lastLine(package_.output)}`
 }

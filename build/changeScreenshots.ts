@@ -20,13 +20,18 @@ export async function changeScreenshots(page: Page, folder: string, scheme: 'dar
   await page.keyboard.press('Backspace')
   await page.keyboard.type('5')
   await active.getByText('kept on disk').waitFor()
-  await draw('edit')
   await page.keyboard.press('Control+s')
   await active
     .getByText(/is managed by argocd-controller/)
     .first()
     .waitFor()
   await draw('conflict')
+  await active.getByRole('button', { name: 'Take over spec.replicas' }).click()
+  await page.keyboard.press('Control+s')
+  await page.getByRole('dialog').waitFor()
+  await draw('edit')
+  await page.keyboard.press('Control+Enter')
+  await page.getByRole('button', { name: 'Forget' }).waitFor()
 
   await show(page, '#/c/sample/l/apps/v1/deployments')
   await active

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs'
 
-/** Where Debian's package puts it. */
-export const debianChromium = '/usr/bin/chromium'
+/** Debian's Chromium, where it is installed; the one without a window first, which takes a fifth less time. */
+export function debianChromium(): string | undefined {
+  return ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'].find(path => existsSync(path))
+}
 
-const executablePath =
-  process.env.GATEHOUSE_CHROMIUM ?? (existsSync(debianChromium) ? debianChromium : undefined)
+const executablePath = process.env.GATEHOUSE_CHROMIUM ?? debianChromium()
 
 /**
  * How tests, benchmarks and screenshots launch Chromium: the one named, Debian's, or Playwright's

@@ -6,6 +6,8 @@ import { run, runPackage } from './run-tool.ts'
 import { add, goTotals, none, playwrightTotals, type Totals, vitestTotals } from './tally.ts'
 
 const results = join(root, 'test-results')
+/** Tests start the program hundreds of times; compiled once, it starts in half the time. */
+const compiled = { NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/compiled') }
 const failedOnce: Totals = { passed: 0, failed: 1, skipped: 0 }
 
 /** Runs one Vitest project; a crash without a report counts as one failure. */
@@ -15,7 +17,7 @@ export async function vitest(project: 'unit' | 'live', filters: readonly string[
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`]
   // Without colours a figure’s line begins with the word, for whoever collects them.
   const finished = await runPackage('vitest', ['run', '--project', project, ...reporters, ...filters], {
-    env: { NO_COLOR: '1' },
+    env: { NO_COLOR: '1', ...compiled },
   })
   const totals = await vitestTotals(report).catch(() => failedOnce)
   return finished.code !== 0 && totals.failed === 0 ? add(totals, failedOnce) : totals
@@ -30,7 +32,9 @@ export async function playwright(project: 'sample' | 'cluster', filters: readonl
   }
   const report = join(results, 'playwright.json')
   await rm(report, { force: true })
-  const finished = await runPackage('playwright', ['test', '--project', project, ...filters])
+  const finished = await runPackage('playwright', ['test', '--project', project, ...filters], {
+    env: compiled,
+  })
   const totals = await playwrightTotals(report).catch(() => failedOnce)
   return finished.code !== 0 && totals.failed === 0 ? add(totals, failedOnce) : totals
 }

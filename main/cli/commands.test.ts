@@ -16,7 +16,14 @@ interface Ended {
 /** Runs the command line from its sources with a home and a temporary folder of its own. */
 function start(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
   const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', 'main/cli.ts', ...args], {
-    env: { PATH: process.env.PATH ?? '', HOME: folder, XDG_CONFIG_HOME: folder, TMPDIR: folder, ...env },
+    env: {
+      PATH: process.env.PATH ?? '',
+      NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
+      HOME: folder,
+      XDG_CONFIG_HOME: folder,
+      TMPDIR: folder,
+      ...env,
+    },
   })
   let stdout = ''
   let stderr = ''

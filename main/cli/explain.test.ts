@@ -12,7 +12,15 @@ function explain(...args: readonly string[]) {
   const child = spawn(
     process.execPath,
     ['--disable-warning=ExperimentalWarning', 'main/cli.ts', 'explain', ...args],
-    { env: { PATH: process.env.PATH ?? '', HOME: folder, XDG_CONFIG_HOME: folder, TMPDIR: folder } },
+    {
+      env: {
+        PATH: process.env.PATH ?? '',
+        NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
+        HOME: folder,
+        XDG_CONFIG_HOME: folder,
+        TMPDIR: folder,
+      },
+    },
   )
   let stdout = ''
   let stderr = ''

@@ -36,7 +36,13 @@ function run(...args: readonly string[]) {
     process.execPath,
     ['--disable-warning=ExperimentalWarning', 'main/cli.ts', 'findings', ...args],
     {
-      env: { PATH: process.env.PATH ?? '', HOME: folder, XDG_CONFIG_HOME: folder, TMPDIR: folder },
+      env: {
+        PATH: process.env.PATH ?? '',
+        NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
+        HOME: folder,
+        XDG_CONFIG_HOME: folder,
+        TMPDIR: folder,
+      },
     },
   )
   let stdout = ''

@@ -33,6 +33,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
   const child = spawn(process.execPath, [options.cli ?? cli, 'serve', '--no-open', ...(options.args ?? [])], {
     env: {
       PATH: process.env.PATH ?? '',
+      NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
       HOME: home,
       XDG_CONFIG_HOME: join(home, 'config'),
       TMPDIR: process.env.TMPDIR ?? tmpdir(),

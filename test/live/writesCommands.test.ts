@@ -28,7 +28,14 @@ async function gatehouse(args: readonly string[], input: string | Buffer = '') {
       '--kubeconfig',
       cluster.kubeconfig,
     ],
-    { env: { PATH: process.env.PATH ?? '', HOME: home, XDG_CONFIG_HOME: home } },
+    {
+      env: {
+        PATH: process.env.PATH ?? '',
+        NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
+        HOME: home,
+        XDG_CONFIG_HOME: home,
+      },
+    },
   )
   const heard = { stdout: '', stderr: '' }
   child.stdout.on('data', chunk => {
