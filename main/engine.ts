@@ -317,6 +317,7 @@ function changesOf(
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, refuseUnlessTaken, contextName },
     namespaceOf: context => ownNamespace(kubeconfig, context),
     follow: objects.follow,
+    watched: objects.watched,
     readManifests: (paths, signal) =>
       readManifests(
         paths.map(path => atHome(path, home)),

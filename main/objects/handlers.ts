@@ -1,6 +1,7 @@
 import { AppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import type { HandlersOf } from '../../shared/ipc/index.ts'
+import type { KubeObject } from '../../shared/kube/index.ts'
 import { type ContextId, isMapping, type ObjectRef } from '../../shared/kube/index.ts'
 import type { OpenContexts } from '../api/index.ts'
 import type { ObjectFeed } from './feed.ts'
@@ -25,6 +26,8 @@ export function createObjects(sources: ObjectsSources): {
     ref: ObjectRef,
     listener: () => void,
   ): { state(): ReturnType<ObjectFeed['followed']>; close(): void }
+  /** The object in clear where it is being watched and current; else null, and nothing is asked. */
+  watched(context: ContextId, ref: ObjectRef): KubeObject | null
   close(): void
 } {
   const store = new FeedStore({ random: Math.random, ...sources })
@@ -33,6 +36,10 @@ export function createObjects(sources: ObjectsSources): {
     follow: (context, ref, listener) => {
       const { feed, close } = store.open(context, ref, listener)
       return { state: () => feed.followed(), close }
+    },
+    watched: (context, ref) => {
+      const feed = store.find(context, ref)
+      return feed?.followed().phase === 'live' && feed.listenerCount > 0 ? feed.followed().object : null
     },
     close: () => store.close(),
   }

@@ -154,6 +154,8 @@ export interface WritesSources {
   /** Texts of the manifests of a file or folder. @throws AppError */
   readonly readManifests: (paths: readonly string[], signal: AbortSignal) => Promise<readonly ManifestFile[]>
   readonly maskSecret: (object: KubeObject) => KubeObject
+  /** An object that is on screen and current: a large one takes a server long to send again. */
+  readonly watched: (context: ContextId, ref: ObjectRef) => KubeObject | null
   readonly follow: (
     context: ContextId,
     ref: ObjectRef,

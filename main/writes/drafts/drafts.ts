@@ -192,7 +192,11 @@ export class Drafts {
         kind: 'invalid',
         message: `There are ${mostDrafts} drafts. Write or discard some first.`,
       })
-    const object = ref === null ? null : await readLive(this.#sources.contexts.get(context), { ref }, signal)
+    const { watched, contexts } = this.#sources
+    const object =
+      ref === null
+        ? null
+        : (watched(context, ref) ?? (await readLive(contexts.get(context), { ref }, signal)))
     if (ref !== null && object === null && text === undefined)
       throw new AppError({
         kind: 'gone',

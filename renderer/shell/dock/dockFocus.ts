@@ -77,9 +77,10 @@ export function focusFront(dock: HTMLElement): () => void {
   }
   const give = () => {
     const { activeElement } = document
-    const isFree = activeElement === null || activeElement === document.body
+    const panel = dock.querySelector<HTMLElement>('[data-dock-front]')
+    // The panel itself only holds it until what is in it has loaded.
+    const isFree = activeElement === null || activeElement === panel || activeElement === document.body
     if (left === mostFrames || isFree) {
-      const panel = dock.querySelector<HTMLElement>('[data-dock-front]')
       const to = panel?.querySelector<HTMLElement>('[data-dock-focus]') ?? panel
       to?.focus({ preventScroll: true })
     }

@@ -78,6 +78,7 @@ test('by keyboard: a container is browsed, a folder of it is copied here, and a 
   await expectAccessible(page)
   await page.keyboard.press('Backspace')
   await expect(current).toContainText('etc/')
+  await expect(list).toBeFocused()
 
   await page.keyboard.press('Control+Enter')
   const panel = page.getByRole('region', { name: 'Copies of files' })
