@@ -32,7 +32,7 @@ export async function playwright(project: 'sample' | 'cluster', filters: readonl
   }
   const report = join(results, 'playwright.json')
   await rm(report, { force: true })
-  const finished = await runPackage('playwright', ['test', '--project', project, ...filters], {
+  const finished = await runPackage('playwright', ['test', `--project=${project}`, ...filters], {
     env: compiled,
   })
   const totals = await playwrightTotals(report).catch(() => failedOnce)

@@ -1,8 +1,8 @@
-import { spawn } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { spawnProgram } from './program.fixture.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'commands-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -15,16 +15,7 @@ interface Ended {
 
 /** Runs the command line from its sources with a home and a temporary folder of its own. */
 function start(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
-  const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', 'main/cli.ts', ...args], {
-    env: {
-      PATH: process.env.PATH ?? '',
-      NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
-      HOME: folder,
-      XDG_CONFIG_HOME: folder,
-      TMPDIR: folder,
-      ...env,
-    },
-  })
+  const child = spawnProgram(args, folder, env)
   let stdout = ''
   let stderr = ''
   child.stdout.on('data', chunk => {
@@ -142,7 +133,7 @@ function isAlive(pid: number): boolean {
   }
 }
 
-function interruptAfter(child: ReturnType<typeof spawn>, milliseconds: number): Promise<void> {
+function interruptAfter(child: ReturnType<typeof spawnProgram>, milliseconds: number): Promise<void> {
   return new Promise(resolve =>
     setTimeout(() => {
       child.kill('SIGINT')

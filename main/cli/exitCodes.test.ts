@@ -1,8 +1,8 @@
-import { spawn } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { spawnProgram } from './program.fixture.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'exit-codes-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -44,15 +44,7 @@ const dead = file(
 )
 
 function start(...args: readonly string[]) {
-  const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', 'main/cli.ts', ...args], {
-    env: {
-      PATH: process.env.PATH ?? '',
-      NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
-      HOME: folder,
-      XDG_CONFIG_HOME: folder,
-      TMPDIR: folder,
-    },
-  })
+  const child = spawnProgram(args, folder)
   const said = { stdout: '', stderr: '' }
   for (const stream of ['stdout', 'stderr'] as const)
     child[stream].on('data', chunk => {

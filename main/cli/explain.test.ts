@@ -1,27 +1,15 @@
-import { spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { spawnProgram } from './program.fixture.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'explain-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Runs the command from its sources on the sample cluster, with a home of its own. */
 function explain(...args: readonly string[]) {
-  const child = spawn(
-    process.execPath,
-    ['--disable-warning=ExperimentalWarning', 'main/cli.ts', 'explain', ...args],
-    {
-      env: {
-        PATH: process.env.PATH ?? '',
-        NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
-        HOME: folder,
-        XDG_CONFIG_HOME: folder,
-        TMPDIR: folder,
-      },
-    },
-  )
+  const child = spawnProgram(['explain', ...args], folder)
   let stdout = ''
   let stderr = ''
   child.stdout.on('data', chunk => {

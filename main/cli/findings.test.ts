@@ -1,8 +1,8 @@
-import { spawn } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { spawnProgram } from './program.fixture.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'findings-'))
 const dump = join(folder, 'dump.yaml')
@@ -32,19 +32,7 @@ beforeAll(() => {
 
 /** Runs the command from its sources with a home and a temporary folder of its own. */
 function run(...args: readonly string[]) {
-  const child = spawn(
-    process.execPath,
-    ['--disable-warning=ExperimentalWarning', 'main/cli.ts', 'findings', ...args],
-    {
-      env: {
-        PATH: process.env.PATH ?? '',
-        NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
-        HOME: folder,
-        XDG_CONFIG_HOME: folder,
-        TMPDIR: folder,
-      },
-    },
-  )
+  const child = spawnProgram(['findings', ...args], folder)
   let stdout = ''
   let stderr = ''
   child.stdout.on('data', chunk => {
