@@ -79,7 +79,12 @@ function Operations({ catalog, chosen, onChoose }: OperationsProps) {
   return (
     <section className={styles.side} aria-label="Operations">
       <div className={styles.filter}>
-        <FilterField label="Filter operations" value={filter} onChange={setFilter} />
+        <FilterField
+          label="Filter operations"
+          value={filter}
+          onChange={setFilter}
+          onSubmit={() => found[0] && onChoose(found[0].id)}
+        />
       </div>
       <Notes catalog={catalog} found={isSearch ? found.length : null} />
       {rows.length > 0 && (

@@ -67,7 +67,7 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
     action('Journal', ['writes', 'undo', 'history of writes', 'audit'], () =>
       navigate(addressOf.journal(context)),
     ),
-    action('Compare objects, a kind or manifests', ['diff', 'drift', 'difference'], () =>
+    action('Compare objects, a kind or manifests', ['compare', 'diff', 'drift', 'difference'], () =>
       navigate(comparedWithFront(context)),
     ),
     action('Explain a kind', ['schema', 'fields', 'explain'], () =>

@@ -16,6 +16,7 @@ import {
   withoutSecrets,
 } from '../live/index.ts'
 import { type ContextTabs, closeOthers, closeTab, identityOf, moveTab, noTabs, visit } from './tabs.ts'
+import { callForView } from './useFocusAsLeft.ts'
 
 interface TabState {
   readonly contexts: Readonly<Record<ContextId, ContextTabs>>
@@ -130,6 +131,7 @@ export function leaveTab(context: ContextId, address: Address): void {
   if (tabs.addresses[tabs.active] !== formatAddress(address)) return
   setTabs(context, closeTab({ ...tabs, active: Math.max(0, tabs.active - 1) }, tabs.active))
   navigate(addressOfContext(context), { replace: true })
+  callForView()
 }
 
 export function closeActiveTab(context: ContextId): void {

@@ -87,7 +87,7 @@ function Editing({ context, open }: EditingProps) {
         <Recreation
           context={context}
           plan={recreation.plan}
-          isGone={draft?.liveState === 'gone'}
+          open={open}
           onCreate={recreation.create}
           onClose={recreation.close}
         />

@@ -98,24 +98,26 @@ function Entry({ entry }: { readonly entry: JournalEntry }) {
         </td>
         <td>{entry.contextName}</td>
         <td>
-          <Chip meaning={outcomes[entry.outcome]} title={entry.message}>
-            {entry.outcome === 'done' ? 'done' : entry.message}
-          </Chip>
+          <Chip meaning={outcomes[entry.outcome]}>{entry.outcome}</Chip>
         </td>
-        <td>
+        <td className={styles.words}>
           {fields.slice(0, 3).join(', ')}
           {fields.length > 3 && ` and ${fields.length - 3} more`}
         </td>
         <td>
-          {entry.canUndo ? (
+          {entry.canUndo && (
             <Button look="quiet" label={`Undo ${entry.title}`} onPress={() => void undo([entry.id])}>
               Undo…
             </Button>
-          ) : (
-            <span className={styles.quiet}>{entry.noUndo ?? ''}</span>
           )}
         </td>
       </tr>
+      {!entry.canUndo && (
+        <tr>
+          <td />
+          <td colSpan={5}>{entry.message || entry.noUndo}</td>
+        </tr>
+      )}
     </tbody>
   )
 }

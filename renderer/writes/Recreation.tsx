@@ -2,16 +2,16 @@ import { useEffect, useState } from 'react'
 import type { Plan } from '../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
+import { errorBody, useCall } from '../live/index.ts'
 import { Banner, Button, Dialog } from '../ui/index.ts'
 import { PlanReview } from './PlanReview.tsx'
+import type { OpenDraft } from './useDraft.ts'
 import styles from './Writes.module.css'
 
 export interface RecreationProps {
   readonly context: ContextId
   readonly plan: Plan
-  /** The object of the draft was deleted by now. */
-  readonly isGone: boolean
+  readonly open: OpenDraft
   /** Asks what creating the draft anew would do, and shows that. */
   readonly onCreate: () => void
   /** It was decided, and is under way until the object is gone. */
@@ -22,10 +22,12 @@ export interface RecreationProps {
  * What it means to delete an object and create it anew, which is the only way past a field that cannot be changed. The
  * deletion is reviewed like any other; once the object is gone, so is the creation. Neither follows without a press.
  */
-export function Recreation({ context, plan, isGone, onCreate, onClose }: RecreationProps) {
+export function Recreation({ context, plan, open, onCreate, onClose }: RecreationProps) {
   const [deletion, setDeletion] = useState<Plan | null>(null)
   const [isSent, setIsSent] = useState(false)
   const [error, setError] = useState<string | null>(null)
+  const { isPossible, doubt } = useCreation(context, open)
+  const isGone = open.draft?.liveState === 'gone'
   const step = plan.steps.find(({ immutable }) => immutable.length > 0)
   useEffect(() => {
     if (!isSent || !isGone) return
@@ -58,7 +60,7 @@ export function Recreation({ context, plan, isGone, onCreate, onClose }: Recreat
           <Button onPress={onClose}>Cancel</Button>
           <Button
             look="primary"
-            isDisabled={ref === null}
+            isDisabled={ref === null || !isPossible}
             onPress={() => {
               if (ref !== null)
                 deletionOf(context, ref).then(setDeletion, problem => setError(errorBody(problem).message))
@@ -70,6 +72,7 @@ export function Recreation({ context, plan, isGone, onCreate, onClose }: Recreat
       }
     >
       <div className={styles.detail}>
+        {doubt !== null && <Banner meaning="bad">{doubt}</Banner>}
         {error !== null && <Banner meaning="bad">{error}</Banner>}
         <p>
           {`The server keeps ${(step?.immutable ?? []).map(({ field }) => field).join(', ')} as it is for as long as the object lives. Another value takes a new object:`}
@@ -85,6 +88,28 @@ export function Recreation({ context, plan, isGone, onCreate, onClose }: Recreat
       </div>
     </Dialog>
   )
+}
+
+/**
+ * Whether the draft could be created, asked before anything is deleted. A server validates and admits an object
+ * before it finds its name taken, so that this refusal is the good answer.
+ */
+function useCreation(context: ContextId, open: OpenDraft) {
+  const [text] = useState(open.text)
+  const { value, error } = useCall('writes.plan', {
+    ...{ context, text, draft: open.draft?.id ?? null, namespace: '', leave: [] },
+    method: { type: 'create' },
+    fieldValidation: 'Strict',
+  })
+  const problem = error ?? value?.steps[0]?.problem
+  if (problem === undefined || problem.reason === 'AlreadyExists')
+    return { isPossible: value !== null, doubt: null }
+  // Addresses, ports and quota may be held by the old object itself.
+  const isPossible = /already allocated|exceeded quota/.test(problem.message)
+  const words = isPossible
+    ? 'Beside the old object the new one is refused; it may be after it too'
+    : 'The new object would be refused, so nothing is deleted. Mend the draft first'
+  return { isPossible, doubt: `${words}: ${problem.message}` }
 }
 
 function deletionOf(context: ContextId, ref: ObjectRef): Promise<Plan> {

@@ -7,6 +7,8 @@ import { errorBody, useStream } from '../live/index.ts'
 
 /** What is typed is kept after so many milliseconds, also while the typing goes on. */
 const saveDelay = 300
+/** Calls wait for an engine that is gone; who types must not. */
+const answerMillis = 3000
 
 export interface OpenDraft {
   readonly draft: Draft | null
@@ -47,6 +49,7 @@ export function useDraft(id: string): OpenDraft {
     timer.current = undefined
     const kept = pending.current
     if (kept === null) return
+    const late = setTimeout(() => setSaveError('no answer, copy your text before you leave'), answerMillis)
     try {
       const { version } = await engine.call('writes.saveDraft', { id, text: kept })
       own.current = Math.max(own.current, version)
@@ -56,6 +59,8 @@ export function useDraft(id: string): OpenDraft {
     } catch (problem) {
       setSaveError(errorBody(problem).message)
       throw problem
+    } finally {
+      clearTimeout(late)
     }
   }, [id])
   const change = useCallback(

@@ -73,7 +73,11 @@ export function useMerging(
     taken,
     conflicts: isChanged ? conflicts : [],
     error: isChanged ? error : null,
-    decide: (conflict, side) => setDecided(old => [...old, { conflict, side }]),
+    decide: (conflict, side) => {
+      setDecided(old => [...old, { conflict, side }])
+      // The button goes with its question.
+      editor.current?.focus()
+    },
   }
 }
 

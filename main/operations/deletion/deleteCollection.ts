@@ -31,11 +31,11 @@ export async function planDeleteCollection(setup: Setup, wish: DeleteCollection)
   const { consequences } = await previewDeletion(setup, found, wish)
   return {
     title: `Delete ${what}`,
-    requests: [requestOf(setup, wish, what)],
+    requests: [requestOf(setup, wish, `all that match (${what} at the review)`)],
     consequences: [
       consequence(
         'danger',
-        `${what} ${total === 1 ? 'matches' : 'match'} now. Whatever matches when the server carries it out is deleted, also what was made in between.`,
+        `${what} ${total === 1 ? 'matches' : 'match'} now. Whatever matches when the server carries it out is deleted, also what was made in between. It cannot be undone.`,
         found,
         total,
       ),

@@ -101,7 +101,7 @@ function judgeBudget(budget: Target, isPodReady: boolean): Judgement {
   }
   if (allowed > 0) return { type: 'free', budget }
   if (expected > 0 && desired >= expected) {
-    const text = `Budget ${ref.name} (${ruleOf(budget)}) wants ${expected === 1 ? 'its only pod' : `all ${expected} of its pods`} healthy, so that none can ever be evicted. Change the budget, or run more replicas.`
+    const text = `Budget ${ref.name} (${ruleOf(budget)}) wants ${expected === 1 ? 'its only pod' : `all ${expected} of its pods`} healthy, so that none can ever be evicted. Change the budget${/100%|maxUnavailable/.test(ruleOf(budget)) ? '' : ', or run more replicas'}.`
     return { type: 'never', text, budgets }
   }
   const own = isPodReady

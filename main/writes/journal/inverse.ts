@@ -1,4 +1,4 @@
-import { type Merged, mergeThreeWay, withoutServerFields } from '../../../shared/diff/index.ts'
+import { type Merged, mergeThreeWay } from '../../../shared/diff/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
 import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence } from '../../../shared/ipc/index.ts'
@@ -11,7 +11,8 @@ import {
 } from '../../../shared/kube/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import { readLive } from '../plan/ask.ts'
-import { valueAt, withoutOwners, withoutValue, withValue } from '../plan/fields.ts'
+import { asNew } from '../plan/asNew.ts'
+import { withoutOwners, withValue } from '../plan/fields.ts'
 import { nameOf, ownManager, placeOfRequest } from '../plan/place.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
 import { updateTo } from '../plan/update.ts'
@@ -124,23 +125,11 @@ function takenBack(sides: Parameters<typeof mergeThreeWay>[0]): Merged {
   })
 }
 
-const ofDeletion = ['deletionTimestamp', 'deletionGracePeriodSeconds'].map(name => ['metadata', name])
-/** What the server made of the UID of a Job, and refuses in a new one. */
-const ofJob = [
-  ['spec', 'selector'],
-  ...['controller-uid', 'batch.kubernetes.io/controller-uid'].flatMap(label => [
-    ['metadata', 'labels', label],
-    ['spec', 'template', 'metadata', 'labels', label],
-  ]),
-]
-
 function remaking(ref: ObjectRef, object: KubeObject): Undone {
-  const isJob = object.apiVersion === 'batch/v1' && valueAt(object, ['spec', 'manualSelector']) === false
-  const stale = [...ofDeletion, ...(isJob ? ofJob : [])]
   return {
     ...{ verb: 'create', method: 'POST', query },
     path: resourcePath(ref.resource, { namespace: ref.namespace }),
-    body: JSON.stringify(stale.reduce<unknown>(withoutValue, withoutServerFields(object))),
+    body: JSON.stringify(asNew(object)),
     warning:
       'It is made anew with another UID. What was deleted with it does not come back, nor does its status.',
   }

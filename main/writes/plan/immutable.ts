@@ -1,3 +1,4 @@
+import { changesOf, compare } from '../../../shared/diff/index.ts'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { PlanStep } from '../../../shared/ipc/index.ts'
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
@@ -69,7 +70,14 @@ export function immutableChanges(live: KubeObject | null, intent: unknown): Immu
       const after = valueAt(intent, path)
       return before !== undefined && before !== '' && after !== undefined && !isContained(before, after)
     })
+    .flatMap(path => (path.at(-1) === 'template' ? changedWithin(path, live, intent) : [path]))
     .map(path => entryOf(path, live, intent))
+}
+
+/** A template is pages long: what is asked for otherwise in it is named instead. */
+function changedWithin(path: FieldPath, live: unknown, intent: unknown): readonly FieldPath[] {
+  const changes = changesOf(compare(valueAt(live, path), valueAt(intent, path)))
+  return changes.filter(({ kind }) => kind !== 'removed').map(change => [...path, ...change.path])
 }
 
 const immutableForm =

@@ -352,9 +352,13 @@ function worded(
   }
   if (immutable.length > 0) {
     const fields = immutable.map(({ field }) => field).join(', ')
+    // Servers print the whole value that they refuse.
+    const brief = (text: string): string => text.replace(/Invalid value: .{200,}: (?=field is immutable)/, '')
+    const causes = (problem.causes ?? [problem.message]).map(brief)
     return {
       ...problem,
-      message: `${fields} cannot be changed on an object that is there. Delete it and create it anew, or leave it as it is. The server says: ${problem.message}`,
+      causes,
+      message: `${fields} cannot be changed on an object that is there. Delete it and create it anew, or leave it as it is. The server says: ${causes.join('; ')}`,
     }
   }
   return problem

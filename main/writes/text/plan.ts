@@ -1,12 +1,13 @@
 import { released } from '../../../shared/apply/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import { mapAtOnce } from '../../../shared/flow/index.ts'
-import type { HandlersOf, Plan } from '../../../shared/ipc/index.ts'
+import type { Consequence, HandlersOf, Plan } from '../../../shared/ipc/index.ts'
 import { isMapping, type KubeObject, type ObjectRef, refKey } from '../../../shared/kube/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import type { DraftHead } from '../drafts/disk.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import { readIfAllowed } from '../plan/ask.ts'
+import { asNew } from '../plan/asNew.ts'
 import { nameOf, ownManager } from '../plan/place.ts'
 import type { Plans } from '../plan/plans.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
@@ -72,7 +73,20 @@ export async function planText(
       work.run({ type: 'locate', text, document, path, field })
   const requests = sequence(planned, locate)
   const title = `${verbs[method.type]} ${planned.length === 1 ? (requests.at(-1)?.title.split(' ').slice(1).join(' ') ?? '') : `${planned.length} objects`} ${method.type === 'apply' ? 'to' : 'in'} ${name}`
-  return plans.make(context, { title, requests, consequencesOf }, signal, asked.draft)
+  return plans.make(
+    context,
+    { title, requests, consequences: ofRenaming(head, items), consequencesOf },
+    signal,
+    asked.draft,
+  )
+}
+
+/** Nothing is renamed in a cluster: a text with another name is of another object. */
+function ofRenaming(head: DraftHead | null, items: readonly Item[]): readonly Consequence[] {
+  const opened = head?.ref ?? null
+  if (opened === null || items.some(({ ref }) => ref === null || refKey(ref) === refKey(opened))) return []
+  const text = `The text names another object than the one that was opened. ${head?.title} is not renamed, and stays as it is.`
+  return [{ severity: 'warning', text, refs: [], total: 0 }]
 }
 
 const verbs = { apply: 'Apply', create: 'Create', replace: 'Replace' } as const
@@ -156,7 +170,8 @@ async function documentOf(
   const schema = await schemaOf(object)
   const document = { object, ref, resolved, namespace, live, left, release, shape: shapeFor(schema) }
   const base = isIt(head?.ref) ? (head?.base ?? null) : null
-  if (base === null || live === null) return { ...document, edit: null }
+  if (base === null) return { ...document, edit: null }
+  if (live === null || method.type === 'create') return { ...document, object: asNew(object), edit: null }
   const manager = method.type === 'apply' ? method.manager : ownManager
   const editing = { base, edited: object, live: released(live, manager, release), manager, left }
   return { ...document, edit: await work.run({ type: 'edit', ...editing, schema }) }

@@ -278,3 +278,29 @@ test('500 documents are cancelled on their way and resumed; undoing them with th
   await page.keyboard.type('y')
   await expect(send).toBeEnabled()
 })
+
+test('a Job gets another image by being deleted and created anew, and the keys are the view’s again', async ({
+  page,
+  open,
+}) => {
+  await cluster.kubectl(['create', 'job', 'again', '--image=example.com/job:1'])
+  await open({ kubeconfig: cluster.kubeconfig })
+  await connect(page)
+  await page.goto(page.url().replace(/(#\/c\/[^/]+).*/, '$1/o/batch/v1/jobs/default/again/summary'))
+  await page.getByRole('button', { name: 'Edit', exact: true }).press('Enter')
+  const manifest = page.getByRole('textbox', { name: 'Manifest' })
+  await manifest.getByText('example.com/job:1').click()
+  await page.keyboard.press('End')
+  await page.keyboard.type('0')
+  await page.keyboard.press('Control+Enter')
+  await expect(page.getByRole('region', { name: 'What changes' }).locator('ins')).toHaveText(
+    'example.com/job:10',
+  )
+  await page.getByRole('button', { name: 'Delete and recreate…' }).click()
+  await page.getByRole('button', { name: 'Review the deletion' }).click()
+  for (const name of [/^Delete Job/, /^Create Job/])
+    await page.getByRole('dialog', { name }).getByRole('button', { name: /^Send/ }).click()
+  await expect(manifest).toHaveCount(0)
+  await expect(page.locator('[data-view-active]:focus-within')).toBeVisible()
+  expect((await cluster.kubectl(['get', 'job', 'again', '-o', 'wide'])).stdout).toContain('job:10')
+})

@@ -101,6 +101,7 @@ test('by keyboard: what both changed is asked about, again after a reload, and n
   await expect(manifest(page)).toContainText('# mine')
   await questions.getByRole('button', { name: 'Keep mine: data.colour' }).press('Enter')
   await expect(questions).toHaveCount(0)
+  await expect(manifest(page)).toBeFocused()
   await expect(manifest(page)).toContainText('colour: mine')
   await apply(config('  colour: red\n  size: large\n'))
   await questions.getByRole('button', { name: 'Take theirs: data.colour' }).press('Enter')
@@ -195,7 +196,7 @@ test('by keyboard: n and p go through the changes, folds open in one column, and
     .toMatch(/^--- a\/Deployment-shop-web\.yaml\n\+\+\+ b\/Deployment-shop-web\.yaml\n@@ /)
 })
 
-test('a field that cannot be changed is named with both values, marked at its line, and leads to a reviewed deletion', async ({
+test('a field that cannot be changed is named with both values, marked at its line, and nothing is deleted for a draft that cannot be created', async ({
   page,
   open,
 }) => {
@@ -217,8 +218,8 @@ test('a field that cannot be changed is named with both values, marked at its li
   const dialog = page.getByRole('dialog')
   await expect(dialog).toContainText('spec.selector')
   await expectAccessible(page)
-  await dialog.getByRole('button', { name: 'Review the deletion' }).press('Enter')
-  await expect(page.getByRole('dialog', { name: /^Delete / })).toContainText('web')
+  await expect(dialog).toContainText('The new object would be refused')
+  await expect(dialog.getByRole('button', { name: 'Review the deletion' })).toBeDisabled()
   await page.keyboard.press('Escape')
   await expect(manifest(page)).toContainText('app: other')
 })
