@@ -16,6 +16,7 @@ export const launchOptions = {
   args: [
     '--no-sandbox',
     '--disable-gpu',
+    '--font-render-hinting=none',
     '--disable-quic',
     '--disable-background-networking',
     '--disable-component-update',

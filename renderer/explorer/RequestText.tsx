@@ -61,7 +61,13 @@ export function RequestText({
       {preview !== null && (
         <div className={styles.request}>
           <Line title="HTTP" text={`${preview.method} ${preview.path}`} />
-          <Line title="kubectl" text={preview.kubectl} none="kubectl has no way to send this." />
+          <Line
+            title="kubectl"
+            text={preview.kubectl}
+            none={
+              problems.length > 0 ? 'Shown once the request is whole.' : 'kubectl has no way to send this.'
+            }
+          />
           <Line title="curl" text={preview.curl} />
         </div>
       )}

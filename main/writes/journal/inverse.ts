@@ -65,7 +65,8 @@ export async function inverseOf(
     title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} writes`,
     requests: undone.map(({ request }) => request),
     consequences: [...warnings, ...deletions.flatMap(({ consequences }) => consequences)],
-    typed: deletions.findLast(({ typed }) => typed !== null)?.typed ?? null,
+    typed:
+      deletions.flatMap(({ typed }) => typed ?? []).sort((a, b) => b.text.length - a.text.length)[0] ?? null,
   }
 }
 

@@ -114,6 +114,8 @@ export class Plans {
     const name = this.#sources.contextName(context)
     const { confirmTyping } = this.#sources.settings.value.get()
     if (!confirmTyping.some(pattern => matchesName(pattern, name))) return own
+    // An undo brings along what the plan of a deletion asks for.
+    if (own !== null && `${own.text}/`.startsWith(`${name}/`)) return own
     if (own !== null)
       return {
         text: `${name}/${own.text}`,
