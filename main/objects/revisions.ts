@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto'
 import type { Revision } from '../../shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 
@@ -16,6 +17,8 @@ export class SeenRevisions {
   #seen: SeenRevision[] = []
   #bytes = 0
   #count = 0
+  /** Digests of the latest generations. */
+  #generations: readonly string[] = []
 
   /** Adds a version unless it is the newest one already. Returns whether it was new. */
   add(object: KubeObject, at: number): boolean {
@@ -31,6 +34,7 @@ export class SeenRevisions {
         at,
         managers: last === undefined ? [] : managersSince(last, object),
         isStatusOnly: last !== undefined && isStatusOnly(last, object),
+        ...(this.#noteGeneration(object, last) >= 2 ? { isPingPong: true } : {}),
       },
       object,
       bytes: text.length,
@@ -52,6 +56,20 @@ export class SeenRevisions {
   /** Length of everything held, in UTF-16 units of JSON. */
   get bytes(): number {
     return this.#bytes
+  }
+
+  /** How many of the generations before were like this one; 0 where it is no new one. Once is an undo. */
+  #noteGeneration(
+    { metadata, status: _status, ...content }: KubeObject,
+    last: KubeObject | undefined,
+  ): number {
+    if (metadata.generation === last?.metadata.generation) return 0
+    const digest = hash('sha256', JSON.stringify([metadata.uid, content]))
+    const before = this.#generations
+    // A Deployment counts its annotations too.
+    if (digest === before.at(-1)) return 0
+    this.#generations = [...before.slice(-5), digest]
+    return before.filter(each => each === digest).length
   }
 
   #drop(): void {

@@ -73,6 +73,7 @@ type DraftNames =
   | 'writes.openFiles'
   | 'writes.draft'
   | 'writes.saveDraft'
+  | 'writes.saveChoices'
   | 'writes.saveFile'
   | 'writes.discardDraft'
   | 'writes.rebase'
@@ -118,6 +119,10 @@ function draftHandlers({ sources, drafts, work }: Parts): Pick<HandlersOf<'write
       }
     },
     'writes.saveDraft': ({ id, text }) => drafts.save(id, text),
+    'writes.saveChoices': async ({ id, choices }) => {
+      await drafts.change(id, { ...drafts.find(id).head, choices })
+      return null
+    },
     'writes.discardDraft': async ({ id }) => {
       await drafts.discard(id)
       return null
@@ -133,13 +138,14 @@ type RunNames =
   | 'writes.run'
   | 'writes.cancelRun'
   | 'writes.resumeRun'
+  | 'writes.planRetry'
   | 'writes.forgetRun'
   | 'writes.answer'
 
 function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>, RunNames> {
   return {
     'writes.send': async ({ plan: id, typed, only }) => {
-      const { plan, draft, steps } = plans.find(id)
+      const { plan, draft, steps, retries } = plans.find(id)
       if (plan.isProtected)
         throw new AppError({
           kind: 'invalid',
@@ -155,6 +161,10 @@ function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>,
           message: `To confirm, type “${plan.typed.text}” as it stands.`,
         })
       const kept = { ...plans.take(id), ...(draft === null ? {} : { draftText: drafts.find(draft).text }) }
+      if (retries !== undefined) {
+        runs.find(retries.run).retry(retries.attempt, steps, only ?? null)
+        return { run: retries.run }
+      }
       // Before anything leaves: if the program ends now, the draft says that it may have been written.
       if (draft !== null) await drafts.markSent(draft, pendingOf(steps))
       return { run: runs.start(kept, only ?? null).id }
@@ -165,9 +175,13 @@ function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>,
       await runs.find(id).cancel()
       return null
     },
-    'writes.resumeRun': async ({ id, failedToo }) => {
-      runs.find(id).resume(failedToo)
+    'writes.resumeRun': async ({ id }) => {
+      runs.find(id).resume()
       return null
+    },
+    'writes.planRetry': async ({ run: id }, signal) => {
+      const run = runs.find(id)
+      return plans.makeAgain(run.plan, run.left(), signal)
     },
     'writes.forgetRun': async ({ id }) => {
       runs.forget(id)

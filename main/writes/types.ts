@@ -37,6 +37,8 @@ export interface PlannedRequest {
   readonly after?: readonly number[]
   /** Of those, the ones without which the server may refuse it in any way: the account of a pod, a newer schema. */
   readonly enabledBy?: readonly number[]
+  /** Its executor waits while it is throttled and is content where its object is gone: neither refuses it. */
+  readonly isPatient?: boolean
   /** Steps of different stages are never under way at once. */
   readonly stage?: number
   /** The answer stays in memory for `writes.answer`. */

@@ -1,4 +1,4 @@
-import type { Run, RunStep } from '../../shared/ipc/index.ts'
+import type { Plan, Run, RunStep } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { addressOf, announce, errorBody, openReview } from '../live/index.ts'
@@ -37,9 +37,14 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
 }
 
 /** The inverse of writes, reviewed like any other. */
-export async function undo(entries: readonly string[]): Promise<void> {
+export function undo(entries: readonly string[]): Promise<void> {
+  return review(engine.call('writes.undo', { entries: [...entries] }))
+}
+
+/** Shows a plan once it is made, or says why there is none. */
+export async function review(plan: Promise<Plan>): Promise<void> {
   try {
-    openReview(await engine.call('writes.undo', { entries: [...entries] }))
+    openReview(await plan)
   } catch (error) {
     announce(errorBody(error).message)
   }

@@ -3,7 +3,7 @@ import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { announce, errorBody, followRun, useContextEntry, useFollowedRun, useStream } from '../live/index.ts'
 import { Button, ContextName, EmptyState, Select } from '../ui/index.ts'
-import { RunResult, undo } from './RunResult.tsx'
+import { RunResult, review, undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
 /** What was sent: how it goes, with a result for each request. */
@@ -88,10 +88,12 @@ function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly
   return (
     <>
       {canResume && counts.waiting + counts.held > 0 && (
-        <Button onPress={() => ask('writes.resumeRun', { id, failedToo: false })}>Send the rest</Button>
+        <Button onPress={() => ask('writes.resumeRun', { id })}>Send the rest</Button>
       )}
       {counts.failed > 0 && (
-        <Button onPress={() => ask('writes.resumeRun', { id, failedToo: true })}>Try the failed again</Button>
+        <Button onPress={() => void review(engine.call('writes.planRetry', { run: id }))}>
+          Try the failed again…
+        </Button>
       )}
       {entries.length > 1 && (
         <Button onPress={() => void undo(entries)}>{`Undo all ${entries.length}…`}</Button>

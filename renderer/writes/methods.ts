@@ -1,12 +1,12 @@
 import type { ComponentProps } from 'react'
 import { assertNever } from '../../shared/errors/index.ts'
-import type { WriteMethod } from '../../shared/ipc/index.ts'
+import type { DraftChoices, WriteMethod } from '../../shared/ipc/index.ts'
 import type { Select } from '../ui/index.ts'
 import type { TextForm } from '../yaml/index.ts'
 
 type Option = ComponentProps<typeof Select>['options'][number]
 
-export type MethodName = 'apply' | 'create' | 'replace' | 'json' | 'merge' | 'strategic'
+export type MethodName = DraftChoices['name']
 
 const whole: readonly Option[] = [
   {

@@ -1,39 +1,35 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { Plan } from '../../shared/ipc/index.ts'
+import type { DraftChoices, Plan } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
+import { announce, errorBody } from '../live/index.ts'
 import type { EditorProblem } from '../yaml/index.ts'
 import { type Contested, contestedIn, type Decision } from './contested.ts'
-import { type MethodName, methodOf } from './methods.ts'
+import { methodOf } from './methods.ts'
 import type { OpenDraft } from './useDraft.ts'
 
-export type Validation = 'Strict' | 'Warn' | 'Ignore'
+export type Validation = DraftChoices['fieldValidation']
 export type Planning = ReturnType<typeof usePlanning>
 
-interface Choices {
-  readonly name: MethodName
-  readonly fieldValidation: Validation
-  readonly namespace: string
-}
+const firstChoices: DraftChoices = { name: 'apply', fieldValidation: 'Strict', namespace: '' }
 
 interface Asked {
   readonly plan: Plan
   /** What it was asked for: the plan says nothing of another text, or of other choices. */
   readonly typings: number
-  readonly choices: Choices
+  readonly choices: DraftChoices
 }
 
 /** The choices of how to send, what was decided of conflicts, and the plan that the server was asked for last. */
 export function usePlanning(context: ContextId, { draft, latest, typings, save }: OpenDraft) {
-  const [choices, setChoices] = useState<Choices>({ name: 'apply', fieldValidation: 'Strict', namespace: '' })
+  const [choices, setChoices] = useState(draft?.choices ?? firstChoices)
   const [contested, setContested] = useState<readonly Contested[]>([])
   const [asked, setAsked] = useState<Asked | null>(null)
   const [failure, setFailure] = useState<{ readonly message: string; readonly typings: number } | null>(null)
   const [isBusy, setIsBusy] = useState(false)
   const asking = useRef<AbortController | null>(null)
   useEffect(() => () => asking.current?.abort(), [])
-  const askWith = async (chosen: Choices, known: readonly Contested[]) => {
+  const askWith = async (chosen: DraftChoices, known: readonly Contested[]) => {
     asking.current?.abort()
     const controller = new AbortController()
     asking.current = controller
@@ -69,7 +65,14 @@ export function usePlanning(context: ContextId, { draft, latest, typings, save }
     contested: choices.name === 'apply' ? contested : [],
     error: failure?.typings === typings ? failure.message : null,
     problems: useMemo(() => problemsOf(plan), [plan]),
-    choose: (change: Partial<Choices>) => setChoices({ ...choices, ...change }),
+    choose: (change: Partial<DraftChoices>) => {
+      const chosen = { ...choices, ...change }
+      setChoices(chosen)
+      if (draft === null) return
+      engine
+        .call('writes.saveChoices', { id: draft.id, choices: chosen })
+        .catch((error: unknown) => announce(errorBody(error).message))
+    },
     /** Null where the server could not be asked, or the text is another one by now. */
     ask: (name = choices.name) => askWith({ ...choices, name }, contested),
     decide: (those: readonly Contested[], decision: Decision) =>

@@ -172,6 +172,7 @@ export type {
   ChangeCause,
   Consequence,
   Draft,
+  DraftChoices,
   DraftSummary,
   FieldConflict,
   JournalEntry,

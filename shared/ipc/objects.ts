@@ -19,6 +19,8 @@ export interface Revision {
   readonly managers: readonly string[]
   /** Nothing but status and server-set fields changed since the revision before, as far as the generation tells. */
   readonly isStatusOnly: boolean
+  /** Its generation rose, and it is again as it was twice before: writers undo each other. */
+  readonly isPingPong?: boolean
 }
 
 export type ObjectPhase =

@@ -21,6 +21,15 @@ const writeMethod = z.discriminatedUnion('type', [
 ])
 export type WriteMethod = z.infer<typeof writeMethod>
 
+/** How a draft is to be sent. Kept with it: the text of a patch means something else as an object. */
+const draftChoices = z.strictObject({
+  name: z.enum(['apply', 'create', 'replace', 'json', 'merge', 'strategic']),
+  fieldValidation: z.enum(['Strict', 'Warn', 'Ignore']),
+  /** Only for namespaced objects without a namespace; empty: the context's. */
+  namespace: z.string().max(253),
+})
+export type DraftChoices = Readonly<z.infer<typeof draftChoices>>
+
 /** A place where a server-side apply met another manager. */
 export interface FieldConflict {
   readonly path: FieldPath
@@ -173,6 +182,8 @@ export interface Draft extends DraftSummary {
   readonly version: number
   /** The text as it was opened, for the diff of what was typed; null where that is `text`, which may be megabytes. */
   readonly opened: string | null
+  /** Null until one was made. */
+  readonly choices: DraftChoices | null
   /** Its name as a file. */
   readonly file: string
   /** Its run is under way. */
@@ -245,6 +256,7 @@ export const writes = {
   'writes.draft': stateStream<Draft>()(z.strictObject({ id }), nothing),
   /** Resolves when the text is on disk (or in memory, for Secrets). */
   'writes.saveDraft': method<{ readonly version: number }>()(z.strictObject({ id, text })),
+  'writes.saveChoices': method<null>()(z.strictObject({ id, choices: draftChoices })),
   /** Saves the text as a new file, in the encoding of the one that it was opened from. @throws AppError */
   'writes.saveFile': method<{ readonly path: string }>()(
     z.strictObject({ id, text, folder: z.string().min(1).max(4096) }),
@@ -263,9 +275,8 @@ export const writes = {
       text,
       draft: id.nullable(),
       method: writeMethod,
-      /** Only for namespaced objects without a namespace; empty: the context's. */
-      namespace: z.string().max(253),
-      fieldValidation: z.enum(['Strict', 'Warn', 'Ignore']),
+      namespace: draftChoices.shape.namespace,
+      fieldValidation: draftChoices.shape.fieldValidation,
       /** Fields of conflicts to leave to their managers: taken out of what is applied. */
       leave: fieldsOfObjects,
       /** Fields that the manager stops managing: they stay as they are, and are left out of what is applied. */
@@ -280,8 +291,10 @@ export const writes = {
   'writes.run': stateStream<Run>()(z.strictObject({ id }), nothing),
   /** Sends nothing more; what is under way is waited for. */
   'writes.cancelRun': method<null>()(z.strictObject({ id })),
-  /** Goes on with what was not sent, or tries what failed again. */
-  'writes.resumeRun': method<null>()(z.strictObject({ id, failedToo: z.boolean() })),
+  /** Goes on with what was not sent. */
+  'writes.resumeRun': method<null>()(z.strictObject({ id })),
+  /** Asks the server anew about what failed or is left of a run. Sent, the plan goes on in that run. */
+  'writes.planRetry': method<Plan>()(z.strictObject({ run: id })),
   'writes.forgetRun': method<null>()(z.strictObject({ id })),
   /** What a step answered, in clear: a token, an object. Given once; until then in memory. @throws AppError `gone` */
   'writes.answer': method<unknown>()(z.strictObject({ run: id, step: z.int() })),

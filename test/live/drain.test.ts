@@ -8,7 +8,6 @@ import { type EngineUnderTest, eventually, startEngine } from './operationsEngin
 
 let test: EngineUnderTest
 const ns = 'drain'
-const signal = new AbortController().signal
 const drain = (more: Partial<Extract<Operation, { type: 'drain' }>> = {}): Operation => ({
   type: 'drain',
   grace: -1,
@@ -208,7 +207,7 @@ it('budgets are respected, what is held is told with its numbers, and a cancel l
     })
   await looking
   const note = stepsOf(held, 'tight').find(({ phase }) => phase === 'held')?.note
-  expect(note).toBe('Budget tight (minAvailable: 1) needs 1 healthy pod and has 1 of 2.')
+  expect(note).toContain('Budget tight (minAvailable: 1) needs 1 healthy pod and has 1 of 2.')
   figure('operations.drainLeastReady', least, 'pods', '>= 2')
   expect(least).toBeGreaterThanOrEqual(2)
   const after = await podsOf('web')
@@ -217,6 +216,9 @@ it('budgets are respected, what is held is told with its numbers, and a cancel l
   const ended = await run.over()
   expect(ended).toMatchObject({ phase: 'cancelled', canResume: true })
   expect(at(await test.get(node('node-1')), 'spec', 'unschedulable')).toBe(true)
+  // The server refuses the eviction for now, which is a reason to wait and none to give up.
+  const rest = await test.engine.handlers['writes.planRetry']({ run: run.id }, new AbortController().signal)
+  expect(names(rest)).toEqual(['tight'])
   // What was made anew elsewhere was not driven out again.
   expect((await podsOf('web')).map(({ metadata }) => metadata.uid).sort()).toEqual(
     after.map(({ metadata }) => metadata.uid).sort(),
@@ -227,12 +229,11 @@ it('what is not gone in time is reported with what holds it, and goes once that 
   const run = await test.send(await test.plan(drain({ timeout: 3 }), node('node-1')))
   const ended = await run.over()
   const [step] = ended.steps.filter(({ phase }) => phase !== 'done')
-  expect(step?.error?.message).toBe(
-    'Not gone within 3 seconds. Budget tight (minAvailable: 1) needs 1 healthy pod and has 1 of 2.',
+  expect(step?.error?.message).toMatch(
+    /^Not gone within 3 seconds\. Budget tight .* has 1 of 2\. Pod tight-\S+ has no node/,
   )
   await test.cluster.kubectl(['delete', 'pdb', 'tight', '-n', ns])
-  await test.engine.handlers['writes.resumeRun']({ id: run.id, failedToo: true }, signal)
-  const resumed = await run.again()
+  const resumed = await run.retry()
   expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
   // Trying again evicts nothing that was not permitted, and the run is not done while pods are left.
   const blocked = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()

@@ -29,8 +29,8 @@ export interface RunUnderTest {
   readonly run: Run
   until(claim: (run: Run) => boolean, milliseconds?: number): Promise<Run>
   over(): Promise<Run>
-  /** The end of a run that was resumed. */
-  again(): Promise<Run>
+  /** Plans what is left, confirms, and waits for the end. */
+  retry(): Promise<Run>
   cancel(): Promise<void>
 }
 
@@ -121,7 +121,11 @@ function follow(engine: Engine, id: string): RunUnderTest {
       return run()
     },
     over: () => until(({ phase }) => phase !== 'running'),
-    again: () => follow(engine, id).over(),
+    retry: async () => {
+      const plan = await engine.handlers['writes.planRetry']({ run: id }, signal)
+      await engine.handlers['writes.send']({ plan: plan.id, typed: plan.typed?.text ?? '' }, signal)
+      return follow(engine, id).over()
+    },
     cancel: async () => void (await engine.handlers['writes.cancelRun']({ id }, signal)),
   }
 }

@@ -44,8 +44,7 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
     ])
     const run = await test.send(await test.plan({ type: 'keys', set: { b: bytes('1') } }, ...refs))
     await run.over()
-    await test.engine.handlers['writes.resumeRun']({ id: run.id, failedToo: true }, signal)
-    expect((await run.again()).steps.map(({ phase }) => phase)).toEqual(['done', 'failed'])
+    expect((await run.retry()).steps.map(({ phase }) => phase)).toEqual(['done', 'failed'])
   },
   'a key is written beside changes of others, and never over one made since it was shown': async test => {
     const ref = test.ref('configmaps', 'raced', 'ops')

@@ -170,7 +170,7 @@ it('a document that cannot be sent stops no other, is never sent, and what is ty
   const { handlers } = app.engine
   const run = await app.write(textOf(...wrong, core('ConfigMap', 'sound')))
   expect(phasesOf(run)).toEqual(['failed', 'failed', 'failed', 'done'])
-  await handlers['writes.resumeRun']({ id: run.id, failedToo: true }, never)
+  await app.send(await handlers['writes.planRetry']({ run: run.id }, never))
   expect((await app.over(run.id)).steps).toEqual(run.steps)
   const text = textOf(core('ConfigMap', 'typed-on'))
   const id = await draftOf(null, text)
@@ -178,6 +178,26 @@ it('a document that cannot be sent stops no other, is never sent, and what is ty
   await handlers['writes.saveDraft']({ id, text: `${text}# more` }, never)
   await app.over(sending)
   expect(app.draftOf(id).text).toContain('# more')
+})
+
+it('what failed is previewed anew, sent once however often it was reviewed, and never to another object', async () => {
+  const all = (value: string, ...names: string[]) =>
+    textOf(...names.map(name => core('ConfigMap', name, { data: { value } })))
+  const names = ['retry-done', 'retry-gone', 'retry-raced']
+  await app.write(all('old', ...names))
+  const first = await app.plan(all('mine', ...names))
+  await app.write(all('theirs', 'retry-raced'))
+  await cluster.kubectl(['delete', 'configmap', 'retry-gone', '-n', ref('retry-gone').namespace])
+  const run = await app.over(await app.send(first))
+  expect(phasesOf(run)).toEqual(['done', 'failed', 'failed'])
+  const review = () => app.engine.handlers['writes.planRetry']({ run: run.id }, never)
+  const [one, other] = [await review(), await review()]
+  expect(one.steps).toMatchObject([
+    { problem: { reason: 'ChangedSince' } },
+    { isPreviewed: true, live: { data: { value: 'theirs' } }, result: { data: { value: 'mine' } } },
+  ])
+  expect(phasesOf(await app.over(await app.send(one)))).toEqual(['done', 'failed', 'done'])
+  await expect(app.send(other)).rejects.toMatchObject({ body: { reason: 'RunWentOn' } })
 })
 
 const hook = (name: string, path: string, labels: object) => ({

@@ -41,7 +41,7 @@ it('500 documents are applied with progress, cancelled on the way and resumed', 
   expect(cancelled).toMatchObject({ phase: 'cancelled', canResume: true })
   expect(cancelled.counts.sending).toBe(0)
   expect(cancelled.counts.waiting + cancelled.counts.done).toBe(count)
-  await app.engine.handlers['writes.resumeRun']({ id, failedToo: false }, never)
+  await app.engine.handlers['writes.resumeRun']({ id }, never)
   const run = await app.over(id)
   const list = await app.engine.contexts
     .get(app.context)

@@ -31,7 +31,7 @@ const budget = ({ name = 'b', spec = {}, status = {}, generation = 1 }: Given = 
     { name, generation },
   )
 const judged = (one: ReturnType<typeof pod>, ...all: readonly ReturnType<typeof budget>[]): Judgement =>
-  judge(one, { all, unreadable: null })
+  judge(one, { all, pending: [], unreadable: null })
 const textOf = (judgement: Judgement): string => (judgement.type === 'free' ? '' : judgement.text)
 
 describe('budgets, as the eviction API reads them', () => {
@@ -114,6 +114,30 @@ describe('budgets, as the eviction API reads them', () => {
     expect(judgement.type).toBe('never')
     expect(textOf(judgement)).toContain('found no controllers')
   })
+
+  it.each([
+    [
+      'web',
+      '',
+      { conditions: [{ type: 'PodScheduled', message: 'Insufficient cpu' }] },
+      /Pod next has no node \(Insufficient cpu\)/,
+    ],
+    [
+      'web',
+      'n',
+      { containerStatuses: [{ state: { waiting: { reason: 'ErrImagePull' } } }] },
+      /Pod next has not started \(ErrImagePull\)/,
+    ],
+    ['other', '', {}, /has 2 of 3\.$/],
+  ])(
+    'a budget names what keeps a pod of its own, and of no other: %s on "%s"',
+    (app, nodeName, status, text) => {
+      const pending = [
+        targetFixture('Pod', { spec: { nodeName }, status }, { name: 'next', labels: { app } }),
+      ]
+      expect(textOf(judge(pod(), { all: [budget()], pending, unreadable: null }))).toMatch(text)
+    },
+  )
 
   it('what holds a pod is told with its name and numbers', () => {
     expect(textOf(judged(pod(), budget()))).toBe(

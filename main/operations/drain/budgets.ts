@@ -8,6 +8,8 @@ import type { Setup, Target } from '../targets.ts'
 /** Budgets of some namespaces. */
 export interface Budgets {
   readonly all: readonly Target[]
+  /** Pods that do not run yet, where a budget lacks some. */
+  readonly pending: readonly Target[]
   /** Why they could not be read; the server will say what they hold. */
   readonly unreadable: string | null
 }
@@ -26,14 +28,27 @@ export async function budgetsOf(setup: Setup, pods: readonly Target[]): Promise<
   const lists = await mapAtOnce(namespaces, 8, namespace =>
     listIfReadable(setup, { group: 'policy', kind: 'PodDisruptionBudget' }, { namespace }),
   )
+  const all = lists.flatMap(({ found }) => found)
+  const lacking = all.filter(budget => {
+    const { allowed, healthy, expected } = numbersOf(budget)
+    return allowed === 0 && healthy < expected
+  })
+  const pending = await mapAtOnce([...new Set(lacking.map(({ ref }) => ref.namespace))], 8, namespace =>
+    listIfReadable(
+      setup,
+      { group: '', kind: 'Pod' },
+      { namespace, fieldSelector: 'status.phase=Pending', most: 500 },
+    ),
+  )
   return {
-    all: lists.flatMap(({ found }) => found),
+    all,
+    pending: pending.flatMap(({ found }) => found),
     unreadable: lists.find(({ unreadable }) => unreadable !== null)?.unreadable ?? null,
   }
 }
 
 /** Budgets that select a pod; in policy/v1 an empty selector selects all, and none selects nothing. */
-function budgetsFor(pod: Target, { all }: Budgets): readonly Target[] {
+function budgetsFor(pod: Target, all: readonly Target[]): readonly Target[] {
   return all.filter(({ ref, object }) => {
     const selector = at(object, 'spec', 'selector')
     if (ref.namespace !== pod.ref.namespace || typeof selector !== 'object' || selector === null) return false
@@ -48,7 +63,7 @@ export function judge(pod: Target, budgets: Budgets): Judgement {
   const isUnguarded =
     ['Succeeded', 'Failed', 'Pending'].includes(textAt(object, 'status', 'phase')) ||
     object.metadata.deletionTimestamp !== undefined
-  const found = budgetsFor(pod, budgets)
+  const found = budgetsFor(pod, budgets.all)
   const [budget] = found
   if (isUnguarded || budget === undefined) return { type: 'free', budget: null }
   if (found.length > 1) {
@@ -61,7 +76,7 @@ export function judge(pod: Target, budgets: Budgets): Judgement {
     const { healthy, desired } = numbersOf(budget)
     if (policy === 'AlwaysAllow' || (healthy >= desired && desired > 0)) return { type: 'free', budget: null }
   }
-  return judgeBudget(budget, isReady(pod))
+  return judgeBudget(budget, isReady(pod), budgets.pending)
 }
 
 export function isReady({ object }: Target): boolean {
@@ -85,7 +100,7 @@ export function allowedBy(budget: Target): number {
   return numbersOf(budget).allowed
 }
 
-function judgeBudget(budget: Target, isPodReady: boolean): Judgement {
+function judgeBudget(budget: Target, isPodReady: boolean, pending: readonly Target[]): Judgement {
   const { object, ref } = budget
   const { allowed, healthy, desired, expected } = numbersOf(budget)
   const budgets = [budget]
@@ -107,8 +122,28 @@ function judgeBudget(budget: Target, isPodReady: boolean): Judgement {
   const own = isPodReady
     ? ''
     : ' This pod is not ready itself; unhealthyPodEvictionPolicy AlwaysAllow would let it go.'
-  const text = `Budget ${ref.name} (${ruleOf(budget)}) needs ${counted(desired, 'healthy pod')} and has ${healthy} of ${expected}.${own}`
+  const text = `Budget ${ref.name} (${ruleOf(budget)}) needs ${counted(desired, 'healthy pod')} and has ${healthy} of ${expected}.${own}${whyLacking(budget, pending)}`
   return { type: 'waits', text, budgets }
+}
+
+/** What keeps the pods that a budget waits for. No reason to give up: an autoscaler answers such pods with a node. */
+function whyLacking(budget: Target, pending: readonly Target[]): string {
+  const awaited = pending.filter(pod => budgetsFor(pod, [budget]).length > 0)
+  const unplaced = awaited.find(({ object }) => textAt(object, 'spec', 'nodeName') === '')
+  if (unplaced !== undefined) {
+    const scheduled = listAt(unplaced.object, 'status', 'conditions').find(
+      each => textAt(each, 'type') === 'PodScheduled',
+    )
+    const why = textAt(scheduled, 'message')
+    return ` Pod ${unplaced.ref.name} has no node${why === '' ? '' : ` (${why})`}. If none comes to fit it, add or uncordon one, or change the budget.`
+  }
+  const [first] = awaited
+  if (first === undefined) return ''
+  const reason = ['initContainerStatuses', 'containerStatuses']
+    .flatMap(field => listAt(first.object, 'status', field))
+    .map(status => textAt(status, 'state', 'waiting', 'reason'))
+    .find(text => text !== '')
+  return ` Pod ${first.ref.name} has not started${reason === undefined ? '' : ` (${reason})`}.`
 }
 
 /** `minAvailable: 2`. */

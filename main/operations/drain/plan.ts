@@ -50,7 +50,8 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
   // What ought to go and cannot is a step too, so that no run is done while it is there.
   const leaving = [...going, ...judged.filter(one => !isOfNode(one.stays) && !going.includes(one))]
   const requests: readonly PlannedRequest[] = [
-    ...cordons.map(node => cordonRequest(node, true)),
+    // Also when it is tried again: this step tells of pods that came later.
+    ...cordons.map(node => ({ ...cordonRequest(node, true), isAlwaysSent: true })),
     ...leaving.map(one => ({
       ...evictionOf(one.pod, drain.grace),
       after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(one.pod) ? [index] : [])),
@@ -59,6 +60,7 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
         one.judgement.type === 'waits' || budgets.unreadable !== null
           ? ('none' as const)
           : ('query' as const),
+      isPatient: true,
       ...obstacleOf(one),
     })),
   ]

@@ -1,5 +1,6 @@
 import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { DraftChoices } from '../../../shared/ipc/index.ts'
 import { type KubeObject, type ObjectRef, parseExact } from '../../../shared/kube/index.ts'
 import type { FileEncoding } from '../../../shared/manifest/index.ts'
 import type { Mark } from '../runs/outcome.ts'
@@ -23,6 +24,7 @@ export interface DraftHead {
   readonly state: 'open' | 'sent'
   readonly outcome?: string
   readonly opened: string
+  readonly choices?: DraftChoices
   /** The one file that it was opened from. */
   readonly source?: { readonly name: string; readonly encoding: FileEncoding } | undefined
   /** The object that the text was opened with, or last rebased on; without who manages it. */

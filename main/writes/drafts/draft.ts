@@ -53,6 +53,7 @@ export function draftOf(draft: OpenDraft, isSending: boolean): Draft {
   return {
     ...summaryOf(draft),
     ...{ text, version, opened: head.opened === text ? null : head.opened, liveState, isSending },
+    choices: head.choices ?? null,
     file: fileNameOf(head),
     liveVersion: live?.metadata.resourceVersion ?? '',
     ...(liveError === undefined ? {} : { liveError }),

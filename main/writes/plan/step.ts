@@ -175,7 +175,8 @@ async function look(request: PlannedRequest, asking: StepSources): Promise<Seen>
         conflicts: conflicts.filter(({ managers }) => !isOnlyOurs(request, managers)),
       }
     }
-    if (body.reason === 'NoDryRun') return { ...none, live, warnings: [body.message] }
+    const isPassing = request.isPatient === true && (body.kind === 'throttled' || body.kind === 'gone')
+    if (body.reason === 'NoDryRun' || isPassing) return { ...none, live, warnings: [body.message] }
     // What it needs is written by an earlier step.
     if (body.kind === 'gone' && (request.after ?? []).length > 0)
       return { ...none, live, warnings: ['The server is asked about it once the steps before it are done.'] }

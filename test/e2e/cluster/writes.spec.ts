@@ -110,8 +110,14 @@ test('by keyboard: a text goes in the order of its needs, one is refused by a po
   // The server takes some time to forget a policy.
   await expect(async () => {
     await page.getByRole('button', { name: 'Try the failed again' }).press('Enter')
-    await expect(results.getByText('done', { exact: true })).toHaveCount(4, { timeout: 3_000 })
+    const send = page.getByRole('dialog').getByRole('button', { name: /^Send to/ })
+    const isAccepted = await send.isEnabled()
+    if (!isAccepted) await page.keyboard.press('Escape')
+    expect(isAccepted).toBe(true)
   }).toPass({ timeout: 30_000 })
+  await expect(page.getByRole('dialog')).toContainText('replicas')
+  await page.keyboard.press('Control+Enter')
+  await expect(results.getByText('done', { exact: true })).toHaveCount(4)
   const { stdout } = await cluster.kubectl(['get', 'deploy,lanterns', '-n', 'written', '-o', 'name'])
   expect(stdout.trim().split('\n')).toEqual(['deployment.apps/web', 'lantern.example.com/first'])
 })

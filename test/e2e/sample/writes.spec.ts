@@ -127,8 +127,12 @@ test('by keyboard: e opens the object of the YAML for editing, and what was type
   await page.keyboard.press('Control+Home')
   await page.keyboard.insertText('# a note of mine\n')
   await expect(active(page).getByText('kept on disk')).toBeVisible()
+  const method = active(page).getByRole('button', { name: /Method/ })
+  await method.press('Enter')
+  await page.getByRole('option', { name: /^merge patch/ }).press('Enter')
   await page.reload()
   await expect(manifest(page)).toContainText('# a note of mine')
+  await expect(method).toContainText('merge patch')
 })
 
 test('by keyboard: a field of another manager is asked about, and only what was decided is taken', async ({

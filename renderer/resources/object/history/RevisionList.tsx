@@ -1,6 +1,6 @@
 import type { Revision } from '../../../../shared/ipc/index.ts'
 import { visibleText } from '../../../../shared/kube/index.ts'
-import { Age, Section } from '../../../ui/index.ts'
+import { Age, Banner, Section } from '../../../ui/index.ts'
 import styles from './History.module.css'
 
 interface RevisionListProps {
@@ -49,6 +49,7 @@ export function RevisionList({ revisions, before, after, onChoose }: RevisionLis
   }
   return (
     <div className={styles.list}>
+      <PingPong revisions={revisions} />
       <p className={styles.hint}>
         The left mark chooses the version to compare <strong>from</strong>, the right one the version to
         compare <strong>to</strong>.
@@ -56,6 +57,19 @@ export function RevisionList({ revisions, before, after, onChoose }: RevisionLis
       {group('Seen since opened', 'seen')}
       {group('Kept by the cluster', 'kept')}
     </div>
+  )
+}
+
+function PingPong({ revisions }: Pick<RevisionListProps, 'revisions'>) {
+  const changes = revisions.filter(({ origin, isStatusOnly }) => origin === 'seen' && !isStatusOnly)
+  if (changes[0]?.isPingPong !== true) return null
+  const managers = [...new Set(changes.slice(0, 4).flatMap(each => each.managers))]
+  return (
+    <Banner meaning="warning">
+      {visibleText(
+        `It is changed back and forth${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}. The last two versions show which fields.`,
+      )}
+    </Banner>
   )
 }
 

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import { SeenRevisions } from './revisions.ts'
+
+it.each([
+  ['writers that undo each other are flagged', 'ababab', 2],
+  ['one undo is no ping-pong', 'abab', 0],
+  ['steady change is none', 'abcdef', 0],
+  ['a generation that rises for metadata is none', 'aaaaba', 0],
+])('%s (field report 40)', (_rule, values, flagged) => {
+  const seen = new SeenRevisions()
+  for (const [generation, caBundle] of [...values].entries()) {
+    const metadata = { name: 'hook', generation, resourceVersion: String(generation) }
+    seen.add(JSON.parse(JSON.stringify({ metadata, webhooks: [{ caBundle }] })), 0)
+  }
+  expect(seen.list().filter(({ isPingPong }) => isPingPong)).toHaveLength(flagged)
+})
