@@ -1,11 +1,11 @@
 import { AppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
-import type { HandlersOf } from '../../shared/ipc/index.ts'
-import type { ContextId, ObjectRef, Resource } from '../../shared/kube/index.ts'
+import type { HandlersOf, Operation } from '../../shared/ipc/index.ts'
+import { type ContextId, type ObjectRef, type Resource, refKey } from '../../shared/kube/index.ts'
 import type { OpenContexts } from '../api/index.ts'
 import { writeNewFile } from '../diagnostics/index.ts'
 import type { Watches } from '../watch/index.ts'
-import type { Writes } from '../writes/index.ts'
+import type { PlanRequest, Writes } from '../writes/index.ts'
 import { denialOf } from './access.ts'
 import { previewDeletion } from './deletion/preview.ts'
 import { explainStuck } from './deletion/stuck.ts'
@@ -40,16 +40,27 @@ export function createOperations(sources: OperationsSources): {
     const setup = setupOf(context, ref.resource, signal)
     return { setup, target: await readTarget(setup, ref) }
   }
+  const requestOf = async (
+    context: ContextId,
+    targets: readonly ObjectRef[],
+    operation: Operation,
+    signal: AbortSignal,
+  ): Promise<PlanRequest> => ({
+    execute: sendIndependently,
+    ...(await planOperation(setupOf(context, resourceOf(context, targets), signal), targets, operation)),
+    // A drain and the deletion of a collection name no origins: they find by themselves what is left.
+    again: (origins, later) =>
+      requestOf(
+        context,
+        targets.filter(ref => origins.size === 0 || origins.has(refKey(ref))),
+        operation,
+        later,
+      ),
+  })
   return {
     handlers: {
-      'operations.plan': async ({ context, targets, operation }, signal) => {
-        const [first] = targets
-        if (first === undefined || targets.some(({ resource }) => !isSame(resource, first.resource)))
-          throw mixed(context)
-        const setup = setupOf(context, first.resource, signal)
-        const { title, requests, ...rest } = await planOperation(setup, targets, operation)
-        return sources.writes.plan(context, { title, requests, execute: sendIndependently, ...rest }, signal)
-      },
+      'operations.plan': async ({ context, targets, operation }, signal) =>
+        sources.writes.plan(context, await requestOf(context, targets, operation, signal), signal),
       'operations.denial': async ({ context, type, targets }, signal) =>
         denialOf(sources.contexts.get(context), type, targets, signal),
       'operations.revisions': async ({ context, ref }, signal) => {
@@ -61,10 +72,7 @@ export function createOperations(sources: OperationsSources): {
         return explainStuck(setup, target)
       },
       'operations.deletionPreview': async ({ context, targets, propagation }, signal) => {
-        const [first] = targets
-        if (first === undefined || targets.some(({ resource }) => !isSame(resource, first.resource)))
-          throw mixed(context)
-        const setup = setupOf(context, first.resource, signal)
+        const setup = setupOf(context, resourceOf(context, targets), signal)
         const { found } = await readTargets(setup, targets)
         return previewDeletion(setup, found, { propagation, grace: -1 })
       },
@@ -85,9 +93,11 @@ function isSame(a: Resource, b: Resource): boolean {
   return a.group === b.group && a.version === b.version && a.resource === b.resource
 }
 
-function mixed(context: ContextId): AppError {
+function resourceOf(context: ContextId, [first, ...others]: readonly ObjectRef[]): Resource {
+  if (first !== undefined && others.every(({ resource }) => isSame(resource, first.resource)))
+    return first.resource
   const message = 'An operation is planned for objects of one kind. Choose objects of one kind.'
-  return new AppError({ kind: 'invalid', reason: 'MixedKinds', context, message })
+  throw new AppError({ kind: 'invalid', reason: 'MixedKinds', context, message })
 }
 
 function notServed(context: ContextId, { group, version, resource }: Resource): AppError {

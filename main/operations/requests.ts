@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import { isAppError } from '../../shared/errors/index.ts'
 import type { Consequence, Plan } from '../../shared/ipc/index.ts'
-import type { ObjectRef } from '../../shared/kube/index.ts'
+import { type ObjectRef, refKey } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
 import type { Executor, PlannedRequest } from '../writes/index.ts'
@@ -97,7 +97,7 @@ export function forEachTarget(
 ): readonly PlannedRequest[] {
   const requests = found.map(target => {
     try {
-      return build(target)
+      return { ...build(target), origin: refKey(target.ref) }
     } catch (error) {
       if (!isAppError(error) || found.length + missing.length === 1) throw error
       return refused(target.ref, info.kind, verb, error.body)
@@ -108,7 +108,7 @@ export function forEachTarget(
 
 function refused(ref: ObjectRef, kind: string, verb: string, problem: AppErrorBody): PlannedRequest {
   const title = `${verb} ${nameOf(kind, ref)}`
-  const nothing = patchOf({ ref, kind }, title, 'merge', {})
+  const nothing = patchOf({ ref, kind }, title, 'merge', {}, { origin: refKey(ref) })
   // What is as wished already is no failure: the dry run finds it unchanged.
   if (problem.reason === 'NothingToDo') return { ...nothing, warnings: [problem.message] }
   return { ...nothing, dryRun: 'none', problem }

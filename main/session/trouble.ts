@@ -39,7 +39,8 @@ export class Trouble {
 
   /** An answer that was an error. @param path of the request */
   answered(error: AppErrorBody, path: string): void {
-    const isThrottled = error.kind === 'throttled'
+    // A budget refuses an eviction with 429 too, which says nothing of the server.
+    const isThrottled = error.kind === 'throttled' && !/disruption budget/.test(error.message)
     if (!isThrottled && !(error.kind === 'serverFault' && (error.status ?? 0) >= 500)) return
     const [at, date] = [this.#clock.elapsed(), this.#clock.now()]
     this.#faults = [

@@ -10,6 +10,7 @@ import { rebase, takeRebase } from './drafts/rebase.ts'
 import { endDraft, pendingOf, tellOutcomes } from './drafts/sent.ts'
 import { inverseOf, Journal } from './journal/index.ts'
 import { Plans } from './plan/plans.ts'
+import { planRetry } from './runs/retry.ts'
 import { Runs } from './runs/runs.ts'
 import { joinedText, planFiles, titleOfFiles } from './text/files.ts'
 import { planText } from './text/plan.ts'
@@ -160,11 +161,8 @@ function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>,
           reason: 'NotTyped',
           message: `To confirm, type “${plan.typed.text}” as it stands.`,
         })
-      const kept = { ...plans.take(id), ...(draft === null ? {} : { draftText: drafts.find(draft).text }) }
-      if (retries !== undefined) {
-        runs.find(retries.run).retry(retries.attempt, steps, only ?? null)
-        return { run: retries.run }
-      }
+      const kept = { ...(draft === null ? {} : { draftText: drafts.find(draft).text }), ...plans.take(id) }
+      if (retries !== undefined) runs.find(retries.id).handOver(retries)
       // Before anything leaves: if the program ends now, the draft says that it may have been written.
       if (draft !== null) await drafts.markSent(draft, pendingOf(steps))
       return { run: runs.start(kept, only ?? null).id }
@@ -179,10 +177,7 @@ function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>,
       runs.find(id).resume()
       return null
     },
-    'writes.planRetry': async ({ run: id }, signal) => {
-      const run = runs.find(id)
-      return plans.makeAgain(run.plan, run.left(), signal)
-    },
+    'writes.planRetry': async ({ run }, signal) => planRetry(runs.find(run), plans, drafts, signal),
     'writes.forgetRun': async ({ id }) => {
       runs.forget(id)
       return null

@@ -37,8 +37,8 @@ export interface PlannedRequest {
   readonly after?: readonly number[]
   /** Of those, the ones without which the server may refuse it in any way: the account of a pod, a newer schema. */
   readonly enabledBy?: readonly number[]
-  /** Its executor waits while it is throttled and is content where its object is gone: neither refuses it. */
-  readonly isPatient?: boolean
+  /** The document, target or entry that it was made for, as `PlanRequest.again` knows it. */
+  readonly origin?: string
   /** Steps of different stages are never under way at once. */
   readonly stage?: number
   /** The answer stays in memory for `writes.answer`. */
@@ -81,6 +81,8 @@ export interface PlanRequest {
   readonly typed?: Plan['typed']
   /** Replaces the order in which steps are sent. It must honour its signal. */
   readonly execute?: Executor
+  /** The same for some origins only, from what is live now. Absent where nothing was worked out from that. */
+  readonly again?: (origins: ReadonlySet<string>, signal: AbortSignal) => Promise<PlanRequest>
 }
 
 /** What an executor does with a run. */

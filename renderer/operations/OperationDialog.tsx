@@ -90,13 +90,14 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
     event.stopPropagation()
     submit()
   }
+  const { isAsking, dismiss } = useDismissal(operation, onClose)
   if (isAway) return null
   return (
     <Dialog
       title={title}
       isOpen
       isWide={wideTypes.has(asked.type)}
-      onClose={onClose}
+      onClose={dismiss}
       actions={
         <>
           {missing !== null && !isPlain && <span className={styles.missing}>{missing}</span>}
@@ -129,6 +130,7 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
           />
         )}
       </div>
+      {isAsking && <Banner meaning="warning">Your changes are not sent. Cancel discards them.</Banner>}
       {isPlanning && (
         <p className={styles.quiet} role="status">
           Asking the server what it would do. Nothing is written yet.
@@ -137,6 +139,17 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
       {failure !== null && <Failure failure={failure} />}
     </Dialog>
   )
+}
+
+/** Forms in which more is written than is quickly written again. */
+const laborious: ReadonlySet<Operation['type']> = new Set(['keys', 'containers', 'annotations'])
+
+/** Escape and a click beside the dialog come by accident: they lose no work. */
+function useDismissal(operation: Operation, onClose: () => void) {
+  const first = useRef(operation).current
+  const [askedAt, setAskedAt] = useState<Operation | null>(null)
+  const holdsWork = () => laborious.has(operation.type) && JSON.stringify(operation) !== JSON.stringify(first)
+  return { isAsking: askedAt === operation, dismiss: () => (holdsWork() ? setAskedAt(operation) : onClose()) }
 }
 
 /**

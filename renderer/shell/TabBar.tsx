@@ -24,7 +24,8 @@ export function TabBar({ context }: { readonly context: ContextId }) {
         ?.parentElement?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
     show()
     const observer = new ResizeObserver(show)
-    observer.observe(bar)
+    // Tabs grow when their titles come.
+    for (const element of [bar, ...bar.children]) observer.observe(element)
     return () => observer.disconnect()
   }, [active, context, hasTabs])
   if (!hasTabs) return null

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { Draft } from '../../shared/ipc/index.ts'
 import type { FieldPath } from '../../shared/kube/index.ts'
-import { engine } from '../bridge/index.ts'
+import { engine, isDesktop } from '../bridge/index.ts'
 import { errorBody, useStream } from '../live/index.ts'
 
 /** What is typed is kept after so many milliseconds, also while the typing goes on. */
@@ -82,6 +82,7 @@ export function useDraft(id: string): OpenDraft {
       saveNow()
     }
   }, [save])
+  useQuestionOnLeaving(saveError !== null)
   // What another window saved takes the place of this text, which would else be saved over it.
   useEffect(() => {
     if (value === null || pending.current !== null || value.version <= own.current) return
@@ -112,6 +113,16 @@ export function useDraft(id: string): OpenDraft {
     latest: () => latest.current ?? value?.text ?? '',
     save,
   }
+}
+
+/** A browser asks before the page is left. Electron would refuse to close without a word. */
+function useQuestionOnLeaving(isAsked: boolean): void {
+  useEffect(() => {
+    if (!isAsked || isDesktop()) return
+    const ask = (event: Event) => event.preventDefault()
+    window.addEventListener('beforeunload', ask)
+    return () => window.removeEventListener('beforeunload', ask)
+  }, [isAsked])
 }
 
 /** `saveError` says it. */

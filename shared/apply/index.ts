@@ -3,7 +3,7 @@
  * sigs.k8s.io/structured-merge-diff v6 and of apimachinery's managed fields, as Kubernetes 1.36 has them.
  */
 export { configurationFor, conflictsOfUpdate } from './configuration.ts'
-export { clientSideManager, managersOf, migratedFromClientSide, released } from './owners.ts'
+export { clientSideManager, isAppliedBy, managersOf, migratedFromClientSide, released } from './owners.ts'
 export { serverPath } from './pathText.ts'
 export {
   type ApplyConflict,

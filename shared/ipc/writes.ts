@@ -293,7 +293,7 @@ export const writes = {
   'writes.cancelRun': method<null>()(z.strictObject({ id })),
   /** Goes on with what was not sent. */
   'writes.resumeRun': method<null>()(z.strictObject({ id })),
-  /** Asks the server anew about what failed or is left of a run. Sent, the plan goes on in that run. */
+  /** Plans anew, from what is live now, what failed or is left of a run. Sent, it takes those steps from that run. */
   'writes.planRetry': method<Plan>()(z.strictObject({ run: id })),
   'writes.forgetRun': method<null>()(z.strictObject({ id })),
   /** What a step answered, in clear: a token, an object. Given once; until then in memory. @throws AppError `gone` */

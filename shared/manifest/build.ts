@@ -60,8 +60,13 @@ export class TreeBuilder {
   #alias(node: Node & { readonly source: string }): AliasNode {
     const [start = 0, to = 0] = node.range ?? []
     const found = this.#anchors.get(node.source)
+    // Its name is not quoted: it may be a password.
     if (found === undefined)
-      this.#problems.add('error', `No anchor &${node.source} stands before this alias.`, { from: start, to })
+      this.#problems.add(
+        'error',
+        'No anchor stands before this alias. Put a text that begins with * in quotes.',
+        { from: start, to },
+      )
     if (found === 'open')
       this.#problems.add('error', `The anchor &${node.source} contains itself: a document without an end.`, {
         from: start,

@@ -92,7 +92,7 @@ it.each([
   ['a: b: c', 'error', 1, 4, /put a text that holds a colon in quotes/],
   ['a: [1\nb: 2', 'error', 2, 1, /not valid YAML/],
   ['a: {{ .Values.x }}\nb: c: d', 'error', 2, 4, /template, not YAML/],
-  ['a: *x', 'error', 1, 4, /No anchor &x/],
+  ['a: *x', 'error', 1, 4, /^No anchor stands/],
   ['a: &a [*a]', 'error', 1, 8, /contains itself/],
   ['<<: 5', 'error', 1, 5, /can be merged/],
   ['? [a]\n: b', 'error', 1, 3, /has to be a text/],

@@ -244,6 +244,13 @@ it('what is not gone in time is reported with what holds it, and goes once that 
   ])
 })
 
+it('a budget that refuses an eviction is no trouble of the server', async () => {
+  const [pod] = await podsOf('never')
+  const plan = await test.plan({ type: 'evict', grace: -1 }, test.ref('pods', pod?.metadata.name ?? '', ns))
+  expect(plan.steps[0]?.problem?.status).toBe(429)
+  expect(api().session.state.get().trouble ?? null).toBeNull()
+})
+
 it('only what can never go is left: the plan is refused with the reason', async () => {
   await expect(test.plan(drain(), node('node-1'))).rejects.toMatchObject({
     body: {
@@ -277,4 +284,12 @@ it('a pod that came after the review is named, and one that does not end says wh
     expect.stringContaining('1 pod came after the review and will not be evicted: drain/second'),
     expect.stringContaining('has not ended yet. Finalizer test.dev/hold'),
   ])
+})
+
+it('also on a node that was cordoned before, a pod that came later fails the drain, and is in its next try', async () => {
+  const plan = await test.plan(ofHeld, node('node-2'))
+  await test.cluster.apply(held('third'))
+  const run = await test.send(plan)
+  expect((await run.over()).steps.at(-1)?.error?.reason).toBe('CameLater')
+  expect((await run.retry()).steps.map(({ ref }) => ref?.name)).toContain('third')
 })

@@ -256,6 +256,72 @@ it('with a definition all its objects go, and they are counted', async () => {
   ).toBeNull()
 })
 
+const make = (kind: string, metadata: object, rest: object = {}) =>
+  test.cluster.apply(JSON.stringify({ apiVersion: 'v1', kind, metadata, ...rest }))
+const gadgetDefinition = () => test.ref('customresourcedefinitions.apiextensions.k8s.io', 'gadgets.test.dev')
+
+async function ownedBy(ref: ObjectRef) {
+  const { apiVersion, kind, metadata } = await test.get(ref)
+  return { ownerReferences: [{ apiVersion, kind, name: metadata.name, uid: metadata.uid }] }
+}
+
+it('data that goes with an owner, or with the definition of that owner, is named and takes typing', async () => {
+  const gadget = test.ref('gadgets.test.dev', 'g1', 'default')
+  const [accessModes, size] = [['ReadWriteOnce'], { storage: '1Gi' }]
+  await make(
+    'PersistentVolume',
+    { name: 'owned' },
+    {
+      spec: {
+        accessModes,
+        capacity: size,
+        persistentVolumeReclaimPolicy: 'Delete',
+        hostPath: { path: '/tmp/owned' },
+      },
+    },
+  )
+  await make(
+    'PersistentVolumeClaim',
+    { name: 'owned', namespace: 'default', ...(await ownedBy(gadget)) },
+    { spec: { accessModes, volumeName: 'owned', resources: { requests: size } } },
+  )
+  for (const target of [gadget, gadgetDefinition()]) {
+    const plan = await test.plan(remove(), target)
+    expect([texts(plan), plan.typed?.text]).toEqual([
+      expect.stringContaining('The data of 1 claim is lost'),
+      target.name,
+    ])
+  }
+})
+
+it('a namespace that another one owns goes with it, and so do its contents', async () => {
+  await make('Namespace', { name: 'parent' })
+  await make('Namespace', { name: 'child', ...(await ownedBy(test.ref('namespaces', 'parent'))) })
+  await make('Secret', { name: 'inside', namespace: 'child' })
+  expect(texts(await test.plan(remove(), test.ref('namespaces', 'parent')))).toMatch(
+    /Everything in namespace child goes: .*1 Secret/,
+  )
+})
+
+it('a deletion that is tried again is of what failed only, with what goes with it by now', async () => {
+  const refs = ['calm', 'changed'].map(name => test.ref('configmaps', name, 'default'))
+  const changed = test.ref('configmaps', 'changed', 'default')
+  for (const { name, namespace } of refs) await make('ConfigMap', { name, namespace })
+  const first = await test.plan(remove({ preconditions: 'version' }), ...refs)
+  await test.carryOut({ type: 'labels', changes: { a: 'b' } }, changed)
+  await make('Secret', { name: 'later', namespace: 'default', ...(await ownedBy(changed)) })
+  const { id } = await (await test.send(first)).over()
+  const plan = await test.engine.handlers['writes.planRetry']({ run: id }, signal)
+  expect(plan).toMatchObject({ canSend: true, steps: [{ ref: changed }] })
+  expect(texts(plan)).toContain('1 Secret goes with it')
+})
+
+it('objects of a definition that serves no version are not said to be none', async () => {
+  await test.cluster.apply(definition.replace('served: true', 'served: false'))
+  await eventually('it is not served', () => api().findKind('test.dev', 'Gadget') === null)
+  expect(texts(await test.plan(remove(), gadgetDefinition()))).toContain('How many there are cannot be told')
+})
+
 const definition = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

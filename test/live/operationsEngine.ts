@@ -123,8 +123,11 @@ function follow(engine: Engine, id: string): RunUnderTest {
     over: () => until(({ phase }) => phase !== 'running'),
     retry: async () => {
       const plan = await engine.handlers['writes.planRetry']({ run: id }, signal)
-      await engine.handlers['writes.send']({ plan: plan.id, typed: plan.typed?.text ?? '' }, signal)
-      return follow(engine, id).over()
+      const sent = await engine.handlers['writes.send'](
+        { plan: plan.id, typed: plan.typed?.text ?? '' },
+        signal,
+      )
+      return follow(engine, sent.run).over()
     },
     cancel: async () => void (await engine.handlers['writes.cancelRun']({ id }, signal)),
   }

@@ -44,7 +44,7 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
     ])
     const run = await test.send(await test.plan({ type: 'keys', set: { b: bytes('1') } }, ...refs))
     await run.over()
-    expect((await run.retry()).steps.map(({ phase }) => phase)).toEqual(['done', 'failed'])
+    await expect(run.retry()).rejects.toThrow(/frozen.* immutable/)
   },
   'a key is written beside changes of others, and never over one made since it was shown': async test => {
     const ref = test.ref('configmaps', 'raced', 'ops')

@@ -35,6 +35,7 @@ const draftOf = async (of: ObjectRef | null, text?: string) =>
   (await app.engine.handlers['writes.openDraft']({ context: app.context, ref: of, text }, never)).id
 const undoOf = ({ steps }: Run) =>
   app.engine.handlers['writes.undo']({ entries: steps.flatMap(({ entry }) => entry ?? []) }, never)
+const retryOf = ({ id }: Run) => app.engine.handlers['writes.planRetry']({ run: id }, never)
 const causesOf = ({ steps }: Plan) =>
   Object.fromEntries(steps[0]?.changes.map(({ field, cause }) => [field, cause.text]) ?? [])
 
@@ -170,8 +171,7 @@ it('a document that cannot be sent stops no other, is never sent, and what is ty
   const { handlers } = app.engine
   const run = await app.write(textOf(...wrong, core('ConfigMap', 'sound')))
   expect(phasesOf(run)).toEqual(['failed', 'failed', 'failed', 'done'])
-  await app.send(await handlers['writes.planRetry']({ run: run.id }, never))
-  expect((await app.over(run.id)).steps).toEqual(run.steps)
+  expect((await sent(await retryOf(run))).steps).toEqual(run.steps.slice(0, 3))
   const text = textOf(core('ConfigMap', 'typed-on'))
   const id = await draftOf(null, text)
   const sending = await app.send(await app.plan(text, { draft: id }))
@@ -180,24 +180,28 @@ it('a document that cannot be sent stops no other, is never sent, and what is ty
   expect(app.draftOf(id).text).toContain('# more')
 })
 
-it('what failed is previewed anew, sent once however often it was reviewed, and never to another object', async () => {
-  const all = (value: string, ...names: string[]) =>
-    textOf(...names.map(name => core('ConfigMap', name, { data: { value } })))
-  const names = ['retry-done', 'retry-gone', 'retry-raced']
-  await app.write(all('old', ...names))
-  const first = await app.plan(all('mine', ...names))
-  await app.write(all('theirs', 'retry-raced'))
-  await cluster.kubectl(['delete', 'configmap', 'retry-gone', '-n', ref('retry-gone').namespace])
-  const run = await app.over(await app.send(first))
-  expect(phasesOf(run)).toEqual(['done', 'failed', 'failed'])
-  const review = () => app.engine.handlers['writes.planRetry']({ run: run.id }, never)
-  const [one, other] = [await review(), await review()]
-  expect(one.steps).toMatchObject([
-    { problem: { reason: 'ChangedSince' } },
-    { isPreviewed: true, live: { data: { value: 'theirs' } }, result: { data: { value: 'mine' } } },
-  ])
-  expect(phasesOf(await app.over(await app.send(one)))).toEqual(['done', 'failed', 'done'])
+it('an edit removes nothing that a colleague applied since; tried again it keeps that, is sent once, and ends its draft', async () => {
+  const shared = (data: object) => textOf(core('ConfigMap', 'shared', { data }))
+  await app.write(shared({ a: 'old' }))
+  const draft = await draftOf(ref('shared'))
+  const first = await app.plan(shared({ a: 'mine' }), { draft })
+  await app.write(shared({ a: 'old', c: 'theirs' }))
+  const run = await sent(first)
+  expect(run.steps).toMatchObject([{ error: { reason: 'ChangedSince' } }])
+  const [one, other] = [await retryOf(run), await retryOf(run)]
+  const sending = await app.send(one)
   await expect(app.send(other)).rejects.toMatchObject({ body: { reason: 'RunWentOn' } })
+  await app.over(sending)
+  expect((await app.get(ref('shared'))).data).toEqual({ a: 'mine', c: 'theirs' })
+  await eventually('the draft is over', async () => (await draftOf(ref('shared'))) !== draft)
+})
+
+it('a text that was corrected is not tried again as it was', async () => {
+  const text = textOf(core('ConfigMap', 'Wrong Name'))
+  const id = await draftOf(null, text)
+  const run = await sent(await app.plan(text, { draft: id }))
+  await app.engine.handlers['writes.saveDraft']({ id, text: textOf(core('ConfigMap', 'right')) }, never)
+  await expect(retryOf(run)).rejects.toMatchObject({ body: { reason: 'DraftChanged' } })
 })
 
 const hook = (name: string, path: string, labels: object) => ({

@@ -2,24 +2,15 @@ import type { Operation, Plan } from '../../../shared/ipc/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { resourcePath } from '../../api/index.ts'
 import { nameOf } from '../../writes/index.ts'
-import { kindKey } from '../kinds.ts'
 import { forEachTarget, type PlannedOperation, pluralOf, titleOf } from '../requests.ts'
 import { refsOf } from '../rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from '../targets.ts'
+import { isGrave } from './effects.ts'
 import { deleteOptions } from './options.ts'
 import { previewDeletion } from './preview.ts'
 
 type Delete = Extract<Operation, { readonly type: 'delete' }>
 
-/** Kinds with which more goes than one sees. */
-const grave: ReadonlySet<string> = new Set([
-  '/Namespace',
-  '/Node',
-  '/PersistentVolume',
-  '/PersistentVolumeClaim',
-  'apiextensions.k8s.io/CustomResourceDefinition',
-  'apiregistration.k8s.io/APIService',
-])
 /** So many at once are typed, too. */
 const manyTargets = 10
 
@@ -52,26 +43,30 @@ export async function planDelete(
       dryRun: 'query',
     }
   })
-  const { consequences } = await previewDeletion(setup, targets.found, operation)
+  const { consequences, dependents } = await previewDeletion(setup, targets.found, operation)
   return {
     title: titleOf('Delete', setup, refsOf(targets)),
     requests,
     consequences,
-    typed: typedFor(setup, targets.found, grace),
+    typed: typedFor(setup, targets.found, grace, [...targets.found, ...dependents].some(isGrave)),
   }
 }
 
-function typedFor({ info }: Setup, targets: readonly Target[], grace: number): Plan['typed'] {
+function typedFor(
+  { info }: Setup,
+  targets: readonly Target[],
+  grace: number,
+  takesMore: boolean,
+): Plan['typed'] {
   const [first] = targets
   if (first === undefined) return null
-  const isGrave = grave.has(kindKey(info))
   const isForced = grace === 0 && info.kind === 'Pod'
-  if (targets.length >= manyTargets || ((isGrave || isForced) && targets.length > 1))
+  if (targets.length >= manyTargets || ((takesMore || isForced) && targets.length > 1))
     return {
       text: String(targets.length),
       why: `Type the number of objects: ${counted(targets.length, info.kind, pluralOf(info.kind))} are deleted.`,
     }
-  if (isGrave)
+  if (takesMore)
     return { text: first.ref.name, why: `Type the name of the ${info.kind}: more goes with it than itself.` }
   if (isForced)
     return {

@@ -61,6 +61,50 @@ export async function effectsOf(setup: Setup, targets: readonly Target[]): Promi
   return 'said' in effects ? effects : { said: effects, taken: [] }
 }
 
+/** Kinds with which more goes than one sees. */
+const grave: ReadonlySet<string> = new Set([
+  '/Namespace',
+  '/Node',
+  '/PersistentVolume',
+  '/PersistentVolumeClaim',
+  'apiextensions.k8s.io/CustomResourceDefinition',
+  'apiregistration.k8s.io/APIService',
+])
+
+export function isGrave({ kind, ref }: Pick<Target, 'kind' | 'ref'>): boolean {
+  return grave.has(`${ref.resource.group}/${kind}`)
+}
+
+/** What grave objects bring about that go with their owner: the data of a claim, the contents of a namespace. */
+export async function effectsOfDependents(
+  setup: Setup,
+  going: readonly Target[],
+): Promise<readonly Consequence[]> {
+  const byKind = [...Map.groupBy(going.filter(isGrave), ({ kind }) => kind)]
+  const said = await mapAtOnce(byKind, 1, async ([kind, some]) => {
+    const info = some[0] && setup.api.find(some[0].ref.resource)
+    if (!info) return []
+    // Of dependents only the metadata was read.
+    const [namespace = '', ...others] = new Set(some.map(({ ref }) => ref.namespace))
+    const { found } = await listKind(setup, info, others.length === 0 ? { namespace } : {})
+    const uids = new Set(some.map(({ object }) => object.metadata.uid))
+    const whole = found.filter(({ object }) => uids.has(object.metadata.uid))
+    return [
+      ...(await effectsOf({ ...setup, info }, whole)).said,
+      ...(whole.length < some.length
+        ? [consequence('danger', 'What goes with it cannot be told.', some)]
+        : []),
+    ].map(each => ({ ...each, text: `Dependent ${kind}: ${each.text}` }))
+  })
+  return said.flat()
+}
+
+/** What cannot be read is not the same as nothing. */
+function unlessRead(lists: readonly Listing[], text: string): readonly Consequence[] {
+  const why = lists.find(({ unreadable }) => unreadable !== null)?.unreadable
+  return why ? [consequence('danger', `${text} They cannot be read: ${why}`)] : []
+}
+
 function says(severity: Consequence['severity'], text: string): Effect {
   return async (_setup, targets) => (targets.length === 0 ? [] : [consequence(severity, text, targets)])
 }
@@ -117,8 +161,11 @@ function contentText(
 }
 
 async function claimsIn(setup: Setup, namespace: string): Promise<readonly Consequence[]> {
-  const { found } = await listIfReadable(setup, { group: '', kind: 'PersistentVolumeClaim' }, { namespace })
-  return lostData(setup, found)
+  const claims = await listIfReadable(setup, { group: '', kind: 'PersistentVolumeClaim' }, { namespace })
+  return [
+    ...(await lostData(setup, claims.found)),
+    ...unlessRead([claims], 'The data of its claims may be lost.'),
+  ]
 }
 
 /** Whether the data of claims is lost is the word of their volumes. */
@@ -222,6 +269,7 @@ async function podsOfNodes(setup: Setup, targets: readonly Target[]): Promise<re
       'Only the object goes: the machine runs on, and its kubelet may register the node again.',
       targets,
     ),
+    ...unlessRead(lists, 'Pods on it are deleted soon after, without regard to budgets.'),
     ...(pods.length === 0
       ? []
       : [
@@ -291,6 +339,8 @@ async function customObjects(setup: Setup, targets: readonly Target[]): Promise<
   const read = await mapAtOnce(targets, 4, async target => {
     const kind = textAt(target.object, 'spec', 'names', 'kind')
     const named = { group: textAt(target.object, 'spec', 'group'), kind }
+    if (setup.api.findKind(named.group, kind) === null)
+      return { target, kind, found: [], total: 0, unreadable: 'no version of it is served.' }
     return { target, kind, ...(await listIfReadable(setup, named, { isMetadata: true, most: mostOfKind })) }
   })
   const said = read.map(({ target, kind, found, total, unreadable }) => {
@@ -304,7 +354,7 @@ async function customObjects(setup: Setup, targets: readonly Target[]): Promise<
       ? consequence('info', `There is no object of ${kind}.`, [target])
       : consequence(
           'danger',
-          `All ${counted(total, kind, pluralOf(kind))} go, in all namespaces.`,
+          `All ${counted(total, kind, pluralOf(kind))} go, in all namespaces.${total > found.length ? ` What they own was looked up for ${found.length} only.` : ''}`,
           found,
           total,
         )

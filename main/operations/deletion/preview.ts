@@ -5,12 +5,9 @@ import { noGrace } from '../pods.ts'
 import { consequence, pluralOf } from '../requests.ts'
 import type { Setup, Target } from '../targets.ts'
 import { type Dependent, type Dependents, findDependents } from './dependents.ts'
-import { effectsOf } from './effects.ts'
+import { effectsOf, effectsOfDependents } from './effects.ts'
 import { FinalizerOwners, type HoldingFinalizer } from './finalizers.ts'
 import { type DeletionWish, effectivePropagation } from './options.ts'
-
-/** What contains others, which go without naming it as their owner. */
-const containers: ReadonlySet<string> = new Set(['Namespace', 'CustomResourceDefinition'])
 
 /** Everything that a deletion brings about: what goes with it, what holds it, and what no longer works. */
 export async function previewDeletion(
@@ -20,22 +17,18 @@ export async function previewDeletion(
 ): Promise<DeletionPreview> {
   const owners = targets.filter(target => effectivePropagation(target, wish.propagation) !== 'Orphan')
   const orphaning = targets.filter(target => !owners.includes(target))
-  const scanned = containers.has(setup.info.kind) ? [] : targets
-  const { going, staying, unreadable, unfinished } = await findDependents(
-    setup,
-    scanned.filter(target => owners.includes(target)),
-  )
-  const orphans = await findDependents(
-    setup,
-    scanned.filter(target => orphaning.includes(target)),
-  )
   const effects = await effectsOf(setup, targets)
+  // What the contents of a namespace own is in it too; what custom objects own is of other kinds.
+  const contained = setup.info.kind === 'Namespace' ? [] : effects.taken
+  const { going, staying, unreadable, unfinished } = await findDependents(setup, [...owners, ...contained])
+  const orphans = await findDependents(setup, orphaning)
   const consequences = [
     ...(wish.grace === 0 && setup.info.kind === 'Pod' ? [noGrace()] : []),
     ...goingConsequences(going, wish),
     ...stayingConsequences(staying),
     ...orphanConsequences(orphans, orphaning, wish),
     ...effects.said,
+    ...(await effectsOfDependents(setup, going)),
     ...remade(targets),
     ...(await held(setup, targets, [...going, ...effects.taken])),
     ...gaps({

@@ -80,17 +80,20 @@ async function closeNode(
   cordon: number | undefined,
 ): Promise<AppErrorBody | null> {
   try {
-    if (cordon === undefined) {
+    if (cordon !== undefined) await run.send(cordon)
+    else if (!isCordoned(await readTarget(setup, node.ref))) {
       const text = `Not evicted: node ${node.ref.name} is not cordoned, so that new pods would come back to it.`
-      return isCordoned(await readTarget(setup, node.ref)) ? null : refusal('NotCordoned', text).body
+      return refusal('NotCordoned', text).body
     }
-    await run.send(cordon)
     const planned = new Set(drain.pods.map(({ object }) => object.metadata.uid))
     const late = (await drain.leavingNow(node, setup.signal)).filter(
       ({ object }) => !planned.has(object.metadata.uid),
     )
-    const text = `It is cordoned, but ${counted(late.length, 'pod')} came after the review and will not be evicted: ${late.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain it again.`
-    if (late.length > 0) run.set(cordon, { phase: 'failed', error: refusal('CameLater', text).body })
+    if (late.length === 0) return null
+    const text = `The node is cordoned, but ${counted(late.length, 'pod')} came after the review and will not be evicted: ${late.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain it again.`
+    const error = refusal('CameLater', text).body
+    if (cordon === undefined) return error
+    run.set(cordon, { phase: 'failed', error })
     return null
   } catch (error) {
     if (!isAppError(error) || setup.signal.aborted) throw error

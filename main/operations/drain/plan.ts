@@ -50,8 +50,7 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
   // What ought to go and cannot is a step too, so that no run is done while it is there.
   const leaving = [...going, ...judged.filter(one => !isOfNode(one.stays) && !going.includes(one))]
   const requests: readonly PlannedRequest[] = [
-    // Also when it is tried again: this step tells of pods that came later.
-    ...cordons.map(node => ({ ...cordonRequest(node, true), isAlwaysSent: true })),
+    ...cordons.map(node => cordonRequest(node, true)),
     ...leaving.map(one => ({
       ...evictionOf(one.pod, drain.grace),
       after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(one.pod) ? [index] : [])),
@@ -60,7 +59,6 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
         one.judgement.type === 'waits' || budgets.unreadable !== null
           ? ('none' as const)
           : ('query' as const),
-      isPatient: true,
       ...obstacleOf(one),
     })),
   ]

@@ -34,7 +34,7 @@ const query = { fieldManager: ownManager }
 export async function inverseOf(
   api: ApiClient,
   entries: readonly StoredEntry[],
-  { deletionOf }: WritesSources,
+  sources: WritesSources,
   signal: AbortSignal,
 ): Promise<PlanRequest> {
   const schemaOf = schemasOf(api)
@@ -45,7 +45,7 @@ export async function inverseOf(
     const { verb, warning = '', ...sent } = await undo(api, entry, schemaOf, signal)
     const request: PlannedRequest = {
       ...{ ref, kind, title: `${verb} ${nameOf(kind, ref)}`, stage: kinds.indexOf(kind) },
-      ...{ ...sent, contentType: 'application/json', dryRun: 'query' },
+      ...{ ...sent, contentType: 'application/json', dryRun: 'query', origin: entry.id },
     }
     return { ref, kind, warning, request }
   })
@@ -60,11 +60,18 @@ export async function inverseOf(
   // What was created may hold much by now: its deletion is told and confirmed as any other.
   const deleted = undone.filter(({ request }) => request.method === 'DELETE').map(({ ref }) => ref)
   const byKind = [...Map.groupBy(deleted, ({ resource }) => resourceKey(resource)).values()]
-  const deletions = await mapAtOnce(byKind, 1, refs => deletionOf(api.context, refs, signal))
+  const deletions = await mapAtOnce(byKind, 1, refs => sources.deletionOf(api.context, refs, signal))
   return {
     title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} writes`,
     requests: undone.map(({ request }) => request),
     consequences: [...warnings, ...deletions.flatMap(({ consequences }) => consequences)],
+    again: (ids, later) =>
+      inverseOf(
+        sources.contexts.get(api.context),
+        entries.filter(({ id }) => ids.has(id)),
+        sources,
+        later,
+      ),
     typed:
       deletions.flatMap(({ typed }) => typed ?? []).sort((a, b) => b.text.length - a.text.length)[0] ?? null,
   }

@@ -1,39 +1,29 @@
 import { randomUUID } from 'node:crypto'
 import { AppError } from '../../../shared/errors/index.ts'
 import { mapAtOnce } from '../../../shared/flow/index.ts'
-import type { Consequence, Plan, PlanStep } from '../../../shared/ipc/index.ts'
-import { type ContextId, type KubeObject, matchesName } from '../../../shared/kube/index.ts'
+import type { Consequence, Plan, Run } from '../../../shared/ipc/index.ts'
+import { type ContextId, matchesName } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { orAborted } from '../../session/index.ts'
-import type { PlannedRequest, PlanRequest, WritesSources } from '../types.ts'
+import type { PlanRequest, WritesSources } from '../types.ts'
 import type { Work } from '../work/index.ts'
 import { schemasOf } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
-import { changedSince } from './update.ts'
 
 /** What was planned, with what it takes to carry it out. */
 export interface KeptPlan {
   readonly plan: Plan
   readonly steps: readonly PlannedStep[]
-  /** As it was asked for. */
   readonly wanted: Wanted
-  /** Of a plan that has some steps of a run only, and goes on in it. */
-  readonly retries?: LeftOfRun
+  /** The run whose rest it is, as that stood. */
+  readonly retries?: Run
   /** The draft whose text it is of. */
   readonly draft: string | null
   /** What the draft held when the plan was sent: whatever was typed since is not written by it. */
-  readonly draftText?: string
+  readonly draftText?: string | undefined
 }
 
-/** Steps that a run did not get done. */
-export interface LeftOfRun {
-  readonly run: string
-  /** Counts how often the run was set going: what was left before may be done by now. */
-  readonly attempt: number
-  readonly indices: ReadonlySet<number>
-}
-
-interface Wanted extends PlanRequest {
+export interface Wanted extends PlanRequest {
   /** Those that follow from the answers of the server. */
   readonly consequencesOf?: (steps: readonly PlannedStep[]) => readonly Consequence[]
 }
@@ -61,37 +51,11 @@ export class Plans {
     context: ContextId,
     wanted: Wanted,
     signal: AbortSignal,
-    draft: string | null = null,
+    source: Pick<KeptPlan, 'draft' | 'draftText' | 'retries'> = { draft: null },
   ): Promise<Plan> {
+    const { title, requests, consequences = [], consequencesOf, typed } = wanted
     const api = this.#sources.contexts.get(context)
-    const steps = await this.#ask(api, [...wanted.requests.entries()], signal)
-    return this.#offer(api, { wanted, steps, draft })
-  }
-
-  /** What is left of a run, asked about anew: nobody has seen the result of a step that was refused. */
-  async makeAgain(earlier: KeptPlan, retries: LeftOfRun, signal: AbortSignal): Promise<Plan> {
-    const api = this.#sources.contexts.get(earlier.plan.context)
-    const { title, requests, consequences = [] } = earlier.wanted
-    const asked = await this.#ask(
-      api,
-      [...requests.entries()].filter(([index]) => retries.indices.has(index)),
-      signal,
-    )
-    const wanted = {
-      ...earlier.wanted,
-      title: `Try again: ${title}`,
-      consequences: consequences
-        .filter(({ severity }) => severity === 'danger')
-        .map(each => ({ ...each, text: `As first reviewed: ${each.text}` })),
-    }
-    const steps = asked.map(each => ofSameObject(each, earlier.steps[each.step.index]?.live ?? null))
-    return this.#offer(api, { wanted, steps, draft: null, retries })
-  }
-
-  #offer(api: ApiClient, kept: Omit<KeptPlan, 'plan'>): Plan {
-    const { steps } = kept
-    const { title, consequences = [], consequencesOf, typed } = kept.wanted
-    const { context } = api
+    const steps = await this.#ask(api, requests, signal)
     const { isProtected } = api.session
     const plan: Plan = {
       id: randomUUID(),
@@ -105,7 +69,7 @@ export class Plans {
       typed: this.#typedFor(context, typed ?? null),
       canSend: !isProtected && steps.some(({ step }) => step.problem === undefined && !step.isUnchanged),
     }
-    this.#keep({ ...kept, plan })
+    this.#keep({ plan, steps, wanted, ...source })
     return plan
   }
 
@@ -131,7 +95,7 @@ export class Plans {
 
   async #ask(
     api: ApiClient,
-    requests: readonly (readonly [index: number, PlannedRequest])[],
+    requests: PlanRequest['requests'],
     signal: AbortSignal,
   ): Promise<readonly PlannedStep[]> {
     const asking = {
@@ -142,10 +106,11 @@ export class Plans {
       signal,
       traces: { left: mostTraces },
     }
-    const asked = mapAtOnce(requests, askedAtOnce, ([at, request]) => planStep(request, at, asking))
+    const asked = mapAtOnce([...requests.entries()], askedAtOnce, ([at, request]) =>
+      planStep(request, at, asking),
+    )
     const steps = await orAborted(asked, signal)
-    const byIndex = new Map(steps.map(({ step }) => [step.index, step]))
-    return steps.map(step => deferred(step, byIndex))
+    return steps.map(step => deferred(step, steps))
   }
 
   #typedFor(context: ContextId, own: Plan['typed']): Plan['typed'] {
@@ -177,20 +142,12 @@ export class Plans {
   }
 }
 
-/** A change was worked out for one object: of the few fields of an edit, an apply would make a new one. */
-function ofSameObject(planned: PlannedStep, first: KubeObject | null): PlannedStep {
-  const { request, live, step } = planned
-  const isChange = request.method === 'PATCH' || request.method === 'PUT'
-  if (!isChange || first === null || first.metadata.uid === live?.metadata.uid) return planned
-  return { ...planned, step: { ...step, problem: changedSince([]).body, result: null, changes: [] } }
-}
-
 /** A refusal says nothing while an earlier step has yet to write what the server looks up for it. */
-function deferred(planned: PlannedStep, steps: ReadonlyMap<number, PlanStep>): PlannedStep {
+function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedStep {
   const { problem, ...step } = planned.step
   const { request } = planned
   const awaited = request.enabledBy
-    ?.flatMap(index => steps.get(index) ?? [])
+    ?.flatMap(index => steps[index]?.step ?? [])
     .find(({ kind, live, changes }) => {
       const isNews = live === null || changes.some(({ path }) => path[0] !== 'metadata')
       // A schema decides what is valid; without an account, a class or a role a request is forbidden, and no more.

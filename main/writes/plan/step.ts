@@ -175,8 +175,7 @@ async function look(request: PlannedRequest, asking: StepSources): Promise<Seen>
         conflicts: conflicts.filter(({ managers }) => !isOnlyOurs(request, managers)),
       }
     }
-    const isPassing = request.isPatient === true && (body.kind === 'throttled' || body.kind === 'gone')
-    if (body.reason === 'NoDryRun' || isPassing) return { ...none, live, warnings: [body.message] }
+    if (body.reason === 'NoDryRun') return { ...none, live, warnings: [body.message] }
     // What it needs is written by an earlier step.
     if (body.kind === 'gone' && (request.after ?? []).length > 0)
       return { ...none, live, warnings: ['The server is asked about it once the steps before it are done.'] }

@@ -19,7 +19,8 @@ export function inOrder(untilReady: Ready): Executor {
     const isOver = new Map<number, boolean>()
     const running = new Map<number, Promise<void>>()
     // What was refused beforehand, or failed before a run went on, holds back what needs it.
-    for (const index of steps.keys()) if (!left.has(index)) isOver.set(index, run.phase(index) !== 'failed')
+    for (const index of steps.keys())
+      if (!left.has(index)) isOver.set(index, !['failed', 'unknown'].includes(run.phase(index)))
     for (;;) {
       for (const index of left) {
         if (running.size >= sentAtOnce || signal.aborted) break

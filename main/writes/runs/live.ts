@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
 import { type Clock, Observable, type Timer } from '../../../shared/flow/index.ts'
 import type { Run, RunStep, StepPhase } from '../../../shared/ipc/index.ts'
-import type { KeptPlan, LeftOfRun } from '../plan/plans.ts'
+import type { KeptPlan } from '../plan/plans.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { Executor, RunHandle } from '../types.ts'
 import { type Sent, Unanswered } from './send.ts'
@@ -31,10 +31,7 @@ export class LiveRun {
   readonly plan: KeptPlan
   readonly #sources: RunSources
   readonly #answers = new Map<number, unknown>()
-  /** Each as it was reviewed last. */
-  readonly #planned: PlannedStep[]
   readonly #steps: RunStep[]
-  #attempt = 0
   #stop = new AbortController()
   #work: Promise<void> = Promise.resolve()
   #telling: Timer | null = null
@@ -42,7 +39,6 @@ export class LiveRun {
   /** @param only indices of the steps that are sent; null: all */
   constructor(plan: KeptPlan, only: readonly number[] | null, sources: RunSources) {
     this.plan = plan
-    this.#planned = [...plan.steps]
     this.#sources = sources
     const chosen = only === null ? null : new Set(only)
     this.#steps = plan.steps.map(planned => firstStep(planned, chosen))
@@ -62,36 +58,25 @@ export class LiveRun {
     await this.#work
   }
 
+  /** Gives what is left to another run. @throws AppError where this one went on since it was `seen` */
+  handOver(seen: Run): void {
+    const { phase, endedAt, canResume } = this.state.get()
+    if (phase === 'running' || endedAt !== seen.endedAt || !canResume)
+      throw new AppError({
+        kind: 'conflict',
+        reason: 'RunWentOn',
+        message: 'The run went on since this was planned. Look at its results again.',
+      })
+    for (const step of leftOf(seen))
+      this.#set(step.index, { ...step, phase: 'skipped', note: 'Tried again in a later run.' })
+    this.#tell({ canResume: false })
+  }
+
   /** Goes on with what was not sent. */
   resume(): void {
     if (this.state.get().phase === 'running') return
-    for (const step of this.#steps) if (step.phase === 'held') this.#set(step.index, { phase: 'waiting' })
-    this.#goOn()
-  }
-
-  /** Never a step whose outcome is unknown: it might be written twice. @throws AppError while it runs */
-  left(): LeftOfRun {
-    if (this.state.get().phase === 'running') throw wentOn()
-    const left = this.#steps.filter(({ phase }) => ['waiting', 'held', 'failed'].includes(phase))
-    return { run: this.id, attempt: this.#attempt, indices: new Set(left.map(({ index }) => index)) }
-  }
-
-  /** Goes on with steps that were reviewed anew. @throws AppError where the run went on since that review */
-  retry(attempt: number, steps: readonly PlannedStep[], only: readonly number[] | null): void {
-    if (attempt !== this.#attempt) throw wentOn()
-    const chosen = only === null ? null : new Set(only)
-    for (const planned of steps) {
-      const step = firstStep(planned, chosen)
-      if (step.phase === 'skipped' && this.#steps[step.index]?.phase === 'failed') continue
-      this.#planned[step.index] = planned
-      this.#steps[step.index] = step
-    }
-    this.#goOn()
-  }
-
-  #goOn(): void {
-    this.#attempt++
     this.#stop = new AbortController()
+    for (const step of this.#steps) if (step.phase === 'held') this.#set(step.index, { phase: 'waiting' })
     const { endedAt: _ended, ...run } = this.state.get()
     this.state.set({ ...run, phase: 'running', ...this.#tail(), canResume: false })
     this.#start(this.#waiting())
@@ -125,7 +110,7 @@ export class LiveRun {
       phase: index => this.#steps[index]?.phase ?? 'skipped',
     }
     try {
-      const requests = this.#planned.map(({ request }) => request)
+      const requests = this.plan.steps.map(({ request }) => request)
       await (this.plan.wanted.execute ?? this.#sources.execute)(handle, requests, signal, indices)
     } catch (error) {
       // An executor ends early when it is cancelled, or by a step that says so itself.
@@ -148,7 +133,7 @@ export class LiveRun {
     index: number,
     signal: AbortSignal,
   ): Promise<{ readonly answer: unknown; readonly warnings: readonly string[] }> {
-    const planned = this.#planned[index]
+    const planned = this.plan.steps[index]
     if (planned === undefined) throw new Error(`there is no step ${index}`)
     if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The run was cancelled.' })
     this.#set(index, { phase: 'sending' })
@@ -227,12 +212,9 @@ function firstStep({ step }: PlannedStep, chosen: ReadonlySet<number> | null): R
   return { ...kept, phase: isUnchanged ? 'unchanged' : 'waiting' }
 }
 
-function wentOn(): AppError {
-  return new AppError({
-    kind: 'conflict',
-    reason: 'RunWentOn',
-    message: 'This run went on meanwhile. Try again from its results, once it has ended.',
-  })
+/** Steps that can be tried again. Never one whose outcome is unknown: it might be written twice. */
+export function leftOf({ steps }: Run): readonly RunStep[] {
+  return steps.filter(({ phase }) => ['waiting', 'held', 'failed'].includes(phase))
 }
 
 function countsOf(steps: readonly RunStep[]): Run['counts'] {

@@ -1,3 +1,4 @@
+import { isAppliedBy, managersOf } from '../../../shared/apply/index.ts'
 import { changesOf, compare, withoutServerFields } from '../../../shared/diff/index.ts'
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import { isWithin } from '../plan/changes.ts'
@@ -23,7 +24,7 @@ export function refuseOvertaken(
   const applied = request.contentType === applyType ? bodyOf(request) : null
   const overtaken = [
     ...step.changes.filter(({ cause }) => cause.by === 'mine').map(({ path }) => path),
-    ...(applied === null || live === null ? [] : changedOf(applied, request.takes ?? [], live, before)),
+    ...(applied === null || live === null ? [] : changedOf(applied, request, live, before)),
   ].filter(path => {
     const now = valueAt(before, path)
     return !isSame(now, valueAt(live, path)) && !isSame(now, valueAt(result ?? applied, path))
@@ -31,17 +32,27 @@ export function refuseOvertaken(
   if (overtaken.length > 0) throw changedSince(overtaken)
 }
 
-/** An apply also sets what its review showed as unchanged, and what it takes it takes with all that is in it. */
+/**
+ * An apply also sets what its review showed as unchanged, takes a field with all that is in it, and removes what a
+ * colleague has applied since under the same manager.
+ */
 function changedOf(
   applied: unknown,
-  takes: readonly string[],
+  { takes = [], query }: PlannedStep['request'],
   live: KubeObject,
   now: KubeObject,
 ): readonly FieldPath[] {
+  const managedFields = (now.metadata.managedFields ?? []).filter(entry =>
+    isAppliedBy(entry, String(query?.fieldManager)),
+  )
+  const appliersOf = managersOf({ ...now, metadata: { ...now.metadata, managedFields } })
   return changesOf(compare(withoutServerFields(live), withoutServerFields(now)))
     .map(({ path }) => path)
     .filter(
-      path => valueAt(applied, path) !== undefined || takes.some(field => isWithin(formatPath(path), field)),
+      path =>
+        valueAt(applied, path) !== undefined ||
+        appliersOf(path).length > 0 ||
+        takes.some(field => isWithin(formatPath(path), field)),
     )
 }
 

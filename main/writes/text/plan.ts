@@ -9,7 +9,7 @@ import type { Drafts } from '../drafts/drafts.ts'
 import { readIfAllowed } from '../plan/ask.ts'
 import { asNew } from '../plan/asNew.ts'
 import { nameOf, ownManager } from '../plan/place.ts'
-import type { Plans } from '../plan/plans.ts'
+import type { Plans, Wanted } from '../plan/plans.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
 import type { PlannedRequest, WritesSources } from '../types.ts'
 import { shapeFor, type Work } from '../work/index.ts'
@@ -43,28 +43,38 @@ interface PlannedDocument {
 const readAtOnce = 8
 
 /** What a text would do, document by document. @throws AppError where it cannot be read at all */
-export async function planText(
-  { sources, plans, drafts, work }: Parts,
+export async function planText(parts: Parts, asked: Asked, signal: AbortSignal): Promise<Plan> {
+  const { context, draft } = asked
+  const head = draft === null ? null : parts.drafts.find(draft).head
+  return parts.plans.make(context, await wantedOf(parts, asked, head, null, signal), signal, { draft })
+}
+
+const originOf = ({ document, path }: PlacedObject): string => JSON.stringify([document, path])
+
+/** @param only origins of the objects that are meant; null: all */
+async function wantedOf(
+  parts: Parts,
   asked: Asked,
+  head: DraftHead | null,
+  only: ReadonlySet<string> | null,
   signal: AbortSignal,
-): Promise<Plan> {
+): Promise<Wanted> {
+  const { sources, work } = parts
   const { context, text, method } = asked
   const api = sources.contexts.get(context)
-  const head = asked.draft === null ? null : drafts.find(asked.draft).head
   const read = await work.run({ type: 'read', text, isPatch: method.type === 'patch' })
   refuseUnreadable(read)
   const name = sources.contextName(context)
   if (method.type === 'patch') {
     const request = patchRequest(head, method.form, read.values, asked.fieldValidation)
-    return plans.make(
-      context,
-      { title: `Patch ${request.title.slice(6)} in ${name}`, requests: [request], consequencesOf },
-      signal,
-      asked.draft,
-    )
+    return { title: `Patch ${request.title.slice(6)} in ${name}`, requests: [request], consequencesOf }
   }
   const fallback = asked.namespace || sources.namespaceOf(context) || 'default'
-  const items = await itemsOf(api, read.objects, fallback)
+  const items = await itemsOf(
+    api,
+    read.objects.filter(each => only?.has(originOf(each)) ?? true),
+    fallback,
+  )
   const reading = { ...asked, method, api, head, work, signal, schemaOf: schemasOf(api) }
   const planned = await mapAtOnce(items, readAtOnce, item => plannedOf(item, reading))
   const locate =
@@ -73,12 +83,11 @@ export async function planText(
       work.run({ type: 'locate', text, document, path, field })
   const requests = sequence(planned, locate)
   const title = `${verbs[method.type]} ${planned.length === 1 ? (requests.at(-1)?.title.split(' ').slice(1).join(' ') ?? '') : `${planned.length} objects`} ${method.type === 'apply' ? 'to' : 'in'} ${name}`
-  return plans.make(
-    context,
-    { title, requests, consequences: ofRenaming(head, items), consequencesOf },
-    signal,
-    asked.draft,
-  )
+  return {
+    ...{ title, requests, consequencesOf },
+    consequences: only === null ? ofRenaming(head, items) : [],
+    again: (origins, later) => wantedOf(parts, asked, head, origins, later),
+  }
 }
 
 /** Nothing is renamed in a cluster: a text with another name is of another object. */
@@ -196,6 +205,7 @@ function sequence(
     for (const request of requests)
       all.push({
         ...request,
+        origin: originOf(item.placed),
         at: { line, column },
         locate: locate(item.placed),
         stage: stageOf(item.object),

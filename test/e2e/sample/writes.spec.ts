@@ -1,6 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 
 const active = (page: Page) => page.locator('[data-view-active]')
@@ -200,4 +201,24 @@ test('by keyboard: a file is opened to be applied, and saved with no other byte 
   expect(await readFile(join(dataFolder, 'settings-2.yaml'), 'utf16le')).toBe(
     text.replace('-file', '-file-too'),
   )
+})
+
+test('what is typed after the engine has ended is said not to be kept, and the page asks before it is left', async ({
+  page,
+}) => {
+  const app = await startApp()
+  try {
+    await page.goto(app.address)
+    await show(page, '#/c/sample/journal')
+    await run(page, 'apply yaml')
+    await write(page, '# kept')
+    await expect(active(page).getByText('kept on disk')).toBeVisible()
+  } finally {
+    await app.stop()
+  }
+  await write(page, '# only here')
+  await expect(active(page).getByText(/^not kept/)).toBeVisible({ timeout: 10_000 })
+  const [question] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })])
+  await question.dismiss()
+  await expect(manifest(page)).toContainText('# only here')
 })

@@ -67,7 +67,7 @@ function PingPong({ revisions }: Pick<RevisionListProps, 'revisions'>) {
   return (
     <Banner meaning="warning">
       {visibleText(
-        `It is changed back and forth${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}. The last two versions show which fields.`,
+        `Changed back and forth${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}.`,
       )}
     </Banner>
   )
