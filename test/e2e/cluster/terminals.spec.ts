@@ -255,6 +255,7 @@ test('a debug container is planned, looked at and confirmed; a protected context
   await goToPod(page, 'shop-0')
   await page.keyboard.press('Control+k')
   await page.keyboard.type('debug container in')
+  await expect(page.getByRole('option', { name: /^Debug container in shop-0/ })).toBeVisible()
   await page.keyboard.press('Enter')
   const dialog = page.getByRole('dialog', { name: 'Debug pod shop-0' })
   await dialog.getByRole('textbox', { name: 'Command' }).fill('sh')
