@@ -204,6 +204,13 @@ it('a text that was corrected is not tried again as it was', async () => {
   await expect(retryOf(run)).rejects.toMatchObject({ body: { reason: 'DraftChanged' } })
 })
 
+it('an edit under another name says that nothing is renamed, also when it is tried again', async () => {
+  await app.write(textOf(core('ConfigMap', 'named')))
+  const plan = await app.plan(textOf(core('ConfigMap', 'Other Name')), { draft: await draftOf(ref('named')) })
+  for (const { consequences } of [plan, await retryOf(await sent(plan))])
+    expect(consequences).toMatchObject([{ text: expect.stringContaining('is not renamed') }])
+})
+
 const hook = (name: string, path: string, labels: object) => ({
   apiVersion: 'admissionregistration.k8s.io/v1',
   kind: 'MutatingWebhookConfiguration',

@@ -85,7 +85,8 @@ async function wantedOf(
   const title = `${verbs[method.type]} ${planned.length === 1 ? (requests.at(-1)?.title.split(' ').slice(1).join(' ') ?? '') : `${planned.length} objects`} ${method.type === 'apply' ? 'to' : 'in'} ${name}`
   return {
     ...{ title, requests, consequencesOf },
-    consequences: only === null ? ofRenaming(head, items) : [],
+    // The object that was opened may be among those that are done.
+    consequences: items.length === read.objects.length ? ofRenaming(head, items) : [],
     again: (origins, later) => wantedOf(parts, asked, head, origins, later),
   }
 }
