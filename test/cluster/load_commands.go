@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"gatehouse.dev/cluster/controlplane"
-	"gatehouse.dev/cluster/load"
+	"gatehouse.test/cluster/controlplane"
+	"gatehouse.test/cluster/load"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc/grpclog"
 )

@@ -12,12 +12,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gatehouse.dev/cluster/controlplane"
-	"gatehouse.dev/cluster/kubelet"
-	"gatehouse.dev/cluster/pki"
-	"gatehouse.dev/cluster/ports"
-	"gatehouse.dev/cluster/profile"
-	"gatehouse.dev/cluster/webhook"
+	"gatehouse.test/cluster/controlplane"
+	"gatehouse.test/cluster/kubelet"
+	"gatehouse.test/cluster/pki"
+	"gatehouse.test/cluster/ports"
+	"gatehouse.test/cluster/profile"
+	"gatehouse.test/cluster/webhook"
 	"k8s.io/component-base/version"
 	"k8s.io/klog/v2"
 )

@@ -6,8 +6,8 @@ import (
 	"flag"
 	"os"
 
-	"gatehouse.dev/cluster/pki"
-	"gatehouse.dev/cluster/webhook"
+	"gatehouse.test/cluster/pki"
+	"gatehouse.test/cluster/webhook"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
 )

@@ -8,8 +8,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"gatehouse.dev/cluster/ports"
-	"gatehouse.dev/cluster/profile"
+	"gatehouse.test/cluster/ports"
+	"gatehouse.test/cluster/profile"
 	"github.com/spf13/pflag"
 	"k8s.io/client-go/rest"
 	cliflag "k8s.io/component-base/cli/flag"

@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"gatehouse.dev/cluster/pki"
-	"gatehouse.dev/cluster/ports"
-	"gatehouse.dev/cluster/profile"
+	"gatehouse.test/cluster/pki"
+	"gatehouse.test/cluster/ports"
+	"gatehouse.test/cluster/profile"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"gatehouse.dev/cluster/pki"
+	"gatehouse.test/cluster/pki"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )

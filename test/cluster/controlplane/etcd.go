@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"gatehouse.dev/cluster/ports"
+	"gatehouse.test/cluster/ports"
 	"go.etcd.io/etcd/server/v3/embed"
 )
 

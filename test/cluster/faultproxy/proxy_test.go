@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"gatehouse.dev/cluster/pki"
+	"gatehouse.test/cluster/pki"
 )
 
 // event is one line of a watch.

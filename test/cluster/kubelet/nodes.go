@@ -14,8 +14,8 @@ import (
 	"path/filepath"
 	"sync"
 
-	"gatehouse.dev/cluster/pki"
-	"gatehouse.dev/cluster/ports"
+	"gatehouse.test/cluster/pki"
+	"gatehouse.test/cluster/ports"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"

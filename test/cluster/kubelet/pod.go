@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"gatehouse.dev/cluster/ports"
+	"gatehouse.test/cluster/ports"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"

@@ -13,7 +13,7 @@ import (
 
 // ShownOnlyLabel marks pods that no kubelet runs: scale tests put tens of
 // thousands of them into lists. The kubelets do not even watch them.
-const ShownOnlyLabel = "test-cluster.gatehouse.dev/shown-only"
+const ShownOnlyLabel = "test-cluster.gatehouse.test/shown-only"
 
 func (k *kubelet) watchPods(ctx context.Context) {
 	onlyOurs := func(options *metav1.ListOptions) {

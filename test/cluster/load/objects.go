@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"gatehouse.dev/cluster/kubelet"
+	"gatehouse.test/cluster/kubelet"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"gatehouse.dev/cluster/kubelet"
+	"gatehouse.test/cluster/kubelet"
 	corev1 "k8s.io/api/core/v1"
 )
 

@@ -1,4 +1,4 @@
-module gatehouse.dev/oldserver
+module gatehouse.test/oldserver
 
 go 1.26.0
 

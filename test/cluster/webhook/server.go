@@ -9,8 +9,8 @@ import (
 	"net/http"
 	"time"
 
-	"gatehouse.dev/cluster/pki"
-	"gatehouse.dev/cluster/ports"
+	"gatehouse.test/cluster/pki"
+	"gatehouse.test/cluster/ports"
 )
 
 // Server listens on loopback for webhooks called by URL, and on the host's
