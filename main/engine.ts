@@ -30,7 +30,7 @@ import {
 import { createEvents } from './events/index.ts'
 import { createExplorer } from './explorer/index.ts'
 import { createGraph } from './graph/index.ts'
-import { createKubeconfig, type Kubeconfig } from './kubeconfig/index.ts'
+import { createKubeconfig, type ImpersonationOverride, type Kubeconfig } from './kubeconfig/index.ts'
 import { createObjects, isSecret, maskSecret } from './objects/index.ts'
 import { createOperations } from './operations/index.ts'
 import { createOverview } from './overview/index.ts'
@@ -54,6 +54,8 @@ export interface EngineOptions {
   readonly version: string
   /** Stands in for `KUBECONFIG`. */
   readonly kubeconfig?: string | undefined
+  /** `--as`, `--as-group` and `--as-uid`. Applies to kubeconfig contexts only. */
+  readonly impersonate?: ImpersonationOverride | undefined
   readonly env?: Readonly<Record<string, string | undefined>>
 }
 
@@ -104,6 +106,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     home,
     dataFolder: folder,
     extra,
+    impersonate: options.impersonate,
   })
   const watches = createWatches({
     clock,

@@ -8,6 +8,7 @@ export type {
   Authentication,
   ExecPlugin,
   Impersonation,
+  ImpersonationOverride,
   Kubeconfig,
   Material,
   OidcProvider,

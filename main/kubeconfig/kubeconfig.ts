@@ -12,7 +12,7 @@ import { currentContext, fileOf, foldSettings, listing } from './list.ts'
 import { keepPasted } from './paste.ts'
 import { resolveContext } from './resolve.ts'
 import { inTurns } from './turns.ts'
-import type { Kubeconfig, ResolvedContext } from './types.ts'
+import type { ImpersonationOverride, Kubeconfig, ResolvedContext } from './types.ts'
 import { FolderWatcher } from './watcher.ts'
 
 interface KubeconfigOptions {
@@ -25,6 +25,7 @@ interface KubeconfigOptions {
   readonly dataFolder: string
   /** Contexts that come from no kubeconfig: the sample cluster and opened snapshots. */
   readonly extra?: ReadonlyObservable<readonly ContextEntry[]>
+  readonly impersonate?: ImpersonationOverride | undefined
 }
 
 /**
@@ -140,7 +141,7 @@ class KubeconfigFiles implements Kubeconfig {
       const message = `${entry.consentQuestion ?? ''} Agree to it once to open the context.`.trim()
       throw new AppError({ kind: 'badConfig', context: id, message, reason: 'ConsentNeeded' })
     }
-    return resolveContext(context, context.cluster)
+    return resolveContext(context, context.cluster, this.#options.impersonate)
   }
 
   async addPath(written: string): Promise<void> {

@@ -1,10 +1,16 @@
+import { AppError } from '../../shared/errors/index.ts'
 import type { Cluster } from './cluster.ts'
 import type { JoinedContext } from './islands.ts'
-import type { Authentication, ResolvedContext } from './types.ts'
+import type { Authentication, Impersonation, ImpersonationOverride, ResolvedContext } from './types.ts'
 
 /** @param cluster that of the context, which has no problem */
-export function resolveContext(context: JoinedContext, cluster: Cluster): ResolvedContext {
+export function resolveContext(
+  context: JoinedContext,
+  cluster: Cluster,
+  override: ImpersonationOverride = {},
+): ResolvedContext {
   const { user } = context
+  const impersonation = mergeImpersonation(user.impersonation, override)
   return {
     id: context.id,
     name: context.name,
@@ -18,8 +24,23 @@ export function resolveContext(context: JoinedContext, cluster: Cluster): Resolv
     namespace: context.namespace,
     authentication: withClusterInfo(user.authentication, cluster),
     ...(user.clientCertificate && { clientCertificate: user.clientCertificate }),
-    ...(user.impersonation && { impersonation: user.impersonation }),
+    ...(impersonation && { impersonation }),
   }
+}
+
+function mergeImpersonation(
+  base: Impersonation | undefined,
+  override: ImpersonationOverride,
+): Impersonation | undefined {
+  const user = override.user || base?.user || ''
+  const uid = override.uid || base?.uid || ''
+  const groups = override.groups?.length ? override.groups : (base?.groups ?? [])
+  if (user !== '') return { user, uid, groups, extra: base?.extra ?? {} }
+  if (uid === '' && groups.length === 0) return undefined
+  throw new AppError({
+    kind: 'badConfig',
+    message: 'Cannot impersonate a group or UID without a user. Add --as.',
+  })
 }
 
 /** The `cluster` of KUBERNETES_EXEC_INFO, as client.authentication.k8s.io/v1 defines it. */

@@ -59,6 +59,13 @@ export interface Impersonation {
   readonly extra: Readonly<Record<string, readonly string[]>>
 }
 
+/** Each field that is set replaces the kubeconfig's, as kubectl's flags do. */
+export interface ImpersonationOverride {
+  readonly user?: string | undefined
+  readonly groups?: readonly string[] | undefined
+  readonly uid?: string | undefined
+}
+
 /** All it takes to reach a context. Holds credentials: it stays in main and out of the log. */
 export interface ResolvedContext {
   readonly id: ContextId
