@@ -14,7 +14,7 @@ const mark = join(dist, 'built')
 export async function bundle(): Promise<void> {
   const start = Date.now()
   await rm(dist, { recursive: true, force: true })
-  const files = await Promise.all([bundleMain(), bundlePreload(), bundleRenderer()])
+  const files = await Promise.all([bundleMain(), bundlePolyfills(), bundlePreload(), bundleRenderer()])
   await writeFile(join(dist, 'licences.txt'), licencesFile(await licencesOf(files.flat())))
   // The in-memory server reads its schemas from beside its worker.
   await cp(join(root, 'main/snapshot/schemas'), join(dist, 'main/schemas'), {
@@ -32,7 +32,7 @@ export async function bundleIfStale(): Promise<void> {
 
 const common: BuildOptions = {
   bundle: true,
-  target: 'node22',
+  target: 'node20',
   legalComments: 'none',
   // Paths in the bundle stay relative where node_modules is a link.
   preserveSymlinks: true,
@@ -61,10 +61,23 @@ function bundleMain(): Promise<readonly string[]> {
     external: ['electron'],
     splitting: true,
     chunkNames: 'chunk-[hash]',
-    // Some packages are CommonJS and ask for Node's modules by require.
     banner: {
-      js: "import { createRequire as gatehouseRequire } from 'node:module'; const require = gatehouseRequire(import.meta.url); const __filename = import.meta.filename; const __dirname = import.meta.dirname;",
+      js: [
+        // CommonJS dependencies expect these three names.
+        "import { createRequire as gatehouseRequire } from 'node:module'; const require = gatehouseRequire(import.meta.url); const __filename = import.meta.filename; const __dirname = import.meta.dirname;",
+        "if (parseInt(process.versions.node) < 24) require('./polyfills.cjs');",
+      ].join('\n'),
     },
+  })
+}
+
+function bundlePolyfills(): Promise<readonly string[]> {
+  return bundleNode({
+    platform: 'node',
+    format: 'cjs',
+    minify: true,
+    entryPoints: [join(root, 'build/polyfills.cjs')],
+    outfile: join(dist, 'main/polyfills.cjs'),
   })
 }
 

@@ -1,19 +1,16 @@
 #!/usr/bin/env node
-// The command `gatehouse` in a checkout: builds when sources are newer than the bundle, then
-// runs the bundled command line on a current Node.
-import { join } from 'node:path'
-import { passSignalsOn, run } from './child.mjs'
-import { ensureDependencies, ensureNode, root } from './prepare.mjs'
+// The `gatehouse` command. An installed package runs its prebuilt bundle; a checkout builds first.
+import { existsSync } from 'node:fs'
 
-ensureDependencies()
-const { node, env } = ensureNode()
-passSignalsOn()
-const quiet = ['--disable-warning=ExperimentalWarning']
-const built = await run(node, [...quiet, join(root, 'build', 'tasks', 'build.ts'), '--if-stale'], {
-  stdio: ['ignore', 2, 2],
-  env,
-  cwd: root,
-})
-if (built !== 0) process.exit(built)
-const cli = join(root, 'dist', 'main', 'cli.js')
-process.exit(await run(node, [...quiet, cli, ...process.argv.slice(2)], { stdio: 'inherit', env }))
+const [major, minor] = process.versions.node.split('.').map(Number)
+
+if (existsSync(new URL('./checkout.mjs', import.meta.url))) {
+  await import('./checkout.mjs')
+} else if (major >= 22 || (major === 21 && minor >= 7) || (major === 20 && minor >= 12)) {
+  await import(new URL('../dist/main/cli.js', import.meta.url).href)
+} else {
+  console.error(
+    `error: Gatehouse cannot run on Node ${process.versions.node}. Install Node 20.12, 22 or newer.`,
+  )
+  process.exitCode = 1
+}
