@@ -42,7 +42,8 @@ async function apply(options: ApplyOptions, version: string): Promise<void> {
     for (const step of steps) if (step.problem === undefined) console.log(forecastOf(step))
     const isRefused = steps.some(({ problem }) => problem !== undefined)
     if (isRefused && !isDry) console.error('Nothing was written.')
-    if (isDry || isRefused) return !isRefused
+    if (isRefused) return false
+    if (isDry) return !steps.some(step => step.isDryRunRejected)
     if (plan.isProtected)
       throw new WrongCommand(`${opened.entry.name} is protected: nothing is written to it.`)
     if (!plan.canSend) return true
@@ -62,6 +63,7 @@ function forecastOf({ title, isUnchanged, isPreviewed, live, changes }: PlanStep
 async function confirmation({ typed, title }: Plan, isAgreed: boolean): Promise<string | null> {
   if (isAgreed) return typed?.text ?? ''
   const wanted = typed?.text ?? 'yes'
+  if (typed !== null) console.error(typed.why)
   // The terminal edits the line itself: codes that move its cursor would be shown as marks (`guardTerminal`).
   process.stderr.write(`${title}? Type ${wanted} to go on: `)
   const lines = createInterface({ input: process.stdin })

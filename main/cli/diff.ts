@@ -21,7 +21,7 @@ async function diff(options: ManifestOptions, version: string): Promise<number> 
   const steps = await withPlan(options, version, async all => all)
   const lines = steps.flatMap(diffOf)
   if (lines.length > 0) console.log(lines.join('\n'))
-  if (steps.some(({ problem }) => problem !== undefined)) return codes.failed
+  if (steps.some(step => step.problem !== undefined || step.isDryRunRejected)) return codes.failed
   return lines.length > 0 ? codes.different : codes.same
 }
 
@@ -33,8 +33,16 @@ function codeOfFailure(error: unknown): number {
 }
 
 /** What a step would change, as `diff -u` prints it. */
-export function diffOf({ live, result, isPreviewed, title, body, problem }: PlanStep): readonly string[] {
-  if (problem !== undefined) return []
+export function diffOf({
+  live,
+  result,
+  isPreviewed,
+  title,
+  body,
+  problem,
+  isDryRunRejected,
+}: PlanStep): readonly string[] {
+  if (problem !== undefined || isDryRunRejected) return []
   const name = title.replace(/^apply /, '')
   // Its namespace or its kind comes with the same manifests.
   const [after, how] = isPreviewed ? [textOf(result), 'applied'] : [body, 'as written']

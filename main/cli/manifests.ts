@@ -10,7 +10,7 @@ export interface ManifestOptions extends SourceOptions {
   readonly recursive: boolean
   readonly namespace: string
   readonly forceConflicts: boolean
-  readonly fieldManager: string
+  readonly fieldManager?: string
 }
 
 export function withManifestOptions(command: Command): Command {
@@ -23,7 +23,10 @@ export function withManifestOptions(command: Command): Command {
     .option('-R, --recursive', 'folders in folders too', false)
     .option('-n, --namespace <namespace>', 'namespace of what names none; default: that of the context', '')
     .option('--force-conflicts', 'take fields of other managers', false)
-    .option('--field-manager <name>', 'manager that applies', 'gatehouse')
+    .option(
+      '--field-manager <name>',
+      'field manager (default: gatehouse, or kubectl for objects that kubectl applied)',
+    )
 }
 
 const mostFaults = 20
@@ -55,7 +58,12 @@ export async function withPlan<T>(
       {
         context: opened.entry.id,
         namespace,
-        method: { type: 'apply', manager, force },
+        method: {
+          type: 'apply',
+          manager: manager ?? 'gatehouse',
+          isManagerExplicit: manager !== undefined,
+          force,
+        },
         fieldValidation: 'Strict',
       },
       opened.ended,

@@ -67,6 +67,10 @@ export interface PlannedRequest {
   readonly intent?: unknown
   /** Fields that are to go, as `FieldConflict.field`. */
   readonly dropped?: readonly string[]
+  /** Changes `managedFields` and no value. */
+  readonly isOwnershipOnly?: boolean
+  /** A later step returns the fields that this request takes to their managers. */
+  readonly isOwnershipRestored?: boolean
   /** Said with the step. */
   readonly warnings?: readonly string[]
   /** Sent even where nothing would change: a restart, a token. */

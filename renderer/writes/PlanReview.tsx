@@ -5,7 +5,7 @@ import { engine } from '../bridge/index.ts'
 import { errorBody, followRun, useContextEntry } from '../live/index.ts'
 import { Banner, Button, Consequences, ContextName, Dialog, TextField } from '../ui/index.ts'
 import { Steps } from './StepTable.tsx'
-import { sendableOf, sentOf } from './sendable.ts'
+import { mainStepOf, sendableOf, sentOf } from './sendable.ts'
 import styles from './Writes.module.css'
 
 export interface PlanReviewProps {
@@ -87,7 +87,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
 }
 
 function sendWord(plan: Plan, count: number): string {
-  return plan.steps.length > 1 ? `Send ${counted(count, 'request')} to` : 'Send to'
+  return mainStepOf(plan.steps) === null ? `Send ${counted(count, 'request')} to` : 'Send to'
 }
 
 function useSend(plan: Plan, typed: string, chosen: ReadonlySet<number>, onRun: (run: string) => void) {

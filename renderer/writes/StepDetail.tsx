@@ -18,27 +18,29 @@ import { briefly, causeText, problemText } from './words.ts'
 
 export interface StepDetailProps {
   readonly step: PlanStep
-  /** Requests that go before it and change no value. */
-  readonly earlier?: readonly PlanStep[]
+  /** All requests for the object, in order, if some only change field ownership. */
+  readonly requests?: readonly PlanStep[]
   /** Beside the editor, which leaves little room, and has its own list of conflicts. */
   readonly isBeside?: boolean
 }
 
 /** What one request would do: who changes what, what the server says, the diff, and the request as sent. */
-export function StepDetail({ step, earlier = [], isBeside = false }: StepDetailProps) {
+export function StepDetail({ step, requests = [step], isBeside = false }: StepDetailProps) {
   return (
     <div className={styles.detail}>
       <StepNotes step={step} isBeside={isBeside} />
       <ChangeList changes={step.changes} />
       <StepDiff step={step} isBeside={isBeside} />
-      {[...earlier, step].map(each => each.path !== '/' && <Request key={each.index} step={each} />)}
+      {requests.map(each => each.path !== '/' && <Request key={each.index} step={each} />)}
     </div>
   )
 }
 
 /** Folded away where a dry run says more than it does. */
-function Request({ step: { title, method, path, body, isPreviewed, problem } }: StepDetailProps) {
-  const [isOpen, setIsOpen] = useState(!isPreviewed && problem === undefined)
+function Request({
+  step: { title, method, path, body, isPreviewed, isOwnershipOnly, problem },
+}: StepDetailProps) {
+  const [isOpen, setIsOpen] = useState(!isPreviewed && !isOwnershipOnly && problem === undefined)
   return (
     <details className={styles.request} open={isOpen} onToggle={event => setIsOpen(event.currentTarget.open)}>
       <summary>{`The request: ${title}`}</summary>
@@ -81,7 +83,7 @@ function StepNotes({ step, isBeside }: StepDetailProps) {
           {warning}
         </Banner>
       ))}
-      {!isPreviewed && problem === undefined && step.after.length === 0 && (
+      {!isPreviewed && !step.isDryRunRejected && problem === undefined && step.after.length === 0 && (
         <Banner meaning="unknown">
           The server knows no dry run of this request, so what it would do is not shown.
         </Banner>

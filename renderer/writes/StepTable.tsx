@@ -26,7 +26,7 @@ export function Steps({ steps, choice }: StepsProps) {
   const main = mainStepOf(steps)
   if (steps.length === 0) return <p>There is nothing to send.</p>
   if (main === null) return <StepTable steps={steps} choice={choice} />
-  return <StepDetail step={main} earlier={steps.slice(0, -1)} isBeside={choice === null} />
+  return <StepDetail step={main} requests={steps} isBeside={choice === null} />
 }
 
 /** Many requests: which of them are sent, what the server said of each, and the detail of one. */

@@ -1,12 +1,9 @@
 import type { PlanStep } from '../../shared/ipc/index.ts'
-import { refKey } from '../../shared/kube/index.ts'
 
-/** The step that a plan is about: its only one, or one before which there is only one that settles who manages what. */
+/** The only step of a plan that changes values, or null if there are several. */
 export function mainStepOf(steps: readonly PlanStep[]): PlanStep | null {
-  const [first, second] = steps
-  if (steps.length !== 2) return steps.length === 1 ? (first ?? null) : null
-  if (!first?.ref || !second?.ref || refKey(first.ref) !== refKey(second.ref)) return null
-  return first.isPreviewed && first.problem === undefined && first.changes.length === 0 ? second : null
+  const [first = null, ...rest] = steps.filter(step => !step.isOwnershipOnly || step.problem !== undefined)
+  return rest.length === 0 ? first : null
 }
 
 /** Steps that are held back, each by the first refused one that it needs, directly or through others. */

@@ -5,7 +5,7 @@ import {
   configurationFor,
   conflictsOfUpdate,
   managersOf,
-  migratedFromClientSide,
+  migrateToServerSide,
   predictApply,
   predictUpdate,
   released,
@@ -85,10 +85,11 @@ it('after migration from client-side apply, a dropped field goes away', () => {
     updated: configMap({ a: '1', b: '2' }),
   })
   expect(apply(live, { a: '1' }).object).toMatchObject({ data: { a: '1', b: '2' } })
-  const migrated = migratedFromClientSide(live, 'me')
+  const migration = { manager: 'me', ownManager: 'gatehouse', shape }
+  const migrated = migrateToServerSide(live, migration)
   expect(apply(migrated, { a: '1' }).object).toMatchObject({ data: { a: '1' } })
   expect((apply(migrated, { a: '1' }).object as { data?: object }).data).toEqual({ a: '1' })
-  expect(migratedFromClientSide(migrated, 'me')).toBe(migrated)
+  expect(migrateToServerSide(migrated, migration)).toBe(migrated)
 })
 
 it('a field that is released keeps its value when it is left out', () => {

@@ -3,7 +3,15 @@
  * sigs.k8s.io/structured-merge-diff v6 and of apimachinery's managed fields, as Kubernetes 1.36 has them.
  */
 export { configurationFor, conflictsOfUpdate } from './configuration.ts'
-export { clientSideManager, isAppliedBy, managersOf, migratedFromClientSide, released } from './owners.ts'
+export {
+  isAppliedByKubectl,
+  isClientSide,
+  kubectlManager,
+  lastAppliedOf,
+  lastAppliedPath,
+  migrateToServerSide,
+} from './kubectl.ts'
+export { appliedFields, isAppliedBy, managersOf, released, retainedFields } from './owners.ts'
 export { serverPath } from './pathText.ts'
 export {
   type ApplyConflict,
@@ -12,3 +20,4 @@ export {
   predictUpdate,
   type UpdateRequest,
 } from './predict.ts'
+export { restoreManagers } from './restore.ts'

@@ -1,5 +1,8 @@
+import type { Shape } from '../diff/index.ts'
 import type { FieldPath, KubeObject, ManagedFieldsEntry } from '../kube/index.ts'
 import { FieldSet, printFieldSet, readFieldSet, setOf } from './fieldSet.ts'
+import type { ApplyConflict } from './predict.ts'
+import { fieldSetOf } from './walk.ts'
 
 /** Tells who manages a place of an object, or anything below it. Nobody manages what the server counts by itself. */
 export function managersOf({ metadata }: KubeObject): (path: FieldPath) => readonly string[] {
@@ -17,47 +20,60 @@ export function isAppliedBy(entry: ManagedFieldsEntry, manager: string): boolean
   return entry.manager === manager && entry.operation === 'Apply' && (entry.subresource ?? '') === ''
 }
 
-/** The object of which a manager has these places no more; the same object where it has none of them. */
-export function released(object: KubeObject, manager: string, paths: readonly FieldPath[]): KubeObject {
-  if (!paths.some(path => managersOf(object)(path).includes(manager))) return object
-  const managedFields = (object.metadata.managedFields ?? []).flatMap(entry => {
-    if (entry.manager !== manager) return [entry]
-    const left = readFieldSet(entry.fieldsV1).withoutBelow(setOf(paths))
-    return left.isEmpty ? [] : [{ ...entry, fieldsV1: printFieldSet(left) }]
-  })
+/** All fields of the entries. */
+export function fieldsOf(entries: readonly ManagedFieldsEntry[]): FieldSet {
+  return entries.reduce((union, { fieldsV1 }) => union.union(readFieldSet(fieldsV1)), new FieldSet())
+}
+
+/** The entry with other fields, or no entry if there are none. */
+export function withFields(entry: ManagedFieldsEntry, fields: FieldSet): readonly ManagedFieldsEntry[] {
+  return fields.isEmpty ? [] : [{ ...entry, fieldsV1: printFieldSet(fields) }]
+}
+
+export function withManagedFields(
+  object: KubeObject,
+  managedFields: readonly ManagedFieldsEntry[],
+): KubeObject {
   return { ...object, metadata: { ...object.metadata, managedFields } }
 }
 
-/** The manager under which kubectl applies on the client's side. Source: kubectl, pkg/cmd/apply. */
-export const clientSideManager = 'kubectl-client-side-apply'
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+/** Removes fields from a manager. Returns the same object if the manager owns none of them. */
+export function released(object: KubeObject, manager: string, paths: readonly FieldPath[]): KubeObject {
+  if (!paths.some(path => managersOf(object)(path).includes(manager))) return object
+  const entries = (object.metadata.managedFields ?? []).flatMap(entry =>
+    entry.manager === manager ? withFields(entry, fieldsOf([entry]).withoutBelow(setOf(paths))) : entry,
+  )
+  return withManagedFields(object, entries)
+}
 
-/**
- * The object with what client-side apply set given to the one who applies from now on, so that fields left out
- * of the next apply go away. The same object where client-side apply owns nothing.
- * Source: client-go, util/csaupgrade/upgrade.go.
- */
-export function migratedFromClientSide(object: KubeObject, manager: string): KubeObject {
-  const entries = object.metadata.managedFields ?? []
-  const isClientSide = (entry: ManagedFieldsEntry): boolean =>
-    entry.manager === clientSideManager && entry.operation === 'Update' && (entry.subresource ?? '') === ''
-  const theirs = entries.filter(isClientSide)
-  const [first] = theirs
-  if (first === undefined) return object
-  const isOwn = (entry: ManagedFieldsEntry): boolean => isAppliedBy(entry, manager)
-  const own = entries.find(isOwn)
-  const given = [...theirs, ...(own === undefined ? [] : [own])]
-    .map(entry => readFieldSet(entry.fieldsV1))
-    .reduce((union, set) => union.union(set), new FieldSet())
-  const annotation = readFieldSet({
-    'f:metadata': { 'f:annotations': { '.': {}, [`f:${lastApplied}`]: {} } },
-  })
-  const migrated: ManagedFieldsEntry = {
-    ...(own ?? first),
-    manager,
-    operation: 'Apply',
-    fieldsV1: printFieldSet(given.difference(annotation)),
-  }
-  const left = entries.filter(entry => !isClientSide(entry) && !isOwn(entry))
-  return { ...object, metadata: { ...object.metadata, managedFields: [migrated, ...left] } }
+/** The values that a manager owns through server-side apply, without the maps, items and item keys around them. */
+export function appliedFields({ metadata }: KubeObject, manager: string): readonly FieldPath[] {
+  const entries = metadata.managedFields ?? []
+  const all = fieldsOf(entries)
+  const isLeaf = (path: FieldPath): boolean =>
+    path.reduce<FieldSet | undefined>((set, element) => set?.child(element)?.below, all)?.isEmpty === true
+  return fieldsOf(entries.filter(entry => isAppliedBy(entry, manager)))
+    .paths()
+    .filter(path => isLeaf(path) && !isItemKey(path))
+}
+
+function isItemKey(path: FieldPath): boolean {
+  const item = path.at(-2)
+  return typeof item === 'object' && 'key' in item && item.key.some(([name]) => name === path.at(-1))
+}
+
+/** Fields that a manager drops from its manifest, but that stay because other managers own them too. */
+export function retainedFields(
+  live: KubeObject,
+  manifest: KubeObject,
+  manager: string,
+  shape: Shape,
+): readonly ApplyConflict[] {
+  const managersAt = managersOf(live)
+  const shared = appliedFields(live, manager)
+    .map(path => ({ path, managers: managersAt(path).filter(other => other !== manager) }))
+    .filter(({ managers }) => managers.length > 0)
+  if (shared.length === 0) return []
+  const declared = fieldSetOf(manifest, shape)
+  return shared.filter(({ path }) => !declared.has(path))
 }

@@ -12,7 +12,13 @@ import { contextId, nothing, objectRef, z } from './schemas.ts'
 /** How the objects of a text are sent. */
 const writeMethod = z.discriminatedUnion('type', [
   /** Server-side apply. `force`: fields of these managers are taken (by path, see `FieldConflict`). */
-  z.strictObject({ type: z.literal('apply'), manager: z.string().min(1).max(128), force: z.boolean() }),
+  z.strictObject({
+    type: z.literal('apply'),
+    manager: z.string().min(1).max(128),
+    /** Use `manager` even for objects that kubectl applied. */
+    isManagerExplicit: z.boolean().optional(),
+    force: z.boolean(),
+  }),
   z.strictObject({ type: z.literal('create') }),
   /** PUT with a resourceVersion: the one that the text names, else the one into which an edit was merged. */
   z.strictObject({ type: z.literal('replace') }),
@@ -86,6 +92,10 @@ export interface PlanStep {
   readonly at?: { readonly line: number; readonly column: number }
   /** False where the server knows no dry run of it, so that nothing was asked. */
   readonly isPreviewed: boolean
+  /** A webhook rejected the dry run. The step can still be sent after a typed confirmation. */
+  readonly isDryRunRejected?: boolean
+  /** Changes `managedFields` and no value. */
+  readonly isOwnershipOnly?: boolean
   /** True when nothing would change. */
   readonly isUnchanged: boolean
   /** Index of steps that go first: a namespace, a CustomResourceDefinition. */

@@ -13,6 +13,7 @@ export {
   type NamedLookup,
   selectorAt,
 } from './lookup.ts'
+export { type ManagedBy, managedBy } from './managedBy.ts'
 export { mainOwner, type Owner, ownedKinds } from './owners.ts'
 export { isPortNumber, type PodPort, podPorts, portBehind, portOfPod, portOfService } from './podPorts.ts'
 export { at, listAt, numberAt, textAt, textsAt } from './read.ts'

@@ -57,6 +57,7 @@ function beforeOf(
   const after = method !== 'DELETE' && isObject(answer) ? answer : null
   return {
     object: before && withoutOwners(before),
+    managedFields: before?.metadata.managedFields,
     uid: after?.metadata.uid ?? '',
     after: after && withoutOwners(after),
   }

@@ -1,3 +1,4 @@
+import { isClientSide, lastAppliedPath, predictUpdate, restoreManagers } from '../../../shared/apply/index.ts'
 import { type Merged, mergeThreeWay } from '../../../shared/diff/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
 import { mapAtOnce } from '../../../shared/flow/index.ts'
@@ -12,7 +13,8 @@ import {
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import { readLive } from '../plan/ask.ts'
 import { asNew } from '../plan/asNew.ts'
-import { withoutOwners, withValue } from '../plan/fields.ts'
+import { withFieldFrom, withoutOwners, withValue } from '../plan/fields.ts'
+import { ownershipPatch } from '../plan/ownership.ts'
 import { nameOf, ownManager, placeOfRequest } from '../plan/place.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
 import { updateTo } from '../plan/update.ts'
@@ -25,6 +27,8 @@ type Undoable = StoredEntry & { readonly ref: ObjectRef; readonly before: Before
 interface Undone extends Pick<PlannedRequest, 'method' | 'path' | 'query' | 'body' | 'renewed' | 'problem'> {
   readonly verb: string
   readonly warning?: string
+  /** The object before and after the undo, unless the undo deletes it or cannot run. */
+  readonly change?: { readonly live: KubeObject | null; readonly updated: KubeObject }
 }
 
 const readAtOnce = 8
@@ -42,13 +46,19 @@ export async function inverseOf(
   const kinds = [...new Set(undoable.map(({ kind }) => kind))]
   const undone = await mapAtOnce(undoable, readAtOnce, async entry => {
     const { ref, kind } = entry
-    const { verb, warning = '', ...sent } = await undo(api, entry, schemaOf, signal)
+    const { verb, warning = '', change, ...sent } = await undo(api, entry, schemaOf, signal)
     const request: PlannedRequest = {
       ...{ ref, kind, title: `${verb} ${nameOf(kind, ref)}`, stage: kinds.indexOf(kind) },
       ...{ ...sent, contentType: 'application/json', dryRun: 'query', origin: entry.id },
     }
-    return { ref, kind, warning, request }
+    const ownership = change && (await ownershipUndo(entry, request, change, schemaOf))
+    return { ref, kind, warning, request, ownership }
   })
+  const requests: PlannedRequest[] = []
+  for (const { request, ownership } of undone) {
+    if (ownership === undefined) requests.push(request)
+    else requests.push({ ...request, isOwnershipRestored: true }, { ...ownership, after: [requests.length] })
+  }
   const warnings = [...Map.groupBy(undone, ({ warning }) => warning)]
     .filter(([text]) => text !== '')
     .map(
@@ -63,7 +73,7 @@ export async function inverseOf(
   const deletions = await mapAtOnce(byKind, 1, refs => sources.deletionOf(api.context, refs, signal))
   return {
     title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} writes`,
-    requests: undone.map(({ request }) => request),
+    requests,
     consequences: [...warnings, ...deletions.flatMap(({ consequences }) => consequences)],
     again: (ids, later) =>
       inverseOf(
@@ -75,6 +85,33 @@ export async function inverseOf(
     typed:
       deletions.flatMap(({ typed }) => typed ?? []).sort((a, b) => b.text.length - a.text.length)[0] ?? null,
   }
+}
+
+/**
+ * Returns restored fields to the tool that applied them. Otherwise they would belong to Gatehouse, and the next
+ * `helm upgrade` or server-side apply that changes one would fail with a conflict.
+ */
+async function ownershipUndo(
+  { ref, kind, before: { object, managedFields = [] } }: Undoable,
+  request: PlannedRequest,
+  change: NonNullable<Undone['change']>,
+  schemaOf: SchemaOf,
+): Promise<PlannedRequest | undefined> {
+  const wasApplied = managedFields.some(
+    entry => entry.manager !== ownManager && (entry.operation === 'Apply' || isClientSide(entry)),
+  )
+  if (object === null || !wasApplied || placeOfRequest(request)?.subresource !== '') return undefined
+  const shape = shapeFor(await schemaOf(object))
+  const original = { ...object, metadata: { ...object.metadata, managedFields } }
+  const restore = (current: KubeObject): KubeObject => restoreManagers(current, original, ownManager, shape)
+  const predicted = predictUpdate({ ...change, manager: ownManager, shape, now: '' })
+  if (restore(predicted) === predicted) return undefined
+  const title = `restore field ownership of ${nameOf(kind, ref)}`
+  return ownershipPatch(
+    { ...request, title, path: resourcePath(ref.resource, ref), dryRun: 'none' },
+    predicted,
+    restore,
+  )
 }
 
 function undoableIn(api: ApiClient, entry: StoredEntry): Undoable {
@@ -114,6 +151,7 @@ async function undo(
   return {
     ...{ verb: 'restore', method: 'PUT', path, query },
     ...updateTo(merged as KubeObject, live, shape),
+    change: { live, updated: merged as KubeObject },
     warning:
       fields &&
       `Changed since by others, and put back to what it was before the write all the same: ${fields}.`,
@@ -134,10 +172,12 @@ function takenBack(sides: Parameters<typeof mergeThreeWay>[0]): Merged {
 }
 
 function remaking(ref: ObjectRef, object: KubeObject): Undone {
+  const updated = withFieldFrom(asNew(object), object, lastAppliedPath) as KubeObject
   return {
     ...{ verb: 'create', method: 'POST', query },
     path: resourcePath(ref.resource, { namespace: ref.namespace }),
-    body: JSON.stringify(asNew(object)),
+    body: JSON.stringify(updated),
+    change: { live: null, updated },
     warning:
       'It is made anew with another UID. What was deleted with it does not come back, nor does its status.',
   }

@@ -11,6 +11,8 @@ import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 export interface Before {
   /** As it was; null: there was none. */
   readonly object: KubeObject | null
+  /** The field managers of `object`. Absent in entries of format version 1. */
+  readonly managedFields?: KubeObject['metadata']['managedFields']
   /** UID of the object that the write left, where the answer told it. */
   readonly uid: string
   /** What the answer left, without what servers set, to see later changes of others. */

@@ -1,4 +1,4 @@
-import { AppError, isAppError } from '../../../shared/errors/index.ts'
+import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
 import { isMapping, type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { dryRunDeletion } from '../../session/index.ts'
@@ -37,6 +37,12 @@ export async function askDryRun(
   })
   const value = await answer.json(parseExact)
   return { result: isDeletion || !isObject(value) ? null : value, warnings: answer.warnings }
+}
+
+/** Whether a webhook rejected a request for being a dry run. The API server reports this only in the message. */
+export function isDryRunRejection({ message }: AppErrorBody): boolean {
+  const reason = /admission webhook "[^"]*" (.*)/s.exec(message)?.[1] ?? ''
+  return /(?<![\w"'/.-])dry[ -]?runs?(?![\w"'/-])/i.test(reason)
 }
 
 function optionsOf(body: string | Uint8Array | undefined): Readonly<Record<string, unknown>> {

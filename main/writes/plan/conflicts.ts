@@ -1,7 +1,10 @@
+import { type ApplyConflict, kubectlManager, lastAppliedPath } from '../../../shared/apply/index.ts'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { FieldConflict } from '../../../shared/ipc/index.ts'
 import { formatPath, type KubeObject } from '../../../shared/kube/index.ts'
+import type { PlannedRequest } from '../types.ts'
 import { parseServerPath, valueAt } from './fields.ts'
+import { ownManager } from './place.ts'
 import { shownValue } from './shown.ts'
 
 /** As the server words it: structured-merge-diff, merge/conflict.go, and apiserver, fieldmanager/internal/conflict.go. */
@@ -24,6 +27,15 @@ export function conflictsOf(
     found.set(field, { path, field, managers: [...new Set(managers)], ...sides(mine, theirs, path) })
   }
   return [...found.values()]
+}
+
+/** Whether a conflict needs no decision: it is with the writer's own earlier writes, or about kubectl's annotation. */
+export function isOwnConflict({ query }: PlannedRequest, { path, managers }: ApplyConflict): boolean {
+  const writer = query?.fieldManager
+  return (
+    formatPath(path) === formatPath(lastAppliedPath) ||
+    managers.every(manager => manager === writer || (writer === kubectlManager && manager === ownManager))
+  )
 }
 
 /** What both have at a place, as text. */

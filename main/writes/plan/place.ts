@@ -4,6 +4,12 @@ import type { PlannedRequest } from '../types.ts'
 /** The field manager under which Gatehouse writes. */
 export const ownManager = 'gatehouse'
 export const applyType = 'application/apply-patch+yaml'
+export const jsonPatchType = 'application/json-patch+json'
+
+/** The JSON Pointer (RFC 6901) of a field. */
+export function pointerOf(path: readonly string[]): string {
+  return path.map(name => `/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('')
+}
 
 /** `Deployment shop/web`, `Node a`. */
 export function nameOf(kind: string, { namespace, name }: Pick<ObjectRef, 'namespace' | 'name'>): string {

@@ -7,8 +7,10 @@ import type { ApiClient } from '../../api/index.ts'
 import { orAborted } from '../../session/index.ts'
 import type { PlanRequest, WritesSources } from '../types.ts'
 import type { Work } from '../work/index.ts'
+import { groupEffects } from './consequences.ts'
 import { schemasOf } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
+import { toolWarnings } from './toolWarnings.ts'
 
 /** What was planned, with what it takes to carry it out. */
 export interface KeptPlan {
@@ -64,9 +66,10 @@ export class Plans {
       consequences: [
         ...consequences,
         ...(consequencesOf?.(steps) ?? []),
+        ...groupEffects(steps, step => toolWarnings(step).map(text => ({ severity: 'warning', text }))),
         ...(isProtected ? [protection] : []),
       ],
-      typed: this.#typedFor(context, typed ?? null),
+      typed: this.#typedFor(context, confirmationOf(steps, typed ?? null)),
       canSend: !isProtected && steps.some(({ step }) => step.problem === undefined && !step.isUnchanged),
     }
     this.#keep({ plan, steps, wanted, ...source })
@@ -140,6 +143,13 @@ export class Plans {
     const now = this.#sources.clock.elapsed()
     for (const [id, { at }] of this.#kept) if (now - at > keptMillis) this.#kept.delete(id)
   }
+}
+
+/** A write that could not be previewed needs a typed confirmation. */
+function confirmationOf(steps: readonly PlannedStep[], typed: Plan['typed']): Plan['typed'] {
+  if (!steps.some(({ step }) => step.isDryRunRejected)) return typed
+  const why = 'A webhook rejected the dry run, so the result of this write is unknown.'
+  return typed === null ? { text: 'no preview', why } : { ...typed, why: `${typed.why} ${why}` }
 }
 
 /** A refusal says nothing while an earlier step has yet to write what the server looks up for it. */

@@ -13,11 +13,12 @@ import { formatPath, isMapping, type KubeObject } from '../../../shared/kube/ind
 import type { ApiClient } from '../../api/index.ts'
 import type { AdmissionChange, PlannedRequest, WritesSources } from '../types.ts'
 import { isLargeValue, shapeFor, type Work } from '../work/index.ts'
-import { type Asked, askDryRun, readIfAllowed } from './ask.ts'
+import { type Asked, askDryRun, isDryRunRejection, readIfAllowed } from './ask.ts'
 import { isSame } from './changes.ts'
-import { conflictsOf, sides } from './conflicts.ts'
+import { conflictsOf, isOwnConflict, sides } from './conflicts.ts'
 import { valueAt } from './fields.ts'
 import { immutableChanges, refusedChanges } from './immutable.ts'
+import { expectedSecret, withoutOldSecretValues } from './lastApplied.ts'
 import { bodyOf, parsed, placeOfRequest } from './place.ts'
 import type { SchemaOf } from './schemas.ts'
 import { isOfSecret, shownBody, shownObject } from './shown.ts'
@@ -29,6 +30,8 @@ export interface PlannedStep {
   /** In clear, as it was when the server was asked. */
   readonly live: KubeObject | null
   readonly result: KubeObject | null
+  /** The workload, if the request writes its scale subresource. */
+  readonly parent: KubeObject | null
 }
 
 export interface StepSources {
@@ -46,12 +49,13 @@ const readings = 3
 
 /** Reads what is live, asks the server, and says what would change and through whom. @throws AppError `cancelled` */
 export async function planStep(
-  request: PlannedRequest,
+  original: PlannedRequest,
   index: number,
   asking: StepSources,
 ): Promise<PlannedStep> {
   const { api, sources } = asking
-  const seen = await look(request, asking)
+  const { request, seen } = await preview(original, asking)
+  const isScale = placeOfRequest(request)?.subresource === 'scale'
   const live = shownObject(seen.live, request, sources)
   const result = shownObject(seen.result, request, sources)
   const intent = shownIntent(request, seen.live, sources)
@@ -79,6 +83,7 @@ export async function planStep(
     request: seen.takes === undefined ? request : forced(request, seen.takes),
     live: seen.live,
     result: seen.result,
+    parent: isScale ? await readIfAllowed(api, { ref: request.ref }, asking.signal) : null,
     step: {
       ...{ index, context: api.context, ref: request.ref, kind: request.kind, title: request.title },
       method: methodOf(request),
@@ -90,13 +95,31 @@ export async function planStep(
       ...(problem === undefined ? {} : { problem: worded(problem, conflicts, immutable) }),
       ...(at === undefined ? {} : { at }),
       isPreviewed: seen.isPreviewed,
+      isDryRunRejected: seen.isDryRunRejected === true,
+      isOwnershipOnly: request.isOwnershipOnly === true,
       isUnchanged: isUnchanged(request, seen, changes.length),
       after: request.after ?? [],
     },
   }
 }
 
+/** Runs the dry run, and repeats it if the request must also clear old Secret values from an annotation. */
+async function preview(
+  original: PlannedRequest,
+  asking: StepSources,
+): Promise<{ readonly request: PlannedRequest; readonly seen: Seen }> {
+  const seen = await look(original, asking)
+  if (!isOfSecret(original, asking.sources) || original.method === 'DELETE')
+    return { request: original, seen }
+  const { live, isDryRunRejected } = seen
+  const result =
+    live !== null && isDryRunRejected ? expectedSecret(original, live, intentOf(original, live)) : seen.result
+  const request = result === null ? original : withoutOldSecretValues(original, live, result)
+  return { request, seen: request === original ? seen : await look(request, asking) }
+}
+
 interface Seen extends Asked {
+  readonly isDryRunRejected?: boolean
   readonly live: KubeObject | null
   readonly isPreviewed: boolean
   readonly problem?: AppErrorBody
@@ -172,8 +195,12 @@ async function look(request: PlannedRequest, asking: StepSources): Promise<Seen>
       return {
         ...taken,
         takes,
-        conflicts: conflicts.filter(({ managers }) => !isOnlyOurs(request, managers)),
+        conflicts: conflicts.filter(conflict => !isOwnConflict(request, conflict)),
       }
+    }
+    if (isDryRunRejection(body)) {
+      const warning = `Cannot preview this change because the dry run was rejected: ${body.message}`
+      return { ...none, live, warnings: [warning], isDryRunRejected: true }
     }
     if (body.reason === 'NoDryRun') return { ...none, live, warnings: [body.message] }
     // What it needs is written by an earlier step.
@@ -183,14 +210,9 @@ async function look(request: PlannedRequest, asking: StepSources): Promise<Seen>
   }
 }
 
-/** What Gatehouse itself wrote in another way is its own: nobody has to be asked. */
-function isOnlyOurs({ query }: PlannedRequest, managers: readonly string[]): boolean {
-  return managers.every(manager => manager === query?.fieldManager)
-}
-
 function mayTake(request: PlannedRequest, conflicts: readonly FieldConflict[]): boolean {
   if (conflicts.length === 0 || request.force === undefined) return false
-  return request.force || conflicts.every(({ managers }) => isOnlyOurs(request, managers))
+  return request.force || conflicts.every(conflict => isOwnConflict(request, conflict))
 }
 
 /** A patch is made of the object as it is when it arrives, which another writer may have changed. */

@@ -3,7 +3,7 @@ import { Observable } from '../../../shared/flow/index.ts'
 import type { RunSummary } from '../../../shared/ipc/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { entryOf, type Journal } from '../journal/index.ts'
-import { askDryRun } from '../plan/ask.ts'
+import { askDryRun, isDryRunRejection } from '../plan/ask.ts'
 import { conflictsOf } from '../plan/conflicts.ts'
 import { bodyOf } from '../plan/place.ts'
 import type { KeptPlan } from '../plan/plans.ts'
@@ -130,6 +130,8 @@ export class Runs {
       await askDryRun(api, { ...request, query }, this.#sources, signal)
     } catch (error) {
       if (!isAppError(error)) throw error
+      // The API server checks for conflicts before it calls webhooks.
+      if (isDryRunRejection(error.body)) return
       const conflicts = conflictsOf(error.body, bodyOf(request), live)
       const others = conflicts.filter(({ field }) => !takes.includes(field))
       if (conflicts.length > 0 && others.length === 0) return

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { type ConsentedRequest, consentTo } from '../../session/index.ts'
 import { readLive } from '../plan/ask.ts'
+import { replacesLastApplied } from '../plan/lastApplied.ts'
 import { applyType, parsed } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import { canBeFoundOut, marksOf, mayBeDone, type Outcome, outcomeOf } from './outcome.ts'
@@ -92,8 +93,10 @@ async function send(
   refuseOvertaken(step, before)
   const renewed = before === null ? undefined : request.renewed?.(before)
   const asked = renewed ?? request.body
+  // A resourceVersion in the last-applied annotation makes the next `kubectl apply` fail.
+  const canBind = isApply(request) && !replacesLastApplied(request, before)
   const bound =
-    isApply(request) && before !== null && typeof asked === 'string' ? boundTo(asked, before, binding) : null
+    canBind && before !== null && typeof asked === 'string' ? boundTo(asked, before, binding) : null
   const body = bound ?? asked
   const write: ConsentedRequest = {
     ...{ method, path },

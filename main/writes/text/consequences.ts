@@ -1,51 +1,28 @@
-import { clientSideManager, migratedFromClientSide } from '../../../shared/apply/index.ts'
 import type { Consequence } from '../../../shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import { isSame } from '../plan/changes.ts'
+import { type Effect, groupEffects } from '../plan/consequences.ts'
 import { valueAt } from '../plan/fields.ts'
-import { bodyOf, ownManager } from '../plan/place.ts'
+import { bodyOf } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
 
-type Found = Omit<Consequence, 'refs' | 'total'>
-
-const shownRefs = 20
-
-/** What a text brings about beside what it says, told once for all objects that it concerns. */
+/** Side effects of writing a manifest. */
 export function consequencesOf(steps: readonly PlannedStep[]): readonly Consequence[] {
-  const found = new Map<string, { consequence: Found; refs: Consequence['refs'][number][]; total: number }>()
-  for (const { step, request, live, result } of steps) {
-    const { kind, ref, problem, isUnchanged } = step
-    // What the server would store counts, since a webhook may change more than the text does.
+  return groupEffects(steps, ({ request, live, result }) => {
+    // Prefer the dry run's result, because a webhook may change more than the manifest does.
     const object = result ?? (bodyOf(request) as KubeObject | null)
-    if (ref === null || object === null || problem !== undefined || isUnchanged) continue
-    for (const consequence of request.undo === 'none' ? ofManagers(live, object) : ofChange(live, object)) {
-      const known = found.get(consequence.text) ?? { consequence, refs: [], total: 0 }
-      known.total++
-      if (known.refs.length < shownRefs) known.refs.push({ kind, ref })
-      found.set(consequence.text, known)
-    }
-  }
-  return [...found.values()].map(({ consequence, refs, total }) => ({ ...consequence, refs, total }))
-}
-
-/** Of a step that settles who manages what. */
-function ofManagers(live: KubeObject | null, result: KubeObject): readonly Found[] {
-  const isClientSide = (object: KubeObject) => migratedFromClientSide(object, ownManager) !== object
-  if (live === null || !isClientSide(live) || isClientSide(result)) return []
-  return [
-    {
-      severity: 'warning',
-      text: `kubectl applied this on the client's side (${clientSideManager}). This apply takes over what it managed, as kubectl apply --server-side does: fields that the text does not have any more are removed.`,
-    },
-  ]
+    return object === null ? [] : ofChange(live, object)
+  })
 }
 
 const templated = ['Deployment', 'StatefulSet', 'DaemonSet']
 
-function ofChange(live: KubeObject | null, object: KubeObject): readonly Found[] {
-  const found: Found[] = []
+function ofChange(live: KubeObject | null, object: KubeObject): readonly Effect[] {
+  const found: Effect[] = []
+  if (live?.metadata.deletionTimestamp !== undefined)
+    found.push({ severity: 'warning', text: 'The object is being deleted.' })
   const [before, after] = [live, object].map(each => valueAt(each, ['spec', 'template']))
-  if (live !== null && templated.includes(object.kind) && !isSame(before, after))
+  if (live !== null && templated.includes(object.kind) && after !== undefined && !isSame(before, after))
     found.push({ severity: 'warning', text: 'The pod template changes: its pods are replaced.' })
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)

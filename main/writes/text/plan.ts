@@ -16,8 +16,9 @@ import { shapeFor, type Work } from '../work/index.ts'
 import { consequencesOf } from './consequences.ts'
 import { type PlacedObject, refuseUnreadable } from './documents.ts'
 import { keyOf, lookedUpFor, type Ordered, stageOf } from './order.ts'
-import { type Document, requestsOf, type Sending } from './requests.ts'
+import { requestsOf, type Sending } from './requests.ts'
 import { type ResolvedKind, resolveKinds } from './resolve.ts'
+import type { Document } from './types.ts'
 
 type Asked = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
 

@@ -1,0 +1,111 @@
+import {
+  type ApplyConflict,
+  isAppliedByKubectl,
+  kubectlManager,
+  lastAppliedPath,
+  migrateToServerSide,
+  predictApply,
+  released,
+  retainedFields,
+} from '../../../shared/apply/index.ts'
+import type { WriteMethod } from '../../../shared/ipc/index.ts'
+import { formatPath, type KubeObject } from '../../../shared/kube/index.ts'
+import { isOwnConflict } from '../plan/conflicts.ts'
+import { withoutOwners, withoutValue } from '../plan/fields.ts'
+import { ownershipPatch } from '../plan/ownership.ts'
+import { applyType, jsonPatchType, ownManager, pointerOf } from '../plan/place.ts'
+import { updateTo } from '../plan/update.ts'
+import type { PlannedRequest } from '../types.ts'
+import type { Document } from './types.ts'
+
+type Apply = Extract<WriteMethod, { type: 'apply' }>
+
+/** The server-side apply of one object, preceded by a change of field ownership where one is needed. */
+export function applyRequests(
+  document: Document,
+  method: Apply,
+  base: PlannedRequest,
+  name: string,
+): readonly PlannedRequest[] {
+  const { object, live, edit, shape, left, release } = document
+  const { force } = method
+  const manager = managerFor(document, method)
+  const update = { ...base, query: { ...base.query, fieldManager: manager } }
+  // An exported manifest carries an old copy of the annotation. The API server writes the new one.
+  const omitted = manager === kubectlManager ? [...left, lastAppliedPath] : left
+  const applied = edit?.applied ?? (omitted.reduce<unknown>(withoutValue, object) as KubeObject)
+  const apply = { ...update, method: 'PATCH', contentType: applyType, body: JSON.stringify(applied) } as const
+  if (live === null) return [{ ...apply, force }]
+
+  const reassign = (current: KubeObject): KubeObject =>
+    released(
+      edit === null ? migrateToServerSide(current, { manager, ownManager, shape }) : current,
+      manager,
+      release,
+    )
+  const reassigned = reassign(live)
+  const title = release.length > 0 ? `stop managing fields of ${name}` : `migrate field ownership of ${name}`
+  const first = reassigned === live ? [] : [ownershipPatch({ ...update, title }, live, reassign)]
+  const after = [...first.keys()]
+  if (edit?.applied === null) {
+    const put = { ...update, ...updateTo(edit.wanted, live, shape), title: `update ${name}`, after }
+    return [...first, { ...put, ...withConflicts(edit.conflicts, force) }]
+  }
+  const warnings = (edit === null ? retainedFields(reassigned, object, manager, shape) : []).map(
+    ({ path, managers }) =>
+      `${formatPath(path)} is not in the manifest but stays, because it is also managed by ${managers.join(', ')}.`,
+  )
+  if (first.length === 0) return [{ ...apply, force, warnings }]
+
+  const prediction = { applied, manager, shape, now: '' }
+  const { conflicts } = predictApply({ ...prediction, live: reassigned, force: false })
+  const takes = conflicts.map(({ path }) => formatPath(path))
+  const second: PlannedRequest = {
+    ...apply,
+    ...withConflicts(
+      conflicts.filter(conflict => !isOwnConflict(apply, conflict)),
+      force,
+    ),
+    ...(takes.length === 0 ? {} : { takes, query: { ...apply.query, force: true } }),
+    after,
+    warnings,
+    // A dry run cannot see the first step, so preview the predicted result of both.
+    preview: current => ({
+      ...apply,
+      contentType: jsonPatchType,
+      body: replacingPatch(
+        current,
+        predictApply({ ...prediction, live: reassign(current), force: true }).object,
+      ),
+    }),
+  }
+  return second.problem === undefined ? [...first, second] : [{ ...second, after: [] }]
+}
+
+/** A manifest for an object that kubectl applied is applied as kubectl, so that the two tools can take turns. */
+function managerFor({ live, edit }: Document, { manager, isManagerExplicit }: Apply): string {
+  const isDefault = manager === ownManager && isManagerExplicit !== true
+  return isDefault && edit === null && live !== null && isAppliedByKubectl(live) ? kubectlManager : manager
+}
+
+/** A JSON patch that replaces the whole object. Unlike a PUT, it needs no more permissions than the apply. */
+function replacingPatch(current: KubeObject, next: KubeObject): string {
+  const removed = Object.keys(current).filter(key => !Object.hasOwn(next, key))
+  return JSON.stringify([
+    ...removed.map(key => ({ op: 'remove', path: pointerOf([key]) })),
+    ...Object.entries(withoutOwners(next)).map(([key, value]) => ({
+      op: 'add',
+      path: pointerOf([key]),
+      value,
+    })),
+  ])
+}
+
+function withConflicts(
+  conflicts: readonly ApplyConflict[],
+  force: boolean,
+): Pick<PlannedRequest, 'conflicts' | 'problem'> {
+  if (force || conflicts.length === 0) return { conflicts }
+  const message = 'Some fields belong to other field managers.'
+  return { conflicts, problem: { kind: 'conflict', status: 409, reason: 'Conflict', message } }
+}

@@ -1,0 +1,336 @@
+/** Gatehouse taking turns with real kubectl and Helm on the same objects. */
+import { execFile } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdir, writeFile } from 'node:fs/promises'
+import { createServer } from 'node:https'
+import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { Authority } from '../../main/session/fixture/index.ts'
+import type { Operation, Plan, Run } from '../../shared/ipc/index.ts'
+import type { ObjectRef } from '../../shared/kube/index.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { isolatedEnv, runCli } from '../support/cli.ts'
+import { findTool } from '../support/tools.ts'
+import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+
+const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+const { signal } = new AbortController()
+let cluster: Cluster
+let app: WritingEngine
+let serial = 0
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  app = await startWriting(cluster.kubeconfig)
+})
+afterAll(async () => {
+  await app?.stop()
+  await cluster?.stop()
+})
+
+const base64 = (value: string) => Buffer.from(value).toString('base64')
+const newRef = (resource = 'configmaps', group = ''): ObjectRef => ({
+  resource: { group, version: 'v1', resource },
+  namespace: 'default',
+  name: `o${++serial}`,
+})
+const manifest = (kind: string, { name, resource }: ObjectRef, fields: object, metadata = {}) =>
+  JSON.stringify({
+    apiVersion: resource.group ? `${resource.group}/v1` : 'v1',
+    kind,
+    metadata: { name, ...metadata },
+    ...fields,
+  })
+const configMap = (ref: ObjectRef, data: object, metadata = {}) =>
+  manifest('ConfigMap', ref, { data }, metadata)
+const deployment = (ref: ObjectRef, container: object) =>
+  manifest('Deployment', ref, {
+    spec: {
+      replicas: 0,
+      selector: { matchLabels: { app: ref.name } },
+      template: {
+        metadata: { labels: { app: ref.name } },
+        spec: { containers: [{ name: 'app', image: 'app:1', ...container }] },
+      },
+    },
+  })
+const dataOf = async (ref: ObjectRef) => (await app.get(ref)).data
+const warningsOf = ({ consequences }: Plan) => consequences.map(each => each.text).join('\n')
+
+async function kubectl(command: string, input?: string) {
+  const args = command.split(' ')
+  const result = await (input === undefined
+    ? cluster.kubectl(args)
+    : cluster.kubectl([...args, '-f', '-'], { stdin: input }))
+  expect(result.code, result.stderr + result.stdout).toBe(0)
+  return result
+}
+const gatehouse = (command: string, input: string, kubeconfig = cluster.kubeconfig) =>
+  runCli([...command.split(' '), '-f', '-', '--kubeconfig', kubeconfig], { home: app.home, input })
+
+async function send(planning: Plan | Promise<Plan>) {
+  const run = await app.over(await app.send(await planning))
+  expect(run.phase, JSON.stringify(run.steps)).toBe('done')
+  return run
+}
+async function edit(
+  ref: ObjectRef,
+  from: string | RegExp,
+  to: string,
+  method: Parameters<WritingEngine['plan']>[1] = {},
+) {
+  const { id } = await app.engine.handlers['writes.openDraft']({ context: app.context, ref }, signal)
+  return app.plan(app.draftOf(id).text.replace(from, to), { draft: id, method: apply(true), ...method })
+}
+const operate = (ref: ObjectRef, operation: Operation) =>
+  app.engine.handlers['operations.plan']({ context: app.context, targets: [ref], operation }, signal)
+const undo = ({ steps }: Run) =>
+  app.engine.handlers['writes.undo']({ entries: steps.flatMap(({ entry }) => entry ?? []) }, signal)
+const deletion = { type: 'delete', propagation: null, grace: -1, preconditions: 'uid' } as const
+
+describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
+  it('changes and removes fields, and kubectl can roll that back', async () => {
+    const ref = newRef()
+    const original = configMap(ref, { a: '1', obsolete: '2' }, { annotations: { note: 'x' } })
+    await kubectl(command, original)
+    const changed = configMap(ref, { a: '2', debug: 'true' })
+    expect(await gatehouse('diff', changed)).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/^- +obsolete/m),
+    })
+    await send(app.plan(changed))
+    expect(await dataOf(ref)).toEqual({ a: '2', debug: 'true' })
+    expect((await app.plan(changed)).canSend).toBe(false)
+    expect((await kubectl(command, original)).stderr).toBe('')
+    expect(await dataOf(ref)).toEqual({ a: '1', obsolete: '2' })
+    await send(app.plan(configMap(ref, { a: '3' })))
+    expect(await dataOf(ref)).toEqual({ a: '3' })
+  })
+
+  it('stores the same Deployment and annotation as kubectl apply --server-side', async () => {
+    const [ours, theirs] = [newRef('deployments', 'apps'), newRef('deployments', 'apps')]
+    const env = [
+      { name: 'A', value: '1' },
+      { name: 'B', value: '2' },
+    ]
+    const changed = { image: 'app:2', env: env.slice(1) }
+    for (const ref of [ours, theirs]) await kubectl(command, deployment(ref, { env, args: ['x'] }))
+    const plan = await app.plan(deployment(ours, changed))
+    await send(plan)
+    await kubectl('apply --server-side', deployment(theirs, changed))
+    const stored = async (ref: ObjectRef) => {
+      const { spec, metadata } = await app.get(ref)
+      return JSON.stringify([spec, metadata.annotations?.[lastApplied]]).replaceAll(ref.name, '')
+    }
+    expect(await stored(ours)).toBe(await stored(theirs))
+    expect(plan.steps.at(-1)?.result?.spec).toEqual((await app.get(ours)).spec)
+  })
+
+  it.each([
+    ['an apply', (ref: ObjectRef) => app.plan(configMap(ref, { a: 'two' }))],
+    ['an edit', (ref: ObjectRef) => edit(ref, 'a: one', 'a: two')],
+    ['a deletion', (ref: ObjectRef) => operate(ref, deletion)],
+  ])('lets kubectl change and remove fields after the undo of %s', async (_name, write) => {
+    const ref = newRef()
+    await kubectl(command, configMap(ref, { a: 'one', b: 'old' }))
+    await send(undo(await send(write(ref))))
+    expect(await dataOf(ref)).toEqual({ a: 'one', b: 'old' })
+    expect((await kubectl(command, configMap(ref, { a: 'three' }))).stderr).toBe('')
+    expect(await dataOf(ref)).toEqual({ a: 'three' })
+  })
+
+  it('reports a conflict with another manager and writes nothing', async () => {
+    const ref = newRef()
+    await kubectl(command, configMap(ref, { a: '1' }))
+    await kubectl(`patch configmap ${ref.name} --field-manager=operator -p {"data":{"a":"2"}}`)
+    expect(await app.plan(configMap(ref, { a: '3' }))).toMatchObject({
+      canSend: false,
+      steps: [{ conflicts: [{ field: 'data.a', managers: ['operator'] }] }],
+    })
+  })
+})
+
+it.each([
+  'create',
+  'create --save-config',
+  'apply --field-manager=ci',
+  'apply --server-side --field-manager=gatehouse',
+])('removes a dropped field of an object first written by kubectl %s', async command => {
+  const ref = newRef()
+  for (const each of [command, 'apply']) await kubectl(each, configMap(ref, { a: '1', b: '2' }))
+  await send(app.plan(configMap(ref, { a: '2' })))
+  expect(await dataOf(ref)).toEqual({ a: '2' })
+})
+
+it('names a dropped field that another manager keeps', async () => {
+  const ref = newRef()
+  await kubectl('apply --server-side', configMap(ref, { a: '1', b: '2' }))
+  await kubectl('apply --server-side --field-manager=operator', configMap(ref, { b: '2' }))
+  expect((await app.plan(configMap(ref, { a: '1' }))).steps[0]?.warnings).toEqual([
+    'data.b is not in the manifest but stays, because it is also managed by operator.',
+  ])
+})
+
+it('honors an explicit field manager', async () => {
+  const [serverSide, clientSide] = [newRef(), newRef()]
+  await kubectl('apply --server-side', configMap(serverSide, { a: '1' }))
+  await gatehouse('apply --yes --field-manager gatehouse', configMap(serverSide, { b: '2' }))
+  expect(await dataOf(serverSide)).toEqual({ a: '1', b: '2' })
+  await kubectl('apply', configMap(clientSide, { a: '1' }))
+  const { stderr } = await gatehouse('apply --yes --field-manager ci', configMap(clientSide, { a: '1' }))
+  expect(stderr).toContain('removes the last-applied annotation')
+})
+
+it('applies with the patch permission alone', async () => {
+  const ref = newRef()
+  await kubectl('create role patcher --verb=get,list,create,patch --resource=configmaps')
+  await kubectl('create rolebinding patcher --role=patcher --user=team')
+  await kubectl('apply', configMap(ref, { a: '1', b: '2' }))
+  const result = await gatehouse('apply --yes', configMap(ref, { a: '2' }), cluster.userKubeconfig('team'))
+  expect(result).toMatchObject({ code: 0, stderr: '' })
+  expect(await dataOf(ref)).toEqual({ a: '2' })
+})
+
+describe.each(['data', 'stringData'])('a Secret that kubectl applied with %s', field => {
+  const [old, next] = ['old-password', 'new-password']
+  const encode = field === 'data' ? base64 : String
+  const secret = (ref: ObjectRef, password: string, rest = {}) =>
+    manifest('Secret', ref, { [field]: { password: encode(password), ...rest } })
+  const patch = JSON.stringify([{ op: 'replace', path: '/data/password', value: base64(next) }])
+
+  it.each([
+    ['an apply', (ref: ObjectRef) => app.plan(secret(ref, next))],
+    ['an edit', (ref: ObjectRef) => edit(ref, /password: .*/, `password: ${base64(next)}`)],
+    ['an edit that removes the key', (ref: ObjectRef) => edit(ref, / +password: .*\n/, '')],
+    [
+      'a JSON patch',
+      (ref: ObjectRef) => edit(ref, /.*/s, patch, { method: { type: 'patch', form: 'json' } }),
+    ],
+    [
+      'a key change',
+      (ref: ObjectRef) => operate(ref, { type: 'keys', set: { password: Buffer.from(next) } }),
+    ],
+  ])('keeps no replaced value after %s or its undo', async (_name, write) => {
+    const ref = newRef('secrets')
+    const anyForm = (value: string) => new RegExp(`${value}|${base64(value)}`)
+    await kubectl('apply', secret(ref, old, { user: encode('admin') }))
+    const plan = await write(ref)
+    for (const value of [old, next]) expect(JSON.stringify(plan)).not.toMatch(anyForm(value))
+    const run = await send(plan)
+    const stored = await app.get(ref)
+    expect(JSON.stringify(stored)).not.toMatch(anyForm(old))
+    expect(stored.metadata.annotations).toHaveProperty([lastApplied])
+    await send(undo(run))
+    expect(JSON.stringify(await app.get(ref))).not.toMatch(anyForm(next))
+    expect(await dataOf(ref)).toEqual({ password: base64(old), user: base64('admin') })
+  })
+})
+
+it.each([
+  [{ labels: { 'kustomize.toolkit.fluxcd.io/name': 'apps' } }, 'Flux Kustomization apps'],
+  [
+    { labels: { 'helm.toolkit.fluxcd.io/name': 'db' }, annotations: { 'meta.helm.sh/release-name': 'db' } },
+    'Flux HelmRelease db',
+  ],
+  [
+    { annotations: { 'argocd.argoproj.io/tracking-id': 'shop:/ConfigMap:default/NAME' } },
+    'Argo CD Application shop',
+  ],
+  [{ annotations: { 'argocd.argoproj.io/tracking-id': 'shop:/ConfigMap:default/other' } }, undefined],
+])('names the tool that manages an object with %j', async (metadata, owner) => {
+  const ref = newRef()
+  await kubectl('create', configMap(ref, { a: 'one' }, metadata).replace('NAME', ref.name))
+  for (const plan of [await edit(ref, 'a: one', 'a: two'), await operate(ref, deletion)])
+    expect(/Managed by (.*?)\./.exec(warningsOf(plan))?.[1]).toBe(owner)
+})
+
+describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
+  async function upgrade({ name }: ObjectRef, template: string) {
+    const chart = join(app.home, name)
+    await mkdir(join(chart, 'templates'), { recursive: true })
+    await writeFile(join(chart, 'Chart.yaml'), `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n`)
+    await writeFile(join(chart, 'templates/object.yaml'), template)
+    const env = { ...isolatedEnv(app.home), KUBECONFIG: cluster.kubeconfig }
+    await promisify(execFile)('helm', ['upgrade', '--install', name, chart], { env })
+  }
+
+  it('warns that an edit makes the next upgrade fail, and an undo repairs that', async () => {
+    const ref = newRef()
+    await upgrade(ref, configMap(ref, { a: 'one' }))
+    const plan = await edit(ref, 'a: one', 'a: two')
+    expect(warningsOf(plan)).toContain(`Managed by Helm release ${ref.name}.`)
+    expect(warningsOf(plan)).toMatch(/helm upgrade will fail .* data\.a\./)
+    const run = await send(plan)
+    await expect(upgrade(ref, configMap(ref, { a: 'three' }))).rejects.toThrow(/conflict/)
+    const inverse = await undo(run)
+    expect(warningsOf(inverse)).not.toContain('will fail')
+    await send(inverse)
+    await upgrade(ref, configMap(ref, { a: 'three' }))
+    expect(await dataOf(ref)).toEqual({ a: 'three' })
+  })
+
+  it('warns about a conflict only for fields that Helm sets', async () => {
+    const ref = newRef('deployments', 'apps')
+    await upgrade(ref, deployment(ref, {}))
+    expect(warningsOf(await operate(ref, { type: 'scale', replicas: 1 }))).toMatch(
+      /will fail .* spec\.replicas/,
+    )
+    const restart = await operate(ref, { type: 'restart' })
+    expect(warningsOf(restart)).not.toContain('will fail')
+    await send(restart)
+    await upgrade(ref, deployment(ref, { image: 'app:2' }))
+  })
+})
+
+it('writes past a webhook that rejects dry runs only after confirmation', async ({ onTestFinished }) => {
+  const ca = new Authority()
+  const webhook = createServer(ca.issue('IP:127.0.0.1'), async (incoming, outgoing) => {
+    const { apiVersion, kind, request } = JSON.parse(await text(incoming))
+    const isBad = request.object.data.a === 'bad'
+    const message = isBad ? 'dry-run-demo is not allowed' : 'dry run is not supported'
+    const response = { uid: request.uid, allowed: !isBad && !request.dryRun, status: { message } }
+    outgoing.setHeader('content-type', 'application/json').end(JSON.stringify({ apiVersion, kind, response }))
+  }).listen(0, '127.0.0.1')
+  onTestFinished(() => void webhook.close())
+  await once(webhook, 'listening')
+  const [ref, secret] = [newRef(), newRef('secrets')]
+  const labels = { guarded: 'true' }
+  await kubectl('apply', configMap(ref, { a: 'one', b: 'old' }, { labels }))
+  await kubectl('apply', manifest('Secret', secret, { stringData: { a: 'old-password' } }, { labels }))
+  await cluster.apply(`
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: no-dry-run}
+webhooks:
+- name: no-dry-run.example.com
+  admissionReviewVersions: [v1]
+  sideEffects: NoneOnDryRun
+  objectSelector: {matchLabels: {guarded: "true"}}
+  rules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [configmaps, secrets]}]
+  clientConfig:
+    url: https://127.0.0.1:${(webhook.address() as AddressInfo).port}
+    caBundle: ${base64(ca.pair.cert)}
+`)
+  const changed = configMap(ref, { a: 'two' }, { labels })
+  await expect.poll(async () => (await app.plan(changed)).typed?.text, { timeout: 20_000 }).toBe('no preview')
+  await expect(app.send(await app.plan(changed), { typed: '' })).rejects.toMatchObject({
+    body: { reason: 'NotTyped' },
+  })
+  expect(await gatehouse('diff', changed)).toMatchObject({ code: 2, stdout: '' })
+  expect(await gatehouse('apply --dry-run=server', changed)).toMatchObject({ code: 1 })
+  expect(await dataOf(ref)).toEqual({ a: 'one', b: 'old' })
+  expect(await gatehouse('apply --yes', changed)).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('Cannot preview'),
+  })
+  expect(await dataOf(ref)).toEqual({ a: 'two' })
+  await send(edit(ref, 'a: two', 'a: three'))
+  expect(await dataOf(ref)).toEqual({ a: 'three' })
+  await send(operate(secret, { type: 'keys', set: { a: Buffer.from('new-password') } }))
+  expect(JSON.stringify(await app.get(secret))).not.toContain('old-password')
+  const denied = await app.plan(configMap(ref, { a: 'bad' }, { labels }))
+  expect(denied.steps.at(-1)?.problem?.message).toContain('dry-run-demo is not allowed')
+})
