@@ -8,7 +8,7 @@ import {
   type Resource,
   type ResourceInfo,
 } from '../../shared/kube/index.ts'
-import type { ClusterSession } from '../session/index.ts'
+import { type ClusterSession, selfAccessReviewRequest } from '../session/index.ts'
 import { FollowedDiscovery } from './discovery.ts'
 import { resourcePath } from './paths.ts'
 import { fieldsOf, listOf, textOf } from './read.ts'
@@ -139,15 +139,7 @@ export async function isAllowed(
   signal?: AbortSignal,
 ): Promise<boolean> {
   const response = await session.request({
-    method: 'POST',
-    path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
-    contentType: 'application/json',
-    accept: 'application/json',
-    body: JSON.stringify({
-      apiVersion: 'authorization.k8s.io/v1',
-      kind: 'SelfSubjectAccessReview',
-      spec: { resourceAttributes: right },
-    }),
+    ...(await selfAccessReviewRequest({ resourceAttributes: right })),
     purpose: `ask whether you may ${right.verb} ${right.resource}${right.namespace && ` in namespace ${right.namespace}`}`,
     ...(signal === undefined ? {} : { signal }),
   })

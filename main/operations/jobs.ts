@@ -1,3 +1,4 @@
+import type { V1ObjectMeta } from '@kubernetes/client-node'
 import { subdomainFaults } from '../../shared/admission/index.ts'
 import { isMapping } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
@@ -146,11 +147,11 @@ function jobOf({ ref, object }: Target, job: NonNullable<PlannedRequest['ref']>)
             apiVersion: object.apiVersion,
             kind: 'CronJob',
             name: ref.name,
-            uid: object.metadata.uid,
+            uid: object.metadata.uid ?? '',
             controller: true,
           },
         ],
-      },
+      } satisfies V1ObjectMeta,
       spec: isMapping(at(template, 'spec')) ? at(template, 'spec') : {},
     },
   )

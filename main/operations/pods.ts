@@ -1,3 +1,4 @@
+import type { V1Binding, V1Eviction } from '@kubernetes/client-node'
 import type { Operation } from '../../shared/ipc/index.ts'
 import { isMapping } from '../../shared/kube/index.ts'
 import { mainOwner } from '../../shared/relations/index.ts'
@@ -68,7 +69,12 @@ export function evictionOf({ ref, kind, object }: Target, grace: number): Planne
       title: `evict ${nameOf(kind, ref)}`,
       path: resourcePath(resource, { namespace, name, subresource: 'eviction' }),
     },
-    { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace }, deleteOptions },
+    {
+      apiVersion: 'policy/v1',
+      kind: 'Eviction',
+      metadata: { name, namespace },
+      deleteOptions,
+    } satisfies V1Eviction,
     {
       undo: 'none',
       noUndo: 'A pod that ended does not come back; what made it makes another.',
@@ -132,9 +138,9 @@ function bindingOf({ ref, kind, object }: Target, node: string): PlannedRequest 
     {
       apiVersion: 'v1',
       kind: 'Binding',
-      metadata: { name, namespace, uid: object.metadata.uid },
+      metadata: { name, namespace, uid: object.metadata.uid ?? '' },
       target: { apiVersion: 'v1', kind: 'Node', name: node },
-    },
+    } satisfies V1Binding,
     { undo: 'none', noUndo: 'A pod stays on its node as long as it is there.', isAlwaysSent: true },
   )
 }

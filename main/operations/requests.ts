@@ -89,11 +89,11 @@ export function putOf(
  * Requests for each target; one that is refused keeps its place in the plan, with the reason.
  * @throws AppError where there is a single target, and it is refused
  */
-export function forEachTarget(
+export function forEachTarget<T extends Target>(
   { info }: Setup,
-  { found, missing }: Targets,
+  { found, missing }: Omit<Targets, 'found'> & { readonly found: readonly T[] },
   verb: string,
-  build: (target: Target) => PlannedRequest,
+  build: (target: T) => PlannedRequest,
 ): readonly PlannedRequest[] {
   const requests = found.map(target => {
     try {

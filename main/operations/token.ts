@@ -1,9 +1,10 @@
+import type { V1BoundObjectReference } from '@kubernetes/client-node'
 import type { Operation } from '../../shared/ipc/index.ts'
-import { resourcePath } from '../api/index.ts'
+import { tokenRequest } from '../session/index.ts'
 import { nameOf } from '../writes/index.ts'
 import { needsKind } from './kinds.ts'
 import { textAt } from './reading.ts'
-import { consequence, forEachTarget, type PlannedOperation, postOf, titleOf } from './requests.ts'
+import { consequence, forEachTarget, type PlannedOperation, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
@@ -25,32 +26,29 @@ export async function planToken(setup: Setup, targets: Targets, token: Token): P
   if (boundPod !== '' && refsOf(targets).length > 1)
     throw refusal('ManyTargets', 'A token that is bound to a pod is issued for one service account.')
   const pod = boundPod === '' ? null : await readPod(setup, targets.found[0], boundPod)
-  const requests = forEachTarget(setup, targets, 'issue a token for', ({ ref, kind }) =>
-    postOf(
-      {
-        ref,
-        kind,
-        title: `issue a token for ${nameOf(kind, ref)}`,
-        path: resourcePath(ref.resource, { namespace: ref.namespace, name: ref.name, subresource: 'token' }),
-      },
-      {
-        apiVersion: 'authentication.k8s.io/v1',
-        kind: 'TokenRequest',
-        spec: {
-          audiences: audiences.filter(audience => audience !== ''),
-          ...(seconds > 0 ? { expirationSeconds: seconds } : {}),
-          ...(pod === null ? {} : { boundObjectRef: pod }),
-        },
-      },
-      {
-        dryRun: 'none',
-        keepsAnswer: true,
-        isAlwaysSent: true,
-        undo: 'none',
-        noUndo:
-          'A token is good until it ends, or until its service account or the pod that it is bound to is deleted.',
-      },
-    ),
+  const spec = {
+    audiences: audiences.filter(audience => audience !== ''),
+    ...(seconds > 0 ? { expirationSeconds: seconds } : {}),
+    ...(pod === null ? {} : { boundObjectRef: pod }),
+  }
+  const found = await Promise.all(
+    targets.found.map(async target => ({ ...target, request: await tokenRequest(target.ref, spec) })),
+  )
+  const requests = forEachTarget(
+    setup,
+    { ...targets, found },
+    'issue a token for',
+    ({ ref, kind, request }) => ({
+      ...request,
+      ref,
+      kind,
+      title: `issue a token for ${nameOf(kind, ref)}`,
+      dryRun: 'none',
+      keepsAnswer: true,
+      isAlwaysSent: true,
+      undo: 'none',
+      noUndo: 'A token is valid until it expires, or until its ServiceAccount or bound Pod is deleted.',
+    }),
   )
   const end =
     boundPod === '' ? 'Deleting the service account ends it before.' : `It ends with pod ${boundPod} too.`
@@ -68,7 +66,11 @@ export async function planToken(setup: Setup, targets: Targets, token: Token): P
 }
 
 /** @throws AppError where the pod is none of the account's */
-async function readPod({ api, signal }: Setup, account: Target | undefined, name: string) {
+async function readPod(
+  { api, signal }: Setup,
+  account: Target | undefined,
+  name: string,
+): Promise<V1BoundObjectReference> {
   const pods = api.findKind('', 'Pod')
   if (pods === null || account === undefined) throw refusal('NoPod', 'The server offers no pods.')
   const pod = await api.get({ resource: pods, namespace: account.ref.namespace, name }, signal)
@@ -78,5 +80,5 @@ async function readPod({ api, signal }: Setup, account: Target | undefined, name
       'OtherAccount',
       `Pod ${name} runs as service account ${runsAs}, so that no token of ${account.ref.name} can be bound to it.`,
     )
-  return { kind: 'Pod', apiVersion: 'v1', name, uid: pod.metadata.uid }
+  return { kind: 'Pod', apiVersion: 'v1', name, uid: pod.metadata.uid ?? '' }
 }

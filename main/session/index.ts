@@ -7,6 +7,12 @@ export { createPluginPath } from './loginShell.ts'
 export { orAborted } from './orAborted.ts'
 export { parseJson } from './response.ts'
 export { openSession } from './session.ts'
+export {
+  accessReviewRequest,
+  selfAccessReviewRequest,
+  selfReviewRequest,
+  tokenRequest,
+} from './typed/index.ts'
 export type {
   ApiRequest,
   ApiResponse,

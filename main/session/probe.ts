@@ -28,6 +28,7 @@ export function isAnswering(send: Send): Promise<boolean> {
 /** Who the server takes us for; empty when it does not say. @throws AppError */
 export async function readUserName(send: Send): Promise<string> {
   const response = await send({
+    // Not built with client-node: loading it here would delay the first rows of every connection.
     method: 'POST',
     path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
     body: JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' }),

@@ -64,7 +64,7 @@ async function kubectl(command: string, input?: string) {
   const args = command.split(' ')
   const result = await (input === undefined
     ? cluster.kubectl(args)
-    : cluster.kubectl([...args, '-f', '-'], { stdin: input }))
+    : cluster.kubectl([...args, '-f', '-'], { input }))
   expect(result.code, result.stderr + result.stdout).toBe(0)
   return result
 }

@@ -8,7 +8,12 @@ import {
 import { AppError, isAppError } from '../../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
 import { isMapping } from '../../../shared/kube/index.ts'
-import type { ClusterSession } from '../../session/index.ts'
+import {
+  accessReviewRequest,
+  type ClusterSession,
+  selfAccessReviewRequest,
+  selfReviewRequest,
+} from '../../session/index.ts'
 import { wishKey } from './keys.ts'
 
 const reviewsAtOnce = 8
@@ -204,18 +209,10 @@ async function review(
   isOwn: boolean,
   signal: AbortSignal,
 ): Promise<AuthorizationAnswer> {
-  const { user, groups, uid, extra, ...about } = reviewSpec(question)
-  const kind = isOwn ? 'SelfSubjectAccessReview' : 'SubjectAccessReview'
+  const spec = reviewSpec(question)
   const response = await session.request({
-    method: 'POST',
-    path: `/apis/authorization.k8s.io/v1/${kind.toLowerCase()}s`,
-    accept: 'application/json',
-    contentType: 'application/json',
-    body: JSON.stringify({
-      apiVersion: 'authorization.k8s.io/v1',
-      kind,
-      spec: isOwn ? about : { ...about, user, groups, uid, extra },
-    }),
+    // The spec of a self review has no subject fields, so its serializer omits them.
+    ...(await (isOwn ? selfAccessReviewRequest(spec) : accessReviewRequest(spec))),
     purpose: `ask what ${question.subject.username} may do`,
     signal,
   })
@@ -234,11 +231,7 @@ async function review(
 /** Whom the context signs in as, with groups and more. @throws AppError */
 export async function readSelf(session: ClusterSession, signal: AbortSignal): Promise<Subject> {
   const response = await session.request({
-    method: 'POST',
-    path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
-    accept: 'application/json',
-    contentType: 'application/json',
-    body: JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' }),
+    ...(await selfReviewRequest()),
     purpose: 'ask who the user is',
     signal,
   })

@@ -44,7 +44,7 @@ it.each([
 ] as const)(
   'a debug pod of profile %s has what kubectl debug gives it',
   (profile, context, sharesHost, mountsRoot) => {
-    const { spec } = nodePod({ ...onNode, profile }, 'x') as {
+    const { spec } = nodePod({ ...onNode, profile }, 'x') as unknown as {
       readonly spec: Readonly<Record<string, unknown>> & {
         readonly containers: readonly Record<string, unknown>[]
       }

@@ -1,3 +1,4 @@
+import type { V1Container, V1ObjectMeta, V1Pod, V1PodSpec, V1SecurityContext } from '@kubernetes/client-node'
 import type { DebugTarget } from '../../../../shared/ipc/index.ts'
 
 type Profile = DebugTarget['profile']
@@ -8,8 +9,8 @@ const profiles: Readonly<
   Record<
     Profile,
     {
-      readonly ofContainer: object | null
-      readonly ofNode: object | null
+      readonly ofContainer: V1SecurityContext | null
+      readonly ofNode: V1SecurityContext | null
       readonly sharesHost: boolean
       readonly mountsRoot: boolean
     }
@@ -32,12 +33,16 @@ const profiles: Readonly<
   sysadmin: { ...both({ privileged: true }), sharesHost: true, mountsRoot: true },
 }
 
-function both(context: object): (typeof profiles)[Profile] {
+function both(context: V1SecurityContext): (typeof profiles)[Profile] {
   return { ofContainer: context, ofNode: context, sharesHost: false, mountsRoot: false }
 }
 
 /** What is merged into a pod to add a container to it (strategic merge, by the container's name). */
-export function containerPatch(target: Target<'container'>, name: string, uid: string): object {
+export function containerPatch(
+  target: Target<'container'>,
+  name: string,
+  uid: string,
+): { metadata: V1ObjectMeta; spec: Partial<V1PodSpec> } {
   const { ofContainer } = profiles[target.profile]
   return {
     // Another pod of the same name is not meant.
@@ -57,7 +62,7 @@ export function containerPatch(target: Target<'container'>, name: string, uid: s
 export const nodeContainer = 'debugger'
 
 /** The pod that looks into a node. */
-export function nodePod(target: Target<'node'>, name: string): object {
+export function nodePod(target: Target<'node'>, name: string): V1Pod {
   const { ofNode, sharesHost, mountsRoot } = profiles[target.profile]
   return {
     apiVersion: 'v1',
@@ -84,7 +89,7 @@ export function nodePod(target: Target<'node'>, name: string): object {
   }
 }
 
-function interactive({ image, command }: DebugTarget, name: string): object {
+function interactive({ image, command }: DebugTarget, name: string): V1Container {
   return { name, image, stdin: true, tty: true, ...(command.length === 0 ? {} : { command }) }
 }
 

@@ -1,0 +1,13 @@
+// Deep imports, because the package root loads every API group (docs/decisions/0002-client-node.md).
+import { AuthenticationV1ApiRequestFactory } from '@kubernetes/client-node/dist/gen/apis/AuthenticationV1Api.js'
+import { AuthorizationV1ApiRequestFactory } from '@kubernetes/client-node/dist/gen/apis/AuthorizationV1Api.js'
+import { type Configuration, createConfiguration } from '@kubernetes/client-node/dist/gen/configuration.js'
+import { ServerConfiguration } from '@kubernetes/client-node/dist/gen/servers.js'
+
+/** Only request paths are used. The session supplies the server and credentials. */
+export const configuration: Configuration = createConfiguration({
+  baseServer: new ServerConfiguration('https://cluster.invalid', {}),
+})
+
+export const authentication = new AuthenticationV1ApiRequestFactory(configuration)
+export const authorization = new AuthorizationV1ApiRequestFactory(configuration)
