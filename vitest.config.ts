@@ -19,7 +19,7 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
-          include: ['{main,renderer,shared,preload,build}/**/*.test.{ts,tsx}'],
+          include: ['{main,renderer,shared,preload,build,test/compat}/**/*.test.{ts,tsx}'],
           testTimeout: 20_000,
           retry: tries,
           // Many wait for sockets and timers: one worker fewer than cores, the default, leaves a core idle.

@@ -1,0 +1,3 @@
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: Not_A_Name, namespace: default }

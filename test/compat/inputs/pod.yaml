@@ -1,0 +1,5 @@
+apiVersion: v1
+kind: Pod
+metadata: { name: demo, namespace: shop }
+spec:
+  containers: [{ name: app, image: "app:latest" }]

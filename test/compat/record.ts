@@ -1,0 +1,210 @@
+// Records the contracts of a release: node test/compat/record.ts BUILT_CHECKOUT OUTPUT_FOLDER
+// Add a folder for each release. Never overwrite an earlier recording.
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Plan } from '../../shared/ipc/index.ts'
+import type { ObjectRef } from '../../shared/kube/index.ts'
+import { connectClient } from '../client/index.ts'
+import { startCluster } from '../cluster/harness/index.ts'
+import { startApp } from '../e2e/app.ts'
+import { observe } from './observe.ts'
+
+const [checkout = '', output = ''] = process.argv.slice(2)
+const cli = resolve(checkout, 'dist/main/cli.js')
+const home = await mkdtemp(join(tmpdir(), 'gatehouse-compat-'))
+const load = (file: string) => import(pathToFileURL(resolve(checkout, file)).href)
+const save = (name: string, value: unknown) =>
+  writeFile(join(output, name), `${JSON.stringify(value, null, 2)}\n`)
+await mkdir(output)
+
+const commands = [
+  ...['serve', 'contexts', 'get', 'diff', 'apply', 'trace', 'audit', 'findings', 'explain'].map(
+    name => `${name} --help`,
+  ),
+  '--version',
+  'unknown-command',
+  'serve --port 70000',
+  'contexts --kubeconfig kubeconfig.yaml -o json',
+  'get cm --snapshot configmap.yaml -n default,shop -o json',
+  'get cm greeting --snapshot configmap.yaml --snapshot pod.yaml -n default -o json',
+  'get deploy web -n shop -o name',
+  'get cm missing',
+  'get unknown-kind',
+  'get cm --context missing',
+  'diff -f configmap.yaml',
+  'diff -f invalid.yaml',
+  'apply -f configmap.yaml --yes --force-conflicts --field-manager ci',
+  'apply -f configmap.yaml',
+  'apply -f invalid.yaml --dry-run server',
+  'trace --dry-run -f configmap.yaml -o json',
+  'trace -f two.yaml -o json',
+  'trace -f pod.yaml --as dev --as-group system:masters --assume-webhooks allow --all -o json',
+  'trace -f configmap.yaml --operation update --old configmap.yaml -o json',
+  'trace -f pod.yaml --snapshot policy.yaml configmap.yaml -o json',
+  'trace -f missing.yaml',
+  'audit -f policy.yaml --fail-on error -o json',
+  'audit -n shop,payments -o sarif',
+  'audit -f policy.yaml -o csv',
+  'findings --fail-on high -o json',
+  'findings -o sarif',
+  'findings --snapshot configmap.yaml --fail-on high',
+  'explain deployment.spec.strategy --api-version apps/v1 --recursive',
+  'explain deployment.missing',
+]
+const observed = []
+for (const command of commands) observed.push({ command, ...(await observe(command, { home, cli })) })
+await save('commands.json', observed)
+await save('findingIds.json', (await load('shared/admission/findings/ids.ts')).findingIds)
+
+const { addressOf, parseAddress } = await load('renderer/live/address.ts')
+const context = 'sample'
+const refTo = (resource: string, namespace: string, name: string, group = ''): ObjectRef => ({
+  resource: { group, version: 'v1', resource },
+  namespace,
+  name,
+})
+const web = refTo('deployments', 'shop', 'web', 'apps')
+const text = await readFile(join(import.meta.dirname, 'inputs/configmap.yaml'), 'utf8')
+const question = {
+  ...web,
+  operation: 'UPDATE',
+  object: { type: 'stored' },
+  user: { username: 'dev', groups: ['team'] },
+}
+const addresses: string[] = [
+  addressOf.contexts(),
+  addressOf.settings(),
+  addressOf.diagnostics(),
+  addressOf.context('/home/user/.kube/config#arn:aws:eks/prod'),
+  ...['overview', 'policies', 'webhooks', 'events', 'usage', 'drafts', 'journal', 'fleet'].map(view =>
+    addressOf[view](context),
+  ),
+  addressOf.findings(context, 'key'),
+  addressOf.edit(context, 'id'),
+  addressOf.explorer(context, {
+    tab: 'schema',
+    kind: 'apps/v1/Deployment',
+    path: 'spec',
+    operation: 'listCoreV1Node',
+  }),
+  addressOf.compare(context, {
+    before: { context, ref: web },
+    after: { context, ref: { ...web, name: 'cart' } },
+  }),
+  addressOf.compare(context, {
+    tab: 'manifests',
+    path: '~/manifests',
+    other: 'prod',
+    kind: 'apps/deployments',
+  }),
+  addressOf.logs(context, { type: 'object', ref: web }),
+  addressOf.logs(context, { type: 'selector', namespace: 'shop', labelSelector: 'app=web' }),
+  addressOf.audit(context, { policies: ['no-data'], namespaces: ['shop'] }),
+  addressOf.scratchpad(context, { text: 'object.spec.replicas > 1' }, question),
+  addressOf.pipeline(context, question),
+  addressOf.whatIf(context, { object: { type: 'text', text }, assumeWebhooks: 'allow' }),
+  addressOf.list(context, web.resource, {
+    ...{
+      namespaces: ['shop', 'payments'],
+      filter: 'web',
+      labelSelector: 'app',
+      fieldSelector: 'metadata.name=web',
+    },
+    ...{
+      sort: { column: 'Age', descending: true },
+      isWide: true,
+      hidden: ['Ready'],
+      merged: ['prod'],
+      row: 3,
+    },
+  }),
+  addressOf.object(context, refTo('namespaces', '', 'shop')),
+  addressOf.object(context, web, 'yaml'),
+]
+await save(
+  'addresses.json',
+  addresses.map(address => ({ address, route: parseAddress(address) })),
+)
+
+await using cluster = await startCluster()
+const app = await startApp({ cli, dataFolder: home, kubeconfig: cluster.kubeconfig })
+const client = await connectClient(app.address)
+const real = `${cluster.kubeconfig}#test-cluster`
+for (const id of [context, real]) {
+  await client.call('contexts.open', { context: id })
+  await client.open('resources.discovery', { context: id }).until(({ readAt }) => readAt > 0)
+}
+await cluster.kubectl(['run', 'web', '--image=web', '--port=8080'])
+await cluster.kubectl(['wait', '--for=condition=Ready', 'pod/web'])
+const ports = [{ asked: '8080', local: 0 }]
+await client.call('forwards.start', {
+  context: real,
+  ref: refTo('pods', 'default', 'web'),
+  ports,
+  address: '127.0.0.1',
+})
+
+async function send({ id, typed }: Plan): Promise<void> {
+  const { run } = await client.call('writes.send', { plan: id, typed: typed?.text ?? '' })
+  await client.open('writes.run', { id: run }).until(({ phase }) => phase === 'done')
+}
+const method = { type: 'create' } as const
+await send(
+  await client.call('writes.plan', {
+    context,
+    text,
+    method,
+    draft: null,
+    namespace: '',
+    fieldValidation: 'Strict',
+    leave: [],
+  }),
+)
+const operation = { type: 'delete', propagation: null, grace: -1, preconditions: 'uid' } as const
+await send(
+  await client.call('operations.plan', {
+    context,
+    targets: [refTo('configmaps', 'default', 'greeting')],
+    operation,
+  }),
+)
+for (const draft of [{ ref: refTo('configmaps', 'shop', 'feature-flags') }, { ref: null, text }]) {
+  const { id } = await client.call('writes.openDraft', { context, ...draft })
+  const opened = await client.open('writes.draft', { id }).until(() => true)
+  await client.call('writes.saveDraft', { id, text: `# Unsent: Grüße\n${opened.text}` })
+  await client.call('writes.saveChoices', {
+    id,
+    choices: { name: 'replace', fieldValidation: 'Warn', namespace: 'shop' },
+  })
+}
+const tabs = [
+  addressOf.policies(context),
+  addressOf.list(context, web.resource),
+  addressOf.object(context, web, 'yaml'),
+]
+await client.call('settings.change', {
+  theme: 'dark',
+  rail: [context],
+  tabs: { [context]: { addresses: tabs, active: 2 } },
+  protectedIds: [context],
+  protectedContexts: ['prod*'],
+  confirmTyping: ['staging'],
+  colours: { [context]: 3 },
+  pinned: ['apps/deployments'],
+  lists: { 'apps/deployments': { isWide: true, hidden: ['Age'], widths: { Name: 240 } } },
+  shortcuts: { palette: ['Mod P'] },
+})
+client.close()
+await app.stop()
+await cp(join(home, 'config/gatehouse'), join(output, 'settings'), {
+  recursive: true,
+  filter: name => !name.endsWith('.log'),
+})
+const settingsFile = join(output, 'settings/settings.json')
+await writeFile(
+  settingsFile,
+  (await readFile(settingsFile, 'utf8')).replaceAll(cluster.kubeconfig, '/home/user/.kube/config'),
+)
+await rm(home, { recursive: true })
