@@ -5,6 +5,7 @@ import {
   addressOf,
   announce,
   changeSettings,
+  copyLink,
   copyText,
   currentSettings,
   errorBody,
@@ -49,8 +50,7 @@ export function contextActions(sources: ContextActionSources): readonly MenuEntr
     {
       id: 'address',
       label: 'Copy the address of the context',
-      run: () =>
-        void copyText(`${location.origin}${location.pathname}${addressOf.context(entry.id)}`, 'the address'),
+      run: () => copyLink(addressOf.context(entry.id)),
     },
     {
       id: 'server',

@@ -17,6 +17,7 @@ export { errorBody, useCall } from './call.ts'
 export { copyText } from './clipboard.ts'
 export { endClosing, requestClose, useClosing } from './closing.ts'
 export type { ComparedObject, ComparePlace } from './comparePlace.ts'
+export { copyLink } from './copyLink.ts'
 export { useDiscovery } from './discovery.ts'
 export {
   changeDock,
@@ -36,6 +37,7 @@ export { type DockItem, dockKey } from './dockItems.ts'
 export type { ExplorerPlace } from './explorerPlace.ts'
 export { askServersForFindings, readSecretsForFindings, useFindings } from './findings.ts'
 export { firstListOf } from './firstList.ts'
+export { hasMod, isMac, shortcutKey } from './keyEvents.ts'
 export {
   type ChosenKeys,
   chordOf,

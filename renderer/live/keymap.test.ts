@@ -1,6 +1,8 @@
-import { describe, expect, it, test } from 'vitest'
+import { describe, expect, it, test, vi } from 'vitest'
 import { chordOf, eventOf, holderOf, isReserved, keysOf, shownKeysOf, translationOf } from './keymap.ts'
 import { shortcutGroups } from './shortcuts.ts'
+
+vi.stubGlobal('navigator', { platform: 'Linux x86_64' })
 
 const plain = { code: '', ctrlKey: false, metaKey: false, altKey: false, shiftKey: false }
 const all = shortcutGroups.flatMap(group => group.shortcuts)

@@ -1,3 +1,4 @@
+import { hasMod, isMac, type KeyPress } from './keyEvents.ts'
 import { type Chord, type Shortcut, shortcutGroups } from './shortcuts.ts'
 
 /** Keys by action, in place of those it comes with: the settings' own form. */
@@ -59,8 +60,6 @@ export function isReserved(chord: Chord): boolean {
   return /^Mod (Shift )?[TNWQ]$|^(Mod )?F\d+$|^(Shift )?Tab$/.test(chord)
 }
 
-type Pressed = Pick<KeyboardEvent, 'key' | 'code' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>
-
 const named: Readonly<Record<string, string>> = {
   Escape: 'Esc',
   ' ': 'Space',
@@ -70,12 +69,13 @@ const named: Readonly<Record<string, string>> = {
   ArrowRight: '→',
 }
 
-/** The chord of a key event; null while only modifiers are held. */
-export function chordOf(event: Pressed): Chord | null {
+/** The chord of a key event; null while only modifiers are held, and for Control chords on macOS. */
+export function chordOf(event: KeyPress): Chord | null {
   const { key, code } = event
   if (['Control', 'Shift', 'Alt', 'Meta', 'AltGraph', 'Dead', 'Unidentified', 'CapsLock'].includes(key))
     return null
-  const isMod = event.ctrlKey || event.metaKey
+  const isMod = hasMod(event)
+  if (event.ctrlKey && !isMod) return null
   const isPlain = key.length === 1 && key !== ' '
   // With Alt a Mac types another character: the place of the key says which one is meant.
   const letter = /^Key([A-Z])$/.exec(code)?.[1]
@@ -94,7 +94,7 @@ export function eventOf(chord: Chord): KeyboardEventInit {
   return {
     key: isLetter && hasModifier ? text.toLowerCase() : key,
     code: isLetter ? `Key${text.toUpperCase()}` : '',
-    ctrlKey: parts.includes('Mod'),
+    [isMac() ? 'metaKey' : 'ctrlKey']: parts.includes('Mod'),
     altKey: parts.includes('Alt'),
     shiftKey: parts.includes('Shift') || (isLetter && !hasModifier && text === text.toUpperCase()),
     bubbles: true,

@@ -1,6 +1,8 @@
-import { expect, it, test } from 'vitest'
+import { expect, it, test, vi } from 'vitest'
 import { shortcutGroups } from './shortcuts.ts'
 import { isHeardInTerminals, keysInTerminals } from './terminalKeys.ts'
+
+vi.stubGlobal('navigator', { platform: 'Linux x86_64' })
 
 const event = (part: Partial<KeyboardEvent>) =>
   ({

@@ -1,3 +1,4 @@
+import { hasMod, shortcutKey } from './keyEvents.ts'
 import { chordOf, translationOf } from './keymap.ts'
 import type { Chord } from './shortcuts.ts'
 import { currentSettings } from './stores.ts'
@@ -20,7 +21,8 @@ export const keysInTerminals: ReadonlySet<Chord> = new Set([
  */
 export function isHeardInTerminals(event: KeyboardEvent): boolean {
   if (event.metaKey) return true
-  const chord = chordOf(event)
+  const key = shortcutKey(event)
+  const chord = hasMod(event) && !event.altKey && /^\d$/.test(key) ? `Mod ${key}` : chordOf(event)
   if (chord === null || !keysInTerminals.has(chord)) return false
   // A key that was taken from its action is the program's. What was translated is no key of the keyboard.
   return !event.isTrusted || translationOf(currentSettings()?.shortcuts ?? {}).get(chord) !== null

@@ -1,7 +1,15 @@
 import { type KeyboardEvent, type RefObject, useMemo, useRef } from 'react'
 import { counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, copyText, errorBody, type LogPlace, type LogPlaceFilter, logTimes } from '../live/index.ts'
+import {
+  announce,
+  copyText,
+  errorBody,
+  type LogPlace,
+  type LogPlaceFilter,
+  logTimes,
+  shortcutKey,
+} from '../live/index.ts'
 import type { LogFeed } from './feed/LogFeed.ts'
 import type { LogGrid } from './lines/LogGrid.ts'
 
@@ -133,7 +141,7 @@ function keyAction(
   if (root?.contains(target) !== true || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName)) return null
   if (event.ctrlKey || event.metaKey) {
     const hasOwn = getSelection()?.isCollapsed === false
-    return key.toLowerCase() === 'c' && !hasOwn ? actions.copySelected : null
+    return shortcutKey(event) === 'c' && !hasOwn ? actions.copySelected : null
   }
   const field = (name: string) => () =>
     root.querySelector<HTMLElement>(`[data-log-field="${name}"] input`)?.focus()

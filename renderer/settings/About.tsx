@@ -27,8 +27,8 @@ export function About() {
       </div>
       <Licences />
       <Note>
-        Gatehouse contacts the API servers of the contexts you open and what their kubeconfigs name, and
-        nothing else: no updates, no statistics.
+        Gatehouse connects only to the contexts you open and the services their kubeconfigs name. It sends no
+        telemetry and never checks for updates unless you ask it to.
       </Note>
     </Section>
   )

@@ -1,14 +1,13 @@
 import type { Settings } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { engine, isDesktop } from '../bridge/index.ts'
+import { engine } from '../bridge/index.ts'
 import { showDoor } from '../contexts/index.ts'
 import {
   addressOf,
   announce,
   changeSettings,
-  copyText,
+  copyLink,
   currentAddress,
-  currentContexts,
   currentSettings,
   errorBody,
   formatAddress,
@@ -17,7 +16,6 @@ import {
   requestClose,
 } from '../live/index.ts'
 import { kindKey, listActions } from '../resources/index.ts'
-import { linkOf } from './deepLinks.ts'
 import { maximiseDock, toggleDock } from './dock/dockFocus.ts'
 import { showInDock } from './dock/useDockKeeping.ts'
 import type { PaletteItem } from './palette.ts'
@@ -159,11 +157,7 @@ function togglePinOfView(): void {
 }
 
 export function copyAddress(): void {
-  const address = currentAddress()
-  const text = isDesktop()
-    ? linkOf(address, currentContexts())
-    : `${location.origin}${location.pathname}${formatAddress(address)}`
-  void copyText(text, 'the address')
+  copyLink(formatAddress(currentAddress()))
 }
 
 function save(change: Partial<Settings>): void {

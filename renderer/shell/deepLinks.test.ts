@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ContextEntry } from '../../shared/ipc/index.ts'
+import { linkOf } from '../live/copyLink.ts'
 import { parseAddress } from '../live/index.ts'
-import { followLink, linkOf } from './deepLinks.ts'
+import { followLink } from './deepLinks.ts'
 
 const entry = (id: string, name: string): ContextEntry => ({
   id,

@@ -37,17 +37,3 @@ function withoutClosed<A extends Address>(address: A, isOpen: (context: ContextI
   if (address.view !== 'list') return address
   return { ...address, query: { ...address.query, merged: address.query.merged.filter(isOpen) } }
 }
-
-/** The link for an address of this page. A context whose name is its own is named, so that the link works elsewhere. */
-export function linkOf(address: Address, contexts: readonly ContextEntry[]): string {
-  const rest = formatAddress(portable(address, contexts)).replace(/^#\/?/, '')
-  return `gatehouse://${rest}`
-}
-
-function portable(address: Address, contexts: readonly ContextEntry[]): Address {
-  if (!('context' in address)) return address
-  const name = contexts.find(({ id }) => id === address.context)?.name
-  if (name === undefined) return address
-  const isUnique = contexts.filter(entry => entry.name === name || entry.id === name).length === 1
-  return isUnique ? { ...address, context: name } : address
-}

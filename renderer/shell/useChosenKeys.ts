@@ -3,6 +3,7 @@ import {
   chordOf,
   eventOf,
   isInTerminal,
+  isMac,
   keysInTerminals,
   shownKeysOf,
   translationOf,
@@ -42,7 +43,7 @@ const taken = '[role=dialog],[role=alertdialog],[role=menu],[role=listbox],[data
 function isTaken({ target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false
   if (target.closest(taken) !== null) return true
-  if (ctrlKey || metaKey || altKey) return false
+  if (ctrlKey || metaKey || (altKey && !isMac())) return false
   if (target.isContentEditable) return target.closest('[data-reads-only]') === null
   return /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName)
 }

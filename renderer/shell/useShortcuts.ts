@@ -1,6 +1,15 @@
 import { useEffect, useRef } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { currentAddress, focusDock, goBack, isInTerminal, navigate } from '../live/index.ts'
+import {
+  currentAddress,
+  focusDock,
+  goBack,
+  hasMod,
+  isInTerminal,
+  isMac,
+  navigate,
+  shortcutKey,
+} from '../live/index.ts'
 import { activeRows, pressInRows } from '../table/index.ts'
 import { focusView, isInDock, maximiseDock, stepDockTab, switchPart, toggleDock } from './dock/dockFocus.ts'
 import { useRail } from './rail.ts'
@@ -58,29 +67,35 @@ interface Latest extends ShortcutTargets {
 function chordAction(event: KeyboardEvent, { context, sessions, showPalette }: Latest): (() => void) | null {
   if (isInDialog(event.target)) return null
   if (event.key === 'F6' && !isInTerminal(event.target)) return () => switchPart(event.target)
-  if (event.altKey && !event.ctrlKey && !event.metaKey) {
-    if (event.key === 'ArrowLeft') return goBack
-    if (event.key === 'ArrowRight') return () => history.forward()
-    if (event.code === 'KeyT' && event.shiftKey && context !== null) return () => reopenClosedTab(context)
-    if (event.code === 'KeyW' && context !== null) return () => closeActiveTab(context)
-    return null
-  }
-  if (!event.ctrlKey && !event.metaKey) return null
+  if (event.altKey && !event.ctrlKey && !event.metaKey) return altChord(event, context)
+  if (!hasMod(event)) return null
   const dockAction = dockChord(event)
   if (dockAction !== null) return dockAction
-  if (event.key.toLowerCase() === 'k') return showPalette
-  if (event.key.toLowerCase() === 'w' && context !== null) return () => closeActiveTab(context)
-  const wanted = /^[1-9]$/.test(event.key) ? sessions[Number(event.key) - 1] : undefined
+  const key = shortcutKey(event)
+  if (key === 'k') return showPalette
+  if (key === 'w' && context !== null) return () => closeActiveTab(context)
+  const wanted = /^[1-9]$/.test(key) ? sessions[Number(key) - 1] : undefined
   return wanted === undefined ? null : () => navigate(addressOfContext(wanted))
 }
 
-function dockChord({ key, shiftKey, target }: KeyboardEvent): (() => void) | null {
-  if (!shiftKey) return key.toLowerCase() === 'j' ? toggleDock : null
+function altChord(event: KeyboardEvent, context: ContextId | null): (() => void) | null {
+  // On macOS, Option moves by words and types characters. Untrusted events are remapped shortcuts.
+  if (isMac() && event.isTrusted && takesText(event.target)) return null
+  if (event.key === 'ArrowLeft') return goBack
+  if (event.key === 'ArrowRight') return () => history.forward()
+  if (event.code === 'KeyT' && event.shiftKey && context !== null) return () => reopenClosedTab(context)
+  if (event.code === 'KeyW' && context !== null) return () => closeActiveTab(context)
+  return null
+}
+
+function dockChord(event: KeyboardEvent): (() => void) | null {
+  const { shiftKey, target } = event
+  const key = shortcutKey(event)
+  if (!shiftKey) return key === 'j' ? toggleDock : null
   // In a field these select words.
   const isSideways = key === 'ArrowLeft' || key === 'ArrowRight'
   if (isSideways && takesText(target) && !isInTerminal(target)) return null
   switch (key) {
-    case 'M':
     case 'm':
       return maximiseDock
     case 'ArrowDown':

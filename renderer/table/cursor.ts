@@ -1,4 +1,5 @@
 import type { Row } from '../../shared/ipc/index.ts'
+import { shortcutKey } from '../live/index.ts'
 import { rowAt, type TableSnapshot } from './snapshot.ts'
 
 /** The active row and the selected ones, as others see them. */
@@ -60,7 +61,7 @@ export class TableCursor {
 
   /** @param page rows of a page, for Page Up and Page Down */
   press(press: Press & { readonly key: string }, snapshot: TableSnapshot, page: number): Outcome {
-    const isAll = isChord(press) && press.key.toLowerCase() === 'a'
+    const isAll = isChord(press) && shortcutKey(press) === 'a'
     if (press.altKey || (isChord(press) && !isAll)) return nothing
     const row = this.rowIn(snapshot)
     if (isAll) this.#selected = keysBetween(snapshot, 0, snapshot.matching - 1)

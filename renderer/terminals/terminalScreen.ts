@@ -4,7 +4,7 @@ import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import { Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
-import { isHeardInTerminals } from '../live/index.ts'
+import { hasMod, isHeardInTerminals, shortcutKey } from '../live/index.ts'
 import { makeInert } from './inertParser.ts'
 import { openWithinPolicy } from './policyStyles.ts'
 import { followColours, searchColours, terminalColours } from './terminalColours.ts'
@@ -183,8 +183,8 @@ export class TerminalScreen {
   /** False for keys that go to the frame, to the browser, or were dealt with here. */
   #isForProgram(event: KeyboardEvent): boolean {
     if (event.type !== 'keydown') return true
-    const isCommand = event.ctrlKey || event.metaKey
-    const key = event.key.toLowerCase()
+    const isCommand = hasMod(event)
+    const key = shortcutKey(event).toLowerCase()
     if (this.#listener.isOver() && (key === 'tab' || (key === 'enter' && !isCommand && !event.altKey))) {
       if (key === 'enter') {
         event.preventDefault()

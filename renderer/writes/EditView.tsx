@@ -8,6 +8,7 @@ import {
   goBack,
   historyReach,
   navigate,
+  shortcutKey,
   useContextEntry,
   useIsViewActive,
 } from '../live/index.ts'
@@ -164,9 +165,10 @@ function onKeyDown(
   const { currentTarget, target } = event
   // Events of dialogs come through here too, though they stand elsewhere in the page.
   if (event.defaultPrevented || !(target instanceof Element) || !currentTarget.contains(target)) return
-  if ((event.ctrlKey || event.metaKey) && (event.key === 's' || event.key === 'Enter')) {
+  const key = shortcutKey(event)
+  if ((event.ctrlKey || event.metaKey) && (key === 's' || key === 'Enter')) {
     event.preventDefault()
-    if (!event.repeat) withMod[event.key]?.()
+    if (!event.repeat) withMod[key]?.()
   } else if (event.key === 'Escape') {
     event.preventDefault()
     event.stopPropagation()

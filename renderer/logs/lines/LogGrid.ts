@@ -1,5 +1,6 @@
 import { startTransition } from 'react'
 import type { LogEntry } from '../../../shared/ipc/index.ts'
+import { shortcutKey } from '../../live/index.ts'
 import type { LogFeed } from '../feed/LogFeed.ts'
 import { keyTarget, type LineCursor, type Marked, selectedOf, shifted } from './cursor.ts'
 import { afterEvent, type Reading, type ReadingEvent } from './follow.ts'
@@ -95,7 +96,7 @@ export class LogGrid {
   key(event: KeyboardEvent): boolean {
     const { key, shiftKey } = event
     if (event.altKey) return false
-    if (event.ctrlKey || event.metaKey) return key.toLowerCase() === 'a' && this.#selectAll()
+    if (event.ctrlKey || event.metaKey) return shortcutKey(event) === 'a' && this.#selectAll()
     if (key === ' ') return this.togglePause()
     if (key === 'Escape') return this.#unmark()
     if (key === 'G' || (key === 'End' && !shiftKey)) return this.toEnd()

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { Row } from '../../../shared/ipc/index.ts'
 import type { ContextId, Resource, ResourceInfo } from '../../../shared/kube/index.ts'
-import { addressOf, type ListQuery, navigate, useSettings } from '../../live/index.ts'
+import { addressOf, type ListQuery, navigate, shortcutKey, useSettings } from '../../live/index.ts'
 import {
   type Cursor,
   type MenuAsked,
@@ -225,9 +225,9 @@ function rowKeys(
 }
 
 /** Delete, and Ctrl+D as in k9s. */
-function isDeleteKey({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean {
+function isDeleteKey({ key, code, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): boolean {
   if (metaKey || altKey || shiftKey) return false
-  return ctrlKey ? key === 'd' : key === 'Delete'
+  return ctrlKey ? shortcutKey({ key, code }) === 'd' : key === 'Delete'
 }
 
 /** The tab of an object that a key opens. */

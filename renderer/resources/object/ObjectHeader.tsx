@@ -1,7 +1,7 @@
 import type { ObjectPhase, ObjectState } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { healthOf, mainOwner } from '../../../shared/relations/index.ts'
-import { addressOf, copyText, editObject, useContextEntry } from '../../live/index.ts'
+import { addressOf, copyLink, copyText, editObject, useContextEntry } from '../../live/index.ts'
 import { Age, Button, Chip, Icon, Menu } from '../../ui/index.ts'
 import { OperationButtons } from '../OperationButtons.tsx'
 import { kindOf, needlessFor, operationActions } from '../operationActions.ts'
@@ -136,7 +136,6 @@ function CopyMenu() {
   const apiVersion = String(object.apiVersion)
   const group = apiVersion.includes('/') ? `.${apiVersion.split('/')[0]}` : ''
   const scope = ref.namespace === '' ? '' : ` -n ${ref.namespace}`
-  const address = `${location.origin === 'null' ? '' : location.href.split('#')[0]}${addressOf.object(context, ref)}`
   const command = `kubectl get ${ref.resource.resource}${group} ${ref.name}${scope} -o yaml`
   return (
     <Menu
@@ -148,7 +147,7 @@ function CopyMenu() {
       }
       entries={[
         { id: 'name', label: 'Name', run: () => void copyText(ref.name, 'the name') },
-        { id: 'address', label: 'Address of this page', run: () => void copyText(address, 'the address') },
+        { id: 'address', label: 'Address of this page', run: () => copyLink(addressOf.object(context, ref)) },
         { id: 'kubectl', label: 'kubectl command', run: () => void copyText(command, 'the command') },
       ]}
     />

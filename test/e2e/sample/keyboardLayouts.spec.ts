@@ -1,0 +1,20 @@
+import { expect, test } from '../fixtures.ts'
+
+test('macOS leaves Option and Control to text fields, and shortcuts work in Cyrillic', async ({
+  page,
+  open,
+}) => {
+  await page.addInitScript(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }))
+  await open()
+  const filter = page.getByRole('textbox', { name: 'Filter Pods' })
+  await filter.fill('web')
+  const handled = await page.evaluateHandle(() => {
+    const codes: string[] = []
+    addEventListener('keydown', event => event.defaultPrevented && codes.push(event.code))
+    return codes
+  })
+  for (const keys of ['Alt+ArrowRight', 'Alt+KeyW', 'Control+KeyK']) await page.keyboard.press(keys)
+  expect(await handled.jsonValue()).toEqual([])
+  await filter.dispatchEvent('keydown', { key: 'л', code: 'KeyK', metaKey: true })
+  await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
+})
