@@ -1,7 +1,7 @@
 # Installers. `npm run package` stages dist/, a package.json of six lines and LICENSE in
 # release/app and runs electron-builder on that folder: neither sources nor node_modules can
 # reach the archive. `npm run package` stops at the unpacked app; `-- --installers` goes on.
-appId: dev.gatehouse.app
+appId: gatehouse.client
 productName: Gatehouse
 copyright: The Gatehouse authors, Apache-2.0
 directories:
@@ -12,6 +12,8 @@ artifactName: gatehouse-${version}-${os}-${arch}.${ext}
 asar: true
 compression: normal
 beforeBuild: ./build/package/before-build.mjs
+afterPack: ./build/package/after-pack.mjs
+# GATEHOUSE_UPDATE_URL sets a release feed (build/package/release.ts).
 publish: null
 electronLanguages: [en, en-US]
 generateUpdatesFilesForAllChannels: false
@@ -46,6 +48,9 @@ mac:
   category: public.app-category.developer-tools
   target:
     - target: dmg
+      arch: [x64, arm64]
+    # The updater installs from the zip.
+    - target: zip
       arch: [x64, arm64]
   icon: build/resources/icon.icns
   minimumSystemVersion: "13.0"
@@ -87,7 +92,7 @@ linux:
   syncDesktopName: true
   category: Development
   synopsis: Client of the Kubernetes API that explains admission
-  maintainer: The Gatehouse authors <maintainers@gatehouse.dev>
+  maintainer: The Gatehouse authors
   vendor: The Gatehouse authors
   icon: build/resources/icons
   target:
@@ -105,6 +110,9 @@ linux:
       Keywords: kubernetes;cluster;admission;kubectl;
       StartupWMClass: gatehouse
       StartupNotify: "true"
+appImage:
+  # The default is --no-sandbox.
+  executableArgs: []
 deb:
   packageCategory: utils
   depends:

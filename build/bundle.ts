@@ -59,6 +59,9 @@ function bundleMain(): Promise<readonly string[]> {
     },
     outdir: join(dist, 'main'),
     external: ['electron'],
+    // Keeps the archive small. Names are unchanged, so stack traces stay readable.
+    minifyWhitespace: true,
+    lineLimit: 200,
     splitting: true,
     chunkNames: 'chunk-[hash]',
     banner: {

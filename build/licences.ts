@@ -18,6 +18,12 @@ const allowed: ReadonlySet<string> = new Set([
   'Unlicense',
 ])
 
+/** Notices for packages that declare a license but publish no license file. */
+const notices: Readonly<Record<string, string>> = {
+  'lazy-val 1.0.5':
+    'By Vladimir Krivosheev, under the MIT License, whose terms appear elsewhere in this file.',
+}
+
 export interface Licensed {
   readonly name: string
   readonly version: string
@@ -48,7 +54,7 @@ export async function licenceOf(folder: string): Promise<Licensed> {
   if (typeof licence !== 'string') throw new Error(`${name} names no licence`)
   if (!isAllowed(licence))
     throw new Error(`${name} is under ${licence}, which is not on the list of build/licences.ts`)
-  const text = await licenceText(folder)
+  const text = (await licenceText(folder)) || (notices[name] ?? '')
   if (text === '') throw new Error(`${name} comes without the text of its licence (${licence})`)
   return { name: String(own.name), version: String(own.version), licence, text }
 }

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from './root.ts'
 
@@ -39,12 +40,18 @@ export function run(command: string, args: readonly string[], options: ToolOptio
   })
 }
 
-/** Runs the script of an installed package on this Node. */
+/** Runs the script of an installed package on this Node. Windows cannot spawn the shims in .bin. */
 export function runPackage(
   bin: string,
   args: readonly string[],
   options: ToolOptions = {},
 ): Promise<Finished> {
-  const name = process.platform === 'win32' ? `${bin}.cmd` : bin
-  return run(join(root, 'node_modules', '.bin', name), args, options)
+  const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
+    readonly packages: Readonly<Record<string, { readonly bin?: Readonly<Record<string, string>> }>>
+  }
+  for (const [folder, entry] of Object.entries(packages)) {
+    const script = folder.includes('/node_modules/') ? undefined : entry.bin?.[bin]
+    if (script !== undefined) return run(process.execPath, [join(root, folder, script), ...args], options)
+  }
+  throw new Error(`No package in package-lock.json provides ${bin}.`)
 }

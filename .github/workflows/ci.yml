@@ -29,12 +29,19 @@ jobs:
       # With its binary here, test/e2e/electron/real.spec.ts drives the real Electron.
       - name: Electron
         run: node node_modules/electron/install.js
-      - name: Check, unit and end-to-end tests
-        if: runner.os != 'Linux'
-        run: npm test
-      - name: Check, unit and end-to-end tests, with a display
+      - run: npm run check
+      - name: All unit and browser tests
         if: runner.os == 'Linux'
-        run: xvfb-run --auto-servernum npm test
+        run: |
+          npm run test:unit
+          xvfb-run --auto-servernum npm run test:e2e
+      # The other tests of the engine use /proc, FIFOs and shell scripts as fixtures.
+      - name: Portable unit tests and desktop tests
+        if: runner.os != 'Linux'
+        shell: bash
+        run: |
+          npm run test:unit -- shared/ renderer/ main/hosts/files main/hosts/electron/installedCli build/package/ build/launch
+          npm run test:e2e -- e2e/electron
       - name: The real Electron was driven
         shell: bash
         run: |
@@ -46,7 +53,7 @@ jobs:
               suite.title === "on the real Electron" ? specs(suite) : (suite.suites ?? []).flatMap(named)
             const real = report.suites.flatMap(named)
             const ran = real.filter(spec => spec.tests.some(test => test.status === "expected"))
-            console.log(`${ran.length} of ${real.length} tests of the real Electron ran`)
+            console.log(ran.length, "of", real.length, "tests of the real Electron ran")
             process.exit(ran.length > 0 && ran.length === real.length ? 0 : 1)
           '
       - uses: actions/upload-artifact@v4
@@ -89,6 +96,8 @@ jobs:
           cache: npm
       # On this system’s Electron; the task reads the fuses back and fails on a difference.
       - run: npm run package
+      - name: Smoke test
+        run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} node test/electron/smoke.ts
   electronegativity:
     runs-on: ubuntu-latest
     timeout-minutes: 15

@@ -30,50 +30,49 @@ jobs:
       - name: rpmbuild
         if: runner.os == 'Linux'
         run: sudo apt-get update -qq && sudo apt-get install -y -qq rpm
+      - name: Notarization key
+        if: runner.os == 'macOS'
+        env:
+          KEY: ${{ secrets.APPLE_API_KEY_FILE }}
+        run: |
+          if [ -n "$KEY" ]; then
+            umask 077
+            printf '%s\n' "$KEY" > "$RUNNER_TEMP/notary.p8"
+            echo "APPLE_API_KEY=$RUNNER_TEMP/notary.p8" >> "$GITHUB_ENV"
+          fi
+      # The task reads the fuses back and fails on a difference.
       - name: Installers
+        shell: bash
         run: npm run package -- --installers
         env:
+          GATEHOUSE_HOMEPAGE: ${{ github.server_url }}/${{ github.repository }}
+          GATEHOUSE_MAINTAINER: ${{ vars.GATEHOUSE_MAINTAINER }}
+          GATEHOUSE_UPDATE_URL: ${{ vars.GATEHOUSE_UPDATE_URL }}
           CSC_LINK: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE || '' }}
           CSC_KEY_PASSWORD: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE_PASSWORD || '' }}
           WIN_CSC_LINK: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE || '' }}
           WIN_CSC_KEY_PASSWORD: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
-          APPLE_API_KEY: ${{ runner.os == 'macOS' && secrets.APPLE_API_KEY_FILE || '' }}
           APPLE_API_KEY_ID: ${{ runner.os == 'macOS' && secrets.APPLE_API_KEY_ID || '' }}
           APPLE_API_ISSUER: ${{ runner.os == 'macOS' && secrets.APPLE_API_ISSUER || '' }}
-      # The task has read the fuses back already; this is the tool’s own word, for the record.
-      - name: Fuses
-        shell: bash
-        run: |
-          shopt -s nullglob
-          programs=(release/*-unpacked/gatehouse release/*-unpacked/Gatehouse.exe release/mac*/Gatehouse.app)
-          test ${#programs[@]} -gt 0
-          for program in "${programs[@]}"; do
-            npx @electron/fuses read --app "$program" | tee fuses.txt
-            for off in RunAsNode EnableNodeOptionsEnvironmentVariable EnableNodeCliInspectArguments GrantFileProtocolExtraPrivileges; do
-              grep -q "$off is Disabled" fuses.txt
-            done
-            for on in EnableCookieEncryption EnableEmbeddedAsarIntegrityValidation OnlyLoadAppFromAsar; do
-              grep -q "$on is Enabled" fuses.txt
-            done
-          done
-      - name: The packed app starts
-        if: runner.os == 'Linux'
-        run: |
-          timeout --preserve-status 20 xvfb-run --auto-servernum release/linux-unpacked/gatehouse --no-sandbox > start.log 2>&1 || test $? -eq 143
-          ! grep -iE "error|cannot find module" start.log
+      - name: Smoke test
+        run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} node test/electron/smoke.ts
       - name: Sums
         shell: bash
         working-directory: release
         run: |
           shopt -s nullglob
-          sha256sum *.dmg *.exe *.AppImage *.deb *.rpm > "SHA256SUMS-${{ runner.os }}.txt" 2>/dev/null \
-            || shasum -a 256 *.dmg > "SHA256SUMS-${{ runner.os }}.txt"
+          sum=(sha256sum)
+          command -v sha256sum > /dev/null || sum=(shasum -a 256)
+          "${sum[@]}" gatehouse-*.{dmg,zip,exe,AppImage,deb,rpm} > "SHA256SUMS-$RUNNER_OS.txt"
       - uses: actions/upload-artifact@v4
         with:
           name: installers-${{ runner.os }}
           if-no-files-found: error
           path: |
             release/*.dmg
+            release/*.zip
+            release/*.blockmap
+            release/latest*.yml
             release/*.exe
             release/*.AppImage
             release/*.deb

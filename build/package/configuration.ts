@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { parse } from 'yaml'
 import { root } from '../root.ts'
 
-type Section = Readonly<Record<string, unknown>>
+export type Section = Readonly<Record<string, unknown>>
 
 /** electron-builder.yml. */
 export async function configuration(): Promise<Section> {

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { open, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { FuseState, FuseV1Options, getCurrentFuseWire } from '@electron/fuses'
-import { configuration } from './configuration.ts'
+import { configuration, type Section } from './configuration.ts'
 import { dummyMark } from './runtime.ts'
 
 const fuseOfOption: Readonly<Record<string, FuseV1Options>> = {
@@ -15,11 +15,12 @@ const fuseOfOption: Readonly<Record<string, FuseV1Options>> = {
   grantFileProtocolExtraPrivileges: FuseV1Options.GrantFileProtocolExtraPrivileges,
 }
 
-/** The fuses that electron-builder.yml asks for. */
-export async function wantedFuses(): Promise<ReadonlyMap<FuseV1Options, boolean>> {
+/** The fuses that electron-builder.yml asks for, with this build's changes on top. */
+export async function wantedFuses(changes: Section): Promise<ReadonlyMap<FuseV1Options, boolean>> {
   const { electronFuses } = await configuration()
+  const fuses = { ...(electronFuses as Section), ...(changes.electronFuses as Section) }
   return new Map(
-    Object.entries(electronFuses as Readonly<Record<string, boolean>>).flatMap(([option, value]) => {
+    Object.entries(fuses as Readonly<Record<string, boolean>>).flatMap(([option, value]) => {
       const fuse = fuseOfOption[option]
       return fuse === undefined ? [] : [[fuse, value] as const]
     }),
@@ -27,6 +28,8 @@ export async function wantedFuses(): Promise<ReadonlyMap<FuseV1Options, boolean>
 }
 
 export async function isDummy(program: string): Promise<boolean> {
+  // A macOS app is a folder.
+  if (program.endsWith('.app')) return false
   const file = await open(program)
   try {
     const { buffer, bytesRead } = await file.read(
@@ -52,9 +55,9 @@ export async function packedPrograms(release: string): Promise<readonly string[]
 }
 
 /** What is wrong with the fuses of a program, one line each. */
-export async function wrongFuses(program: string): Promise<readonly string[]> {
+export async function wrongFuses(program: string, changes: Section = {}): Promise<readonly string[]> {
   const wire = await getCurrentFuseWire(program)
-  return [...(await wantedFuses())].flatMap(([fuse, on]) => {
+  return [...(await wantedFuses(changes))].flatMap(([fuse, on]) => {
     const state = wire[fuse]
     const wanted = on ? FuseState.ENABLE : FuseState.DISABLE
     const name = FuseV1Options[fuse]

@@ -3,9 +3,6 @@ import { join } from 'node:path'
 import packageFile from '../../package.json' with { type: 'json' }
 import { root } from '../root.ts'
 
-/** Packages for Linux must name one. */
-const homepage = 'https://gatehouse.dev'
-
 /** All that a packaged package.json needs: Electron reads `main`, the system the names. */
 export function minimalPackage(): Readonly<Record<string, string>> {
   const { name, version, description, license, author, type, main } = packageFile
@@ -14,7 +11,6 @@ export function minimalPackage(): Readonly<Record<string, string>> {
     productName: 'Gatehouse',
     version,
     description,
-    homepage,
     license,
     author,
     type,

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { type Finished, runPackage } from '../run-tool.ts'
-import { writeConfiguration } from './configuration.ts'
+import { type Section, writeConfiguration } from './configuration.ts'
 import { dummyRuntime } from './runtime.ts'
 import { stage } from './stage.ts'
 
@@ -11,12 +11,13 @@ import { stage } from './stage.ts'
  */
 export async function packOnDummy(
   folder: string,
-  options: { readonly quiet?: boolean } = {},
+  options: { readonly quiet?: boolean; readonly changes?: Section } = {},
 ): Promise<Finished> {
   const app = join(folder, 'app')
   await stage(app)
   const config = join(folder, 'builder.json')
   await writeConfiguration(config, {
+    ...options.changes,
     directories: { app, output: folder },
     electronDist: await dummyRuntime(join(folder, 'dummy-electron')),
   })

@@ -4,10 +4,11 @@
 import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { bundle } from '../bundle.ts'
+import { electronPackage, ensureElectron } from '../electron.ts'
+import { writeLinuxScripts } from '../package/cli.ts'
 import { writeConfiguration } from '../package/configuration.ts'
 import { isDummy, packedPrograms, wrongFuses } from '../package/fuses.ts'
-import { electronRuntime } from '../package/runtime.ts'
-import { macSigning } from '../package/signing.ts'
+import { emptySigningVariables, releaseConfiguration } from '../package/release.ts'
 import { stage } from '../package/stage.ts'
 import { packOnDummy } from '../package/unpacked.ts'
 import { root } from '../root.ts'
@@ -19,27 +20,41 @@ const wantsInstallers = process.argv.includes('--installers')
 /** What is left of the arguments goes to electron-builder, e.g. `--arm64`. */
 const others = process.argv.slice(2).filter(arg => !own.has(arg))
 
+if (wantsInstallers && process.platform === 'linux' && !process.env.GATEHOUSE_HOMEPAGE) {
+  console.error(
+    'Cannot build deb and rpm packages without a homepage. Set GATEHOUSE_HOMEPAGE to the URL of your repository.',
+  )
+  process.exit(2)
+}
+for (const name of emptySigningVariables(process.env)) delete process.env[name]
+const changes = releaseConfiguration(process.platform, process.env, console.error)
+
 /** Packs on this system’s Electron; installers are for other processors too, whose Electron electron-builder fetches. */
 async function packOn(runtime: string): Promise<number> {
   await stage(join(release, 'app'))
   const config = join(release, 'builder.json')
-  const mac = macSigning(process.platform, process.env, console.error)
-  await writeConfiguration(config, { mac, ...(wantsInstallers ? {} : { electronDist: runtime }) })
+  const scripts = await writeLinuxScripts(release)
+  await writeConfiguration(config, {
+    ...changes,
+    deb: scripts,
+    rpm: scripts,
+    ...(wantsInstallers ? {} : { electronDist: runtime }),
+  })
   const kind = wantsInstallers ? [] : ['--dir']
   const args = ['--publish', 'never', '--config', config, ...kind, ...others]
   return (await runPackage('electron-builder', args)).code
 }
 
 async function pack(): Promise<number> {
-  const runtime = process.argv.includes('--dummy') ? null : await electronRuntime()
-  if (runtime !== null) return packOn(runtime)
-  console.error('Electron’s binary cannot be had here.')
+  const runtime = process.argv.includes('--dummy') ? null : await ensureElectron()
+  if (runtime !== null) return packOn(join(electronPackage, 'dist'))
+  console.error('Electron is not available.')
   if (wantsInstallers) {
     console.error('No installer can be made without it.')
     return 1
   }
   console.error('The app is packed on a made-up runtime: its contents are real, it does not run.')
-  return (await packOnDummy(release)).code
+  return (await packOnDummy(release, { changes })).code
 }
 
 /** Reads the fuses of what was packed; returns how many programs are not as they must be. */
@@ -50,7 +65,7 @@ async function checkFuses(): Promise<number> {
       console.error(`Fuses were NOT set on an Electron: ${program} is a made-up program.`)
       continue
     }
-    const faults = await wrongFuses(program)
+    const faults = await wrongFuses(program, changes)
     for (const fault of faults) console.error(fault)
     if (faults.length === 0) console.error(`Fuses of ${program} are as electron-builder.yml asks.`)
     else wrong += 1

@@ -1,5 +1,6 @@
 // What takes hours: change and faults on a real control plane, with random seeds; with --fuzz admission, with
 // --streams terminals, forwards, copies and logs, with --apply predictions of server-side apply, and edits.
+// With --install, every way to install the npm package on every supported Node version.
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { run, runPackage } from '../run-tool.ts'
@@ -9,6 +10,8 @@ if (built.code !== 0) {
   console.error('The soak needs the test cluster, which could not be built (see above).')
   process.exit(built.code)
 }
+if (process.argv.includes('--install'))
+  process.exit((await run(process.execPath, ['test/soak/install.ts'])).code)
 // The library alone is held against the server: neither the product nor a browser takes part.
 if (process.argv.includes('--fuzz')) {
   const fuzzed = await run(process.execPath, [

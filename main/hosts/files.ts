@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
-import { extname, join, normalize, sep } from 'node:path'
+import { extname, join, posix } from 'node:path'
 import { contentSecurityPolicy, withNonce } from './csp.ts'
 
 export interface PageFile {
@@ -41,7 +41,7 @@ export async function pageFile(folder: string, path: string, connect: readonly s
     'cross-origin-opener-policy': 'same-origin',
     'cross-origin-resource-policy': 'same-origin',
   }
-  if (name !== 'index.html') {
+  if (type !== types['.html']) {
     return { status: 200, headers: { ...common, 'cache-control': 'max-age=31536000, immutable' }, body }
   }
   const nonce = randomBytes(16).toString('base64')
@@ -68,8 +68,8 @@ function localName(path: string): string | null {
   } catch {
     return null
   }
-  if (decoded.includes('\0') || decoded.includes('\\')) return null
-  const name = normalize(decoded).replace(/^\/+/, '')
-  if (name.split(sep).includes('..')) return null
+  if (decoded.includes('\0') || /[\\:]/.test(decoded)) return null
+  const name = posix.normalize(decoded).replace(/^\/+/, '')
+  if (name.split('/').includes('..')) return null
   return name === '' || name === '.' ? 'index.html' : name
 }

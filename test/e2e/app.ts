@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { isolatedEnv } from '../support/cli.ts'
 
 const cli = join(import.meta.dirname, '../../dist/main/cli.js')
 
@@ -32,11 +33,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
   const home = options.dataFolder ?? (await mkdtemp(join(tmpdir(), 'gatehouse-e2e-')))
   const child = spawn(process.execPath, [options.cli ?? cli, 'serve', '--no-open', ...(options.args ?? [])], {
     env: {
-      PATH: process.env.PATH ?? '',
-      NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
-      HOME: home,
-      XDG_CONFIG_HOME: join(home, 'config'),
-      TMPDIR: process.env.TMPDIR ?? tmpdir(),
+      ...isolatedEnv(home),
       ...(options.kubeconfig === undefined ? {} : { KUBECONFIG: options.kubeconfig }),
       ...options.env,
     },

@@ -1,32 +1,25 @@
 import { spawn } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { _electron as electron, type Page } from '@playwright/test'
+import { electronBinary } from '../../build/electron.ts'
+import { isolatedEnv } from '../support/cli.ts'
 import type { Desktop, DesktopOptions } from './desktop.ts'
 
 const root = join(import.meta.dirname, '../..')
-const folder = join(root, 'node_modules/electron')
-const named = join(folder, 'path.txt')
 
-/** Electron's binary, or null where it was never downloaded. */
-export function electronBinary(): string | null {
-  const binary = existsSync(named) ? join(folder, 'dist', readFileSync(named, 'utf8')) : null
-  return binary !== null && existsSync(binary) ? binary : null
+/** The variables that a window needs on Linux. `xvfb-run` sets a private XAUTHORITY. */
+export function displayEnv(): Record<string, string> {
+  const names = ['DISPLAY', 'XAUTHORITY', 'WAYLAND_DISPLAY', 'XDG_RUNTIME_DIR']
+  return Object.fromEntries(names.flatMap(name => (process.env[name] ? [[name, process.env[name]]] : [])))
 }
 
 /** Starts the built program on the real Electron. */
 export async function startOnElectron(options: DesktopOptions = {}): Promise<Desktop> {
   const executablePath = electronBinary() ?? ''
   const home = options.home ?? (await mkdtemp(join(tmpdir(), 'gatehouse-desktop-')))
-  const env = {
-    PATH: process.env.PATH ?? '',
-    DISPLAY: process.env.DISPLAY ?? '',
-    HOME: home,
-    XDG_CONFIG_HOME: join(home, 'config'),
-    ...options.env,
-  }
+  const env = { ...isolatedEnv(home), ...displayEnv(), ...options.env }
   const fixed = [root, '--no-sandbox']
   const app = await electron.launch({
     executablePath,

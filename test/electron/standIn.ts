@@ -4,11 +4,25 @@ import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Browser, chromium, type Page } from '@playwright/test'
+import { launchOptions } from '../../build/chromium.ts'
+import { isolatedEnv } from '../support/cli.ts'
 import type { Desktop, DesktopOptions, Ending } from './desktop.ts'
+import type { NativeRecord } from './runtime/record.ts'
 
 const root = join(import.meta.dirname, '../..')
 const program = join(root, 'dist/main/index.js')
-const register = join(import.meta.dirname, 'runtime/register.ts')
+const register = new URL('./runtime/register.ts', import.meta.url).href
+
+/** Node's arguments for running the main bundle on the stand-in. */
+export const standInArgs: readonly string[] = [
+  '--disable-warning=ExperimentalWarning',
+  '--import',
+  register,
+  program,
+]
+
+/** Without this, Playwright would look for its browser in the isolated home. */
+export const standInEnv = { GATEHOUSE_CHROMIUM: launchOptions.executablePath ?? chromium.executablePath() }
 
 type FromChild =
   | { readonly type: 'ready'; readonly endpoint: string; readonly browserPid: number }
@@ -40,25 +54,20 @@ export async function startOnStandIn(options: DesktopOptions = {}): Promise<Desk
   }
 }
 
+export function recorded(desktop: Desktop): Promise<NativeRecord> {
+  return desktop.evaluate(electron => Reflect.get(electron, 'record') as NativeRecord, null)
+}
+
 function start(home: string, args: readonly string[], env: Readonly<Record<string, string>>): ChildProcess {
-  return spawn(
-    process.execPath,
-    ['--disable-warning=ExperimentalWarning', '--import', register, program, ...args],
-    {
-      cwd: home,
-      env: {
-        PATH: process.env.PATH ?? '',
-        HOME: home,
-        XDG_CONFIG_HOME: join(home, 'config'),
-        TMPDIR: process.env.TMPDIR ?? tmpdir(),
-        ...(process.env.GATEHOUSE_CHROMIUM === undefined
-          ? {}
-          : { GATEHOUSE_CHROMIUM: process.env.GATEHOUSE_CHROMIUM }),
-        ...env,
-      },
-      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+  return spawn(process.execPath, [...standInArgs, ...args], {
+    cwd: home,
+    env: {
+      ...isolatedEnv(home),
+      ...standInEnv,
+      ...env,
     },
-  )
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+  })
 }
 
 /** One process of the program, and the channel to it. */

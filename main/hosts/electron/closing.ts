@@ -14,7 +14,8 @@ export function closeBeforeQuit(close: () => Promise<void>, log: RouterLog): voi
     state = 'closing'
     void withinLimit(close, log).then(() => {
       state = 'closed'
-      app.quit()
+      // Electron ignores a quit until `will-quit` and its microtasks have returned.
+      setImmediate(() => app.quit())
     })
   })
 }

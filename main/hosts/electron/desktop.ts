@@ -1,12 +1,16 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { app, type BrowserWindow, dialog } from 'electron'
+import { app, type BrowserWindow } from 'electron'
 import { type ReadonlyObservable, systemClock } from '../../../shared/flow/index.ts'
 import type { EngineHandlers, Handlers, Settings } from '../../../shared/ipc/index.ts'
 import type { RouterLog } from '../../ipc/index.ts'
 import { paced, wakePace } from '../pace.ts'
+import { cliMenuEntry } from './cliMenu.ts'
 import { closeBeforeQuit } from './closing.ts'
+import { addContextMenu } from './contextMenu.ts'
+import { showMessage } from './dialogs.ts'
 import { Handover } from './handover.ts'
+import { forwardToCli } from './installedCli.ts'
 import { becomeOnlyInstance } from './instance.ts'
 import { lockDown } from './lock.ts'
 import { showMenuBar } from './menuBar.ts'
@@ -17,6 +21,7 @@ import { hostHandlers, RequestQueue } from './requests.ts'
 import { followTheme } from './theme.ts'
 import { connectWindow } from './transport.ts'
 import { fail, reportUncaught, watchPage } from './trouble.ts'
+import { Updates } from './updates.ts'
 import { bringForward, openWindow } from './window.ts'
 
 /** The part of the engine that the desktop host needs. */
@@ -41,15 +46,24 @@ export interface DesktopOptions {
 
 /** Runs the desktop application until it quits. */
 export function runDesktop(options: DesktopOptions): void {
+  const cliExitCode = app.isPackaged ? forwardToCli(process.argv.slice(1), process) : null
+  if (cliExitCode !== null) {
+    app.exit(cliExitCode)
+    return
+  }
   let engine: DesktopEngine | null = null
   let window: BrowserWindow | null = null
   reportUncaught(() => engine?.log ?? null)
   prepare(options.folder)
   const requests = new RequestQueue()
+  const shown = Promise.withResolvers<void>()
   const handover = new Handover({
     clock: systemClock,
     ask: request => requests.add(request),
-    refuse: reason => void app.whenReady().then(() => sayRefusal(reason)),
+    refuse: detail =>
+      void shown.promise.then(() =>
+        showMessage({ type: 'warning', message: 'Gatehouse cannot open that', detail }),
+      ),
   })
   const show = (): void => {
     if (window !== null) bringForward(window)
@@ -69,6 +83,7 @@ export function runDesktop(options: DesktopOptions): void {
       window.once('closed', () => {
         window = null
       })
+      window.once('ready-to-show', () => shown.resolve())
       app.on('activate', show)
     })
     .catch(fail)
@@ -77,12 +92,18 @@ export function runDesktop(options: DesktopOptions): void {
 /** What must be settled before the app is ready. */
 function prepare(folder: string): void {
   app.setName('Gatehouse')
-  app.setAppUserModelId('dev.gatehouse.app')
+  app.setAppUserModelId('gatehouse.client')
+  app.setAboutPanelOptions({
+    applicationName: 'Gatehouse',
+    applicationVersion: app.getVersion(),
+    copyright: 'The Gatehouse authors, Apache-2.0',
+  })
   // Chromium's own files stand beside ours, not among them.
   const profile = join(folder, 'browser')
   mkdirSync(profile, { recursive: true, mode: 0o700 })
   app.setPath('userData', profile)
-  app.enableSandbox()
+  // enableSandbox() would remove the switch from a process that has already started with it.
+  if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox()
   registerScheme()
 }
 
@@ -90,7 +111,9 @@ function start(options: DesktopOptions, engine: DesktopEngine, requests: Request
   const { log, settings } = engine
   let window: BrowserWindow | null = null
   const wake = paced(() => engine.wake(), wakePace, systemClock)
+  const updates = new Updates(options.folder, log)
   const menuBar = showMenuBar({
+    extraHelp: app.isPackaged ? [cliMenuEntry, ...updates.menuEntries()] : [],
     settings,
     logFile: join(options.folder, 'gatehouse.log'),
     run: command => requests.add({ type: 'command', command }),
@@ -118,21 +141,12 @@ function start(options: DesktopOptions, engine: DesktopEngine, requests: Request
   opened.once('closed', () => {
     window = null
   })
+  opened.once('ready-to-show', () => updates.checkAtStartup())
+  addContextMenu(opened)
   watchPage(opened, log)
   connectWindow(opened, handlers, log, () => {
     menuBar.offer([])
     requests.dropCommands()
   })
   return opened
-}
-
-function sayRefusal(reason: string): void {
-  void dialog.showMessageBox({
-    type: 'warning',
-    title: 'Gatehouse',
-    message: 'Gatehouse cannot open that',
-    detail: reason,
-    buttons: ['Close'],
-    noLink: true,
-  })
 }

@@ -41,6 +41,14 @@ export type MenuEntry =
       /** One of several of which one holds. */
       readonly isChoice?: boolean
     }
+  /** Runs in the main process. With `checked` it is a checkbox. */
+  | {
+      readonly type: 'action'
+      readonly id: string
+      readonly label: string
+      readonly checked?: boolean
+      readonly run: (checked: boolean) => void
+    }
   | { readonly type: 'logFolder'; readonly label: string }
   | { readonly type: 'submenu'; readonly label: string; readonly entries: readonly MenuEntry[] }
 
@@ -68,7 +76,10 @@ const closeWindow: MenuEntry = { type: 'role', role: 'close', accelerator: 'Shif
 const settings = command('settings', 'Settings…', { accelerator: 'CmdOrCtrl+,' })
 
 /** The application menu as each system has it. Every item does something or is shown as disabled. */
-export function applicationMenu(situation: MenuSituation): readonly MenuEntry[] {
+export function applicationMenu(
+  situation: MenuSituation,
+  extraHelp: readonly MenuEntry[] = [],
+): readonly MenuEntry[] {
   const isMac = situation.platform === 'darwin'
   return [
     ...(isMac ? [submenu(situation.productName, macApplication)] : []),
@@ -80,7 +91,7 @@ export function applicationMenu(situation: MenuSituation): readonly MenuEntry[] 
       'Window',
       isMac ? [role('minimize'), role('zoom'), separator, role('front')] : [role('minimize')],
     ),
-    submenu('Help', helpEntries(isMac)),
+    submenu('Help', helpEntries(isMac, extraHelp)),
   ]
 }
 
@@ -161,10 +172,11 @@ function goEntries(isMac: boolean): readonly MenuEntry[] {
   ]
 }
 
-function helpEntries(isMac: boolean): readonly MenuEntry[] {
+function helpEntries(isMac: boolean, extra: readonly MenuEntry[]): readonly MenuEntry[] {
   return [
     command('shortcuts', 'Keyboard Shortcuts'),
     { type: 'logFolder', label: 'Show the Log Folder' },
+    ...extra,
     ...(isMac ? [] : [separator, role('about')]),
   ]
 }

@@ -8,6 +8,8 @@ export interface MenuBarOptions {
   readonly settings: ReadonlyObservable<Settings>
   readonly run: (command: HostCommand) => void
   readonly logFile: string
+  /** Additional entries of the Help menu. */
+  readonly extraHelp: readonly MenuEntry[]
 }
 
 export interface MenuBar {
@@ -18,16 +20,15 @@ export interface MenuBar {
 const themeCommands = { system: 'themeSystem', light: 'themeLight', dark: 'themeDark' } as const
 
 /** Puts the menu in its place and keeps it in step with the page and the settings. */
-export function showMenuBar({ settings, run, logFile }: MenuBarOptions): MenuBar {
+export function showMenuBar({ settings, run, logFile, extraHelp }: MenuBarOptions): MenuBar {
   const situation = { platform: process.platform, productName: app.name, isPackaged: app.isPackaged }
-  const template = applicationMenu(situation).map(entry => itemOf(entry, run, logFile))
+  const template = applicationMenu(situation, extraHelp).map(entry => itemOf(entry, run, logFile))
   const menu = Menu.buildFromTemplate(template)
   Menu.setApplicationMenu(menu)
   const markTheme = (): void => {
-    for (const [theme, command] of Object.entries(themeCommands)) {
-      const item = menu.getMenuItemById(command)
-      if (item !== null) item.checked = theme === settings.get().theme
-    }
+    // Any assignment to `checked`, even false, selects a radio item.
+    const item = menu.getMenuItemById(themeCommands[settings.get().theme])
+    if (item !== null) item.checked = true
   }
   markTheme()
   settings.subscribe(markTheme)
@@ -56,6 +57,13 @@ function itemOf(
       }
     case 'submenu':
       return { label: entry.label, submenu: entry.entries.map(inner => itemOf(inner, run, logFile)) }
+    case 'action':
+      return {
+        id: entry.id,
+        label: entry.label,
+        ...(entry.checked === undefined ? {} : { type: 'checkbox', checked: entry.checked }),
+        click: item => entry.run(item.checked),
+      }
     case 'logFolder':
       return { label: entry.label, click: () => shell.showItemInFolder(logFile) }
     case 'command':

@@ -1,6 +1,19 @@
+import { existsSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { dirname, join } from 'node:path'
 import { type BrowserWindow, dialog, type OpenDialogOptions } from 'electron'
+import { showMessage } from './dialogs.ts'
 
 type What = 'files' | 'folder' | 'filesOrFolders'
+
+/** The folder last used in each dialog, by title. Electron would always start in Downloads. */
+const lastFolders = new Map<string, string>()
+
+/** Linux dialogs hide dot folders, so `.kube` is easier to leave than to find. */
+function initialFolder(): string {
+  const kube = join(homedir(), '.kube')
+  return existsSync(kube) ? kube : homedir()
+}
 
 /** The system's own open dialog. Null when it was cancelled. */
 export async function pickPaths(
@@ -8,13 +21,15 @@ export async function pickPaths(
   title: string,
   what: What,
 ): Promise<readonly string[] | null> {
-  const chosen =
-    what === 'filesOrFolders' && process.platform !== 'darwin' ? await askWhat(window, title) : what
+  const chosen = what === 'filesOrFolders' && process.platform !== 'darwin' ? await askWhat(title) : what
   if (chosen === null) return null
-  const options: OpenDialogOptions = { title, message: title, properties: properties[chosen] }
+  const defaultPath = lastFolders.get(title) ?? initialFolder()
+  const options: OpenDialogOptions = { title, message: title, defaultPath, properties: properties[chosen] }
   const { canceled, filePaths } =
     window === null ? await dialog.showOpenDialog(options) : await dialog.showOpenDialog(window, options)
-  return canceled || filePaths.length === 0 ? null : filePaths
+  if (canceled || filePaths[0] === undefined) return null
+  lastFolders.set(title, dirname(filePaths[0]))
+  return filePaths
 }
 
 // Kubeconfigs live in `.kube`: hidden files are shown.
@@ -25,18 +40,13 @@ const properties: Readonly<Record<What, NonNullable<OpenDialogOptions['propertie
 }
 
 /** Only macOS has a dialog for both at once. */
-async function askWhat(window: BrowserWindow | null, title: string): Promise<'files' | 'folder' | null> {
-  const options = {
-    type: 'question' as const,
-    title: 'Gatehouse',
+async function askWhat(title: string): Promise<'files' | 'folder' | null> {
+  const response = await showMessage({
+    type: 'question',
     message: title,
-    detail: 'The dialog of this system shows either files or folders.',
+    detail: 'Choose whether to open files or a folder.',
     buttons: ['Files…', 'Folder…', 'Cancel'],
-    defaultId: 0,
     cancelId: 2,
-    noLink: true,
-  }
-  const { response } =
-    window === null ? await dialog.showMessageBox(options) : await dialog.showMessageBox(window, options)
+  })
   return response === 0 ? 'files' : response === 1 ? 'folder' : null
 }

@@ -1,5 +1,6 @@
 import { app, type BrowserWindow, dialog } from 'electron'
 import type { RouterLog } from '../../ipc/index.ts'
+import { showMessage } from './dialogs.ts'
 
 /**
  * What can befall the page, said in a dialog with a way out: a crash offers to load it anew, a
@@ -13,7 +14,7 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
     if (reason === 'clean-exit' || isReloading || isAsking || window.isDestroyed()) return
     log.error('the page ended', { reason, exitCode })
     isAsking = true
-    void askAfterCrash(window, reason).then(answer => {
+    void askAfterCrash(reason).then(answer => {
       isAsking = false
       if (answer === 'quit') app.quit()
       else if (!window.isDestroyed()) contents.reload()
@@ -24,7 +25,7 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
     if (waiting !== null) return
     log.error('the page does not answer', {})
     waiting = new AbortController()
-    void askWhetherToWait(window, waiting.signal).then(answer => {
+    void askWhetherToWait(waiting.signal).then(answer => {
       waiting = null
       if (answer === 'wait' || window.isDestroyed()) return
       isReloading = true
@@ -38,31 +39,25 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
   window.on('responsive', () => waiting?.abort())
 }
 
-async function askAfterCrash(window: BrowserWindow, reason: string): Promise<'reload' | 'quit'> {
+async function askAfterCrash(reason: string): Promise<'reload' | 'quit'> {
   const why = reason === 'oom' ? 'It ran out of memory.' : `The system says: ${reason}.`
-  const { response } = await dialog.showMessageBox(window, {
+  const response = await showMessage({
     type: 'error',
-    title: 'Gatehouse',
     message: 'The page of Gatehouse crashed',
     detail: `${why} It was written to the log. Your tabs come back when it is loaded again.`,
     buttons: ['Load again', 'Quit'],
-    defaultId: 0,
     cancelId: 0,
-    noLink: true,
   })
   return response === 1 ? 'quit' : 'reload'
 }
 
-async function askWhetherToWait(window: BrowserWindow, signal: AbortSignal): Promise<'wait' | 'reload'> {
-  const { response } = await dialog.showMessageBox(window, {
+async function askWhetherToWait(signal: AbortSignal): Promise<'wait' | 'reload'> {
+  const response = await showMessage({
     type: 'warning',
-    title: 'Gatehouse',
     message: 'The page of Gatehouse does not answer',
     detail: 'It may be busy for a while yet. Loading it again brings your tabs back.',
     buttons: ['Wait', 'Load again'],
-    defaultId: 0,
     cancelId: 0,
-    noLink: true,
     signal,
   })
   return response === 1 ? 'reload' : 'wait'
@@ -85,21 +80,16 @@ export function reportUncaught(log: () => RouterLog | null): void {
     known.error('an error that nothing caught', { error: stack })
     if (isShowing) return
     isShowing = true
-    void dialog
-      .showMessageBox({
-        type: 'error',
-        title: 'Gatehouse',
-        message: 'Something in Gatehouse failed',
-        detail: `That is a mistake of Gatehouse, not of a cluster. It was written to the log. What you see may be incomplete until you start it again.\n\n${stack.slice(0, 600)}`,
-        buttons: ['Go on', 'Quit'],
-        defaultId: 0,
-        cancelId: 0,
-        noLink: true,
-      })
-      .then(({ response }) => {
-        isShowing = false
-        if (response === 1) app.quit()
-      })
+    void showMessage({
+      type: 'error',
+      message: 'Something in Gatehouse failed',
+      detail: `That is a mistake of Gatehouse, not of a cluster. It was written to the log. What you see may be incomplete until you start it again.\n\n${stack.slice(0, 600)}`,
+      buttons: ['Go on', 'Quit'],
+      cancelId: 0,
+    }).then(response => {
+      isShowing = false
+      if (response === 1) app.quit()
+    })
   }
   process.on('uncaughtException', report)
   process.on('unhandledRejection', report)

@@ -1,10 +1,11 @@
-import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
+import { settingsFolder } from '../../../main/settings/folder.ts'
 import type { Desktop, DesktopOptions, StartDesktop } from '../../electron/desktop.ts'
+import { isolatedEnv } from '../../support/cli.ts'
 
 const screenshots = join(import.meta.dirname, '../../../test-results/electron')
 
@@ -14,7 +15,7 @@ interface Said {
 }
 
 /** Answers every message box with one of its buttons, and keeps what was said. */
-function answerDialogs(desktop: Desktop, response: number): Promise<void> {
+export function answerDialogs(desktop: Desktop, response: number): Promise<void> {
   return desktop.evaluate(({ dialog }, button) => {
     const said: unknown[] = []
     Reflect.set(globalThis, 'said', said)
@@ -25,7 +26,7 @@ function answerDialogs(desktop: Desktop, response: number): Promise<void> {
   }, response)
 }
 
-function saidBy(desktop: Desktop): Promise<readonly Said[]> {
+export function saidBy(desktop: Desktop): Promise<readonly Said[]> {
   return desktop.evaluate(
     () =>
       (Reflect.get(globalThis, 'said') as Said[]).map(({ message, detail = '' }) => ({ message, detail })),
@@ -34,7 +35,7 @@ function saidBy(desktop: Desktop): Promise<readonly Said[]> {
 }
 
 /** Clicks an item of the application menu, which must not be disabled. */
-async function choose(desktop: Desktop, id: string): Promise<void> {
+export async function choose(desktop: Desktop, id: string): Promise<void> {
   await expect.poll(() => isEnabled(desktop, id)).toBe(true)
   await desktop.evaluate(({ Menu }, item) => {
     Menu.getApplicationMenu()?.getMenuItemById(item)?.click()
@@ -51,13 +52,13 @@ function isEnabled(desktop: Desktop, id: string): Promise<boolean> {
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' }).getByRole('row')
 const sampleIsShown = (page: Page) => expect(pods(page).nth(3)).toBeVisible()
 
-async function quitClean(desktop: Desktop, expected: readonly RegExp[] = []): Promise<void> {
+export async function quitClean(desktop: Desktop, expected: readonly RegExp[] = []): Promise<void> {
   const { left, faults } = await desktop.quit()
   expect(left).toEqual([])
   expect(faults.filter(fault => !expected.some(pattern => pattern.test(fault)))).toEqual([])
 }
 
-async function withKubeconfig(context: string, server: string): Promise<DesktopOptions> {
+export async function withKubeconfig(context: string, server: string): Promise<DesktopOptions> {
   const folder = await mkdtemp(join(tmpdir(), 'gatehouse-desktop-'))
   const file = join(folder, 'kubeconfig.json')
   await writeFile(file, kubeconfig(context, server))
@@ -388,9 +389,7 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
       detail: expect.stringContaining('planted in main'),
     })
   await quitClean(desktop)
-  const folder = join(desktop.home, process.platform === 'linux' ? 'config/gatehouse' : '')
+  const folder = settingsFolder(isolatedEnv(desktop.home), process.platform)
   const log = join(folder, 'gatehouse.log')
-  if (existsSync(log)) expect(await readFile(log, 'utf8')).toContain('planted in main')
+  expect(await readFile(log, 'utf8')).toContain('planted in main')
 }
-
-test.beforeAll(() => mkdir(screenshots, { recursive: true }))

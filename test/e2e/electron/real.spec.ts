@@ -1,5 +1,6 @@
 import { test } from '@playwright/test'
-import { electronBinary, startOnElectron } from '../../electron/real.ts'
+import { electronBinary } from '../../../build/electron.ts'
+import { startOnElectron } from '../../electron/real.ts'
 import { desktopJourneys } from './journeys.ts'
 
 test.describe('on the real Electron', () => {

@@ -2,7 +2,9 @@ import { mkdir, mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
+import { settingsFolder } from '../../../main/settings/folder.ts'
 import { startOnStandIn } from '../../electron/standIn.ts'
+import { isolatedEnv } from '../../support/cli.ts'
 import { desktopJourneys } from './journeys.ts'
 
 test.describe('on the stand-in', () => {
@@ -10,9 +12,10 @@ test.describe('on the stand-in', () => {
 
   test('a window whose display was unplugged opens on the one that is left, of the size it had', async () => {
     const home = await mkdtemp(join(tmpdir(), 'gatehouse-desktop-'))
-    await mkdir(join(home, 'config/gatehouse'), { recursive: true })
+    const folder = settingsFolder(isolatedEnv(home), process.platform)
+    await mkdir(folder, { recursive: true })
     const left = { x: -2000, y: 30, width: 1300, height: 800 }
-    await writeFile(join(home, 'config/gatehouse/window.json'), JSON.stringify({ bounds: left }))
+    await writeFile(join(folder, 'window.json'), JSON.stringify({ bounds: left }))
     const display = '[{"x":0,"y":0,"width":1600,"height":1000}]'
     const desktop = await startOnStandIn({
       home,

@@ -1,11 +1,16 @@
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, symlink } from 'node:fs/promises'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { extract, type Packed, readAsar } from '../../../build/package/asar.ts'
+import { writeLinuxScripts } from '../../../build/package/cli.ts'
 import { archiveBudget, contentFaults } from '../../../build/package/contents.ts'
 import { isDummy, packedPrograms, wrongFuses } from '../../../build/package/fuses.ts'
 import { packOnDummy } from '../../../build/package/unpacked.ts'
 import { root } from '../../../build/root.ts'
+import { cliArguments } from '../../../main/hosts/electron/installedCli.ts'
+import { runCommand } from '../../cluster/harness/command.ts'
+import { standInArgs } from '../../electron/standIn.ts'
+import { isolatedEnv } from '../../support/cli.ts'
 import { expect, test } from '../fixtures.ts'
 
 let folder: string
@@ -53,4 +58,30 @@ test('what was packed runs by itself, away from the project, and shows the sampl
   await extract(packed, away)
   await open({ cli: join(away, 'dist/main/cli.js') })
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
+})
+
+test('the installed command runs the CLI for subcommands and the app otherwise', async () => {
+  test.skip(process.platform !== 'linux' || process.arch !== 'x64', 'the app is packed for Linux x64')
+  const resources = join(folder, 'linux-unpacked/resources')
+  const command = join(folder, 'linked command')
+  await symlink(join(resources, 'cli/bin/gatehouse'), command)
+  const env = { ...isolatedEnv(folder), STAND_IN_RESOURCES: resources }
+  const { stdout: help } = await runCommand(command, ['--help'], { env })
+  const subcommands = help
+    .split('Commands:')[1]
+    ?.match(/(?<=^ {2})[a-z-]+/gm)
+    ?.sort()
+  expect(cliArguments.filter(arg => !arg.startsWith('-'))).toEqual(subcommands)
+  expect((await runCommand(command, ['pod.yaml'], { env })).stderr).toContain('packed without Electron')
+
+  // An AppImage starts in the desktop entry point.
+  const forwarded = await runCommand(
+    process.execPath,
+    [...standInArgs, '--no-sandbox', 'contexts', '--wrong'],
+    { env },
+  )
+  expect(forwarded).toMatchObject({ code: 2, stderr: expect.stringContaining("'--wrong'") })
+
+  for (const script of Object.values(await writeLinuxScripts(folder)))
+    expect(await readFile(script, 'utf8')).toMatch(/update-alternatives --.*resources\/cli\/bin\/gatehouse'/)
 })

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { Chromium } from './chromium.ts'
 import { SingleInstance } from './instance.ts'
 import { closeRegistration } from './network.ts'
+import { record } from './record.ts'
 import { eventWith, KnownEvents, strict } from './strict.ts'
 import { allWindows, setSurroundings } from './window.ts'
 
@@ -22,7 +23,11 @@ const events = [
 ]
 
 class App extends KnownEvents {
-  readonly isPackaged = process.env.STAND_IN_PACKAGED === '1'
+  readonly isPackaged = process.env.STAND_IN_RESOURCES !== undefined
+  readonly commandLine = strict('app.commandLine', {
+    hasSwitch: (name: string) => process.argv.includes(`--${name}`),
+  })
+  readonly #entry = process.argv[1] ?? ''
   name = 'Electron'
   readonly #paths = new Map<string, string>()
   readonly #ready = Promise.withResolvers<void>()
@@ -35,16 +40,22 @@ class App extends KnownEvents {
 
   constructor() {
     super('app', events)
+    if (this.isPackaged) {
+      // A packaged app has no script among its arguments.
+      process.argv.splice(1, 1)
+      Reflect.set(process, 'resourcesPath', process.env.STAND_IN_RESOURCES)
+    }
     // The program's own module runs first, as it does in Electron.
     setTimeout(() => void this.#start(), 0)
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => this.quit())
     // A test that failed leaves without a word: nothing of it may stay.
-    process.on('disconnect', () => this.quit())
+    process.on('disconnect', () => this.exit(1))
   }
 
   async #start(): Promise<void> {
     if (this.#isQuitting) return
-    if (!this.#isSandboxed) throw new Error('The stand-in for Electron wants app.enableSandbox().')
+    if (this.#isSandboxed === this.commandLine.hasSwitch('no-sandbox'))
+      throw new Error('Exactly one of app.enableSandbox() and --no-sandbox is required.')
     const chromium = await Chromium.launch(this.getPath('userData'))
     this.#chromium = chromium
     await this.#followTargets(chromium)
@@ -60,6 +71,8 @@ class App extends KnownEvents {
     this.#isReady = true
     this.emit('ready')
     this.#ready.resolve()
+    if (this.commandLine.hasSwitch('remote-debugging-port=0'))
+      console.error(`DevTools listening on ${chromium.endpoint}`)
     process.send?.({ type: 'ready', endpoint: chromium.endpoint, browserPid: chromium.pid })
   }
 
@@ -89,8 +102,12 @@ class App extends KnownEvents {
     // Means something on Windows only.
   }
 
+  setAboutPanelOptions(options: object): void {
+    record.about = options
+  }
+
   getVersion(): string {
-    const file = join(dirname(process.argv[1] ?? ''), '../../package.json')
+    const file = join(dirname(this.#entry), '../../package.json')
     return JSON.parse(readFileSync(file, 'utf8')).version
   }
 
@@ -133,8 +150,11 @@ class App extends KnownEvents {
       return
     }
     const will = eventWith({})
+    // Electron runs the handlers' microtasks before it cancels the quit, and ignores quit() until then.
+    setImmediate(() => {
+      if (will.defaultPrevented) this.#isQuitting = false
+    })
     this.emit('will-quit', will)
-    this.#isQuitting = false
     if (!will.defaultPrevented) this.exit(0)
   }
 

@@ -28,6 +28,7 @@ export class Frame {
 type OpenHandler = (details: { readonly url: string }) => { readonly action: 'allow' | 'deny' }
 
 const events = [
+  'context-menu',
   'did-navigate',
   'did-start-navigation',
   'did-finish-load',
@@ -203,7 +204,8 @@ export class WebContents extends KnownEvents {
     executionContextId: number
   }) {
     if (name !== sendBinding || executionContextId !== this.#world) return
-    const { title, channel, args = [] } = JSON.parse(payload) as FromPreload
+    const { title, contextMenu, channel, args = [] } = JSON.parse(payload) as FromPreload
+    if (contextMenu !== undefined) this.emit('context-menu', eventWith({}), contextMenu)
     if (title !== undefined) {
       this.titled(title)
       return
@@ -316,6 +318,7 @@ function faultOf({ exceptionDetails, type, args, entry }: ReportParams): string 
 }
 
 interface FromPreload {
+  readonly contextMenu?: object
   readonly title?: string
   readonly channel?: string
   readonly args?: readonly unknown[]

@@ -6,14 +6,16 @@ import { app } from './app.ts'
 import { ipcMain } from './contents.ts'
 import { answerTests } from './control.ts'
 import { Menu } from './menu.ts'
-import { protocol, session } from './network.ts'
+import { net, protocol, session } from './network.ts'
+import { record } from './record.ts'
 import { strict } from './strict.ts'
-import { dialog, nativeTheme, powerMonitor, screen, shell } from './system.ts'
+import { clipboard, dialog, nativeTheme, powerMonitor, screen, shell } from './system.ts'
 import { BrowserWindow as Window } from './window.ts'
 
 const BrowserWindow = strict('BrowserWindow', Window)
 
 answerTests({
+  record,
   app,
   BrowserWindow,
   dialog,
@@ -30,10 +32,12 @@ answerTests({
 export {
   app,
   BrowserWindow,
+  clipboard,
   dialog,
   ipcMain,
   Menu,
   nativeTheme,
+  net,
   powerMonitor,
   protocol,
   screen,

@@ -1,3 +1,4 @@
+import { record } from './record.ts'
 import { strict } from './strict.ts'
 
 interface Template {
@@ -61,14 +62,14 @@ class MenuItem {
     return this.#checked
   }
 
-  /** Of the radio items of a menu one is checked. */
+  /** As in Electron, any assignment selects a radio item, even `false`. */
   set checked(isChecked: boolean) {
-    if (isChecked && this.type === 'radio') for (const item of this.menu.items) item.#checked = false
-    this.#checked = isChecked
+    if (this.type === 'radio') for (const item of this.menu.items) item.#checked = false
+    this.#checked = isChecked || this.type === 'radio'
   }
 
   click(): void {
-    if (this.type === 'checkbox' || this.type === 'radio') this.checked = true
+    if (this.type === 'checkbox' || this.type === 'radio') this.checked = !this.checked
     if (this.role !== undefined)
       throw new Error(`The stand-in for Electron does not carry out the role “${this.role}”.`)
     this.#click?.(this)
@@ -92,6 +93,12 @@ class Menu {
 
   static getApplicationMenu(): Menu | null {
     return application
+  }
+
+  popup(): void {
+    record.popups.push(
+      this.items.filter(item => item.enabled && item.type !== 'separator').map(item => item.label),
+    )
   }
 
   getMenuItemById(id: string): MenuItem | null {

@@ -1,3 +1,4 @@
+import { request as httpRequest, type RequestOptions } from 'node:http'
 import { addScheme } from './addresses.ts'
 import { KnownEvents, strict } from './strict.ts'
 
@@ -67,7 +68,15 @@ class Session extends KnownEvents {
 }
 
 export const defaultSession = strict('session.defaultSession', new Session())
-export const session = strict('session', { defaultSession })
+export const session = strict('session', { defaultSession, fromPartition: (name: string) => ({ name }) })
+
+/** Enough of `net` for electron-updater to reach a test's feed. */
+export const net = strict('net', {
+  request: (options: RequestOptions) => {
+    if (options.hostname !== '127.0.0.1') throw new Error('The stand-in for Electron reaches only 127.0.0.1.')
+    return httpRequest({ ...options, agent: false })
+  },
+})
 
 /** What main's handlers say of a permission; both must agree, since the browser asks only one. */
 export async function isGranted(permission: string, origin: string): Promise<boolean> {

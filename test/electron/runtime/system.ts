@@ -1,3 +1,4 @@
+import { record } from './record.ts'
 import { KnownEvents, strict } from './strict.ts'
 
 interface Rectangle {
@@ -69,10 +70,37 @@ const nobody = (what: string) => (): never => {
   throw new Error(`No test answers ${what}.`)
 }
 
+type ShowDialog = (...args: { readonly message?: string; readonly defaultPath?: string }[]) => unknown
+
+let messageBox: ShowDialog = nobody('dialog.showMessageBox')
+let openDialog: ShowDialog = nobody('dialog.showOpenDialog')
+
+export const clipboard = strict('clipboard', {
+  writeText: (text: string) => {
+    record.clipboard = text
+  },
+})
+
 /** A test puts its own functions here, as it does with the real Electron. */
 export const dialog = strict('dialog', {
-  showMessageBox: nobody('dialog.showMessageBox'),
-  showOpenDialog: nobody('dialog.showOpenDialog'),
+  get showMessageBox(): ShowDialog {
+    return (...args) => {
+      if (args.length === 1) record.blockingDialogs.push(args[0]?.message ?? '')
+      return messageBox(...args)
+    }
+  },
+  set showMessageBox(answer: ShowDialog) {
+    messageBox = answer
+  },
+  get showOpenDialog(): ShowDialog {
+    return (...args) => {
+      record.openDialogFolder = args.at(-1)?.defaultPath ?? 'Downloads'
+      return openDialog(...args)
+    }
+  },
+  set showOpenDialog(answer: ShowDialog) {
+    openDialog = answer
+  },
   showErrorBox: (title: string, content: string) => console.error(`${title}: ${content}`),
 })
 

@@ -154,6 +154,14 @@ function isolatedWorld(
     new MutationObserver(tell).observe(document.head, { subtree: true, childList: true, characterData: true })
   }
   document.addEventListener('DOMContentLoaded', followTitle)
+  window.addEventListener('contextmenu', ({ defaultPrevented, target }) => {
+    if (defaultPrevented || !(target instanceof Element)) return
+    const isEditable = target.matches(':read-write')
+    const selectionText = String(getSelection())
+    const canCopy = selectionText !== ''
+    const editFlags = { canCopy, canCut: canCopy && isEditable, canPaste: isEditable, canSelectAll: true }
+    send({ contextMenu: { isEditable, selectionText, editFlags } })
+  })
   const module = { exports: {} }
   const require = (name: string): unknown => {
     if (name === 'electron') return electron

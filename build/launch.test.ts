@@ -1,0 +1,58 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeEach, expect, it, vi } from 'vitest'
+import { ensureElectron } from './electron.ts'
+import { launch } from './launch.ts'
+import { runPackage } from './run-tool.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'launch-'))
+const served = 42
+mkdirSync(join(root, 'dist/main'), { recursive: true })
+writeFileSync(
+  join(root, 'dist/main/cli.js'),
+  `process.exit(process.argv.includes('--no-sandbox') ? 2 : ${served})`,
+)
+const printed = vi.spyOn(console, 'error').mockReturnValue()
+beforeEach(() => void printed.mockClear())
+afterAll(() => rmSync(root, { recursive: true }))
+
+it.skipIf(process.platform === 'win32').each([
+  [
+    'falls back after a crash',
+    [],
+    "process.kill(process.pid, 'SIGKILL')",
+    served,
+    /SIGKILL.*chmod 4755.*browser/s,
+  ],
+  ['keeps Electron switches from serve', ['--no-sandbox'], 'process.exit(1)', served, /exit code 1/],
+  [
+    'passes --no-sandbox to Electron',
+    ['--no-sandbox'],
+    "process.exit(process.argv[2] === '--no-sandbox' ? 0 : 1)",
+    0,
+    /^$/,
+  ],
+  ['reports an interruption', [], "process.kill(process.pid, 'SIGTERM')", 143, /^$/],
+  ['serves when given options of serve', ['--no-open'], '', served, /^$/],
+])('npm start %s', async (_name, args, electron, code, output) => {
+  // Like Electron, Node runs the folder that it is given.
+  writeFileSync(join(root, 'index.js'), electron)
+  const findElectron = async (): Promise<string> => process.execPath
+  expect(await launch({ args, root, platform: 'linux', hasDisplay: true, findElectron })).toBe(code)
+  expect(printed.mock.calls.join('\n')).toMatch(output)
+})
+
+it('downloads Electron through the proxy and prints the reason for a failure', async () => {
+  writeFileSync(
+    join(root, 'install.js'),
+    "console.error('proxy', process.env.ELECTRON_GET_USE_PROXY); process.exit(1)",
+  )
+  expect(await ensureElectron(root)).toBeNull()
+  expect(printed.mock.calls.join('\n')).toContain('Cannot download Electron: proxy true')
+})
+
+it.each(['tsc', 'biome'])('runs %s without a shim or PATH lookup', async tool => {
+  const { output } = await runPackage(tool, ['--version'], { quiet: true, env: { PATH: '' } })
+  expect(output).toMatch(/^Version:? \d/m)
+})

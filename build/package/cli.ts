@@ -1,0 +1,51 @@
+// The CLI of an installed app. It gets its own Node binary, because Electron has no standard input on
+// Windows, needs a display on Linux, and has the runAsNode fuse turned off.
+import { cp, mkdir, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { cliArguments } from '../../main/hosts/electron/installedCli.ts'
+import { fetchNode } from '../nodeBinary.ts'
+import nodePackages from '../nodePackages.json' with { type: 'json' }
+import { root } from '../root.ts'
+import { stage } from './stage.ts'
+
+const header = '#!/bin/sh\ncli=$(dirname "$(readlink -f "$0")")/..\n'
+const execCli = 'exec "$cli/node" "$cli/dist/main/cli.js" "$@"'
+const launchers: Readonly<Record<string, string>> = {
+  darwin: `${header}${execCli}\n`,
+  linux: `${header}for arg; do
+  case "$arg" in ${cliArguments.join('|')}) ${execCli} ;; esac
+done
+exec "$cli/../../gatehouse" "$@"
+`,
+  win32: '@"%~dp0..\\node.exe" "%~dp0..\\dist\\main\\cli.js" %*\r\n',
+}
+
+/** Adds the bundles, Node and a launcher to `resources/cli`. */
+export async function addCli(resources: string, platform: string, arch: string): Promise<void> {
+  const spec = (nodePackages as Record<string, string>)[`${platform}-${arch}`]
+  const launcher = launchers[platform]
+  if (spec === undefined || launcher === undefined)
+    throw new Error(`No Node binary for ${platform}-${arch}. Add one to build/nodePackages.json.`)
+  const folder = join(resources, 'cli')
+  await stage(folder)
+  const [node, command] = platform === 'win32' ? ['node.exe', 'gatehouse.cmd'] : ['node', 'gatehouse']
+  const source = fetchNode(spec)
+  await cp(join(source, 'bin', node), join(folder, node))
+  await cp(join(source, 'LICENSE'), join(folder, 'LICENSE.node.txt'))
+  await mkdir(join(folder, 'bin'))
+  await writeFile(join(folder, 'bin', command), launcher, { mode: 0o755 })
+}
+
+/** Writes electron-builder's deb and rpm scripts, changed to link /usr/bin/gatehouse to the launcher. */
+export async function writeLinuxScripts(
+  folder: string,
+): Promise<{ afterInstall: string; afterRemove: string }> {
+  const write = async (name: string): Promise<string> => {
+    const template = await readFile(join(root, 'node_modules/app-builder-lib/templates/linux', name), 'utf8')
+    const script = template.replace(/('\/opt\/[^/']+)\/\$\{executable\}'/g, "$1/resources/cli/bin/gatehouse'")
+    if (script === template) throw new Error(`Cannot find the link target in electron-builder's ${name}.`)
+    await writeFile(join(folder, name), script)
+    return join(folder, name)
+  }
+  return { afterInstall: await write('after-install.tpl'), afterRemove: await write('after-remove.tpl') }
+}

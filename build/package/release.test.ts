@@ -1,0 +1,29 @@
+import { expect, it, vi } from 'vitest'
+import { emptySigningVariables, releaseConfiguration } from './release.ts'
+
+const feed = { GATEHOUSE_UPDATE_URL: 'https://example.com/releases' }
+
+it('configures no feed, homepage or maintainer by default', () => {
+  expect(releaseConfiguration('linux', { GATEHOUSE_UPDATE_URL: '' }, vi.fn())).toEqual({ mac: {} })
+})
+
+it('gives a signed macOS build the feed and leaves its fuses alone', () => {
+  expect(releaseConfiguration('darwin', { ...feed, CSC_LINK: 'file' }, vi.fn())).toEqual({
+    mac: { notarize: false },
+    publish: { provider: 'generic', url: feed.GATEHOUSE_UPDATE_URL },
+  })
+})
+
+it('gives an ad hoc macOS build neither cookie encryption nor a feed', () => {
+  const { electronFuses, publish } = releaseConfiguration('darwin', feed, vi.fn())
+  expect([electronFuses, publish]).toEqual([{ enableCookieEncryption: false }, undefined])
+})
+
+it.each(['http://example.com', 'releases'])('rejects the feed %s', url => {
+  expect(() => releaseConfiguration('win32', { GATEHOUSE_UPDATE_URL: url }, vi.fn())).toThrow('https://')
+})
+
+it('finds empty signing variables', () => {
+  const env = { CSC_LINK: '', WIN_CSC_LINK: 'file', APPLE_API_KEY: '', OTHER: '' }
+  expect(emptySigningVariables(env)).toEqual(['CSC_LINK', 'APPLE_API_KEY'])
+})

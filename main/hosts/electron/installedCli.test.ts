@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest'
+import { cliSetupCommand, forwardToCli } from './installedCli.ts'
+
+it.each([
+  [
+    'darwin',
+    "/Users/o'neil/My Apps",
+    {},
+    "ln -s '/Users/o'\\''neil/My Apps/cli/bin/gatehouse' /usr/local/bin",
+  ],
+  ['linux', '/tmp/.mount_1', { APPIMAGE: '/opt/g.AppImage' }, "ln -s '/opt/g.AppImage' /usr/local/bin"],
+  ['win32', "C:\\Users\\O'Neil\\resources", {}, "+ ';C:\\Users\\O''Neil\\resources\\cli\\bin', 'User')"],
+] as const)('quotes the CLI path on %s', (platform, resourcesPath, env, expected) => {
+  expect(cliSetupCommand({ platform, resourcesPath, env })).toContain(expected)
+})
+
+it.each([
+  ['linux', ['--no-sandbox', './get', 'gatehouse://c/get']],
+  ['darwin', ['get']],
+  ['win32', ['get']],
+] as const)('on %s leaves %j to the desktop app', (platform, args) => {
+  expect(forwardToCli(args, { platform, resourcesPath: '/missing', env: {} })).toBeNull()
+})

@@ -1,0 +1,44 @@
+// The CLI of an installed app. It runs on its own Node binary in resources/cli (see build/package/cli.ts).
+import { spawnSync } from 'node:child_process'
+import { constants } from 'node:os'
+import { posix, win32 } from 'node:path'
+
+/** On Linux `gatehouse` is both the app and the CLI. Any of these arguments selects the CLI. */
+export const cliArguments: readonly string[] = [
+  ...['apply', 'audit', 'contexts', 'diff', 'explain', 'findings', 'get', 'help', 'serve', 'trace'],
+  ...['--help', '-h', '--version', '-V'],
+]
+
+export interface InstalledApp {
+  readonly platform: NodeJS.Platform
+  readonly resourcesPath: string
+  readonly env: Readonly<Record<string, string | undefined>>
+}
+
+/**
+ * Runs the CLI if the arguments ask for it, which an AppImage needs because it has only one entry point.
+ * @returns the exit code, or null if the arguments are for the desktop app
+ */
+export function forwardToCli(args: readonly string[], app: InstalledApp): number | null {
+  if (app.platform !== 'linux' || !args.some(arg => cliArguments.includes(arg))) return null
+  // The AppImage launcher adds this switch where user namespaces are unavailable.
+  const own = args.filter(arg => arg !== '--no-sandbox')
+  const { status, signal, error } = spawnSync(launcherPath(app), own, { stdio: 'inherit' })
+  if (error) console.error(`error: cannot start the Gatehouse CLI: ${error.message}. Reinstall Gatehouse.`)
+  return signal === null ? (status ?? 1) : 128 + constants.signals[signal]
+}
+
+/** The shell command (PowerShell on Windows) that puts `gatehouse` on the PATH. */
+export function cliSetupCommand(app: InstalledApp): string {
+  if (app.platform === 'win32') {
+    // PowerShell also ends a string at a typographic quote.
+    const folder = win32.join(app.resourcesPath, 'cli/bin').replace(/['‘’‚‛]/g, '$&$&')
+    return `[Environment]::SetEnvironmentVariable('Path', [Environment]::GetEnvironmentVariable('Path', 'User') + ';${folder}', 'User')`
+  }
+  const target = (app.env.APPIMAGE ?? launcherPath(app)).replaceAll("'", "'\\''")
+  return `sudo mkdir -p /usr/local/bin && sudo ln -s '${target}' /usr/local/bin/gatehouse`
+}
+
+function launcherPath(app: InstalledApp): string {
+  return posix.join(app.resourcesPath, 'cli/bin/gatehouse')
+}

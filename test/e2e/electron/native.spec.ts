@@ -1,0 +1,88 @@
+// Native menus, dialogs and the app's life cycle, as far as the stand-in models them.
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { expect, test } from '@playwright/test'
+import { smokeTest } from '../../electron/smoke.ts'
+import { recorded, standInArgs, standInEnv, startOnStandIn } from '../../electron/standIn.ts'
+import { answerDialogs, choose, quitClean, saidBy, withKubeconfig } from './journeys.ts'
+
+test('passes the smoke test for packaged apps with --no-sandbox', async () => {
+  test.skip(process.platform === 'win32', 'the stand-in cannot be closed through DevTools')
+  await smokeTest(process.execPath, [...standInArgs, '--no-sandbox'], standInEnv)
+})
+
+test('quits when no context is open', async () => {
+  const desktop = await startOnStandIn(await withKubeconfig('idle', 'https://127.0.0.1:1'))
+  await expect(desktop.page.getByRole('row', { name: /idle/ })).toBeVisible()
+  await quitClean(desktop)
+})
+
+test('native menus and dialogs', async () => {
+  const desktop = await startOnStandIn()
+  const { page, home } = desktop
+  const poll = expect.configure({ soft: true }).poll
+
+  await test.step('the Theme menu marks the current theme', async () => {
+    await choose(desktop, 'themeLight')
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
+    const checked = desktop.evaluate(
+      ({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('themeLight')?.checked,
+      null,
+    )
+    expect.soft(await checked).toBe(true)
+  })
+
+  await test.step('About has the version', async () => {
+    const applicationVersion = await desktop.evaluate(({ app }) => app.getVersion(), null)
+    expect
+      .soft((await recorded(desktop)).about)
+      .toMatchObject({ applicationName: 'Gatehouse', applicationVersion })
+  })
+
+  await test.step('text fields have a context menu', async () => {
+    await page.getByRole('textbox', { name: 'Filter Pods' }).click({ button: 'right' })
+    await poll(async () => (await recorded(desktop)).popups).toEqual([['paste', 'selectAll']])
+  })
+
+  await test.step('copied addresses are gatehouse:// links', async () => {
+    const copied = await page.evaluateHandle(() => {
+      const texts: string[] = []
+      navigator.clipboard.writeText = async text => void texts.push(text)
+      return texts
+    })
+    await page.getByRole('row', { name: /web/ }).first().dblclick()
+    await page.getByRole('button', { name: 'Copy', exact: true }).click()
+    await page.getByRole('menuitem', { name: 'Address of this page' }).click()
+    await choose(desktop, 'contexts')
+    await page.getByRole('row', { name: /Sample cluster/ }).click({ button: 'right' })
+    await page.getByRole('menuitem', { name: 'Copy the address of the context' }).click()
+    await poll(() => copied.jsonValue()).toEqual([
+      expect.stringMatching(/^gatehouse:\/\/c\/.*pods/),
+      expect.stringMatching(/^gatehouse:\/\/c\//),
+    ])
+  })
+
+  await test.step('message boxes have a parent window', async () => {
+    await answerDialogs(desktop, 0)
+    await desktop.evaluate(({ app }) => {
+      app.emit('open-url', { preventDefault: () => undefined }, 'gatehouse://invalid/<link>')
+      void Promise.reject(new Error('planted'))
+    }, null)
+    await poll(() => saidBy(desktop)).toHaveLength(2)
+    expect.soft((await recorded(desktop)).blockingDialogs).toEqual([])
+  })
+
+  await test.step('the file dialog starts in .kube, then in the last folder', async () => {
+    await mkdir(join(home, '.kube'))
+    const file = join(home, 'picked.yaml')
+    await writeFile(file, 'kind: Config\napiVersion: v1\n')
+    await desktop.evaluate(({ dialog }, path) => {
+      dialog.showOpenDialog = async () => ({ canceled: false, filePaths: [path] })
+    }, file)
+    for (const folder of [join(home, '.kube'), home]) {
+      await choose(desktop, 'openKubeconfig')
+      await poll(async () => (await recorded(desktop)).openDialogFolder).toBe(folder)
+    }
+  })
+  await quitClean(desktop)
+})
