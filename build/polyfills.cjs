@@ -1,6 +1,7 @@
 // APIs of Node 24 that the bundles use and Node 20 or 22 lacks. Every thread loads this first on those
 // versions (see the banner in bundle.ts).
 const { X509Certificate } = require('node:crypto')
+const events = require('node:events')
 const workerThreads = require('node:worker_threads')
 const zlib = require('node:zlib')
 
@@ -18,6 +19,9 @@ if (Promise.withResolvers === undefined || globalThis.Iterator === undefined) {
 if (JSON.rawJSON === undefined) require('core-js/es/json')
 
 URL.parse ??= (url, base) => (URL.canParse(url, base) ? new URL(url, base) : null)
+
+// Older versions warn about more than 10 listeners on an AbortSignal.
+events.setMaxListeners(0)
 
 // undici calls this at load time, only to make structuredClone reject its fetch classes.
 workerThreads.markAsUncloneable ??= () => undefined
