@@ -1,12 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createEngine, type Engine } from './engine.ts'
+import { Authority } from './session/fixture/index.ts'
 
 /**
  * A credential is planted in every place where one can live, the engine is used until each of them
@@ -50,6 +52,7 @@ const jwt = (payload: object, signature: string) =>
   [{ alg: 'RS256' }, payload].map(part => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.') +
   `.${signature}`
 
+const ca = new Authority()
 let folder: string
 let engine: Engine
 let server: Server
@@ -204,7 +207,10 @@ function users(): readonly User[] {
     status: { token: execToken },
   })
   const oidc = (more: object) => ({
-    'auth-provider': { name: 'oidc', config: { 'client-id': 'me', ...more } },
+    'auth-provider': {
+      name: 'oidc',
+      config: { 'idp-certificate-authority-data': btoa(ca.pair.cert), 'client-id': 'me', ...more },
+    },
   })
   return [
     { name: 'token', user: { token: plant('token') } },
@@ -287,7 +293,10 @@ function kubeconfigOf(all: readonly User[]): string {
   return JSON.stringify({
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: all.map(({ name, cluster }) => ({ name, cluster: cluster ?? { server: address } })),
+    clusters: all.map(({ name, cluster }) => ({
+      name,
+      cluster: { server: address, 'certificate-authority-data': btoa(ca.pair.cert), ...cluster },
+    })),
     users: all.map(({ name, user }) => ({ name, user })),
     contexts: all.map(({ name }) => ({ name, context: { cluster: name, user: name } })),
   })
@@ -295,9 +304,9 @@ function kubeconfigOf(all: readonly User[]): string {
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'planted-'))
-  server = createServer((request, response) => void answer(request, response))
+  server = createServer(ca.issue('IP:127.0.0.1'), (request, response) => void answer(request, response))
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  address = `https://127.0.0.1:${(server.address() as AddressInfo).port}`
   const file = join(folder, 'config')
   const broken = join(folder, 'broken')
   writeFileSync(file, kubeconfigOf(users()))
@@ -318,6 +327,7 @@ beforeAll(async () => {
 })
 
 afterAll(async () => {
+  ca.remove()
   await engine?.close()
   await new Promise(resolve => server.close(resolve))
   rmSync(folder, { recursive: true, force: true })

@@ -30,11 +30,22 @@ import {
 import { createEvents } from './events/index.ts'
 import { createExplorer } from './explorer/index.ts'
 import { createGraph } from './graph/index.ts'
-import { createKubeconfig, type ImpersonationOverride, type Kubeconfig } from './kubeconfig/index.ts'
+import {
+  createKubeconfig,
+  type ImpersonationOverride,
+  type Kubeconfig,
+  tokenUpdatesSettled,
+} from './kubeconfig/index.ts'
 import { createObjects, isSecret, maskSecret } from './objects/index.ts'
 import { createOperations } from './operations/index.ts'
 import { createOverview } from './overview/index.ts'
-import { createPluginPath, type OpenedSession, openSession, type SessionTarget } from './session/index.ts'
+import {
+  createPluginPath,
+  type OpenedSession,
+  openSession,
+  type SessionTarget,
+  SignIns,
+} from './session/index.ts'
 import { createSettings, type SettingsStore, settingsFolder, settingsHandlers } from './settings/index.ts'
 import { createDumps, type Dumps, SampleCluster, sampleEntry, snapshotHandlers } from './snapshot/index.ts'
 import {
@@ -56,6 +67,10 @@ export interface EngineOptions {
   readonly kubeconfig?: string | undefined
   /** `--as`, `--as-group` and `--as-uid`. Applies to kubeconfig contexts only. */
   readonly impersonate?: ImpersonationOverride | undefined
+  /** Exec plugins use this process's terminal instead of the window. */
+  readonly usesTerminal?: boolean
+  /** Login shell variables that override `env`, but never move the settings folder. Null if the shell failed. */
+  readonly shellEnv?: Readonly<Record<string, string | undefined>> | null
   readonly env?: Readonly<Record<string, string | undefined>>
 }
 
@@ -67,6 +82,7 @@ export interface Engine {
   readonly settings: ReadonlyObservable<Settings>
   readonly kubeconfig: Kubeconfig
   readonly contexts: Contexts
+  readonly signIns: SignIns
   readonly watches: Watches
   /** Dumps that are listed as contexts. */
   readonly dumps: Dumps
@@ -85,14 +101,12 @@ const clock = systemClock
 
 /** Builds the domains and joins what they answer. Contacts nobody. */
 export async function createEngine(options: EngineOptions): Promise<Engine> {
-  const env: Readonly<Record<string, string | undefined>> = {
-    ...(options.env ?? process.env),
-    ...(options.kubeconfig ? { KUBECONFIG: options.kubeconfig } : {}),
-  }
-  const folder = settingsFolder(env, process.platform)
+  const env = environmentOf(options)
+  const folder = settingsFolder(options.env ?? process.env, process.platform)
   const logFile = join(folder, 'gatehouse.log')
   const diagnostics = createDiagnostics({ logFile, clock, env })
   const { log } = diagnostics
+  if (options.shellEnv === null) log.warn('The login shell failed or timed out. Its variables are not used.')
   const settingsFile = join(folder, 'settings.json')
   const settings = createSettings(settingsFile, { clock })
   const home = env.HOME ?? homedir()
@@ -108,13 +122,10 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     extra,
     impersonate: options.impersonate,
   })
-  const watches = createWatches({
-    clock,
-    random: Math.random,
-    log: (level, message, error) => log[level](message, error === undefined ? {} : { error: String(error) }),
-  })
+  const watches = watchesOf(log)
   const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
-  const parts = { settings, env, kubeconfig, diagnostics, dumps, watches, sample }
+  const signIns = new SignIns(options.usesTerminal)
+  const parts = { settings, env, folder, kubeconfig, diagnostics, dumps, watches, sample, signIns }
   const sources = contextSources(parts)
   const contexts = createContexts(sources)
   const traces = createTraces({
@@ -137,12 +148,14 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     settings: settings.value,
     kubeconfig,
     contexts,
+    signIns,
     watches,
     dumps,
     traces,
     writes: changes.writes,
     handlers: {
       ...contextHandlers(contexts, sources),
+      ...signIns.handlers,
       ...objects.handlers,
       ...changes.handlers,
       ...viewHandlers(parts, contexts, traces, streams.openPort),
@@ -164,7 +177,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     isForwarded: streams.isForwarded,
     wake: () => contexts.wake(),
     close: async () => {
-      const closing = Promise.all([streams.close(), changes.close()])
+      const closing = Promise.all([streams.close(), changes.close(), tokenUpdatesSettled()])
       contexts.closeAll()
       traces.close()
       objects.close()
@@ -175,6 +188,18 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       log.close()
     },
   }
+}
+
+function environmentOf({ env = process.env, shellEnv, kubeconfig }: EngineOptions): Parts['env'] {
+  return { ...env, ...shellEnv, ...(kubeconfig ? { KUBECONFIG: kubeconfig } : {}) }
+}
+
+function watchesOf(log: Log): Watches {
+  return createWatches({
+    clock,
+    random: Math.random,
+    log: (level, message, error) => log[level](message, error === undefined ? {} : { error: String(error) }),
+  })
 }
 
 function infoOf({ version, host }: EngineOptions, settingsFile: string, logFile: string): AppInfo {
@@ -196,13 +221,16 @@ interface Parts {
   readonly dumps: Dumps
   readonly watches: Watches
   readonly sample: SampleCluster
+  readonly signIns: SignIns
+  /** The settings folder. */
+  readonly folder: string
 }
 
 /** What contexts are made of: where each leads, and how a session with it is opened. */
-function contextSources({ settings, env, kubeconfig, diagnostics, dumps, watches, sample }: Parts) {
+function contextSources({ settings, env, kubeconfig, diagnostics, dumps, watches, sample, signIns }: Parts) {
   const { log, recorder, secrets } = diagnostics
   const pluginPath = createPluginPath(env, clock)
-  const connecting = { settings, clock, env, log, random: Math.random, pluginPath, recorder }
+  const connecting = { settings, clock, env, log, random: Math.random, pluginPath, recorder, signIns }
   const targetOf = async (context: ContextId): Promise<SessionTarget> => {
     if (dumps.has(context)) return { type: 'socket', ...(await dumps.target(context)) }
     if (context === sampleEntry.id) return { type: 'socket', socketPath: await sample.socketPath() }
@@ -260,7 +288,7 @@ function viewHandlers(
 
 /** Logs, terminals, port-forwards and copies of files. */
 function streamsOf(
-  { diagnostics: { log }, watches, settings, kubeconfig, env, dumps }: Parts,
+  { diagnostics: { log }, watches, settings, kubeconfig, env, dumps, folder }: Parts,
   contexts: Contexts,
 ) {
   const home = env.HOME ?? homedir()
@@ -279,11 +307,7 @@ function streamsOf(
     entryOf: context => kubeconfig.find(context),
     places: {
       home,
-      guarded: () => [
-        settingsFolder(env, process.platform),
-        join(home, '.kube'),
-        ...kubeconfig.list.get().files.map(file => file.path),
-      ],
+      guarded: () => [folder, join(home, '.kube'), ...kubeconfig.list.get().files.map(file => file.path)],
     },
   })
   return {

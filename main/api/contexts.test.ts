@@ -5,10 +5,14 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { systemClock } from '../../shared/flow/index.ts'
 import { silentLog } from '../diagnostics/index.ts'
 import { createKubeconfig, type Kubeconfig } from '../kubeconfig/index.ts'
-import { TestServer } from '../session/fixture/index.ts'
+import { Authority, TestServer } from '../session/fixture/index.ts'
 import { openSession } from '../session/index.ts'
 import { createSettings, type SettingsStore } from '../settings/index.ts'
 import { type Contexts, type ContextsSources, contextHandlers, createContexts } from './index.ts'
+
+const ca = new Authority()
+const pair = ca.issue('IP:127.0.0.1')
+ca.remove()
 
 let folder: string
 let settings: SettingsStore
@@ -23,7 +27,10 @@ const runs = () => existsSync(at('runs'))
 const config = (token: string) => {
   const names = servers.map((_server, index) => `c${index}`)
   return `contexts:\n${names.map(name => `- {name: ${name}, context: {cluster: ${name}, user: ${name}}}\n`).join('')}clusters:\n${servers
-    .map(({ port }, index) => `- {name: c${index}, cluster: {server: "http://127.0.0.1:${port}"}}\n`)
+    .map(
+      ({ port }, index) =>
+        `- {name: c${index}, cluster: {server: "https://127.0.0.1:${port}", insecure-skip-tls-verify: true}}\n`,
+    )
     .join(
       '',
     )}users:\n- {name: c0, user: {token: ${token}}}\n- {name: c1, user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: ${at('plugin')}, interactiveMode: Never}}}\n- {name: c2, user: {tokenFile: missing}}\n`
@@ -31,7 +38,7 @@ const config = (token: string) => {
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'contexts-'))
-  servers = await Promise.all([0, 1, 2].map(() => new TestServer().listen()))
+  servers = await Promise.all([0, 1, 2].map(() => new TestServer(pair).listen()))
   writeFileSync(at('plugin'), `#!/bin/sh\necho run >> ${at('runs')}\n`)
   chmodSync(at('plugin'), 0o755)
   writeFileSync(at('config'), config('one'))

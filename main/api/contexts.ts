@@ -17,7 +17,7 @@ import type { ContextId } from '../../shared/kube/index.ts'
 import type { Kubeconfig } from '../kubeconfig/index.ts'
 import type { OpenedSession, SessionTarget } from '../session/index.ts'
 import { createApi } from './client.ts'
-import { changedParts, isRenewal, isSameButName } from './entryChange.ts'
+import { changedParts, isRenewal, isSameButName, withRefreshedTokens } from './entryChange.ts'
 import type { ApiClient, OpenContexts } from './types.ts'
 
 export interface ContextsSources {
@@ -209,6 +209,8 @@ class OpenedContexts implements Contexts {
       const renamedTo = this.#renamedTo(opened)
       return { type: 'gone', entry: opened.entry, since, ...(renamedTo === null ? {} : { renamedTo }) }
     }
+    opened.target = withRefreshedTokens(opened.target, present)
+    if (opened.session.state.get().phase === 'loginNeeded') opened.session.wake()
     const parts = changedParts(opened.target, present)
     // As it is in use: nothing happened, or what happened was undone.
     if (parts.length === 0) return change?.type === 'taken' ? change : null

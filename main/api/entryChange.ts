@@ -1,5 +1,5 @@
 import type { EntryPart } from '../../shared/ipc/index.ts'
-import type { ResolvedContext } from '../kubeconfig/index.ts'
+import { idTokenClaims, type ResolvedContext } from '../kubeconfig/index.ts'
 import type { SessionTarget } from '../session/index.ts'
 
 /** Fields of a resolved context, by the word that people have for them. */
@@ -37,4 +37,19 @@ export function isRenewal(parts: readonly EntryPart[]): boolean {
 export function isSameButName(one: ResolvedContext, other: ResolvedContext): boolean {
   const withoutName = ({ id: _id, name: _name, ...rest }: ResolvedContext): string => JSON.stringify(rest)
   return one.source === other.source && withoutName(one) === withoutName(other)
+}
+
+/**
+ * `current` with the OIDC tokens of `latest`, if they belong to the same person. The session reads
+ * refreshed tokens from the file itself, and reconnecting for them would end shells and port forwards.
+ */
+export function withRefreshedTokens(current: SessionTarget, latest: SessionTarget): SessionTarget {
+  if (current.type !== 'kubeconfig' || latest.type !== 'kubeconfig') return current
+  const [before, after] = [current.resolved.authentication, latest.resolved.authentication]
+  if (before.type !== 'oidc' || after.type !== 'oidc') return current
+  const { idToken, refreshToken } = after.provider
+  const { subject } = idTokenClaims(before.provider.idToken)
+  if (subject !== '' && subject !== idTokenClaims(idToken).subject) return current
+  const authentication = { ...before, provider: { ...before.provider, idToken, refreshToken } }
+  return { ...current, resolved: { ...current.resolved, authentication } }
 }

@@ -53,14 +53,18 @@ export function onEnding(listener: (signal: EndingSignal) => void): void {
 
 /**
  * Aborts when the user interrupts, or when whoever reads standard output goes away (`head`, a
- * closed terminal). The reason is an `Ending`. After a signal the program ends within a second, whatever
- * still runs.
+ * closed terminal). The reason is an `Ending`. After a signal the program ends within a second, unless
+ * refreshed OIDC tokens still have to be saved.
  */
 export function endedFromOutside(): AbortSignal {
   const ended = new AbortController()
   onEnding(signal => {
     ended.abort(signal satisfies Ending)
-    setTimeout(() => process.exit(codeOfSignal(signal)), graceMillis).unref()
+    setTimeout(async () => {
+      const { tokenUpdatesSettled } = await import('../kubeconfig/index.ts')
+      await tokenUpdatesSettled()
+      process.exit(codeOfSignal(signal))
+    }, graceMillis).unref()
   })
   process.stdout.on('error', () => ended.abort('reader gone' satisfies Ending))
   return ended.signal

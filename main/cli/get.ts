@@ -25,7 +25,12 @@ export async function get(
 ): Promise<void> {
   refuseContradictions(kind, name, options)
   const ended = endedFromOutside()
-  const engine = await createEngine({ host: 'serve', version, kubeconfig: options.kubeconfig })
+  const engine = await createEngine({
+    host: 'serve',
+    usesTerminal: true,
+    version,
+    kubeconfig: options.kubeconfig,
+  })
   try {
     // Whatever is waited for, closing the engine ends it: requests, plugins, watches.
     await Promise.race([read(engine, kind, name, options, ended), rejectWhenEnded(ended)])

@@ -38,7 +38,12 @@ export async function withSource<T>(
   if (options.snapshot.length > 0 && options.context !== undefined)
     throw new WrongCommand('--snapshot and --context contradict each other.')
   const ended = endedFromOutside()
-  const engine = await createEngine({ host: 'serve', version, kubeconfig: options.kubeconfig })
+  const engine = await createEngine({
+    host: 'serve',
+    usesTerminal: true,
+    version,
+    kubeconfig: options.kubeconfig,
+  })
   try {
     // Whatever is waited for, closing the engine ends it: requests, plugins, watches, threads.
     return await Promise.race([open(engine, options, ended).then(run), rejectWhenEnded(ended)])
@@ -63,7 +68,10 @@ async function open(engine: Engine, options: SourceOptions, ended: AbortSignal):
   const entry = await entryOf(engine, options)
   const waited =
     entry.origin === 'snapshot' ? `Reading ${entry.name} …` : `Waiting for ${entry.name} (${entry.server}) …`
-  const patience = setTimeout(() => console.error(waited), patienceMillis)
+  const patience = setTimeout(() => {
+    // Do not print into a plugin's prompt.
+    if (!engine.signIns.running.get().some(({ isInteractive }) => isInteractive)) console.error(waited)
+  }, patienceMillis)
   try {
     const api = await engine.contexts.open(entry.id)
     await untilReady(api)

@@ -3,15 +3,20 @@
  * UTF-16 of either order (PowerShell writes it), any line ending.
  */
 export function decodeText(bytes: Uint8Array): string {
-  const [first, second] = bytes
-  if (first === 0xff && second === 0xfe) return decodeAs('utf-16le', bytes)
-  if (first === 0xfe && second === 0xff) return decodeAs('utf-16be', bytes)
-  // Without a mark: kubeconfigs begin with ASCII, so a zero byte tells the order.
-  if (bytes.length > 1 && second === 0) return decodeAs('utf-16le', bytes)
-  if (bytes.length > 1 && first === 0) return decodeAs('utf-16be', bytes)
-  return decodeAs('utf-8', bytes)
+  return new TextDecoder(encodingOf(bytes)).decode(bytes)
 }
 
-function decodeAs(encoding: string, bytes: Uint8Array): string {
-  return new TextDecoder(encoding).decode(bytes)
+/** Encodes text with the encoding and byte order mark of `original`. */
+export function encodeLike(original: Uint8Array, text: string): Buffer {
+  const encoding = encodingOf(original)
+  const start = new TextDecoder(encoding, { ignoreBOM: true }).decode(original.subarray(0, 4))
+  const marked = start.startsWith('\uFEFF') ? `\uFEFF${text}` : text
+  return encoding === 'utf-16be' ? Buffer.from(marked, 'utf-16le').swap16() : Buffer.from(marked, encoding)
+}
+
+/** Kubeconfigs start with ASCII, so a zero byte shows the byte order when there is no mark. */
+function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le'
+  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== undefined)) return 'utf-16be'
+  return 'utf-8'
 }

@@ -1,9 +1,12 @@
 /**
  * Kubeconfig files: which there are, what contexts they hold, and what it takes to reach one.
- * Reads files and nothing else; credentials are handed to the session alone.
+ * Only refreshed OIDC tokens are written back. Credentials go to the session only.
  */
+
+export { idTokenClaims } from './idToken.ts'
 export { createKubeconfig } from './kubeconfig.ts'
 export { isProtectedBy } from './list.ts'
+export { readOidcTokens, tokenUpdatesSettled, updateOidcTokens } from './oidcTokens.ts'
 export type {
   Authentication,
   ExecPlugin,
@@ -12,5 +15,6 @@ export type {
   Kubeconfig,
   Material,
   OidcProvider,
+  OidcTokens,
   ResolvedContext,
 } from './types.ts'

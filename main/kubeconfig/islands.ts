@@ -7,7 +7,7 @@ import type { KubeconfigSource } from './files.ts'
 import { contextIdOf } from './id.ts'
 import type { Steps } from './turns.ts'
 import type { NamedEntry, ParsedKubeconfig } from './types.ts'
-import { nobody, readUser, type User } from './user.ts'
+import { nobody, readUser, type User, withoutCredentials } from './user.ts'
 
 /** A file as it was read. */
 export interface Island {
@@ -91,7 +91,9 @@ function joinContext(context: NamedEntry, occurrence: number, island: Island, re
   const foundUser = userName === '' ? null : find(reach, 'users', userName)
   const cluster =
     foundCluster && readCluster(foundCluster.entry.fields, path.dirname(foundCluster.island.path))
-  const user = foundUser ? readUser(foundUser.entry.fields, path.dirname(foundUser.island.path)) : nobody
+  const isPlainHttp = cluster?.server.startsWith('http:') === true
+  const configured = foundUser ? readUser(foundUser.entry, foundUser.island.path) : nobody
+  const user = isPlainHttp ? withoutCredentials(configured) : configured
   const label = (kind: string, name: string, found: Found | null) =>
     `${kind} "${name}" of ${(found?.island ?? island).path}`
   const clusterLabel = label('cluster', clusterName, foundCluster)
@@ -104,7 +106,9 @@ function joinContext(context: NamedEntry, occurrence: number, island: Island, re
   const message =
     contextFault(context, occurrence, island) ||
     entryFault('cluster', clusterName, foundCluster, clusterLabel, cluster?.fault ?? '', island) ||
-    (userName === '' ? '' : entryFault('user', userName, foundUser, userLabel, user.fault, island))
+    (userName === '' || (isPlainHttp && foundUser === null)
+      ? ''
+      : entryFault('user', userName, foundUser, userLabel, user.fault, island))
   return {
     id: contextIdOf(island.path, context.name, occurrence),
     name: context.name,

@@ -75,7 +75,6 @@ test('names are what was written, not what YAML makes of them', () => {
 test.each([
   ['a tab as indentation', 'contexts:\n\t- name: a\n', /^Line 2, column 1: .*tab/],
   ['an open flow', 'contexts: [\n- name: a\n', /^Line \d+, column \d+/],
-  ['a repeated key', 'contexts:\n- name: a\n  name: b\n', /^Line 3, column 3: .*twice/],
 ])('%s is told with line and column', (_what, text, message) => {
   const { problem, contexts, isKubeconfig } = parseKubeconfig(text)
   expect(problem?.message).toMatch(message)
@@ -214,5 +213,14 @@ test('long base64 comes through unchanged in every style', () => {
   expect(parseKubeconfig(quoted).users[1]?.fields).toEqual({ 'client-key-data': data })
   expect(parseKubeconfig(JSON.stringify(parseYaml(yaml))).users[0]?.fields).toEqual({
     'client-key-data': data,
+  })
+})
+
+test('reads the first document and warns only if another has content', () => {
+  const first = 'kind: Config\ncurrent-context: a\n---\n'
+  expect(parseKubeconfig(`${first}# end\n`).problem).toBeUndefined()
+  expect(parseKubeconfig(`${first}current-context: b\n`)).toMatchObject({
+    currentContext: 'a',
+    problem: { message: expect.stringContaining('Line 3: only the first') },
   })
 })

@@ -35,6 +35,7 @@ export function* parsing(text: string): Steps<ParsedKubeconfig> {
     clusters: entries('clusters', 'cluster'),
     users: entries('users', 'user'),
     isKubeconfig,
+    ...(outcome.warning && { problem: outcome.warning }),
     ...(isKubeconfig || textOf(root.kind) === 'Config' ? {} : { problem: notOne }),
   }
 }
@@ -69,7 +70,7 @@ function nameOf(item: Readonly<Record<string, unknown>>): string {
   return typeof name === 'string' ? name : textOf(name)
 }
 
-type Outcome = { readonly tree: Tree } | { readonly problem: AppErrorBody }
+type Outcome = { readonly tree: Tree; readonly warning?: AppErrorBody } | { readonly problem: AppErrorBody }
 
 function* readTree(text: string): Steps<Outcome> {
   const { text: short, blobs } = liftBlobs(text)
@@ -83,10 +84,11 @@ function* readTree(text: string): Steps<Outcome> {
     merge: true,
     lineCounter,
     keepSourceTokens: false,
-    uniqueKeys: true,
+    // As in kubectl, the last duplicate key wins.
+    uniqueKeys: false,
     prettyErrors: false,
   })
-  const [error] = document.errors
+  const error = document.errors.find(({ code }) => code !== 'MULTIPLE_DOCS')
   if (error !== undefined) {
     const { line, col } = lineCounter.linePos(error.pos[0])
     const isTab = short[error.pos[0]] === '\t'
@@ -96,10 +98,32 @@ function* readTree(text: string): Steps<Outcome> {
     const root: unknown = document.toJS({ maxAliasCount: maximumAliases })
     const lines = linesOfItems(document, root, lineCounter)
     restoreBlobs(root, blobs)
-    return { tree: { root, lineOf: mapping => lines.get(mapping) ?? 0 } }
+    return {
+      tree: { root, lineOf: mapping => lines.get(mapping) ?? 0 },
+      ...ignoredDocuments(short, document, lineCounter),
+    }
   } catch (error) {
     return { problem: unexpandable(error) }
   }
+}
+
+/** kubectl reads only the first YAML document. So do we, with a warning if another has content. */
+function ignoredDocuments(
+  text: string,
+  { errors }: YamlDocument,
+  lines: LineCounter,
+): { readonly warning?: AppErrorBody } {
+  const start = errors.find(({ code }) => code === 'MULTIPLE_DOCS')?.pos[0]
+  if (
+    start === undefined ||
+    text
+      .slice(start)
+      .replace(/^---|^\.\.\.|#.*/gm, '')
+      .trim() === ''
+  )
+    return {}
+  const message = `Line ${lines.linePos(start).line}: only the first YAML document is read. Move the others to separate files.`
+  return { warning: { kind: 'badConfig', message } }
 }
 
 function unreadable(line: number, column: number, reason: string): AppErrorBody {

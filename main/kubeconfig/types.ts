@@ -28,13 +28,18 @@ export interface ExecPlugin {
   readonly clusterInfo: Readonly<Record<string, unknown>>
 }
 
-export interface OidcProvider {
+export interface OidcTokens {
+  readonly idToken: string
+  readonly refreshToken: string
+}
+
+export interface OidcProvider extends OidcTokens {
+  /** The kubeconfig file and user entry that refreshed tokens are saved to. */
+  readonly file: string
+  readonly user: string
   readonly issuer: string
   readonly clientId: string
   readonly clientSecret: string
-  readonly idToken: string
-  readonly refreshToken: string
-  readonly extraScopes: string
   readonly authority?: Material
 }
 

@@ -2,7 +2,14 @@ import path from 'node:path'
 import type { SignIn } from '../../shared/ipc/index.ts'
 import { materialOf } from './cluster.ts'
 import { fieldOf, flagOf, isMapping, listOf, textOf, textsOf } from './fields.ts'
-import type { Authentication, ClientCertificate, ExecPlugin, Impersonation, OidcProvider } from './types.ts'
+import type {
+  Authentication,
+  ClientCertificate,
+  ExecPlugin,
+  Impersonation,
+  NamedEntry,
+  OidcProvider,
+} from './types.ts'
 
 /** One entry of `users`, read against the folder of the file that holds it. */
 export interface User {
@@ -15,17 +22,18 @@ export interface User {
 
 export const nobody: User = { authentication: { type: 'none' }, fault: '' }
 
-export function readUser(fields: unknown, folder: string): User {
+export function readUser(entry: NamedEntry, file: string): User {
+  const { fields } = entry
+  const folder = path.dirname(file)
   const certificate = materialOf(fields, 'client-certificate', folder)
   const key = materialOf(fields, 'client-key', folder)
   const impersonation = readImpersonation(fields)
-  const authentication = readAuthentication(fields, folder)
-  const pairFault =
-    (certificate === null) === (key === null)
-      ? ''
-      : `has a client ${certificate === null ? 'key without its certificate' : 'certificate without its key'}`
+  const authentication = readAuthentication(entry, file)
+  const pairFault = certificate !== null && key === null ? 'has a client certificate without its key' : ''
   return {
-    authentication,
+    // client-go does not run the plugin of a user who has a client certificate.
+    authentication:
+      authentication.type === 'exec' && certificate !== null ? { type: 'none' } : authentication,
     ...(certificate && key && { clientCertificate: { certificate, key } }),
     ...(impersonation && { impersonation }),
     fault: pairFault || authenticationFault(fields, authentication) || impersonationFault(impersonation),
@@ -41,7 +49,8 @@ export function signInOf(user: User): SignIn {
 }
 
 /** In client-go's order: a token or password stands before a plugin, the file of a token before its text. */
-function readAuthentication(fields: unknown, folder: string): Authentication {
+function readAuthentication({ name: user, fields }: NamedEntry, file: string): Authentication {
+  const folder = path.dirname(file)
   const text = (name: string) => textOf(fieldOf(fields, name))
   const token = text('token')
   const tokenFile = text('tokenFile')
@@ -54,7 +63,7 @@ function readAuthentication(fields: unknown, folder: string): Authentication {
   if (isMapping(exec)) return { type: 'exec', plugin: readExec(exec, folder) }
   const provider = fieldOf(fields, 'auth-provider')
   if (textOf(fieldOf(provider, 'name')) === 'oidc') {
-    return { type: 'oidc', provider: readOidc(fieldOf(provider, 'config'), folder) }
+    return { type: 'oidc', provider: readOidc(fieldOf(provider, 'config'), file, user) }
   }
   return { type: 'none' }
 }
@@ -80,16 +89,17 @@ function rawText(value: unknown): string {
   return typeof value === 'string' ? value : textOf(value)
 }
 
-function readOidc(config: unknown, folder: string): OidcProvider {
+function readOidc(config: unknown, file: string, user: string): OidcProvider {
   const text = (name: string) => textOf(fieldOf(config, name))
-  const authority = materialOf(config, 'idp-certificate-authority', folder)
+  const authority = materialOf(config, 'idp-certificate-authority', path.dirname(file))
   return {
+    file,
+    user,
     issuer: text('idp-issuer-url'),
     clientId: text('client-id'),
     clientSecret: text('client-secret'),
     idToken: text('id-token'),
     refreshToken: text('refresh-token'),
-    extraScopes: text('extra-scopes'),
     ...(authority && { authority }),
   }
 }
@@ -133,4 +143,13 @@ function execFault(plugin: ExecPlugin): string {
     return `has an exec plugin with interactiveMode ${plugin.interactiveMode}; it may be Never, IfAvailable or Always`
   }
   return ''
+}
+
+/** client-go uses credentials only over TLS. Impersonation still applies, for example through `kubectl proxy`. */
+export function withoutCredentials({ impersonation }: User): User {
+  return {
+    ...nobody,
+    ...(impersonation && { impersonation }),
+    fault: impersonationFault(impersonation ?? null),
+  }
 }

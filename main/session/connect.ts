@@ -74,10 +74,14 @@ async function answerOf(
 function refusalOf(
   { status, headers, text }: HandshakeAnswer,
   way: Way,
-  { purpose }: ChannelRequest,
+  { purpose, path }: ChannelRequest,
   { context, refusal }: ConnectOptions,
 ): AppError {
   const error = statusError({ status, headers: flatHeaders(headers), text }, context, purpose)
+  if (status === 403 && error.body.message.includes('cannot get resource')) {
+    const message = `${error.body.message}. Gatehouse connects with a WebSocket, which requires both "get" and "create" on pods/${path.split('/').at(-1)}. kubectl can fall back to SPDY, which requires only "create". Add "get" to the role.`
+    return new AppError({ ...error.body, message })
+  }
   if (status >= 300) return refusal(error, way)
   const message = `The server, or a proxy in between, does not open WebSockets: it answered ${status} where a connection was asked for.`
   return new AppError({ kind: 'serverFault', context, resource: purpose, status, message })

@@ -25,7 +25,7 @@ export function consentTo(request: ConsentedRequest, purpose: string): Consent {
 export function isConsented(request: ApiRequest): boolean {
   const found = request.consent === undefined ? undefined : given.get(request.consent)
   if (found === undefined || found.content !== contentOf(request)) return false
-  // Renewed credentials send the same request once more.
+  // The session resends the same request after a 401, a 429 or a redirect, none of which wrote anything.
   if (found.request !== null && found.request !== request) return false
   found.request = request
   return true

@@ -1,9 +1,9 @@
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { systemClock } from '../../shared/flow/index.ts'
-import type { ExecPlugin, OidcProvider, ResolvedContext } from '../kubeconfig/index.ts'
+import type { ExecPlugin, ResolvedContext } from '../kubeconfig/index.ts'
 import { createSettings, type SettingsStore } from '../settings/index.ts'
 import {
   Authority,
@@ -15,7 +15,8 @@ import {
   TestClock,
   TestServer,
 } from './fixture/index.ts'
-import { createPluginPath } from './loginShell.ts'
+import { createPluginPath, launcherEnvironment } from './loginShell.ts'
+import { SignIns } from './signIns.ts'
 import type { OpenedSession } from './types.ts'
 
 let folder: string
@@ -141,7 +142,8 @@ test('a plugin runs again when its credential is about to expire', async () => {
   const session = open(plugin(credential(`{"token":"t","expirationTimestamp":"${soon}"}`)), { clock })
   await stateWhen(session, ({ userName }) => userName !== undefined)
   expect(runs()).toBe(1)
-  clock.pass(55_000)
+  clock.pass(51_000)
+  await get(session)
   await get(session)
   expect(runs()).toBe(2)
 })
@@ -178,15 +180,15 @@ test('a plugin is told of the cluster when it wants to be, and of its own enviro
   expect(JSON.parse(readFileSync(at('info'), 'utf8'))).toEqual({
     apiVersion: 'client.authentication.k8s.io/v1',
     kind: 'ExecCredential',
-    spec: { interactive: false, cluster: { server: 'https://c', config: { audience: 'z' } } },
+    spec: { interactive: true, cluster: { server: 'https://c', config: { audience: 'z' } } },
   })
 })
 
 test.each([
   ['fails', 'echo "no access for you" >&2; exit 3', {}, /plugin ended with exit code 3/, /no access for you/],
-  ['prints nothing', 'true', {}, /printed nothing/, null],
-  ['prints no JSON', 'echo hello', {}, /no JSON/, null],
-  ['prints another kind', 'echo "{\\"kind\\":\\"Pod\\"}"', {}, /printed a Pod/, null],
+  ['prints nothing', 'true', {}, /output is empty/, null],
+  ['prints no JSON', 'echo hello', {}, /not a JSON/, null],
+  ['prints another kind', 'echo "{\\"kind\\":\\"Pod\\"}"', {}, /kind is Pod/, null],
   [
     'prints another version',
     credential('{"token":"t"}').replace('/v1', '/v1beta1'),
@@ -195,8 +197,7 @@ test.each([
     null,
   ],
   ['prints an empty status', credential('{}'), {}, /neither a token/, null],
-  ['prints half a pair', credential('{"clientCertificateData":"x"}'), {}, /half/, null],
-  ['insists on a terminal', 'true', { interactiveMode: 'Always' }, /insists on a terminal/, null],
+  ['prints half a pair', credential('{"clientCertificateData":"x"}'), {}, /must both be set/, null],
   [
     'is not there',
     'true',
@@ -219,11 +220,58 @@ test('tokens that a failing plugin prints are not passed on', async () => {
   expect(JSON.stringify(reason)).not.toContain(jwt)
 })
 
-test('a plugin that hangs is stopped with all that it started', async () => {
+const { signal } = new AbortController()
+
+function openWithPrompt(context: Partial<ResolvedContext>) {
+  const signIns = new SignIns()
+  const session = open(context, { signIns })
+  const prompt = async (): Promise<number> => {
+    await expect.poll(() => signIns.running.get()[0]?.output.length, { timeout: 10_000 }).toBeGreaterThan(0)
+    return signIns.running.get()[0]!.id
+  }
+  return { signIns, session, prompt }
+}
+
+test.each(['IfAvailable', 'Always'])(
+  'interactiveMode %s gets input from the window',
+  async interactiveMode => {
+    const script = `echo https://login.test/a >&2; read code; ${credential(`{"token":"'$code'"}`)}`
+    const { signIns, session, prompt } = openWithPrompt(plugin(script, { interactiveMode }))
+    const id = await prompt()
+    expect(['a', 'b'].map(page => signIns.hasLink(`https://login.test/${page}`))).toEqual([true, false])
+    await signIns.handlers['signIns.input']({ id, line: '123456' }, signal)
+    await stateWhen(session)
+    expect(sent()[0]).toBe('Bearer 123456')
+    expect(signIns.hasLink('https://login.test/a')).toBe(false)
+  },
+)
+
+test('interactiveMode Never gets no input', async () => {
+  const { reason } = await stateWhen(open(plugin('read code || exit 7', { interactiveMode: 'Never' })))
+  expect(reason?.message).toContain('exit code 7')
+})
+
+test('a canceled renewal does not restart, even if no request was waiting for it', async () => {
+  const { signIns, session, prompt } = openWithPrompt(plugin(credential('{"token":"t"}')))
+  await stateWhen(session, ({ userName }) => userName !== undefined)
+  plugin('echo Code: >&2; read code')
+  acceptOnly('other')
+  const abandoned = new AbortController()
+  const request = session.request(reading('/version', { signal: abandoned.signal }))
+  const id = await prompt()
+  abandoned.abort()
+  await expect(request).rejects.toThrow()
+  await signIns.handlers['signIns.cancel']({ id }, signal)
+  await stateWhen(session, ({ phase }) => phase === 'loginNeeded')
+  await expect(get(session)).rejects.toThrow('canceled')
+  expect(runs()).toBe(2)
+})
+
+test('Cancel stops a plugin and its children', async () => {
   const script = `sleep 300 & echo $! > ${at('child')}; echo waiting >&2; wait`
-  const { reason } = await stateWhen(open(plugin(script), { execTimeout: 500 }))
-  expect(reason?.message).toMatch(/did not end within/)
-  expect(reason?.causes).toEqual(['waiting'])
+  const { signIns, session, prompt } = openWithPrompt(plugin(script))
+  await signIns.handlers['signIns.cancel']({ id: await prompt() }, signal)
+  expect((await stateWhen(session)).reason?.message).toBe('Sign-in was canceled.')
   const child = Number(readFileSync(at('child'), 'utf8'))
   await expect.poll(() => isRunning(child)).toBe(false)
 })
@@ -275,98 +323,23 @@ test('a client certificate that a plugin gives is used for the connection', asyn
   authority.remove()
 })
 
-test("plugins get the login shell's PATH before our own; a shell that hangs costs nothing but time", async () => {
-  mkdirSync(at('tools'))
-  const shell = at('shell')
-  const env = { PATH: '/usr/bin:/bin', SHELL: shell }
-  writeFileSync(
-    shell,
-    `#!/bin/sh\nPATH=${at('tools')}:/usr/bin:/bin; export PATH\necho noise\nshift 3\neval "$1"\n`,
-  )
-  chmodSync(shell, 0o755)
-  expect(await createPluginPath(env, systemClock)()).toBe(`${at('tools')}:/usr/bin:/bin`)
-  writeFileSync(shell, '#!/bin/sh\nsleep 100\n')
-  expect(await createPluginPath(env, new TestClock(20))()).toBe('/usr/bin:/bin')
-  expect(await createPluginPath({ PATH: '/bin' }, systemClock)()).toBe('/bin')
-})
-
-const token = (expiresIn: number, id: string) =>
-  `${Buffer.from('{}').toString('base64url')}.${Buffer.from(JSON.stringify({ exp: Math.floor(Date.now() / 1000) + expiresIn, id })).toString('base64url')}.x`
-
-async function issuer(authority: Authority): Promise<{ readonly server: TestServer; readonly url: string }> {
-  const one = await new TestServer(authority.issue('IP:127.0.0.1')).listen()
-  servers.push(one)
-  const url = `https://127.0.0.1:${one.port}`
-  one.answer = (seen, response) => {
-    if (seen.url === '/.well-known/openid-configuration')
-      return json(response, 200, { issuer: url, token_endpoint: `${url}/token` })
-    if (seen.url !== '/token') return false
-    const form = new URLSearchParams(seen.body)
-    if (form.get('client_secret') !== 's') return json(response, 401, { error: 'invalid_client' })
-    if (form.get('refresh_token') !== 'r')
-      return json(response, 400, { error: 'invalid_grant', error_description: 'session ended' })
-    return json(response, 200, { id_token: token(3600, 'new'), refresh_token: 'r2' })
-  }
-  return { server: one, url }
-}
-
-test('an id token is used as it is while it lasts, and renewed by issuer and CA of the kubeconfig', async () => {
-  const authority = new Authority()
-  const idp = await issuer(authority)
-  const provider: OidcProvider = {
-    issuer: idp.url,
-    clientId: 'c',
-    clientSecret: 's',
-    idToken: token(3600, 'old'),
-    refreshToken: 'r',
-    extraScopes: '',
-    authority: { type: 'data', base64: Buffer.from(authority.pair.cert).toString('base64') },
-  }
-  await stateWhen(open({ authentication: { type: 'oidc', provider } }))
-  expect(idp.server.connections).toBe(0)
-  const session = open({
-    authentication: { type: 'oidc', provider: { ...provider, idToken: token(-5, 'old') } },
-  })
+test("finds a plugin that is only on the login shell's PATH", async () => {
+  writeFileSync(at('.profile'), `PATH=${folder}:/bin`)
+  const pluginPath = await createPluginPath({ PATH: '/bin', SHELL: '/bin/sh', HOME: folder }, systemClock)()
+  expect(pluginPath).toBe(`/bin:${folder}`)
+  const session = open(plugin(credential('{"token":"t"}'), { command: 'plugin' }), { pluginPath })
   expect((await stateWhen(session)).phase).toBe('ready')
-  await Promise.all([get(session), get(session)])
-  expect(idp.server.to('/token')).toHaveLength(2) // by header, then in the form
-  expect(sent().at(-1)).toContain(token(3600, 'new').split('.')[1]?.slice(0, 8))
-  const dead = open({
-    authentication: {
-      type: 'oidc',
-      provider: { ...provider, idToken: token(-5, 'x'), refreshToken: 'dead' },
-    },
-  })
-  expect((await stateWhen(dead)).reason).toMatchObject({
-    kind: 'loginNeeded',
-    message: expect.stringContaining('session ended'),
-  })
-  const untrusted = open({
-    authentication: {
-      type: 'oidc',
-      provider: {
-        issuer: idp.url,
-        clientId: 'c',
-        clientSecret: 's',
-        idToken: token(-5, 'x'),
-        refreshToken: 'r',
-        extraScopes: '',
-      },
-    },
-  })
-  expect((await stateWhen(untrusted)).reason?.message).toMatch(/could not be renewed/)
-  authority.remove()
 })
 
-test('an expired id token without means to renew it is told', async () => {
-  const provider: OidcProvider = {
-    issuer: '',
-    clientId: '',
-    clientSecret: '',
-    idToken: token(-5, 'x'),
-    refreshToken: '',
-    extraScopes: '',
-  }
-  const { reason } = await stateWhen(open({ authentication: { type: 'oidc', provider } }))
-  expect(reason).toMatchObject({ kind: 'loginNeeded', message: expect.stringMatching(/has expired/) })
+test('reads the login environment only when started from a launcher', async () => {
+  const env = { PATH: '/usr/bin:/bin', SHELL: '/bin/sh', HOME: folder }
+  writeFileSync(at('.profile'), 'echo Welcome; export KUBECONFIG=/a:/b NOTE="x\nKUBECONFIG=y"')
+  expect(await launcherEnvironment(env, 'darwin', systemClock)).toMatchObject({
+    KUBECONFIG: '/a:/b',
+    NOTE: 'x\nKUBECONFIG=y',
+  })
+  expect(await launcherEnvironment({ ...env, TERM: 'xterm' }, 'darwin', systemClock)).toEqual({})
+  expect(await launcherEnvironment(env, 'win32', systemClock)).toEqual({})
+  writeFileSync(at('.profile'), 'sleep 100')
+  expect(await launcherEnvironment(env, 'linux', new TestClock(20))).toBeNull()
 })

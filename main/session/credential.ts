@@ -69,8 +69,8 @@ class TokenFile implements Credential {
     return fresh.authorization !== refused.authorization
   }
 
-  hasChanged(refused: Grant): Promise<boolean> {
-    return this.renew(refused)
+  async hasChanged(refused: Grant | null): Promise<boolean> {
+    return refused !== null && this.renew(refused)
   }
 
   close(): void {

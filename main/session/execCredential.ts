@@ -1,28 +1,31 @@
+import { stripVTControlCharacters } from 'node:util'
+import { parse } from 'yaml'
 import { AppError, type AppErrorBody } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import { redactText } from '../diagnostics/index.ts'
 import type { ExecPlugin, ResolvedContext } from '../kubeconfig/index.ts'
+import { commandLine, type Environment, findCommand, normalizeEnvironment } from './command.ts'
+import { textAt } from './fields.ts'
 import type { Credential, Grant } from './grant.ts'
-import { commandLine, findCommand, type ProcessOutcome, runProcess } from './process.ts'
+import type { PluginOutcome, SignIns } from './signIns.ts'
 import { readMaterial } from './tls.ts'
-
-type Environment = Readonly<Record<string, string | undefined>>
 
 export interface ExecOptions {
   readonly clock: Clock
   readonly env: Environment
-  /** PATH for plugins: that of the user's login shell where it can be had. */
+  /** PATH to search when the plugin is not on that of `env`. */
   readonly pluginPath: () => Promise<string>
-  /** Milliseconds a plugin may take. Some wait for a login in the browser. */
-  readonly execTimeout: number
+  readonly signIns: SignIns
+  /** Called when a run fails, even if every request has stopped waiting for it. */
+  readonly onSignInFailure?: (error: AppError) => void
 }
 
 /** Renewed this long before it expires, so that no request leaves with a token about to die. */
 const expiryMarginMillis = 10_000
 
 interface Held extends Grant {
-  /** Milliseconds since the epoch; infinite when the plugin names none. */
-  readonly expiresAt: number
+  /** Epoch milliseconds. Infinite when the credential does not expire. */
+  readonly renewAt: number
 }
 
 /**
@@ -44,7 +47,7 @@ export class ExecCredential implements Credential {
   }
 
   async grant(): Promise<Grant> {
-    if (this.#held !== null && this.#held.expiresAt - expiryMarginMillis > this.#options.clock.now()) {
+    if (this.#held !== null && this.#held.renewAt > this.#options.clock.now()) {
       return this.#held
     }
     return this.#run()
@@ -66,35 +69,53 @@ export class ExecCredential implements Credential {
   }
 
   #run(): Promise<Held> {
-    this.#running ??= this.#runOnce().finally(() => {
-      this.#running = null
-    })
+    this.#running ??= this.#runOnce()
+      .catch((error: unknown) => {
+        if (error instanceof AppError && !this.#closed.signal.aborted) this.#options.onSignInFailure?.(error)
+        throw error
+      })
+      .finally(() => {
+        this.#running = null
+      })
     return this.#running
   }
 
   async #runOnce(): Promise<Held> {
-    const plugin = this.#plugin
-    if (plugin.interactiveMode === 'Always') {
+    const { signIns } = this.#options
+    const { interactiveMode, args } = this.#plugin
+    if (interactiveMode === 'Always' && !signIns.canPrompt) {
       throw this.#failure(
-        `The exec plugin of the ${this.#context.userLabel} insists on a terminal (interactiveMode: Always), which Gatehouse does not give it.`,
+        `The exec plugin for ${this.#context.userLabel} requires input (interactiveMode: Always), but standard input is not a terminal.`,
       )
     }
-    const path = await this.#options.pluginPath()
-    const command = await findCommand(plugin.command, path)
-    if (command === null) throw this.#notFound(path)
-    const outcome = await runProcess({
+    const isInteractive = interactiveMode !== 'Never' && signIns.canPrompt
+    const { command, env } = await this.#locate()
+    const outcome = await signIns.run({
+      context: this.#context.id,
       command,
-      args: plugin.args,
-      env: await this.#environment(path),
-      timeout: this.#options.execTimeout,
-      clock: this.#options.clock,
+      args,
+      env: normalizeEnvironment({ ...env, ...(await this.#environment(isInteractive)) }, process.platform),
+      isInteractive,
       signal: this.#closed.signal,
     })
     this.#held = this.#accept(outcome)
     return this.#held
   }
 
-  async #environment(path: string): Promise<Environment> {
+  async #locate(): Promise<{ readonly command: string; readonly env: Environment }> {
+    const { command: name, installHint } = this.#plugin
+    const own = await findCommand(name, this.#options.env)
+    if (own !== null) return { command: own, env: this.#options.env }
+    const env = { ...this.#options.env, PATH: await this.#options.pluginPath() }
+    const command = await findCommand(name, env)
+    if (command !== null) return { command, env }
+    throw this.#failure(
+      `The exec plugin ${name} for ${this.#context.userLabel} was not found or is not executable.`,
+      `PATH is ${env.PATH || 'empty'}\n${installHint}`,
+    )
+  }
+
+  async #environment(interactive: boolean): Promise<Environment> {
     const { apiVersion, clusterInfo, provideClusterInfo, env } = this.#plugin
     const { 'certificate-authority': _file, ...cluster } = clusterInfo
     const { authority } = this.#context.tls
@@ -113,61 +134,36 @@ export class ExecCredential implements Credential {
           ...(data !== null && { 'certificate-authority-data': Buffer.from(data).toString('base64') }),
         },
       }),
-      interactive: false,
+      interactive,
     }
     return {
-      ...this.#options.env,
-      PATH: path,
       ...Object.fromEntries(env.map(({ name, value }) => [name, value])),
       KUBERNETES_EXEC_INFO: JSON.stringify({ apiVersion, kind: 'ExecCredential', spec }),
     }
   }
 
-  #accept(outcome: ProcessOutcome): Held {
+  #accept(outcome: PluginOutcome): Held {
     const name = commandLine(this.#plugin.command, this.#plugin.args)
-    switch (outcome.type) {
-      case 'cancelled':
-        throw new AppError({
-          kind: 'cancelled',
-          context: this.#context.id,
-          message: 'The context was closed.',
-        })
-      case 'timeout': {
-        const seconds = Math.round(this.#options.execTimeout / 1000)
-        throw this.#failure(
-          `The exec plugin ${name} did not end within ${seconds} s and was stopped.`,
-          outcome.stderr,
-        )
-      }
-      case 'failed':
-        throw this.#failure(`The exec plugin ${name} could not be started: ${outcome.reason}.`)
-      case 'ended': {
-        if (outcome.code !== 0) {
-          const how =
-            outcome.code === null ? `was ended by ${outcome.signal}` : `ended with exit code ${outcome.code}`
-          throw this.#failure(`The exec plugin ${name} ${how}.`, outcome.stderr)
-        }
-        const held = parseExecCredential(outcome.stdout, this.#plugin.apiVersion)
-        if (typeof held === 'string') throw this.#failure(`The exec plugin ${name} ${held}.`, outcome.stderr)
-        return held
-      }
+    if (this.#closed.signal.aborted) {
+      throw new AppError({ kind: 'cancelled', context: this.#context.id, message: 'The context was closed.' })
     }
+    if (outcome.type === 'cancelled') throw this.#failure('Sign-in was canceled.')
+    const fail = (message: string): AppError => this.#failure(message, outcome.stderr)
+    if (outcome.type === 'failed')
+      throw fail(`The exec plugin ${name} could not be started: ${outcome.reason}.`)
+    if (outcome.code === null) throw fail(`The exec plugin ${name} was ended by ${outcome.signal}.`)
+    if (outcome.code !== 0) throw fail(`The exec plugin ${name} ended with exit code ${outcome.code}.`)
+    const held = parseExecCredential(outcome.stdout, this.#plugin.apiVersion, this.#options.clock.now())
+    if (typeof held === 'string')
+      throw fail(`The exec plugin ${name} returned an invalid credential: ${held}.`)
+    return held
   }
 
-  #notFound(path: string): AppError {
-    const places = path === '' ? 'PATH is empty' : `PATH is ${path}`
-    return this.#failure(
-      `The exec plugin ${this.#plugin.command} of the ${this.#context.userLabel} was not found.`,
-      places,
-    )
-  }
-
-  #failure(message: string, stderr = ''): AppError {
-    const { installHint } = this.#plugin
-    const lines = redactText(stderr)
+  #failure(message: string, details = ''): AppError {
+    const causes = redactText(stripVTControlCharacters(details))
       .split('\n')
       .map(line => line.trimEnd())
-    const causes = [...lines, ...installHint.split('\n')].filter(line => line !== '')
+      .filter(line => line !== '')
     const body: AppErrorBody = {
       kind: 'loginNeeded',
       context: this.#context.id,
@@ -179,38 +175,36 @@ export class ExecCredential implements Credential {
   }
 }
 
-/** What a plugin printed, or what is wrong with it as the end of a sentence. */
-function parseExecCredential(stdout: string, apiVersion: string): Held | string {
-  let printed: unknown
-  try {
-    printed = JSON.parse(stdout)
-  } catch {
-    return stdout.trim() === '' ? 'printed nothing' : 'printed something that is no JSON'
-  }
-  const kind = text(field(printed, 'kind'))
-  const version = text(field(printed, 'apiVersion'))
-  if (kind !== 'ExecCredential')
-    return `printed a ${kind || 'thing without a kind'} instead of an ExecCredential`
-  if (version !== apiVersion) return `answered in apiVersion ${version || 'none'} instead of ${apiVersion}`
-  const status = field(printed, 'status')
-  const token = text(field(status, 'token'))
-  const certificate = text(field(status, 'clientCertificateData'))
-  const key = text(field(status, 'clientKeyData'))
-  if ((certificate === '') !== (key === '')) return 'printed half of a client certificate and key'
-  if (token === '' && certificate === '') return 'printed neither a token nor a client certificate'
-  const expires = Date.parse(text(field(status, 'expirationTimestamp')))
+/** The credential that a plugin printed, or the reason it is invalid. */
+function parseExecCredential(stdout: string, apiVersion: string, now: number): Held | string {
+  if (stdout.trim() === '') return 'the output is empty'
+  const printed = parseOutput(stdout)
+  if (typeof printed !== 'object') return 'the output is not a JSON or YAML object'
+  const field = (...path: readonly string[]): string => textAt(printed, path)
+  if (!['', 'ExecCredential'].includes(field('kind')))
+    return `kind is ${field('kind')} instead of ExecCredential`
+  if (field('apiVersion') !== apiVersion)
+    return `apiVersion is ${field('apiVersion') || 'empty'} instead of ${apiVersion}`
+  const token = field('status', 'token')
+  const certificate = field('status', 'clientCertificateData')
+  const key = field('status', 'clientKeyData')
+  if ((certificate === '') !== (key === '')) return 'clientCertificateData and clientKeyData must both be set'
+  if (token === '' && certificate === '') return 'status has neither a token nor a client certificate'
+  const expires = Date.parse(field('status', 'expirationTimestamp'))
+  // Plugins return their cached token until it expires, so renewing it early again would not help.
+  const margin = expires - now > expiryMarginMillis ? expiryMarginMillis : 0
   return {
     authorization: token === '' ? '' : `Bearer ${token}`,
     certificate: certificate === '' ? null : { certificate, key },
-    expiresAt: Number.isNaN(expires) ? Number.POSITIVE_INFINITY : expires,
+    // Go's zero time, in the year 1, means no expiry.
+    renewAt: expires >= 0 ? expires - margin : Number.POSITIVE_INFINITY,
   }
 }
 
-function field(value: unknown, name: string): unknown {
-  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) return undefined
-  return (value as Readonly<Record<string, unknown>>)[name]
-}
-
-function text(value: unknown): string {
-  return typeof value === 'string' ? value : ''
+function parseOutput(stdout: string): unknown {
+  try {
+    return parse(stdout, { uniqueKeys: false, logLevel: 'error' })
+  } catch {
+    return undefined // The parser's message would quote the credential.
+  }
 }

@@ -43,7 +43,8 @@ function rootOf(error: unknown): { readonly code: string; readonly text: string 
     if (at instanceof AggregateError && at.errors.length > 0) at = at.errors[0]
     const { code, message, cause } = at as NodeJS.ErrnoException
     if (typeof code === 'string' && !(code === 'UND_ERR_SOCKET' && found.code !== '')) {
-      found = { code, text: message }
+      // Node appends advice about its --use-system-ca flag, which does not apply here.
+      found = { code, text: message.replace(/; if the root CA is installed locally.*/, '') }
     }
     at = cause
   }
@@ -70,6 +71,8 @@ const words: Readonly<Record<string, (server: string, label: string) => string>>
   CERT_HAS_EXPIRED: server => `The certificate of ${server} has expired.`,
   CERT_NOT_YET_VALID: server =>
     `The certificate of ${server} is not valid yet; is this machine's clock right?`,
+  CERT_WITHOUT_SAN: server =>
+    `The certificate of ${server} has no subject alternative names. Reissue it with the server's name as a SAN.`,
   DEPTH_ZERO_SELF_SIGNED_CERT: unknownAuthority,
   SELF_SIGNED_CERT_IN_CHAIN: unknownAuthority,
   UNABLE_TO_GET_ISSUER_CERT: unknownAuthority,

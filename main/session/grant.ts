@@ -18,6 +18,6 @@ export interface Credential {
    */
   renew(refused: Grant): Promise<boolean>
   /** True when another grant is to be had without running or asking anybody. */
-  hasChanged(refused: Grant): Promise<boolean>
+  hasChanged(refused: Grant | null): Promise<boolean>
   close(): void
 }

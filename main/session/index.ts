@@ -3,10 +3,12 @@
  * OIDC, impersonation) and its health, with the reason in words when it is not well.
  */
 export { type ConsentedRequest, consentTo } from './consent.ts'
-export { createPluginPath } from './loginShell.ts'
+export { createPluginPath, launcherEnvironment } from './loginShell.ts'
 export { orAborted } from './orAborted.ts'
 export { parseJson } from './response.ts'
 export { openSession } from './session.ts'
+export { SignIns } from './signIns.ts'
+export { signatureOptions } from './trust.ts'
 export {
   accessReviewRequest,
   selfAccessReviewRequest,

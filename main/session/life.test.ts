@@ -91,14 +91,11 @@ test.each([
   },
 )
 
-test('what may not be repeated, what waits on its own, and what is put off for long fails at once', async () => {
+test('fails at once if the caller retries itself or Retry-After is too long', async () => {
   const server = await serve()
   const session = open(contextTo(urlOf(server)))
   await stateWhen(session, ({ userName }) => userName !== undefined)
   answerWith(server, 9, 429, { 'retry-after': '20' })
-  const query = { dryRun: 'All' }
-  const write = { method: 'PATCH', path: '/api/v1/nodes/x', query, body: '{}', purpose: 'p' } as const
-  expect(await failure(session.request(write))).toMatchObject({ kind: 'throttled', retryAfterSeconds: 20 })
   expect(await failure(session.request(reading('/x', { whenThrottled: 'fail' })))).toMatchObject({
     kind: 'throttled',
   })

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { Authority, contextTo, TestClock } from './fixture/index.ts'
 import { Link } from './link.ts'
+import { SignIns } from './signIns.ts'
 
 test('certificates that change around the end of a link leave no error behind', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'link-'))
@@ -26,7 +27,7 @@ test('certificates that change around the end of a link leave no error behind', 
     {
       clock,
       env: {},
-      execTimeout: 1000,
+      signIns: new SignIns(),
       pluginPath: async () => '',
       warn: () => undefined,
     },

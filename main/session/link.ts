@@ -7,7 +7,6 @@ import { impersonationHeaders } from './impersonation.ts'
 import { proxyFromEnvironment } from './proxy.ts'
 import { type CertificatePair, loadTls, type TlsNotes } from './tls.ts'
 import { createTransport, type TransportTarget } from './transport.ts'
-import { trustSystem } from './trust.ts'
 import type { SessionTarget } from './types.ts'
 
 /** All that one attempt at a request needs. */
@@ -117,9 +116,9 @@ export class Link {
   }
 
   /** True when other credentials than the refused ones can be had without asking anybody. */
-  async hasChanged(refused: Grant): Promise<boolean> {
+  async hasChanged(refused: Grant | null): Promise<boolean> {
     const before = this.#fingerprint
-    if (this.#usesFiles) {
+    if (this.#usesFiles && refused !== null) {
       this.#readAt = Number.NEGATIVE_INFINITY
       await this.#poolFor(refused.certificate)
     }
@@ -213,9 +212,11 @@ export class Link {
       fingerprint,
       clientUntil,
     } = await loadTls(target.resolved, certificate, this.#notes)
-    if (/^https:/i.test(proxyUrl)) trustSystem(this.#notes.warn)
     this.clientUntil = clientUntil
-    return { fingerprint, transport: { origin: new URL(server).origin, socketPath: '', proxyUrl, tls } }
+    return {
+      fingerprint,
+      transport: { origin: new URL(server).origin, socketPath: '', proxyUrl, tls, warn: this.#notes.warn },
+    }
   }
 
   #retire(pool: Dispatcher): void {

@@ -1,40 +1,58 @@
 import path from 'node:path'
 import type { Clock } from '../../shared/flow/index.ts'
+import type { Environment } from './command.ts'
 import { runProcess } from './process.ts'
 
-type Environment = Readonly<Record<string, string | undefined>>
-
-const timeoutMillis = 4000
-const mark = '__gatehouse_path__'
+const timeoutMs = 4000
+const marker = '__gatehouse_env__'
 
 /**
- * PATH for exec plugins. A program started from the desktop lacks what the user's shell adds, so
- * the login shell is asked once, at the first plugin; its folders come first, then our own. A
- * shell that hangs or fails leaves our own.
+ * Variables that an app started from the Dock or a launcher is missing. Empty when the app was
+ * started from a terminal, whose environment is the one kubectl would get. Null if the shell failed.
  */
+export async function launcherEnvironment(
+  env: Environment,
+  platform: NodeJS.Platform,
+  clock: Clock,
+): Promise<Environment | null> {
+  // Desktop sessions started from a console leave TERM=linux or TERM=dumb behind.
+  const isFromTerminal = !['', 'linux', 'dumb'].includes(env.TERM ?? '')
+  return isFromTerminal ? {} : readLoginShell(env, platform, clock)
+}
+
+/** Fallback PATH for plugins that are not on our own: ours, then the login shell's. Runs the shell once. */
 export function createPluginPath(env: Environment, clock: Clock): () => Promise<string> {
-  let asked: Promise<string> | null = null
-  return () => {
-    asked ??= askLoginShell(env, clock)
-    return asked
+  let login: Promise<Environment | null> | undefined
+  return async () => {
+    login ??= readLoginShell(env, process.platform, clock)
+    const folders = [env.PATH ?? env.Path, (await login)?.PATH].flatMap(
+      list => list?.split(path.delimiter) ?? [],
+    )
+    return [...new Set(folders)].join(path.delimiter)
   }
 }
 
-async function askLoginShell(env: Environment, clock: Clock): Promise<string> {
-  const own = env.PATH ?? env.Path ?? ''
+async function readLoginShell(
+  env: Environment,
+  platform: NodeJS.Platform,
+  clock: Clock,
+): Promise<Environment | null> {
   const shell = env.SHELL
-  if (process.platform === 'win32' || !shell || !path.isAbsolute(shell)) return own
+  if (platform === 'win32' || !shell || !path.isAbsolute(shell)) return {}
+  const timeout = new AbortController()
+  const timer = clock.after(timeoutMs, () => timeout.abort())
+  // Only interactive shells read .zshrc and .bashrc. csh does not accept -l with other flags.
+  const flags = /\/t?csh$/.test(shell) ? ['-i', '-c'] : ['-l', '-i', '-c']
   const outcome = await runProcess({
     command: shell,
-    // Interactive too: many set PATH in the file that only interactive shells read.
-    args: ['-l', '-i', '-c', `echo ${mark}; command env; echo ${mark}`],
+    args: [...flags, `/bin/echo ${marker}; /usr/bin/env -0; /bin/echo ${marker}`],
     env,
-    timeout: timeoutMillis,
-    clock,
+    signal: timeout.signal,
   })
-  if (outcome.type !== 'ended') return own
-  const [, printed = ''] = outcome.stdout.split(mark)
-  const found = /^PATH=(.*)$/m.exec(printed)?.[1] ?? ''
-  const folders = [...found.split(path.delimiter), ...own.split(path.delimiter)]
-  return [...new Set(folders.filter(folder => folder !== ''))].join(path.delimiter)
+  timer.cancel()
+  const printed = outcome.type === 'ended' ? outcome.stdout.split(`${marker}\n`)[1] : undefined
+  if (!printed) return null
+  return Object.fromEntries(
+    [...printed.matchAll(/([^=\0]+)=([^\0]*)\0/g)].map(([, name, value]) => [name, value]),
+  )
 }

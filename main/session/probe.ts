@@ -1,25 +1,39 @@
 import { AppError } from '../../shared/errors/index.ts'
+import { textAt } from './fields.ts'
 import type { ApiRequest, ApiResponse } from './types.ts'
 
 type Send = (request: ApiRequest) => Promise<ApiResponse>
 
 const timeoutMillis = 10_000
 
-/** The server's version, e.g. `v1.36.3`; empty when it does not say. @throws AppError */
+/** The server's version, such as `v1.36.3`. Empty if the API is reachable but `/version` is not. @throws AppError */
 export async function readVersion(send: Send): Promise<string> {
-  const response = await send({
-    method: 'GET',
-    path: '/version',
-    purpose: 'read the version of the server',
-    whenThrottled: 'fail',
-    idleTimeout: timeoutMillis,
-  })
-  return textAt(await response.json(), ['gitVersion'])
+  try {
+    return textAt(await readJson(send, '/version'), ['gitVersion'])
+  } catch (error) {
+    if (hasKind(error, 'denied', 'gone')) return ''
+    if (!hasKind(error, 'serverFault', 'invalid')) throw error
+    // Some gateways forward only /api and /apis.
+    await readJson(send, '/api', 'fail').catch((apiError: unknown) => {
+      throw hasKind(apiError, 'loginNeeded') ? apiError : error
+    })
+    return ''
+  }
 }
 
-/** Whether anything answers at the server's address, a refusal included. */
+async function readJson(send: Send, path: string, whenThrottled: 'wait' | 'fail' = 'wait'): Promise<unknown> {
+  const purpose = 'read the version of the server'
+  const response = await send({ method: 'GET', path, purpose, whenThrottled, idleTimeout: timeoutMillis })
+  return response.json()
+}
+
+function hasKind(error: unknown, ...kinds: readonly AppError['body']['kind'][]): boolean {
+  return error instanceof AppError && kinds.includes(error.body.kind)
+}
+
+/** Whether the server responds at all, even with an error. */
 export function isAnswering(send: Send): Promise<boolean> {
-  return readVersion(send).then(
+  return readJson(send, '/version', 'fail').then(
     () => true,
     (error: unknown) => !(error instanceof AppError && error.body.kind === 'unreachable'),
   )
@@ -37,13 +51,4 @@ export async function readUserName(send: Send): Promise<string> {
     idleTimeout: timeoutMillis,
   })
   return textAt(await response.json(), ['status', 'userInfo', 'username'])
-}
-
-function textAt(value: unknown, path: readonly string[]): string {
-  let at = value
-  for (const name of path) {
-    if (typeof at !== 'object' || at === null || !Object.hasOwn(at, name)) return ''
-    at = (at as Readonly<Record<string, unknown>>)[name]
-  }
-  return typeof at === 'string' ? at : ''
 }

@@ -1,113 +1,111 @@
-import { spawn } from 'node:child_process'
-import { constants } from 'node:fs'
-import { access, stat } from 'node:fs/promises'
+import { type ChildProcess, execFile, spawn } from 'node:child_process'
+import type { Socket } from 'node:net'
 import path from 'node:path'
-import type { Clock } from '../../shared/flow/index.ts'
+import type { Readable } from 'node:stream'
+import { type Environment, spawnArguments } from './command.ts'
 
 export interface ProcessOptions {
   readonly command: string
   readonly args: readonly string[]
-  readonly env: Readonly<Record<string, string | undefined>>
-  /** Milliseconds until it is killed with all its children. */
-  readonly timeout: number
-  readonly clock: Clock
-  readonly signal?: AbortSignal
+  readonly env: Environment
+  /** Stops the process. */
+  readonly signal: AbortSignal
+  /** Keeps the controlling terminal, so that the process can open /dev/tty and receives Ctrl+C. */
+  readonly sharesTerminal?: boolean
+  readonly stdin?: Readable | 'inherit' | 'ignore'
+  readonly stderr?: ((text: string) => void) | 'inherit' | 'ignore'
 }
 
 export type ProcessOutcome =
   | {
       readonly type: 'ended'
-      /** Null when a signal ended it. */
+      /** Null when a signal ended the process. */
       readonly code: number | null
       readonly signal: string
       readonly stdout: string
-      readonly stderr: string
     }
-  | { readonly type: 'timeout'; readonly stderr: string }
   | { readonly type: 'cancelled' }
   | { readonly type: 'failed'; readonly reason: string }
 
-const maximumStdout = 1_000_000
-const maximumStderr = 8_000
+const maxStdoutLength = 1_000_000
+/** How long to keep reading after exit. A browser or agent that the process started may hold a pipe open forever. */
+const stdoutGraceMs = 1000
+const stderrGraceMs = 50
 
-/** Runs a program without a terminal and without a window. Never rejects. */
-export function runProcess(options: ProcessOptions): Promise<ProcessOutcome> {
-  const { promise, resolve } = Promise.withResolvers<ProcessOutcome>()
-  if (options.signal?.aborted) return Promise.resolve({ type: 'cancelled' })
-  const isGroup = process.platform !== 'win32'
-  const child = spawn(options.command, [...options.args], {
-    env: { ...options.env },
-    stdio: ['ignore', 'pipe', 'pipe'],
-    windowsHide: true,
-    // A group of its own, so that what the plugin started ends with it.
-    detached: isGroup,
-  })
-  let stdout = ''
-  let stderr = ''
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    if (stdout.length < maximumStdout) stdout += text
-  })
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderr = (stderr + text).slice(-maximumStderr)
-  })
-  const kill = (): void => {
-    try {
-      if (isGroup && child.pid !== undefined) process.kill(-child.pid, 'SIGKILL')
-      else child.kill('SIGKILL')
-    } catch {
-      child.kill('SIGKILL') // the group is gone already, or there never was one
-    }
-    // A grandchild that left the group may hold the pipes open: nobody waits for it.
-    child.stdout.destroy()
-    child.stderr.destroy()
-  }
-  const finish = (outcome: ProcessOutcome): void => {
-    timer.cancel()
-    options.signal?.removeEventListener('abort', abort)
-    resolve(outcome)
-  }
-  const abort = (): void => {
-    kill()
-    finish({ type: 'cancelled' })
-  }
-  const timer = options.clock.after(options.timeout, () => {
-    kill()
-    finish({ type: 'timeout', stderr })
-  })
-  options.signal?.addEventListener('abort', abort, { once: true })
-  child.on('error', error => finish({ type: 'failed', reason: error.message }))
-  child.on('close', (code, signal) => finish({ type: 'ended', code, signal: signal ?? '', stdout, stderr }))
-  return promise
-}
-
-/**
- * Path of a program as a shell would find it, or null.
- * @param command a bare name to look up in PATH, or a path
- */
-export async function findCommand(command: string, searchPath: string): Promise<string | null> {
-  const isPath = /[/\\]/.test(command)
-  const folders = isPath ? [''] : searchPath.split(path.delimiter).filter(folder => folder !== '')
-  const endings =
-    process.platform === 'win32' && path.extname(command) === '' ? ['.exe', '.cmd', '.bat'] : ['']
-  for (const folder of folders) {
-    for (const ending of endings) {
-      const candidate = isPath ? `${command}${ending}` : path.join(folder, `${command}${ending}`)
-      if (await isProgram(candidate)) return candidate
-    }
-  }
-  return null
-}
-
-async function isProgram(file: string): Promise<boolean> {
+/** Runs a program and collects its standard output. Never rejects. */
+export async function runProcess(options: ProcessOptions): Promise<ProcessOutcome> {
+  if (options.signal.aborted) return { type: 'cancelled' }
   try {
-    await access(file, constants.X_OK)
-    return (await stat(file)).isFile()
-  } catch {
-    return false
+    return await waitForExit(start(options), options)
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    // Node's messages can quote arguments and environment values.
+    return { type: 'failed', reason: code ?? message }
   }
 }
 
-/** As one would type it, for messages. */
-export function commandLine(command: string, args: readonly string[]): string {
-  return [command, ...args].map(part => (/[\s"']/.test(part) ? JSON.stringify(part) : part)).join(' ')
+function start(options: ProcessOptions): ChildProcess {
+  const { env, stdin = 'ignore', stderr = 'ignore', sharesTerminal = false } = options
+  const { file, args, windowsVerbatimArguments } = spawnArguments(options, process.platform)
+  const child = spawn(file, args, {
+    env,
+    stdio: [typeof stdin === 'string' ? stdin : 'pipe', 'pipe', typeof stderr === 'string' ? stderr : 'pipe'],
+    windowsVerbatimArguments,
+    windowsHide: !sharesTerminal,
+    // A separate process group lets `stop` end the children too.
+    detached: process.platform !== 'win32' && !sharesTerminal,
+  })
+  // The process may exit without reading its input.
+  if (typeof stdin !== 'string' && child.stdin) stdin.pipe(child.stdin.on('error', () => undefined))
+  if (typeof stderr !== 'string') child.stderr?.setEncoding('utf8').on('data', stderr)
+  return child
+}
+
+function waitForExit(child: ChildProcess, options: ProcessOptions): Promise<ProcessOutcome> {
+  const { promise, resolve, reject } = Promise.withResolvers<ProcessOutcome>()
+  let stdout = ''
+  let grace: NodeJS.Timeout | undefined
+  const finish = (): void =>
+    resolve({ type: 'ended', code: child.exitCode, signal: child.signalCode ?? '', stdout })
+  const abort = (): void => {
+    stop(child, options)
+    resolve({ type: 'cancelled' })
+  }
+  child.stdout?.setEncoding('utf8').on('data', (text: string) => {
+    if (stdout.length < maxStdoutLength) stdout += text
+  })
+  child.on('error', reject).on('close', finish)
+  child.on('exit', () => {
+    // setImmediate lets pending reads complete when the event loop was busy.
+    grace = setTimeout(
+      () => setImmediate(finish),
+      child.stdout?.readableEnded ? stderrGraceMs : stdoutGraceMs,
+    )
+  })
+  options.signal.addEventListener('abort', abort, { once: true })
+  return promise.finally(() => {
+    clearTimeout(grace)
+    child.removeAllListeners('exit')
+    options.signal.removeEventListener('abort', abort)
+    // Drain the pipes instead of closing them: a surviving helper would get SIGPIPE.
+    for (const pipe of [child.stdout, child.stderr] as (Socket | null)[]) {
+      if (pipe && !pipe.destroyed) pipe.removeAllListeners('data').resume().unref()
+    }
+  })
+}
+
+function stop(child: ChildProcess, { sharesTerminal }: ProcessOptions): void {
+  if (child.pid === undefined) return
+  if (process.platform === 'win32') {
+    const taskkill = path.join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe')
+    execFile(taskkill, ['/pid', String(child.pid), '/t', '/f'], { windowsHide: true }, () => child.kill())
+    return
+  }
+  try {
+    // SIGTERM gives a password prompt the chance to restore the terminal.
+    if (sharesTerminal) child.kill('SIGTERM')
+    else process.kill(-child.pid, 'SIGKILL')
+  } catch {
+    child.kill('SIGKILL') // The group is already gone.
+  }
 }

@@ -30,7 +30,7 @@ function isExcluded(url: URL, noProxy: string): boolean {
 function matches(item: string, host: string, port: string): boolean {
   if (item === '*') return true
   if (item.includes('/')) return isInRange(item, host)
-  const [, name = item, onlyPort = ''] = isIP(item) === 6 ? [] : (/^(.*?)(?::(\d+))?$/.exec(item) ?? [])
+  const [, name = item, onlyPort = ''] = isIP(item) === 6 ? [] : (/^\[?(.*?)\]?(?::(\d+))?$/.exec(item) ?? [])
   if (onlyPort !== '' && onlyPort !== port) return false
   if (isIP(name) !== 0 || isIP(host) !== 0) return name === host
   const domain = name.replace(/^\*?\./, '')

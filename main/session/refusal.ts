@@ -14,6 +14,14 @@ export function refusedCredentials(
   clientUntil: Date | null,
   now: number,
 ): AppError {
+  if (
+    target.type === 'kubeconfig' &&
+    target.resolved.server.startsWith('http:') &&
+    grant.authorization === ''
+  ) {
+    const message = `The server requires credentials, which are never sent over plain HTTP. Use an https:// URL for ${target.resolved.clusterLabel}.`
+    return new AppError({ ...body, message, causes: [body.message] })
+  }
   const who = target.type === 'socket' ? 'user' : target.resolved.userLabel
   const isLate = clientUntil !== null && clientUntil.getTime() < now
   const message = isLate

@@ -33,7 +33,7 @@ export function isUnwantedPage({ accept = 'application/json' }: ApiRequest, answ
 /** Wraps an answer of undici: headers as plain text, body decompressed, errors ours. */
 export function toResponse(answer: Answer, options: ResponseOptions): ApiResponse {
   const headers = flatHeaders(answer.headers)
-  const body = headers['content-encoding'] === 'gzip' ? decompressed(answer.body) : answer.body
+  const body = decodedBody(answer)
   body.once('close', options.ended)
   // Without a reader an error has nobody to go to; those who read get it from the iterator.
   body.on('error', () => undefined)
@@ -66,7 +66,8 @@ export function toResponse(answer: Answer, options: ResponseOptions): ApiRespons
   }
 }
 
-function decompressed(body: Readable): Readable {
+export function decodedBody({ headers, body }: Answer): Readable {
+  if (String(headers['content-encoding']).toLowerCase() !== 'gzip') return body
   const gunzip = createGunzip()
   body.on('error', error => gunzip.destroy(error))
   gunzip.on('close', () => body.destroy())

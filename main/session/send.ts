@@ -1,10 +1,13 @@
 import type { Dispatcher } from 'undici'
 import { AppError } from '../../shared/errors/index.ts'
 import type { Way } from './link.ts'
+import { maxRedirects, safeRedirect } from './redirect.ts'
+import { decodedBody } from './response.ts'
 import type { ApiRequest } from './types.ts'
 import { isReview, refuseWrites } from './writes.ts'
 
-const defaultIdleMillis = 30_000
+/** The API server gives a request 60 seconds and then reports the timeout itself. */
+const defaultIdleMillis = 70_000
 /** Even a watch must be accepted within this time. */
 const watchHeadersMillis = 60_000
 
@@ -18,15 +21,26 @@ export const agent = `gatehouse (${process.platform})`
 export async function send(
   way: Way,
   request: ApiRequest,
-  isProtected: boolean,
+  isProtected: () => boolean,
 ): Promise<Dispatcher.ResponseData> {
-  refuseWrites(request, isProtected)
-  refuseSecondIdentity(way, request)
+  let path = `${way.basePath}${request.path}${queryOf(request)}`
+  for (let redirects = 0; ; redirects++) {
+    refuseWrites(request, isProtected())
+    refuseSecondIdentity(way, request)
+    const response = await dispatch(way, request, path)
+    const next = redirects < maxRedirects ? safeRedirect(request, response, way.origin + path) : null
+    if (next === null) return response
+    await response.body.dump()
+    path = next
+  }
+}
+
+function dispatch(way: Way, request: ApiRequest, path: string): Promise<Dispatcher.ResponseData> {
   const isWatch = request.idleTimeout === null
   const idle = request.idleTimeout ?? defaultIdleMillis
   return way.dispatcher.request({
     origin: way.origin,
-    path: `${way.basePath}${request.path}${queryOf(request)}`,
+    path,
     method: request.method,
     headers: {
       accept: request.accept ?? 'application/json',
@@ -72,11 +86,10 @@ export function isRepeatable({ method, path, consent }: ApiRequest): boolean {
 
 const maximumErrorBytes = 200_000
 
-/** Text of an answer that is an error; cut where it gets absurdly long. */
-export async function errorText(answer: Dispatcher.ResponseData): Promise<string> {
+/** The decompressed body of a response that should be small, truncated if it is not. */
+export async function limitedText(response: Dispatcher.ResponseData): Promise<string> {
   let text = ''
-  answer.body.setEncoding('utf8')
-  for await (const chunk of answer.body) {
+  for await (const chunk of decodedBody(response).setEncoding('utf8')) {
     text += String(chunk)
     if (text.length > maximumErrorBytes) break
   }

@@ -15,7 +15,9 @@ import { orAborted } from './orAborted.ts'
 import { isAnswering, readUserName, readVersion } from './probe.ts'
 import { refusedCredentials } from './refusal.ts'
 import { flatHeaders, isUnwantedPage, toResponse, webPage } from './response.ts'
-import { errorText, isRepeatable, send } from './send.ts'
+import { retryDelay, waitToRetry } from './retry.ts'
+import { isRepeatable, limitedText, send } from './send.ts'
+import { SignIns } from './signIns.ts'
 import { statusError } from './statusError.ts'
 import { behind, refuseThrough } from './through.ts'
 import { Trouble } from './trouble.ts'
@@ -36,10 +38,6 @@ const reconnect: Backoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0
  * earlier than this after its last attempt: whoever answers may not be the server.
  */
 const hintGapMillis = 1000
-/** Requests that a server puts off with 429 are repeated so often, as clients in Go do up to ten times. */
-const throttledRepeats = 3
-/** Nobody waits for an answer longer than this without a word. */
-const throttledMostMillis = 30_000
 const sameWakeMillis = 1000
 /** How often a refused session looks whether its files hold other credentials by now. */
 const lookForCredentialsMillis = 10_000
@@ -151,14 +149,20 @@ class Session implements OpenedSession {
     this.#wokeAt = now
     this.wakeups.set(this.wakeups.get() + 1)
     // A login that is needed stays needed: a plugin that opens a browser must not run unasked.
-    if (this.state.get().phase === 'loginNeeded') return
+    const { phase, reason } = this.state.get()
+    if (phase === 'loginNeeded') {
+      if (reason !== undefined) void this.#lookForCredentials(reason)
+      return
+    }
     this.#replaced.push(this.#link.replaceConnections())
     this.#resetBackoff()
     void this.#probe()
   }
 
   suspect(reason: AppErrorBody): void {
-    if (this.state.get().phase !== 'ready') return
+    // During a sign-in, requests wait for the user and not for the server.
+    const isSigningIn = this.#options.signIns?.running.get().some(({ context }) => context === this.context)
+    if (this.state.get().phase !== 'ready' || isSigningIn) return
     this.#replaced.push(this.#link.replaceConnections())
     this.#resetBackoff()
     this.#logOnce(reason)
@@ -202,12 +206,15 @@ class Session implements OpenedSession {
   }
 
   #newLink(target: SessionTarget): Link {
-    const { clock, env, execTimeout = 120_000 } = this.#options
+    const { clock, env, signIns = new SignIns() } = this.#options
     const { recorder } = this.#options
     return new Link(this.context, target, {
       clock,
       env,
-      execTimeout,
+      signIns,
+      onSignInFailure: ({ body }) => {
+        if (this.state.get().phase === 'ready') this.#fail(body)
+      },
       pluginPath: this.#pluginPath,
       warn: message => this.#options.log.warn(message, { context: this.context }),
       ...(recorder && {
@@ -224,7 +231,7 @@ class Session implements OpenedSession {
     this.#timer?.cancel()
     const isOutdated = (): boolean => attempt !== this.#attempt || this.#isClosed
     try {
-      const version = await readVersion(request => this.#send(request)).catch(tolerateRefusal)
+      const version = await readVersion(request => this.#send(request))
       if (isOutdated()) return
       this.#endReplaced()
       this.#setReady(version)
@@ -322,9 +329,8 @@ class Session implements OpenedSession {
   }
 
   async #lookForCredentials(reason: AppErrorBody): Promise<void> {
-    const refused = this.#refused
     const attempt = this.#attempt
-    const hasChanged = refused !== null && (await this.#link.hasChanged(refused).catch(() => false))
+    const hasChanged = await this.#link.hasChanged(this.#refused).catch(() => false)
     if (attempt !== this.#attempt) return
     if (hasChanged) this.retry()
     else this.#needLogin(reason)
@@ -359,7 +365,7 @@ class Session implements OpenedSession {
     }
   }
 
-  /** Once more after a lost connection, once more after renewed credentials; no oftener. */
+  /** Retries once after a lost connection, once with renewed credentials, and when the server asks. */
   async #sendRepeatedly(
     request: ApiRequest,
     finished: () => void,
@@ -368,13 +374,13 @@ class Session implements OpenedSession {
     const link = this.#link
     let mayRepeat = isRepeatable(request)
     let mayRenew = true
-    let mayWait = mayRepeat && request.whenThrottled !== 'fail' ? throttledRepeats : 0
+    let retries = 0
     for (;;) {
       const way = await orAborted(link.open(), request.signal)
       const failure = (error: unknown) => this.#bodyFailure(error, link, request)
       const began = performance.now()
       try {
-        const answer = await send(way, request, this.isProtected)
+        const answer = await send(way, request, () => this.isProtected)
         this.#figures.answered(performance.now() - began)
         recording?.answered(answer.statusCode, answer.headers)
         const isUnchanged = answer.statusCode === 304 && request.headers?.['if-none-match'] !== undefined
@@ -384,7 +390,7 @@ class Session implements OpenedSession {
           response.dispose()
           throw new AppError({ ...webPage, context: this.context, resource: request.purpose })
         }
-        const text = await errorText(answer)
+        const text = await limitedText(answer)
         if (answer.statusCode === 401 && mayRenew && request.through === undefined && !goesBehind(request)) {
           mayRenew = false
           if (await orAborted(link.renew(way.grant), request.signal)) {
@@ -396,30 +402,15 @@ class Session implements OpenedSession {
         const error = statusError(failed, this.context, request.purpose)
         if (request.through !== undefined || goesBehind(request)) throw behind(error)
         this.#trouble.answered(error.body, request.path)
-        if (error.body.kind === 'throttled' && mayWait-- > 0 && (await this.#waitedFor(error, request))) {
-          continue
-        }
+        const delay = retryDelay(request, error.body, retries++)
+        const signals = [this.#closing.signal, request.signal, request.retrySignal]
+        if (delay !== null && (await waitToRetry(delay, this.#options.clock, signals))) continue
         throw this.#refusal(error, way)
       } catch (error) {
         if (!mayRepeat || request.signal?.aborted || !isConnectionLost(error)) throw failure(error)
         mayRepeat = false
         recording?.repeated()
       }
-    }
-  }
-
-  /** Waits as long as the server asks for; false when that is longer than anybody would wait. */
-  async #waitedFor({ body }: AppError, { signal }: ApiRequest): Promise<boolean> {
-    const millis = Math.max(body.retryAfterSeconds ?? 1, 1) * 1000
-    if (millis > throttledMostMillis) return false
-    const waited = Promise.withResolvers<void>()
-    const timer = this.#options.clock.after(millis, waited.resolve)
-    const signals = [this.#closing.signal, ...(signal === undefined ? [] : [signal])]
-    try {
-      await orAborted(waited.promise, AbortSignal.any(signals))
-      return true
-    } finally {
-      timer.cancel()
     }
   }
 
@@ -470,12 +461,6 @@ class Session implements OpenedSession {
     const message = 'The request was cancelled.'
     return new AppError({ kind: 'cancelled', context: this.context, resource: request.purpose, message })
   }
-}
-
-/** A server that answers but keeps its version to itself is there all the same. */
-function tolerateRefusal(error: unknown): string {
-  if (error instanceof AppError && (error.body.kind === 'denied' || error.body.kind === 'gone')) return ''
-  throw error
 }
 
 function bodyOf(error: unknown): AppErrorBody {

@@ -57,11 +57,12 @@ function kindOf(status: number): AppErrorKind {
 /** Some proxies answer with a page of HTML, which is no message. */
 function plainMessage({ status, text: body, headers }: FailedAnswer): string {
   const isText = body.trim() !== '' && !/^\s*</.test(body) && body.length < 500
-  if (isText) return body.trim()
-  const location = headers.location
-  if (status >= 300 && status < 400 && location) {
-    return `The server answered ${status} and points elsewhere: the address may be that of a web page.`
+  if (status >= 300 && status < 400 && headers.location) {
+    // The query of a login redirect can hold session state.
+    const [target] = headers.location.split(/[?#]/)
+    return `The server redirected the request to ${target} (status ${status}). Gatehouse does not follow redirects that loop, leave the server or alter a write. Check the server URL in the kubeconfig.`
   }
+  if (isText) return body.trim()
   return `The server answered with status ${status}.`
 }
 

@@ -5,7 +5,7 @@ import tls from 'node:tls'
 import { AppError } from '../../shared/errors/index.ts'
 import type { SeenCertificates } from '../diagnostics/index.ts'
 import type { Material, ResolvedContext } from '../kubeconfig/index.ts'
-import { trustSystem } from './trust.ts'
+import { trustOptions, verifyHostname } from './trust.ts'
 
 /** A client certificate and its key as PEM, from the kubeconfig or from an exec plugin. */
 export interface CertificatePair {
@@ -65,7 +65,7 @@ export async function loadTls(
     ...(isIP(verified) === 0 ? { servername: verified } : {}),
     checkServerIdentity: (_host, certificate) => {
       saw?.({ server: certificate.raw, client: pair?.certificate ?? null, how: 'verified' })
-      return tls.checkServerIdentity(verified, certificate)
+      return verifyHostname(verified, certificate)
     },
   }
   const how = isPlain ? 'plain' : insecure ? 'notVerified' : 'verified'
@@ -83,10 +83,8 @@ function secureContextOf(
   pair: CertificatePair | null,
   warn: (message: string) => void,
 ): tls.SecureContext {
-  if (ca === undefined) trustSystem(warn)
   return tls.createSecureContext({
-    ...(ca === undefined ? {} : { ca }),
-    minVersion: 'TLSv1.2',
+    ...trustOptions(ca, warn),
     ...(pair === null ? {} : { cert: pair.certificate, key: pair.key }),
   })
 }

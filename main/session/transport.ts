@@ -1,5 +1,6 @@
 import { buildConnector, type Dispatcher, Pool, ProxyAgent, Socks5ProxyAgent } from 'undici'
 import type { TrustOptions } from './tls.ts'
+import { trustOptions } from './trust.ts'
 
 /** Where connections go and how. */
 export interface TransportTarget {
@@ -9,8 +10,12 @@ export interface TransportTarget {
   readonly socketPath: string
   readonly proxyUrl: string
   readonly tls: TrustOptions
+  /** Logs a failure to load the system CAs for an HTTPS proxy. */
+  readonly warn?: (message: string) => void
 }
 
+/** Go's limit. Cookies from an authenticating proxy can exceed Node's 16 KiB. */
+const maxHeaderSize = 10 * 1024 * 1024
 const connectTimeoutMillis = 10_000
 /** Below the idle time after which API servers and load balancers close a connection. */
 const keepAliveMillis = 30_000
@@ -22,8 +27,14 @@ const keepAliveMillis = 30_000
  * next request waited for a watch to end (60 s), and a dead peer shows after 60 s by default.
  * One stream a connection fails alone, which is worth more here than the handshakes.
  */
-export function createTransport({ origin, socketPath, proxyUrl, tls }: TransportTarget): Dispatcher {
-  const options = { keepAliveTimeout: keepAliveMillis, keepAliveMaxTimeout: keepAliveMillis }
+export function createTransport({
+  origin,
+  socketPath,
+  proxyUrl,
+  tls,
+  warn = () => undefined,
+}: TransportTarget): Dispatcher {
+  const options = { keepAliveTimeout: keepAliveMillis, keepAliveMaxTimeout: keepAliveMillis, maxHeaderSize }
   const ended = new AbortController()
   const connecting = { timeout: connectTimeoutMillis, signal: ended.signal }
   const requestTls = { ...tls, ...connecting, allowH2: false }
@@ -54,7 +65,11 @@ export function createTransport({ origin, socketPath, proxyUrl, tls }: Transport
       ...options,
       uri: proxy.origin,
       requestTls,
-      proxyTls: { ...connecting, allowH2: false },
+      proxyTls: {
+        ...(proxy.protocol === 'https:' && trustOptions(undefined, warn)),
+        ...connecting,
+        allowH2: false,
+      },
       clientFactory: (address, settings) =>
         // A proxy that takes the connection and never says whether it leads on is no way.
         new Pool(address, { ...settings, allowH2: false, headersTimeout: connectTimeoutMillis }),

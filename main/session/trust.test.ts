@@ -7,8 +7,8 @@ import path from 'node:path'
 import tls from 'node:tls'
 import { promisify } from 'node:util'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
-import { Authority, json, type Pair, TestServer } from './fixture/index.ts'
-import { trustSystem } from './trust.ts'
+import { Authority, json, type Pair, singleContext, TestServer } from './fixture/index.ts'
+import { trustOptions } from './trust.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'trust-'))
 /** Known to the system, as those of companies are. */
@@ -39,12 +39,13 @@ async function serve(pair: Pair): Promise<TestServer> {
 }
 
 /** The first state of a context that a program of its own opens, as the first one it opens. */
-async function firstState(server: TestServer, more: object): Promise<unknown> {
+async function firstState(server: TestServer, more: object, prelude = ''): Promise<unknown> {
   const module = (name: string): string => JSON.stringify(new URL(name, import.meta.url).href)
   const program = `
     import { contextTo, openTo, stateWhen } from ${module('./fixture/open.ts')}
     import { createSettings } from ${module('../settings/index.ts')}
     import { systemClock } from ${module('../../shared/flow/index.ts')}
+    ${prelude}
     const settings = createSettings(process.argv[1], { clock: systemClock })
     const session = openTo(contextTo(process.argv[2], JSON.parse(process.argv[3])), { settings })
     console.log(JSON.stringify(await stateWhen(session)))
@@ -85,8 +86,11 @@ test('an authority of the system is trusted for the issuer of tokens, whatever w
     clientSecret: '',
     idToken: 'x',
     refreshToken: 'r',
-    extraScopes: '',
+    file: path.join(folder, 'config'),
+    user: 'corp',
   }
+  const config = { 'idp-issuer-url': url, 'client-id': 'c', 'refresh-token': 'r' }
+  writeFileSync(provider.file, singleContext({}, { 'auth-provider': { name: 'oidc', config } }))
   expect(await firstState(server, { authentication: { type: 'oidc', provider } })).toMatchObject({
     phase: 'ready',
   })
@@ -119,9 +123,26 @@ test('a system whose authorities cannot be had is told, and asked again the next
     .mockImplementation(() => [company.pair.cert])
   const isSet = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
   const told: string[] = []
-  for (let count = 0; count < 3; count++) trustSystem(message => told.push(message))
-  expect(told).toEqual(['The authorities that the system trusts cannot be used: no store'])
+  for (let count = 0; count < 3; count++) trustOptions(undefined, message => told.push(message))
+  expect(told).toEqual(['Cannot load the system CA certificates: no store'])
   expect(isAsked).toHaveBeenCalledTimes(3)
   expect(isSet.mock.calls).toEqual([[[company.pair.cert]]])
   vi.restoreAllMocks()
+})
+
+test.each([
+  ['lacks setDefaultCACertificates', 'delete tls.setDefaultCACertificates'],
+  [
+    'rejects sigalgs',
+    `const create = tls.createSecureContext
+    tls.createSecureContext = options => { if (options.sigalgs) throw new Error('no'); return create(options) }`,
+  ],
+])('trusts a system CA when the runtime %s', async (_name, patch) => {
+  const withoutCa = { tls: { serverName: '', insecure: false } }
+  const state = await firstState(
+    await serve(pairs.company),
+    withoutCa,
+    `import tls from 'node:tls'; ${patch}`,
+  )
+  expect(state).toMatchObject({ phase: 'ready' })
 })

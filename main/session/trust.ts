@@ -1,22 +1,68 @@
 import tls from 'node:tls'
 
-let knowsSystem = false
+let systemTrust: tls.SecureContextOptions | undefined
+let signatures: tls.SecureContextOptions | undefined
+
+/** What Go accepts. Electron's BoringSSL leaves out Ed25519 and P-521 by default. */
+const sigalgs = [
+  'ecdsa_secp256r1_sha256',
+  'ecdsa_secp384r1_sha384',
+  'ecdsa_secp521r1_sha512',
+  'ed25519',
+  'rsa_pss_rsae_sha256',
+  'rsa_pss_rsae_sha384',
+  'rsa_pss_rsae_sha512',
+  'rsa_pkcs1_sha256',
+  'rsa_pkcs1_sha384',
+  'rsa_pkcs1_sha512',
+].join(':')
+
+/** TLS options for Go's signature algorithms. Empty if the TLS library rejects the list. */
+export function signatureOptions(): tls.SecureContextOptions {
+  if (signatures !== undefined) return signatures
+  try {
+    tls.createSecureContext({ sigalgs, ca: [] })
+    signatures = { sigalgs }
+  } catch {
+    signatures = {}
+  }
+  return signatures
+}
 
 /**
- * Adds the system's authorities to the built-in ones, which hold where nothing else is named:
- * companies install theirs in the system. As defaults of the process they are read once; a list of
- * them in every context takes 20 to 50 ms of the main thread each time. To be called before any
- * connection that relies on them.
- * @param warn told when the system's cannot be had; the built-in ones hold then
+ * TLS options that trust a CA bundle, or the system's CAs without one. As in Go, every certificate
+ * in a bundle is a trust anchor, whether or not it is self-signed.
  */
-export function trustSystem(warn: (message: string) => void): void {
-  if (knowsSystem) return
+export function trustOptions(
+  ca: string | undefined,
+  warn: (message: string) => void,
+): tls.SecureContextOptions {
+  const anchors = ca === undefined ? trustSystem(warn) : { ca, allowPartialTrustChain: true }
+  return { ...anchors, ...signatureOptions(), minVersion: 'TLSv1.2' }
+}
+
+/**
+ * Adds the system's CAs to Node's. Setting the process default saves 20 to 50 ms per TLS context.
+ * Node 24.0 to 24.4 cannot do that, so the certificates are returned as an option there.
+ */
+function trustSystem(warn: (message: string) => void): tls.SecureContextOptions {
+  if (systemTrust !== undefined) return systemTrust
   try {
-    const all = [...tls.getCACertificates('default'), ...tls.getCACertificates('system')]
-    tls.setDefaultCACertificates([...new Set(all)])
-    knowsSystem = true
+    const ca = [...new Set([...tls.getCACertificates('default'), ...tls.getCACertificates('system')])]
+    const canSetDefault = typeof tls.setDefaultCACertificates === 'function'
+    if (canSetDefault) tls.setDefaultCACertificates(ca)
+    systemTrust = canSetDefault ? {} : { ca }
+    return systemTrust
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
-    warn(`The authorities that the system trusts cannot be used: ${reason}`)
+    warn(`Cannot load the system CA certificates: ${error instanceof Error ? error.message : String(error)}`)
+    return {}
   }
+}
+
+/** Checks the subject alternative names only. Node would fall back to the common name, and Go does not. */
+export function verifyHostname(host: string, certificate: tls.PeerCertificate): Error | undefined {
+  if (!certificate.subjectaltname) {
+    return Object.assign(new Error('the certificate has only a common name'), { code: 'CERT_WITHOUT_SAN' })
+  }
+  return tls.checkServerIdentity(host, { ...certificate, subject: { ...certificate.subject, CN: '' } })
 }

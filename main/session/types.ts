@@ -35,14 +35,13 @@ export interface ApiRequest {
   readonly purpose: string
   /**
    * Milliseconds without a byte after which the connection counts as dead; `null` for watches,
-   * whose owner watches over silence itself. Default 30,000.
+   * whose owner watches over silence itself. Default 70,000.
    */
   readonly idleTimeout?: number | null
-  /**
-   * What to do when the server asks to come back later (429): `wait` as long as it says and repeat
-   * a read, three times at most; `fail` for those who wait on their own, in view. Default `wait`.
-   */
+  /** `wait` (the default) retries as `retry.ts` describes. `fail` is for callers that retry themselves. */
   readonly whenThrottled?: 'wait' | 'fail'
+  /** Stops further retries without aborting a write in flight. The last response is thrown. */
+  readonly retrySignal?: AbortSignal
   /** Reads through the server what a Prometheus behind it has; see `through.ts` for what may pass. */
   readonly through?: 'prometheus'
   /** What lets a write leave that is no dry run: the user agreed to exactly this one. */

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net'
 import tls from 'node:tls'
 import type { Destination } from './failure.ts'
+import { signatureOptions } from './trust.ts'
 
 const patienceMillis = 3000
 
@@ -39,6 +40,7 @@ function peerCertificate(
   const servername = tlsServerName || host
   return new Promise(resolve => {
     const socket = tls.connect({
+      ...signatureOptions(),
       host,
       port: Number(url.port) || 443,
       rejectUnauthorized: false,

@@ -47,7 +47,7 @@ export function AddPathDialog({ onClose }: DialogProps) {
         }}
         onSubmit={() => void add()}
         error={error}
-        description="It is read now and whenever it changes; Gatehouse never writes to it."
+        description="Gatehouse watches the path for changes and writes only refreshed OIDC tokens."
         isMono
         autoFocus
       />

@@ -101,6 +101,7 @@ export {
   useSessions,
   useSettings,
   useSettingsProblem,
+  useSignIns,
   useSnapshot,
   useSnapshots,
   useTerminals,

@@ -7,6 +7,7 @@ import type {
   Contract,
   ForwardList,
   LeftPod,
+  RunningSignIn,
   RunSummary,
   SessionState,
   Settings,
@@ -32,6 +33,7 @@ function lasting<S extends StreamName>(): Store<ValueOf<Contract[S]>> {
 
 const contextList: Store<ContextList> = lasting<'contexts.list'>()
 const sessions: Store<readonly SessionState[]> = lasting<'contexts.sessions'>()
+const signIns: Store<readonly RunningSignIn[]> = lasting<'signIns.running'>()
 const settings: Store<Settings> = lasting<'settings.get'>()
 const settingsProblem: Store<AppErrorBody | null> = lasting<'settings.problem'>()
 const figures: Store<readonly ConnectionFigures[]> = lasting<'diagnostics.figures'>()
@@ -49,6 +51,7 @@ export function startStores(): void {
   connection.setState({ value: engine.connection.get() })
   follow('contexts.list', contextList)
   follow('contexts.sessions', sessions)
+  follow('signIns.running', signIns)
   follow('settings.get', settings)
   follow('settings.problem', settingsProblem)
   follow('diagnostics.figures', figures)
@@ -63,6 +66,7 @@ function follow<
   S extends
     | 'contexts.list'
     | 'contexts.sessions'
+    | 'signIns.running'
     | 'settings.get'
     | 'settings.problem'
     | 'diagnostics.figures'
@@ -81,6 +85,10 @@ function follow<
 /** Why the settings on disk could not be used or written; null when all is well. */
 export function useSettingsProblem(): AppErrorBody | null {
   return settingsProblem(state => state.value)
+}
+
+export function useSignIns(): readonly RunningSignIn[] | null {
+  return signIns(state => state.value)
 }
 
 export function useEngineConnection(): EngineConnection {

@@ -31,7 +31,7 @@ export function KubeconfigFiles({ onDoor }: { readonly onDoor: (door: AddDoor) =
         <Button onPress={() => onDoor('paste')}>Paste a kubeconfig</Button>
       </div>
       <Section title="Files that are read" aside={String(files.length)}>
-        <Note>Read and watched, never written. What is edited shows at once.</Note>
+        <Note>Gatehouse watches these files for changes and writes only refreshed OIDC tokens.</Note>
         <Lines label="Files that are read">
           {files.map(file => (
             <FileLine key={file.path} file={file} />

@@ -174,7 +174,8 @@ export function AddFilesDialog({
         </ul>
         <p>
           Its contexts are listed from now on, and it is read again whenever it changes. Nothing is contacted
-          and no program runs until you open one of them. Gatehouse never writes to it.
+          and no program runs until you open one of them. Gatehouse writes only refreshed OIDC tokens to the
+          file.
         </p>
         {error !== null && (
           <p role="alert" className={styles.error}>

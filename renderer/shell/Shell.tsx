@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react'
 import { visibleText } from '../../shared/kube/index.ts'
-import { Doors, OpenDialog, useOpenContext } from '../contexts/index.ts'
+import { Doors, OpenDialog, SignInPrompts, useOpenContext } from '../contexts/index.ts'
 import {
   ContextOpener,
   useAddress,
@@ -94,6 +94,7 @@ export function Shell() {
         <OpenDialog opening={opening} />
         <OpenDialog opening={openingHere} />
         <Doors />
+        <SignInPrompts />
         <StreamDialogs />
         <ReviewDialog />
         <OperationDialogs />

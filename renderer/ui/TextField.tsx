@@ -17,6 +17,8 @@ export interface TextFieldProps {
   /** What is wrong with the value and how to put it right. */
   readonly error?: string | undefined
   readonly isMono?: boolean
+  /** Hides the typed text. */
+  readonly isSecret?: boolean
   readonly autoFocus?: boolean
   readonly before?: ReactNode
   readonly after?: ReactNode
@@ -55,6 +57,7 @@ export function TextField(props: TextFieldProps) {
         <input
           ref={props.ref}
           id={id}
+          type={props.isSecret ? 'password' : undefined}
           className={`${styles.input} ${props.isMono ? styles.mono : ''}`}
           value={value}
           placeholder={props.placeholder}

@@ -13,6 +13,7 @@ import { operations } from './operations.ts'
 import { overview } from './overview.ts'
 import { resources } from './resources.ts'
 import { settings } from './settings.ts'
+import { signIns } from './signIns.ts'
 import { snapshots } from './snapshots.ts'
 import { tables } from './tables.ts'
 import { terminals } from './terminals.ts'
@@ -25,6 +26,7 @@ export const contract = {
   ...admission,
   ...compare,
   ...contexts,
+  ...signIns,
   ...diagnostics,
   ...events,
   ...explorer,

@@ -124,6 +124,7 @@ export {
   type StoredWhat,
   settingsSchema,
 } from './settings.ts'
+export type { OutputPart, RunningSignIn } from './signIns.ts'
 export type { Snapshot, SnapshotPhase, SnapshotProblem } from './snapshots.ts'
 export {
   type Cell,

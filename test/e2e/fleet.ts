@@ -92,7 +92,7 @@ class Dock {
         return { cluster: { server: 'http://127.0.0.1:1' }, user: {} }
       case 'sleeping':
         return {
-          cluster: { server: `http://127.0.0.1:${await this.#port('silent')}` },
+          cluster: { server: `https://127.0.0.1:${await this.#port('silent')}` },
           user: { exec: await this.#plugin() },
         }
       default:

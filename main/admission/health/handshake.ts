@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import { connect, type DetailedPeerCertificate } from 'node:tls'
 import { AppError } from '../../../shared/errors/index.ts'
+import { signatureOptions } from '../../session/index.ts'
 
 /** Milliseconds that a server has for its part of the handshake. */
 const patience = 10_000
@@ -23,7 +24,12 @@ export function presentedChain(
   const { promise, resolve, reject } = Promise.withResolvers<readonly X509Certificate[]>()
   const fail = (error: unknown): void => reject(notPresented(error))
   // Whatever it presents is wanted, most of all what nobody should trust: no byte is sent to it.
-  const socket = connect({ socket: stream, servername: serverName, rejectUnauthorized: false })
+  const socket = connect({
+    ...signatureOptions(),
+    socket: stream,
+    servername: serverName,
+    rejectUnauthorized: false,
+  })
   const limit = AbortSignal.any([signal, AbortSignal.timeout(patience)])
   const abort = (): void => fail(limit.reason)
   limit.addEventListener('abort', abort, { once: true })

@@ -32,7 +32,6 @@ export async function askDryRun(
       ? { body: dryRunDeletion(optionsOf(body)) }
       : { ...(body === undefined ? {} : { body }), ...(contentType === undefined ? {} : { contentType }) }),
     purpose: `ask what would come of it to ${request.title}`,
-    whenThrottled: 'fail',
     signal,
   })
   const value = await answer.json(parseExact)

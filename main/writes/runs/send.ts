@@ -112,7 +112,7 @@ async function send(
       accept: request.accept ?? 'application/json',
       purpose: title,
       consent: consentTo(write, title),
-      whenThrottled: 'fail',
+      retrySignal: signal,
     })
     const text = await answer.text()
     return {

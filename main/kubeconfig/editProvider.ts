@@ -1,0 +1,65 @@
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  parseDocument,
+  type Scalar,
+  type YAMLMap,
+} from 'yaml'
+
+/**
+ * Sets one field of a user's `auth-provider.config` in YAML or JSON text and leaves every other
+ * character as it is. Returns the text unchanged if the field cannot be located.
+ */
+export function setProviderField(text: string, user: string, name: string, value: string): string {
+  const document = parseDocument(text, { schema: 'failsafe', uniqueKeys: false })
+  const at = (node: unknown, ...keys: readonly string[]): unknown =>
+    keys.reduce((parent, key) => child(document, parent, key), node)
+  const users = at(document.contents, 'users')
+  const entry = isSeq(users) ? users.items.find(item => String(at(item, 'name')) === user) : undefined
+  const config = at(entry, 'user', 'auth-provider', 'config')
+  const existing = at(config, name)
+  if (isScalar(existing)) return replaceScalar(text, existing, value)
+  return isMap(config) ? insertField(text, config, name, value) : text
+}
+
+/** Follows aliases and merge keys, so that users who share a token through an anchor keep sharing it. */
+function child(document: Document, parent: unknown, key: string): unknown {
+  const resolve = (node: unknown): unknown => (isAlias(node) ? node.resolve(document) : node)
+  const map = resolve(parent)
+  if (!isMap(map)) return undefined
+  const own = (name: string): unknown => resolve(map.items.findLast(pair => String(pair.key) === name)?.value)
+  const merged = own('<<')
+  return (
+    own(key) ??
+    (isSeq(merged) ? merged.items : [merged]).map(base => child(document, base, key)).find(Boolean)
+  )
+}
+
+function replaceScalar(text: string, { range, type }: Scalar, value: string): string {
+  const [start = 0, end = 0] = range ?? []
+  // The range of a block scalar includes its final line break.
+  const old = text.slice(start, end).trimEnd()
+  // Scripts often cut tokens out of a kubeconfig, so unquoted tokens stay unquoted.
+  const isPlain = type === 'PLAIN' && old !== 'null' && /^[A-Za-z][\w.-]{5,}$/.test(value)
+  const before = old === '' && text[start - 1] === ':' ? ' ' : ''
+  const after = old === '' && text[start] === '#' ? ' ' : ''
+  return (
+    text.slice(0, start) +
+    before +
+    (isPlain ? value : JSON.stringify(value)) +
+    after +
+    text.slice(start + old.length)
+  )
+}
+
+function insertField(text: string, map: YAMLMap, name: string, value: string): string {
+  const firstKey = map.items[0]?.key
+  if (!isScalar(firstKey) || !firstKey.range) return text
+  const head = text.slice(0, firstKey.range[0])
+  const separator = /\r?\n[ \t]*$/.exec(head)?.[0] ?? ' '
+  const field = map.flow ? `"${name}": ${JSON.stringify(value)},` : `${name}: ${JSON.stringify(value)}`
+  return head + field + separator + text.slice(head.length)
+}

@@ -1,0 +1,33 @@
+import type { Dispatcher } from 'undici'
+import { isConnection } from './places.ts'
+import type { ApiRequest } from './types.ts'
+
+type Response = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'>
+
+/** The limit of Go's HTTP client. */
+export const maxRedirects = 10
+
+/** Where a response redirects to, or null. */
+export function redirectLocation({ statusCode, headers: { location } }: Response, from: string): URL | null {
+  const isRedirect = [301, 302, 303, 307, 308].includes(statusCode)
+  return isRedirect && typeof location === 'string' ? URL.parse(location, from) : null
+}
+
+/**
+ * Path and query of a redirect that is safe to follow, or null. Credentials stay on their origin, and
+ * a redirect cannot get around the write guard: a write may only move to another path prefix.
+ */
+export function safeRedirect(request: ApiRequest, response: Response, from: string): string | null {
+  const to = redirectLocation(response, from)
+  if (to === null) return null
+  const { origin, search } = new URL(from)
+  if (to.origin !== origin || isConnection(request.path) || reachesWorkload(to.pathname)) return null
+  const isSameRequest =
+    response.statusCode >= 307 && to.pathname.endsWith(request.path) && to.search === search
+  return request.method === 'GET' || isSameRequest ? to.pathname + to.search : null
+}
+
+/** The gateway's path prefix is unknown, so the API path could start at any slash. */
+function reachesWorkload(path: string): boolean {
+  return [...path.matchAll(/\//g)].some(({ index }) => isConnection(path.slice(index)))
+}
