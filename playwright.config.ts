@@ -1,6 +1,9 @@
 import { defineConfig } from '@playwright/test'
 import { launchOptions } from './build/chromium.ts'
 
+/** The main journeys, which `npm test` runs. */
+const journeys = 'sample/{compat,jobs,stories,writes}.spec.ts'
+
 export default defineConfig({
   testDir: 'test/e2e',
   outputDir: 'test-results/playwright',
@@ -13,7 +16,8 @@ export default defineConfig({
   forbidOnly: true,
   reporter: [['list'], ['json', { outputFile: 'test-results/playwright.json' }]],
   projects: [
-    { name: 'sample', testMatch: '{sample,electron}/**/*.spec.ts' },
+    { name: 'journeys', testMatch: journeys },
+    { name: 'sample', testMatch: '{sample,electron}/**/*.spec.ts', testIgnore: journeys },
     { name: 'cluster', testMatch: 'cluster/**/*.spec.ts' },
   ],
   use: {

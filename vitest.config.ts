@@ -10,9 +10,6 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** On a shared machine a test is tried twice (docs/decisions/0010-second-try.md); the report names each that needed it. */
-const tries = process.env.CI ? 1 : 0
-
 export default defineConfig({
   test: {
     projects: [
@@ -21,7 +18,6 @@ export default defineConfig({
           name: 'unit',
           include: ['{main,renderer,shared,preload,build,test/compat}/**/*.test.{ts,tsx}'],
           testTimeout: 20_000,
-          retry: tries,
           // Many wait for sockets and timers: one worker fewer than cores, the default, leaves a core idle.
           maxWorkers: 2,
         },
@@ -31,7 +27,8 @@ export default defineConfig({
           name: 'live',
           include: ['test/{live,cluster}/**/*.test.ts'],
           testTimeout: 120_000,
-          retry: tries,
+          // See docs/decisions/0010-second-try.md.
+          retry: process.env.CI ? 1 : 0,
           hookTimeout: 180_000,
           // Three control planes at a time: they wait more than they compute.
           maxWorkers: 3,

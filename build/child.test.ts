@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
+import { reportBudget } from '../test/support/budget.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'child-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -38,5 +39,5 @@ it.each([
   const since = performance.now()
   child.kill(signal)
   expect(await ended).toBe(code)
-  expect(performance.now() - since).toBeLessThan(1000)
+  reportBudget('launcher.signal', performance.now() - since, 'ms', 1000)
 })

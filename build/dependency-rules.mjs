@@ -4,7 +4,7 @@ const only = (name, from, allowed, comment) => ({
   comment,
   severity: 'error',
   from: { path: from },
-  to: { path: '^(main|renderer|preload|shared|build|test)/', pathNot: allowed },
+  to: { path: '^(main|renderer|preload|shared|build|test)/', pathNot: [allowed, '^test/support/'] },
 })
 const never = (name, from, to, comment) => ({ name, comment, severity: 'error', from, to: { path: to } })
 const inMain = (folder, ...lower) =>
@@ -35,6 +35,12 @@ const rendererBase = ['table', 'charts', 'yaml', 'diff', 'live', 'ui']
 export default {
   forbidden: [
     { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true } },
+    never(
+      'no-test-code',
+      { path: '^(main|renderer|preload|shared)/', pathNot: '\\.test\\.tsx?$' },
+      '^test/',
+      'only tests import test helpers',
+    ),
     { name: 'resolvable', severity: 'error', from: {}, to: { couldNotResolve: true, pathNot: '^electron$' } },
     {
       name: 'through-index',

@@ -23,8 +23,11 @@ export async function vitest(project: 'unit' | 'live', filters: readonly string[
   return finished.code !== 0 && totals.failed === 0 ? add(totals, failedOnce) : totals
 }
 
-/** Runs one Playwright project. Without a browser that is a failure with the reason, not a skip. */
-export async function playwright(project: 'sample' | 'cluster', filters: readonly string[]): Promise<Totals> {
+/** Runs Playwright projects. Without a browser that is a failure with the reason, not a skip. */
+export async function playwright(
+  projects: readonly ('journeys' | 'sample' | 'cluster')[],
+  filters: readonly string[],
+): Promise<Totals> {
   const missing = await ensureBrowser()
   if (missing !== null) {
     console.error(`No browser for the end-to-end tests: ${missing}`)
@@ -32,9 +35,13 @@ export async function playwright(project: 'sample' | 'cluster', filters: readonl
   }
   const report = join(results, 'playwright.json')
   await rm(report, { force: true })
-  const finished = await runPackage('playwright', ['test', `--project=${project}`, ...filters], {
-    env: compiled,
-  })
+  const finished = await runPackage(
+    'playwright',
+    ['test', ...projects.map(name => `--project=${name}`), ...filters],
+    {
+      env: compiled,
+    },
+  )
   const totals = await playwrightTotals(report).catch(() => failedOnce)
   return finished.code !== 0 && totals.failed === 0 ? add(totals, failedOnce) : totals
 }

@@ -1,5 +1,9 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { closingLine, goTotals } from './tally.ts'
+import { runPackage } from './run-tool.ts'
+import { closingLine, goTotals, vitestTotals } from './tally.ts'
 
 const lines = (...events: object[]): string => events.map(event => JSON.stringify(event)).join('\n')
 
@@ -17,6 +21,24 @@ it('counts Go tests by their leaves, so that a test with subtests counts once fo
 
 it('counts a Go package that does not build as a failure', () => {
   expect(goTotals(lines({ Action: 'fail', Package: 'p' }))).toEqual({ passed: 0, failed: 1, skipped: 0 })
+})
+
+it('reports a test that passes on retry as flaky', async ({ onTestFinished }) => {
+  const cwd = await mkdtemp(join(tmpdir(), 'gatehouse-tally-'))
+  onTestFinished(() => rm(cwd, { recursive: true }))
+  const source = `let runs = 0; it('unstable', () => expect(++runs).toBe(2)); it('stable', () => expect(runs).toBe(2))`
+  await writeFile(join(cwd, 'a.test.js'), source)
+  await runPackage(
+    'vitest',
+    ['run', '--globals', '--retry=1', '--reporter=json', '--outputFile=report.json'],
+    { cwd, quiet: true },
+  )
+  expect(await vitestTotals(join(cwd, 'report.json'))).toEqual({
+    passed: 1,
+    failed: 0,
+    skipped: 0,
+    flaky: ['unstable'],
+  })
 })
 
 it('closes with one plain line', () => {

@@ -1,17 +1,25 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { JSONReportSuite } from '@playwright/test/reporter'
 import { root } from './root.ts'
 
 export interface Totals {
   readonly passed: number
   readonly failed: number
   readonly skipped: number
+  /** Names of tests that passed only on retry. They do not count as passed. */
+  readonly flaky?: readonly string[]
 }
 
 export const none: Totals = { passed: 0, failed: 0, skipped: 0 }
 
 export function add(a: Totals, b: Totals): Totals {
-  return { passed: a.passed + b.passed, failed: a.failed + b.failed, skipped: a.skipped + b.skipped }
+  return {
+    passed: a.passed + b.passed,
+    failed: a.failed + b.failed,
+    skipped: a.skipped + b.skipped,
+    flaky: [...(a.flaky ?? []), ...(b.flaky ?? [])],
+  }
 }
 
 /** The closing line that every run of tests ends with. */
@@ -21,10 +29,30 @@ export function closingLine({ passed, failed, skipped }: Totals): string {
 
 const folder = join(root, 'test-results')
 
-/** Keeps the totals of a run for the run that adds them up. */
-export async function keepTotals(name: string, totals: Totals): Promise<void> {
+/** Saves and prints the totals of a run, and sets the exit code. */
+export async function finish(name: string, totals: Totals): Promise<void> {
   await mkdir(folder, { recursive: true })
   await writeFile(join(folder, `totals-${name}.json`), JSON.stringify(totals))
+  const { flaky = [] } = totals
+  console.log([`${flaky.length} flaky`, ...flaky].join('\n  '))
+  console.log(closingLine(totals))
+  process.exitCode = totals.failed === 0 ? 0 : 1
+}
+
+/** The saved totals of a run. A run that saved none counts as one failure. */
+export async function readTotals(name: string): Promise<Totals> {
+  try {
+    return JSON.parse(await readFile(join(folder, `totals-${name}.json`), 'utf8')) as Totals
+  } catch {
+    console.error(`The ${name} run did not finish.`)
+    return { ...none, failed: 1 }
+  }
+}
+
+interface VitestResult {
+  readonly fullName: string
+  readonly status: string
+  readonly failureMessages: readonly string[] | null
 }
 
 /** Totals of Vitest's JSON report. */
@@ -35,14 +63,19 @@ export async function vitestTotals(file: string): Promise<Totals> {
     numPendingTests: number
     numTodoTests: number
     numFailedTestSuites: number
-    testResults: readonly { status: string; assertionResults: readonly unknown[] }[]
+    testResults: readonly { status: string; assertionResults: readonly VitestResult[] }[]
   }
   // A file that fails before its first test counts as one failure, or it would go unseen.
   const broken = report.testResults.filter(
     result => result.status === 'failed' && result.assertionResults.length === 0,
   ).length
+  const flaky = report.testResults
+    .flatMap(({ assertionResults }) => assertionResults)
+    .filter(({ status, failureMessages }) => status === 'passed' && failureMessages?.length)
+    .map(({ fullName }) => fullName)
   return {
-    passed: report.numPassedTests,
+    flaky,
+    passed: report.numPassedTests - flaky.length,
     failed: report.numFailedTests + broken,
     skipped: report.numPendingTests + report.numTodoTests,
   }
@@ -51,11 +84,22 @@ export async function vitestTotals(file: string): Promise<Totals> {
 /** Totals of Playwright's JSON report. */
 export async function playwrightTotals(file: string): Promise<Totals> {
   const report = JSON.parse(await readFile(file, 'utf8')) as {
-    stats: { expected: number; unexpected: number; flaky: number; skipped: number }
+    stats: { expected: number; unexpected: number; skipped: number }
+    suites: readonly JSONReportSuite[]
     errors: readonly unknown[]
   }
-  const { expected, unexpected, flaky, skipped } = report.stats
-  return { passed: expected + flaky, failed: unexpected + report.errors.length, skipped }
+  const { expected, unexpected, skipped } = report.stats
+  return {
+    passed: expected,
+    failed: unexpected + report.errors.length,
+    skipped,
+    flaky: report.suites.flatMap(flakyIn),
+  }
+}
+
+function flakyIn({ specs, suites = [] }: JSONReportSuite): readonly string[] {
+  const flaky = specs.filter(({ tests }) => tests.some(({ status }) => status === 'flaky'))
+  return [...flaky.map(({ file, title }) => `${file}: ${title}`), ...suites.flatMap(flakyIn)]
 }
 
 /** Totals of `go test -json` lines; only leaves count, not the tests that hold subtests. */

@@ -2,7 +2,7 @@
 import { bundleIfStale } from '../bundle.ts'
 import { run } from '../run-tool.ts'
 import { go, none, playwright, vitest } from '../suites.ts'
-import { add, closingLine, keepTotals, type Totals } from '../tally.ts'
+import { add, finish, type Totals } from '../tally.ts'
 
 /** Exit code of test/cluster/build.mjs where Go is absent or too old. */
 const withoutGo = 3
@@ -22,8 +22,6 @@ if (built.code === withoutGo) {
   await bundleIfStale()
   if (filters.length === 0) totals = add(totals, await go())
   totals = add(totals, await vitest('live', filters))
-  if (filters.length === 0) totals = add(totals, await playwright('cluster', []))
+  if (filters.length === 0) totals = add(totals, await playwright(['cluster'], []))
 }
-await keepTotals('cluster', totals)
-console.log(closingLine(totals))
-process.exit(totals.failed === 0 ? 0 : 1)
+await finish('cluster', totals)

@@ -1,8 +1,12 @@
+// All browser tests that need no real cluster. --skip-journeys omits those that `npm test` runs.
 import { bundleIfStale } from '../bundle.ts'
 import { playwright } from '../suites.ts'
-import { closingLine } from '../tally.ts'
+import { finish } from '../tally.ts'
 
+const args = process.argv.slice(2)
+const filters = args.filter(arg => arg !== '--skip-journeys')
 await bundleIfStale()
-const totals = await playwright('sample', process.argv.slice(2))
-console.log(closingLine(totals))
-process.exit(totals.failed === 0 ? 0 : 1)
+await finish(
+  'e2e',
+  await playwright(args.includes('--skip-journeys') ? ['sample'] : ['journeys', 'sample'], filters),
+)

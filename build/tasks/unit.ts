@@ -1,6 +1,6 @@
+import { bundleIfStale } from '../bundle.ts'
 import { vitest } from '../suites.ts'
-import { closingLine } from '../tally.ts'
+import { finish } from '../tally.ts'
 
-const totals = await vitest('unit', process.argv.slice(2))
-console.log(closingLine(totals))
-process.exit(totals.failed === 0 ? 0 : 1)
+await bundleIfStale()
+await finish('unit', await vitest('unit', process.argv.slice(2)))

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { AppError } from '../../shared/errors/index.ts'
 import { systemClock } from '../../shared/flow/index.ts'
 import type { HandlersOf, TableFrame } from '../../shared/ipc/index.ts'
+import { reportBudget } from '../../test/support/budget.ts'
 import { PlainApi, PlainSession, pods, ScriptedServer } from '../watch/fixture/index.ts'
 import { createWatches } from '../watch/index.ts'
 import { createTables } from './index.ts'
@@ -126,7 +127,7 @@ test('copying takes what is there and waits for no context that is not connected
     new AbortController().signal,
   )
   expect(text).toBe('a\nb')
-  expect(performance.now() - started).toBeLessThan(5000)
+  reportBudget('tables.merge', performance.now() - started, 'ms', 5000)
 })
 
 test('rows of a context that has no such column stand last, whichever way it is sorted', () => {

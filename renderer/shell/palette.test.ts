@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { reportBudget } from '../../test/support/budget.ts'
 import { bestItems, type PaletteItem, rank } from './palette.ts'
 
 const item = (title: string, aliases: string[] = [], group: PaletteItem['group'] = 'Kinds'): PaletteItem => ({
@@ -55,7 +56,7 @@ describe('the palette', () => {
   it('is quick with a kind whose name has very many ways to be abbreviated', () => {
     const started = performance.now()
     expect(rank(item('A'.repeat(253)), `${'a'.repeat(100)}b`)).toBe(0)
-    expect(performance.now() - started).toBeLessThan(500)
+    reportBudget('palette.long-name', performance.now() - started, 'ms', 500)
   })
 
   it('finds a context by what stands behind its name, after those that are called so', () => {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { AppError } from '../errors/index.ts'
 import type { LogFilter } from '../ipc/index.ts'
-import { growthOf, mostLinear } from './fixture/index.ts'
 import { ContextLines, compileFilter, compileSearch, jsonFields } from './index.ts'
 
 const empty: LogFilter = {
@@ -43,9 +42,9 @@ describe('a text', () => {
     expect(() => compileSearch({ text, isPattern: true, isCaseSensitive: false })).toThrow(words)
   })
 
-  it('an evil pattern on a long line takes time that grows with the line alone', () => {
+  it('finishes a pattern that would backtrack exponentially', () => {
     const test = compileSearch({ text: '(a+)+$', isPattern: true, isCaseSensitive: true })
-    expect(growthOf(size => expect(test?.(`${'a'.repeat(size)}!`)).toBe(false))).toBeLessThan(mostLinear)
+    expect(test?.(`${'a'.repeat(10_000)}!`)).toBe(false)
   })
 })
 

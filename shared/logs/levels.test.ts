@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { growthOf, mostLinear } from './fixture/index.ts'
 import { levelOf } from './index.ts'
 
 it.each([
@@ -36,16 +35,6 @@ it.each([
   ['\tat com.example.Main(Main.java:1)', null],
   ['', null],
 ])('%s is %s', (text, level) => expect(levelOf(text)).toBe(level))
-
-it.each(['{"', '[', '\\', ' ', '\\"', '{"level":'])(
-  'a line of %j again and again takes time that grows with what is looked at alone',
-  repeated => {
-    for (const begin of ['', '{"a":"']) {
-      const work = (size: number) => levelOf(`${begin}${repeated.repeat(size)}`)
-      expect(growthOf(work)).toBeLessThan(mostLinear)
-    }
-  },
-)
 
 it('what is looked at is bounded, however long the line', () => {
   const begin = `{"a":"${'x'.repeat(20_000)}"`

@@ -19,12 +19,14 @@ import { benchEdit } from './edit.ts'
 import { type Figure, reported } from './figures.ts'
 import { benchHeap } from './heap.ts'
 import { benchIdle } from './idle.ts'
+import { benchLogScaling } from './logScaling.ts'
 import { benchLogs } from './logs.ts'
 import { benchLogsPage } from './logsPage.ts'
 import { benchMain } from './main.ts'
 import { benchMemory } from './memory.ts'
 import { benchPods } from './pods.ts'
 import { benchRecovery } from './recovery.ts'
+import { benchScenarios } from './scenarios.ts'
 import { benchScroll } from './scroll.ts'
 import { benchStart } from './start.ts'
 import { benchSwitching } from './switching.ts'
@@ -53,6 +55,8 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   recovery: benchRecovery,
   dump: benchDump,
   logs: benchLogs,
+  logScaling: benchLogScaling,
+  scenarios: benchScenarios,
   logsPage: benchLogsPage,
 }
 

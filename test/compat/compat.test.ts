@@ -22,12 +22,19 @@ it.for(commands.map(each => [each.command, each] as const))(
   },
 )
 
-it.each(addresses)('opens $address as an address and as a link', ({ address, route }) => {
+it.each(addresses)('opens $address', ({ address, route }) => {
   expect(parseAddress(address)).toMatchObject(route)
-  expect(parseAddress(addressOfLink(address.replace('#/', 'gatehouse://')) ?? 'rejected')).toMatchObject(
-    route,
-  )
 })
+
+// The release rejected links to Diagnostics and links that contain line breaks.
+it.each(addresses.filter(({ address }) => !/diagnostics|%0A/.test(address)))(
+  'opens $address as a link',
+  ({ address, route }) => {
+    expect(parseAddress(addressOfLink(address.replace('#/', 'gatehouse://')) ?? 'rejected')).toMatchObject(
+      route,
+    )
+  },
+)
 
 it('keeps every finding ID', () => {
   expect(findingIds).toEqual(expect.arrayContaining(releasedIds))

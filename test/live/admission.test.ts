@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { PolicyInventory, WebhookEntry } from '../../shared/admission/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { figure } from './figures.ts'
+import { reportBudget } from '../support/budget.ts'
 import { type Running, startBoth } from './running.ts'
 
 let cluster: Cluster
@@ -34,8 +34,7 @@ async function within(id: string, change: () => Promise<void>, seen: Promise<unk
   const applied = performance.now()
   await seen
   const milliseconds = Math.round(performance.now() - applied)
-  figure(`admission.${id}`, milliseconds, 'ms', '<= 1000')
-  expect(milliseconds).toBeLessThanOrEqual(1000)
+  reportBudget(`admission.${id}`, milliseconds, 'ms', 1000)
 }
 
 it('a policy with two bindings and its parameter appears within a second, joined', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { reportBudget } from '../support/budget.ts'
 import { caseObject, coreFiles, knownDifferences, readCases } from './celCases.ts'
 import { askOracle, differences, ownAnswer, type Question } from './celCompare.ts'
 import { environmentOf, evaluateOn } from './celEnvironment.ts'
@@ -48,16 +49,16 @@ function microseconds(runs: number, run: () => unknown): number {
 }
 
 describe('the environment alone', () => {
-  it('compiles and evaluates a usual rule in a few microseconds', () => {
+  it('compiles and evaluates a usual rule', () => {
     const source = "object.spec.template.spec.containers.all(c, c.image.startsWith('x'))"
     const containers = ['a', 'b', 'c'].map(name => ({ name, image: `x/${name}:1` }))
     const pod = { spec: { template: { spec: { containers } } } }
     const compiled = environmentOf('1.36', false).compile(source)
     const compiling = microseconds(100, () => environmentOf('1.36', false).compile(source))
     const evaluating = microseconds(2000, () => evaluateOn(pod, compiled))
-    figure('cel.compile', compiling.toFixed(1), 'us', '<= 500')
-    figure('cel.evaluate', evaluating.toFixed(2), 'us', '<= 10')
-    expect(evaluating).toBeLessThan(10)
+    expect(evaluateOn(pod, compiled)).toMatchObject({ result: true })
+    reportBudget('cel.compile', compiling, 'us', 500)
+    reportBudget('cel.evaluate', evaluating, 'us', 10)
   })
 })
 

@@ -1,4 +1,5 @@
 /** Who is contacted, and when: nobody before a context is opened, and then its own server alone. */
+
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { createServer, type Server, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -6,6 +7,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { reportBudget } from '../support/budget.ts'
 import { figure } from './figures.ts'
 import { isLive, type Running, startProduct, viewOf } from './running.ts'
 
@@ -144,8 +146,7 @@ it('slow and dead contexts never delay another', async () => {
   const view = product.client.open('tables.view', viewOf(id, { group: '', version: 'v1', resource: 'nodes' }))
   await view.until(isLive)
   const took = Math.round(performance.now() - started)
-  figure('contexts.open.beside-dead', took, 'ms', '<= 5000')
-  expect(took).toBeLessThanOrEqual(5000)
+  reportBudget('contexts.open.beside-dead', took, 'ms', 5000)
   view.close()
 
   const sessions = product.client.open('contexts.sessions', {})

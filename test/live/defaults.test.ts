@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { builtInKinds, convertBuiltIn, withDefaults } from '../../shared/admission/defaults/index.ts'
 import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
-import { corpusQuestions, sampleQuestions } from './defaultsCorpus.ts'
+import { reportBudget } from '../support/budget.ts'
+import { corpusQuestions, hasCorpus, sampleQuestions } from './defaultsCorpus.ts'
 import { askDefaults, type DefaultsQuestion, differencesOf, kindOf } from './defaultsOracle.ts'
 import { ObjectWriter } from './defaultsRandom.ts'
 import { figure } from './figures.ts'
@@ -82,7 +83,7 @@ function conversions(questions: readonly DefaultsQuestion[]): readonly Required<
 }
 
 describe('built-in objects alone', () => {
-  it('are decoded in a fraction of a millisecond', () => {
+  it('get their defaults', () => {
     const container = {
       name: 'web',
       image: 'shop/web:1',
@@ -98,14 +99,14 @@ describe('built-in objects alone', () => {
     const spec = { selector: { matchLabels: { app: 'web' } }, template }
     const deployment = { metadata: { name: 'web' }, spec }
     const kind = { group: 'apps', version: 'v1', kind: 'Deployment' }
+    expect(JSON.stringify(withDefaults(kind, deployment))).toContain('"replicas":1')
     let best = Number.POSITIVE_INFINITY
     for (let round = 0; round < 20; round++) {
       const began = performance.now()
       for (let run = 0; run < 200; run++) withDefaults(kind, deployment)
       best = Math.min(best, ((performance.now() - began) / 200) * 1000)
     }
-    figure('admission.defaults.deployment', best.toFixed(1), 'us', '<= 200')
-    expect(best).toBeLessThan(200)
+    reportBudget('defaults.deployment', best, 'us', 200)
   })
 })
 
@@ -118,13 +119,15 @@ describe('built-in objects beside the server’s own types', () => {
     agreeing += found.filter(({ length }) => length === 0).length
   }
 
-  it.each([
+  it.for([
     ['the corpus', corpusQuestions],
     ['the sample cluster', sampleQuestions],
     ['objects that nobody thought of', () => random(count)],
     ['autoscalers with annotations', oldAutoscalers],
-  ])('are decoded alike: %s', { timeout: patience }, (_, questionsOf) => {
+  ] as const)('are decoded alike: %s', { timeout: patience }, ([, questionsOf], { skip }) => {
+    skip(questionsOf === corpusQuestions && !hasCorpus, 'No corpus: set GATEHOUSE_SHARED.')
     const questions = questionsOf()
+    expect(questions.length).toBeGreaterThan(0)
     const found = compared(questions)
     tally(found)
     expect(unexpected(questions, found).slice(0, 20)).toEqual([])

@@ -3,10 +3,12 @@ import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
 import { sampleObjects } from '../../main/snapshot/sample/index.ts'
 import { isBuiltIn } from '../../shared/admission/defaults/index.ts'
+import { sharedFolder } from '../support/sharedFolder.ts'
 import { type DefaultsQuestion, kindOf } from './defaultsOracle.ts'
 
 /** Manifests of public projects, kept beside the checkout. */
-const corpus = join(process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../shared'), 'corpus')
+const corpus = join(sharedFolder, 'corpus')
+export const hasCorpus = existsSync(corpus)
 
 function asQuestion(object: unknown): readonly DefaultsQuestion[] {
   if (typeof object !== 'object' || object === null) return []
@@ -16,9 +18,8 @@ function asQuestion(object: unknown): readonly DefaultsQuestion[] {
   return isBuiltIn(kindOf({ apiVersion, kind })) ? [{ apiVersion, kind, object }] : []
 }
 
-/** All objects of built-in kinds in the corpus; none where it is not there. */
+/** All objects of built-in kinds in the corpus. */
 export function corpusQuestions(): readonly DefaultsQuestion[] {
-  if (!existsSync(corpus)) return []
   return readdirSync(corpus, { recursive: true, encoding: 'utf8' })
     .filter(file => /\.ya?ml$/.test(file))
     .flatMap(file => {

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { type Ailment, type Fleet, startFleet } from '../e2e/fleet.ts'
+import { reportBudget } from '../support/budget.ts'
 import { figure } from './figures.ts'
 import { phasesOf, type Running, startProduct, viewOf } from './running.ts'
 
@@ -79,8 +80,7 @@ it('seventeen sick contexts beside them do not delay three well ones', async () 
     const ratio = median(beside) / median(alone)
     figure('many.alone', Math.round(median(alone)), 'ms', 'report')
     figure('many.beside-17-sick', Math.round(median(beside)), 'ms', 'report')
-    figure('many.healthy-delay-ratio', ratio.toFixed(2), 'times', '< 2')
-    expect(ratio).toBeLessThan(2)
+    reportBudget('many.healthy-delay', ratio, 'times', 2)
     const sessions = crowded.client.open('contexts.sessions', {})
     const states = await sessions.until(all =>
       ids.every(id => all.some(({ context, phase }) => context === id && phase !== 'ready')),
@@ -106,8 +106,7 @@ it('one list over all twenty has the rows of the well ones at once, and tells ho
     const frame = await view.until(
       ({ sources }) => sources.filter(({ status }) => status.phase === 'live').length === well.length,
     )
-    figure('many.merged-20.rows', Math.round(performance.now() - began), 'ms', '<= 5000')
-    expect(performance.now() - began).toBeLessThan(5000)
+    reportBudget('many.merged-20', performance.now() - began, 'ms', 5000)
     expect(frame.sources).toHaveLength(20)
     expect(new Set(frame.keys.map(key => key.slice(0, key.indexOf('|')))).size).toBe(well.length)
     const text = await product.client.call('tables.copy', {

@@ -176,6 +176,6 @@ it.each(sequences)('$name', async sequence => {
   equal++
 })
 
-it('prints how many sequences are equal', () => {
+afterAll(() => {
   console.log(`figure sample-writes ${equal}/${sequences.length} sequences must all`)
 })

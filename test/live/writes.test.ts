@@ -201,9 +201,7 @@ it('what kubectl applied on the client side is taken over, so that dropped field
   const before = configMap('migrated', { kept: '1', dropped: '2' })
   await cluster.kubectl(['apply', '-f', '-'], { input: before })
   const plan = await app.plan(configMap('migrated', { kept: '3' }))
-  expect(plan.consequences.map(({ text }) => text).join()).toMatch(
-    /kubectl applied this on the client's side/,
-  )
+  expect(plan.steps.map(step => step.isOwnershipOnly)).toEqual([true, false])
   expect(plan.steps[1]?.changes.map(({ field, kind }) => [field, kind])).toEqual([
     ['data.dropped', 'removed'],
     ['data.kept', 'changed'],

@@ -1,6 +1,7 @@
 import { afterEach, expect, it } from 'vitest'
 import { type Clock, Observable, systemClock } from '../../../shared/flow/index.ts'
 import type { KubeObject, ResourceInfo } from '../../../shared/kube/index.ts'
+import { reportBudget } from '../../../test/support/budget.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { ObjectWatch } from '../../watch/index.ts'
 import { Auditing } from './auditing.ts'
@@ -173,7 +174,7 @@ it.each([
     expect([state, wanted, totals.findings]).toEqual(['cancelled', 20_000, done])
     expect(done).toBeGreaterThan(0)
     expect(done).toBeLessThan(10_000)
-    expect(took).toBeLessThan(8000)
+    reportBudget('audit.cancel', took, 'ms', 8000)
     for (const format of ['csv', 'json', 'sarif'] as const) {
       const { text } = await auditing.file(format, none)
       expect(text).toContain(`it ended after ${done.toLocaleString('en-US')} of 20,000 objects.`)

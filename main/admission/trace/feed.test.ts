@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { Observable, systemClock } from '../../../shared/flow/index.ts'
 import type { Discovery, SourcePhase } from '../../../shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '../../../shared/kube/index.ts'
+import { reportBudget } from '../../../test/support/budget.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { ObjectWatch, Watches } from '../../watch/index.ts'
 import { WorldFeed } from './feed.ts'
@@ -93,8 +94,7 @@ it('a change among 20,000 objects costs no walk through them, and is told alone'
   expect(objectsIn(feed.news(1))).toEqual([])
   expect(objects.walks).toBe(0)
   const median = times.sort((one, other) => one - other)[10] ?? Number.POSITIVE_INFINITY
-  console.log(`figure feed.change20000 ${median.toFixed(2)} ms must <= 5`)
-  expect(median).toBeLessThanOrEqual(5)
+  reportBudget('trace.feed-change', median, 'ms', 5)
 })
 
 it('a new thread is told everything, and a lost connection is told with its time', () => {

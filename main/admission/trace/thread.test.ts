@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest'
+import { reportBudget } from '../../../test/support/budget.ts'
 import { configMapRequest } from './request.fixture.ts'
 import { ComputingThread } from './thread.ts'
 
@@ -90,7 +91,7 @@ it.each([
       .then(({ answer }) => answer.state)
       .catch((error: { body?: { kind: string } }) => error.body?.kind)
     expect(['evaluated', 'invalid']).toContain(outcome)
-    expect(performance.now() - began).toBeLessThan(12_000)
+    reportBudget('trace.worker-limit', performance.now() - began, 'ms', 12_000)
   },
   30_000,
 )

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { reportBudget } from '../../../test/support/budget.ts'
 import { namedObject, servedKind } from './namedObject.ts'
 
 const web = { apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web' }
@@ -25,7 +26,7 @@ it('endless text is not looked through', () => {
   const before = performance.now()
   namedObject(`metadata:\n${'  a: b\n'.repeat(400_000)}`)
   namedObject('{'.repeat(1_000_000))
-  expect(performance.now() - before).toBeLessThan(500)
+  reportBudget('trace.object-name', performance.now() - before, 'ms', 500)
 })
 
 it('a kind that is not served is none', () => {

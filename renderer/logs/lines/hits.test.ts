@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { growthOf, mostLinear } from '../../../shared/logs/fixture/index.ts'
 import { hitsOf, patternProblem } from './hits.ts'
 
 const search = (text: string, change: { isPattern?: boolean; isCaseSensitive?: boolean } = {}) => ({
@@ -25,8 +24,7 @@ it.each([null, search(''), search('(', { isPattern: true })])('%j marks nothing'
 
 it('a pattern that would take for ever elsewhere is soon done', () => {
   const hits = hitsOf(search('(a+)+c', { isPattern: true }))
-  const work = (size: number): void => void hits?.(`${'a'.repeat(size)}b`)
-  expect(growthOf(work, 256)).toBeLessThan(mostLinear)
+  expect(hits?.(`${'a'.repeat(1000)}b`)).toEqual([])
 })
 
 it('a pattern that cannot be read is told', () => {

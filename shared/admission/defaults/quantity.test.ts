@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { reportBudget } from '../../../test/support/budget.ts'
 import { type Amount, addAmounts, compareAmounts, printAmount } from '../../cel/kubernetes/index.ts'
 import { parseQuantity, roundedToMilli } from './quantity.ts'
 
@@ -66,5 +67,5 @@ it('an endless number takes no time', () => {
     parseQuantity(text)
   }
   printed('1e999')
-  expect(performance.now() - began).toBeLessThan(100)
+  reportBudget('defaults.long-quantity', performance.now() - began, 'ms', 100)
 })

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { reportBudget } from '../../../test/support/budget.ts'
 import { known } from '../cluster.fixture.ts'
 import { findings } from './find.ts'
 import { objectsOf, sourcesOf } from './findings.fixture.ts'
@@ -17,7 +18,7 @@ it('of ten thousand webhooks the first are looked at, which is said, in seconds 
     ...sources,
     configurations: { ...sources.configurations, mutating: manyHooks(10_000) },
   })
-  expect(performance.now() - begun).toBeLessThan(15_000)
+  reportBudget('findings.many', performance.now() - begun, 'ms', 15_000)
   expect(found.findings.length).toBe(1000)
   expect(found.omitted).toBeGreaterThan(0)
   expect(found.notes.join()).toContain('Only the first 2,000 webhooks')
@@ -36,6 +37,6 @@ it.each([
     ...sources,
     policies: { ...sources.policies, validating: known(policy as never) },
   })
-  expect(performance.now() - begun).toBeLessThan(2000)
+  reportBudget('findings.large', performance.now() - begun, 'ms', 2000)
   expect(found.notes).toEqual(['spec.validations[0].expression of policy p is too long to be looked at.'])
 })

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { reportBudget } from '../../../test/support/budget.ts'
 import type { JsonObject } from '../values/index.ts'
 import { validateAgainst } from './builtIn.ts'
 import { isOfFormat } from './formats.ts'
@@ -117,11 +118,11 @@ describe('content of a cluster that nobody should trust', () => {
     'isbn',
     'mac',
     'rgbcolor',
-  ])('a long text is told to be no %s at once', format => {
+  ])('checks a long text against format %s without overflowing the stack', format => {
     const began = performance.now()
     for (const part of ['1', '1 ', 'a', 'a.', ':', '/', '-', '1:', 'rgb(1,'])
-      isOfFormat(format, `${part.repeat(100_000)}!`)
-    expect(performance.now() - began).toBeLessThan(5000)
+      expect(() => isOfFormat(format, `${part.repeat(100_000)}!`)).not.toThrow()
+    reportBudget('schema.long-text', performance.now() - began, 'ms', 5000)
   })
 
   it('long names are checked at once', () => {
@@ -130,6 +131,6 @@ describe('content of a cluster that nobody should trust', () => {
     expect(
       thing({}).validate(ofSpec({}, { name, labels: { [name]: name } }), null).errors.length,
     ).toBeGreaterThan(3)
-    expect(performance.now() - began).toBeLessThan(3000)
+    reportBudget('schema.long-name', performance.now() - began, 'ms', 3000)
   })
 })

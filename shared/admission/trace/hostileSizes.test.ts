@@ -1,4 +1,5 @@
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { reportBudget } from '../../../test/support/budget.ts'
 import type { KubeObject } from '../../kube/index.ts'
 import { traceRequest } from './index.ts'
 import type { SchemaKnown, Trace, TraceRequest } from './types.ts'
@@ -17,12 +18,8 @@ import {
   worldOf,
 } from './world.fixture.ts'
 
-/** Milliseconds that each may take; an idle machine needs a fifth, and a busy one may take four times as much. */
-const bound = 5000
-let slowest = { name: '', took: 0 }
 const shop = namespaceNamed('shop', { team: 'a' })
 
-/** Traces, within the bound. */
 function traced(
   name: string,
   objects: readonly unknown[],
@@ -33,14 +30,9 @@ function traced(
   const began = performance.now()
   const trace = traceRequest(requestOf(over), world)
   const took = performance.now() - began
-  if (took > slowest.took) slowest = { name, took }
-  expect(took, name).toBeLessThan(bound * 4)
+  reportBudget(`trace.large.${name}`, took, 'ms', 5000)
   return trace
 }
-
-afterAll(() => {
-  console.log(`figure hostile.trace ${slowest.took.toFixed(0)} ms must <= ${bound}`)
-})
 
 const many = <T>(count: number, make: (at: number) => T): readonly T[] =>
   Array.from({ length: count }, (_, at) => make(at))

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { reportBudget } from '../../../test/support/budget.ts'
 import { Environment } from '../environment.ts'
 import { showValue } from '../values/show.ts'
 import { CelError } from '../values/value.ts'
@@ -73,13 +74,13 @@ describe('the functions of Kubernetes', () => {
         .evaluate({ activation: { resolve: () => undefined }, costLimit: Number.POSITIVE_INFINITY })
       expect((result as CelError).message).toBe('there are too many values to compare')
     }
-    expect(performance.now() - started).toBeLessThan(5000)
+    reportBudget('cel.many-values', performance.now() - started, 'ms', 5000)
   })
 
   it('validates names of any length in linear time', () => {
     const long = `'${'a'.repeat(50_000)}!'`
     const started = performance.now()
     expect(shown(`format.dns1123Subdomain().validate(${long}).hasValue()`)).toBe('true')
-    expect(performance.now() - started).toBeLessThan(1000)
+    reportBudget('cel.long-name', performance.now() - started, 'ms', 1000)
   })
 })

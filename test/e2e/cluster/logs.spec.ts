@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../cluster/harness/index.ts'
+import { reportBudget } from '../../support/budget.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { hiddenTexts } from '../hostile/inert.ts'
 
@@ -118,7 +119,7 @@ test('hostile lines are text, hidden characters are marked, and a line of 10 MB 
   const started = Date.now()
   await page.keyboard.press('k')
   await expect(lines(page).and(page.locator('[aria-selected=true]'))).toHaveCount(1)
-  expect(Date.now() - started).toBeLessThan(5000)
+  reportBudget('logs.page', Date.now() - started, 'ms', 5000)
   expect(await page.title()).toBe(title)
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })

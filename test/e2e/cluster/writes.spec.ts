@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { startWriting } from '../../live/writesEngine.ts'
+import { reportBudget } from '../../support/budget.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 
 let cluster: Cluster
@@ -157,8 +158,7 @@ test('one of 5,500 keys is changed without a wait, by a user who is told beforeh
       text,
     )
     const millis = Math.round(performance.now() - start)
-    console.log(`figure operations.keys5500.${id} ${millis} ms must ${most}`)
-    expect(millis).toBeLessThan(most)
+    reportBudget(`keys5500.${id}`, millis, 'ms', most)
   }
   await timed('open', 2000, () => page.getByRole('menuitem', { name: 'Keys…' }).press('Enter'), 'key-0')
   expect(await page.getByRole('option').count()).toBeLessThan(40)

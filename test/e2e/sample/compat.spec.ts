@@ -18,7 +18,7 @@ async function releasedHome() {
 test('restores the tabs of the first release', async ({ open, page }) => {
   await open({ dataFolder: await releasedHome() })
   for (const name of [/Policies/, /Deployments/, /web/])
-    await expect(page.getByRole('tab', { name })).toBeVisible()
+    await expect(page.getByRole('navigation', { name: 'Tabs' }).getByRole('link', { name })).toBeVisible()
   await expect(page).toHaveURL(/deployments\/shop\/web\/yaml$/)
 })
 
@@ -39,7 +39,11 @@ test('reads the settings, port forward, drafts and journal of the first release'
         choices: { name: 'replace', fieldValidation: 'Warn', namespace: 'shop' },
       })
     const { entries } = await client.call('writes.journal', { search: '', context: '', from: 0, count: 10 })
-    expect(entries.map(({ method, outcome }) => `${method} ${outcome}`)).toEqual(['DELETE done', 'POST done'])
+    expect(entries.map(({ method, outcome }) => `${method} ${outcome}`)).toEqual([
+      'DELETE done',
+      'POST done',
+      'PATCH done',
+    ])
     expect(await client.call('writes.undo', { entries: [entries[0]?.id ?? ''] })).toMatchObject({
       isProtected: true,
       canSend: false,

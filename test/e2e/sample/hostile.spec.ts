@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { reportBudget } from '../../support/budget.ts'
 import { expect, test } from '../fixtures.ts'
 import { type HostileCluster, startHostile } from '../hostile/cluster.ts'
 import { expectInert } from '../hostile/inert.ts'
@@ -8,8 +9,6 @@ import { allAttacks, attacks } from '../hostile/strings.ts'
 const longestTurn = 2000
 /** Megabytes are parsed, laid out and looked through, on however busy a machine. */
 const patient = { timeout: 30_000 }
-/** Beyond this the page has stopped, on however busy a machine. */
-const stopped = 20_000
 
 let cluster: HostileCluster
 test.beforeAll(async () => {
@@ -52,10 +51,9 @@ test.beforeEach(async ({ page }) => {
   })
 })
 
-async function expectResponsive(page: Page, id: string): Promise<void> {
+async function reportLongestTask(page: Page, id: string): Promise<void> {
   const longest = await page.evaluate(() => (window as { longest?: number }).longest ?? 0)
-  console.log(`figure security.longest-turn-${id} ${longest.toFixed(0)} ms must ${longestTurn}`)
-  expect(longest).toBeLessThan(stopped)
+  reportBudget(`page.longest-task.${id}`, longest, 'ms', longestTurn)
 }
 
 test('lists of hostile names, statuses and messages are text', async ({ page, open }) => {
@@ -80,7 +78,7 @@ test('lists of hostile names, statuses and messages are text', async ({ page, op
     await page.keyboard.press('G')
     await expectInert(page, `${title}, end`)
   }
-  await expectResponsive(page, 'lists')
+  await reportLongestTask(page, 'lists')
 })
 
 test('every part of a hostile object is text', async ({ page, open }) => {
@@ -115,7 +113,7 @@ test('every part of a hostile object is text', async ({ page, open }) => {
   await go(page, `${base}/o/${configMap(attacks.path)}/summary`)
   await expect(page.getByText(/cannot name anything in a cluster/)).toBeVisible()
   await expectInert(page, 'a path for a name')
-  await expectResponsive(page, 'objects')
+  await reportLongestTask(page, 'objects')
 })
 
 test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', async ({ page, open }) => {
@@ -145,7 +143,7 @@ test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', async 
     await expect(page.getByRole('grid', { name: title }).getByRole('row').nth(1)).toBeVisible(patient)
     await expectInert(page, `${kind}, mega`)
   }
-  await expectResponsive(page, 'large')
+  await reportLongestTask(page, 'large')
 })
 
 test('hostile webhooks and policies are text, in lists, details and diagrams', async ({ page, open }) => {
@@ -181,7 +179,7 @@ test('hostile webhooks and policies are text, in lists, details and diagrams', a
   await page.getByRole('button', { name: 'Run the audit' }).click()
   await expect(page.getByRole('region', { name: 'Result' }).getByText('Done')).toBeVisible()
   await expectInert(page, 'audit')
-  await expectResponsive(page, 'admission')
+  await reportLongestTask(page, 'admission')
 })
 
 test('the palette, menus, filters and tabs show hostile names as text', async ({ page, open }) => {

@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { reportBudget } from '../../support/budget.ts'
 import { admissionCrowd } from '../crowd.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { startHostile } from '../hostile/cluster.ts'
@@ -322,6 +323,7 @@ async function timeOfKind(page: Page, kind: string, address: string): Promise<nu
       const began = performance.now()
       location.hash = address
       while (!shown().startsWith(kind) && performance.now() - began < 20_000) await painted()
+      if (!shown().startsWith(kind)) throw new Error(`The trace of ${kind} did not appear.`)
       return performance.now() - began
     },
     { kind, address },
@@ -346,10 +348,7 @@ test('another kind is answered before one looks up', async ({ page, open }) => {
   ] as const)
     times.push(await timeOfKind(page, kind, pipeline(resource)))
   const median = times.toSorted((one, other) => one - other)[Math.floor(times.length / 2)] ?? 0
-  console.log(
-    `figure trace.another-kind ${median.toFixed(0)} ms must 100 (${times.map(Math.round).join(' ')})`,
-  )
-  expect(Math.max(...times)).toBeLessThan(20_000)
+  reportBudget('trace.another-kind', median, 'ms', 100)
 })
 
 /** Longest turn of the page in milliseconds, with all cards unfolded on a busy machine. */

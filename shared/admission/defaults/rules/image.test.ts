@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { reportBudget } from '../../../../test/support/budget.ts'
 import { pullPolicyOf } from './image.ts'
 
 const sum = `@sha256:${'a'.repeat(64)}`
@@ -21,5 +22,5 @@ it('a hostile reference takes no time', () => {
   const began = performance.now()
   pullPolicyOf(`${'a-'.repeat(2000)}!`)
   pullPolicyOf(`${'a.'.repeat(2000)}!`)
-  expect(performance.now() - began).toBeLessThan(100)
+  reportBudget('defaults.long-image', performance.now() - began, 'ms', 100)
 })

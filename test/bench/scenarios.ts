@@ -1,0 +1,27 @@
+import { globSync, readFileSync } from 'node:fs'
+import { runPackage } from '../../build/run-tool.ts'
+import { report } from './figures.ts'
+
+const figureLine = /figure (scenario\.\S+) (\S+) (\S+) must (\S+)/g
+
+/** Runs the tests that call `reportBudget`, one at a time, and reports the worst value of each figure. */
+export async function benchScenarios(): Promise<void> {
+  const runners = [
+    ['vitest', ['run', '--reporter=default', '--no-file-parallelism'], 'test'],
+    ['playwright', ['test', '--workers=1'], 'spec'],
+  ] as const
+  for (const [tool, args, suffix] of runners) {
+    const files = globSync(`{main,renderer,shared,build,test}/**/*.${suffix}.ts`).filter(file =>
+      readFileSync(file, 'utf8').includes('reportBudget('),
+    )
+    const { code, output } = await runPackage(tool, [...args, ...files], {
+      quiet: true,
+      env: { NO_COLOR: '1' },
+    })
+    for (const [id, lines] of Map.groupBy(output.matchAll(figureLine), ([, id = '']) => id)) {
+      const [, , , unit = '', bound] = lines[0] ?? []
+      report(id, Math.max(...lines.map(([, , value]) => Number(value))), unit, bound)
+    }
+    if (code !== 0) throw new Error(`${tool} failed:\n${output.slice(-4000)}`)
+  }
+}
