@@ -57,7 +57,7 @@ import {
 } from './streams/index.ts'
 import { createTables } from './tables/index.ts'
 import { createUsage } from './usage/index.ts'
-import { createWatches, followKinds, type Watches } from './watch/index.ts'
+import { createWatches, followKinds, namespaceHandlers, type Watches } from './watch/index.ts'
 import { createWrites, readManifests, type Writes } from './writes/index.ts'
 
 export interface EngineOptions {
@@ -136,6 +136,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     maskSecret,
   })
   const objects = createObjects({
+    watches,
     contexts,
     clock,
     onBug: error => log.error('objects', { error: String(error) }),
@@ -167,7 +168,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       }),
       ...diagnostics.handlers({
         info,
-        figures: () => contexts.figures(),
+        figures: () => contexts.figures().map(one => ({ ...one, fallback: watches.fallbackOf(one.context) })),
         openWatches: () => watches.openCount,
         settings: () => settings.value.get(),
         contexts: () => bundleContexts(kubeconfig, contexts),
@@ -261,7 +262,8 @@ function viewHandlers(
   const { log, recorder } = diagnostics
   const usage = createUsage({ contexts, watches, clock, settings })
   return {
-    ...resourceHandlers(contexts, clock),
+    ...resourceHandlers(contexts),
+    ...namespaceHandlers(contexts, watches, clock),
     ...createTables({
       contexts,
       watches,

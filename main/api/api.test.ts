@@ -6,7 +6,7 @@ import { type ReadonlyObservable, systemClock } from '../../shared/flow/index.ts
 import type { Discovery } from '../../shared/ipc/index.ts'
 import { contextTo, json, openTo, TestClock, TestServer } from '../session/fixture/index.ts'
 import { createSettings } from '../settings/index.ts'
-import { type ApiClient, createApi, resourceHandlers, resourcePath } from './index.ts'
+import { type ApiClient, createApi, resourcePath } from './index.ts'
 
 let folder: string
 let server: TestServer
@@ -367,7 +367,7 @@ test('a schema comes with all that it refers to, and its document once', async (
   await expect(api.schema('other', 'v1', 'X')).rejects.toMatchObject({ body: { kind: 'gone' } })
 })
 
-test('where namespaces may not be listed, those named and readable are shown', async () => {
+test('finds the namespaces in which a verb is allowed', async () => {
   server.answer = ({ url, body }, response) => {
     if (url.startsWith('/api/v1/namespaces')) return json(response, 403, { kind: 'Status', message: 'no' })
     if (!url.endsWith('/selfsubjectaccessreviews')) return false
@@ -378,23 +378,12 @@ test('where namespaces may not be listed, those named and readable are shown', a
   expect(
     await api.allowedNamespaces('list', { group: '', version: 'v1', resource: 'pods' }, ['a', 'shop', 'b']),
   ).toEqual(['shop'])
-  const stream = resourceHandlers({ get: () => api }, clock)['resources.namespaces'](
-    { context: 'x' },
-    () => undefined,
-  )
-  await expect.poll(() => stream.take()?.names).toEqual(['shop'])
-  stream.close()
 })
 
 test('what closed leaves no timer and no socket', async () => {
   serve({ '/api': core, '/apis': things })
   const api = open()
   await discovered(api)
-  const stream = resourceHandlers({ get: () => api }, clock)['resources.namespaces'](
-    { context: 'x' },
-    () => undefined,
-  )
-  stream.close()
   for (const close of closers.splice(0)) close()
   await expect.poll(() => [clock.running, server.openSockets]).toEqual([0, 0])
 })

@@ -5,6 +5,7 @@ import type { Discovery, DiscoveryFailure } from '../../shared/ipc/index.ts'
 import type { ClusterSession } from '../session/index.ts'
 import { aggregatedAccept, type Found, isAggregated, readAggregated } from './aggregated.ts'
 import { apiServicesPath, withConditions } from './apiServices.ts'
+import { budgetOf } from './budget.ts'
 import { readGrouped } from './grouped.ts'
 import { markPreferred } from './preferred.ts'
 
@@ -75,7 +76,12 @@ export class FollowedDiscovery {
       await this.#read()
     } while (this.#again && !this.#ended.signal.aborted)
     this.#timer?.cancel()
-    if (!this.#ended.signal.aborted) this.#timer = this.#clock.after(rereadAfter, () => void this.#reread())
+    if (!this.#ended.signal.aborted)
+      this.#timer = budgetOf(this.#session, this.#clock).after(
+        rereadAfter,
+        roots.length,
+        () => void this.#reread(),
+      )
   }
 
   async #reread(): Promise<void> {

@@ -3,6 +3,7 @@
  * OpenAPI schemas on demand, and the verbs that read. Any kind a server offers works through
  * it, custom ones too.
  */
+export { budgetOf } from './budget.ts'
 export { createApi, isAllowed, type Right } from './client.ts'
 export { type Contexts, type ContextsSources, contextHandlers, createContexts } from './contexts.ts'
 export { resourceHandlers } from './handlers.ts'

@@ -64,6 +64,10 @@ class RowPrinter {
   }
 
   phase(phase: SourcePhase): void {
+    if (phase.phase === 'live' && phase.fallback === 'polling')
+      console.error('Using polling: watches are forbidden, unsupported, or buffered by a proxy.')
+    if (phase.phase === 'live' && phase.fallback === 'listWatch')
+      console.error('Using list and watch: streaming lists are unavailable.')
     if (phase.phase === 'stale') console.error(`stale: ${phase.reason.message}`)
     else if ('error' in phase) console.error(`${phase.phase}: ${phase.error.message}`)
     if (phase.phase === 'waiting' || phase.phase === 'loading') return

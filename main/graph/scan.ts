@@ -2,7 +2,7 @@ import { isAppError, isCancelled } from '../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../shared/flow/index.ts'
 import { isMapping, type ResourceInfo } from '../../shared/kube/index.ts'
 import { listAt, textAt } from '../../shared/relations/index.ts'
-import { type ApiClient, resourcePath } from '../api/index.ts'
+import { type ApiClient, budgetOf, resourcePath } from '../api/index.ts'
 
 /** At most so many lists run at the same time: a tree must not crowd out what is on screen. */
 const parallel = 4
@@ -14,7 +14,8 @@ const skipped: ReadonlySet<string> = new Set(['events', 'bindings', 'endpoints',
 
 /**
  * Looks through every kind of a namespace for owner references, by metadata alone: custom kinds
- * may own objects of any kind. Looks again once a minute; what is found is then watched.
+ * may own objects of any kind. Kinds that it finds are then watched. Later scans read one kind at a
+ * time, within the request budget.
  */
 export class OwnershipScan {
   readonly #api: ApiClient
@@ -50,8 +51,8 @@ export class OwnershipScan {
     this.#timer?.cancel()
   }
 
-  async #run(): Promise<void> {
-    this.#kinds = this.#api.discovery
+  #listableKinds(): readonly ResourceInfo[] {
+    return this.#api.discovery
       .get()
       .resources.filter(
         info =>
@@ -60,6 +61,10 @@ export class OwnershipScan {
           info.verbs.includes('list') &&
           !skipped.has(info.resource),
       )
+  }
+
+  async #run(): Promise<void> {
+    this.#kinds = this.#listableKinds()
     const queue = [...this.#kinds]
     await Promise.all(
       Array.from({ length: parallel }, async () => {
@@ -70,7 +75,21 @@ export class OwnershipScan {
     if (this.#stop.signal.aborted) return
     this.#isComplete = true
     this.#onChange()
-    this.#timer = this.#clock.after(again, () => void this.#run())
+    this.#scheduleRescan(0)
+  }
+
+  #scheduleRescan(index: number): void {
+    const budget = budgetOf(this.#api.session, this.#clock)
+    this.#timer = budget.after(index === 0 ? again : 0, 1, () => void this.#rescan(index))
+  }
+
+  async #rescan(index: number): Promise<void> {
+    if (index === 0) this.#kinds = this.#listableKinds()
+    const info = this.#kinds[index]
+    if (info !== undefined) await this.#look(info)
+    if (this.#stop.signal.aborted) return
+    this.#onChange()
+    this.#scheduleRescan(index + 1 < this.#kinds.length ? index + 1 : 0)
   }
 
   /** A kind that cannot be read is named by the watch that asks for it; here it is only skipped. */

@@ -1,28 +1,25 @@
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../shared/errors/index.ts'
 import { backoffDelays, type Clock } from '../../shared/flow/index.ts'
-import type { ObjectPhase, ObjectState } from '../../shared/ipc/index.ts'
+import type { ObjectPhase, ObjectState, SourcePhase } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef, ResourceInfo } from '../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
+import { nameSelector, type Watches } from '../watch/index.ts'
 import { hasKeptRevisions, type KeptRevision, readKeptRevisions } from './kept.ts'
-import { watchOverSilence } from './liveness.ts'
 import { pause } from './pause.ts'
 import { SeenRevisions } from './revisions.ts'
 import { isSecret, maskSecret } from './secrets.ts'
-import { watchSingle } from './singleWatch.ts'
+import { singleObjectStore } from './singleStore.ts'
 
 /** Between two reads of a kind that cannot be watched. */
 const pollMilliseconds = 10_000
+const pollsPerWatchAttempt = 6
 /** Between two looks whether the context is open by now. */
 const openMilliseconds = 500
 const retry = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
 
-type ConnectionEnd =
-  | { readonly type: 'closed'; readonly resourceVersion: string }
-  | { readonly type: 'readAgain' }
-  | { readonly type: 'refused' }
-
 export interface FeedSources {
   readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
   readonly random: () => number
   /** Told of what no `AppError` explains. */
@@ -46,8 +43,9 @@ export class ObjectFeed {
   #keptFor = ''
   #keptError: AppErrorBody | undefined
   #run: AbortController | null = null
-  /** The server answered since the last failure. */
-  #hasHeard = false
+  /** True while a working watch keeps the object current. */
+  isWatched = false
+  #isPolling = false
   /** Failures in a row. */
   #failures = 0
 
@@ -115,6 +113,8 @@ export class ObjectFeed {
   #stop(): void {
     this.#run?.abort()
     this.#run = null
+    this.isWatched = false
+    this.#isPolling = false
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
@@ -123,16 +123,13 @@ export class ObjectFeed {
     let delays = backoffDelays(retry, this.#sources.random)
     const wake = (now: () => void): (() => void) => api.session.wakeups.subscribe(now)
     while (!signal.aborted) {
-      this.#hasHeard = false
       try {
         await this.#readAndWatch(api, signal)
         this.#failures = 0
+        delays = backoffDelays(retry, this.#sources.random)
       } catch (error) {
         if (signal.aborted || isCancelled(error)) return
         if (!isAppError(error)) throw error
-        // Whoever answered meanwhile is asked again soon; only silence makes the waits longer.
-        if (this.#hasHeard) this.#failures = 0
-        if (this.#hasHeard) delays = backoffDelays(retry, this.#sources.random)
         this.#fail(error.body)
         this.#failures++
         const wait = isFinal(error.body) ? pollMilliseconds : delays.next().value
@@ -159,26 +156,26 @@ export class ObjectFeed {
   async #readAndWatch(api: ApiClient, signal: AbortSignal): Promise<void> {
     const info = api.find(this.#ref.resource)
     if (info !== null && !info.verbs.includes('get') && !info.verbs.includes('list')) throw createOnly(info)
-    const resourceVersion = await this.#read(api, info, signal)
-    const canWatch = resourceVersion !== '' && (info === null || info.verbs.includes('watch'))
-    if (!canWatch || !(await this.#watch(api, resourceVersion, signal)))
+    await this.#read(api, info, signal)
+    if (!signal.aborted) await this.#watch(api, signal)
+    if (signal.aborted) return
+    // The user may have permission to get the object, but not to list or watch it.
+    this.#isPolling = true
+    for (let count = 0; count < pollsPerWatchAttempt && !signal.aborted; count++) {
+      await this.#read(api, info, signal)
       await pause(this.#sources.clock, pollMilliseconds, signal, now => api.session.wakeups.subscribe(now))
+    }
   }
 
-  /** The version to watch from; empty when there is none to be had. */
-  async #read(api: ApiClient, info: ResourceInfo | null, signal: AbortSignal): Promise<string> {
+  async #read(api: ApiClient, info: ResourceInfo | null, signal: AbortSignal): Promise<void> {
+    if (info !== null && !info.verbs.includes('get')) return
     try {
-      if (info === null || info.verbs.includes('get')) {
-        const object = await this.#patiently(signal, limited => api.get(this.#ref, limited))
-        this.#present(object, api)
-        return object.metadata.resourceVersion ?? ''
-      }
+      this.#present(await this.#patiently(signal, limited => api.get(this.#ref, limited)), api)
     } catch (error) {
       if (!isAppError(error) || error.body.status !== 404) throw error
       if (this.#object === null && info === null) throw error
       this.#missing(error.body)
     }
-    return await this.#readByList(api, signal)
   }
 
   /**
@@ -203,95 +200,51 @@ export class ObjectFeed {
     }
   }
 
-  async #readByList(api: ApiClient, signal: AbortSignal): Promise<string> {
-    try {
-      const list = await api.list(this.#ref.resource, {
-        namespace: this.#ref.namespace,
-        fieldSelector: `metadata.name=${this.#ref.name}`,
-        signal,
-      })
-      const object = list.items.find(item => item.metadata.name === this.#ref.name)
-      if (object !== undefined) this.#present(object, api)
-      else this.#missing(notFound(this.#context, this.#ref))
-      return list.resourceVersion
-    } catch (error) {
-      // Reading it by name told enough; that a list is refused only means to ask again later.
-      if (isAppError(error) && error.body.kind === 'denied' && this.#status.phase !== 'loading') return ''
-      throw error
-    }
-  }
-
-  /** Watches until the object must be read again. False when watching is refused. */
-  async #watch(api: ApiClient, from: string, signal: AbortSignal): Promise<boolean> {
-    const { clock } = this.#sources
-    let resourceVersion = from
-    while (!signal.aborted) {
-      const began = clock.elapsed()
-      const end = await this.#watchOnce(api, resourceVersion, signal)
-      // A server that ends each watch at once must not be asked in a loop.
-      if (clock.elapsed() - began < 1000) await pause(clock, 1000, signal)
-      if (end.type === 'readAgain') return true
-      if (end.type === 'refused') return false
-      resourceVersion = end.resourceVersion
-    }
-    return true
-  }
-
-  /** One connection. @throws AppError when it is lost. */
-  async #watchOnce(api: ApiClient, from: string, signal: AbortSignal): Promise<ConnectionEnd> {
-    const { clock } = this.#sources
-    const run = new AbortController()
-    const end = (): void => run.abort()
-    let resourceVersion = from
-    let heardAt = clock.elapsed()
-    signal.addEventListener('abort', end, { once: true })
-    const unsubscribe = api.session.wakeups.subscribe(end)
-    const endVigil = watchOverSilence(api, clock, {
-      lastHeardAt: () => heardAt,
-      onOverdue: end,
-      onSilent: error => {
-        this.#fail(error)
-        end()
-      },
+  /** Follows the object with a reflector. Returns when the signal aborts or the reflector cannot read it. */
+  async #watch(api: ApiClient, signal: AbortSignal): Promise<void> {
+    const { resource, namespace, name } = this.#ref
+    const watch = this.#sources.watches.share(
+      api,
+      { resource, namespace, labelSelector: '', fieldSelector: nameSelector(name) },
+      singleObjectStore(name, object =>
+        object === null ? this.#missing(notFound(this.#context, this.#ref)) : this.#present(object, api),
+      ),
+    )
+    const { promise, resolve } = Promise.withResolvers<void>()
+    const stop = (): void => resolve()
+    signal.addEventListener('abort', stop)
+    const unsubscribe = watch.phase.subscribe(phase => {
+      this.#showPhase(phase, watch.store.exists)
+      if ('error' in phase && isFinal(phase.error)) stop()
     })
-    try {
-      const result = await watchSingle(api, this.#ref, from, run.signal, event => {
-        heardAt = clock.elapsed()
-        if (event.type === 'present') this.#present(event.object, api)
-        if (event.type === 'deleted') this.#deleted(event.object)
-        resourceVersion =
-          event.type === 'version' ? event.resourceVersion : (event.object.metadata.resourceVersion ?? '')
-      })
-      const mustRead = result === 'expired' || resourceVersion === ''
-      return mustRead ? { type: 'readAgain' } : { type: 'closed', resourceVersion }
-    } catch (error) {
-      if (run.signal.aborted) return { type: 'readAgain' }
-      if (isAppError(error) && (error.body.kind === 'denied' || error.body.status === 405))
-        return { type: 'refused' }
-      throw error
-    } finally {
-      endVigil()
-      unsubscribe()
-      signal.removeEventListener('abort', end)
-    }
+    await promise
+    signal.removeEventListener('abort', stop)
+    unsubscribe()
+    watch.release()
+  }
+
+  #showPhase(phase: SourcePhase, exists: boolean): void {
+    this.isWatched = phase.phase === 'live' && (phase.fallback ?? 'listWatch') === 'listWatch'
+    if (phase.phase === 'live') {
+      this.#isPolling = phase.fallback === 'polling'
+      if (exists) this.#showLive()
+      else this.#missing(notFound(this.#context, this.#ref))
+    } else if (phase.phase === 'stale') this.#fail(phase.reason)
+    else if ('error' in phase && (!isFinal(phase.error) || this.#status.phase === 'loading'))
+      this.#fail(phase.error)
+  }
+
+  #showLive(): void {
+    this.#status = { phase: 'live', ...(this.#isPolling && { isPolling: true }) }
+    this.#tell()
   }
 
   #present(object: KubeObject, api: ApiClient): void {
-    this.#hasHeard = true
     this.#object = object
     this.#masked = this.#mask(object)
-    this.#status = { phase: 'live' }
     this.#seen.add(object, this.#sources.clock.now())
     this.#readKept(object, api)
-    this.#tell()
-  }
-
-  #deleted(object: KubeObject): void {
-    const last = this.#object
-    // The deletion of an earlier object of this name says nothing of the present one.
-    if (last !== null && object.metadata.uid !== last.metadata.uid) return
-    this.#status = { phase: 'deleted', at: this.#sources.clock.now() }
-    this.#tell()
+    this.#showLive()
   }
 
   #missing(error: AppErrorBody): void {

@@ -3,12 +3,14 @@ import type { Clock } from '../../shared/flow/index.ts'
 import type { HandlersOf } from '../../shared/ipc/index.ts'
 import { type ContextId, isMapping, type KubeObject, type ObjectRef } from '../../shared/kube/index.ts'
 import type { OpenContexts } from '../api/index.ts'
+import type { Watches } from '../watch/index.ts'
 import type { ObjectFeed } from './feed.ts'
 import { isSecret } from './secrets.ts'
 import { FeedStore } from './store.ts'
 
 export interface ObjectsSources {
   readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
   /** In [0, 1), for the jitter of retries. */
   readonly random?: () => number
@@ -38,7 +40,7 @@ export function createObjects(sources: ObjectsSources): {
     },
     watched: (context, ref) => {
       const feed = store.find(context, ref)
-      return feed?.followed().phase === 'live' && feed.listenerCount > 0 ? feed.followed().object : null
+      return feed?.isWatched && feed.followed().phase === 'live' ? feed.followed().object : null
     },
     close: () => store.close(),
   }

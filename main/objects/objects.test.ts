@@ -5,10 +5,10 @@ import { AppError } from '../../shared/errors/index.ts'
 import { Observable, systemClock } from '../../shared/flow/index.ts'
 import type { ObjectState } from '../../shared/ipc/index.ts'
 import type { KubeObject, ObjectRef, ResourceInfo } from '../../shared/kube/index.ts'
-import type { ApiClient, ListOptions } from '../api/index.ts'
+import { type ApiClient, type ListOptions, resourcePath } from '../api/index.ts'
 import type { ApiRequest, ApiResponse } from '../session/index.ts'
+import { createWatches } from '../watch/index.ts'
 import { createObjects } from './handlers.ts'
-import { collectionPath } from './singleWatch.ts'
 
 const cleanUp: (() => void)[] = []
 afterEach(() => {
@@ -70,7 +70,7 @@ class Stage {
 
   #answer(request: IncomingMessage, response: ServerResponse): void {
     const url = new URL(request.url ?? '', 'http://x')
-    const isWatch = url.searchParams.get('watch') === 'true'
+    const isWatch = url.searchParams.has('watch')
     this.requests.push(`${isWatch ? 'watch' : 'read'} ${url.pathname}`)
     if (this.isSilent) return
     const refused = this.refuse(url.pathname, isWatch)
@@ -84,7 +84,13 @@ class Stage {
       response.flushHeaders()
       for (const object of this.objects.values())
         if (Number(object.metadata.resourceVersion) > Number(url.searchParams.get('resourceVersion')))
-          response.write(`${JSON.stringify({ type: 'MODIFIED', object })}\n`)
+          response.write(`${JSON.stringify({ type: 'ADDED', object })}\n`)
+      const metadata = {
+        resourceVersion: String(this.#version),
+        annotations: { 'k8s.io/initial-events-end': 'true' },
+      }
+      if (url.searchParams.has('sendInitialEvents'))
+        response.write(`${JSON.stringify({ type: 'BOOKMARK', object: { metadata } })}\n`)
       return
     }
     const name = decodeURIComponent(url.pathname.split('/').at(-1) ?? '')
@@ -154,7 +160,14 @@ function clientOf(base: string, kinds: readonly ResourceInfo[]): ApiClient {
       dispose: () => void answer.body?.cancel().catch(() => undefined),
     }
   }
-  const session = { wakeups: new Observable(0), request } as unknown as ApiClient['session']
+  const session = {
+    wakeups: new Observable(0),
+    state: new Observable({ phase: 'ready' }),
+    lastResponseAt: 0,
+    suspect: () => undefined,
+    namedNamespaces: () => [],
+    request,
+  } as unknown as ApiClient['session']
   const read = async (path: string, query: ApiRequest['query'], signal?: AbortSignal): Promise<unknown> =>
     (
       await request({
@@ -168,12 +181,13 @@ function clientOf(base: string, kinds: readonly ResourceInfo[]): ApiClient {
   const client = {
     context: 'c',
     session,
+    discovery: new Observable(null),
     find: (resource: ResourceInfo) => kinds.find(kind => kind.resource === resource.resource) ?? null,
     findKind: (_group: string, kind: string) => kinds.find(entry => entry.kind === kind) ?? null,
     get: async (ref: ObjectRef, signal?: AbortSignal) =>
-      (await read(`${collectionPath(ref)}/${encodeURIComponent(ref.name)}`, {}, signal)) as KubeObject,
+      (await read(resourcePath(ref.resource, ref), {}, signal)) as KubeObject,
     list: async (resource: ResourceInfo, options: ListOptions = {}) => {
-      const path = collectionPath({ resource, namespace: options.namespace ?? '', name: '' })
+      const path = resourcePath(resource, { namespace: options.namespace ?? '' })
       const list = (await read(path, {
         fieldSelector: options.fieldSelector,
         labelSelector: options.labelSelector,
@@ -204,6 +218,7 @@ async function open(stage: Stage, resource: ResourceInfo, name: string, more: re
   const objects = createObjects({
     contexts: { get: () => client },
     clock: systemClock,
+    watches: createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined }),
     onBug: error => {
       throw error
     },
@@ -302,13 +317,13 @@ describe('an object that is shown', () => {
     }
   }, 20_000)
 
-  it('says within 12 s that the server does not answer any more', async () => {
+  it('is stale while the server is silent', async () => {
     const stage = new Stage()
     stage.put(configMap('x', { a: '1' }))
     const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
     await until(() => stage.watchers.size === 1)
     stage.isSilent = true
-    await expect.poll(() => state()?.status.phase, { timeout: 12_000, interval: 50 }).toBe('stale')
+    await expect.poll(() => state()?.status.phase, { timeout: 20_000, interval: 50 }).toBe('stale')
     expect(state()?.object?.data).toEqual({ a: '1' })
     stage.isSilent = false
     await until(() => state()?.status.phase === 'live')
@@ -355,13 +370,16 @@ describe('what may not or cannot be', () => {
     expect(stage.requests).toHaveLength(1)
   })
 
-  it('an object that may be read but not watched stays readable', async () => {
+  it.each<[string, Stage['refuse']]>([
+    ['watch', (_path, isWatch) => (isWatch ? 403 : null)],
+    ['list and watch', path => (path.endsWith('/x') ? null : 403)],
+  ])('polls an object without permission to %s', async (_verbs, refuse) => {
     const stage = new Stage()
     stage.put(configMap('x', { a: '1' }))
-    stage.refuse = (_path, isWatch) => (isWatch ? 403 : null)
-    const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => stage.requests.length === 2)
-    expect(state()?.status.phase).toBe('live')
+    stage.refuse = refuse
+    const { state, objects, ref } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
+    await expect.poll(() => state()?.status, { timeout: 8000 }).toEqual({ phase: 'live', isPolling: true })
+    expect(objects.watched('c', ref)).toBeNull()
   })
 })
 

@@ -1,11 +1,11 @@
 import { AppError, isAppError } from '../../shared/errors/index.ts'
 import type { Clock, Timer, Unsubscribe } from '../../shared/flow/index.ts'
 import type { HealthCheck, HealthReport, ServerFacts } from '../../shared/ipc/index.ts'
-import type { ApiClient } from '../api/index.ts'
+import { type ApiClient, budgetOf } from '../api/index.ts'
 import { cut, textAt } from './read.ts'
 
 /** The endpoints give no watch: they are asked again this often in milliseconds while somebody looks. */
-const askEvery = 10_000
+const askEvery = 30_000
 const timeout = 10_000
 const paths = ['/livez', '/readyz'] as const
 
@@ -35,7 +35,7 @@ export class ServerHealth {
     let wasReady = false
     const look = (): void => {
       const isReady = api.session.state.get().phase === 'ready'
-      if (isReady && !wasReady) void this.#ask()
+      if (isReady && !wasReady) void this.#ask(true)
       wasReady = isReady
     }
     this.#unsubscribe = api.session.state.subscribe(look)
@@ -56,12 +56,12 @@ export class ServerHealth {
     this.#ended.abort()
   }
 
-  async #ask(): Promise<void> {
+  async #ask(readsVersion = false): Promise<void> {
     if (this.#isAsking) return
     this.#isAsking = true
     this.#timer?.cancel()
     const [server, ...reports] = await Promise.all([
-      this.#version(),
+      readsVersion || this.#server.error?.kind === 'unreachable' ? this.#version() : this.#server,
       ...paths.map(path => this.#report(path)),
     ])
     this.#isAsking = false
@@ -69,7 +69,7 @@ export class ServerHealth {
     this.#server = server
     this.#reports = reports
     this.#changed()
-    this.#timer = this.#clock.after(askEvery, () => {
+    this.#timer = budgetOf(this.#api.session, this.#clock).after(askEvery, paths.length, () => {
       if (this.#api.session.state.get().phase === 'ready') void this.#ask()
     })
   }

@@ -51,6 +51,7 @@ class Session implements OpenedSession {
   readonly context: string
   readonly state: Observable<SessionState>
   readonly wakeups = new Observable(0)
+  lastResponseAt = Number.NEGATIVE_INFINITY
   readonly #options: SessionOptions
   readonly #figures = new RequestFigures()
   readonly #pluginPath: () => Promise<string>
@@ -119,6 +120,7 @@ class Session implements OpenedSession {
       ownValue(this.#options.settings.value.get().prometheus, this.context),
     )
     const response = await this.#whileOpen(request, () => this.#send(request))
+    this.lastResponseAt = this.#options.clock.elapsed()
     this.#takeHint()
     this.#options.answered?.(request)
     return response

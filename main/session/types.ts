@@ -135,6 +135,8 @@ export interface ClusterSession {
   suspect(reason: AppErrorBody): void
   /** Counts up on every `wake` and on every return to `ready`; watchers retry at once on a change. */
   readonly wakeups: ReadonlyObservable<number>
+  /** When a request last succeeded, by `Clock.elapsed`. */
+  readonly lastResponseAt: number
   figures(): ConnectionFigures
   close(): void
 }

@@ -10,6 +10,7 @@ export interface StoredRow {
   readonly namespace: string
   readonly name: string
   readonly uid: string
+  readonly version: string
   /** Milliseconds since the epoch; 0 when unknown. */
   readonly created: number
   readonly deleting: boolean
@@ -127,15 +128,18 @@ export class RowStore implements WatchStore {
       previous.created === item.created
     )
       return previous
+    // Printed ages differ from one poll to the next, although the object has not changed.
+    const isRelisted = this.#listed !== null && item.version !== '' && item.version === previous?.version
     return {
       store: this,
       namespace: this.#cells.text(item.namespace),
       name: item.name,
       uid: item.uid,
+      version: item.version,
       created: item.created,
       deleting: item.deleting,
       cells,
-      changed: this.#isComplete ? now : 0,
+      changed: this.#isComplete && !isRelisted ? now : 0,
     }
   }
 }

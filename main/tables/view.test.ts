@@ -38,6 +38,7 @@ class StillClock implements Clock {
 
 /** Watches whose stores a test feeds itself. */
 class HandFed implements Watches {
+  fallbackOf = (): undefined => undefined
   readonly openCount = 0
   readonly stores = new Map<string, RowStore>()
   readonly phases = new Map<string, Observable<SourcePhase>>()

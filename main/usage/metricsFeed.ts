@@ -2,7 +2,7 @@ import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import type { Clock, Timer, Unsubscribe } from '../../shared/flow/index.ts'
 import type { MetricsState } from '../../shared/ipc/index.ts'
 import { parseApiVersion } from '../../shared/kube/index.ts'
-import { type ApiClient, resourcePath } from '../api/index.ts'
+import { type ApiClient, budgetOf, resourcePath } from '../api/index.ts'
 import { Slicer } from '../watch/index.ts'
 import { MeasuredItems } from './measured.ts'
 import { Beats } from './series.ts'
@@ -172,7 +172,14 @@ export class MetricsFeed {
     const pause = this.pods.items.size > many ? everyOfMany : every
     const isNew = wanted.some(({ at, state }) => at === 0 && state === 'loading')
     const due = this.#askedAt + (isNew ? soonest : pause)
-    this.#timer = this.#clock.after(Math.max(0, due - this.#clock.elapsed()), () => void this.#ask(wanted))
+    const delayMs = due - this.#clock.elapsed()
+    const ask = (): void => void this.#ask(wanted)
+    const requests = wanted.reduce((sum, { allowed }) => sum + (allowed?.namespaces.length ?? 1), 0)
+    // A view that was just opened does not wait for the request budget.
+    this.#timer =
+      isNew || delayMs <= 0
+        ? this.#clock.after(Math.max(0, delayMs), ask)
+        : budgetOf(this.#api.session, this.#clock).after(delayMs, requests, ask)
   }
 
   async #ask(wanted: readonly Followed[]): Promise<void> {

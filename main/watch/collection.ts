@@ -1,36 +1,39 @@
-import { Buffer } from 'node:buffer'
+import type { Buffer } from 'node:buffer'
 import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
+import type { WatchFallback } from '../../shared/ipc/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { ApiRequest } from '../session/index.ts'
-import { Connection, connectionError } from './connection.ts'
+import { deliversEvents, hasEvents } from './checks.ts'
+import { Connection, connectionError, headerTimeout } from './connection.ts'
 import { isVersionAhead, type Outcome, type Step } from './decisions.ts'
 import { Decoder, type ListPage, type WatchEvent } from './decode.ts'
+import type { ProbeSource } from './delivery.ts'
 import type { WatchEnvironment } from './environment.ts'
 import { LineSplitter, LineTooLong } from './lines.ts'
 import type { Phases } from './phases.ts'
 import type { Pulsing } from './pulse.ts'
+import { StallGuard } from './stallGuard.ts'
 import {
   checkRequest,
   countRequest,
   listRequest,
+  type ObjectName,
+  probeRequest,
   reachedRequest,
   streamRequest,
   targetWords,
   watchRequest,
 } from './target.ts'
-import type { Form, StoreKind, WatchStore, WatchTarget } from './types.ts'
+import type { StoreKind, WatchStore, WatchTarget } from './types.ts'
 
 const pageSize = 500
-/** A streamed list waits until the server's cache is fresh; a watch is answered at once. */
-const streamHeadTimeout = 10_000
-const watchHeadTimeout = 4000
-const pageIdleTimeout = 10_000
-/** A server that ignores `sendInitialEvents` goes quiet after the last object, without a bookmark. */
-const endlessAfter = 5000
-/** A check asks for one second; a server that does not end it is not waited for, in milliseconds. */
-const checkLimit = 2500
-/** What a check brings is given this long to come by the stream itself, in milliseconds. */
-const checkGrace = 400
+/** How long a streaming list may hang, before and after one has completed in this context. */
+const firstStreamTimeoutMs = 1200
+const streamTimeoutMs = 5000
+/** Doubles after each timeout, for slow servers. */
+const watchHeaderTimeoutMs = 4000
+/** The API server itself gives up on a request after 60 seconds. */
+const requestTimeoutMs = 65_000
 /** Pauses between the questions whether the server has come as far as a version, in milliseconds. */
 const firstConfirmPause = 500
 const lastConfirmPause = 16_000
@@ -40,10 +43,10 @@ const openingBrace = 0x7b
  * Carries out steps on one collection of the server: each is one request, or the pages of one
  * list, whose content goes to the store, and ends with an outcome.
  */
-export class CollectionReader implements Pulsing {
+export class CollectionReader implements Pulsing, ProbeSource {
   readonly #api: ApiClient
   readonly #target: WatchTarget
-  readonly #form: Form
+  readonly #kind: StoreKind<WatchStore>
   readonly isBackground: boolean
   readonly #store: WatchStore
   readonly #phases: Phases
@@ -61,6 +64,10 @@ export class CollectionReader implements Pulsing {
   version = ''
   lastByteAt = 0
   #wasAway = false
+  #headerTimeoutMs = watchHeaderTimeoutMs
+  /** An existing object, for probes. */
+  #sample: ObjectName | null = null
+  #isStreamed = false
 
   constructor(
     api: ApiClient,
@@ -72,11 +79,28 @@ export class CollectionReader implements Pulsing {
   ) {
     this.#api = api
     this.#target = target
-    this.#form = kind.form
+    this.#kind = kind
     this.isBackground = kind.isBackground === true
     this.#store = store
     this.#phases = phases
     this.#environment = environment
+  }
+
+  get isWatching(): boolean {
+    return this.#connection !== null && this.version !== ''
+  }
+
+  get canProbe(): boolean {
+    const isWatchable = this.#api.find(this.#target.resource)?.verbs.includes('watch') ?? true
+    return isWatchable && this.#sample !== null && this.version !== ''
+  }
+
+  async probe(signal: AbortSignal): Promise<boolean> {
+    const sample = this.#sample
+    if (sample === null) return false
+    return this.#open(requestTimeoutMs, signal, linked => probeRequest(this.#parts(linked), sample))
+      .then(connection => deliversEvents(connection, this.#environment.clock))
+      .catch(() => false)
   }
 
   /** The server may be another one than before: the next watch asks whether it knows our version. */
@@ -104,6 +128,11 @@ export class CollectionReader implements Pulsing {
     }
   }
 
+  deliveryChanged(): void {
+    if (this.isWatching && this.#environment.delivery.state.get() === 'direct')
+      this.#showLive(this.#fallback())
+  }
+
   async check(milliseconds: number): Promise<'alive' | 'silent'> {
     const connection = this.#connection
     const { version, lastByteAt } = this
@@ -113,9 +142,11 @@ export class CollectionReader implements Pulsing {
         checkRequest(this.#parts(signal), version),
       )
       // The answer tells that the server lives; what it holds comes by and by.
-      void this.#missed(check).then(hasMissed => {
+      void hasEvents(check, this.#environment.clock).then(hasMissed => {
         const isStillSilent = this.#connection === connection && this.lastByteAt === lastByteAt
-        if (hasMissed && isStillSilent) connection.interrupt({ type: 'renewed' })
+        if (!hasMissed || !isStillSilent) return
+        this.#environment.delivery.verify()
+        connection.interrupt({ type: 'renewed' })
       })
       return 'alive'
     } catch (error) {
@@ -128,10 +159,12 @@ export class CollectionReader implements Pulsing {
   }
 
   stalled(error: AppErrorBody): void {
+    if (this.#phases.observable.get().phase === 'live') this.#phases.show({ type: 'stale', error }, null)
     this.#connection?.interrupt({ type: 'stalled', error })
   }
 
   close(): void {
+    this.#environment.pulse.remove(this)
     this.#closed.abort()
     this.#step.abort()
     this.#connection?.interrupt({ type: 'ended' })
@@ -162,6 +195,11 @@ export class CollectionReader implements Pulsing {
       // The parser's own words quote the answer, which may be anything.
       if (error instanceof SyntaxError) return this.#malformed('it is no JSON')
       if (!isAppError(error)) throw error
+      if (error.body.reason === headerTimeout) {
+        if (step === 'stream') return { type: 'endless' }
+        this.#headerTimeoutMs = Math.min(this.#headerTimeoutMs * 2, requestTimeoutMs)
+        this.#environment.delivery.verify()
+      }
       return { type: 'failed', error: error.body }
     }
   }
@@ -169,11 +207,13 @@ export class CollectionReader implements Pulsing {
   async #stream(): Promise<Outcome> {
     this.version = ''
     this.#received = 0
+    this.#isStreamed = true
+    this.#sample = null
     this.#phases.listing()
     const counting = new AbortController()
-    if (this.#form === 'table') void this.#count(counting.signal)
+    if (this.#kind.form === 'table') void this.#count(counting.signal)
     try {
-      const connection = await this.#open(streamHeadTimeout, this.#step.signal, signal =>
+      const connection = await this.#open(this.#streamTimeoutMs(), this.#step.signal, signal =>
         streamRequest(this.#parts(signal), this.#watchSeconds()),
       )
       this.#store.begin()
@@ -185,11 +225,16 @@ export class CollectionReader implements Pulsing {
 
   async #watch(): Promise<Outcome> {
     const { version } = this
-    const connection = await this.#open(watchHeadTimeout, this.#step.signal, signal =>
+    const connection = await this.#open(this.#headerTimeoutMs, this.#step.signal, signal =>
       watchRequest(this.#parts(signal), version, this.#watchSeconds()),
     )
-    this.#phases.live()
-    if (this.#wasAway) void this.#confirm(connection, version)
+    this.#headerTimeoutMs = watchHeaderTimeoutMs
+    this.#showLive(this.#fallback())
+    if (this.#wasAway) {
+      // The new connection may pass through a different proxy.
+      this.#environment.delivery.verify()
+      void this.#confirm(connection, version)
+    }
     return this.#consume(connection)
   }
 
@@ -215,7 +260,7 @@ export class CollectionReader implements Pulsing {
   async #asksReached(version: string): Promise<'reached' | 'unknown' | AppErrorBody> {
     try {
       const request = reachedRequest(this.#parts(this.#step.signal), version)
-      const response = await this.#api.session.request({ ...request, idleTimeout: pageIdleTimeout })
+      const response = await this.#api.session.request({ ...request, idleTimeout: requestTimeoutMs })
       // Read to its end, so that its connection serves on.
       await response.text()
       return 'reached'
@@ -232,11 +277,15 @@ export class CollectionReader implements Pulsing {
     const decoder = this.#decoder()
     let token = ''
     let received = 0
+    let version = ''
+    this.version = ''
+    this.#isStreamed = false
+    this.#sample = null
     this.#store.begin()
     do {
       const response = await this.#api.session.request(this.#pageRequest(token))
       this.#openedAt ??= this.#now()
-      const page = decoder.page(JSON.parse(await response.text()))
+      const page = decoder.page(decoder.parseJson(await response.text()))
       if (page === null) return this.#malformed('the answer is no list')
       if (page.columns !== null) this.#store.setColumns(page.columns)
       for (const item of page.items) {
@@ -246,11 +295,13 @@ export class CollectionReader implements Pulsing {
       }
       received += page.items.length
       if (!isQuiet) this.#phases.progress(received, totalOf(page, received))
-      this.version = page.version
+      this.#sample = page.items[0] ?? this.#sample
+      version = page.version
       token = page.continue
     } while (token !== '')
+    this.version = version
     this.#store.commit()
-    this.#phases.live()
+    this.#showLive(step === 'poll' ? 'polling' : this.#fallback())
     return { type: 'listed' }
   }
 
@@ -261,10 +312,14 @@ export class CollectionReader implements Pulsing {
     this.#connection = connection
     this.lastByteAt = this.#now()
     this.#openedAt = this.lastByteAt
-    const guard = this.#guardInitialEvents(connection)
-    const release = this.#environment.pulses.add(this.#api.session, this)
+    const guard = new StallGuard(this.#environment.clock, this.#streamTimeoutMs(), () =>
+      this.#held(connection),
+    )
+    let isStreaming = this.version === ''
     try {
       for (;;) {
+        if (this.version === '') guard.expect('initialEvents')
+        else if (lines.hasPartialLine) guard.expect('restOfLine')
         const chunk = await connection.next()
         if (chunk.type === 'interrupted') {
           if (chunk.outcome.type !== 'stalled') this.#phases.seen()
@@ -273,8 +328,15 @@ export class CollectionReader implements Pulsing {
         this.#phases.seen()
         if (chunk.type === 'end') return this.#ending(lines.rest())
         this.lastByteAt = this.#now()
+        guard.received(chunk.bytes.length)
         const outcome = await this.#read(decoder, lines.push(chunk.bytes))
         if (outcome !== null) return outcome
+        if (this.version === '') continue
+        if (isStreaming && !lines.hasPartialLine) {
+          isStreaming = false
+          this.#environment.delivery.streamCompleted()
+        }
+        this.#showLive(this.#fallback())
       }
     } catch (error) {
       if (error instanceof LineTooLong) throw error
@@ -283,7 +345,6 @@ export class CollectionReader implements Pulsing {
       return { type: 'cut', error: connectionError(error, this.#api.session, this.#purpose()) }
     } finally {
       guard.cancel()
-      release()
       this.#connection = null
       connection.close()
     }
@@ -294,6 +355,7 @@ export class CollectionReader implements Pulsing {
     const { slicer } = this.#environment
     for (const line of lines) {
       for (const event of decoder.events(line)) {
+        if (this.version === '' && decoder.hasSeenChange) return { type: 'endless' }
         const outcome = this.#take(event)
         if (outcome !== null) return outcome
       }
@@ -310,9 +372,11 @@ export class CollectionReader implements Pulsing {
         this.#store.setColumns(event.columns)
         return null
       case 'put':
+        this.#sample ??= event.item
         this.#store.put(event.item)
         return this.#advance(event.item.version)
       case 'remove':
+        if (this.#sample?.name === event.item.name) this.#sample = null
         this.#store.remove(event.item.namespace, event.item.name)
         return this.#advance(event.item.version)
       case 'bookmark':
@@ -338,44 +402,33 @@ export class CollectionReader implements Pulsing {
       this.#store.commit()
     }
     this.version = version
-    this.#phases.live()
     return null
   }
 
-  /** True when an event comes that the stream itself has not brought a moment later. */
-  async #missed(check: Connection): Promise<boolean> {
-    const { clock } = this.#environment
-    // Not all servers know the limit of a watch.
-    const limit = clock.after(checkLimit, () => check.interrupt({ type: 'ended' }))
-    try {
-      for (;;) {
-        const chunk = await check.next()
-        if (chunk.type !== 'bytes') return false
-        const text = Buffer.from(chunk.bytes).toString('latin1')
-        if (text.includes('"type":"ERROR"')) return false
-        if (text.trim() === '') continue
-        await new Promise<void>(resolve => clock.after(checkGrace, resolve))
-        return true
-      }
-    } catch {
-      // Whatever ends a check, it has nothing to say of the stream.
-      return false
-    } finally {
-      limit.cancel()
-      check.close()
+  #held(connection: Connection): void {
+    if (this.version === '') connection.interrupt({ type: 'endless' })
+    else {
+      const message = 'The watch stopped in the middle of an event.'
+      this.#environment.delivery.verify()
+      connection.interrupt({ type: 'stalled', error: this.#inPlace({ kind: 'unreachable', message }) })
     }
   }
 
-  #guardInitialEvents(connection: Connection): { cancel(): void } {
-    const { clock } = this.#environment
-    const check = () => {
-      if (this.version !== '') return
-      const silence = this.#now() - this.lastByteAt
-      if (silence >= endlessAfter) connection.interrupt({ type: 'endless' })
-      else timer = clock.after(endlessAfter - silence, check)
-    }
-    let timer = clock.after(endlessAfter, check)
-    return { cancel: () => timer.cancel() }
+  #fallback(): WatchFallback | undefined {
+    if (this.#environment.delivery.state.get() !== 'direct') return 'unconfirmed'
+    return this.#isStreamed ? undefined : 'listWatch'
+  }
+
+  #showLive(fallback: WatchFallback | undefined): void {
+    if (this.#isClosed) return
+    const { pulse, delivery } = this.#environment
+    pulse.add(this)
+    if (fallback === 'unconfirmed' || delivery.state.get() === 'buffered') delivery.verify()
+    this.#phases.live(fallback)
+  }
+
+  #streamTimeoutMs(): number {
+    return this.#environment.delivery.hasStreamed ? streamTimeoutMs : firstStreamTimeoutMs
   }
 
   /** The number of objects, for the progress line; without it there is just no total. */
@@ -401,20 +454,25 @@ export class CollectionReader implements Pulsing {
 
   #pageRequest(token: string): ApiRequest {
     const request = listRequest(this.#parts(this.#step.signal), pageSize, token)
-    return { ...request, idleTimeout: pageIdleTimeout }
+    return { ...request, idleTimeout: requestTimeoutMs }
   }
 
   #parts(signal: AbortSignal) {
-    return { target: this.#target, form: this.#form, isNamespaced: this.#isNamespaced(), signal }
+    return { target: this.#target, form: this.#kind.form, isNamespaced: this.#isNamespaced(), signal }
   }
 
-  /** Five to ten minutes, so that the watches of one start do not end together (as client-go does). */
+  /** 30 to 60 minutes, like the server's own default, so that renewals are rare and spread out. */
   #watchSeconds(): number {
-    return Math.round(300 + 300 * this.#environment.random())
+    return Math.round(1800 + 1800 * this.#environment.random())
   }
 
   #decoder(): Decoder {
-    return new Decoder(this.#form, this.#target, this.#api.find(this.#target.resource)?.kind ?? '')
+    return new Decoder(
+      this.#kind.form,
+      this.#target,
+      this.#api.find(this.#target.resource)?.kind ?? '',
+      this.#kind.isExact,
+    )
   }
 
   #isNamespaced(): boolean {
@@ -436,7 +494,7 @@ export class CollectionReader implements Pulsing {
 
   /** @param rest what came after the last line end */
   #ending(rest: Buffer): Outcome {
-    if (rest.length === 0) return { type: 'ended' }
+    if (rest.length === 0) return { type: this.version === '' ? 'endless' : 'ended' }
     if (rest[0] !== openingBrace) return this.#malformed('it ends with what is no JSON')
     const message = 'The connection was lost in the middle of a line.'
     return { type: 'cut', error: this.#inPlace({ kind: 'unreachable', message }) }

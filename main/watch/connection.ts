@@ -3,6 +3,9 @@ import type { Clock } from '../../shared/flow/index.ts'
 import type { ApiRequest, ApiResponse, ClusterSession } from '../session/index.ts'
 import type { Outcome } from './decisions.ts'
 
+/** `reason` of the error for response headers that did not arrive in time. */
+export const headerTimeout = 'WatchHeaderTimeout'
+
 /** What `Connection.next` found: bytes, the end of the answer, or that it was interrupted. */
 export type Chunk =
   | { readonly type: 'bytes'; readonly bytes: Uint8Array }
@@ -91,6 +94,7 @@ export class Connection {
 function noAnswer(request: ApiRequest, milliseconds: number, session: ClusterSession): AppErrorBody {
   return {
     kind: 'unreachable',
+    reason: headerTimeout,
     message: `The server did not answer within ${Math.round(milliseconds / 1000)} seconds.`,
     context: session.context,
     resource: request.purpose,

@@ -39,7 +39,7 @@ const cases: readonly [string, Memory, Step, Outcome, string][] = [
     { ...fresh, canWatch: false },
     'poll',
     { type: 'listed' },
-    'poll, keep, pause',
+    'poll, keep, poll',
   ],
   ['an end in order goes on from the version', live, 'watch', { type: 'ended' }, 'watch, keep, backoff'],
   [

@@ -20,7 +20,7 @@ export type Outcome =
   | { readonly type: 'renewed' }
   /** The machine woke up, or the session is back: what was waited for is tried now. */
   | { readonly type: 'woken' }
-  /** Initial events stopped without the bookmark that ends them: the server ignored the request for it. */
+  /** A streaming list did not complete: the server ignored `sendInitialEvents`, or a proxy interferes. */
   | { readonly type: 'endless' }
   /** A line or a page that cannot be read. */
   | { readonly type: 'malformed'; readonly error: AppErrorBody }
@@ -62,6 +62,7 @@ export interface Decision {
    */
   readonly wait:
     | { readonly type: 'none' }
+    | { readonly type: 'poll' }
     | { readonly type: 'pause'; readonly milliseconds: number }
     | {
         readonly type: 'backoff'
@@ -72,7 +73,6 @@ export interface Decision {
     | { readonly type: 'hold'; readonly recheck: number }
 }
 
-const pollEvery = 12_000
 /** A permission or a kind may come back without anybody telling. */
 const recheckDenied = 10_000
 const recheckGone = 30_000
@@ -101,7 +101,7 @@ export function decide(before: Memory, step: Step, outcome: Outcome, lived: numb
   const memory = settled(before, lived)
   switch (outcome.type) {
     case 'listed':
-      return afterList(memory)
+      return afterList(memory, step)
     case 'ended':
       return again(memory, lived, keep)
     case 'cut':
@@ -117,10 +117,8 @@ export function decide(before: Memory, step: Step, outcome: Outcome, lived: numb
       }
     case 'stalled':
       return { memory, show: { type: 'stale', error: outcome.error }, step: resume(memory), wait: atOnce }
-    case 'endless': {
-      const next = { ...memory, canStream: false }
-      return { memory: next, show: keep, step: 'pages', wait: atOnce }
-    }
+    case 'endless':
+      return { memory: { ...memory, canStream: false }, show: keep, step: 'pages', wait: atOnce }
     case 'malformed':
       return relist(memory, step, outcome.error)
     case 'failed':
@@ -167,11 +165,9 @@ function again(memory: Memory, lived: number, show: Show): Decision {
   }
 }
 
-function afterList(memory: Memory): Decision {
+function afterList(memory: Memory, step: Step): Decision {
   const next = { ...memory, failures: 0, hasVersion: memory.canWatch }
-  return memory.canWatch
-    ? { memory: next, show: keep, step: 'watch', wait: atOnce }
-    : { memory: next, show: keep, step: 'poll', wait: { type: 'pause', milliseconds: pollEvery } }
+  return { memory: next, show: keep, step: resume(next), wait: step === 'poll' ? { type: 'poll' } : atOnce }
 }
 
 /** The step that continues from what is there. */

@@ -1,6 +1,6 @@
 import type { Buffer } from 'node:buffer'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
-import { apiVersionOf, type KubeObject, type ObjectMeta } from '../../shared/kube/index.ts'
+import { apiVersionOf, type KubeObject, type ObjectMeta, parseExact } from '../../shared/kube/index.ts'
 import { defaultPrinter, type Printer } from '../../shared/printing/index.ts'
 import { errorOfStatus } from './status.ts'
 import type { Form, Received, ReceivedColumn, WatchTarget } from './types.ts'
@@ -32,11 +32,15 @@ export class Decoder {
   readonly #form: Form
   readonly #apiVersion: string
   readonly #kind: string
+  readonly parseJson: (text: string) => unknown
+  /** True after a MODIFIED or DELETED event. Initial events are all ADDED. */
+  hasSeenChange = false
   /** Prints what came as plain objects where rows were asked for. */
   #printer: Printer | null = null
 
   /** @param kind of one object, for lists whose items do not say; may be empty. */
-  constructor(form: Form, target: WatchTarget, kind: string) {
+  constructor(form: Form, target: WatchTarget, kind: string, isExact = false) {
+    this.parseJson = isExact ? parseExact : JSON.parse
     this.#form = form
     this.#apiVersion = apiVersionOf(target.resource)
     this.#kind = kind
@@ -54,6 +58,7 @@ export class Decoder {
       case 'ADDED':
       case 'MODIFIED':
       case 'DELETED':
+        if (type !== 'ADDED') this.hasSeenChange = true
         yield* this.#changes(type === 'DELETED' ? 'remove' : 'put', object)
         return
       case 'BOOKMARK':
@@ -94,7 +99,7 @@ export class Decoder {
 
   #parse(line: Buffer): unknown {
     try {
-      return this.#form === 'objects' ? JSON.parse(line.toString('utf8')) : withoutManagedFields(line)
+      return this.#form === 'objects' ? this.parseJson(line.toString('utf8')) : withoutManagedFields(line)
     } catch {
       return null
     }

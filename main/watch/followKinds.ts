@@ -26,10 +26,10 @@ export function followKinds(api: ApiClient, watches: Watches, clock: Clock): () 
   const followed = definitions.map(resource => {
     const target = { resource, namespace: '', labelSelector: '', fieldSelector: '' }
     const watch = new ObjectWatchShare(watches.share(api, target, backgroundStores), clock)
-    let wasSynced = false
+    let syncedVersion: number | null = null
     const unsubscribe = watch.subscribe(() => {
-      if (wasSynced) changed()
-      wasSynced = watch.isSynced
+      if (syncedVersion !== null && syncedVersion !== watch.changes.version) changed()
+      syncedVersion = watch.isSynced ? watch.changes.version : null
     })
     return { watch, unsubscribe }
   })

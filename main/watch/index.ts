@@ -9,8 +9,9 @@
 export { Decoder } from './decode.ts'
 export { followKinds } from './followKinds.ts'
 export { LineSplitter } from './lines.ts'
+export { namespaceHandlers } from './namespaces.ts'
 export { Slicer } from './slicer.ts'
-export { acceptOf, collectionPath, targetWords } from './target.ts'
+export { acceptOf, collectionPath, nameSelector, targetWords } from './target.ts'
 export type {
   Changes,
   Form,

@@ -24,6 +24,10 @@ export class LineSplitter {
     this.#limit = limit
   }
 
+  get hasPartialLine(): boolean {
+    return this.#pendingLength > 0
+  }
+
   /**
    * Lines that `chunk` completes, without their ends; blank ones are left out.
    * @throws LineTooLong

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Clock, ReadonlyObservable, Timer, Unsubscribe } from '../../shared/flow/index.ts'
 import type { SourcePhase } from '../../shared/ipc/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
@@ -26,6 +27,8 @@ export class ObjectStore implements WatchStore {
     if (object === null) return
     const key = `${namespace}/${name}`
     this.#listed?.add(key)
+    // Polling lists unchanged objects again and again.
+    if (this.#listed !== null && isDeepStrictEqual(this.objects.get(key), object)) return
     this.objects.set(key, object)
     this.changes.note(key)
     this.#announce()

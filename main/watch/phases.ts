@@ -1,6 +1,6 @@
 import { type AppErrorBody, assertNever } from '../../shared/errors/index.ts'
 import { type Clock, Observable, type ReadonlyObservable, type Timer } from '../../shared/flow/index.ts'
-import type { SessionState, SourcePhase } from '../../shared/ipc/index.ts'
+import type { SessionState, SourcePhase, WatchFallback } from '../../shared/ipc/index.ts'
 import type { Show } from './decisions.ts'
 
 /** A lost stream that is back within this time was never worth a word. */
@@ -60,10 +60,12 @@ export class Phases {
     else this.#set({ phase: 'loading', received, total: this.#total })
   }
 
-  live(): void {
+  live(fallback: WatchFallback | undefined): void {
     this.isSynced = true
     this.#currentAt = this.#clock.now()
-    if (this.#phase.get().phase !== 'live' || this.#pending !== null) this.#set({ phase: 'live' })
+    const shown = this.#phase.get()
+    if (shown.phase !== 'live' || shown.fallback !== fallback || this.#pending !== null)
+      this.#set({ phase: 'live', ...(fallback && { fallback }) })
   }
 
   /** Something came on a live stream, or it ended just now: the rows were right until here. */

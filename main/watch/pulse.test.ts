@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
+import { budgetOf } from '../api/index.ts'
 import { PlainSession } from './fixture/index.ts'
-import { Pulses, type Pulsing } from './pulse.ts'
+import { Pulse, type Pulsing } from './pulse.ts'
 
 /** A clock that is moved by hand and runs what is due. */
 class HandClock implements Clock {
@@ -38,6 +39,7 @@ class HandClock implements Clock {
 class FakeStream implements Pulsing {
   lastByteAt: number
   isBackground = false
+  isWatching = true
   readonly checks: number[] = []
   answer: 'alive' | 'silent' = 'alive'
   stalledWith: AppErrorBody | null = null
@@ -58,42 +60,42 @@ class FakeStream implements Pulsing {
 function scene(count: number) {
   const clock = new HandClock()
   const session = new PlainSession('http://127.0.0.1:1')
-  const pulses = new Pulses(clock, () => 0.5)
+  const pulse = new Pulse(session, clock, () => 0.5)
   const streams = Array.from({ length: count }, () => new FakeStream(clock))
-  const releases = streams.map(stream => pulses.add(session, stream))
+  for (const stream of streams) pulse.add(stream)
+  const releases = streams.map(stream => () => pulse.remove(stream))
   return { clock, session, streams, releases }
 }
 
-test.each([1, 2, 7, 50, 200])('each of %d silent streams is checked at least every 11 s', async count => {
-  const { clock, streams } = scene(count)
-  const start = clock.elapsed()
-  await clock.advance(60_000)
-  const longest = streams.map(({ checks }) => {
-    const times = [start, ...checks, clock.elapsed()]
-    return Math.max(...times.slice(1).map((time, index) => time - times[index]!))
-  })
-  expect(Math.max(...longest)).toBeLessThanOrEqual(11_000)
-})
+test.each([1, 7, 50, 200])(
+  '%d silent watches and four polls send at most 12 requests in any minute',
+  async count => {
+    const { clock, session, streams } = scene(count)
+    const poll = (intervalMs: number, requests: number, sent: number[] = []): number[] => {
+      budgetOf(session, clock).after(intervalMs, requests, () => {
+        session.lastResponseAt = clock.elapsed()
+        sent.push(...Array<number>(requests).fill(clock.elapsed()))
+        poll(intervalMs, requests, sent)
+      })
+      return sent
+    }
+    const polls = [poll(15_000, 2), poll(30_000, 2), poll(60_000, 1), poll(120_000, 2)]
+    await clock.advance(1_800_000)
+    const times = [...polls.flat(), ...streams.flatMap(({ checks }) => checks)].sort((a, b) => a - b)
+    const perMinute = times.map(start => times.filter(time => time >= start && time < start + 60_000).length)
+    expect(Math.max(...perMinute)).toBeLessThanOrEqual(12)
+    expect(Math.max(...times.slice(1).map((time, index) => time - times[index]!))).toBeLessThan(9000)
+    expect(Math.min(...polls.map(sent => sent.length))).toBeGreaterThan(10)
+  },
+)
 
-test('no stream costs more than two requests in ten seconds', async () => {
-  for (const count of [1, 2, 7, 50]) {
-    const { clock, streams } = scene(count)
-    await clock.advance(100_000)
-    const total = streams.reduce((sum, { checks }) => sum + checks.length, 0)
-    expect(total, `${count} streams`).toBeLessThanOrEqual(Math.max(count, 2) * 10)
+test('checks one silent watch among 50 busy ones within two minutes', async () => {
+  const { clock, streams } = scene(51)
+  for (let second = 0; second < 115; second++) {
+    for (const stream of streams.slice(0, 50)) stream.lastByteAt = clock.elapsed()
+    await clock.advance(1000)
   }
-})
-
-test('streams in the background cost one request a minute, and more only where there are no others', async () => {
-  const { clock, streams } = scene(3)
-  streams[0]!.isBackground = true
-  await clock.advance(300_000)
-  expect(streams[0]!.checks.length).toBeGreaterThanOrEqual(3)
-  expect(streams[0]!.checks.length).toBeLessThanOrEqual(5)
-  const alone = scene(2)
-  for (const stream of alone.streams) stream.isBackground = true
-  await alone.clock.advance(60_000)
-  expect(alone.streams[0]!.checks.length + alone.streams[1]!.checks.length).toBeGreaterThanOrEqual(10)
+  expect(streams.map(({ checks }) => checks.length)).toEqual([...Array(50).fill(0), 1])
 })
 
 test('streams that speak are left alone', async () => {
@@ -106,17 +108,12 @@ test('streams that speak are left alone', async () => {
   expect(streams[0]!.checks).toEqual([])
 })
 
-test('a server that does not answer stalls the silent streams, and those only; the session hears of it', async () => {
+test('a silent server makes every watch stale and reconnects the session', async () => {
   const { clock, session, streams } = scene(3)
   for (const stream of streams) stream.answer = 'silent'
-  streams[2]!.lastByteAt += 9000
-  await clock.advance(8000)
-  expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual([
-    'unreachable',
-    'unreachable',
-    undefined,
-  ])
-  expect(session.suspicions).toBeGreaterThan(0)
+  await clock.advance(9000)
+  expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual(Array(3).fill('unreachable'))
+  expect(session.suspicions).toBe(1)
 })
 
 test.each([-3_600_000, -5000, 3000])('a clock set by %d ms silences nothing', async jump => {
@@ -124,10 +121,10 @@ test.each([-3_600_000, -5000, 3000])('a clock set by %d ms silences nothing', as
   await clock.advance(30_000)
   clock.dateOffset += jump
   const checked = streams.map(({ checks }) => checks.length)
-  await clock.advance(11_000)
+  await clock.advance(18_000)
   expect(streams.every(({ checks }, index) => checks.length > checked[index]!)).toBe(true)
   for (const stream of streams) stream.answer = 'silent'
-  await clock.advance(8000)
+  await clock.advance(9000)
   expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual(['unreachable', 'unreachable'])
   expect(session.wakeups.get()).toBe(0)
 })
@@ -146,7 +143,7 @@ test('a timer that comes much too late means sleep: the session is woken, within
   expect(streams[0]!.checks).toEqual([])
   await clock.advance(1000)
   expect(session.wakeups.get()).toBe(1)
-  await clock.advance(6000)
+  await clock.advance(9000)
   expect(streams[0]!.checks).toHaveLength(1)
 })
 

@@ -1,47 +1,35 @@
-import type { AppErrorBody } from '../../shared/errors/index.ts'
+import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../shared/flow/index.ts'
+import { budgetOf } from '../api/index.ts'
 import type { ClusterSession } from '../session/index.ts'
 
-/** A live stream, as the pulse sees it. */
+/** A watched or polled collection, as the pulse sees it. */
 export interface Pulsing {
-  /** When the last byte came, by the clock's `elapsed`. */
+  /** When its watch last received data, by `Clock.elapsed`. */
   readonly lastByteAt: number
-  /** Nobody looks at what it brings: it is checked once a minute. */
+  readonly isWatching: boolean
+  /** No view shows the collection, so other watches are checked first. */
   readonly isBackground: boolean
-  /**
-   * Asks the server whether anything happened since the stream's version; a stream that missed
-   * something ends and begins anew. `silent`: no answer within the time.
-   */
-  check(milliseconds: number): Promise<'alive' | 'silent'>
-  /** The server does not answer and this stream is silent. */
+  /** Sends one request to find out whether the watch has missed an event. `silent`: no response in time. */
+  check(timeoutMs: number): Promise<'alive' | 'silent'>
+  /** Called when the server has stopped responding. */
   stalled(error: AppErrorBody): void
 }
 
-/** Every silent stream is checked once in this time, however many there are. */
-const roundMillis = 10_000
-const backgroundMillis = 60_000
-/** The pause between two checks of a context, at most: the server itself is to be heard of. */
-const longestPause = 5000
-const shortestPause = 20
-/** A stream that spoke, or was found sound, within this time needs no check. */
-const freshMillis = 900
-const patience = 3000
-/** A timer this late means that the process, or the machine, slept. */
-const sleptAfter = 4000
-/** Contexts that wake at the same moment connect spread over this time. */
-const wakeSpread = 800
+/** Together, these two keep the detection of a silent server under 12 seconds. */
+const maxSilenceMs = 8700
+const responseTimeoutMs = 3000
+/** Bookmarks arrive once a minute, so a watch that is silent for longer needs a check. */
+const overdueMs = 65_000
+const tickMs = 3000
+/** A timer that fires this late means that the process or the machine slept. */
+const sleepThresholdMs = 4000
+/** Spreads out the reconnects of contexts that wake together. */
+const wakeJitterMs = 800
 
 /**
- * Finds streams that died without a word: a proxy that forgot the connection, a cable. Silence
- * alone says nothing, since a quiet kind may send nothing but a bookmark a minute. So the silent
- * streams of a context are checked in turn, each within ten seconds: a watch of one second from
- * the same version, on a connection that is there for such requests and stays. That does two
- * things.
- * - It asks whether the server answers at all. If not within 3 s, every stream that has been
- *   silent since the question is stale: at most 8 s after its last byte. The session hears of it.
- * - It finds one dead stream among sound ones, however many there are: what it missed comes on the
- *   check, at most 11 s after it happened, and another stream takes its place. No list has to be
- *   compared, and a stream that is dead but missed nothing harms nobody.
+ * Detects a silent server, and a single silent watch, for one context. Any response or event shows
+ * that the server is up, so a heartbeat is sent only when there is no other traffic.
  */
 export class Pulse {
   readonly #session: ClusterSession
@@ -49,12 +37,9 @@ export class Pulse {
   readonly #random: () => number
   readonly #streams = new Set<Pulsing>()
   readonly #checkedAt = new WeakMap<Pulsing, number>()
-  readonly #asking = new Set<Pulsing>()
   #timer: Timer | null = null
-  /** When the timer should go off, by the clock's `elapsed`. */
-  #due = 0
-  /** The same as a date: some systems' `elapsed` stands while the machine sleeps. */
-  #dueDate = 0
+  #queuedCheck: Timer | null = null
+  #lastCheckAt = 0
 
   constructor(session: ClusterSession, clock: Clock, random: () => number) {
     this.#session = session
@@ -62,113 +47,120 @@ export class Pulse {
     this.#random = random
   }
 
-  get isIdle(): boolean {
-    return this.#streams.size === 0
-  }
-
   add(stream: Pulsing): void {
+    const isRunning = this.#streams.size > 0
     this.#streams.add(stream)
-    // The more streams, the sooner is the next one's turn.
-    if (this.#timer === null || this.#due > this.#clock.elapsed() + this.#pause) this.#schedule()
+    if (isRunning) return
+    this.#lastCheckAt = this.#clock.elapsed()
+    this.#schedule()
   }
 
   remove(stream: Pulsing): void {
     this.#streams.delete(stream)
-    if (!this.isIdle) return
+    if (this.#streams.size > 0) return
     this.#timer?.cancel()
-    this.#timer = null
+    this.#queuedCheck?.cancel()
+    this.#queuedCheck = null
   }
 
-  get #pause(): number {
-    const inTurn = [...this.#streams].filter(({ isBackground }) => !isBackground).length
-    return Math.min(Math.max(roundMillis / Math.max(inTurn, 1), shortestPause), longestPause)
+  get #lastTrafficAt(): number {
+    return Math.max(this.#session.lastResponseAt, ...[...this.#streams].map(({ lastByteAt }) => lastByteAt))
+  }
+
+  get #untilHeartbeatMs(): number {
+    return Math.max(this.#lastTrafficAt, this.#lastCheckAt) + maxSilenceMs - this.#clock.elapsed()
   }
 
   #schedule(): void {
-    this.#timer?.cancel()
-    this.#due = this.#clock.elapsed() + this.#pause
-    this.#dueDate = this.#clock.now() + this.#pause
-    this.#timer = this.#clock.after(this.#pause, () => {
-      const late = Math.max(this.#clock.elapsed() - this.#due, this.#clock.now() - this.#dueDate)
-      if (late > sleptAfter) {
-        this.#wake()
-        return
-      }
-      void this.#check()
-      this.#schedule()
+    const clock = this.#clock
+    const delayMs = Math.max(0, Math.min(tickMs, this.#untilHeartbeatMs))
+    const [elapsed, date] = [clock.elapsed(), clock.now()]
+    this.#timer = clock.after(delayMs, () => {
+      // On some systems `elapsed` stops during sleep, so the date is compared too.
+      const lateMs = Math.max(clock.elapsed() - elapsed, clock.now() - date) - delayMs
+      if (lateMs > sleepThresholdMs) this.#wake()
+      else this.#tick()
     })
   }
 
-  /** All connections are doubtful now. Those of other contexts wake at this moment too. */
   #wake(): void {
-    this.#due = this.#clock.elapsed()
-    this.#timer = this.#clock.after(this.#random() * wakeSpread, () => {
+    this.#timer = this.#clock.after(this.#random() * wakeJitterMs, () => {
+      this.#lastCheckAt = this.#clock.elapsed()
+      this.#schedule()
       this.#session.wake()
-      this.#timer = null
-      if (!this.isIdle) this.#schedule()
     })
+  }
+
+  #tick(): void {
+    const budget = budgetOf(this.#session, this.#clock)
+    if (this.#untilHeartbeatMs <= 0) {
+      budget.spend(1)
+      void this.#check()
+    }
+    if ([...this.#streams].some(stream => this.#isOverdue(stream))) {
+      this.#queuedCheck ??= budget.after(0, 1, () => {
+        this.#queuedCheck = null
+        void this.#check()
+      })
+    }
+    this.#schedule()
   }
 
   async #check(): Promise<void> {
-    const asked = this.#clock.elapsed()
-    const stream = this.#oldest(asked)
-    if (stream === null || asked - this.#soundAt(stream) < freshMillis) return
-    this.#checkedAt.set(stream, asked)
-    this.#asking.add(stream)
-    const answer = await stream.check(patience)
-    this.#asking.delete(stream)
-    if (answer === 'silent') this.#stall(asked)
-  }
-
-  /** The stream of which nothing has been heard for the longest time. */
-  #oldest(now: number): Pulsing | null {
-    let oldest: Pulsing | null = null
-    const isBackgroundAlone = [...this.#streams].every(({ isBackground }) => isBackground)
-    for (const stream of this.#streams) {
-      if (this.#asking.has(stream)) continue
-      const isDue = !stream.isBackground || isBackgroundAlone
-      if (!isDue && now - this.#soundAt(stream) < backgroundMillis) continue
-      if (oldest === null || this.#soundAt(stream) < this.#soundAt(oldest)) oldest = stream
-    }
-    return oldest
-  }
-
-  #soundAt(stream: Pulsing): number {
-    return Math.max(stream.lastByteAt, this.#checkedAt.get(stream) ?? Number.NEGATIVE_INFINITY)
-  }
-
-  #stall(asked: number): void {
-    const silent = [...this.#streams].filter(stream => stream.lastByteAt < asked)
-    if (silent.length === 0) return
+    const sentAt = this.#clock.elapsed()
+    this.#lastCheckAt = sentAt
+    if (this.#session.state.get().phase !== 'ready') return
+    const stream = this.#nextToCheck()
+    if (stream !== undefined) this.#checkedAt.set(stream, sentAt)
+    const result = await (stream?.check(responseTimeoutMs) ?? this.#ping())
+    if (result === 'alive') return
     const error: AppErrorBody = {
       kind: 'unreachable',
-      message: `The server has not answered for ${patience / 1000} seconds.`,
+      message: `The server has not answered for ${responseTimeoutMs / 1000} seconds.`,
       context: this.#session.context,
     }
-    for (const stream of silent) stream.stalled(error)
+    if (this.#lastTrafficAt > sentAt) {
+      stream?.stalled(error)
+      return
+    }
+    for (const each of this.#streams) each.stalled(error)
     this.#session.suspect(error)
   }
-}
 
-/** One pulse for each session with live streams. */
-export class Pulses {
-  readonly #clock: Clock
-  readonly #random: () => number
-  readonly #bySession = new Map<ClusterSession, Pulse>()
-
-  constructor(clock: Clock, random: () => number) {
-    this.#clock = clock
-    this.#random = random
+  /** The heartbeat of a context that has no open watch. An error response counts as a response. */
+  async #ping(): Promise<'alive' | 'silent'> {
+    const timeout = new AbortController()
+    const timer = this.#clock.after(responseTimeoutMs, () => timeout.abort())
+    try {
+      const response = await this.#session.request({
+        method: 'GET',
+        path: '/version',
+        purpose: 'check that the server responds',
+        whenThrottled: 'fail',
+        signal: timeout.signal,
+      })
+      await response.text()
+      return 'alive'
+    } catch (error) {
+      const isSilent = timeout.signal.aborted || (isAppError(error) && error.body.kind === 'unreachable')
+      return isSilent ? 'silent' : 'alive'
+    } finally {
+      timer.cancel()
+    }
   }
 
-  /** Watches over `stream` until the returned function is called. */
-  add(session: ClusterSession, stream: Pulsing): () => void {
-    const pulse = this.#bySession.get(session) ?? new Pulse(session, this.#clock, this.#random)
-    this.#bySession.set(session, pulse)
-    pulse.add(stream)
-    return () => {
-      pulse.remove(stream)
-      if (pulse.isIdle && this.#bySession.get(session) === pulse) this.#bySession.delete(session)
-    }
+  #nextToCheck(): Pulsing | undefined {
+    const watching = [...this.#streams]
+      .filter(({ isWatching }) => isWatching)
+      .sort((a, b) => this.#verifiedAt(a) - this.#verifiedAt(b))
+    return watching.find(stream => !stream.isBackground || this.#isOverdue(stream)) ?? watching[0]
+  }
+
+  #isOverdue(stream: Pulsing): boolean {
+    return stream.isWatching && this.#clock.elapsed() - this.#verifiedAt(stream) > overdueMs
+  }
+
+  #verifiedAt(stream: Pulsing): number {
+    return Math.max(stream.lastByteAt, this.#checkedAt.get(stream) ?? Number.NEGATIVE_INFINITY)
   }
 }

@@ -1,6 +1,6 @@
 import { backoffDelays, type ReadonlyObservable, type Unsubscribe } from '../../shared/flow/index.ts'
 import type { SessionPhase, SourcePhase } from '../../shared/ipc/index.ts'
-import type { ApiClient } from '../api/index.ts'
+import { type ApiClient, budgetOf } from '../api/index.ts'
 import { Bell } from './bell.ts'
 import { CollectionReader } from './collection.ts'
 import { type Decision, decide, firstStep, type Memory, type Outcome, type Step } from './decisions.ts'
@@ -13,6 +13,11 @@ import type { StoreKind, WatchStore, WatchTarget } from './types.ts'
 const freshFor = 200
 /** After a stretch of watching this long, in milliseconds, the same failure is news again. */
 const calmAfter = 30_000
+const pollIntervalMs = 5000
+const maxPollIntervalMs = 30_000
+/** A forbidden or missing collection is retried this often before retries join the request budget. */
+const quickRechecks = 2
+const maxRecheckMs = 300_000
 const reconnect = { initial: 300, factor: 2, maximum: 30_000, jitter: 0.5 } as const
 
 /**
@@ -35,6 +40,10 @@ export class Reflector {
   #sessionPhase: SessionPhase
   #isClosed = false
   #wakes = 0
+  #step: Step | null = null
+  #stepDurationMs = 0
+  /** Rechecks since the collection was last readable. */
+  #rechecks = 0
   #offer: string
   /** The outcome that the log has: the same one is not said again with every attempt. */
   #noted = ''
@@ -56,7 +65,9 @@ export class Reflector {
     this.#sessionBell = new Bell(environment.clock)
     this.#sessionPhase = api.session.state.get().phase
     this.#offer = this.#currentOffer()
+    environment.delivery.add(this.#reader)
     this.#subscriptions = [
+      environment.delivery.state.subscribe(() => this.#deliveryChanged()),
       api.session.wakeups.subscribe(() => this.#wake()),
       api.session.state.subscribe(({ phase }) => this.#sessionChanged(phase)),
       api.discovery.subscribe(() => this.#discovered()),
@@ -75,6 +86,7 @@ export class Reflector {
   close(): void {
     this.#isClosed = true
     for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#environment.delivery.remove(this.#reader)
     this.#reader.close()
     this.#phases.close()
     this.#bell.ring()
@@ -90,7 +102,8 @@ export class Reflector {
       if (step === null) await this.#untilListable()
       else {
         const wakes = this.#wakes
-        const result = await this.#reader.perform(step)
+        step = this.#usable(step)
+        const result = await this.#perform(step)
         if (this.#isClosed) return
         const { lived } = result
         // What failed across a wake says nothing of the time after it.
@@ -112,6 +125,33 @@ export class Reflector {
     }
   }
 
+  /** Replaces a step that is known not to work in this context. */
+  #usable(step: Step): Step {
+    const { delivery } = this.#environment
+    if (delivery.state.get() === 'buffered') return 'poll'
+    return step === 'stream' && !delivery.shouldStream ? 'pages' : step
+  }
+
+  async #perform(step: Step): ReturnType<CollectionReader['perform']> {
+    const { clock, delivery } = this.#environment
+    const startedAt = clock.elapsed()
+    this.#step = step
+    const result = await this.#reader.perform(step)
+    this.#stepDurationMs = clock.elapsed() - startedAt
+    if (this.#reader.version !== '') this.#rechecks = 0
+    if (result.outcome.type === 'endless') delivery.streamHung()
+    if (result.outcome.type === 'ended' && !this.#isClosed) budgetOf(this.#api.session, clock).spend(1)
+    return result
+  }
+
+  #deliveryChanged(): void {
+    const isBuffered = this.#environment.delivery.state.get() === 'buffered'
+    if (isBuffered && (this.#step === 'watch' || this.#step === 'stream'))
+      this.#reader.interrupt({ type: 'renewed' }, 0)
+    if (this.#step === 'poll') this.#bell.ring()
+    this.#reader.deliveryChanged()
+  }
+
   /** Shows what was decided and waits as long as was decided, or until news make waiting pointless. */
   async #follow({ show, wait, memory }: Decision): Promise<void> {
     if (!memory.hasVersion) this.#reader.version = ''
@@ -119,13 +159,30 @@ export class Reflector {
     this.#phases.show(show, Number.isFinite(delay) ? this.#environment.clock.now() + delay : null)
     if (show.type === 'kindGone') this.#store.clear()
     if (show.type === 'denied') void this.#findReadable()
-    if (delay > 0) await this.#bell.wait(delay)
+    if (wait.type === 'hold') await this.#untilRecheck(delay)
+    else if (delay > 0) await this.#bell.wait(delay)
+  }
+
+  async #untilRecheck(delayMs: number): Promise<void> {
+    const { isBackground } = this.#reader
+    if (!isBackground && this.#rechecks++ < quickRechecks) return this.#bell.wait(delayMs)
+    const backoffMs = isBackground ? maxRecheckMs : delayMs * 2 ** (this.#rechecks - quickRechecks)
+    const budget = budgetOf(this.#api.session, this.#environment.clock)
+    // A recheck is a streaming list, a plain list, and usually one access review.
+    const timer = budget.after(Math.min(backoffMs, maxRecheckMs), 3, () => this.#bell.ring())
+    await this.#bell.wait(Number.POSITIVE_INFINITY)
+    timer.cancel()
   }
 
   #delayOf(wait: Decision['wait']): number {
     switch (wait.type) {
       case 'none':
         return 0
+      case 'poll':
+        // Large lists are polled less often.
+        return this.#reader.isBackground
+          ? maxPollIntervalMs
+          : Math.min(Math.max(pollIntervalMs, this.#stepDurationMs * 5), maxPollIntervalMs)
       case 'pause':
         return wait.milliseconds
       case 'hold':
@@ -187,6 +244,7 @@ export class Reflector {
   #sessionChanged(phase: SessionPhase): void {
     const isNew = phase !== this.#sessionPhase
     if (phase === 'unreachable' || phase === 'connecting') this.#reader.distrust()
+    if (phase !== 'ready') this.#environment.delivery.stop()
     this.#sessionPhase = phase
     this.#sessionBell.ring()
     if (isNew && (phase === 'ready' || phase === 'loginNeeded' || phase === 'closed')) this.#bell.ring()

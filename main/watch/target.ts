@@ -1,6 +1,6 @@
 import { resourcePath } from '../api/index.ts'
 import type { ApiRequest } from '../session/index.ts'
-import type { Form, WatchTarget } from './types.ts'
+import type { Form, Received, WatchTarget } from './types.ts'
 
 /** Path of the collection, each segment encoded once. @throws AppError `invalid` for what is no name */
 export function collectionPath({ resource, namespace }: WatchTarget): string {
@@ -82,6 +82,22 @@ export function checkRequest(parts: RequestParts, version: string): ApiRequest {
       resourceVersion: version,
     },
   }
+}
+
+/** A watch on one existing object. Without a resourceVersion, the server sends that object immediately. */
+export function probeRequest(parts: RequestParts, { namespace, name }: ObjectName): ApiRequest {
+  return {
+    ...common({ ...parts, form: 'metadata', target: { ...parts.target, namespace } }, 'watch'),
+    idleTimeout: null,
+    query: { watch: 1, fieldSelector: nameSelector(name), timeoutSeconds: 60 },
+  }
+}
+
+export type ObjectName = Pick<Received, 'namespace' | 'name'>
+
+/** The field selector for one name. RBAC names may contain the characters that need escaping. */
+export function nameSelector(name: string): string {
+  return `metadata.name=${name.replace(/[\\,=]/g, '\\$&')}`
 }
 
 /** The smallest answer by which a server says whether it has come as far as a version. */

@@ -1,5 +1,5 @@
 import type { ReadonlyObservable, Unsubscribe } from '../../shared/flow/index.ts'
-import type { SourcePhase } from '../../shared/ipc/index.ts'
+import type { SourcePhase, WatchFallback } from '../../shared/ipc/index.ts'
 import type { KubeObject, Resource } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 
@@ -45,6 +45,8 @@ export interface Watches {
   share<S extends WatchStore>(api: ApiClient, target: WatchTarget, kind: StoreKind<S>): SharedWatch<S>
   /** Streams open now, for figures and for tests that count what is left. */
   readonly openCount: number
+  /** How the collections of a context are kept current; absent when all of them use streaming lists. */
+  fallbackOf(context: string): WatchFallback | undefined
 }
 
 /** How objects are asked for: rows of the server's own Table, whole objects, or metadata alone. */
@@ -91,7 +93,9 @@ export interface WatchStore {
 /** A kind of store. Its identity is part of the key by which streams are shared. */
 export interface StoreKind<S extends WatchStore> {
   readonly form: Form
-  /** True where nobody looks at the objects themselves: a dead stream may go unseen for a minute. */
+  /** Parses integers beyond 2^53 as bigints. Needed for objects that may be written back. */
+  readonly isExact?: boolean
+  /** No view shows the objects, so they are checked and polled less often. */
   readonly isBackground?: boolean
   create(api: ApiClient, target: WatchTarget): S
 }

@@ -1,9 +1,11 @@
 import type { Clock } from '../../shared/flow/index.ts'
+import type { WatchFallback } from '../../shared/ipc/index.ts'
 import { resourceKey } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
+import { Delivery } from './delivery.ts'
 import type { WatchEnvironment, WatchLog } from './environment.ts'
 import { metadataStores, ObjectWatchShare, objectStores } from './objectStore.ts'
-import { Pulses } from './pulse.ts'
+import { Pulse } from './pulse.ts'
 import { Reflector } from './reflector.ts'
 import { Slicer } from './slicer.ts'
 import type { SharedWatch, StoreKind, Watches, WatchStore, WatchTarget } from './types.ts'
@@ -21,12 +23,7 @@ export function createWatches(options: {
   readonly random: () => number
   readonly log: WatchLog
 }): Watches {
-  const environment: WatchEnvironment = {
-    ...options,
-    slicer: new Slicer(),
-    pulses: new Pulses(options.clock, options.random),
-  }
-  const registry = new Registry(environment)
+  const registry = new Registry({ ...options, slicer: new Slicer() })
   return {
     share: (api, target, kind) => registry.share(api, target, kind),
     objects: (api, target, form) =>
@@ -34,18 +31,22 @@ export function createWatches(options: {
         registry.share(api, target, form === 'objects' ? objectStores : metadataStores),
         options.clock,
       ),
+    fallbackOf: context => registry.fallbackOf(context),
     get openCount() {
       return registry.size
     },
   }
 }
 
+type ProcessEnvironment = Omit<WatchEnvironment, 'pulse' | 'delivery'>
+
 class Registry {
-  readonly #environment: WatchEnvironment
+  readonly #environment: ProcessEnvironment
+  readonly #environments = new WeakMap<ApiClient, WatchEnvironment>()
   /** By client, not by context: a context that was closed and opened again has another one. */
   readonly #byClient = new Map<ApiClient, Map<StoreKind<WatchStore>, Map<string, Entry>>>()
 
-  constructor(environment: WatchEnvironment) {
+  constructor(environment: ProcessEnvironment) {
     this.#environment = environment
   }
 
@@ -63,7 +64,7 @@ class Registry {
       const store = kind.create(api, target)
       entry = {
         store,
-        reflector: new Reflector(api, target, kind, store, this.#environment),
+        reflector: new Reflector(api, target, kind, store, this.#environmentOf(api)),
         shares: 0,
       }
       entries.set(key, entry)
@@ -73,6 +74,27 @@ class Registry {
       entries.delete(key)
       this.#forget(api, kind)
     })
+  }
+
+  fallbackOf(context: string): WatchFallback | undefined {
+    const phases = [...this.#byClient]
+      .flatMap(([api, kinds]) => (api.context === context ? [...kinds] : []))
+      .flatMap(([kind, entries]) => (kind.isBackground ? [] : [...entries.values()]))
+      .map(({ reflector }) => reflector.phase.get())
+    return (['polling', 'listWatch'] as const).find(fallback =>
+      phases.some(phase => phase.phase === 'live' && phase.fallback === fallback),
+    )
+  }
+
+  #environmentOf(api: ApiClient): WatchEnvironment {
+    const { clock, random } = this.#environment
+    const environment = this.#environments.get(api) ?? {
+      ...this.#environment,
+      pulse: new Pulse(api.session, clock, random),
+      delivery: new Delivery(clock),
+    }
+    this.#environments.set(api, environment)
+    return environment
   }
 
   #entries(api: ApiClient, kind: StoreKind<WatchStore>): Map<string, Entry> {

@@ -1,3 +1,4 @@
+import type { WatchFallback } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import {
@@ -89,6 +90,7 @@ function OneContext({ context, address }: { readonly context: ContextId; readonl
   const session = useSession(context)
   const key = address.view === 'list' ? listKey(context, kindKey(address.resource)) : ''
   const facts = useListFacts(key)
+  const fallback = useConnectionFigures(context)?.fallback
   const merged = address.view === 'list' ? address.query.merged.length : 0
   return (
     <>
@@ -98,6 +100,7 @@ function OneContext({ context, address }: { readonly context: ContextId; readonl
       {merged > 0 && <span>{`and ${merged} more ${merged === 1 ? 'context' : 'contexts'}`}</span>}
       {session?.userName !== undefined && <span className={styles.user}>{session.userName}</span>}
       {facts !== null && <List facts={facts} isDump={entry?.origin === 'snapshot' && merged === 0} />}
+      {(facts === null || fallback === 'listWatch') && <Fallback fallback={fallback} />}
     </>
   )
 }
@@ -117,6 +120,29 @@ function List({ facts, isDump }: { readonly facts: ListFacts; readonly isDump: b
       {!isCutOff && changesPerSecond > 0 && <span>{paceText(changesPerSecond)}</span>}
     </>
   )
+}
+
+function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }) {
+  switch (fallback) {
+    case undefined:
+      return null
+    case 'unconfirmed':
+      return <span>starting watch</span>
+    case 'listWatch':
+      return (
+        <span title="Streaming lists are unavailable. Changes still appear immediately.">list and watch</span>
+      )
+    case 'polling':
+      return (
+        <span
+          className={styles.warning}
+          title="Watches are forbidden, unsupported, or buffered by a proxy. Data refreshes every 5 to 30 seconds."
+        >
+          <MeaningMark meaning="warning" />
+          polling
+        </span>
+      )
+  }
 }
 
 function CutOff() {
@@ -142,6 +168,7 @@ interface LivenessWordsProps {
 function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
   if (isDump && (liveness.state === 'live' || liveness.state === 'absent'))
     return <span>{liveness.state === 'live' ? 'from a dump' : 'not in the dump'}</span>
+  if ('fallback' in liveness) return <Fallback fallback={liveness.fallback} />
   switch (liveness.state) {
     case 'live':
       return (

@@ -1,10 +1,10 @@
 import { type AppErrorBody, assertNever, isNotInDump } from '../../shared/errors/index.ts'
-import type { SourcePhase, SourceStatus } from '../../shared/ipc/index.ts'
+import type { SourcePhase, SourceStatus, WatchFallback } from '../../shared/ipc/index.ts'
 import type { Meaning } from '../ui/index.ts'
 
 /** How current the rows are, over all sources, as the worst that must be said of one of them. */
 export type Liveness =
-  | { readonly state: 'live' }
+  | { readonly state: 'live'; readonly fallback?: WatchFallback }
   | { readonly state: 'waiting' }
   | { readonly state: 'loading'; readonly received: number; readonly total: number | null }
   | {
@@ -20,7 +20,7 @@ export type Liveness =
       readonly total: number | null
     }
   /** Some sources have no rows to give; the others are live. */
-  | { readonly state: 'partial' }
+  | { readonly state: 'partial'; readonly fallback?: WatchFallback }
   /** No source has rows to give; `since` is there where rows of before are kept. */
   | { readonly state: 'absent'; readonly since?: number }
 
@@ -50,8 +50,11 @@ export function livenessOf(sources: readonly SourceStatus[]): Liveness {
   const loading = phases.filter(phase => phase.phase === 'loading')
   if (loading.length > 0) return { state: 'loading', ...progress(loading) }
   if (phases.some(phase => phase.phase === 'waiting')) return { state: 'waiting' }
-  if (phases.every(phase => phase.phase === 'live')) return { state: 'live' }
-  if (phases.some(phase => phase.phase === 'live')) return { state: 'partial' }
+  const fallback = (['polling', 'unconfirmed'] as const).find(one =>
+    phases.some(phase => phase.phase === 'live' && phase.fallback === one),
+  )
+  if (phases.every(phase => phase.phase === 'live')) return { state: 'live', ...(fallback && { fallback }) }
+  if (phases.some(phase => phase.phase === 'live')) return { state: 'partial', ...(fallback && { fallback }) }
   const kept = oldest(
     phases.flatMap(phase => ('since' in phase && phase.since !== undefined ? [{ since: phase.since }] : [])),
   )

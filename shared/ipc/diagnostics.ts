@@ -2,11 +2,13 @@ import type { AppErrorKind } from '../errors/index.ts'
 import type { ContextId } from '../kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
+import type { WatchFallback } from './tables.ts'
 
 /** What the status line says of one open context. */
 export interface ConnectionFigures {
   readonly context: ContextId
   readonly watches: number
+  readonly fallback?: WatchFallback | undefined
   readonly requestsUnderWay: number
   /** Median of the last requests in milliseconds; null before the first. */
   readonly medianMillis: number | null

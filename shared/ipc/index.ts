@@ -136,6 +136,7 @@ export {
   type SourcePhase,
   type SourceStatus,
   type TableFrame,
+  type WatchFallback,
   type YamlCopy,
 } from './tables.ts'
 export type {

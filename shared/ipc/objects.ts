@@ -25,7 +25,7 @@ export interface Revision {
 
 export type ObjectPhase =
   | { readonly phase: 'loading' }
-  | { readonly phase: 'live' }
+  | { readonly phase: 'live'; readonly isPolling?: boolean }
   | { readonly phase: 'deleted'; readonly at: number }
   | { readonly phase: 'stale'; readonly since: number; readonly reason: AppErrorBody }
   | { readonly phase: 'failed'; readonly error: AppErrorBody }

@@ -38,11 +38,15 @@ export interface Row {
   readonly changed: number
 }
 
+/** `unconfirmed`: the list was just read, and it is not yet known whether watch events arrive. */
+export type WatchFallback = 'unconfirmed' | 'listWatch' | 'polling'
+
 /** Why rows are as they are, one for each source (context and namespace scope). */
 export type SourcePhase =
   | { readonly phase: 'waiting' } // the session is not ready
   | { readonly phase: 'loading'; readonly received: number; readonly total: number | null }
-  | { readonly phase: 'live' }
+  /** The list is complete and kept current, by a streaming list unless `fallback` is set. */
+  | { readonly phase: 'live'; readonly fallback?: WatchFallback }
   /** Rows are kept and may be old; `since` tells how old, in milliseconds since the epoch. */
   | {
       readonly phase: 'stale'

@@ -32,6 +32,7 @@ import { benchStart } from './start.ts'
 import { benchSwitching } from './switching.ts'
 import { benchTrace } from './trace.ts'
 import { benchUsual } from './usual.ts'
+import { benchWatches } from './watches.ts'
 import { benchYaml } from './yaml.ts'
 
 const benches: Readonly<Record<string, () => Promise<void>>> = {
@@ -53,6 +54,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   memory: benchMemory,
   pods: benchPods,
   recovery: benchRecovery,
+  watches: benchWatches,
   dump: benchDump,
   logs: benchLogs,
   logScaling: benchLogScaling,

@@ -23,7 +23,7 @@ export class Measures {
   #note: MeasuresNote = { state: 'notRead', why: 'The measures of the API server are being read.' }
 
   constructor(session: ClusterSession, clock: Clock, changed: () => void) {
-    this.#poll = new Poll(clock, askEvery, async signal => {
+    this.#poll = new Poll(session, clock, askEvery, async signal => {
       try {
         this.#metrics = await readMeasures(session, signal)
         this.#note = { state: 'read', at: clock.now(), note: oneReplica }

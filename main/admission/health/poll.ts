@@ -1,4 +1,6 @@
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
+import { budgetOf } from '../../api/index.ts'
+import type { ClusterSession } from '../../session/index.ts'
 
 /** `soon`: there was no answer at all, as of a server that is not reached yet. */
 export type Next = 'soon' | 'later'
@@ -8,13 +10,20 @@ const soonMillis = 5000
 /** Something that is asked again and again while somebody looks; never twice at once. */
 export class Poll {
   readonly #ended = new AbortController()
+  readonly #session: ClusterSession
   readonly #clock: Clock
   readonly #every: number
   readonly #ask: (signal: AbortSignal) => Promise<Next>
   #timer: Timer | null = null
 
   /** @param every milliseconds from one answer to the next question. `ask` never rejects but for bugs. */
-  constructor(clock: Clock, every: number, ask: (signal: AbortSignal) => Promise<Next>) {
+  constructor(
+    session: ClusterSession,
+    clock: Clock,
+    every: number,
+    ask: (signal: AbortSignal) => Promise<Next>,
+  ) {
+    this.#session = session
     this.#clock = clock
     this.#every = every
     this.#ask = ask
@@ -29,6 +38,10 @@ export class Poll {
   async #run(): Promise<void> {
     const next = await this.#ask(this.#ended.signal)
     if (this.#ended.signal.aborted) return
-    this.#timer = this.#clock.after(next === 'soon' ? soonMillis : this.#every, () => void this.#run())
+    const run = (): void => void this.#run()
+    this.#timer =
+      next === 'soon'
+        ? this.#clock.after(soonMillis, run)
+        : budgetOf(this.#session, this.#clock).after(this.#every, 1, run)
   }
 }

@@ -17,7 +17,7 @@ export class Warnings {
   #isRead = false
 
   constructor(api: ApiClient, clock: Clock, changed: () => void) {
-    this.#poll = new Poll(clock, askEvery, async signal => {
+    this.#poll = new Poll(api.session, clock, askEvery, async signal => {
       const kind = api.findKind('', 'Event')
       if (kind === null) {
         this.#read('The server offers no events, or what it offers is not known yet.')

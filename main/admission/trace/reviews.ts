@@ -8,6 +8,7 @@ import {
 import { AppError, isAppError } from '../../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
 import { isMapping } from '../../../shared/kube/index.ts'
+import { budgetOf } from '../../api/index.ts'
 import {
   accessReviewRequest,
   type ClusterSession,
@@ -159,8 +160,9 @@ export class Reviews {
   #arm(): void {
     const { clock } = this.#options
     if (clock === undefined || this.#timer !== null || this.#closing.signal.aborted) return
-    if (![...this.#asked.values()].some(({ isWanted }) => isWanted)) return
-    this.#timer = clock.after(renewedAfter, () => {
+    const wanted = [...this.#asked.values()].filter(({ isWanted }) => isWanted).length
+    if (wanted === 0) return
+    this.#timer = budgetOf(this.#session, clock).after(renewedAfter, wanted, () => {
       this.#timer = null
       for (const asked of this.#asked.values()) if (asked.isWanted && this.#isOld(asked.at)) this.#put(asked)
       this.#next()

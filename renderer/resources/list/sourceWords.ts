@@ -94,6 +94,14 @@ function sourceWords({ status, resource, namespace }: SourceStatus, plural: stri
   const where = namespace === '' ? '' : ` in namespace ${namespace}`
   switch (status.phase) {
     case 'live':
+      if (status.fallback === 'unconfirmed') return { ...plain, state: 'starting watch', isPassing: true }
+      if (status.fallback === 'polling')
+        return {
+          ...plain,
+          meaning: 'warning',
+          state: 'polling',
+          detail: 'Changes can take up to 30 seconds to appear.',
+        }
       return {
         ...plain,
         meaning: 'good',

@@ -74,7 +74,7 @@ function Owner() {
 }
 
 function PhaseChip({ phase }: { readonly phase: ObjectPhase }) {
-  if (phase.phase === 'live') return null
+  if (phase.phase === 'live') return phase.isPolling ? <Chip meaning="warning">polling</Chip> : null
   if (phase.phase === 'loading') return <Chip>reading…</Chip>
   if (phase.phase === 'deleted') return <Chip meaning="bad">deleted</Chip>
   if (phase.phase === 'stale') return <Chip meaning="warning">not live</Chip>

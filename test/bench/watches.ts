@@ -1,0 +1,67 @@
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { startApp } from '../e2e/app.ts'
+import { serveMetrics } from '../live/metricsOnCluster.ts'
+import { isLive, type Running, startProduct, viewOf } from '../live/running.ts'
+import { bufferBody, dropBookmarks, passThrough, type Relay, startGateway } from '../support/gateways.ts'
+import { findTool } from '../support/tools.ts'
+import { launchBrowser, openContext, openPage, pause } from './browser.ts'
+import { report } from './figures.ts'
+
+const namespaces = { group: '', version: 'v1', resource: 'namespaces' }
+const idleMs = 180_000
+
+/** Time to the first list behind proxies, and the traffic of an idle Overview. */
+export async function benchWatches(): Promise<void> {
+  await using cluster = await startCluster()
+  if (findTool('nginx') !== undefined) await measureFirstList(cluster, 'nginx', 'nginx')
+  await measureFirstList(cluster, 'buffered', bufferBody)
+  await measureFirstList(cluster, 'no-bookmarks', dropBookmarks)
+  await serveMetrics(cluster)
+  await measureIdle(cluster)
+}
+
+async function measureFirstList(cluster: Cluster, name: string, relay: Relay | 'nginx'): Promise<void> {
+  await using cleanup = new AsyncDisposableStack()
+  const gateway = await startGateway(cluster, relay)
+  cleanup.defer(gateway.stop)
+  const product: Running = await startProduct({ kubeconfig: gateway.kubeconfig })
+  cleanup.defer(product.stop)
+  const start = performance.now()
+  const { id } = await product.ready()
+  await product.client
+    .open('tables.view', viewOf(id, namespaces))
+    .until(frame => isLive(frame) && frame.total > 0)
+  report(`watches.${name}.rows`, performance.now() - start, 'ms', '3000')
+}
+
+async function measureIdle(cluster: Cluster): Promise<void> {
+  await using cleanup = new AsyncDisposableStack()
+  const times: number[] = []
+  const gateway = await startGateway(cluster, (upstream, response, url) => {
+    times.push(performance.now())
+    console.log('DEBUG', Math.round(performance.now() / 1000), url.pathname, url.search)
+    upstream.on(
+      'data',
+      d =>
+        String(d).includes('BOOKMARK') &&
+        !String(d).includes('initial-events') &&
+        console.log('DEBUG bookmark', url.pathname),
+    )
+    passThrough(upstream, response, url)
+  })
+  cleanup.defer(gateway.stop)
+  const app = await startApp({ kubeconfig: gateway.kubeconfig })
+  cleanup.defer(() => app.stop())
+  const page = await openPage(cleanup.use(await launchBrowser()))
+  await page.goto(app.address)
+  const name = (await cluster.kubectl(['--kubeconfig', gateway.kubeconfig, 'config', 'current-context']))
+    .stdout
+  await openContext(page, gateway.kubeconfig, name.trim())
+  await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Overview' }).click()
+  await pause(15_000)
+  times.length = 0
+  await pause(idleMs)
+  const perMinute = times.map(start => times.filter(time => time >= start && time < start + 60_000).length)
+  report('watches.idle.busiest-minute', Math.max(...perMinute), 'requests', '12')
+  report('watches.idle.mean-minute', (times.length * 60_000) / idleMs, 'requests', '12')
+}
