@@ -135,12 +135,8 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     isDump: context => dumps.has(context),
     maskSecret,
   })
-  const objects = createObjects({
-    watches,
-    contexts,
-    clock,
-    onBug: error => log.error('objects', { error: String(error) }),
-  })
+  const onBug = (error: unknown): void => log.error('objects', { error: String(error) })
+  const objects = createObjects({ contexts, watches, clock, onBug })
   const streams = streamsOf(parts, contexts)
   const changes = changesOf(parts, contexts, { objects, traces, folder, home })
   const info = infoOf(options, settingsFile, logFile)

@@ -245,7 +245,10 @@ test('discovery is read again every minute', async () => {
   clock = new TestClock(1000)
   serve({ '/api': core, '/apis': things })
   await discovered(open())
-  await expect.poll(() => server.to('/api').length).toBeGreaterThan(2)
+  for (const count of [1, 2]) {
+    await expect.poll(() => server.to('/api').length).toBeGreaterThan(count)
+    clock.pass(60_000)
+  }
 })
 
 test.each([

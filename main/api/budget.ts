@@ -2,7 +2,7 @@ import type { Clock, Timer } from '../../shared/flow/index.ts'
 import type { ClusterSession } from '../session/index.ts'
 
 /** Average spacing of background requests. Leaves room for a pair within a limit of 12 a minute. */
-const spacingMs = 5800
+const spacingMs = 5500
 /** A burst, such as reconnecting every watch, delays background requests by no more than this. */
 const maxDebtMs = 30_000
 

@@ -285,6 +285,15 @@ describe('an object that is shown', () => {
     expect(state()?.revisions[0]?.label).toContain('created again')
   })
 
+  it('keeps integers beyond 2^53 exact in watch events', async () => {
+    const stage = new Stage()
+    stage.put(configMap('x', {}))
+    const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
+    await until(() => stage.watchers.size === 1)
+    stage.sendText('{"type":"MODIFIED","object":{"metadata":{"name":"x"},"size":9007199254740993}}\n')
+    await expect.poll(() => state()?.object?.size).toBe(9007199254740993n)
+  })
+
   it('is waited for while it is not there', async () => {
     const stage = new Stage()
     const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'late')

@@ -17,7 +17,7 @@ export interface Pulsing {
 }
 
 /** Together, these two keep the detection of a silent server under 12 seconds. */
-const maxSilenceMs = 8700
+const maxSilenceMs = 8500
 const responseTimeoutMs = 3000
 /** Bookmarks arrive once a minute, so a watch that is silent for longer needs a check. */
 const overdueMs = 65_000

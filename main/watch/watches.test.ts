@@ -101,6 +101,26 @@ describe('getting current', () => {
     expect(lists()).toBe(1)
   }, 10_000)
 
+  test.each(['ADDED', 'MODIFIED'])('falls back when %s events keep coming without a bookmark', async type => {
+    const event = JSON.stringify({ type, object: { metadata: { namespace: 'shop', name: 'a' } } })
+    server.script = ({ query }, response) => {
+      if (!query.has('sendInitialEvents')) return false
+      const timer = setInterval(() => response.write(`${event}\n`), 20)
+      response.on('close', () => clearInterval(timer))
+      return true
+    }
+    const watch = open()
+    await eventually(() => expect(watch.phase.get()).toEqual({ phase: 'live', fallback: 'listWatch' }))
+    expect(watch.objects.size).toBe(3)
+  })
+
+  test('a watch that stops in the middle of an event is stale until it is reopened', async () => {
+    const watch = open()
+    await eventually(isLive(watch))
+    server.sendRaw('{"type":"MODIF')
+    await eventually(() => expect(seen().slice(-2)).toEqual(['stale', 'live']), 8000)
+  }, 10_000)
+
   test('a kind without watch is listed again and again', async () => {
     api = new PlainApi(session, [{ ...pods, verbs: ['list'] }])
     const watch = open()

@@ -4,13 +4,13 @@ import { serveMetrics } from '../live/metricsOnCluster.ts'
 import { isLive, type Running, startProduct, viewOf } from '../live/running.ts'
 import { bufferBody, dropBookmarks, passThrough, type Relay, startGateway } from '../support/gateways.ts'
 import { findTool } from '../support/tools.ts'
-import { launchBrowser, openContext, openPage, pause } from './browser.ts'
+import { kindLink, launchBrowser, openContext, openPage, pause } from './browser.ts'
 import { report } from './figures.ts'
 
 const namespaces = { group: '', version: 'v1', resource: 'namespaces' }
-const idleMs = 180_000
+const idleMs = 130_000
 
-/** Time to the first list behind proxies, and the traffic of an idle Overview. */
+/** Time to the first list behind proxies, and the traffic of idle views. See recovery.ts for a silent server. */
 export async function benchWatches(): Promise<void> {
   await using cluster = await startCluster()
   if (findTool('nginx') !== undefined) await measureFirstList(cluster, 'nginx', 'nginx')
@@ -39,14 +39,6 @@ async function measureIdle(cluster: Cluster): Promise<void> {
   const times: number[] = []
   const gateway = await startGateway(cluster, (upstream, response, url) => {
     times.push(performance.now())
-    console.log('DEBUG', Math.round(performance.now() / 1000), url.pathname, url.search)
-    upstream.on(
-      'data',
-      d =>
-        String(d).includes('BOOKMARK') &&
-        !String(d).includes('initial-events') &&
-        console.log('DEBUG bookmark', url.pathname),
-    )
     passThrough(upstream, response, url)
   })
   cleanup.defer(gateway.stop)
@@ -57,11 +49,17 @@ async function measureIdle(cluster: Cluster): Promise<void> {
   const name = (await cluster.kubectl(['--kubeconfig', gateway.kubeconfig, 'config', 'current-context']))
     .stdout
   await openContext(page, gateway.kubeconfig, name.trim())
-  await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Overview' }).click()
-  await pause(15_000)
+  await kindLink(page, 'Overview').click()
+  await reportIdle('overview', times)
+  await kindLink(page, 'Usage').click()
+  await reportIdle('usage', times)
+}
+
+async function reportIdle(view: string, times: number[]): Promise<void> {
+  await pause(10_000)
   times.length = 0
   await pause(idleMs)
   const perMinute = times.map(start => times.filter(time => time >= start && time < start + 60_000).length)
-  report('watches.idle.busiest-minute', Math.max(...perMinute), 'requests', '12')
-  report('watches.idle.mean-minute', (times.length * 60_000) / idleMs, 'requests', '12')
+  report(`watches.idle.${view}.busiest-minute`, Math.max(...perMinute), 'requests', '12')
+  report(`watches.idle.${view}.mean-minute`, (times.length * 60_000) / idleMs, 'requests', '12')
 }

@@ -1,0 +1,176 @@
+/** Watches on a real API server behind proxies that buffer, filter or delay them. */
+import { spawn } from 'node:child_process'
+import { afterAll, beforeAll, describe, it, type TestContext } from 'vitest'
+import type { TableFrame, WatchFallback } from '../../shared/ipc/index.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { builtCli, isolatedEnv } from '../support/cli.ts'
+import { bufferBody, dropBookmarks, passThrough, type Relay, startGateway } from '../support/gateways.ts'
+import { findTool } from '../support/tools.ts'
+import { startProduct, viewOf } from './running.ts'
+
+const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
+const timeout = 60_000
+let cluster: Cluster
+
+beforeAll(async () => {
+  cluster = await startCluster()
+})
+afterAll(() => cluster?.stop())
+
+const apply = (object: object): Promise<void> => cluster.apply(JSON.stringify(object))
+const put = (namespace: string, name: string, value = ''): Promise<void> =>
+  apply({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { namespace, name }, data: { value } })
+
+function modeOf({ sources: [source] }: TableFrame): string | undefined {
+  return source?.status.phase === 'live' ? (source.status.fallback ?? 'streaming') : source?.status.phase
+}
+
+async function prepare(namespace: string, relay: Relay | 'nginx', test: TestContext): Promise<string> {
+  if (relay === 'nginx' && findTool('nginx') === undefined) test.skip()
+  await apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
+  await put(namespace, 'first')
+  const gateway = await startGateway(cluster, relay)
+  test.onTestFinished(gateway.stop)
+  return gateway.kubeconfig
+}
+
+async function openList(namespace: string, kubeconfig: string, test: TestContext) {
+  const product = await startProduct({ kubeconfig })
+  test.onTestFinished(product.stop)
+  const { id: context } = await product.ready()
+  const modes = new Set<string | undefined>()
+  const query = {
+    ...viewOf(context, configMaps, { namespaces: [namespace] }),
+    fieldSelector: 'metadata.name!=kube-root-ca.crt',
+  }
+  const list = product.client.open('tables.view', query, frame => modes.add(modeOf(frame)))
+  const until = (mode: WatchFallback | 'streaming', total: number) =>
+    list.until(frame => modeOf(frame) === mode && frame.total === total, timeout)
+  return { client: product.client, context, modes, until }
+}
+
+function watchInCli(namespace: string, kubeconfig: string, test: TestContext): () => string {
+  const args = [builtCli, 'get', 'cm', '-w', '-n', namespace, '--kubeconfig', kubeconfig]
+  const child = spawn(process.execPath, args, { env: isolatedEnv(cluster.dir) })
+  test.onTestFinished(() => void child.kill())
+  const chunks: Buffer[] = []
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', chunk => chunks.push(chunk))
+  return () => chunks.join('')
+}
+
+function admissionObjects(name: string): readonly object[] {
+  const common = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name } }
+  const rule = {
+    apiGroups: ['example.com'],
+    apiVersions: ['v1'],
+    operations: ['CREATE'],
+    resources: ['none'],
+  }
+  const spec = { matchConstraints: { resourceRules: [rule] }, validations: [{ expression: 'true' }] }
+  const webhook = {
+    name: 'unused.example.com',
+    clientConfig: { service: { namespace: 'default', name } },
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+    rules: [rule],
+  }
+  return [
+    { ...common, kind: 'ValidatingAdmissionPolicy', spec },
+    { ...common, kind: 'ValidatingWebhookConfiguration', webhooks: [webhook] },
+  ]
+}
+
+describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
+  it.for<[string, Relay | 'nginx', WatchFallback, string]>([
+    ['nginx', 'nginx', 'polling', 'Using polling'],
+    ['buffered', bufferBody, 'polling', 'Using polling'],
+    ['no-bookmarks', dropBookmarks, 'listWatch', 'Using list and watch'],
+  ])('keeps views and the CLI current behind %s', async ([namespace, relay, mode, notice], test) => {
+    const { expect } = test
+    const kubeconfig = await prepare(namespace, relay, test)
+    const output = watchInCli(namespace, kubeconfig, test)
+    const { client, context, modes, until } = await openList(namespace, kubeconfig, test)
+    const ref = { resource: configMaps, namespace, name: 'first' }
+    const object = client.open('objects.watch', { context, ref })
+    const nodes: unknown[] = []
+    const tree = client.open('graph.tree', { context, ref }, frame => nodes.push(...frame.nodes))
+    const question = {
+      operation: 'UPDATE',
+      ...ref,
+      subresource: '',
+      object: { type: 'stored' },
+      user: null,
+      assumeWebhooks: 'allow',
+    } as const
+    const views = [
+      client.open('admission.policies', { context }),
+      client.open('admission.webhooks', { context }),
+      client.open('admission.trace', { context, question }),
+    ]
+    await until(mode, 1)
+    await expect.poll(output, { timeout }).toContain(notice)
+    await client.open('resources.namespaces', { context }).until(({ names }) => names.includes(namespace))
+    await tree.until(({ complete }) => complete, timeout)
+    expect(JSON.stringify(nodes)).toContain('first')
+
+    await put(namespace, 'second')
+    await put(namespace, 'first', 'changed')
+    for (const added of admissionObjects(`added-${namespace}`)) await apply(added)
+    await until(mode, 2)
+    await expect.poll(output, { timeout }).toContain('second')
+    for (const view of views)
+      await expect.poll(() => JSON.stringify(view.value), { timeout }).toContain(`added-${namespace}`)
+    const { status } = await object.until(({ revisions }) => revisions.length === 2, timeout)
+    expect(status).toEqual(mode === 'polling' ? { phase: 'live', isPolling: true } : { phase: 'live' })
+    expect(modes).not.toContain('streaming')
+    expect(modes.has('listWatch')).toBe(mode === 'listWatch')
+  })
+
+  it('waits for a list that takes 12 seconds', async test => {
+    const kubeconfig = await prepare(
+      'slow-pages',
+      (upstream, response, url) => {
+        const isList = url.pathname.endsWith('/configmaps') && !url.searchParams.has('watch')
+        if (url.searchParams.has('sendInitialEvents')) response.writeHead(422).end(() => upstream.destroy())
+        else setTimeout(() => passThrough(upstream, response, url), isList ? 12_000 : 0)
+      },
+      test,
+    )
+    const output = watchInCli('slow-pages', kubeconfig, test)
+    await test.expect.poll(output, { timeout }).toContain('first')
+    test.expect(output()).not.toMatch(/error|failed/)
+  })
+
+  it('returns from polling to watching on a server that is only slow', async test => {
+    const kubeconfig = await prepare(
+      'slow',
+      (upstream, response, url) => {
+        setTimeout(() => passThrough(upstream, response, url), url.searchParams.has('watch') ? 2500 : 0)
+      },
+      test,
+    )
+    const { until } = await openList('slow', kubeconfig, test)
+    await until('listWatch', 1)
+    await put('slow', 'second')
+    test.expect((await until('listWatch', 2)).total).toBe(2)
+  })
+
+  it('switches to polling when a reconnect goes through a buffering proxy', async test => {
+    let relay = passThrough
+    const cuts: (() => void)[] = []
+    const kubeconfig = await prepare(
+      'moved',
+      (upstream, response, url) => {
+        if (url.searchParams.has('watch')) cuts.push(() => response.destroy())
+        relay(upstream, response, url)
+      },
+      test,
+    )
+    const { modes, until } = await openList('moved', kubeconfig, test)
+    await test.expect.poll(() => modes.has('streaming') || modes.has('listWatch'), { timeout }).toBe(true)
+    relay = bufferBody
+    for (const cut of cuts) cut()
+    await put('moved', 'second')
+    await until('polling', 2)
+  })
+})
