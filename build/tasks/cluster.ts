@@ -17,7 +17,7 @@ if (built.code === withoutGo) {
   totals = { passed: 0, failed: 1, skipped: 0 }
 } else {
   // The server's own code, against which ours is compared; the tests say so where it is missing.
-  for (const program of ['cel', 'defaults', 'patch', 'podsecurity'])
+  for (const program of ['cel', 'defaults', 'manifest', 'patch', 'podsecurity'])
     await run(process.execPath, ['test/cluster/build.mjs', program])
   await bundleIfStale()
   if (filters.length === 0) totals = add(totals, await go())

@@ -23,8 +23,6 @@ export {
   changedByAdmission,
   createTraces,
   NoRequest,
-  placeOfField,
-  readManifest,
   refuseUnlessTaken,
   resourceOfObject,
   type Traced,

@@ -31,7 +31,7 @@ export function addApply(program: Command, version: string, source: (command: Co
 async function apply(options: ApplyOptions, version: string): Promise<void> {
   const isDry = options.dryRun === 'server'
   const asksOnInput = !isDry && !options.yes
-  if (asksOnInput && (options.filename.includes('-') || !process.stdin.isTTY))
+  if (asksOnInput && (options.filename?.includes('-') || !process.stdin.isTTY))
     throw new WrongCommand(
       'Nobody can be asked here: add --yes to write, or --dry-run=server to see what would change.',
     )

@@ -3,15 +3,22 @@ import { levelOf } from '../../shared/admission/audit/index.ts'
 import { AppError } from '../../shared/errors/index.ts'
 import { systemClock } from '../../shared/flow/index.ts'
 import type { AuditGroup, AuditView } from '../../shared/ipc/index.ts'
+import { isMapping } from '../../shared/kube/index.ts'
 import { omittedWords } from '../../shared/words/index.ts'
-import { Auditing, notThere } from '../admission/index.ts'
+import { Auditing, notThere, resourceOfObject } from '../admission/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
-import { readInput } from './input.ts'
-import { placeIn } from './questions.ts'
+import {
+  hasInput,
+  type InputObject,
+  type InputOptions,
+  inputError,
+  readInputObjects,
+  withInputOptions,
+} from './input.ts'
+import { declaredNamespace, defaultNamespace } from './namespace.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 
-interface AuditOptions extends SourceOptions {
-  readonly filename?: string
+interface AuditOptions extends SourceOptions, InputOptions {
   readonly policy: readonly string[]
   readonly namespace: readonly string[]
   readonly failOn?: Severity
@@ -30,38 +37,36 @@ export function addAudit(
   source: (command: Command) => Command,
   collect: (value: string, previous: readonly string[]) => readonly string[],
 ): void {
-  source(
-    program
-      .command('audit')
-      .description('evaluate admission policies against the objects that exist, or try a draft on them'),
-  )
-    .option('-f, --filename <file>', 'draft of policies, bindings and webhooks to try; - is standard input')
+  withInputOptions(source(program.command('audit')))
+    .description('evaluate admission policies against existing objects; use -f or -k to test draft policies')
     .option(
       '--policy <name>',
-      'policy, several by comma or repetition; default: all that are bound',
+      'policies to evaluate, comma-separated or repeated; all bound policies if omitted',
       collect,
       [],
     )
     .option(
       '-n, --namespace <namespace>',
-      'namespace, several by comma or repetition; default: all',
+      'namespaces to audit, comma-separated or repeated; all if omitted',
       collect,
       [],
     )
     .addOption(
-      new Option('--fail-on <severity>', 'end with exit code 1 for findings that are as grave').choices(
+      new Option('--fail-on <severity>', 'exit with code 1 on findings of this severity or higher').choices(
         severities,
       ),
     )
     .addOption(
-      new Option('-o, --output <format>', 'output').choices(['text', 'csv', 'json', 'sarif']).default('text'),
+      new Option('-o, --output <format>', 'output format')
+        .choices(['text', 'csv', 'json', 'sarif'])
+        .default('text'),
     )
     .action((options: AuditOptions) => audit(options, version))
 }
 
 /** @throws EndWith 0 done, 1 findings as grave as asked for, 3 not everything could be read or handed out */
 async function audit(options: AuditOptions, version: string): Promise<void> {
-  const draft = options.filename === undefined ? undefined : await readInput(options.filename)
+  const draft = hasInput(options) ? await readInputObjects(options) : undefined
   const { view, text } = await withSource(options, version, opened => run(opened, options, draft))
   console.log(text.trimEnd())
   for (const { message } of view.gaps) console.error(`not read: ${message}`)
@@ -69,15 +74,32 @@ async function audit(options: AuditOptions, version: string): Promise<void> {
   for (const words of omitted) console.error(words)
   // The other formats have them in themselves.
   if (options.output === 'csv') for (const each of view.assumptions) console.error(`assumed: ${each}`)
-  if (isAsGrave(view, options.failOn)) throw new EndWith(1)
+  if (reachesSeverity(view, options.failOn)) throw new EndWith(1)
   if (view.gaps.length > 0 || omitted.length > 0) throw new EndWith(3)
 }
 
+/** One line of JSON per object, so the line of an error identifies its object. */
+function draftText(opened: OpenedSource, draft: readonly InputObject[], audited: readonly string[]): string {
+  const { resources } = opened.api.discovery.get()
+  const fallback = defaultNamespace(opened, audited.length === 1 ? (audited[0] ?? '') : '')
+  const lines = draft.map(({ object }) => {
+    const { metadata } = object
+    if (!isMapping(metadata) || !resourceOfObject(resources, object, '')?.namespaced)
+      return JSON.stringify(object)
+    return JSON.stringify({
+      ...object,
+      metadata: { ...metadata, namespace: declaredNamespace(object) || fallback },
+    })
+  })
+  return lines.join('\n--- ')
+}
+
 async function run(
-  { engine, entry, api, ended }: OpenedSource,
+  opened: OpenedSource,
   options: AuditOptions,
-  draft: string | undefined,
+  draft: readonly InputObject[] | undefined,
 ): Promise<{ readonly view: AuditView; readonly text: string }> {
+  const { engine, entry, api, ended } = opened
   const auditing = new Auditing(
     {
       api,
@@ -90,7 +112,7 @@ async function run(
       context: entry.id,
       namespaces: [...options.namespace],
       ...(options.policy.length === 0 ? {} : { policies: [...options.policy] }),
-      ...(draft === undefined ? {} : { draft }),
+      ...(draft === undefined ? {} : { draft: draftText(opened, draft, options.namespace) }),
     },
   )
   // What computes must not outlive a command that was interrupted.
@@ -99,7 +121,7 @@ async function run(
   try {
     await auditing.ended
     const view = auditing.view()
-    refuse(view, options.filename)
+    refuse(view, draft)
     const text =
       options.output === 'text' ? auditText(view) : (await auditing.file(options.output, ended)).text
     return { view, text }
@@ -118,16 +140,16 @@ function tell({ state, done, wanted }: AuditView): void {
  * @throws WrongCommand for a draft that cannot be read or tried, and for a policy or namespace that is not
  * there; AppError for a run that failed
  */
-function refuse({ state, error, line, column }: AuditView, file: string | undefined): void {
+function refuse({ state, error, line }: AuditView, draft: readonly InputObject[] | undefined): void {
   if (state === 'invalid') {
-    const message = error?.message ?? 'It cannot be read.'
-    const isOfDraft = file !== undefined && error?.reason !== notThere
-    throw new WrongCommand(isOfDraft ? `${placeIn(file, { line, column })}: ${message}` : message)
+    const message = error?.message ?? 'The draft cannot be read.'
+    const input = error?.reason === notThere ? undefined : draft?.[(line ?? 1) - 1]
+    throw input === undefined ? new WrongCommand(message) : inputError(input, message)
   }
-  if (state !== 'done') throw new AppError(error ?? { kind: 'cancelled', message: 'The audit was ended.' })
+  if (state !== 'done') throw new AppError(error ?? { kind: 'cancelled', message: 'The audit was canceled.' })
 }
 
-function isAsGrave({ totals }: AuditView, failOn: Severity | undefined): boolean {
+function reachesSeverity({ totals }: AuditView, failOn: Severity | undefined): boolean {
   if (failOn === undefined) return false
   const most = severities.indexOf(failOn)
   // In a trial only what the draft brings counts.

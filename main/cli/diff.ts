@@ -10,8 +10,8 @@ const codes = { same: 0, different: 1, failed: 2 } as const
 
 export function addDiff(program: Command, version: string, source: (command: Command) => Command): void {
   withManifestOptions(source(program.command('diff')))
-    .description('show what applying manifests would change, as the server says in a dry run')
-    .addHelpText('after', '\nExit codes: 0 nothing would change, 1 something would, 2 it could not be told.')
+    .description('show what applying manifests would change, using a server-side dry run')
+    .addHelpText('after', '\nExit codes: 0 no differences, 1 differences found, 2 error.')
     .action(async (options: ManifestOptions) => {
       throw new EndWith(await diff(options, version).catch(codeOfFailure))
     })

@@ -71,13 +71,13 @@ describe('what is wrong with the command or its input ends with 2, and says wher
       '/nowhere/config: There is no such file',
     ],
     ['a file that is not there', ['trace', '-f', '/nowhere.yaml'], '/nowhere.yaml: There is no such file'],
-    ['a folder', ['trace', '-f', inner], `${inner}: It is a folder`],
-    ['a key that stands twice', ['trace', '-f', broken], `${broken}:4:3: The same key`],
-    ['a binary file', ['trace', '-f', binary], `${binary}:2:12: Control characters`],
+    ['an empty folder', ['trace', '-f', inner], `${inner}: The folder has no`],
+    ['a key that stands twice', ['trace', '-f', broken], `${broken}:4:3: Duplicate key`],
+    ['a binary file', ['trace', '-f', binary], `${binary}:2:12: YAML does not allow this control character`],
     [
       'a kind that is not served',
       ['trace', '-f', unknownKind],
-      `${unknownKind}:3:7: The server serves no Nope of x.io/v1.`,
+      `${unknownKind}:3:7: The server has no kind Nope in x.io/v1.`,
     ],
     [
       'a kind by its name',
@@ -97,7 +97,7 @@ describe('what is wrong with the command or its input ends with 2, and says wher
     [
       'a draft of another kind',
       ['audit', '-f', deployment],
-      `${deployment}: There is no policy, binding, parameter`,
+      `${deployment}:1:1: There is no policy, binding, parameter`,
     ],
     ['a policy that is not there', ['audit', '--policy', 'nope'], 'No policy is called “nope”.'],
     ['a namespace that is not there', ['audit', '-n', 'shop,nope'], 'No namespace is called “nope”.'],

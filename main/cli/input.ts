@@ -1,19 +1,127 @@
-import { readFile } from 'node:fs/promises'
-import { buffer } from 'node:stream/consumers'
-import { decodeText } from '../../shared/manifest/index.ts'
-import { whyUnread } from '../writes/index.ts'
+import { existsSync, globSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
+import type { Command } from 'commander'
+import { isAppError } from '../../shared/errors/index.ts'
+import {
+  LimitError,
+  type LocatedObject,
+  manifestLimits,
+  positionOf,
+  readObjects,
+} from '../../shared/manifest/index.ts'
+import { faultText, type ManifestFile, readManifests } from '../writes/index.ts'
 import { WrongCommand } from './ending.ts'
+import { buildKustomization } from './kustomize.ts'
 
-/** What a file is called in messages. */
-export function nameOfInput(file: string): string {
-  return file === '-' ? 'standard input' : file
+export interface InputOptions {
+  readonly filename?: readonly string[]
+  readonly recursive?: boolean
+  readonly kustomize?: string
 }
 
-/** What a file holds; `-` is standard input. @throws WrongCommand where it cannot be read */
-export async function readInput(file: string): Promise<string> {
-  try {
-    return decodeText(await (file === '-' ? buffer(process.stdin) : readFile(file))).text
-  } catch (error) {
-    throw new WrongCommand(`${nameOfInput(file)}: ${whyUnread(error)}`)
+/** An object and the file that it came from. */
+export interface InputObject extends LocatedObject {
+  readonly source: ManifestFile
+}
+
+export const noObjects = 'The input contains no objects.'
+
+/** Adds -f, -R and -k, for every command that reads manifests. */
+export function withInputOptions(command: Command): Command {
+  return command
+    .option(
+      '-f, --filename <path>',
+      'YAML or JSON file, folder, or - for standard input (repeatable)',
+      (path: string, previous: readonly string[] = []) => [...previous, path],
+    )
+    .option('-R, --recursive', 'also read the subfolders of -f folders', false)
+    .option(
+      '-k, --kustomize <folder>',
+      'build a kustomization with your kustomize or kubectl',
+      (folder: string, previous?: string) => {
+        if (previous !== undefined) command.error('error: -k can be used only once.')
+        return folder
+      },
+    )
+}
+
+export function hasInput({ filename, kustomize }: InputOptions): boolean {
+  return filename !== undefined || kustomize !== undefined
+}
+
+/** @throws WrongCommand if any file cannot be read */
+export async function readInputFiles(options: InputOptions): Promise<readonly ManifestFile[]> {
+  const { filename, recursive: isRecursive = false, kustomize } = options
+  if (kustomize !== undefined) {
+    if (filename !== undefined || isRecursive) throw new WrongCommand('-k cannot be combined with -f or -R.')
+    return [await buildKustomization(kustomize)]
   }
+  if (filename === undefined) throw new WrongCommand('Specify the manifests with -f or -k.')
+  const paths = filename.flatMap(expandPath)
+  if (paths.filter(path => path === '-').length > 1)
+    throw new WrongCommand('Standard input can be read only once.')
+  const files = await readManifests(paths, {
+    isRecursive,
+    allowsPipes: true,
+    onHiddenFolder: folder =>
+      console.error(`warning: Skipped the hidden folder ${folder}. Pass it with -f to read it.`),
+  }).catch((error: unknown) => {
+    throw isAppError(error) ? new WrongCommand(error.body.message) : error
+  })
+  for (const file of files) {
+    const problem = file.unread ?? renderHint(file)
+    if (problem !== undefined) throw new WrongCommand(`${file.file}: ${problem}`)
+  }
+  return files
+}
+
+/** As in kubectl, a value may be a comma-separated list or a glob pattern. */
+function expandPath(path: string): readonly string[] {
+  if (/^https?:\/\//.test(path))
+    throw new WrongCommand('-f does not download URLs. Download the file, or pipe it into -f -.')
+  if (existsSync(path)) return [path]
+  if (path.includes(',')) return path.split(',').flatMap(expandPath)
+  const matches = /[*?[]/.test(path) ? globSync(path).sort() : []
+  return matches.length > 0 ? matches : [path]
+}
+
+/** Recognizes Kustomize and Helm sources. The name is not enough: Flux objects are often in kustomization.yaml. */
+function renderHint({ file, text }: ManifestFile): string | undefined {
+  const isChart = basename(file) === 'Chart.yaml'
+  if (!isChart && !/^kustomization(?:\.ya?ml)?$/i.test(basename(file))) return undefined
+  const read = readObjects(text)
+  const object = read.ok ? read.objects[0]?.object : undefined
+  if (object === undefined) return undefined
+  const { apiVersion, kind } = object
+  if (apiVersion && kind && !String(apiVersion).startsWith('kustomize.config.k8s.io/')) return undefined
+  const folder = dirname(file)
+  return isChart
+    ? `This is a Helm chart, not a manifest. Pipe \`helm template ${folder}\` into -f -.`
+    : `This is a Kustomize file, not a manifest. Use -k ${folder}, or pipe \`kubectl kustomize ${folder}\` into -f -.`
+}
+
+/** The objects of all input files, in order. @throws WrongCommand for invalid or empty input */
+export async function readInputObjects(options: InputOptions): Promise<readonly InputObject[]> {
+  const files = await readInputFiles(options)
+  let nodes = 0
+  const objects = files.flatMap(source => {
+    const read = readObjects(source.text)
+    if (!read.ok) throw new WrongCommand(faultText({ ...read, file: source.file }))
+    nodes += read.nodeCount
+    if (nodes > manifestLimits.nodes) throw new WrongCommand(new LimitError('nodes').message)
+    return read.objects.map(object => ({ ...object, source }))
+  })
+  if (objects.length === 0)
+    throw new WrongCommand(files.length === 1 ? `${files[0]?.file}: ${noObjects}` : noObjects)
+  return objects
+}
+
+/** An error that points at an object, or at one of its fields, such as `metadata.namespace`. */
+export function inputError(
+  { source, document, path }: InputObject,
+  message: string,
+  field?: string,
+): WrongCommand {
+  const position = positionOf(source.text, document, [...path, ...(field?.split('.') ?? [])])
+  return new WrongCommand(faultText({ file: source.file, ...position, message }))
 }

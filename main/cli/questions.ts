@@ -1,8 +1,8 @@
 import type { TraceQuestion } from '../../shared/ipc/index.ts'
-import { isMapping, type ResourceInfo } from '../../shared/kube/index.ts'
-import { type NoRequest, placeOfField, readManifest } from '../admission/index.ts'
+import type { ResourceInfo } from '../../shared/kube/index.ts'
+import type { NoRequest } from '../admission/index.ts'
 import { WrongCommand } from './ending.ts'
-import { nameOfInput } from './input.ts'
+import { type InputObject, inputError } from './input.ts'
 
 export interface QuestionOptions {
   readonly operation: 'create' | 'update' | 'patch' | 'delete' | 'connect'
@@ -15,49 +15,17 @@ export interface QuestionOptions {
   readonly assumeWebhooks: TraceQuestion['assumeWebhooks']
 }
 
-export type InputObject = Readonly<Record<string, unknown>>
-
-/** One object of a file, and which of its objects it is, from 0. */
-export interface PlacedObject {
-  readonly object: InputObject
-  readonly file: string
-  readonly text: string
-  readonly index: number
-  /** From 1. */
-  readonly line: number
-}
-
-/** The objects of a file, at least one. @throws WrongCommand with the place where it cannot be read */
-export function objectsOfText(text: string, file: string): readonly PlacedObject[] {
-  const manifest = readManifest(text)
-  if (manifest.type === 'invalid') {
-    const { error, line, column } = manifest.problem
-    throw new WrongCommand(`${placeIn(file, { line, column })}: ${error.message}`)
-  }
-  if (manifest.objects.length === 0) throw new WrongCommand(`${nameOfInput(file)}: There is no object in it.`)
-  return manifest.objects.map(({ object, line }, index) => ({ object, file, text, index, line }))
-}
-
-/** `FILE:LINE:COLUMN`, as far as it is known. */
-export function placeIn(
-  file: string,
-  { line, column }: { readonly line?: number | undefined; readonly column?: number | undefined },
-): string {
-  return [nameOfInput(file), line, column].filter(part => part !== undefined).join(':')
-}
-
 /** Why no request can be made of an object, with the place in its file. */
-export function wrongObject({ problem }: NoRequest, placed: PlacedObject | null): WrongCommand {
+export function wrongObject({ problem }: NoRequest, placed: InputObject | null): WrongCommand {
   const { error, field, line } = problem
   // Where the problem has no line it is not about what the file says.
   if (placed === null || line === undefined) return new WrongCommand(error.message)
-  const place = placeOfField(placed.text, placed.index, field ?? '') ?? { line: placed.line }
-  return new WrongCommand(`${placeIn(placed.file, place)}: ${error.message}`)
+  return inputError(placed, error.message, field)
 }
 
 /** What a command line asks about one object. @throws WrongCommand for a kind that is not served */
 export function questionOf(input: {
-  readonly placed: PlacedObject | null
+  readonly placed: InputObject | null
   readonly info: ResourceInfo | null
   readonly old: string | undefined
   readonly options: QuestionOptions
@@ -65,7 +33,7 @@ export function questionOf(input: {
 }): TraceQuestion {
   const { placed, info, old, options, isDump } = input
   const object = placed?.object ?? null
-  if (info === null) throw new WrongCommand(notServed(placed, options, isDump))
+  if (info === null) throw notServed(placed, options, isDump)
   const { group, version, resource } = info
   return {
     operation: operations[options.operation],
@@ -94,16 +62,19 @@ const operations = {
   connect: 'CONNECT',
 } as const
 
-function notServed(placed: PlacedObject | null, { subresource }: QuestionOptions, isDump: boolean): string {
-  if (placed === null) return 'Name a kind with --resource.'
-  const who = isDump ? 'The dump holds' : 'The server serves'
-  const { apiVersion, kind, metadata } = placed.object
-  const at = (field: string): string =>
-    placeIn(placed.file, placeOfField(placed.text, placed.index, field) ?? { line: placed.line })
-  const named = isMapping(metadata) && typeof metadata.name === 'string' ? ` “${metadata.name}”` : ''
+function notServed(
+  placed: InputObject | null,
+  { subresource }: QuestionOptions,
+  isDump: boolean,
+): WrongCommand {
+  if (placed === null) return new WrongCommand('Specify a resource with --resource.')
+  const source = isDump ? 'snapshot' : 'server'
+  const { apiVersion, kind } = placed.object
   if (typeof apiVersion !== 'string' || typeof kind !== 'string')
-    return `${at('')}: The object${named} does not say what it is: it needs apiVersion and kind.`
-  return subresource === ''
-    ? `${at('kind')}: ${who} no ${kind} of ${apiVersion}.`
-    : `${at('kind')}: ${who} several resources, or none, with a subresource “${subresource}” that takes ${kind} of ${apiVersion}: name one with --resource.`
+    return inputError(placed, 'The object needs apiVersion and kind.')
+  const message =
+    subresource === ''
+      ? `The ${source} has no kind ${kind} in ${apiVersion}.`
+      : `Cannot determine which resource has a "${subresource}" subresource for ${kind} in ${apiVersion}. Specify it with --resource.`
+  return inputError(placed, message, 'kind')
 }

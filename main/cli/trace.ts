@@ -4,22 +4,23 @@ import type { CheckAnswer } from '../../shared/ipc/index.ts'
 import type { ResourceInfo } from '../../shared/kube/index.ts'
 import { NoRequest, resourceOfObject } from '../admission/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
-import { nameOfInput, readInput } from './input.ts'
-import { findKind } from './kinds.ts'
 import {
-  objectsOfText,
-  type PlacedObject,
-  type QuestionOptions,
-  questionOf,
-  wrongObject,
-} from './questions.ts'
+  hasInput,
+  type InputObject,
+  type InputOptions,
+  inputError,
+  readInputObjects,
+  withInputOptions,
+} from './input.ts'
+import { findKind } from './kinds.ts'
+import { declaredNamespace, defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
+import { type QuestionOptions, questionOf, wrongObject } from './questions.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { type TracedRequest, traceJson, traceText } from './traced.ts'
 
-export interface TraceOptions extends SourceOptions, QuestionOptions {
-  readonly filename?: string
+export interface TraceOptions extends SourceOptions, QuestionOptions, InputOptions {
   readonly old?: string
-  readonly dryRun: boolean
+  readonly dryRun: 'server' | 'client' | 'none'
   readonly all: boolean
   readonly output: 'text' | 'json'
 }
@@ -28,38 +29,39 @@ export interface TraceOptions extends SourceOptions, QuestionOptions {
 const codes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
 
 export function addTrace(program: Command, version: string, source: (command: Command) => Command): void {
-  source(
-    program
-      .command('trace')
-      .description('tell what admission does with a request, step by step, and why')
-      .option('-f, --filename <file>', 'YAML or JSON of an object or a list of them; - is standard input'),
-  )
+  withInputOptions(source(program.command('trace')))
+    .description('show how admission handles a request, step by step')
     .addOption(
       new Option(
         '--operation <operation>',
-        'what is done with it; an update is a PUT, a patch also an apply, of which the object is the result',
+        'request type; update is a PUT, and for patch (or apply) the input is the resulting object',
       )
         .choices(['create', 'update', 'patch', 'delete', 'connect'])
         .default('create'),
     )
     .option(
       '--resource <kind>',
-      'kind, where the object does not say it: plural, singular or short name, with .group',
+      'resource to request: plural, singular or short name, optionally with .group',
     )
-    .option('--old <file>', 'the object as it is stored; default: as the cluster has it')
-    .option('--subresource <name>', 'e.g. status, scale, eviction, exec', '')
-    .option('--name <name>', 'name, where the object has none', '')
-    .option('-n, --namespace <namespace>', 'namespace, where the object names none', '')
-    .option('--as <user>', 'who asks; default: whom the context signs in as')
-    .option('--as-group <group>', 'group of the user, several by repetition', repeated, [])
+    .option('--old <file>', 'existing object (default: read from the cluster)')
+    .option('--subresource <name>', 'subresource, such as status, scale, eviction or exec', '')
+    .option('--name <name>', 'object name, if the input has none', '')
+    .addOption(namespaceOption())
+    .option('--as <user>', 'user who makes the request (default: the current user)')
+    .option('--as-group <group>', 'group of the --as user (repeatable)', repeated, [])
     .addOption(
-      new Option('--assume-webhooks <answer>', 'how webhooks are taken, whose answer cannot be known')
+      new Option('--assume-webhooks <answer>', 'response to assume for webhooks')
         .choices(['allow', 'deny', 'unknown'])
         .default('unknown'),
     )
-    .option('--dry-run', 'ask the server by a dry run too, and compare', false)
-    .option('--all', 'also tell what does not match', false)
-    .addOption(new Option('-o, --output <format>', 'output').choices(['text', 'json']).default('text'))
+    .addOption(
+      new Option('--dry-run [mode]', 'with server, also send a dry run and compare the results')
+        .choices(['server', 'client', 'none'])
+        .preset('server')
+        .default('none'),
+    )
+    .option('--all', 'also show steps that do not match', false)
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .action((options: TraceOptions) => trace(options, version))
 }
 
@@ -69,19 +71,15 @@ function repeated(value: string, previous: readonly string[]): readonly string[]
 
 /** Traces every object of the input. @throws EndWith the exit code; WrongCommand for what is no request */
 async function trace(options: TraceOptions, version: string): Promise<void> {
-  if (options.asGroup.length > 0 && options.as === undefined)
-    throw new WrongCommand('--as-group needs --as: groups are those of a user.')
-  if (options.filename === '-' && options.old === '-')
-    throw new WrongCommand('Standard input can be read once: -f - or --old -, not both.')
-  if (options.filename === undefined && options.resource === undefined)
-    throw new WrongCommand('Give an object (-f FILE), or a kind (--resource KIND) and a --name.')
-  const text = options.filename === undefined ? null : await readInput(options.filename)
-  const old = options.old === undefined ? undefined : await readInput(options.old)
-  const objects = text === null ? [null] : objectsOfText(text, options.filename ?? '')
-  if (old !== undefined && objects.length > 1)
-    throw new WrongCommand('--old is one object; the input has several.')
-  if (old !== undefined && objectsOfText(old, options.old ?? '').length > 1)
-    throw new WrongCommand(`${nameOfInput(options.old ?? '')}: --old is one object, and there are several.`)
+  if (options.asGroup.length > 0 && options.as === undefined) throw new WrongCommand('--as-group needs --as.')
+  if (options.filename?.includes('-') && options.old === '-')
+    throw new WrongCommand('Standard input can be read only once. Use either -f - or --old -.')
+  if (!hasInput(options) && options.resource === undefined)
+    throw new WrongCommand('Specify objects with -f or -k, or use --resource and --name.')
+  const objects = hasInput(options) ? await readInputObjects(options) : [null]
+  if (options.old !== undefined && objects.length > 1)
+    throw new WrongCommand('--old works with one object, but the input has several.')
+  const old = options.old === undefined ? undefined : await readOldObject(options.old)
   const traced = await withSource(options, version, async opened => {
     const done: TracedRequest[] = []
     for (const placed of objects) done.push(await tracedOf(opened, placed, old, options))
@@ -92,22 +90,45 @@ async function trace(options: TraceOptions, version: string): Promise<void> {
   throw new EndWith(worstCode(traced))
 }
 
+async function readOldObject(path: string): Promise<string> {
+  const [first, second] = await readInputObjects({ filename: [path] })
+  if (second !== undefined) throw inputError(second, '--old must contain exactly one object.')
+  return JSON.stringify(first?.object)
+}
+
+/** @throws WrongCommand if the object's namespace contradicts -n */
+function requestNamespace(opened: OpenedSource, input: InputObject | null, flag: string): string {
+  if (input === null) return defaultNamespace(opened, flag)
+  const declared = declaredNamespace(input.object)
+  const mismatch = namespaceMismatch(declared, flag)
+  if (mismatch !== undefined) throw inputError(input, mismatch, 'metadata.namespace')
+  return declared || defaultNamespace(opened, flag)
+}
+
 function isDump({ entry }: OpenedSource): boolean {
   return entry.origin === 'snapshot'
 }
 
 async function tracedOf(
   opened: OpenedSource,
-  placed: PlacedObject | null,
+  placed: InputObject | null,
   old: string | undefined,
   options: TraceOptions,
 ): Promise<TracedRequest> {
   const { engine, api, ended } = opened
   const info = infoOf(opened, placed, options)
-  const question = questionOf({ placed, info, old, options, isDump: isDump(opened) })
+  const namespace = info?.namespaced ? requestNamespace(opened, placed, options.namespace) : ''
+  const question = questionOf({
+    placed,
+    info,
+    old,
+    options: { ...options, namespace },
+    isDump: isDump(opened),
+  })
   try {
     const { request, trace } = await engine.traces.trace(api, question, ended)
-    const check: CheckAnswer | null = options.dryRun ? await engine.traces.check(api, question, ended) : null
+    const check: CheckAnswer | null =
+      options.dryRun === 'server' ? await engine.traces.check(api, question, ended) : null
     return { request, trace: check?.trace ?? trace, check, predicted: trace.verdict }
   } catch (error) {
     // What cannot be found out is neither allowed nor denied.
@@ -121,7 +142,7 @@ async function tracedOf(
 /** @throws WrongCommand for a kind that is not served; AppError where that is not known */
 function infoOf(
   opened: OpenedSource,
-  placed: PlacedObject | null,
+  placed: InputObject | null,
   options: TraceOptions,
 ): ResourceInfo | null {
   const { api } = opened

@@ -1,4 +1,4 @@
-import { stringify } from 'yaml'
+import { printYaml } from '../../shared/diff/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import type { Contract, OpenState, ParamsOf, UpdateOf, YamlCopy } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '../../shared/kube/index.ts'
@@ -86,7 +86,7 @@ export class YamlCopying implements OpenState<UpdateOf<Contract['tables.yaml']>,
     try {
       const { contexts, shareable } = this.#options
       const object = await contexts.get(context).get(ref, this.#abort.signal)
-      const text = stringify(withoutManagedFields(shareable(ref, object)), { lineWidth: 0 })
+      const text = printYaml(withoutManagedFields(shareable(ref, object)))
       if (this.#length + text.length > (this.#options.mostText ?? mostText)) throw tooMuch(context)
       this.#length += text.length
       return { type: 'text', text }

@@ -7,5 +7,5 @@
 export { createWrites } from './create.ts'
 export { nameOf } from './plan/place.ts'
 export { type FilesPlan, faultText } from './text/filePlan.ts'
-export { readManifests, whyUnread } from './text/folders.ts'
+export { type ManifestFile, readManifests } from './text/folders.ts'
 export type { Executor, PlannedRequest, PlanRequest, RunHandle, Writes, WritesSources } from './types.ts'

@@ -14,6 +14,8 @@ export interface YamlLine {
 }
 
 const leading = ['apiVersion', 'kind', 'metadata']
+/** YAML requires the `? key` form for longer keys. */
+export const maxImplicitKeyLength = 1024
 const trailing = ['status']
 
 /** Names of an object's fields that hold something, in the order of `orderNames`. */
@@ -64,7 +66,10 @@ export function writeField(
   path: LinePath,
   lines: YamlLine[],
 ): void {
-  const label = `${lead}${yamlKey(name)}:`
+  const key = yamlKey(name)
+  const isExplicit = key.length > maxImplicitKeyLength
+  if (isExplicit) lines.push({ text: `${lead}? ${key}`, path })
+  const label = isExplicit ? `${indent}:` : `${lead}${key}:`
   if (isMapping(value) && hasFields(value)) {
     lines.push({ text: label, path })
     writeFields(value, `${indent}  `, `${indent}  `, path, lines, false)
@@ -143,7 +148,7 @@ function writeScalar(
  */
 function blockLines(text: string): { readonly header: string; readonly lines: readonly string[] } | null {
   if (!text.includes('\n') || /^[\s]/.test(text) || quotedString(text, true)) return null
-  const body = text.replace(/\n+$/, '')
+  const body = text.replace(/(?<!\n)\n+$/, '')
   const ends = text.length - body.length
   const lines = body.split('\n')
   if (lines.some(line => /^\s+$/.test(line))) return null

@@ -4,7 +4,7 @@
  */
 const words = /^(?:~|null|true|false|yes|no|on|off|y|n|<<|=)$/i
 const number =
-  /^[-+]?(?:0b[01_]+|0o?[0-7_]+|0x[\da-f_]+|\d[\d_]*(?::[0-5]?\d)*(?:\.[\d_]*)?(?:e[-+]?\d+)?|\.[\d_]+(?:e[-+]?\d+)?|e[-+]?\d+|\.inf|\.nan|\.)$/i
+  /^[-+]?(?:0b[-+]?[01_]+|0o?[0-7_]+|0x[\da-f_]+|\d[\d_]*(?::[0-5]?\d)*(?:\.[\d_]*)?(?:e[-+]?\d+)?|\.[\d_]+(?:e[-+]?\d+)?|e[-+]?\d+|\.inf|\.nan|\.)$/i
 const date = /^\d{4}-\d{1,2}-\d{1,2}/
 /** Characters that begin something else than a plain scalar. */
 const indicator = /^[-?:,[\]{}#&*!|>'"%@`\s]/
@@ -29,7 +29,7 @@ export function quotedString(text: string, isBlock = false): boolean {
     unsafeInside.test(text) ||
     number.test(text) ||
     // The API server's reader drops underscores wherever they stand in a number.
-    (/^[-+\d]/.test(text) && number.test(text.replaceAll('_', ''))) ||
+    (/^[-+.\d]/.test(text) && number.test(text.replaceAll('_', ''))) ||
     date.test(text) ||
     text.startsWith('---') ||
     text.startsWith('...')
@@ -64,7 +64,6 @@ function numberText(value: number): string {
 }
 
 export function yamlKey(name: string): string {
-  // Simple keys end after 1,024 characters by the standard; longer ones only exist in hostile objects.
   return quotedString(name) ? doubleQuoted(name) : name
 }
 

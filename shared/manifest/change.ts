@@ -65,7 +65,7 @@ export class TextChange implements EditOwner {
     const isSame = diff.type === 'same'
     if (isSame && (!this.#hasAliases || node === null || node.type === 'scalar')) return
     if (node?.type === 'alias') this.#changeAlias(slot, node.target, after)
-    else if (node?.type === 'scalar') this.#changeScalar(node, slot, before, after)
+    else if (node?.type === 'scalar') this.#changeScalar(node, slot, after)
     else if (node?.type === 'map' && isMapping(before) && isMapping(after))
       this.#changeMap(node, slot, diff, before, after, shape)
     else if (node?.type === 'list' && Array.isArray(before) && Array.isArray(after))
@@ -80,9 +80,9 @@ export class TextChange implements EditOwner {
       this.#replacing.replace(slot, after)
   }
 
-  #changeScalar(node: ScalarNode, slot: Slot, before: unknown, after: unknown): void {
+  #changeScalar(node: ScalarNode, slot: Slot, after: unknown): void {
     const keepsTag = node.tag === null || (node.tag === 'tag:yaml.org,2002:str' && typeof after === 'string')
-    const isAnchorOnly = node.start === node.to && typeof before !== typeof after
+    const isAnchorOnly = node.start === node.to
     const place = { isFlow: slot.isFlow, column: slot.column, lineEnd: this.lineEnd }
     const canStay = (after === null || typeof after !== 'object') && keepsTag && !isAnchorOnly
     const written = canStay ? scalarText(node, this.text.slice(node.start, node.to), after, place) : null

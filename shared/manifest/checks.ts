@@ -1,44 +1,53 @@
-import { tabWords } from './faults.ts'
 import type { LineIndex } from './lines.ts'
 import type { ProblemList } from './problems.ts'
 import { brokenOctal, norwayWord, oldOctal } from './scalars.ts'
-import type { ListNode, MapEntry, MapNode, ScalarNode, TreeNode } from './tree.ts'
+import { syntaxMessages } from './syntax/errors.ts'
+import {
+  findEntry,
+  type MapEntry,
+  type MapNode,
+  mergeSources,
+  type ScalarNode,
+  type TreeNode,
+} from './tree.ts'
 
-/** What a walk over one document knows. */
 interface Walk {
   readonly problems: ProblemList
   readonly lines: LineIndex
   readonly text: string
+  isTemplate: boolean
 }
 
-/** Notes and faults of what is written, whatever the kind: keys that repeat, words that readers take differently. */
-export function checkTree(root: TreeNode, text: string, lines: LineIndex, problems: ProblemList): void {
-  checkNode(root, { problems, lines, text })
+/**
+ * Checks that apply to any document: duplicate keys, and scalars that YAML versions read differently.
+ * Returns false for an unrendered template, where further checks would only mislead.
+ */
+export function checkTree(root: TreeNode, text: string, lines: LineIndex, problems: ProblemList): boolean {
+  const walk = { problems, lines, text, isTemplate: false }
+  checkNode(root, walk)
+  const separator = text.slice(root.from, root.to).search(/[\u0085\u2028\u2029]/)
+  if (separator >= 0)
+    problems.add(
+      'warning',
+      'Kubernetes reads this Unicode line separator as a line break in YAML. Escape it inside double quotes.',
+      { from: root.from + separator, to: root.from + separator + 1 },
+    )
+  return !walk.isTemplate
 }
 
 function checkNode(node: TreeNode | null, walk: Walk): void {
   if (node === null || node.type === 'alias') return
   if (node.type === 'scalar') checkScalar(node, walk)
-  else if (node.type === 'list') checkList(node, walk)
-  else checkMap(node, walk)
-}
-
-function checkList(node: ListNode, walk: Walk): void {
-  for (const { from, value } of node.items) {
-    // The library takes a tab behind a dash, and the API server's reader does not.
-    const gap = node.isFlow || value === null ? '' : /^-[ \t]*/.exec(walk.text.slice(from, value.from))?.[0]
-    const tab = gap?.indexOf('\t') ?? -1
-    if (tab >= 0) tellTab(from + tab, walk)
-    checkNode(value, walk)
-  }
-}
-
-function tellTab(at: number, { problems }: Walk): void {
-  const fix = { title: 'Replace the tab by a space', edits: [{ from: at, to: at + 1, insert: ' ' }] }
-  problems.add('error', tabWords, { from: at, to: at + 1 }, fix)
+  else if (node.type === 'map') checkMap(node, walk)
+  else for (const { value } of node.items) checkNode(value, walk)
 }
 
 function checkMap(node: MapNode, walk: Walk): void {
+  if (node.isFlow && walk.text.startsWith('{{', node.start)) {
+    walk.isTemplate = true
+    walk.problems.add('error', syntaxMessages.template, node)
+    return
+  }
   const seen = new Map<string, MapEntry>()
   for (const entry of node.entries) {
     if (entry.isMerge) checkMerge(entry, walk)
@@ -50,73 +59,72 @@ function checkMap(node: MapNode, walk: Walk): void {
 function checkKey(entry: MapEntry, seen: Map<string, MapEntry>, { problems, lines }: Walk): void {
   const { key, name } = entry
   if (name === null) {
-    problems.add('error', 'A key has to be a text; this one is a mapping, a list or nothing.', key)
+    problems.add('error', 'A key must be a string, not a mapping, a list or null.', key)
     return
   }
   const first = seen.get(name)
   if (first === undefined) seen.set(name, entry)
-  else {
-    const places = `line ${lines.at(first.from).line} and in line ${lines.at(entry.from).line}`
+  else
     problems.add(
       'error',
-      `The key ${name} stands twice in this mapping: in ${places}. Only one would be kept.`,
+      `Duplicate key "${name}" on lines ${lines.at(first.from).line} and ${lines.at(entry.from).line}. Remove one, or add --- if a new object starts here.`,
       key,
     )
-  }
-  if (key.type === 'scalar' && key.style === 'plain' && key.tag === null && norwayWord.test(key.text))
+  if (key.type !== 'scalar' || key.style !== 'plain' || key.tag !== null) return
+  if (name.startsWith('\u00a0')) problems.add('error', syntaxMessages.noBreakSpace, key)
+  if (name.startsWith('\ufeff')) problems.add('error', syntaxMessages.byteOrderMark, key)
+  if (typeof key.value === 'boolean' && norwayWord.test(key.text))
     problems.add(
       'warning',
-      `The API server reads the key ${key.text} as the key "${name}" (YAML 1.1). Write it in quotes.`,
+      `Kubernetes reads the key ${key.text} as "${name}" (YAML 1.1). Quote the key.`,
       key,
       quotes(key),
     )
 }
 
-function checkMerge({ key, value }: MapEntry, { problems }: Walk): void {
-  const sources = value?.type === 'list' ? value.items.map(item => item.value) : [value]
-  for (const source of sources) {
+function checkMerge(entry: MapEntry, { problems }: Walk): void {
+  for (const source of mergeSources(entry)) {
     const target = source?.type === 'alias' ? source.target : source
-    if (target?.type === 'map' || (source?.type === 'alias' && target === null)) continue
-    problems.add('error', 'Only a mapping, or a list of mappings, can be merged by <<.', source ?? key)
+    if (target?.type !== 'map')
+      problems.add(
+        'error',
+        'Only a mapping or a list of mappings can be merged with <<.',
+        source ?? entry.key,
+      )
   }
 }
 
-function checkScalar(node: ScalarNode, walk: Walk): void {
-  const { problems } = walk
-  if (node.style === 'literal' || node.style === 'folded') {
-    // Behind the indentation of its first line a tab is text; in it, readers of YAML 1.1 refuse it.
-    const lead = /^[|>][^\n]*\n(?:[ ]*\r?\n)*[ ]*\t/.exec(walk.text.slice(node.start, node.to))
-    if (lead !== null && !/^[|>][-+]?[1-9]/.test(lead[0])) tellTab(node.start + lead[0].length - 1, walk)
-  }
-  if (typeof node.value === 'number' && !Number.isFinite(node.value))
-    problems.add('error', `${node.text} is no number that JSON has, so no object can hold it.`, node)
-  if (node.style !== 'plain' || node.tag !== null) return
-  const { text } = node
-  if (text.length <= 3 && norwayWord.test(text))
+function checkScalar(node: ScalarNode, { problems }: Walk): void {
+  const { text, value } = node
+  if (typeof value === 'string') return
+  if (typeof value === 'number' && !Number.isFinite(value))
+    problems.add('error', `${text} is not a valid JSON number. Quote it to get a string.`, node)
+  if (node.tag !== null) return
+  if (norwayWord.test(text))
     problems.add(
       'note',
-      `The API server reads ${text} as ${String(node.value)} (YAML 1.1); other tools read a text. Write ${String(node.value)}, or "${text}" where the text is meant.`,
+      `Kubernetes reads ${text} as ${value} (YAML 1.1). Write ${value} for a boolean, or "${text}" for a string.`,
       node,
       quotes(node),
     )
   else if (brokenOctal.test(text))
     problems.add(
       'warning',
-      `${text} begins like an octal number and has a digit that none has: it is read as ${String(node.value)}. Write ${String(node.value)}, or put it in quotes.`,
+      `${text} is not a valid octal number, so Kubernetes reads it as ${value}. Write ${value}, or quote it.`,
       node,
       quotes(node),
     )
   else if (oldOctal.test(text))
     problems.add(
       'note',
-      `The API server reads ${text} as ${String(node.value)}: it is octal in YAML 1.1. Tools that read YAML 1.2 take it for ${String(Number(text.replaceAll('_', '')))}.`,
+      `Kubernetes reads ${text} as ${value} (octal in YAML 1.1). YAML 1.2 tools read it as ${Number(text.replaceAll('_', ''))}.`,
       node,
     )
 }
 
 function quotes(node: ScalarNode) {
   return {
-    title: 'Put it in quotes',
+    title: 'Add quotes',
     edits: [{ from: node.start, to: node.to, insert: `"${node.text}"` }],
   }
 }
@@ -125,22 +133,22 @@ function quotes(node: ScalarNode) {
 export function checkObject(root: MapNode, problems: ProblemList): void {
   const head = { from: root.from, to: root.from + 1 }
   for (const name of ['apiVersion', 'kind'] as const) {
-    const entry = entryOf(root, name)
+    const entry = findEntry(root, name)
     const value = entry?.value ?? null
     if (entry === null) problems.add('error', `The field ${name} is missing.`, head)
     else if (
       value?.type !== 'alias' &&
       (value?.type !== 'scalar' || typeof value.value !== 'string' || value.value === '')
     )
-      problems.add('error', `The field ${name} has to be a text.`, value ?? entry.key)
+      problems.add('error', `The field ${name} must be a string.`, value ?? entry.key)
   }
-  const metadata = entryOf(root, 'metadata')?.value
+  const metadata = findEntry(root, 'metadata')?.value
   for (const name of ['name', 'namespace']) {
-    const value = metadata?.type === 'map' ? entryOf(metadata, name)?.value : null
+    const value = metadata?.type === 'map' ? findEntry(metadata, name)?.value : null
     if (value?.type === 'scalar' && value.value !== null && typeof value.value !== 'string')
-      problems.add('error', `The ${name} has to be a text. Write "${value.text}".`, value, quotes(value))
+      problems.add('error', `The ${name} must be a string. Write "${value.text}".`, value, quotes(value))
   }
-  const version = entryOf(root, 'apiVersion')?.value
+  const version = findEntry(root, 'apiVersion')?.value
   const isBuiltIn =
     version?.type === 'scalar' && /^(?:[a-z0-9]+\/)?v\d[a-z0-9]*$|\.k8s\.io\//.test(version.text)
   checkMetadata(root, isBuiltIn ? 'error' : 'warning', problems, true)
@@ -157,7 +165,7 @@ function checkMetadata(
     if (value === null) continue
     if (name === 'metadata' && value.type === 'map')
       for (const field of ['labels', 'annotations'] as const)
-        checkTexts(entryOf(value, field)?.value ?? null, field, isRoot ? 'error' : severity, problems)
+        checkTexts(findEntry(value, field)?.value ?? null, field, isRoot ? 'error' : severity, problems)
     else if (value.type === 'map') checkMetadata(value, severity, problems, false)
     else if (value.type === 'list')
       for (const item of value.items)
@@ -181,25 +189,21 @@ function checkTexts(
     if (read === null || (read.type === 'scalar' && read.value === null))
       problems.add(
         'note',
-        `The ${word} ${name} has no value: the API server stores an empty text.`,
+        `The ${word} ${name} has no value: the API server stores an empty string.`,
         value ?? key,
       )
     else if (read.type !== 'scalar')
       problems.add(
         severity,
-        `The ${word} ${name} has to be a text; it is a ${read.type === 'map' ? 'mapping' : 'list'}.`,
+        `The ${word} ${name} must be a string; it is a ${read.type === 'map' ? 'mapping' : 'list'}.`,
         value ?? key,
       )
     else if (typeof read.value !== 'string')
       problems.add(
         severity,
-        `The ${word} ${name} has to be a text; ${read.text} is read as a ${typeof read.value === 'boolean' ? 'truth (true or false)' : 'number'}. Write "${read.text}".`,
+        `The ${word} ${name} must be a string; ${read.text} is read as a ${typeof read.value === 'boolean' ? 'boolean' : 'number'}. Write "${read.text}".`,
         value ?? key,
         value?.type === 'scalar' ? quotes(value) : undefined,
       )
   }
-}
-
-function entryOf(node: MapNode, name: string): MapEntry | null {
-  return node.entries.find(entry => entry.name === name) ?? null
 }

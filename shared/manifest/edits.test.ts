@@ -109,7 +109,7 @@ it('an empty document takes an object, and a second one is left alone', () => {
 })
 
 it('a text that cannot be read takes no change, and says so', () => {
-  expect(() => editsFor('a: [\n', 0, { a: 1 })).toThrow(/cannot be read as YAML/)
+  expect(() => editsFor('a: [\n', 0, { a: 1 })).toThrow(/not valid YAML/)
 })
 
 it('edits go from the end to the start and touch each place once', () => {

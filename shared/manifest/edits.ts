@@ -2,7 +2,8 @@ import { compare, type Shape, unknownShape } from '../diff/index.ts'
 import { AppError } from '../errors/index.ts'
 import { applyEdits } from './applyEdits.ts'
 import { TextChange } from './change.ts'
-import { type ReadText, readText, withEmptyTexts } from './parse.ts'
+import { fillEmptyLabels } from './emptyLabels.ts'
+import { type ReadText, readText } from './parse.ts'
 import type { TextEdit } from './problems.ts'
 
 /**
@@ -26,7 +27,7 @@ export function editsFor(
     before === undefined ||
     (before.value === undefined && !before.isEmpty)
   )
-    throw cannot('The text cannot be read as YAML; mend what is marked in it first.')
+    throw cannot('The text is not valid YAML. Fix the marked errors first.')
   const edits = new TextChange(read, tree).edits(before.value ?? null, after, shape)
   if (edits.length > 0) verify(read, document, edits, after)
   return [...edits].reverse()
@@ -35,7 +36,7 @@ export function editsFor(
 function verify(read: ReadText, document: number, edits: readonly TextEdit[], after: unknown): void {
   const changed = readText(applyEdits(read.text, edits))
   const value = changed.manifest.documents[document]?.value
-  if (value === undefined || compare(value, withEmptyTexts(after)).type !== 'same')
+  if (value === undefined || compare(value, fillEmptyLabels(after)).type !== 'same')
     throw cannot('This change cannot be made in the text without rewriting other parts of it.')
 }
 

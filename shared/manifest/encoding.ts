@@ -47,7 +47,9 @@ function textOfUtf8(bytes: Uint8Array): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
   } catch {
-    return new TextDecoder('utf-8').decode(bytes).replaceAll('\ufffd', '\udcff')
+    // In slices: replacing millions of matches at once takes hundreds of megabytes.
+    const markInvalid = (part: string): string => part.split('\ufffd').join('\udcff')
+    return new TextDecoder('utf-8').decode(bytes).replace(/.{1,8192}/gs, markInvalid)
   }
 }
 
@@ -57,8 +59,12 @@ const slice = 8192
 // No decoder: a lone surrogate has to survive, or the file would not be written back as it was.
 function textOfUnits(bytes: Uint8Array, isLittle: boolean): string {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  const units = Array.from({ length: bytes.length >> 1 }, (_, index) => view.getUint16(index * 2, isLittle))
+  const length = bytes.length >> 1
   let text = ''
-  for (let at = 0; at < units.length; at += slice) text += String.fromCharCode(...units.slice(at, at + slice))
-  return text
+  for (let at = 0; at < length; at += slice) {
+    const units = new Uint16Array(Math.min(slice, length - at))
+    text += String.fromCharCode(...units.map((_, index) => view.getUint16((at + index) * 2, isLittle)))
+  }
+  // A leftover byte means that the file is truncated.
+  return bytes.length % 2 === 0 ? text : `${text}\udcff`
 }

@@ -1,4 +1,4 @@
-import { doubleQuoted, yamlKey, yamlScalar } from '../diff/index.ts'
+import { doubleQuoted, maxImplicitKeyLength, yamlKey, yamlScalar } from '../diff/index.ts'
 import { isMapping } from '../kube/index.ts'
 
 /** A value in flow style on one line; texts always in double quotes, so that JSON stays JSON. */
@@ -10,6 +10,8 @@ export function flowText(value: unknown, hasQuotedKeys: boolean): string {
 }
 
 export function flowEntry(name: string, value: unknown, hasQuotedKeys: boolean): string {
-  const isPlain = !hasQuotedKeys && !/[,[\]{}]/.test(name)
-  return `${isPlain ? yamlKey(name) : doubleQuoted(name)}: ${flowText(value, hasQuotedKeys)}`
+  const isPlain = !hasQuotedKeys && !/^:|[,?[\]{}]/.test(name)
+  const key = isPlain ? yamlKey(name) : doubleQuoted(name)
+  const marker = !hasQuotedKeys && key.length > maxImplicitKeyLength ? '? ' : ''
+  return `${marker}${key}: ${flowText(value, hasQuotedKeys)}`
 }

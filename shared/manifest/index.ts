@@ -1,16 +1,36 @@
 /**
- * Text of manifests: YAML and JSON as the API server reads them, with a place for everything that
- * is said of them. `parseManifest` gives the objects and what is wrong; `rangeOf` and `placeAt`
- * lead from paths to places and back; `editsFor` changes a value and leaves every other line as
- * its author wrote it; `schemaProblems` holds a document against the schema of its kind. Pure and
- * bounded: no text takes more than linear time.
+ * The one reader for manifests: YAML and JSON with the values that kubectl gives them, within `manifestLimits`.
+ * `parseManifest` returns documents and diagnostics; `readObjects` and `readValues` stop at the first error.
+ * `rangeOf` and `placeAt` map between paths and positions, `editsFor` changes a value without touching
+ * other lines, and `schemaProblems` validates a document against its schema.
  */
+
 export { applyEdits } from './applyEdits.ts'
 export { editsFor } from './edits.ts'
+export { fillEmptyLabels } from './emptyLabels.ts'
 export { decodeText, encodeText, type FileEncoding } from './encoding.ts'
-export { expandLists, type ManifestObject } from './lists.ts'
-export { type ManifestDocument, type ParsedManifest, parseManifest, parsePatch } from './parse.ts'
-export { type ManifestPath, type ManifestPlace, type PathRange, placeAt, rangeOf } from './place.ts'
+export { LimitError, manifestLimits, tooDeep } from './limits.ts'
+export { countLineFeeds } from './lines.ts'
+export { expandLists, listItems, type ManifestObject } from './lists.ts'
+export { type LocatedObject, readObjects, readValues } from './objects.ts'
+export {
+  type ManifestDocument,
+  notAnObject,
+  type ParsedManifest,
+  parseManifest,
+  parsePatch,
+} from './parse.ts'
+export {
+  type ManifestPath,
+  type ManifestPlace,
+  type PathRange,
+  placeAt,
+  positionOf,
+  rangeOf,
+} from './place.ts'
 export type { ManifestProblem, TextEdit } from './problems.ts'
 export { type KindSchemaLike, type SchemaPlace, schemaAt } from './schema.ts'
 export { schemaProblems } from './schemaProblems.ts'
+export { type StringField, stringFields } from './stringFields.ts'
+export { syntaxMessages } from './syntax/errors.ts'
+export type { Anchors } from './syntax/nodes.ts'

@@ -1,6 +1,37 @@
-/** Levels of mappings and lists in each other; no object of sense has so many, and every recursion holds them. */
-export const deepest = 400
-export const tooDeep = `It is nested more than ${deepest} levels deep.`
+/** Size limits for manifest input. They bound memory use; docs/manifests.md lists them for users. */
+export const manifestLimits = {
+  files: 2000,
+  /** All files together. */
+  bytes: 15_000_000,
+  /** One text, also after alias expansion. Leaves room for the separators between joined files. */
+  characters: 16_000_000,
+  /** Keys, scalars and collections, also after alias expansion. */
+  nodes: 1_000_000,
+  documents: 50_000,
+  depth: 400,
+} as const
 
-/** UTF-16 units of one text; etcd refuses an object of more than 1.5 MB, and a text may hold many. */
-export const longestText = 16_000_000
+export const tooDeep = `The document is nested more than ${manifestLimits.depth} levels deep.`
+
+/** Stops reading the whole input, not only the current document. */
+export class LimitError extends Error {
+  constructor(limit: 'characters' | 'nodes' | 'documents') {
+    const unit = limit === 'nodes' ? 'keys and values' : limit
+    super(
+      `The input is too large: it has more than ${manifestLimits[limit].toLocaleString('en')} ${unit}. Split it into smaller parts.`,
+    )
+  }
+}
+
+/** Counts what has been read so far. */
+export class Budget {
+  nodes = 0
+  #characters = 0
+
+  /** @throws LimitError */
+  addNode(characters = 0): void {
+    this.#characters += characters
+    if (++this.nodes > manifestLimits.nodes) throw new LimitError('nodes')
+    if (this.#characters > manifestLimits.characters) throw new LimitError('characters')
+  }
+}

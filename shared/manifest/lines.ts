@@ -1,18 +1,34 @@
+export function countLineFeeds(text: string): number {
+  let count = 0
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++
+  return count
+}
+
 /** Lines of a text: `\n` and `\r\n` end one. Made once for a text, it answers in logarithmic time. */
 export class LineIndex {
   readonly #text: string
-  /** Offset of the first character of each line. */
-  readonly #starts: number[] = [0]
+  readonly #firstLine: number
+  #cachedStarts: Uint32Array | undefined
 
-  constructor(text: string) {
+  constructor(text: string, firstLine = 1) {
+    this.#firstLine = firstLine
     this.#text = text
-    for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) this.#starts.push(at + 1)
+  }
+
+  /** Offset of the first character of each line. Computed on first use: most valid input never needs it. */
+  get #starts(): Uint32Array {
+    if (this.#cachedStarts !== undefined) return this.#cachedStarts
+    const starts = new Uint32Array(countLineFeeds(this.#text) + 1)
+    for (let line = 1; line < starts.length; line++)
+      starts[line] = this.#text.indexOf('\n', starts[line - 1]) + 1
+    this.#cachedStarts = starts
+    return starts
   }
 
   /** Line and column, both from 1; the column counts UTF-16 units. */
   at(offset: number): { readonly line: number; readonly column: number } {
     const index = this.#indexOf(offset)
-    return { line: index + 1, column: offset - (this.#starts[index] ?? 0) + 1 }
+    return { line: index + this.#firstLine, column: offset - (this.#starts[index] ?? 0) + 1 }
   }
 
   /** Where the line of an offset begins. */

@@ -8,36 +8,43 @@ export interface ManifestObject {
   readonly object: KubeObject
 }
 
-/** Lists within Lists that are opened. */
-const deepestList = 8
-
 /** The objects of the documents, those in Lists (`kind: List`, `PodList` …) one by one. Each has metadata. */
 export function expandLists(
   documents: readonly { readonly index: number; readonly object: KubeObject | null }[],
 ): readonly ManifestObject[] {
   return documents.flatMap(({ index: document, object: whole }) =>
-    objectsIn(whole).flatMap(({ path, object }) =>
-      object === null ? [] : [{ document, path, object: { ...object, metadata: object.metadata ?? {} } }],
-    ),
+    [...listItems(whole)].flatMap(({ path, value }) => {
+      const object = objectOf(value)
+      return object === null
+        ? []
+        : [{ document, path, object: { ...object, metadata: object.metadata ?? {} } }]
+    }),
   )
 }
 
-/** The object itself, or the items of a List; null for an item that is no object. */
-export function objectsIn(
-  object: KubeObject | null,
+/** kubectl treats anything with `items` as a List, which drops a custom resource that has such a field. */
+export function isList({ kind, items }: Readonly<Record<string, unknown>>): boolean {
+  if (typeof kind !== 'string') return false
+  if (kind.endsWith('List')) return items === null || Array.isArray(items)
+  return Array.isArray(items) && items.length > 0 && items.every(item => objectOf(item) !== null)
+}
+
+/** The items of a List, including nested Lists, or else the value itself. */
+export function* listItems(
+  value: unknown,
   path: ManifestObject['path'] = [],
-): readonly { readonly path: ManifestObject['path']; readonly object: KubeObject | null }[] {
-  if (!object?.kind.endsWith('List') || !Array.isArray(object.items) || path.length / 2 >= deepestList)
-    return [{ path, object }]
-  // Items of a PodList, as a server answers it, do not name their kind.
-  const type = { apiVersion: object.apiVersion, kind: object.kind.slice(0, -'List'.length) }
-  return object.items.flatMap((item: unknown, index) =>
-    objectsIn(objectOf(isMapping(item) && item.kind === undefined ? { ...type, ...item } : item), [
-      ...path,
-      'items',
-      index,
-    ]),
-  )
+): Generator<{ readonly path: ManifestObject['path']; readonly value: unknown }> {
+  if (!isMapping(value) || !isList(value)) {
+    yield { path, value }
+    return
+  }
+  // The API server omits apiVersion and kind from the items of a typed list, such as a PodList.
+  const kind = String(value.kind).slice(0, -'List'.length)
+  for (const [index, item] of ((value.items ?? []) as readonly unknown[]).entries()) {
+    const isUntyped = isMapping(item) && !item.kind && kind !== ''
+    const typed = isUntyped ? { ...item, apiVersion: item.apiVersion || value.apiVersion, kind } : item
+    yield* listItems(typed, [...path, 'items', index])
+  }
 }
 
 export function objectOf(value: unknown): KubeObject | null {

@@ -1,5 +1,5 @@
 import { readText } from './parse.ts'
-import type { MapEntry, TreeNode } from './tree.ts'
+import { findChild, type MapEntry, nearestNode, type TreeNode } from './tree.ts'
 
 export type ManifestPath = readonly (string | number)[]
 
@@ -22,7 +22,7 @@ export function rangeOf(text: string, document: number, path: ManifestPath): Pat
   if (node === null) return null
   let place: { readonly from: number; readonly to: number } = node
   for (const step of path) {
-    const found = stepInto(node, step)
+    const found = findChild(node, step)
     if (found === null) return null
     place = found
     node = found.value
@@ -36,26 +36,15 @@ export function rangeOf(text: string, document: number, path: ManifestPath): Pat
   }
 }
 
-interface Step {
-  readonly from: number
-  readonly to: number
-  readonly value: TreeNode | null
-}
-
-function stepInto(node: TreeNode | null, step: string | number): Step | null {
-  const inner = node?.type === 'alias' ? node.target : node
-  if (inner?.type === 'list') return (typeof step === 'number' ? inner.items[step] : undefined) ?? null
-  if (inner?.type !== 'map') return null
-  const own = inner.entries.findLast(({ name, isMerge }) => !isMerge && name === String(step))
-  if (own !== undefined) return own
-  for (const entry of inner.entries.filter(({ isMerge }) => isMerge)) {
-    const sources = entry.value?.type === 'list' ? entry.value.items.map(item => item.value) : [entry.value]
-    for (const source of sources) {
-      const found = stepInto(source, step)
-      if (found !== null) return found
-    }
-  }
-  return null
+/** Line and column of the value at a path, or of its closest ancestor that exists. */
+export function positionOf(
+  text: string,
+  document: number,
+  path: ManifestPath,
+): Pick<PathRange, 'line' | 'column'> {
+  const { trees, lines } = readText(text)
+  const root = trees[document]?.root
+  return lines.at(root ? nearestNode(root, path).start : 0)
 }
 
 export interface ManifestPlace {

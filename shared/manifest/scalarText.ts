@@ -1,5 +1,5 @@
-import { parseDocument } from 'yaml'
 import { doubleQuoted, quotedString, yamlScalar } from '../diff/index.ts'
+import { readValues } from './objects.ts'
 import { plainScalar } from './scalars.ts'
 import { segmentsRewritten } from './segments.ts'
 import type { ScalarNode } from './tree.ts'
@@ -77,9 +77,9 @@ function block(text: string, digit: string, rest: string, indent: string, lineEn
 function readsAs(candidate: string, wanted: string, { column, isFlow }: ScalarPlace): boolean {
   const lead = ' '.repeat(Math.max(0, column))
   const text = isFlow ? `${lead}k: {a: ${candidate}\n${lead}}` : `${lead}k: ${candidate}\n${lead}l: m\n`
-  const document = parseDocument(text, { schema: 'failsafe', prettyErrors: false, logLevel: 'silent' })
-  if (document.errors.length > 0) return false
-  return document.getIn(isFlow ? ['k', 'a'] : ['k']) === wanted
+  const read = readValues(text)
+  const expected = isFlow ? { k: { a: wanted } } : { k: wanted, l: 'm' }
+  return read.ok && JSON.stringify(read.values) === JSON.stringify([expected])
 }
 
 /** A whole number in the base that the author chose. */

@@ -1,3 +1,5 @@
+import type { ScalarNode } from './tree.ts'
+
 /**
  * Plain scalars as the API server and kubectl read them: sigs.k8s.io/yaml on go.yaml.in/yaml/v2
  * (`resolve.go`), which is YAML 1.1 without sexagesimal numbers, with times as text.
@@ -37,8 +39,9 @@ export function plainScalar(text: string): string | number | bigint | boolean | 
 function numberOr(text: string): string | number | bigint {
   const special = infinities.get(text)
   if (special !== undefined) return special
-  if (text.startsWith('.')) return /^\.[0-9]+([eE][-+]?[0-9]+)?$/.test(text) ? finiteOr(text, text) : text
   const digits = text.includes('_') ? text.replaceAll('_', '') : text
+  // After a leading dot, an underscore is allowed only between digits.
+  if (text.startsWith('.') && /(?<!\d)_|_(?!\d)/.test(text)) return text
   const whole = wholeNumber(digits)
   if (whole !== null) return whole
   return float.test(digits) ? finiteOr(digits, text) : text
@@ -51,10 +54,11 @@ function finiteOr(digits: string, text: string): string | number {
 
 /** A whole number of 64 bits, with a sign or without; null for everything else. */
 function wholeNumber(digits: string): number | bigint | null {
-  const match = integer.exec(digits)
+  const match = integer.exec(digits.replace(/^0b([-+])/, '$10b'))
   if (match === null) return null
   const [, sign = '', hexadecimal, binary, octal, decimal = ''] = match
   if (decimal !== '' && decimal.length < 16) return Number(sign === '-' ? `-${decimal}` : decimal) + 0
+  if (decimal.length > 20) return null
   const magnitude = BigInt(
     hexadecimal !== undefined
       ? `0x${hexadecimal}`
@@ -75,9 +79,29 @@ function narrowed(value: bigint): number | bigint {
   return Number.isSafeInteger(number) ? number : value
 }
 
+/** The JSON field name for a key, or null for a null key. */
+export function keyName({ value, text, tag }: ScalarNode): string | null {
+  if (typeof value === 'string' || value === null) return value
+  const isFloat =
+    typeof value === 'number' && (tag?.endsWith(':float') || wholeNumber(text.replaceAll('_', '')) === null)
+  return isFloat ? floatKeyName(Math.fround(value)) : String(value)
+}
+
+/** kubectl writes a float key with the fewest digits that identify it in 32 bits, in Go's %g format. */
+function floatKeyName(value: number): string {
+  if (Number.isNaN(value)) return '.nan'
+  if (!Number.isFinite(value)) return value > 0 ? '.inf' : '-.inf'
+  if (value === 0) return Object.is(value, -0) ? '-0' : '0'
+  let digits = 1
+  while (Math.fround(Number(value.toPrecision(digits))) !== value) digits++
+  const short = Number(value.toPrecision(digits))
+  const isFixed = Math.abs(short) >= 1e-4 && Math.abs(short) < 1e6
+  return isFixed ? String(short) : short.toExponential().replace(/(?<=e[-+])\d$/, '0$&')
+}
+
 /** Truths of YAML 1.1 that are words in YAML 1.2. */
 export const norwayWord = /^(?:y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/
 /** Begins as an octal number, and has a digit that none has. */
-export const brokenOctal = /^[-+]?0[0-9_]*[89][0-9_]*$/
+export const brokenOctal = /^[-+]?0[0-7_]*[89][0-9_]*$/
 /** Octal as YAML 1.1 writes it; a reader of YAML 1.2 takes it for a decimal number. */
-export const oldOctal = /^[-+]?0[0-7_]*[1-7][0-7_]*$/
+export const oldOctal = /^[-+]?0[0_]*[1-7][0-7_]*$/

@@ -1,29 +1,21 @@
 import { plainScalar } from './scalars.ts'
-import type { ScalarStyle } from './tree.ts'
 
-const prefix = 'tag:yaml.org,2002:'
+export const standardTagPrefix = 'tag:yaml.org,2002:'
 
 /**
- * The value of a scalar with or without a tag, as go.yaml.in/yaml/v2 resolves it: quotes make text
- * unless a tag says otherwise, `!!binary` is decoded, unknown tags leave text.
- * @param refuse told why the tag does not fit
+ * The value of a tagged scalar, as in kubectl: `!!binary` is decoded, and an unknown tag gives a string.
+ * @param refuse called when the text does not match the tag
  */
-export function taggedScalar(
-  text: string,
-  style: ScalarStyle,
-  tag: string | null,
-  refuse: (message: string) => void,
-): unknown {
-  if (tag === null) return style === 'plain' ? plainScalar(text) : text
-  if (!tag.startsWith(prefix)) return text
-  const name = tag.slice(prefix.length)
+export function taggedScalar(text: string, tag: string, refuse: (message: string) => void): unknown {
+  if (!tag.startsWith(standardTagPrefix)) return text
+  const name = tag.slice(standardTagPrefix.length)
   if (name === 'binary') return decodedBase64(text, refuse)
   if (!resolved.has(name)) return text
   const value = plainScalar(text)
   if (typeOf(value) === name || (name === 'float' && typeof value === 'number')) return value
   if (name === 'float' && typeof value === 'bigint') return Number(value)
   if (name === 'timestamp') return text
-  refuse(`The text is no !!${name}.`)
+  refuse(`The value is not a valid !!${name}.`)
   return text
 }
 
@@ -36,12 +28,12 @@ function typeOf(value: unknown): string {
   return typeof value === 'number' ? (Number.isInteger(value) ? 'int' : 'float') : 'str'
 }
 
-const base64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/
+const base64 = /^[A-Za-z0-9+/]*={0,2}$/
 
 function decodedBase64(text: string, refuse: (message: string) => void): string {
   const digits = text.replace(/[\r\n]/g, '')
-  if (!base64.test(digits)) {
-    refuse('What stands behind !!binary is no base64.')
+  if (digits.length % 4 !== 0 || !base64.test(digits)) {
+    refuse('The !!binary value is not valid base64.')
     return text
   }
   const bytes = Uint8Array.from(atob(digits), character => character.charCodeAt(0))
@@ -49,7 +41,7 @@ function decodedBase64(text: string, refuse: (message: string) => void): string 
   // Go writes U+FFFD for bytes that are no UTF-8: what the object would hold is not what was meant.
   if (decoded.includes('\ufffd'))
     refuse(
-      'These bytes are no text: they cannot stand in a JSON string. Leave out !!binary where the field takes base64, as `data` of a Secret and `binaryData` do.',
+      'The !!binary value is not UTF-8 text and would be corrupted. Remove the tag if the field takes base64.',
     )
   return decoded
 }

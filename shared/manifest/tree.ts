@@ -58,8 +58,7 @@ export interface ListItem {
 export interface AliasNode extends NodePlace {
   readonly type: 'alias'
   readonly name: string
-  /** Null where no such anchor stands before, or where it contains this alias. */
-  readonly target: TreeNode | null
+  readonly target: TreeNode
 }
 
 export type TreeNode = ScalarNode | MapNode | ListNode | AliasNode
@@ -74,4 +73,41 @@ export interface TreeDocument {
   readonly root: TreeNode | null
   /** It could not be read to its end. */
   readonly isBroken: boolean
+}
+
+/** The mappings or aliases after a `<<` key. The first takes precedence. */
+export function mergeSources({ value }: MapEntry): readonly (TreeNode | null)[] {
+  return value?.type === 'list' ? value.items.map(item => item.value) : [value]
+}
+
+/** The entry that gives a field its value, following aliases and merge keys. */
+export function findEntry(node: TreeNode | null, name: string, seen = new Set<TreeNode>()): MapEntry | null {
+  const map = node?.type === 'alias' ? node.target : node
+  if (map?.type !== 'map' || seen.has(map)) return null
+  seen.add(map)
+  for (const entry of map.entries.toReversed()) {
+    if (!entry.isMerge && entry.name === name) return entry
+    for (const source of entry.isMerge ? mergeSources(entry) : []) {
+      const merged = findEntry(source, name, seen)
+      if (merged !== null) return merged
+    }
+  }
+  return null
+}
+
+export function findChild(node: TreeNode | null, step: string | number): MapEntry | ListItem | null {
+  const target = node?.type === 'alias' ? node.target : node
+  if (target?.type !== 'list') return findEntry(target, String(step))
+  return typeof step === 'number' ? (target.items[step] ?? null) : null
+}
+
+/** The node at a path, or its closest ancestor that exists. */
+export function nearestNode(root: TreeNode, path: readonly (string | number)[]): TreeNode {
+  let node = root
+  for (const step of path) {
+    const child = findChild(node, step)?.value
+    if (!child) break
+    node = child
+  }
+  return node
 }

@@ -1,88 +1,92 @@
+import { type Budget, manifestLimits, tooDeep } from './limits.ts'
 import type { ProblemList } from './problems.ts'
-import type { MapEntry, MapNode, TreeNode } from './tree.ts'
+import { type MapNode, mergeSources, type TreeNode } from './tree.ts'
 
-/**
- * The share of nodes that may come from aliases, by how many are read: the rule of
- * go.yaml.in/yaml/v2 (`decode.go`), which keeps files that multiply themselves from being read.
- */
 const lowCount = 400_000
 const highCount = 4_000_000
 
-function allowedShare(count: number): number {
-  if (count <= lowCount) return 0.99
-  return count >= highCount ? 0.1 : 0.99 - 0.89 * ((count - lowCount) / (highCount - lowCount))
+/** The share of nodes that kubectl allows to come from aliases. It shrinks as the document grows. */
+function allowedAliasShare(count: number): number {
+  return 0.99 - (0.89 * Math.max(0, count - lowCount)) / (highCount - lowCount)
 }
 
-class TooManyAliases extends Error {}
+class ExpansionError extends Error {}
 
-/** Reads nodes as JSON values. One reader counts for one document. */
+/** Converts the tree of one document to a JSON value, expanding aliases and merge keys. */
 export class ValueReader {
+  readonly #budget: Budget
   #count = 0
   #fromAliases = 0
-  #aliasDepth = 0
 
-  /** The value of a node; undefined, and told, where its aliases multiply. */
-  read(node: TreeNode | null, problems: ProblemList | null): unknown {
+  constructor(budget: Budget) {
+    this.#budget = budget
+  }
+
+  /** Reports an error and returns undefined if aliases expand too far. @throws LimitError */
+  read(root: TreeNode, problems: ProblemList): unknown {
     try {
-      return this.#value(node)
+      return this.#value(root, 0, false)
     } catch (error) {
-      if (!(error instanceof TooManyAliases)) throw error
-      const message = 'Its aliases repeat too much: a document that grows when it is read.'
-      problems?.add('error', message, { from: node?.from ?? 0, to: node?.from ?? 0 })
+      if (!(error instanceof ExpansionError)) throw error
+      problems.add('error', error.message, { from: root.from, to: root.from })
       return undefined
     }
   }
 
-  #value(node: TreeNode | null): unknown {
-    this.#counted()
+  #value(node: TreeNode | null, depth: number, isAliased: boolean): unknown {
+    this.#countNode(depth, isAliased, node?.type === 'scalar' ? node.text.length : 0)
     if (node === null) return null
     switch (node.type) {
       case 'scalar':
         return node.value
       case 'list':
-        return node.items.map(({ value }) => this.#value(value))
-      case 'map': {
-        const fields = new Map<string, unknown>()
-        this.#fields(node, fields)
-        return Object.fromEntries(fields)
-      }
-      case 'alias': {
-        this.#aliasDepth++
-        const value = this.#value(node.target)
-        this.#aliasDepth--
-        return value
-      }
+        return node.items.map(({ value }) => this.#value(value, depth + 1, isAliased))
+      case 'map':
+        return this.#assign({}, node, depth + 1, isAliased)
+      case 'alias':
+        return this.#value(node.target, depth, true)
     }
   }
 
-  #counted(): void {
+  #countNode(depth: number, isAliased: boolean, characters: number): void {
+    this.#budget.addNode(characters)
     this.#count++
-    if (this.#aliasDepth > 0) this.#fromAliases++
-    const isMany = this.#fromAliases > 100 && this.#count > 1000
-    if (isMany && this.#fromAliases / this.#count > allowedShare(this.#count)) throw new TooManyAliases()
+    if (!isAliased) return
+    if (depth > manifestLimits.depth) throw new ExpansionError(tooDeep)
+    if (++this.#fromAliases > 1000 && this.#fromAliases / this.#count > allowedAliasShare(this.#count))
+      throw new ExpansionError(
+        'The aliases in this document expand to too much data. Use fewer nested aliases.',
+      )
   }
 
-  /** In the order of the text: a merge overwrites what stands before it, and what stands behind overwrites a merge. */
-  #fields(node: MapNode, fields: Map<string, unknown>): void {
+  /** Later entries win, as in kubectl: a merge key also overrides the keys before it. */
+  #assign(fields: Record<string, unknown>, node: MapNode, depth: number, isAliased: boolean): unknown {
     for (const entry of node.entries) {
-      if (entry.isMerge) this.#merge(entry, fields)
-      else if (entry.name !== null) {
-        this.#counted()
-        fields.set(entry.name, this.#value(entry.value))
-      }
+      const { name, isMerge } = entry
+      if (name === null) continue
+      this.#countNode(depth, isAliased, name.length)
+      if (isMerge) this.#merge(fields, mergeSources(entry), depth + 1, isAliased)
+      else setField(fields, name, this.#value(entry.value, depth, isAliased))
     }
+    return fields
   }
 
-  #merge({ value }: MapEntry, fields: Map<string, unknown>): void {
-    const sources = value?.type === 'list' ? value.items.map(item => item.value).reverse() : [value]
-    for (const source of sources) {
-      const isAlias = source?.type === 'alias'
-      const target = isAlias ? source.target : source
-      if (target?.type !== 'map') continue
-      this.#counted()
-      if (isAlias) this.#aliasDepth++
-      this.#fields(target, fields)
-      if (isAlias) this.#aliasDepth--
+  #merge(
+    fields: Record<string, unknown>,
+    sources: readonly (TreeNode | null)[],
+    depth: number,
+    isAliased: boolean,
+  ): void {
+    for (const source of sources.toReversed()) {
+      const target = source?.type === 'alias' ? source.target : source
+      this.#countNode(depth, isAliased, 0)
+      if (target?.type === 'map') this.#assign(fields, target, depth, isAliased || target !== source)
     }
   }
+}
+
+function setField(fields: Record<string, unknown>, name: string, value: unknown): void {
+  if (name === '__proto__')
+    Object.defineProperty(fields, name, { value, enumerable: true, writable: true, configurable: true })
+  else fields[name] = value
 }

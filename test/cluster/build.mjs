@@ -5,6 +5,7 @@
 //   node test/cluster/build.mjs defaults builds bin/defaults, which decodes objects as the API server does
 //   node test/cluster/build.mjs podsecurity builds bin/podsecurity, the server's checks of pods and access
 //   node test/cluster/build.mjs patch    builds bin/patch, which patches and validates as the API server does
+//   node test/cluster/build.mjs manifest builds bin/manifest, which reads files as kubectl does
 //   node test/cluster/build.mjs old      builds old/bin/oldserver, a module of its own
 //   node test/cluster/build.mjs test …   go test ./... …
 //   node test/cluster/build.mjs vet      go vet ./...
@@ -53,6 +54,13 @@ const programs = {
     source: './patch',
     kubernetes: 'v1.36.3',
     name: 'patch',
+    cold: 'the same modules and cache as the cluster',
+  },
+  manifest: {
+    module: folder,
+    source: './manifest',
+    kubernetes: 'v1.36.3',
+    name: 'manifest',
     cold: 'the same modules and cache as the cluster',
   },
   // The oldest server that the product must work with.
@@ -149,6 +157,8 @@ if (command === 'test') {
 } else if (Object.hasOwn(programs, command)) {
   process.exit(build(go, programs[command]))
 } else {
-  console.error(`unknown command ${command}: use build, cel, defaults, patch, podsecurity, old, test or vet`)
+  console.error(
+    `unknown command ${command}: use build, cel, defaults, manifest, patch, podsecurity, old, test or vet`,
+  )
   process.exit(2)
 }

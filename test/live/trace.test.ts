@@ -382,7 +382,7 @@ it('an audit finds what policies say of the objects that are there, and a trial 
 })
 
 it.each([
-  { args: ['trace'], code: 2, says: /Give an object/ },
+  { args: ['trace'], code: 2, says: /Specify objects/ },
   { args: ['trace', '-f', '/nowhere'], code: 2, says: /nowhere/ },
   { args: ['trace', '-f', 'FILE', '--operation', 'nonsense'], code: 2, says: /nonsense/ },
   {

@@ -110,7 +110,7 @@ describe('what would stop a program leaves this one running', () => {
   ])('%s in what is pasted', async (name, text) => {
     const outcome = await measured(name, parse(text))
     const problem = typeof outcome === 'string' ? outcome : JSON.stringify(outcome)
-    expect(problem).toMatch(/nested too deeply|aliases|valid YAML|given up|memory|"type":"objects"/)
+    expect(problem).toMatch(/nested|alias|Syntax error|too large|given up|memory|"type":"objects"/)
   })
 
   it('3 MB of YAML, from its text to the frames that a page gets of its way', async () => {

@@ -32,19 +32,19 @@ it('reads scalars as the tools of Kubernetes do', () => {
 })
 
 it.each([
-  ['a: 1\nb: 2\na: 3\n', invalid(expect.stringContaining('same key'), 3, 1)],
+  ['a: 1\nb: 2\na: 3\n', invalid(expect.stringContaining('Duplicate key'), 3, 1)],
   [
     'a:\n  b: [\n',
-    { type: 'invalid', problem: { line: 3, error: { message: expect.stringContaining('not valid YAML') } } },
+    { type: 'invalid', problem: { line: 2, error: { message: expect.stringContaining('never closed') } } },
   ],
-  ['- a\n', invalid(expect.stringContaining('no object'), 1, 1)],
+  ['- a\n', invalid(expect.stringContaining('found a list'), 1, 1)],
   ['', invalid('There is no object in this text.')],
   ['a: 1\n---\nb: 1\n', invalid(expect.stringContaining('2 objects'), 3, 1)],
   [`a: ${'['.repeat(100_000)}`, { type: 'invalid' }],
   [`a: ${'['.repeat(5000)}${']'.repeat(5000)}`, { type: 'invalid' }],
   ['a: &a [*a]\n', { type: 'invalid' }],
-  ['a: 1\nb: "x\0y"\n', invalid('Control characters are not allowed.', 2, 6)],
-  ['{"a": "\u007f"}', invalid('Control characters are not allowed.', 1, 8)],
+  ['a: 1\nb: "x\0y"\n', invalid(expect.stringContaining('control character'), 2, 6)],
+  ['a: "\u007f"', invalid(expect.stringContaining('control character'), 1, 5)],
 ])('%#: refuses what is no single object, with its place', (text, expected) => {
   expect(readOneObject(text)).toMatchObject(expected)
 })
@@ -65,6 +65,6 @@ it('takes merge keys that occur twice, and finds a key that does at any depth', 
     object: { b: { x: 1, z: 2 } },
   })
   expect(readOneObject('a:\n- b:\n    c: 1\n    d: 2\n    c: 3\n')).toMatchObject(
-    invalid(expect.stringContaining('same key'), 5, 5),
+    invalid(expect.stringContaining('Duplicate key'), 5, 5),
   )
 })

@@ -2,6 +2,8 @@
 export interface Peeked {
   /** The first bytes, as many as asked for or as there are. */
   readonly head: Buffer
+  /** The head is the whole source. */
+  readonly isComplete: boolean
   /** All bytes, the head included. Can be read once. */
   readonly bytes: AsyncGenerator<Buffer>
 }
@@ -11,8 +13,14 @@ export async function peek(source: AsyncIterable<Uint8Array>, length: number): P
   const chunks: Buffer[] = []
   let size = 0
   let isDone = false
+  let failure: { readonly error: unknown } | undefined
   while (size < length) {
-    const next = await iterator.next()
+    // A truncated archive fails only after the bytes before the cut have been delivered.
+    const next = await iterator.next().catch((error: unknown) => {
+      if (size === 0) throw error
+      failure = { error }
+      return { done: true } as const
+    })
     if (next.done === true) {
       isDone = true
       break
@@ -24,6 +32,7 @@ export async function peek(source: AsyncIterable<Uint8Array>, length: number): P
   async function* bytes(): AsyncGenerator<Buffer> {
     try {
       yield* chunks
+      if (failure !== undefined) throw failure.error
       if (isDone) return
       for (let next = await iterator.next(); next.done !== true; next = await iterator.next())
         yield asBuffer(next.value)
@@ -31,7 +40,11 @@ export async function peek(source: AsyncIterable<Uint8Array>, length: number): P
       await iterator.return?.()
     }
   }
-  return { head: Buffer.concat(chunks).subarray(0, length), bytes: bytes() }
+  return {
+    head: Buffer.concat(chunks).subarray(0, length),
+    isComplete: isDone && failure === undefined,
+    bytes: bytes(),
+  }
 }
 
 export function asBuffer(chunk: Uint8Array): Buffer {

@@ -14,9 +14,10 @@ const folder = folderForEachTest()
 
 /** What is wrong with files of the corpus on purpose, by what each says of itself. */
 const justified: Readonly<Record<string, readonly RegExp[]>> = {
-  'kubernetes-enhancements/kep3962-sidecar-policy.yaml.invalid': [/:23 This is not valid YAML/],
+  'kubernetes-enhancements/kep3962-sidecar-policy.yaml.invalid': [/:23 Syntax error/],
   'kubernetes-website/broken-failure-policy-ignore-ellipsis.yaml': [
     /ValidatingAdmissionPolicy has no name/,
+    /kubectl would ignore/,
     /no apiVersion or no kind/,
   ],
   'kubernetes-website/vwc-match-conditions-authorizer.yaml': [/ValidatingWebhookConfiguration has no name/],

@@ -1,7 +1,15 @@
 import { isUtf8 } from 'node:buffer'
+import { parseExact } from '../../../shared/kube/index.ts'
+import {
+  type Anchors,
+  manifestLimits,
+  readObjects,
+  readValues,
+  syntaxMessages,
+  tooDeep,
+} from '../../../shared/manifest/index.ts'
 import { fieldsOf, isFields, textOf } from './fields.ts'
 import type { Intake } from './intake.ts'
-import { outOfStack, type ParsedText, parseYaml, tooDeep } from './parseYaml.ts'
 import type { PathHint } from './pathHint.ts'
 import type { Problems } from './problems.ts'
 import { Slabs } from './slabs.ts'
@@ -30,18 +38,33 @@ export class DocumentReader implements SplitSink {
   /** Items that say no kind; the end of their list does. */
   #unnamed: Unnamed[] = []
   #slabs = new Slabs()
+  /** An item of a List may refer to an anchor in an earlier item. */
+  readonly #anchors: Anchors = new Map()
 
   constructor(options: DocumentReaderOptions) {
     this.#options = options
   }
 
+  /** Reads a whole file exactly as `-f` does. If it has an error, reads nothing and returns false. */
+  tryWholeFile(text: string): boolean {
+    const read = readObjects(text)
+    if (!read.ok) return false
+    const { intake, tick } = this.#options
+    // A List without a kind may be truncated: the splitter recovers its items.
+    if (read.objects.some(({ object }) => object.kind === undefined)) return false
+    for (const { object, line } of read.objects) intake.document(object, this.#place(line))
+    for (const value of read.values) intake.listEnded(fieldsOf(value))
+    tick()
+    return true
+  }
+
   value(text: Buffer, line: number): void {
     this.#withinStack(line, () => {
-      const value = this.#parse(text, line)
-      if (value === undefined) return
-      this.#options.intake.document(value, this.#place(this.#lineOf(text, line)))
+      for (const value of this.#parse(text, line))
+        this.#options.intake.document(value, this.#place(this.#lineOf(text, line)))
       this.#options.tick()
     })
+    this.#anchors.clear()
   }
 
   item(text: Buffer, line: number): void {
@@ -50,6 +73,7 @@ export class DocumentReader implements SplitSink {
 
   head(text: Buffer, line: number): void {
     this.#withinStack(line, () => this.#head(text, line))
+    this.#anchors.clear()
   }
 
   problem(line: number, message: string): void {
@@ -65,13 +89,13 @@ export class DocumentReader implements SplitSink {
     try {
       take()
     } catch (error) {
-      if (!(error instanceof RangeError && outOfStack.test(error.message))) throw error
+      if (!(error instanceof RangeError && error.message.includes('call stack size'))) throw error
       this.problem(line, tooDeep)
     }
   }
 
   #item(text: Buffer, line: number): void {
-    const parsed = this.#parse(text, line)
+    const [parsed] = this.#parse(text, line)
     this.#options.tick()
     if (parsed === undefined) return
     const value = this.#options.format === 'yaml' && Array.isArray(parsed) ? parsed[0] : parsed
@@ -84,17 +108,17 @@ export class DocumentReader implements SplitSink {
     const unnamed = this.#unnamed
     this.#unnamed = []
     this.#slabs = new Slabs()
-    const head = fieldsOf(this.#parse(text, line))
+    const head = fieldsOf(this.#parse(text, line)[0])
     const kind = textOf(head.kind)
     // kubectl writes it behind the items.
     if (kind === '' && this.#options.format === 'yaml')
       this.problem(line, 'The list that begins here has no kind at its end: the text may be cut off.')
-    if (kind.endsWith('List')) this.#options.intake.listEnded(textOf(head.apiVersion), kind)
+    this.#options.intake.listEnded(head)
     if (unnamed.length === 0) return
-    const itemOf = ({ bytes }: Unnamed): unknown => JSON.parse(bytes.toString('utf8'))
+    const itemOf = ({ bytes }: Unnamed): unknown => parseExact(bytes.toString('utf8'))
     if (kind.endsWith('List'))
       for (const one of unnamed) {
-        this.#options.intake.listed(itemOf(one), textOf(head.apiVersion), kind, this.#place(one.line))
+        this.#options.intake.document({ ...head, items: [itemOf(one)] }, this.#place(one.line))
         this.#options.tick()
       }
     // An object that has a field `items` of its own.
@@ -115,38 +139,27 @@ export class DocumentReader implements SplitSink {
     return line + Math.max(0, index)
   }
 
-  /** Undefined when it could not be parsed, which is told. */
-  #parse(text: Buffer, line: number): unknown {
-    if (!isUtf8(text)) {
-      this.problem(line, 'This is not text in UTF-8.')
-      return undefined
+  /** The values in a text. Reports an error and returns none if it is invalid. */
+  #parse(bytes: Buffer, line: number): readonly unknown[] {
+    if (!isUtf8(bytes)) {
+      this.problem(line, syntaxMessages.encoding)
+      return []
     }
-    const written = text.toString('utf8')
-    const parsed = this.#options.format === 'json' ? parseJson(written) : parseYaml(written)
-    if (parsed.ok) return parsed.value ?? null
-    this.problem(line + parsed.line - 1, parsed.message)
-    return undefined
+    const text = bytes.toString('utf8')
+    if (this.#options.format === 'json' && text.length <= maxNativeJsonLength) {
+      try {
+        return [parseExact(text)]
+      } catch (error) {
+        // The manifest reader accepts flow-style YAML, or else locates the error.
+        if (!(error instanceof SyntaxError)) throw error
+      }
+    }
+    const read = readValues(text, { firstLine: line, anchors: this.#anchors })
+    if (read.ok) return read.values
+    this.problem(read.line, read.message)
+    return []
   }
 }
 
-/** Longer texts than this are JSON or nothing: a YAML reader would take minutes to say so. */
-const longestFlow = 4 * 1024 * 1024
-
-function parseJson(text: string): ParsedText {
-  try {
-    return { ok: true, value: JSON.parse(text) as unknown }
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error
-    const yaml = text.length < longestFlow ? parseYaml(text) : null
-    if (yaml?.ok) return yaml
-    const [, line] = /line (\d+) column/.exec(error.message) ?? []
-    const [, position] = /at position (\d+)/.exec(error.message) ?? []
-    const at =
-      Number(line ?? 0) || (position === undefined ? (yaml?.line ?? 1) : lineAt(text, Number(position)))
-    return { ok: false, line: at, message: 'This is valid neither as JSON nor as YAML.' }
-  }
-}
-
-function lineAt(text: string, position: number): number {
-  return text.slice(0, position).split('\n').length
-}
+/** JSON.parse is faster but has no node limit. A node takes at least two characters. */
+const maxNativeJsonLength = 2 * manifestLimits.nodes

@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs'
+import { decodeText } from '../../../shared/manifest/index.ts'
 import { type ArchiveEntry, Expansion, gunzipped, openZip, tarEntries, zipEntries } from './archives.ts'
 import { asBuffer, asUtf8, encodingOf, isBinary, type Peeked, peek } from './bytes.ts'
 import { DocumentReader } from './documentReader.ts'
@@ -166,10 +167,7 @@ export class FileReader {
       return
     }
     figures.files++
-    const utf8 = asUtf8(bytes, encoding, markLength)
-    const format = /^\s*[{[]/.test(head.subarray(markLength).toString('latin1').replaceAll('\0', ''))
-      ? 'json'
-      : 'yaml'
+    const format = formatOf(head.subarray(markLength))
     const reader = new DocumentReader({
       file: label,
       hint: pathHint(name),
@@ -179,12 +177,17 @@ export class FileReader {
       log: () => figures.logs++,
       tick,
     })
+    // Splitting is for large or damaged files, and for JSON, where it is faster.
+    const maxWholeBytes =
+      format === 'json' && /\.json$/i.test(name) ? 0 : Math.min(chunkBytes, limits.objectBytes)
+    const start = await peek(bytes, maxWholeBytes)
+    if (start.isComplete && reader.tryWholeFile(decodeText(start.head).text)) return
     const splitter =
       format === 'json'
         ? new JsonSplitter(reader, limits.objectBytes)
         : new YamlSplitter(reader, limits.objectBytes)
     try {
-      for await (const chunk of utf8) splitter.push(chunk)
+      for await (const chunk of asUtf8(start.bytes, encoding, markLength)) splitter.push(chunk)
     } finally {
       splitter.end()
     }
@@ -194,6 +197,11 @@ export class FileReader {
     if (isNamed || isObjects) this.#options.problems.add(label, 0, 'The file is empty.')
     else this.#options.figures.others++
   }
+}
+
+/** `{{` starts a template, not JSON. */
+function formatOf(head: Buffer): 'json' | 'yaml' {
+  return /^\s*(?:\[|\{(?!\{))/.test(head.toString('latin1').replaceAll('\0', '')) ? 'json' : 'yaml'
 }
 
 function isTar(head: Buffer, name: string): boolean {

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 import type { FurtherKinds } from '../catalog/index.ts'
 import { PackedObject, SnapshotStore, type StoredResource } from '../store/index.ts'
 import { asV1 } from './conversion.ts'
@@ -76,7 +76,7 @@ function definedKinds(intake: Intake): ReadonlyMap<string, DefinedKind> {
 }
 
 function objectOf({ bytes }: Taken): KubeObject {
-  return JSON.parse(bytes.toString('utf8')) as KubeObject
+  return parseExact(bytes.toString('utf8')) as KubeObject
 }
 
 /** Gives objects the namespace that their kind's scope asks for: only now is it known of all kinds. */

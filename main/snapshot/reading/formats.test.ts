@@ -133,7 +133,7 @@ it('what is nested beyond reason costs nothing of what stands beside it', async 
   const file = await folder.write('a.json', `${JSON.stringify(one)}\n${deep}\n${JSON.stringify(two)}\n`)
   const { all, problems } = await folder.read([file])
   expect(all).toEqual([...both, '/namespaces /a'])
-  expect(problems).toEqual(['a.json:2 It is nested too deeply.'])
+  expect(problems).toEqual(['a.json:2 The document is nested more than 400 levels deep.'])
 })
 
 it('several paths are one dump', async () => {
@@ -153,12 +153,17 @@ it.each([
     Buffer.from('89504e470d0a1a0a0000000d', 'hex'),
     'a This is no text: it holds zero bytes.',
   ],
-  ['a text of something else', 'a', 'hello\n', 'a:1 This is no Kubernetes object: it has no fields.'],
+  [
+    'a text of something else',
+    'a',
+    'hello\n',
+    'a:1 Expected a Kubernetes object with apiVersion and kind, but found a list or a scalar.',
+  ],
   [
     'a file that begins with a list',
     'a.yaml',
     '- a\n- b\n',
-    'a.yaml:1 This is no Kubernetes object: it has no fields.',
+    'a.yaml:1 Expected a Kubernetes object with apiVersion and kind, but found a list or a scalar.',
   ],
   [
     'no kind',
@@ -177,43 +182,43 @@ it.each([
     'a template of Helm',
     't.yaml',
     `a: 1\n---\nkind: {{ .Values.kind }}\nmetadata:\n  {{- include "x" . }}\n`,
-    expect.stringMatching(/^t\.yaml:[3-5] This is a template, not YAML/),
+    expect.stringMatching(/^t\.yaml:[3-5] This is a template that has not been rendered/),
   ],
   [
     'an anchor that contains itself',
     'a.yaml',
     'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata: &x\n  y: *x\n',
-    'a.yaml:1 One of its anchors contains itself: a document without an end.',
+    'a.yaml:5 This alias refers to an anchor that contains itself.',
   ],
   [
     'anchors that contain each other',
     'a.yaml',
     'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata: &x [{a: &y [*x, {b: *y}]}]\n',
-    'a.yaml:1 One of its anchors contains itself: a document without an end.',
+    'a.yaml:4 This alias refers to an anchor that contains itself.',
   ],
   [
     'YAML nested beyond reason',
     'a.yaml',
     `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata: ${'['.repeat(20_000)}${']'.repeat(20_000)}\n`,
-    expect.stringMatching(/^a\.yaml:\d It is nested too deeply\.$/),
+    expect.stringMatching(/^a\.yaml:\d The document is nested more than 400 levels deep\.$/),
   ],
   [
     'JSON nested beyond reason',
     'a.json',
     `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"x"},"data":${'['.repeat(100_000)}${']'.repeat(100_000)}}`,
-    'a.json:1 It is nested too deeply.',
+    'a.json:1 The document is nested more than 400 levels deep.',
   ],
   [
     'a key that is there twice',
     'a.yaml',
     'a: 1\n---\napiVersion: v1\nkind: Pod\nkind: Pod\n',
-    'a.yaml:5 The same key occurs twice in one mapping.',
+    'a.yaml:5 Duplicate key "kind" on lines 4 and 5. Remove one, or add --- if a new object starts here.',
   ],
   [
     'JSON that is none',
     'a.json',
     '{"kind": "Pod",\n "a": nope nope: x}',
-    expect.stringMatching(/^a\.json:[12] This is valid neither/),
+    expect.stringMatching(/^a\.json:[12] Syntax error/),
   ],
   [
     'JSON that is cut off',
@@ -225,7 +230,7 @@ it.each([
     'Latin-1',
     'a.yaml',
     Buffer.from('apiVersion: v1\nkind: Pod\nmetadata: {name: "\xfc"}\n', 'latin1'),
-    'a.yaml:1 This is not text in UTF-8.',
+    'a.yaml:1 The text is not valid UTF-8 or UTF-16. Save the file as UTF-8.',
   ],
   [
     'gzip that is cut off',

@@ -1,4 +1,5 @@
 import { type KubeObject, longest, parseApiVersion } from '../../../shared/kube/index.ts'
+import { fillEmptyLabels, listItems, notAnObject } from '../../../shared/manifest/index.ts'
 import { type FieldValues, fieldsOf, isFields, textOf } from './fields.ts'
 import type { BuiltInKinds } from './kinds.ts'
 import type { PathHint } from './pathHint.ts'
@@ -77,31 +78,18 @@ export class Intake {
   /** Takes a document: an object, a list of them, or what is neither and is told. */
   document(value: unknown, place: Place): void {
     if (value === null || value === undefined) return
-    if (!isFields(value)) {
-      this.#problems.add(place.file, place.line, 'This is no Kubernetes object: it has no fields.')
-      return
+    for (const { value: item } of listItems(fillEmptyLabels(value))) {
+      if (isFields(item)) this.#object(item, place)
+      else this.#problems.add(place.file, place.line, notAnObject)
     }
-    const kind = textOf(value.kind)
-    const { items } = value
-    if (kind.endsWith('List') && (Array.isArray(items) || items === null)) {
-      for (const item of items ?? []) this.listed(item, textOf(value.apiVersion), kind, place)
-      this.listEnded(textOf(value.apiVersion), kind)
-    } else this.#object(value, place)
+    this.listEnded(fieldsOf(value))
   }
 
-  /** Takes an item of a list, which may leave out what the list already says. */
-  listed(item: unknown, listVersion: string, listKind: string, place: Place): void {
-    if (!isFields(item) || textOf(item.kind) !== '' || listKind === 'List') {
-      this.document(item, place)
-      return
-    }
-    this.document({ ...item, apiVersion: listVersion, kind: listKind.slice(0, -'List'.length) }, place)
-  }
-
-  /** Notes that a kind was listed: an empty list, too, says what there is. */
-  listEnded(apiVersion: string, listKind: string): void {
-    const { group, version } = parseApiVersion(apiVersion)
-    const kind = listKind.slice(0, -'List'.length)
+  /** Records the kind of a typed List: an empty one shows that the kind has no objects. */
+  listEnded(list: FieldValues): void {
+    if (!textOf(list.kind).endsWith('List')) return
+    const { group, version } = parseApiVersion(textOf(list.apiVersion))
+    const kind = textOf(list.kind).slice(0, -'List'.length)
     if (this.#builtIn.find(group, version, kind) !== null) this.#bucket({ group, version, kind })
   }
 

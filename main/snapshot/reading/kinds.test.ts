@@ -118,7 +118,7 @@ it('metadata of wrong shapes harms nobody', async () => {
   expect(object('odd').metadata).toEqual({
     name: 'odd',
     namespace: 'default',
-    annotations: { a: '1', b: 'null', c: '{"d":1}' },
+    annotations: { a: '1', b: '', c: '{"d":1}' },
     resourceVersion: '1',
     uid: expect.any(String),
   })

@@ -25,7 +25,7 @@ export const defaultLimits: Limits = {
   ratio: 400,
   ratioFrom: 256 * megabyte,
   nesting: 4,
-  objectBytes: 64 * megabyte,
+  objectBytes: 15 * megabyte,
   innerZipBytes: 256 * megabyte,
   keptBytes: 3 * 1024 * megabyte,
 }

@@ -1,3 +1,4 @@
+import { syntaxMessages } from '../../../shared/manifest/index.ts'
 import { type SplitSink, type Splitter, tooLargeWords } from './splitSink.ts'
 import { logEnd, logStart } from './strayText.ts'
 
@@ -25,6 +26,7 @@ export class YamlSplitter implements Splitter {
   #itemColumn = -1
   #place: 'document' | 'items' | 'log' = 'document'
   #hadItems = false
+  #isAfterEndMarker = false
 
   constructor(sink: SplitSink, limit: number) {
     this.#sink = sink
@@ -66,6 +68,10 @@ export class YamlSplitter implements Splitter {
       return
     }
     if (this.#isMark(line)) return
+    if (this.#isAfterEndMarker && columnOf(line) >= 0 && !startsWith(line, '%')) {
+      this.#isAfterEndMarker = false
+      this.#sink.problem(this.#lines, syntaxMessages.afterEnd)
+    }
     if (this.#place === 'items' && this.#takeInItems(line)) return
     if (!this.#hadItems && isItemsKey(line)) {
       this.#place = 'items'
@@ -78,7 +84,7 @@ export class YamlSplitter implements Splitter {
   #isMark(line: Buffer): boolean {
     const [first, second, third, fourth = newline] = line
     const isOver = fourth === newline || fourth === 0x0d || fourth === space || fourth === 0x09
-    if (first === dash && second === dash && third === dash && isOver) {
+    if (first === dash && second === dash && third === dash && (isOver || fourth === hash)) {
       this.#endDocument()
       // `--- {a: 1}`: the document may begin on this line.
       const after = line.subarray(3)
@@ -88,6 +94,7 @@ export class YamlSplitter implements Splitter {
     }
     if (first === 0x2e && second === 0x2e && third === 0x2e && isOver) {
       this.#endDocument()
+      this.#isAfterEndMarker = true
       return true
     }
     if (first !== 0x3d || !startsWith(line, logStart)) return false
@@ -131,6 +138,7 @@ export class YamlSplitter implements Splitter {
     const document = this.#document
     this.#document = new Part()
     this.#hadItems = false
+    this.#isAfterEndMarker = false
     this.#place = 'document'
     if (!document.isEmpty || hadItems)
       this.#tell(document, (text, line) =>
@@ -149,6 +157,8 @@ class Part {
   line = 0
   isTooLarge = false
   #pieces: Buffer[] = []
+  /** Leading pieces that are already batches of lines. A Buffer per line takes about 100 bytes. */
+  #batches = 0
   #bytes = 0
 
   get isEmpty(): boolean {
@@ -163,6 +173,8 @@ class Part {
       this.isTooLarge = true
       this.#pieces = []
     }
+    if (this.#pieces.length - this.#batches >= 4096)
+      this.#pieces.push(Buffer.concat(this.#pieces.splice(this.#batches++)))
   }
 
   text(): Buffer {

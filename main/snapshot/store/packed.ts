@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 
 /**
  * An object as the JSON text it came as, outside of the heap: a tenth of the memory of the object
@@ -21,7 +21,7 @@ export class PackedObject {
 
   read(): KubeObject {
     const { buffer, byteOffset, length } = this.#bytes
-    return JSON.parse(Buffer.from(buffer, byteOffset, length).toString('utf8')) as KubeObject
+    return parseExact(Buffer.from(buffer, byteOffset, length).toString('utf8')) as KubeObject
   }
 
   isSame(other: PackedObject): boolean {

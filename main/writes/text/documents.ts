@@ -20,10 +20,11 @@ export interface ReadDocuments {
   readonly problems: readonly ManifestProblem[]
   /** Of each document, whatever it holds: what is no object can be a patch. */
   readonly values: readonly unknown[]
+  readonly nodeCount: number
 }
 
 export function readDocuments(text: string, isPatch = false): ReadDocuments {
-  const { documents, problems } = (isPatch ? parsePatch : parseManifest)(text)
+  const { documents, problems, nodeCount } = (isPatch ? parsePatch : parseManifest)(text)
   const objects = expandLists(documents).map(({ document, path, object }) => {
     const place = rangeOf(text, document, path)
     const metadata = (isMapping(object.metadata) ? object.metadata : {}) as ObjectMeta
@@ -35,7 +36,12 @@ export function readDocuments(text: string, isPatch = false): ReadDocuments {
       column: place?.column ?? 1,
     }
   })
-  return { objects, problems, values: documents.filter(each => !each.isEmpty).map(({ value }) => value) }
+  return {
+    objects,
+    problems,
+    nodeCount,
+    values: documents.filter(each => !each.isEmpty).map(({ value }) => value),
+  }
 }
 
 /** @throws AppError `invalid`, with the place of the first error, where the text cannot be sent as it is */

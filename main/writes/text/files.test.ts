@@ -66,6 +66,8 @@ test.skipIf(process.platform === 'win32')('links to files are read; what is not 
   execFileSync('mkfifo', [join(folder, 'd.yaml')])
   expect(await readManifests([folder], {})).toMatchObject([
     { text: plain },
-    ...[/no such file/, /never end/, /never end/].map(why => ({ unread: expect.stringMatching(why) })),
+    ...[/no such file/, /not a regular file/, /not a regular file/].map(why => ({
+      unread: expect.stringMatching(why),
+    })),
   ])
 })

@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises'
 import { AppError } from '../../../shared/errors/index.ts'
 import type { Plan, PlanStep } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
+import { countLineFeeds, LimitError, manifestLimits } from '../../../shared/manifest/index.ts'
 import type { Work } from '../work/index.ts'
 import { type FilePlace, type FilesPlan, faultText } from './filePlan.ts'
 import type { ManifestFile } from './folders.ts'
@@ -38,15 +39,19 @@ export async function joinedText(files: readonly ManifestFile[], work: Work): Pr
   return joined(files).text
 }
 
-/** Each by itself: a quote that one leaves open would swallow the next. */
+/** Parses each file alone, so that errors have its name. @throws AppError if the files together are too large */
 async function readEach(files: readonly ManifestFile[], work: Work) {
   const read = []
+  let nodes = 0
   for (const { file, text, unread } of files) {
-    const { problems, objects, values } = await work.run({ type: 'read', text, isPatch: false })
+    const { problems, objects, values, nodeCount } = await work.run({ type: 'read', text, isPatch: false })
     const errors =
       unread === undefined
         ? problems.filter(({ severity }) => severity === 'error')
         : [{ line: 1, column: 1, message: unread }]
+    if (errors.length === 0) nodes += nodeCount
+    if (nodes > manifestLimits.nodes)
+      throw new AppError({ kind: 'badConfig', reason: 'TooLarge', message: new LimitError('nodes').message })
     const faults = errors.map(({ line, column, message }) => ({ file, line, column, message }))
     read.push({
       file,
@@ -66,12 +71,11 @@ function joined(files: readonly ManifestFile[]) {
   let whole = ''
   let lines = 0
   const starts = files.map(({ file, text }) => {
-    // Directives may only follow the end of a document.
-    const mark = whole === '' ? '' : /^%(?:YAML|TAG) /m.test(text.split(/^---/m, 1).join()) ? '... ' : '--- '
+    const mark = whole === '' ? '' : '--- '
     const part = `${mark}# ${visibleText(file).replace(/\s/g, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`
     const before = lines + 1
     whole += part
-    lines += part.split('\n').length - 1
+    lines += countLineFeeds(part)
     return { file, before }
   })
   const placeOf = ({ line, column } = { line: 1, column: 1 }): FilePlace => {

@@ -1,81 +1,89 @@
 import { createReadStream } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { AppError } from '../../../shared/errors/index.ts'
-import { decodeText, type FileEncoding } from '../../../shared/manifest/index.ts'
+import { decodeText, type FileEncoding, manifestLimits } from '../../../shared/manifest/index.ts'
 
 export interface ManifestFile {
   /** Its path. */
   readonly file: string
   readonly text: string
   readonly encoding?: FileEncoding
-  /** Why it could not be read, in a sentence; it has no text then. */
+  /** Why the file could not be read. Its text is then empty. */
   readonly unread?: string
 }
 
-interface Reading {
+interface ReadOptions {
   readonly isRecursive?: boolean
-  /** On a command line `-` is standard input, and a pipe that is named is waited for. */
-  readonly takesPipes?: boolean
+  /** Reads `-` as standard input, and waits for pipes that are named explicitly. */
+  readonly allowsPipes?: boolean
+  readonly onHiddenFolder?: (folder: string) => void
   readonly signal?: AbortSignal
 }
 
-const mostFiles = 2000
-/** Together; with their names it is a text that `parseManifest` and drafts take. */
-const mostBytes = 15_000_000
-
 /**
- * Files, and the .yaml, .yml and .json files of folders by name, each in its own encoding.
- * @throws AppError where a path cannot be read, holds no manifest or too much
+ * Reads files, and the .yaml, .yml and .json files in folders, each in its own encoding.
+ * @throws AppError if a path is missing, has no manifests, or exceeds the size limits
  */
 export async function readManifests(
   paths: readonly string[],
-  reading: Reading,
+  options: ReadOptions,
 ): Promise<readonly ManifestFile[]> {
   const files: ManifestFile[] = []
-  const budget = { bytes: mostBytes }
+  const budget = { bytes: manifestLimits.bytes }
   for (const path of paths) {
-    if (path === '-' && reading.takesPipes) {
+    if (path === '-' && options.allowsPipes) {
       files.push({ file: 'standard input', ...(await textOf(process.stdin, budget)) })
       continue
     }
-    const names = await filesAt(path, reading).catch((error: NodeJS.ErrnoException) => {
-      throw refusal(error.code ?? '', `${error.path}: ${whyUnread(error)}`)
+    const names = await filesAt(path, options).catch((error: NodeJS.ErrnoException) => {
+      throw refusal(error.code ?? '', `${error.path}: ${fileErrorMessage(error)}`)
     })
     if (names.length === 0)
-      throw refusal('NoManifests', `${path}: There is no .yaml, .yml or .json file in it.`)
+      throw refusal('NoManifests', `${path}: The folder has no .yaml, .yml or .json files.`)
+    if (files.length + names.length > manifestLimits.files) throw tooManyFiles()
     for (const file of names) {
-      reading.signal?.throwIfAborted()
-      files.push(await readOne(file, reading.takesPipes === true && file === path, budget))
+      options.signal?.throwIfAborted()
+      files.push(await readOne(file, options.allowsPipes === true && file === path, budget))
     }
   }
   return files
 }
 
-/** Links to files are followed, those to folders not: they could lead around in a circle. Nor are `.git` and its like. */
-async function filesAt(path: string, { isRecursive = true, signal }: Reading): Promise<readonly string[]> {
+/** Follows symbolic links to files but not to folders, which could form a cycle. Skips hidden folders. */
+async function filesAt(
+  path: string,
+  { isRecursive = true, signal, onHiddenFolder }: ReadOptions,
+): Promise<readonly string[]> {
   if (!(await stat(path)).isDirectory()) return [path]
   const found: string[] = []
   const folders = [path]
   for (const folder of folders) {
     signal?.throwIfAborted()
     for (const entry of await readdir(folder, { withFileTypes: true })) {
-      if (entry.isDirectory()) {
-        if (isRecursive && !entry.name.startsWith('.')) folders.push(join(folder, entry.name))
-      } else if (/\.(?:ya?ml|json)$/i.test(entry.name)) found.push(join(folder, entry.name))
+      const child = join(folder, entry.name)
+      if (!entry.isDirectory()) {
+        if (/\.(?:ya?ml|json)$/i.test(entry.name)) found.push(child)
+      } else if (isRecursive && !entry.name.startsWith('.')) folders.push(child)
+      else if (isRecursive && entry.name !== '.git') onHiddenFolder?.(child)
     }
-    if (found.length > mostFiles) throw tooLarge()
+    if (found.length > manifestLimits.files) throw tooManyFiles()
   }
-  return found.sort()
+  // kubectl's order: by name within each folder, depth first.
+  return found.sort((a, b) => (a.replaceAll(sep, '\0') < b.replaceAll(sep, '\0') ? -1 : 1))
 }
 
-async function readOne(file: string, takesPipe: boolean, budget: { bytes: number }): Promise<ManifestFile> {
+async function readOne(file: string, allowsPipe: boolean, budget: { bytes: number }): Promise<ManifestFile> {
   try {
-    if (takesPipe || (await stat(file)).isFile())
+    if (allowsPipe || (await stat(file)).isFile())
       return { file, ...(await textOf(createReadStream(file), budget)) }
-    return { file, text: '', unread: 'It is a device, a pipe or a link to a folder, and may never end.' }
+    return {
+      file,
+      text: '',
+      unread: 'This is not a regular file, but a device, a pipe or a link to a folder.',
+    }
   } catch (error) {
-    return { file, text: '', unread: whyUnread(error) }
+    return { file, text: '', unread: fileErrorMessage(error) }
   }
 }
 
@@ -98,27 +106,27 @@ const refusal = (reason: string, message: string): AppError =>
 const tooLarge = (): AppError =>
   refusal(
     'TooLarge',
-    `These are more than ${mostFiles.toLocaleString('en')} files or ${mostBytes / 1e6} MB. Take fewer of them together.`,
+    `The input is too large: the limit is ${manifestLimits.bytes / 1e6} MB. Split it into smaller parts.`,
   )
 
-/** By the code alone: what the system says is written for programmers. @throws what is no error of a file */
-export function whyUnread(error: unknown): string {
+const tooManyFiles = (): AppError =>
+  refusal(
+    'TooLarge',
+    `The input has more than ${manifestLimits.files.toLocaleString('en')} files. Select fewer files.`,
+  )
+
+/** Rethrows anything that is not a file system error. */
+function fileErrorMessage(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException
   switch (code) {
     case 'ENOENT':
-      return 'There is no such file. Check how it is spelt.'
     case 'ENOTDIR':
-      return 'There is no such file: a part of its path is no folder. Check how it is spelt.'
-    case 'EISDIR':
-      return 'It is a folder. Name a file in it, or pipe several into -f -.'
+      return 'There is no such file or folder. Check the path.'
     case 'EACCES':
     case 'EPERM':
-      return 'It may not be read: permission is denied. Ask its owner for the right to read it.'
-    case 'ERR_FS_FILE_TOO_LARGE':
-    case 'ERR_STRING_TOO_LONG':
-      return 'It is too large to be read.'
+      return 'Permission denied. Check the file permissions.'
     default:
       if (typeof code !== 'string') throw error
-      return `It cannot be read (${code}). Copy it to another place and try again.`
+      return `The file cannot be read (${code}).`
   }
 }

@@ -1,6 +1,6 @@
 import { applyJsonPatch } from '../../../../shared/admission/patch/index.ts'
 import { isObject, type Json, type JsonObject } from '../../../../shared/admission/values/index.ts'
-import { parseYaml } from '../../reading/parseYaml.ts'
+import { readValues } from '../../../../shared/manifest/index.ts'
 import { parseJson, unsupportedMediaType } from '../body.ts'
 import { badRequest, StatusError } from '../status.ts'
 import { type PatchedType, strategicMerge } from './strategicMerge.ts'
@@ -26,9 +26,9 @@ export function checkPatchType(mediaType: string, type: PatchedType | null): voi
 
 /** The body of an apply, which may be YAML. @throws StatusError 400 */
 export function appliedBody(body: string): unknown {
-  const parsed = parseYaml(body)
+  const parsed = readValues(body)
   if (!parsed.ok) throw badRequest(`error decoding YAML: ${parsed.message}`)
-  return parseJson(JSON.stringify(parsed.value ?? null), 'error decoding YAML')
+  return parseJson(JSON.stringify(parsed.values[0] ?? null), 'error decoding YAML')
 }
 
 /**

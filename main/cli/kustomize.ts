@@ -1,0 +1,35 @@
+import { execFile } from 'node:child_process'
+import { promisify } from 'node:util'
+import { decodeText, manifestLimits } from '../../shared/manifest/index.ts'
+import type { ManifestFile } from '../writes/index.ts'
+import { WrongCommand } from './ending.ts'
+
+const builders = [
+  ['kustomize', 'build'],
+  ['kubectl', 'kustomize'],
+] as const
+
+/** Builds a kustomization with the first tool that is installed. @throws WrongCommand */
+export async function buildKustomization(folder: string): Promise<ManifestFile> {
+  for (const [program, subcommand] of builders) {
+    const command = `${program} ${subcommand} ${folder}`
+    try {
+      const { stdout, stderr } = await promisify(execFile)(program, [subcommand, '--', folder], {
+        encoding: 'buffer',
+        maxBuffer: manifestLimits.bytes,
+        windowsHide: true,
+      })
+      if (stderr.length > 0) console.error(stderr.toString().trimEnd())
+      return { file: `output of ${command}`, ...decodeText(stdout) }
+    } catch (error) {
+      const { code, stderr, message } = error as NodeJS.ErrnoException & { readonly stderr?: Buffer }
+      if (code === 'ENOENT') continue
+      if (code === 'ERR_CHILD_PROCESS_STDIO_MAXBUFFER')
+        throw new WrongCommand(
+          `The output of ${command} is larger than ${manifestLimits.bytes / 1e6} MB. Split the kustomization.`,
+        )
+      throw new WrongCommand(`${command} failed:`, (stderr?.toString().trim() || message).split('\n'))
+    }
+  }
+  throw new WrongCommand('-k needs kustomize or kubectl, and neither is in PATH. Install one of them.')
+}

@@ -1,0 +1,25 @@
+import { Option } from 'commander'
+import { isMapping } from '../../shared/kube/index.ts'
+import type { OpenedSource } from './session.ts'
+
+export function namespaceOption(): Option {
+  return new Option(
+    '-n, --namespace <namespace>',
+    'namespace of the objects; an object with a different namespace is an error',
+  ).default('', "the context's namespace")
+}
+
+/** The namespace for objects that have none: -n, then the context's namespace, then `default`. */
+export function defaultNamespace({ engine, entry }: OpenedSource, flag: string): string {
+  return flag || (entry.origin === 'kubeconfig' && engine.kubeconfig.resolve(entry.id).namespace) || 'default'
+}
+
+export function declaredNamespace({ metadata }: Readonly<Record<string, unknown>>): string {
+  return isMapping(metadata) && typeof metadata.namespace === 'string' ? metadata.namespace : ''
+}
+
+/** As in kubectl, -n is also a guard. Returns the error message if an object's namespace contradicts it. */
+export function namespaceMismatch(declared: string, flag: string): string | undefined {
+  if (declared === '' || flag === '' || declared === flag) return undefined
+  return `The namespace of the object (${declared}) does not match -n ${flag}. Remove -n, or change metadata.namespace.`
+}

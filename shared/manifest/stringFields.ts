@@ -1,0 +1,28 @@
+import { readText } from './parse.ts'
+import type { TreeNode } from './tree.ts'
+
+export interface StringField {
+  /** Such as `spec.validations[0].expression`. */
+  readonly field: string
+  readonly value: string
+  /** Offsets of the scalar, including its quotes or block header. */
+  readonly start: number
+  readonly end: number
+  readonly isBlock: boolean
+}
+
+/** The strings under any of the given keys in the first document. Aliases are not followed. */
+export function stringFields(text: string, keys: ReadonlySet<string>): readonly StringField[] {
+  const find = (node: TreeNode | null, field: string, isWanted: boolean): readonly StringField[] => {
+    if (node?.type === 'list')
+      return node.items.flatMap(({ value }, index) => find(value, `${field}[${index}]`, false))
+    if (node?.type === 'map')
+      return node.entries.flatMap(({ name, value }) =>
+        name === null ? [] : find(value, field === '' ? name : `${field}.${name}`, keys.has(name)),
+      )
+    if (!isWanted || node?.type !== 'scalar' || typeof node.value !== 'string') return []
+    const { value, start, to: end, style } = node
+    return [{ field, value, start, end, isBlock: style === 'literal' || style === 'folded' }]
+  }
+  return find(readText(text).trees.find(({ root }) => root !== null)?.root ?? null, '', false)
+}

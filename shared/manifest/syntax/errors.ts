@@ -1,0 +1,105 @@
+import { tooDeep } from '../limits.ts'
+import type { LineIndex } from '../lines.ts'
+import type { ManifestProblem, ProblemList, TextEdit } from '../problems.ts'
+
+/** These never quote the input, which may be a Secret value. */
+export const syntaxMessages = {
+  tab: 'YAML does not allow tabs in indentation. Use spaces.',
+  indentation: 'Syntax error: this line is not aligned with the keys or list items around it.',
+  missingColon: 'Syntax error: expected "key: value". Check for a missing colon or a missing space after it.',
+  extraColon: 'Syntax error: unexpected colon. Check the indentation, and quote values that contain a colon.',
+  dash: 'Syntax error: a list item cannot start here. Check the indentation, or quote the value.',
+  character: 'Syntax error: a value cannot start with this character. Quote the value.',
+  trailing: 'Syntax error: unexpected text after the value. Check the quotes and brackets.',
+  comma: 'Syntax error: expected a comma or a closing bracket. Quote values that contain punctuation.',
+  openBracket: 'Syntax error: this bracket is never closed.',
+  openQuote: 'Syntax error: this quote is never closed.',
+  escape: 'Syntax error: unknown escape sequence. Write a backslash as \\\\, or use single quotes.',
+  blockHeader: 'Syntax error: the text after | or > must start on the next line. Otherwise, quote the value.',
+  property: 'Syntax error: malformed anchor, alias or tag. Quote values that start with &, * or !.',
+  unknownAlias: 'No anchor is defined for this alias. Quote values that start with *.',
+  recursiveAlias: 'This alias refers to an anchor that contains itself.',
+  directive: 'Kubernetes reads only YAML 1.1. Remove this directive.',
+  afterEnd:
+    'This text follows the end of the document, and kubectl would ignore it. Check the indentation, or start a new document with ---.',
+  carriageReturn:
+    'A line ends with a carriage return (CR) alone. Save the file with LF or CRLF line endings.',
+  encoding: 'The text is not valid UTF-8 or UTF-16. Save the file as UTF-8.',
+  control: 'YAML does not allow this control character. Remove it, or escape it inside double quotes.',
+  byteOrderMark: 'This key starts with an invisible byte order mark (U+FEFF). Remove it.',
+  template:
+    'This is a template that has not been rendered. Render it first, for example with `helm template`.',
+  noBreakSpace: 'This line contains a no-break space (U+00A0). Replace it with a regular space.',
+  fence: 'This is a Markdown code fence. Remove the ``` lines.',
+  slashComment: 'Syntax error: a comment begins with #, not with //.',
+  tooDeep,
+} as const
+
+export type SyntaxCode = keyof typeof syntaxMessages
+
+export class YamlSyntaxError extends Error {
+  readonly code: SyntaxCode
+  readonly offset: number
+
+  constructor(code: SyntaxCode, offset: number) {
+    super(syntaxMessages[code])
+    this.code = code
+    this.offset = offset
+  }
+}
+
+/** Braces at the start of a line or value. Inside a string they are content, as in Prometheus rules. */
+const template = /^[ -]*(?:[\w./][\w./-]*: +)?\{\{/
+const exactCodes: ReadonlySet<SyntaxCode> = new Set([
+  'tab',
+  'carriageReturn',
+  'encoding',
+  'control',
+  'tooDeep',
+])
+const maxTabEdits = 10_000
+
+/** Reports a syntax error, or its likely cause when the text around it shows one. */
+export function reportSyntaxError(
+  { code, offset }: YamlSyntaxError,
+  document: { readonly text: string; readonly from: number },
+  lines: LineIndex,
+  problems: ProblemList,
+): void {
+  const cause = exactCodes.has(code) ? null : likelyCause(offset, document.from, lines)
+  const from = cause?.offset ?? offset
+  const to = Math.min(from + 1, document.text.length)
+  const fix = code === 'tab' ? replaceTabs(document.text, document.from, offset) : undefined
+  problems.add('error', syntaxMessages[cause?.code ?? code], { from, to }, fix)
+}
+
+/** The parser often notices a mistake one line late, so the previous line is checked too. */
+function likelyCause(
+  offset: number,
+  documentStart: number,
+  lines: LineIndex,
+): Pick<YamlSyntaxError, 'code' | 'offset'> | null {
+  const current = lines.startOf(offset)
+  for (const start of current > documentStart ? [current, lines.startOf(current - 1)] : [current]) {
+    const line = lines.textOf(start)
+    if (template.test(line)) return { code: 'template', offset: start + line.indexOf('{{') }
+    if (line.startsWith('```')) return { code: 'fence', offset: start }
+    if (line.includes('\u00a0')) return { code: 'noBreakSpace', offset: start + line.indexOf('\u00a0') }
+    const comment = /(?<!\S)\/\/ /.exec(line)
+    if (comment !== null) return { code: 'slashComment', offset: start + comment.index }
+  }
+  return null
+}
+
+/** Replaces the offending tab and tabs that start a line. Others may be content, such as a Makefile. */
+function replaceTabs(text: string, from: number, offending: number): ManifestProblem['fix'] {
+  const edits: TextEdit[] = []
+  const tabs = /\t[ \t]*/g
+  tabs.lastIndex = from
+  for (const { 0: run, index } of text.matchAll(tabs)) {
+    if (index !== offending && text[index - 1] !== '\n') continue
+    const insert = text[index - 1] === '-' ? ' ' : run.replaceAll('\t', '  ')
+    if (edits.push({ from: index, to: index + run.length, insert }) >= maxTabEdits) break
+  }
+  return { title: 'Replace tabs with spaces', edits: edits.reverse() }
+}

@@ -1,0 +1,133 @@
+import { type Budget, manifestLimits } from '../limits.ts'
+import type { ProblemList } from '../problems.ts'
+import { keyName, plainScalar } from '../scalars.ts'
+import { standardTagPrefix, taggedScalar } from '../tags.ts'
+import type { ListItem, MapEntry, ScalarStyle, TreeNode } from '../tree.ts'
+import type { Cursor } from './cursor.ts'
+
+interface Anchor {
+  readonly name: string
+  /** Null until the anchored node is complete. */
+  node: TreeNode | null
+}
+
+export type Anchors = Map<string, Anchor>
+
+/** The anchor and tag written before a node. */
+export interface Properties {
+  readonly from: number
+  to: number
+  anchor: Anchor | null
+  tag: string | null
+}
+
+const anchorPattern = /[&*][\w-]+(?=[\s\u0085?:,\]}%@`]|$)/y
+const tagPattern = /!(?:<[^\s>]+>|[\w;/?:@&=+$,.!~*'()[\]%-]*)(?=[ \t\r\n\u0085\u2028\u2029]|$)/y
+
+/** Creates the nodes of one document, binds aliases to anchors and enforces the size limits. */
+export class NodeFactory {
+  readonly #cursor: Cursor
+  readonly #problems: ProblemList
+  readonly #budget: Budget
+  readonly #anchors: Anchors
+  #depth = 0
+
+  constructor(cursor: Cursor, problems: ProblemList, budget: Budget, anchors: Anchors = new Map()) {
+    this.#cursor = cursor
+    this.#problems = problems
+    this.#budget = budget
+    this.#anchors = anchors
+  }
+
+  /** Reads an anchor and a tag, and moves to the next token. Outside brackets, stops at the end of the line. */
+  properties(isFlow: boolean): Properties | null {
+    const cursor = this.#cursor
+    let found: Properties | null = null
+    while (cursor.char === '&' || cursor.char === '!') {
+      const { offset: from, char } = cursor
+      found ??= { from, to: from, anchor: null, tag: null }
+      const [existing, pattern] = char === '&' ? [found.anchor, anchorPattern] : [found.tag, tagPattern]
+      if (existing !== null || !cursor.advance(pattern)) throw cursor.error('property')
+      const source = cursor.text.slice(from, cursor.offset)
+      if (char === '&') {
+        found.anchor = { name: source.slice(1), node: null }
+        this.#anchors.set(found.anchor.name, found.anchor)
+      } else found.tag = source.replace(/^!<(.*)>$/, '$1').replace(/^!!/, standardTagPrefix)
+      found.to = cursor.offset
+      cursor.skip()
+      if (cursor.isFirstOnLine && !isFlow) break
+    }
+    return found
+  }
+
+  /** Applies properties to a node. Without a node, they belong to an empty scalar. */
+  attach({ from, to, anchor, tag }: Properties, content: TreeNode | null): TreeNode {
+    const node = content ?? this.scalar('plain', '', to, to)
+    if (
+      node.type === 'alias' ||
+      (anchor !== null && node.anchor !== null) ||
+      (tag !== null && node.tag !== null)
+    )
+      throw this.#cursor.error('property', from)
+    Object.assign(node, { from, anchor: anchor?.name ?? node.anchor, tag: tag ?? node.tag })
+    if (tag !== null && node.type === 'scalar') {
+      const value = taggedScalar(node.text, tag, message => this.#problems.add('error', message, node))
+      Object.assign(node, { value })
+    }
+    if (anchor !== null) anchor.node = node
+    return node
+  }
+
+  alias(): TreeNode {
+    const cursor = this.#cursor
+    const from = cursor.offset
+    if (!cursor.advance(anchorPattern)) throw cursor.error('property')
+    const name = cursor.text.slice(from + 1, cursor.offset)
+    const target = this.#anchors.get(name)?.node
+    if (!target) throw cursor.error(target === null ? 'recursiveAlias' : 'unknownAlias', from)
+    return { type: 'alias', name, target, from, start: from, to: cursor.offset, anchor: null, tag: null }
+  }
+
+  scalar(style: ScalarStyle, text: string, from: number, to: number = this.#cursor.offset): TreeNode {
+    const value = style === 'plain' ? plainScalar(text) : text
+    return { type: 'scalar', style, text, value, from, start: from, to, anchor: null, tag: null }
+  }
+
+  entry(from: number, key: TreeNode, colon: number, value: TreeNode | null): MapEntry {
+    this.#budget.addNode()
+    this.#budget.addNode()
+    const resolved = key.type === 'alias' ? key.target : key
+    const name = resolved?.type === 'scalar' ? keyName(resolved) : null
+    const isMerge =
+      name === '<<' &&
+      key.type === 'scalar' &&
+      (key.tag === null ? key.style === 'plain' : key.tag === '!' || key.tag === `${standardTagPrefix}merge`)
+    return { key, name, isMerge, value, from, colon, to: value?.to ?? Math.max(key.to, colon) }
+  }
+
+  item(from: number, value: TreeNode | null): ListItem {
+    this.#budget.addNode()
+    return { from, value, to: value?.to ?? from + 1 }
+  }
+
+  /** Starts a collection, which `map` or `list` completes. */
+  open(): void {
+    if (++this.#depth > manifestLimits.depth) throw this.#cursor.error('tooDeep')
+  }
+
+  // `slice` drops the spare capacity of an array that grew by `push`, which would double a tree's size.
+  map(
+    entries: readonly MapEntry[],
+    isFlow: boolean,
+    from: number,
+    to = entries.at(-1)?.to ?? from,
+  ): TreeNode {
+    this.#depth--
+    return { type: 'map', isFlow, entries: entries.slice(), from, start: from, to, anchor: null, tag: null }
+  }
+
+  list(items: readonly ListItem[], isFlow: boolean, from: number, to = items.at(-1)?.to ?? from): TreeNode {
+    this.#depth--
+    return { type: 'list', isFlow, items: items.slice(), from, start: from, to, anchor: null, tag: null }
+  }
+}

@@ -1,0 +1,204 @@
+import type { ListItem, MapEntry, TreeNode } from '../tree.ts'
+import type { Cursor } from './cursor.ts'
+import type { NodeFactory, Properties } from './nodes.ts'
+import { scanBlock, scanPlain, scanQuoted } from './scanScalar.ts'
+
+/**
+ * What precedes a block node. After `key:`, a collection must start on a new line. After anything
+ * but a dash, a list may have the same indentation as its parent.
+ */
+type Position = 'afterKey' | 'afterDash' | 'explicit'
+
+const reserved: ReadonlySet<string> = new Set(',]}%@`')
+
+/** Recursive descent parser for one document in the YAML dialect that kubectl reads, which includes JSON. */
+export class Parser {
+  readonly #cursor: Cursor
+  readonly #nodes: NodeFactory
+  readonly #isJson: boolean
+
+  constructor(cursor: Cursor, nodes: NodeFactory, isJson: boolean) {
+    this.#cursor = cursor
+    this.#nodes = nodes
+    this.#isJson = isJson
+  }
+
+  /** @throws YamlSyntaxError, LimitError */
+  parse(): TreeNode | null {
+    return this.#isJson ? this.#flowMap() : this.#blockNode(-1, 'explicit')
+  }
+
+  /** @param propertyLines preceding lines that had only this node's anchor or tag */
+  #blockNode(indent: number, position: Position, propertyLines = 0): TreeNode | null {
+    const cursor = this.#cursor
+    cursor.skip()
+    if (cursor.isAtDocumentEnd) return null
+    const canOpen = cursor.isFirstOnLine || position !== 'afterKey'
+    if (canOpen) cursor.rejectTab()
+    if (!this.#isInside(indent, position)) return null
+    const { column, lineStart } = cursor
+    if (canOpen && cursor.isAtIndicator('-')) return this.#blockList(column)
+    if (canOpen && cursor.isAtIndicator('?')) return this.#blockMap(column, null)
+    const properties = this.#nodes.properties(false)
+    if (properties !== null && (cursor.isFirstOnLine || cursor.isAtEnd)) {
+      if (propertyLines === 2) throw cursor.error('property', properties.from)
+      return this.#nodes.attach(properties, this.#blockNode(indent, position, propertyLines + 1))
+    }
+    const node = this.#inlineNode(properties, indent, false)
+    if (!this.#isAtColon()) return node
+    if (!canOpen) throw cursor.error('extraColon')
+    if (cursor.lineStart !== lineStart) throw cursor.error('missingColon', node.from)
+    return this.#blockMap(column, node)
+  }
+
+  /** Whether the next token is indented enough to be a child of the collection at `indent`. */
+  #isInside(indent: number, position: Position): boolean {
+    const cursor = this.#cursor
+    if (cursor.column !== indent) return cursor.column > indent
+    return (
+      cursor.char === '|' || cursor.char === '>' || (position !== 'afterDash' && cursor.isAtIndicator('-'))
+    )
+  }
+
+  #isAtColon(): boolean {
+    this.#cursor.skip()
+    return !this.#cursor.isFirstOnLine && this.#cursor.isAtIndicator(':')
+  }
+
+  /** Moves to the next token and tells whether it continues the block collection at `column`. */
+  #continuesAt(column: number): boolean {
+    const cursor = this.#cursor
+    cursor.skip()
+    if (cursor.isAtDocumentEnd) return false
+    if (!cursor.isFirstOnLine) throw cursor.error('trailing')
+    cursor.rejectTab()
+    if (cursor.column > column) throw cursor.error('indentation')
+    return cursor.column === column
+  }
+
+  #blockList(column: number): TreeNode {
+    const cursor = this.#cursor
+    const from = cursor.offset
+    const items: ListItem[] = []
+    this.#nodes.open()
+    do items.push(this.#nodes.item(cursor.offset++, this.#blockNode(column, 'afterDash')))
+    while (this.#continuesAt(column) && cursor.isAtIndicator('-'))
+    return this.#nodes.list(items, false, from)
+  }
+
+  #blockMap(column: number, firstKey: TreeNode | null): TreeNode {
+    this.#nodes.open()
+    const first = firstKey === null ? this.#blockEntry(column) : this.#entryAfterKey(firstKey, column)
+    const entries = [first]
+    while (this.#continuesAt(column)) entries.push(this.#blockEntry(column))
+    return this.#nodes.map(entries, false, first.from)
+  }
+
+  #blockEntry(column: number): MapEntry {
+    const cursor = this.#cursor
+    const { offset: from, lineStart } = cursor
+    if (cursor.isAtIndicator('?')) {
+      cursor.offset++
+      const key = this.#blockNode(column, 'explicit') ?? this.#nodes.scalar('plain', '', from, from + 1)
+      return this.#continuesAt(column) && cursor.isAtIndicator(':')
+        ? this.#nodes.entry(from, key, ++cursor.offset, this.#blockNode(column, 'explicit'))
+        : this.#nodes.entry(from, key, -1, null)
+    }
+    const key = this.#inlineNode(this.#nodes.properties(false), column, false)
+    if (!this.#isAtColon() || cursor.lineStart !== lineStart) throw cursor.error('missingColon', from)
+    return this.#entryAfterKey(key, column)
+  }
+
+  #entryAfterKey(key: TreeNode, column: number): MapEntry {
+    return this.#nodes.entry(key.from, key, ++this.#cursor.offset, this.#blockNode(column, 'afterKey'))
+  }
+
+  /** Any node except a block collection. */
+  #inlineNode(properties: Properties | null, indent: number, isFlow: boolean): TreeNode {
+    const content = this.#content(indent, isFlow)
+    if (properties !== null) return this.#nodes.attach(properties, content)
+    if (content === null) throw this.#cursor.error(this.#cursor.isAtIndicator('-') ? 'dash' : 'character')
+    return content
+  }
+
+  #content(indent: number, isFlow: boolean): TreeNode | null {
+    const cursor = this.#cursor
+    const nodes = this.#nodes
+    const { char, offset } = cursor
+    switch (char) {
+      case '{':
+        return this.#flowMap()
+      case '[':
+        return this.#flowList()
+      case '*':
+        return nodes.alias()
+      case '"':
+        return nodes.scalar('double', scanQuoted(cursor, this.#isJson ? 'json' : 'double'), offset)
+      case "'":
+        return nodes.scalar('single', scanQuoted(cursor, 'single'), offset)
+      case '|':
+      case '>':
+        return isFlow
+          ? null
+          : nodes.scalar(char === '|' ? 'literal' : 'folded', scanBlock(cursor, indent), offset)
+      case '-':
+      case '?':
+      case ':':
+        if (cursor.isAtIndicator(char) || (isFlow && char !== '-')) return null
+    }
+    return reserved.has(char) ? null : nodes.scalar('plain', scanPlain(cursor, indent, isFlow), offset)
+  }
+
+  #flowMap(): TreeNode {
+    const start = this.#cursor.offset
+    const entries: MapEntry[] = []
+    this.#flowParts('}', (from, key) => entries.push(this.#flowEntry(from, key)))
+    return this.#nodes.map(entries, true, start, this.#cursor.offset)
+  }
+
+  #flowList(): TreeNode {
+    const nodes = this.#nodes
+    const start = this.#cursor.offset
+    const items: ListItem[] = []
+    this.#flowParts(']', (from, node) => {
+      // `[a: b]` and `[? a]` contain a mapping without braces.
+      const isPair = from < node.from || this.#cursor.char === ':'
+      if (isPair) nodes.open()
+      items.push(nodes.item(from, isPair ? nodes.map([this.#flowEntry(from, node)], true, from) : node))
+    })
+    return nodes.list(items, true, start, this.#cursor.offset)
+  }
+
+  /** Reads up to the closing bracket. `finishPart` is called after the first node of each comma-separated part. */
+  #flowParts(closing: string, finishPart: (from: number, first: TreeNode) => void): void {
+    const cursor = this.#cursor
+    this.#nodes.open()
+    const opening = cursor.offset++
+    for (cursor.skip(); cursor.char !== closing; cursor.skip()) {
+      if (cursor.isAtDocumentEnd) throw cursor.error('openBracket', opening)
+      const from = cursor.offset
+      if (cursor.char === '?') cursor.offset++
+      finishPart(from, this.#flowNode())
+      if (cursor.char === ',') cursor.offset++
+      else if (cursor.char !== closing && !cursor.isAtDocumentEnd) throw cursor.error('comma')
+    }
+    cursor.offset++
+  }
+
+  #flowEntry(from: number, key: TreeNode): MapEntry {
+    const cursor = this.#cursor
+    if (cursor.char !== ':') return this.#nodes.entry(from, key, -1, null)
+    // Only JSON allows a line break between a key and its colon. In YAML, a comma or bracket is missing.
+    if (from === key.from && from < cursor.lineStart && !this.#isJson) throw cursor.error('comma')
+    const colon = ++cursor.offset
+    cursor.skip()
+    return this.#nodes.entry(from, key, colon, ',]}'.includes(cursor.char) ? null : this.#flowNode())
+  }
+
+  #flowNode(): TreeNode {
+    this.#cursor.skip()
+    const node = this.#inlineNode(this.#nodes.properties(true), -1, true)
+    this.#cursor.skip()
+    return node
+  }
+}

@@ -1,0 +1,90 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync, statSync } from 'node:fs'
+import { isDeepStrictEqual } from 'node:util'
+import { FileReader } from '../../../main/snapshot/reading/fileReader.ts'
+import { Intake } from '../../../main/snapshot/reading/intake.ts'
+import { BuiltInKinds } from '../../../main/snapshot/reading/kinds.ts'
+import { defaultLimits } from '../../../main/snapshot/reading/limits.ts'
+import { LogFiles } from '../../../main/snapshot/reading/logFiles.ts'
+import { Problems } from '../../../main/snapshot/reading/problems.ts'
+import { parseExact } from '../../../shared/kube/index.ts'
+import {
+  decodeText,
+  fillEmptyLabels,
+  listItems,
+  parseManifest,
+  readObjects,
+} from '../../../shared/manifest/index.ts'
+import { oraclePath } from '../needs.ts'
+
+export interface Reading {
+  readonly objects: readonly unknown[]
+  readonly error?: string | undefined
+}
+
+export type Reader = (path: string) => Reading | Promise<Reading>
+
+/** Reads many files in one run of kubectl's resource builder. */
+export function readWithKubectl(paths: readonly string[]): readonly Reading[] {
+  const input = paths.map(path => JSON.stringify(path)).join('\n')
+  const output = execFileSync(oraclePath('manifest'), { input, encoding: 'utf8', maxBuffer: 2 ** 30 })
+  return output
+    .trimEnd()
+    .split('\n')
+    .map(line => parseExact(line) as Reading)
+}
+
+/** kubectl leaves a null label to the API server, which stores "". The command tests check that on a server. */
+export function matchesKubectl(ours: Reading, kubectl: Reading): boolean {
+  return isDeepStrictEqual(parseExact(JSON.stringify(ours.objects)), fillEmptyLabels(kubectl.objects))
+}
+
+const textOf = (path: string): string => decodeText(readFileSync(path)).text
+const itemsOf = (value: unknown): unknown[] =>
+  value === null ? [] : [...listItems(value)].map(item => item.value)
+
+/** As diff, apply and the editor read it. */
+export const readAsManifest: Reader = path => {
+  const { documents, problems } = parseManifest(textOf(path))
+  const error = problems.find(({ severity }) => severity === 'error')?.message
+  return { objects: documents.flatMap(({ value }) => itemsOf(value)), error }
+}
+
+/** As trace and audit read it. */
+export const readAsTrace: Reader = path => {
+  const read = readObjects(textOf(path))
+  return read.ok
+    ? { objects: read.objects.map(({ object }) => object) }
+    : { objects: [], error: read.message }
+}
+
+/** Records objects before a snapshot adds server fields and merges duplicates. */
+class RecordingIntake extends Intake {
+  readonly recorded: unknown[] = []
+
+  override document(value: unknown): void {
+    this.recorded.push(...itemsOf(fillEmptyLabels(value)))
+  }
+}
+
+const builtIn = new BuiltInKinds()
+
+export async function readAsSnapshot(path: string, limits = defaultLimits): Promise<Reading> {
+  const problems = new Problems()
+  const intake = new RecordingIntake(problems, builtIn, limits.keptBytes)
+  const figures = { files: 0, bytes: 0, logs: 0, others: 0, inner: { count: 0 } }
+  const reader = new FileReader({
+    intake,
+    problems,
+    limits,
+    figures,
+    logs: new LogFiles(),
+    tick: () => undefined,
+  })
+  await reader.read({ path, bytes: statSync(path).size, isNamed: true })
+  return { objects: intake.recorded, error: problems.kept[0]?.message }
+}
+
+/** A file that reaches `objectBytes` goes through the streaming splitter, as large snapshots do. */
+export const readAsLargeSnapshot: Reader = path =>
+  readAsSnapshot(path, { ...defaultLimits, objectBytes: statSync(path).size })

@@ -1,0 +1,181 @@
+import { execFileSync } from 'node:child_process'
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join, relative } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { Problems } from '../../../main/snapshot/reading/problems.ts'
+import { readDump } from '../../../main/snapshot/reading/readDump.ts'
+import { printYaml } from '../../../shared/diff/index.ts'
+import type { KubeObject } from '../../../shared/kube/index.ts'
+import { applyEdits, editsFor } from '../../../shared/manifest/index.ts'
+import { sharedFolder } from '../../support/sharedFolder.ts'
+import { needs, needsOracle } from '../needs.ts'
+import { Draw } from '../patchRandom.ts'
+import {
+  matchesKubectl,
+  type Reader,
+  readAsLargeSnapshot,
+  readAsManifest,
+  readAsSnapshot,
+  readAsTrace,
+  readWithKubectl,
+} from './oracle.ts'
+import { awkwardString, variationOf, withTypos } from './variations.ts'
+
+needsOracle('manifest')
+
+const seed = Number(process.env.GATEHOUSE_SEED ?? 1)
+const folder = mkdtempSync(join(tmpdir(), 'gatehouse-parity-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+const readers = { readAsManifest, readAsTrace, readAsSnapshot }
+
+function writeAll(prefix: string, texts: readonly string[]): string[] {
+  return texts.map((text, index) => {
+    const path = join(folder, `${prefix}-${index}.yaml`)
+    writeFileSync(path, text)
+    return path
+  })
+}
+
+/** Compares each reader with kubectl on the files in which kubectl finds objects. */
+async function compare(paths: readonly string[], using: Readonly<Record<string, Reader>>) {
+  const accepted = readWithKubectl(paths)
+    .map((kubectl, index) => ({ kubectl, path: paths[index] ?? '' }))
+    .filter(({ kubectl }) => kubectl.objects.length > 0)
+  const different = []
+  const refused = []
+  for (const { kubectl, path } of accepted)
+    for (const [reader, read] of Object.entries(using)) {
+      const ours = await read(path)
+      if (ours.error !== undefined) refused.push({ path, reader, error: ours.error })
+      else if (!matchesKubectl(ours, kubectl))
+        different.push({ path, reader, text: readFileSync(path, 'utf8').slice(0, 3000) })
+    }
+  return { accepted, different, refused }
+}
+
+function variations(draw: Draw, count: number): string[] {
+  const paths = ['a', 'pod', 'policy', 'web'].map(name =>
+    join(import.meta.dirname, `../../cases/input/${name}.yaml`),
+  )
+  const fixtures = readWithKubectl(paths).flatMap(({ objects }) => objects as KubeObject[])
+  return Array.from({ length: count }, (_, index) => variationOf(draw, draw.of(fixtures), `v${index}`))
+}
+
+describe.each(['corpus', 'suites'])('published manifests in %s', name => {
+  const source = join(sharedFolder, name)
+  needs(source, `set GATEHOUSE_SHARED to a folder that contains ${name}/`)
+
+  it('have the values that kubectl reads, unless kubectl would lose part of the file', async () => {
+    const unpacked = join(folder, name)
+    for (const archive of globSync(join(source, '*.tar.gz'))) {
+      const target = join(unpacked, basename(archive, '.tar.gz'))
+      mkdirSync(target, { recursive: true })
+      execFileSync('tar', ['-xzf', archive, '-C', target])
+    }
+    const paths = [source, unpacked]
+      .filter(root => existsSync(root))
+      .flatMap(root =>
+        readdirSync(root, { recursive: true, withFileTypes: true })
+          .filter(entry => entry.isFile() && /\.(?:k?ya?ml|json)\b/.test(entry.name))
+          .map(entry => join(entry.parentPath, entry.name)),
+      )
+    const { accepted, different, refused } = await compare(paths, { ...readers, readAsLargeSnapshot })
+    const names = new Set(refused.map(({ path, error }) => `${relative(folder, path)}: ${error}`))
+    console.log(
+      [
+        `${name}: kubectl reads ${accepted.length} of ${paths.length} files; ${names.size} refused here`,
+        ...names,
+      ].join('\n'),
+    )
+    expect(accepted.length).toBeGreaterThan(50)
+    expect(different).toEqual([])
+    expect(refused.filter(({ error }) => !/Duplicate key|kubectl would ignore/.test(error))).toEqual([])
+  })
+})
+
+it('reads 2,000 variations in quoting, indentation, anchors and scalars as kubectl does', async () => {
+  const { accepted, different, refused } = await compare(
+    writeAll('variation', variations(new Draw(seed), 2050)),
+    readers,
+  )
+  expect({ different, refused }).toEqual({ different: [], refused: [] })
+  expect(accepted.length).toBeGreaterThanOrEqual(2000)
+
+  const { store } = await readDump({ paths: accepted.map(({ path }) => path) }, new Problems())
+  const stored = new Map(store.all().map(({ object }) => [object.metadata.name, object.variation]))
+  for (const { metadata, variation } of accepted.flatMap(({ kubectl }) => kubectl.objects as KubeObject[]))
+    expect(stored.get(metadata.name)).toEqual(variation)
+})
+
+it('reads files with typos as kubectl does, or refuses them for a documented reason', async () => {
+  const draw = new Draw(seed)
+  const texts = variations(draw, 2000).map(text => withTypos(draw, text))
+  const { accepted, different, refused } = await compare(writeAll('typo', texts), { readAsTrace })
+  const deliberate =
+    /Duplicate key|carriage return|kubectl would ignore|no-break space|not UTF-8 text|directive|byte order mark/
+  expect(different).toEqual([])
+  expect(refused.filter(({ error }) => !deliberate.test(error))).toEqual([])
+  expect(accepted.length).toBeGreaterThan(300)
+})
+
+const head = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
+const json = JSON.stringify(head)
+const yaml = printYaml(head)
+
+it('splits streams and expands Lists as kubectl does', async () => {
+  const texts = [
+    json + json,
+    `${yaml}a: |\n  \ufeffembedded file\n`,
+    `${json}\n---\n${yaml}`,
+    `${json}\n${yaml}`,
+    `${yaml}---\n${json}`,
+    `${yaml}---#comment\n${yaml}`,
+    `${yaml}---\n\ufeff${yaml}`,
+    `${yaml}---\n{apiVersion: v1, kind: List, items: null}`,
+    `\t${json.slice(0, -1)},"a"\n:"\\/ \\ud83d\\ude00 \u0085 \u2028 \u007f"}`,
+    `<<: ${json}`,
+    `apiVersion: v1\nkind: List\nitems:\n- &a ${json}\n- <<: *a\n  metadata: {name: b}\n`,
+    `{apiVersion: v1, kind: list, items: [${json}]}`,
+    `${yaml}a: |\n  one\u2028  two\nb: 'one\u0085two'\nc:\n|\n text`,
+  ]
+  const { accepted, ...failures } = await compare(writeAll('stream', texts), readers)
+  expect(failures).toEqual({ different: [], refused: [] })
+  expect(accepted.map(({ path }) => readFileSync(path, 'utf8'))).toEqual(texts)
+})
+
+it('prints and edits YAML that reads back unchanged, here and in kubectl', async () => {
+  const draw = new Draw(seed)
+  const text = (): string => awkwardString(draw)
+  const objects = Array.from({ length: 600 }, (_, index) => ({
+    ...head,
+    spec: {
+      [text()]: [text(), { [text()]: text() }],
+      ['k'.repeat(index * 3)]: [2n ** 53n + 1n, 1e21, 1e-7, null],
+      z: text(),
+    },
+  }))
+  const originals = ['z: a', "z: 'a'", 'z: |\n    a', 'z: >-\n    a\n    b', '{z: a}']
+  const edited = objects.map(object => {
+    const original = `${yaml}# untouched\nspec:\n  ${draw.of(originals)}\n`
+    return applyEdits(original, editsFor(original, 0, object))
+  })
+  for (const result of edited) expect(result).toContain(`${yaml}# untouched\n`)
+  const { accepted, ...failures } = await compare(
+    writeAll('export', [...objects.map(printYaml), ...edited]),
+    readers,
+  )
+  expect(failures).toEqual({ different: [], refused: [] })
+  expect(accepted.length).toBe(objects.length * 2)
+  expect(accepted.flatMap(({ kubectl }) => kubectl.objects)).toEqual([...objects, ...objects])
+})
