@@ -132,7 +132,7 @@ async function print(
         name !== undefined && objects.length === 1
           ? objects[0]
           : { apiVersion: 'v1', items: objects, kind: 'List', metadata: { resourceVersion: '' } }
-      console.log(output === 'json' ? JSON.stringify(value, null, 4) : printYaml(value).trimEnd())
+      console.log(output === 'json' ? JSON.stringify(value, null, 4) : printYaml(value).slice(0, -1))
       return
     }
     default:

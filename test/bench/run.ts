@@ -23,6 +23,7 @@ import { benchLogScaling } from './logScaling.ts'
 import { benchLogs } from './logs.ts'
 import { benchLogsPage } from './logsPage.ts'
 import { benchMain } from './main.ts'
+import { benchManifests } from './manifests.ts'
 import { benchMemory } from './memory.ts'
 import { benchPods } from './pods.ts'
 import { benchRecovery } from './recovery.ts'
@@ -56,6 +57,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   recovery: benchRecovery,
   watches: benchWatches,
   dump: benchDump,
+  manifests: benchManifests,
   logs: benchLogs,
   logScaling: benchLogScaling,
   scenarios: benchScenarios,

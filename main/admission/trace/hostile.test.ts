@@ -167,14 +167,14 @@ describe('what would stop a program leaves this one running', () => {
       now: 0,
     } as const
     const running = thread.run(
-      { job: parse(`a: ${'['.repeat(300_000)}`), world: 'w' },
+      { job: parse('- a: 1\n'.repeat(300_000)), world: 'w' },
       { signal: abort.signal },
     )
     const next = thread.run({ job: evaluation, world: 'w' })
     const began = performance.now()
-    setTimeout(() => abort.abort(), 100)
+    setTimeout(() => abort.abort(), 10)
     await expect(running).rejects.toMatchObject({ body: { kind: 'cancelled' } })
-    const took = performance.now() - began - 100
+    const took = performance.now() - began - 10
     console.log(`figure hostile.cancel ${took.toFixed(0)} ms must <= ${still}`)
     expect(took).toBeLessThan(still * 10)
     expect((await next).answer.state).toBe('evaluated')

@@ -1,0 +1,328 @@
+import { execFileSync } from 'node:child_process'
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { yamlDocument } from '../../../renderer/resources/object/yaml/document.ts'
+import { creation } from '../../../shared/admission/findings/change.ts'
+import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
+import { expandLists, manifestLimits, parseManifest } from '../../../shared/manifest/index.ts'
+import { ensureBinary } from '../../cluster/harness/binary.ts'
+import type { Cluster } from '../../cluster/harness/index.ts'
+import { type CliOptions, runCli } from '../../support/cli.ts'
+import { findTool } from '../../support/tools.ts'
+import { Draw } from '../patchRandom.ts'
+import { type Running, startBoth } from '../running.ts'
+import { awkwardString } from './variations.ts'
+
+let cluster: Cluster
+let product: Running
+let folder: string
+
+const at = (name: string): string => join(folder, name)
+const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`
+
+async function write(name: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
+  await mkdir(dirname(at(name)), { recursive: true })
+  await writeFile(at(name), content, { mode })
+}
+
+const gatehouse = (command: string, options: Partial<CliOptions> = {}) =>
+  runCli(command.split(' '), {
+    home: folder,
+    cwd: folder,
+    ...options,
+    env: { KUBECONFIG: cluster.kubeconfig, ...options.env },
+  })
+
+const kubectlDryRun = (args: readonly string[], input = '') =>
+  cluster.kubectl(['create', '--dry-run=server', '-o', 'json', ...args], { input })
+
+/** The fields that come from the manifest rather than from the server. */
+function contentOf({ data, metadata: { name, namespace, labels, annotations } }: KubeObject) {
+  return { name, namespace, labels, annotations, data }
+}
+
+async function createdByKubectl(args: readonly string[], input = '') {
+  const { code, stdout, stderr } = await kubectlDryRun(args, input)
+  expect(code, stderr).toBe(0)
+  return stdout.split(/^(?=\{)/m).map(json => contentOf(JSON.parse(json)))
+}
+
+async function traced(args: string, options: Partial<CliOptions> = {}) {
+  const { code, stdout, stderr } = await gatehouse(`trace -o json ${args}`, options)
+  expect(code, stderr).toBe(0)
+  const result = JSON.parse(stdout)
+  return (result.traces ?? [result]).map(({ object }: { object: KubeObject }) => contentOf(object))
+}
+
+/** The YAML of the objects that a diff would create. */
+const addedYaml = (diff: string): string =>
+  diff.replace(/^--- .*\n\+\+\+ .*\n@@.*/gm, '---').replace(/^\+/gm, '')
+const objectsIn = (yaml: string) => expandLists(parseManifest(yaml).documents).map(({ object }) => object)
+
+beforeAll(async () => {
+  ;({ cluster, product } = await startBoth({ nodes: 0 }))
+  folder = await mkdtemp(join(tmpdir(), 'gatehouse-input-'))
+  await cp(join(import.meta.dirname, '../../cases/input'), folder, { recursive: true })
+  await cluster.apply(
+    'apiVersion: v1\nkind: Namespace\nmetadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: restricted}}',
+  )
+  await cluster.apply('apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: default, namespace: shop}')
+  await cluster.apply(await readFile(at('web.yaml'), 'utf8'))
+  await write('shop.config', (await cluster.kubectl(['config', 'view', '--flatten'])).stdout)
+  await cluster.kubectl([
+    '--kubeconfig',
+    at('shop.config'),
+    'config',
+    'set-context',
+    '--current',
+    '--namespace=shop',
+  ])
+})
+
+afterAll(async () => {
+  await product?.stop()
+  await cluster?.stop()
+  if (folder !== undefined) await rm(folder, { recursive: true, force: true })
+})
+
+describe.concurrent('manifest input', () => {
+  it('gives trace, diff and snapshots the objects that kubectl creates', async () => {
+    const files = [
+      'merge-last.yaml',
+      'empty-value.yaml',
+      'stream.json',
+      'lines.json',
+      'wrapped-text.yaml',
+      'wrapped-list.yaml',
+      'aliases.yaml',
+      'typed-list.json',
+      'quoted-lines.yaml',
+    ]
+    // The cases reuse object names, so each gets a suffix.
+    for (const file of files) {
+      const text = await readFile(at(file), 'utf8')
+      await write(`all/${file}`, text.replace(/\bname"?: ?"?\w+/g, `$&-${file}`))
+    }
+    const windows = (name: string): string =>
+      `\ufeff${configMap(name)}data:\n  a: |\n    Grüße\n`.replaceAll('\n', '\r\n')
+    await write('all/utf16.yaml', Buffer.from(windows('utf16'), 'utf16le'))
+    await write('all/bom.yml', windows('bom'))
+    await write(
+      'all/merge-first.yaml',
+      `---\n---\n${configMap('first')}immutable: yes\ndata: {<<: {a: b}, a: c, on: !!binary aGk=}\n---\n`,
+    )
+    const expected = await createdByKubectl(['-f', at('all')])
+    expect(expected.length).toBeGreaterThan(files.length + 3)
+    expect(await traced('-f all')).toEqual(expected)
+    expect(objectsIn(addedYaml((await gatehouse('diff -f all')).stdout)).map(contentOf)).toEqual(expected)
+    const snapshot = await gatehouse('get cm -A -o json --snapshot all')
+    expect(new Set(JSON.parse(snapshot.stdout).items.map(contentOf))).toEqual(new Set(expected))
+  })
+
+  it('reads every -f in trace and audit', async () => {
+    expect((await kubectlDryRun(['-f', at('refused.yaml'), '-f', at('b.yaml')])).code).toBe(1)
+    const trace = await gatehouse(
+      'trace -f refused.yaml -f b.yaml -o json --as admin --as-group system:masters',
+    )
+    expect([trace.code, JSON.parse(trace.stdout).traces]).toMatchObject([
+      1,
+      [{ verdict: 'denied' }, { verdict: 'allowed' }],
+    ])
+    await cp(at('policy.yaml'), at('policies/nested/policy.yaml'))
+    const audit = await gatehouse('audit -R -f policies -f lenient-policy.yaml --fail-on error')
+    expect(audit).toMatchObject({ code: 1, stdout: expect.stringContaining('2 policies, 1 finding') })
+  })
+
+  it('reads folders, -R, globs, lists and standard input in the order of kubectl', async () => {
+    for (const [index, name] of ['tree/a.yaml', 'tree/a/b.yaml', 'tree/z.yml'].entries())
+      await write(name, configMap(`tree-${index}`))
+    const input = configMap('piped')
+    for (const args of [
+      ['-f', at('tree'), '-f', `${at('folder')},${at('tree/a/*.yaml')}`],
+      ['-R', '-f', at('tree'), '-f', '-'],
+    ])
+      expect(await traced(args.join(' '), { input })).toEqual(await createdByKubectl(args, input))
+    await write('tree/.hidden/a.yaml', input)
+    expect((await gatehouse('diff -R -f tree -f b.yaml')).stderr).toContain('Skipped the hidden folder')
+  })
+
+  it("uses the context's namespace, also from a UTF-16 kubeconfig", async () => {
+    expect((await kubectlDryRun(['--kubeconfig', at('shop.config'), '-f', at('pod.yaml')])).stderr).toContain(
+      'PodSecurity',
+    )
+    await write('utf16.config', Buffer.from(`\ufeff${await readFile(at('shop.config'), 'utf8')}`, 'utf16le'))
+    const { code, stdout } = await gatehouse(
+      'trace -f pod.yaml -f b.yaml --dry-run=server -o json --kubeconfig utf16.config',
+    )
+    expect([code, JSON.parse(stdout).traces]).toMatchObject([
+      1,
+      [
+        {
+          request: { namespace: 'shop' },
+          check: { message: expect.stringContaining('PodSecurity'), differences: [] },
+        },
+        { request: { namespace: 'default' }, verdict: 'allowed' },
+      ],
+    ])
+  })
+
+  it('refuses a namespace that contradicts -n and writes nothing', async () => {
+    expect((await kubectlDryRun(['-f', at('b.yaml'), '-n', 'shop'])).stderr).toContain('does not match')
+    for (const command of ['trace', 'diff', 'apply --yes --context test-cluster']) {
+      const result = await gatehouse(`${command} -f - -f b.yaml -n shop`, { input: configMap('b') })
+      expect(result).toMatchObject({
+        code: 2,
+        stderr: expect.stringMatching(/b\.yaml:.*does not match -n shop/),
+      })
+    }
+    expect(
+      await cluster.kubectl(['get', 'cm', '-A', '--field-selector=metadata.name=b', '-o', 'name']),
+    ).toMatchObject({ code: 0, stdout: '' })
+  })
+
+  it('builds -k with kubectl, and reports a failed build or a missing tool', async () => {
+    await write('bin/kubectl', `#!/bin/sh\nexec '${await ensureBinary()}' kubectl "$@"\n`, 0o755)
+    const env = { PATH: at('bin') }
+    expect(await traced('-k overlay', { env })).toEqual(await createdByKubectl(['-k', at('overlay')]))
+    expect(await gatehouse('diff -k folder', { env })).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('unable to find'),
+    })
+    expect((await gatehouse('audit -k overlay', { env: { PATH: folder } })).stderr).toContain(
+      'neither is in PATH',
+    )
+  })
+
+  it('reads the output of kustomize and helm', async ({ skip }) => {
+    const [kustomize, helm] = [findTool('kustomize'), findTool('helm')]
+    if (kustomize === undefined || helm === undefined) return skip('kustomize or helm is not installed')
+    expect(await gatehouse('diff -k overlay')).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining('name: prod-a'),
+    })
+    const input = execFileSync(helm, ['template', at('chart')], { encoding: 'utf8' })
+    expect(await traced('-f -', { input })).toEqual(await createdByKubectl(['-f', '-'], input))
+  })
+
+  it('names the same cause in trace, diff and snapshots', async () => {
+    await write('fence.yaml', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`)
+    await write('space.yaml', configMap('a').replace(' ', '\u00a0'))
+    await write('items.yaml', `${configMap('a')}x:\n${'- a: 1\n'.repeat(manifestLimits.nodes / 3)}`)
+    const causes = {
+      'cp1252.yaml': 'not valid UTF-8',
+      'chart/templates/a.yaml': 'template that has not been rendered',
+      'cr.yaml': 'carriage return',
+      'duplicate-key.yaml': 'Duplicate key',
+      'fence.yaml': 'Markdown code fence',
+      'space.yaml': 'no-break space',
+      'items.yaml': '1,000,000 keys and values',
+    }
+    const files = Object.keys(causes)
+    const diff = await gatehouse(`diff -f ${files.join(' -f ')}`)
+    const snapshot = await gatehouse(`get cm --snapshot ${files.join(' --snapshot ')}`)
+    expect(snapshot.code).not.toBe(0)
+    for (const [file, cause] of Object.entries(causes)) {
+      const stderr = expect.stringMatching(`${file}:\\d+.*${cause}`)
+      expect([await gatehouse(`trace -f ${file}`), diff, snapshot]).toMatchObject([
+        { code: 2, stderr },
+        { code: 2, stderr },
+        { stderr },
+      ])
+    }
+  })
+
+  it.each([
+    ['diff -f overlay', 'kubectl kustomize overlay', ''],
+    ['diff -f chart', 'helm template chart', ''],
+    ['diff -k overlay -f a.yaml', 'cannot be combined', ''],
+    [
+      'audit -f policy.yaml -f -',
+      'standard input:2:1: An object of the draft has no name',
+      '\napiVersion: v1\nkind: Namespace',
+    ],
+    ['trace -f -', 'the limit is 15 MB', '#'.repeat(manifestLimits.bytes + 1)],
+  ])('refuses %s', async (command, message, input) => {
+    expect(await gatehouse(command, { input })).toMatchObject({
+      code: 2,
+      stdout: '',
+      stderr: expect.stringContaining(message),
+    })
+  })
+
+  it.each(['yaml', 'json'])('keeps 64-bit integers in %s exact', async extension => {
+    const file = `large-integer.${extension}`
+    const spec = { terminationGracePeriodSeconds: 2n ** 53n + 1n, containers: [{ name: 'a', image: 'a' }] }
+    await write(file, JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec }))
+    expect(parseExact((await gatehouse(`trace -f ${file} -o json`)).stdout)).toMatchObject({
+      object: { spec },
+    })
+    expect(objectsIn((await gatehouse(`get pods -o yaml --snapshot ${file}`)).stdout)).toMatchObject([
+      { spec },
+    ])
+  })
+})
+
+it('every YAML export reads back unchanged, here and in kubectl', async () => {
+  const draw = new Draw(1)
+  // The server parses an apply body as YAML, where these are not literal. parity.test.ts covers printing them.
+  const notLiteral = /[\u007f-\u009f\u2028\u2029\uffff]/g
+  const random = Array.from({ length: 300 }, (_, index) => [
+    `k${index}`,
+    awkwardString(draw).replace(notLiteral, ''),
+  ])
+  const data = { ...Object.fromEntries(random), on: 'no', '0644': '1_000', bidi: 'a\u202eb\u200b\nc' }
+  // `value` is printed last, where trimming the output would change it.
+  const object = {
+    apiVersion: 'example.com/v1',
+    kind: 'Note',
+    metadata: { name: 'a', namespace: 'default' },
+    data,
+    value: 'end \n\n',
+  }
+  const resource = { group: 'example.com', version: 'v1', resource: 'notes' }
+  await cluster.apply(`apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: notes.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Note, plural: notes}
+  versions:
+  - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}`)
+  await cluster.kubectl(['wait', '--for=condition=Established', 'crd/notes.example.com'])
+  await write('note.json', JSON.stringify(object))
+  const { client } = product
+  const context = (await product.ready()).id
+  const diff = await gatehouse('diff -f note.json')
+  expect(diff.code, diff.stderr).toBe(1)
+  const rules = { serverFields: true, defaults: true, paths: {} }
+  const { id } = await client
+    .open('compare.drift', { context, path: at('note.json'), namespace: '', rules })
+    .until(({ phase }) => phase === 'done')
+  const drift = await client.call('compare.exportDrift', { id, format: 'patch' })
+  expect((await cluster.kubectl(['create', '-f', at('note.json')])).code).toBe(0)
+  const ref = { resource, namespace: 'default', name: 'a' }
+  const draft = await client.call('writes.openDraft', { context, ref })
+  const exports = {
+    diff: addedYaml(diff.stdout),
+    drift: addedYaml(drift.text),
+    get: (await gatehouse('get notes a -o yaml')).stdout,
+    list: (await gatehouse('get notes -o yaml')).stdout,
+    copy:
+      (await client.open('tables.yaml', { objects: [{ context, ref }] }).until(({ text }) => text !== null))
+        .text ?? '',
+    editor: (await client.open('writes.draft', draft).until(() => true)).text,
+    tab: yamlDocument(object, true).text,
+    fix: creation(object).after,
+  }
+  for (const [name, input] of Object.entries(exports)) {
+    expect.soft(objectsIn(input), name).toMatchObject([object])
+    const { stdout } = await cluster.kubectl(
+      ['create', '--dry-run=client', '--validate=false', '-o', 'json', '-f', '-'],
+      { input },
+    )
+    expect.soft(JSON.parse(stdout), name).toMatchObject(object)
+  }
+})
