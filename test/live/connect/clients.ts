@@ -1,0 +1,45 @@
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { builtCli, isolatedEnv } from '../../support/cli.ts'
+import { oraclePath } from '../needs.ts'
+
+export type Client = 'kubectl' | 'gatehouse'
+
+export interface RunOptions {
+  readonly env?: Readonly<Record<string, string>>
+  /** Runs in a pseudo-terminal, through util-linux's `script`. */
+  readonly terminal?: boolean
+  /** Called with the process as soon as it starts. */
+  readonly onStart?: (child: ChildProcessWithoutNullStreams) => void
+  /** Called once, when the output contains the text. */
+  readonly when?: readonly [string, (child: ChildProcessWithoutNullStreams) => unknown]
+}
+
+/** Runs kubectl or Gatehouse and lets the test react while it is running. */
+export async function runClient(
+  client: Client,
+  args: readonly string[],
+  home: string,
+  options: RunOptions,
+): Promise<{ readonly code: number | null; readonly output: string }> {
+  const line = [
+    ...(client === 'kubectl' ? [oraclePath('cluster'), 'kubectl'] : [process.execPath, builtCli]),
+    ...args,
+  ]
+  const quoted = line.map(word => `'${word.replaceAll("'", "'\\''")}'`).join(' ')
+  const [command = '', ...rest] = options.terminal ? ['script', '-qec', `exec ${quoted}`, '/dev/null'] : line
+  const child = spawn(command, rest, { env: { ...isolatedEnv(home), ...options.env }, timeout: 100_000 })
+  options.onStart?.(child)
+  let output = ''
+  let { when } = options
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', chunk => {
+      output += chunk
+      if (when === undefined || !output.includes(when[0])) return
+      when[1](child)
+      when = undefined
+    })
+  }
+  const [code] = await once(child, 'close')
+  return { code, output }
+}

@@ -1,0 +1,350 @@
+/** Every case runs with real kubectl and with Gatehouse, against the same expectations. */
+import { randomUUID } from 'node:crypto'
+import fs from 'node:fs'
+import type { IncomingMessage } from 'node:http'
+import { tmpdir } from 'node:os'
+import { basename, dirname, join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import { createGzip } from 'node:zlib'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import {
+  Authority,
+  execUser,
+  json,
+  type Pair,
+  printCredential,
+  singleContext,
+  TestIssuer,
+} from '../../../main/session/fixture/index.ts'
+import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
+import { startWriting } from '../writesEngine.ts'
+import { type Client, type RunOptions, runClient } from './clients.ts'
+import { type Route, startGateway } from './gateway.ts'
+
+const folder = fs.mkdtempSync(join(tmpdir(), 'gatehouse-connect-'))
+const root = new Authority('root')
+const intermediate = new Authority('intermediate', root)
+const serving = intermediate.issue('IP:127.0.0.1')
+const admin = { token: 'admin-token' }
+const signIn = printCredential(admin)
+const cleanups: (() => unknown)[] = []
+let cluster: Cluster
+
+beforeAll(async () => {
+  cluster = await startCluster({ nodes: 1 })
+})
+afterAll(async () => {
+  for (const cleanup of cleanups) await cleanup()
+  await cluster?.stop()
+  for (const ca of [root, intermediate]) ca.remove()
+  fs.rmSync(folder, { recursive: true, force: true })
+})
+
+function both(name: string, body: (client: Client) => Promise<unknown>, isSkipped = false): void {
+  for (const client of ['kubectl', 'gatehouse'] as const)
+    test.skipIf(isSkipped).concurrent(`${name}: ${client}`, () => body(client))
+}
+
+/** Writes a file into a new folder. */
+function file(content: string, name = 'kubeconfig'): string {
+  const path = join(fs.mkdtempSync(join(folder, 'case-')), name)
+  fs.writeFileSync(path, content, { mode: 0o700 })
+  return path
+}
+
+const direct = (user: object): string =>
+  file(singleContext({ server: cluster.server, 'certificate-authority': cluster.caFile }, user))
+const pass: Route = (_request, _response, forward) => forward()
+
+async function through(
+  route: Route,
+  { user = admin, tls = serving, fields }: { user?: object; tls?: Pair | null; fields?: object } = {},
+): Promise<string> {
+  const { url, stop } = await startGateway(cluster, tls, route)
+  cleanups.push(stop)
+  return file(
+    singleContext(
+      { server: url, 'certificate-authority-data': btoa(intermediate.pair.cert), ...fields },
+      user,
+    ),
+  )
+}
+
+const get = (client: Client, config: string, options: RunOptions = {}) =>
+  runClient(client, ['get', 'namespaces', '--kubeconfig', config], dirname(config), options)
+const result = (code: number, output: RegExp) => ({ code, output: expect.stringMatching(output) })
+
+async function expectRows(client: Client, config: string, options?: RunOptions): Promise<void> {
+  expect(await get(client, config, options)).toEqual(result(0, /kube-system/))
+}
+
+function apply(client: Client, config: string, name: string, data: object) {
+  const manifest = file(
+    JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data }),
+    'a.json',
+  )
+  return runClient(
+    client,
+    ['apply', '-f', manifest, client === 'kubectl' ? '--server-side' : '--yes', '--kubeconfig', config],
+    dirname(config),
+    {},
+  )
+}
+
+async function expectApplied(client: Client, config: string): Promise<void> {
+  const name = randomUUID()
+  expect(await apply(client, config, name, { a: '1' })).toEqual(result(0, new RegExp(name)))
+  expect((await cluster.kubectl(['get', 'configmap', name, '-o', 'jsonpath={.data.a}'])).stdout).toBe('1')
+}
+
+function retryOnce(status: number, matches: (request: IncomingMessage) => boolean): Route {
+  const seen = new Set<string | undefined>()
+  return (request, response, forward) => {
+    if (!matches(request) || seen.has(request.url)) return forward()
+    seen.add(request.url)
+    return json(response, status, { kind: 'Status', apiVersion: 'v1', code: status }, { 'retry-after': '1' })
+  }
+}
+
+const isList = ({ url = '' }: IncomingMessage): boolean => url.startsWith('/api/v1/namespaces')
+
+both('waits 35 s for a list', async client =>
+  expectRows(
+    client,
+    await through(async (request, _response, forward) => {
+      if (isList(request)) await setTimeout(35_000)
+      forward()
+    }),
+  ),
+)
+
+async function oidc(): Promise<{ issuer: TestIssuer; config: string }> {
+  const issuer = await new TestIssuer(serving).listen()
+  cleanups.push(() => issuer.close())
+  return { issuer, config: await through(pass, { user: issuer.user(intermediate.pair.cert) }) }
+}
+
+both('shares rotating OIDC tokens with the other client', async client => {
+  const { issuer, config } = await oidc()
+  await expectRows(client, config)
+  const expired = `e30.${Buffer.from('{"exp":1}').toString('base64url')}.eA`
+  fs.writeFileSync(config, fs.readFileSync(config, 'utf8').replace(issuer.idToken, expired))
+  await expectRows(client === 'kubectl' ? 'gatehouse' : 'kubectl', config)
+  await expectRows(client, config)
+  expect(issuer.refreshes).toBe(2)
+})
+
+test.concurrent('an interrupted OIDC refresh locks kubectl out until the tokens are saved', async () => {
+  const { issuer, config } = await oidc()
+  let kubectlError = ''
+  const { code } = await get('gatehouse', config, {
+    onStart: child => {
+      issuer.onRefresh = async () => {
+        child.kill('SIGINT')
+        await setTimeout(1500)
+        kubectlError = (
+          await runClient('kubectl', ['config', 'use-context', 'corp', '--kubeconfig', config], folder, {})
+        ).output
+      }
+    },
+  })
+  expect([code, fs.existsSync(`${config}.lock`)]).toEqual([130, false])
+  expect(kubectlError).toContain(`${basename(config)}.lock`)
+  expect(fs.readFileSync(config, 'utf8')).toContain('refresh-token: refresh-1')
+})
+
+/** A shell loop that runs until the file is deleted. */
+const whileExists = (path: string): string => `while [ -e ${path} ]; do sleep 0.2; done`
+
+both('shows a device code while the plugin waits', client => {
+  const pending = file('')
+  const config = direct(execUser(`echo 'Enter WXYZ-1234' >&2; ${whileExists(pending)}; ${signIn}`))
+  return expectRows(client, config, { when: ['WXYZ-1234', () => fs.rmSync(pending)] })
+})
+
+both('continues when a helper keeps standard error open', client => {
+  const pending = file('')
+  const config = direct(execUser(`(${whileExists(pending)}) >/dev/null & ${signIn}`))
+  return expectRows(client, config, { when: ['kube-system', () => fs.rmSync(pending)] })
+})
+
+const lacksScript = process.platform !== 'linux'
+for (const [interactiveMode, interactive, read] of [
+  ['IfAvailable', true, '[ -t 0 ] && [ -t 2 ] && read code'],
+  ['Always', true, 'stty -echo && read code && stty echo'],
+  ['Never', false, '[ ! -t 0 ] && read code </dev/tty'],
+] as const) {
+  both(
+    `prompts in a terminal with interactiveMode ${interactiveMode}`,
+    client => {
+      const script = `printf 'MFA code: ' >&2; ${read} && [ "$code" = 123456 ] && echo "$KUBERNETES_EXEC_INFO" | grep -q '"interactive":${interactive}' && ${signIn}`
+      return expectRows(client, direct(execUser(script, { interactiveMode })), {
+        terminal: true,
+        when: ['MFA code', child => child.stdin.write('123456\n')],
+      })
+    },
+    lacksScript,
+  )
+}
+
+both(
+  'Ctrl+C cancels a prompt',
+  async client => {
+    const config = direct(execUser('printf Code: >&2; read code'))
+    expect(
+      (await get(client, config, { terminal: true, when: ['Code:', child => child.stdin.write('\x03')] }))
+        .code,
+    ).toBe(130)
+  },
+  lacksScript,
+)
+
+both('interactiveMode Always fails without a terminal', async client =>
+  expect(await get(client, direct(execUser(signIn, { interactiveMode: 'Always' })))).toEqual(
+    result(1, /standard input is not a terminal/),
+  ),
+)
+
+both("prefers the terminal's PATH to the login shell's", client => {
+  const [right, wrong] = [signIn, 'exit 1'].map(script => dirname(file(`#!/bin/sh\n${script}\n`, 'helper')))
+  const HOME = dirname(file(`export PATH=${wrong}:$PATH\n`, '.profile'))
+  return expectRows(client, direct(execUser('', { command: 'helper' })), {
+    env: { HOME, SHELL: '/bin/sh', PATH: `${right}:${process.env.PATH}` },
+  })
+})
+
+both('accepts a YAML credential without a kind', client =>
+  expectRows(
+    client,
+    direct(execUser(`printf 'apiVersion: client.authentication.k8s.io/v1\\nstatus: {token: admin-token}'`)),
+  ),
+)
+
+both('skips the plugin of a user with a client certificate', async client => {
+  const user = {
+    ...execUser('exit 1'),
+    'client-certificate-data': btoa(serving.cert),
+    'client-key-data': btoa(serving.key),
+  }
+  await expectRows(client, await through(pass, { user }))
+})
+
+both('reads a duplicate key, a stray client key and a trailing document marker', client => {
+  const text = fs.readFileSync(direct({ ...admin, 'client-key-data': btoa(serving.key) }), 'utf8')
+  return expectRows(client, file(`current-context: old\n${text}---\n`))
+})
+
+for (const [name, user] of Object.entries({ token: admin, plugin: execUser('exit 1') })) {
+  both(`uses no ${name} over plain HTTP`, async client => {
+    const sent = new Set<string | undefined>()
+    const record: Route = (request, _response, forward) =>
+      sent.add(request.headers.authorization) && forward()
+    await expectRows(client, await through(record, { user, tls: null }))
+    expect([...sent]).toEqual([undefined])
+  })
+}
+
+for (const key of ['P-521', 'Ed25519'] as const) {
+  both(`trusts an intermediate CA and a server with a ${key} key`, async client =>
+    expectRows(client, await through(pass, { tls: intermediate.issue('IP:127.0.0.1', { key }) })),
+  )
+}
+
+both("does not trust the intermediate CA's parent", async client =>
+  expect(await get(client, await through(pass, { tls: root.issue('IP:127.0.0.1') }))).toEqual(
+    result(1, /authority/),
+  ),
+)
+
+for (const names of ['', 'IP:127.0.0.1']) {
+  both(`ignores the common name when the SANs are "${names}"`, async client => {
+    const tls = intermediate.issue(names, { subject: '/CN=localhost' })
+    const config = await through(pass, { tls, fields: { 'tls-server-name': 'localhost' } })
+    expect(await get(client, config)).toEqual(result(1, /SAN|name/))
+  })
+}
+
+both('retries throttled reads, including the first', async client =>
+  expectRows(client, await through(retryOnce(429, () => true))),
+)
+
+both('retries a 503 with Retry-After', async client =>
+  expectRows(client, await through(retryOnce(503, isList))),
+)
+
+both('retries a throttled write', async client =>
+  expectApplied(client, await through(retryOnce(429, ({ method }) => method === 'PATCH'))),
+)
+
+both('decompresses errors', async client => {
+  const config = await through((request, response, forward) => {
+    if (!request.headers['accept-encoding']?.includes('gzip')) return forward()
+    forward(upstream => {
+      const { 'content-length': _length, ...headers } = upstream.headers
+      upstream
+        .pipe(createGzip())
+        .pipe(response.writeHead(upstream.statusCode ?? 502, { ...headers, 'content-encoding': 'gzip' }))
+    })
+  })
+  expect((await apply(client, config, 'invalid', { 'bad key': 'x' })).output).toContain('valid config key')
+})
+
+both('accepts 19 kB of cookies', async client =>
+  expectApplied(
+    client,
+    await through((_request, response, forward) => {
+      response.setHeader(
+        'set-cookie',
+        Array.from({ length: 5 }, (_, index) => `part${index}=${'x'.repeat(3900)}`),
+      )
+      forward()
+    }),
+  ),
+)
+
+both('follows redirects on the same origin', async client => {
+  const config = await through((request, response, forward) => {
+    if (!request.url?.startsWith('/moved/'))
+      return response.writeHead(307, { location: `/moved${request.url}` }).end()
+    request.url = request.url.slice('/moved'.length)
+    return forward()
+  })
+  await expectRows(client, config)
+  await expectApplied(client, config)
+})
+
+both('works when /version is a web page', async client =>
+  expectRows(
+    client,
+    await through((request, response, forward) =>
+      request.url?.startsWith('/api')
+        ? forward()
+        : response.writeHead(200, { 'content-type': 'text/html' }).end('<html></html>'),
+    ),
+  ),
+)
+
+test.concurrent('explains why a shell needs "get" where kubectl needs only "create"', async () => {
+  for (const command of [
+    'run shell --image=shell --command -- sleep 1000',
+    'create role exec --verb=create --resource=pods/exec',
+    'create role pods --verb=get,list,watch --resource=pods',
+    'create rolebinding exec --role=exec --user=team',
+    'create rolebinding pods --role=pods --user=team',
+    'wait --for=condition=Ready pod/shell --timeout=60s',
+  ])
+    expect((await cluster.kubectl(command.split(' '))).code).toBe(0)
+  expect((await cluster.kubectl(['exec', 'shell', '--', 'echo', 'ok'], { user: 'team' })).stdout).toBe('ok\n')
+  const { engine, context, stop } = await startWriting(cluster.userKubeconfig('team'))
+  cleanups.push(stop)
+  const shell = engine.contexts.get(context).session.connect({
+    path: '/api/v1/namespaces/default/pods/shell/exec',
+    query: [
+      ['command', 'sh'],
+      ['stdout', 'true'],
+    ],
+    protocols: ['v5.channel.k8s.io'],
+    purpose: 'open a shell',
+  })
+  await expect(shell).rejects.toThrow('requires both "get" and "create" on pods/exec')
+})
