@@ -1,11 +1,16 @@
 import { join } from 'node:path'
+import { systemClock } from '../shared/flow/index.ts'
 import { createEngine } from './engine.ts'
 import { runDesktop } from './hosts/electron/index.ts'
+import { launcherEnvironment } from './session/index.ts'
 import { settingsFolder } from './settings/index.ts'
 
 runDesktop({
   // dist/main/index.js, in the project as in the packaged app.
   dist: join(import.meta.dirname, '..'),
   folder: settingsFolder(process.env, process.platform),
-  engine: version => createEngine({ host: 'electron', version }),
+  engine: async version => createEngine({ host: 'electron', version, shellEnv: await shellEnv }),
 })
+
+// The login shell runs while Electron initializes. A second instance has already exited by now.
+const shellEnv = launcherEnvironment(process.env, process.platform, systemClock)

@@ -14,7 +14,7 @@ export function terminalText(text: string): string {
 
 /**
  * From here on what is written to the stream is `terminalText` where it is a terminal: whatever a
- * command prints, errors of servers and plugins included. A file or pipe gets every byte as it is.
+ * command prints, server errors included. A file or pipe gets every byte as it is.
  */
 export function guardTerminal(stream: NodeJS.WriteStream): void {
   if (!stream.isTTY) return

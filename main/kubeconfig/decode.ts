@@ -20,3 +20,8 @@ function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== undefined)) return 'utf-16be'
   return 'utf-8'
 }
+
+/** kubectl accepts CR-only line endings and the YAML library does not. Offsets are preserved. */
+export function replaceBareCr(text: string): string {
+  return text.replace(/\r(?!\n)/g, '\n')
+}

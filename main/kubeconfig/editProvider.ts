@@ -8,13 +8,14 @@ import {
   type Scalar,
   type YAMLMap,
 } from 'yaml'
+import { replaceBareCr } from './decode.ts'
 
 /**
  * Sets one field of a user's `auth-provider.config` in YAML or JSON text and leaves every other
  * character as it is. Returns the text unchanged if the field cannot be located.
  */
 export function setProviderField(text: string, user: string, name: string, value: string): string {
-  const document = parseDocument(text, { schema: 'failsafe', uniqueKeys: false })
+  const document = parseDocument(replaceBareCr(text), { schema: 'failsafe', uniqueKeys: false })
   const at = (node: unknown, ...keys: readonly string[]): unknown =>
     keys.reduce((parent, key) => child(document, parent, key), node)
   const users = at(document.contents, 'users')
@@ -59,7 +60,7 @@ function insertField(text: string, map: YAMLMap, name: string, value: string): s
   const firstKey = map.items[0]?.key
   if (!isScalar(firstKey) || !firstKey.range) return text
   const head = text.slice(0, firstKey.range[0])
-  const separator = /\r?\n[ \t]*$/.exec(head)?.[0] ?? ' '
+  const separator = /(?:\r\n?|\n)[ \t]*$/.exec(head)?.[0] ?? ' '
   const field = map.flow ? `"${name}": ${JSON.stringify(value)},` : `${name}: ${JSON.stringify(value)}`
   return head + field + separator + text.slice(head.length)
 }

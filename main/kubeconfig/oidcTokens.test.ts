@@ -43,6 +43,7 @@ afterEach(() => fs.rmSync(folder, { recursive: true }))
 
 test.each<[string, string, string?]>([
   ['block YAML', block()],
+  ['CR', block().replaceAll('\n', '\r')],
   ['CRLF', block().replaceAll('\n', '\r\n')],
   ['a second document', `${block()}---\nother: 1\n`],
   ['JSON', json({ 'id-token': 'old-id', 'refresh-token': 'old-refresh' })],

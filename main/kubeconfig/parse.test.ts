@@ -75,6 +75,9 @@ test('names are what was written, not what YAML makes of them', () => {
 test.each([
   ['a tab as indentation', 'contexts:\n\t- name: a\n', /^Line 2, column 1: .*tab/],
   ['an open flow', 'contexts: [\n- name: a\n', /^Line \d+, column \d+/],
+  ['a code fence', '```yaml\nusers: []\n```', /Markdown code fence/],
+  ['a non-breaking space', 'kind:\u00a0Config\nusers: []', /U\+00A0/],
+  ['a // comment', '// mine\nusers: []', /start with #/],
 ])('%s is told with line and column', (_what, text, message) => {
   const { problem, contexts, isKubeconfig } = parseKubeconfig(text)
   expect(problem?.message).toMatch(message)

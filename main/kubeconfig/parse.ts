@@ -1,11 +1,12 @@
 import { LineCounter, parseDocument, YAMLMap, type Document as YamlDocument } from 'yaml'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import { liftBlobs, restoreBlobs } from './blobs.ts'
+import { replaceBareCr } from './decode.ts'
 import { fieldOf, isMapping, listOf, textOf } from './fields.ts'
 import { readRegular } from './regular.ts'
 import { atOnce, type Steps } from './turns.ts'
 import type { NamedEntry, ParsedKubeconfig, Tree } from './types.ts'
-import { yamlWords } from './yamlWords.ts'
+import { pasteMistake, yamlWords } from './yamlWords.ts'
 
 /** Enough for the anchors that people write, far too few for an alias bomb. */
 const maximumAliases = 100
@@ -22,7 +23,7 @@ export function parseKubeconfig(text: string): ParsedKubeconfig {
 /** The same in steps, for files of hundreds of contexts. */
 export function* parsing(text: string): Steps<ParsedKubeconfig> {
   if (controlCharacter.test(text)) return { ...empty, isKubeconfig: false, problem: noText }
-  const outcome = yield* readTree(text)
+  const outcome = yield* readTree(replaceBareCr(text))
   if ('problem' in outcome) return { ...empty, ...outcome, isKubeconfig: looksLikeKubeconfig(text) }
   const { root } = outcome.tree
   if (root === null || root === '') return { ...empty, isKubeconfig: false }
@@ -92,7 +93,13 @@ function* readTree(text: string): Steps<Outcome> {
   if (error !== undefined) {
     const { line, col } = lineCounter.linePos(error.pos[0])
     const isTab = short[error.pos[0]] === '\t'
-    return { problem: unreadable(line, col, yamlWords(isTab ? 'TAB_AS_INDENT' : error.code)) }
+    return {
+      problem: unreadable(
+        line,
+        col,
+        pasteMistake(short.split('\n')[line - 1] ?? '') ?? yamlWords(isTab ? 'TAB_AS_INDENT' : error.code),
+      ),
+    }
   }
   try {
     const root: unknown = document.toJS({ maxAliasCount: maximumAliases })

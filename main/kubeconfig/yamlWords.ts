@@ -31,3 +31,10 @@ const words: Readonly<Partial<Record<ErrorCode, string>>> = {
 export function yamlWords(code: ErrorCode): string {
   return words[code] ?? 'this is not valid YAML'
 }
+
+/** Explains a syntax error on a line that was probably copied from a web page or chat. */
+export function pasteMistake(line: string): string | undefined {
+  if (line.startsWith('```')) return 'remove the Markdown code fence'
+  if (line.includes('\u00a0')) return 'replace the non-breaking space (U+00A0) with a normal space'
+  return /^\s*\/\//.test(line) ? 'comments start with #, not //' : undefined
+}

@@ -31,6 +31,7 @@ export interface DesktopEngine {
   readonly settings: ReadonlyObservable<Settings>
   /** Whether a forward of ours listens on a port of this machine. */
   isForwarded(port: number): boolean
+  readonly signIns: { hasLink(url: string): boolean }
   wake(): void
   close(): Promise<void>
 }
@@ -77,7 +78,11 @@ export function runDesktop(options: DesktopOptions): void {
     .whenReady()
     .then(async () => {
       servePage(join(options.dist, 'renderer'))
-      lockDown(app, port => engine?.isForwarded(port) === true)
+      lockDown(
+        app,
+        port => engine?.isForwarded(port) === true,
+        url => engine?.signIns.hasLink(url) === true,
+      )
       engine = await options.engine(app.getVersion())
       window = start(options, engine, requests)
       window.once('closed', () => {

@@ -4,12 +4,16 @@ import { forwardedPort, isOurPage, isPermitted, mayLoad } from './origin.ts'
 /**
  * Refuses what no page of ours needs: other pages, frames and windows, remote content,
  * downloads, permissions, devices, sign-in dialogs and client certificates of the browser. The
- * only links that leave the product are those to ports of this machine that it forwards itself: they
+ * only links that leave the product are forwarded ports and the links of a running exec plugin: they
  * open in the person's browser. Certificate errors stay errors: nobody listens for them.
  * @param isForwarded whether a forward of ours listens on a port of this machine
  */
-export function lockDown(app: App, isForwarded: (port: number) => boolean): void {
-  app.on('web-contents-created', (_event, contents) => lockContents(contents, isForwarded))
+export function lockDown(
+  app: App,
+  isForwarded: (port: number) => boolean,
+  isSignInLink: (url: string) => boolean,
+): void {
+  app.on('web-contents-created', (_event, contents) => lockContents(contents, isForwarded, isSignInLink))
   app.on('select-client-certificate', (event, _contents, _url, _certificates, answer) => {
     event.preventDefault()
     answer()
@@ -21,10 +25,14 @@ export function lockDown(app: App, isForwarded: (port: number) => boolean): void
   lockSession(session.defaultSession, !app.isPackaged)
 }
 
-function lockContents(contents: WebContents, isForwarded: (port: number) => boolean): void {
+function lockContents(
+  contents: WebContents,
+  isForwarded: (port: number) => boolean,
+  isSignInLink: (url: string) => boolean,
+): void {
   contents.setWindowOpenHandler(({ url }) => {
     const port = forwardedPort(url)
-    if (port !== null && isForwarded(port)) void shell.openExternal(url)
+    if ((port !== null && isForwarded(port)) || isSignInLink(url)) void shell.openExternal(url)
     return { action: 'deny' }
   })
   contents.on('will-navigate', details => {

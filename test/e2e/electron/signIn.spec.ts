@@ -1,0 +1,40 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, test } from '@playwright/test'
+import { execUser, singleContext } from '../../../main/session/fixture/kubeconfig.ts'
+import { TestServer } from '../../../main/session/fixture/server.ts'
+import { startOnStandIn } from '../../electron/standIn.ts'
+
+test("stand-in: uses the login shell's variables and opens only a plugin's own links", async () => {
+  test.skip(process.platform === 'win32', 'Windows has no login shell')
+  const home = await mkdtemp(join(tmpdir(), 'gatehouse-login-'))
+  const server = await new TestServer().listen()
+  const login = `http://127.0.0.1:${server.port}`
+  const user = execUser(`echo "Open ${login}/$AWS_PROFILE" >&2; read code`)
+  await writeFile(
+    join(home, 'corp.yaml'),
+    singleContext({ server: `https://127.0.0.1:${server.port}` }, user),
+  )
+  await writeFile(join(home, '.profile'), 'export KUBECONFIG="$HOME/corp.yaml" AWS_PROFILE=staging')
+  const desktop = await startOnStandIn({ home, env: { SHELL: '/bin/sh' } })
+  try {
+    await desktop.evaluate(({ shell }) => {
+      const opened: string[] = []
+      Object.assign(shell, { opened, openExternal: async (url: string) => opened.push(url) })
+    }, null)
+    const { page } = desktop
+    await page.getByRole('row', { name: /^corp/ }).dblclick()
+    const link = page.getByRole('dialog').getByRole('link')
+    await link.waitFor()
+    await page.evaluate(url => void window.open(url), `${login}/other`)
+    await link.click()
+    await expect
+      .poll(() => desktop.evaluate(({ shell }) => Reflect.get(shell, 'opened'), null))
+      .toEqual([`${login}/staging`])
+  } finally {
+    await desktop.quit()
+    await server.close()
+    await rm(home, { recursive: true, force: true })
+  }
+})
