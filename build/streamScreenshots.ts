@@ -66,12 +66,12 @@ export async function streamScreenshots(browser: Browser, folder: string): Promi
 
 /** From the dock to the view, which has the focus once it is drawn. */
 async function toView(page: Page): Promise<void> {
-  await page.keyboard.press('Control+Shift+ArrowUp')
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
   await page.locator('[data-view-active] :focus').waitFor()
 }
 
 async function list(page: Page, typed: string, name: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type(typed)
   await page.getByRole('option').first().filter({ hasText: name }).waitFor()
   await page.keyboard.press('Enter')

@@ -29,9 +29,10 @@ export async function addCli(resources: string, platform: string, arch: string):
   const folder = join(resources, 'cli')
   await stage(folder)
   const [node, command] = platform === 'win32' ? ['node.exe', 'gatehouse.cmd'] : ['node', 'gatehouse']
-  const source = fetchNode(spec)
-  await cp(join(source, 'bin', node), join(folder, node))
-  await cp(join(source, 'LICENSE'), join(folder, 'LICENSE.node.txt'))
+  await cp(join(fetchNode(spec), 'bin', node), join(folder, node))
+  // The Windows package has no license file.
+  const licensed = fetchNode(platform === 'win32' ? nodePackages['linux-x64'] : spec)
+  await cp(join(licensed, 'LICENSE'), join(folder, 'LICENSE.node.txt'))
   await mkdir(join(folder, 'bin'))
   await writeFile(join(folder, 'bin', command), launcher, { mode: 0o755 })
 }
