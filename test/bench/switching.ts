@@ -31,7 +31,7 @@ async function switchContexts(folder: Folder): Promise<void> {
     for (let index = 0; index < switches; index++) {
       const next = index % 2
       const shown = paintedRows(page, 'Pods', counts[next] ?? 0)
-      await page.keyboard.press(`Control+${next + 1}`)
+      await page.keyboard.press(`ControlOrMeta+${next + 1}`)
       const painted = await shown
       times.push(painted - (await lastInput(page)))
       await pause(150)

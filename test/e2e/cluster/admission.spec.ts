@@ -71,7 +71,7 @@ test('what is created elsewhere appears by itself: policies, webhooks and new ki
   await page.keyboard.press('Enter')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
 
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('Policies')
   await page
     .getByRole('option', { name: /^Policies/ })

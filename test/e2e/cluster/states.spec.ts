@@ -48,7 +48,7 @@ test('a context opens by keyboard, a list is live, and a cut shows as stale befo
   await page.keyboard.press('g')
   await page.keyboard.press('Enter')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('cm')
   await page.keyboard.press('Enter')
   const list = page.getByRole('grid', { name: 'ConfigMaps' })

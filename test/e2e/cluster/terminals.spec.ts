@@ -40,7 +40,7 @@ async function goToPod(page: Page, name: string): Promise<void> {
   const rows = page.getByRole('grid', { name: 'Pods' }).getByRole('row')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
   await page.keyboard.press('/')
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type(name)
   await expect(rows).toHaveCount(2)
   await expect(rows.last()).toContainText(name)
@@ -50,7 +50,7 @@ async function goToPod(page: Page, name: string): Promise<void> {
 
 /** From the dock to the view, which has the focus once it is drawn. */
 async function goToView(page: Page): Promise<void> {
-  await page.keyboard.press('Control+Shift+ArrowUp')
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
   await expect(page.locator('[data-view-active] :focus')).toHaveCount(1)
 }
 
@@ -78,12 +78,12 @@ test('by keyboard: a shell follows its size, ends with its code and opens again;
   await expect(screen(page)).toContainText(`${rows} ${columns}`)
   await expectAccessible(page)
 
-  await page.keyboard.press('Control+Shift+M')
+  await page.keyboard.press('ControlOrMeta+Shift+M')
   await expect(sizes).not.toHaveText(`${columns} × ${rows}`)
   const larger = ((await sizes.textContent()) ?? '').split(' × ')[1]
   await line(page, 'clear; stty size')
   await expect(screen(page)).toContainText(`${larger} ${columns}`)
-  await page.keyboard.press('Control+Shift+M')
+  await page.keyboard.press('ControlOrMeta+Shift+M')
 
   await line(page, 'exit 3')
   await expect(dock(page).getByText('Ended with exit code 3.')).toBeVisible()
@@ -102,15 +102,15 @@ test('by keyboard: a shell follows its size, ends with its code and opens again;
   await expect(screen(page)).toContainText('#')
   await line(page, 'echo second $((40+2))')
   await expect(screen(page)).toContainText('second 42')
-  await page.keyboard.press('Control+Shift+ArrowLeft')
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowLeft')
   await expect(screen(page)).toContainText('42 again')
   await expect(page.getByRole('contentinfo')).toContainText('2 terminals')
 
   // What runs lives in the engine: the page may come and go.
   await page.reload()
   await expect(dockTabs(page)).toHaveCount(2)
-  await page.keyboard.press('Control+Shift+ArrowDown')
-  await page.keyboard.press('Control+Shift+ArrowLeft')
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowDown')
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowLeft')
   await expect(screen(page)).toContainText('42 again')
   await line(page, 'clear; echo still $((40+2))')
   await expect(screen(page)).toContainText('still 42')
@@ -237,7 +237,7 @@ test.describe('what a process puts out', () => {
 
   test('what was put out is found', async () => {
     await line(page, 'printf "needle\\nhay\\nneedle\\n"; clear; printf "needle\\nhay\\nneedle\\n"')
-    await page.keyboard.press('Control+f')
+    await page.keyboard.press('ControlOrMeta+f')
     await page.keyboard.type('needle')
     await expect(dock(page).getByText(/^\d of \d$|matches/)).toBeVisible()
     await page.keyboard.press('Escape')
@@ -253,7 +253,7 @@ test('a debug container is planned, looked at and confirmed; a protected context
   await open({ kubeconfig: cluster.kubeconfig })
   await openCluster(page)
   await goToPod(page, 'shop-0')
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('debug container in')
   await expect(page.getByRole('option', { name: /^Debug container in shop-0/ })).toBeVisible()
   await page.keyboard.press('Enter')
@@ -269,7 +269,7 @@ test('a debug container is planned, looked at and confirmed; a protected context
   await line(page, 'echo debugged $((40+2))')
   await expect(screen(page)).toContainText('debugged 42', { timeout: 30_000 })
 
-  await page.keyboard.press('Control+Shift+ArrowUp')
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
   await page.goto(page.url().replace(/#.*/, '#/'))
   await page.getByRole('row', { name: /127\.0\.0\.1/ }).click()
   await page.keyboard.press('m')

@@ -49,7 +49,7 @@ async function openPod(page: Page): Promise<void> {
   await page.keyboard.press('g')
   await page.keyboard.press('Enter')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('pods')
   await expect(page.getByRole('option').first()).toHaveAccessibleName(/^Pods/)
   await page.keyboard.press('Enter')
@@ -94,7 +94,7 @@ test('by keyboard: a container is browsed, a folder of it is copied here, and a 
 
   // What is there already is asked about, and replaced only then.
   await writeFile(join(app.dataFolder, 'app.conf'), 'colour = red')
-  await page.keyboard.press('Control+Shift+ArrowUp')
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
   await expect(page.locator('[data-view-active] :focus')).toHaveCount(1)
   await page.keyboard.press('Shift+C')
   await expect(current).toContainText('etc/')

@@ -73,7 +73,7 @@ async function connect(page: Page): Promise<void> {
 
 /** Pastes a text into a new draft. */
 async function applyYaml(page: Page, text: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('apply yaml')
   await page.keyboard.press('Enter')
   await page.getByRole('textbox', { name: 'Manifest' }).evaluate((editor, pasted) => {
@@ -184,7 +184,7 @@ test('nothing can be sent to a protected context, and the review says so', async
   await expect(row).toContainText('protected')
   await page.getByRole('grid', { name: 'Contexts' }).press('Enter')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('apply yaml')
   await page.keyboard.press('Enter')
   await page.getByRole('textbox', { name: 'Manifest' }).focus()

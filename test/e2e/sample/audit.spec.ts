@@ -110,7 +110,7 @@ test('a draft is tried without being applied, and one that cannot be read is tol
   await expect(result.getByText(/By the draft: \d+ new/)).toBeVisible()
   await expectAccessible(page)
   await editor.click()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.insertText('  x: [')
   await expect(page.getByText(/Something else is chosen/)).toBeVisible()
   await page.getByRole('button', { name: 'Try it' }).click()

@@ -18,7 +18,7 @@ async function show(page: Page, hash: string): Promise<void> {
 /** Replaces what the editor holds. */
 async function write(page: Page, text: string): Promise<void> {
   await active(page).getByRole('group', { name: 'After' }).getByRole('textbox').focus()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
   await page.keyboard.insertText(text)
 }
@@ -39,7 +39,7 @@ test('by keyboard: two objects stand side by side, and a field is left out of th
   await open()
   await show(page, '#/c/sample/o/apps/v1/deployments/shop/web/summary')
   await expect(page.getByRole('tab', { name: /Summary/ })).toBeVisible()
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('compare objects')
   await page.keyboard.press('Enter')
   await expect(active(page).getByRole('group', { name: 'Before' })).toContainText('web')

@@ -252,7 +252,7 @@ test('contexts of one name are told apart by what differs: on the rail, in the t
   const grid = page.getByRole('grid', { name: 'Contexts' })
   const rail = page.getByRole('navigation', { name: 'Contexts' })
   for (const { server } of [one, other]) {
-    await page.keyboard.press('Control+k')
+    await page.keyboard.press('ControlOrMeta+k')
     // By its server: the name alone leads to either.
     await page.keyboard.type(new URL(server).host)
     await expect(page.getByRole('option')).toHaveCount(1)

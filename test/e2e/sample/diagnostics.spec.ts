@@ -6,7 +6,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 
 async function go(page: Page, tab: string): Promise<void> {
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('diagnostics')
   await page.keyboard.press('Enter')
   await page.getByRole('tab', { name: tab }).click()

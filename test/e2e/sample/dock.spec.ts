@@ -31,16 +31,16 @@ test('the dock opens, grows, gives the focus back and stays, by keyboard', async
   await expect.poll(height).toBeGreaterThan(before + 60)
   const grown = await height()
 
-  await page.keyboard.press('Control+Shift+ArrowUp')
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
   await expect(pods(page)).toBeFocused()
   await page.keyboard.press('F6')
   await expect(dock(page).locator(':focus')).toHaveCount(1)
-  await page.keyboard.press('Control+Shift+M')
+  await page.keyboard.press('ControlOrMeta+Shift+M')
   await expect(pods(page)).toBeHidden()
   await page.keyboard.press('F6')
   await expect(pods(page)).toBeFocused()
 
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('port-forwards')
   await page.keyboard.press('Enter')
   await expect(tabs(page)).toHaveCount(2)
@@ -55,10 +55,10 @@ test('the dock opens, grows, gives the focus back and stays, by keyboard', async
   await page.keyboard.press('s')
   await expect(page.getByRole('contentinfo')).toContainText('no container runs in it')
 
-  await page.keyboard.press('Control+j')
+  await page.keyboard.press('ControlOrMeta+j')
   await expect(dock(page)).toBeHidden()
   await expect(pods(page)).toBeFocused()
-  await page.keyboard.press('Control+j')
+  await page.keyboard.press('ControlOrMeta+j')
   await expect(tabs(page)).toHaveCount(2)
 
   // After a reload its logs are there again, and it is as high as it was.
@@ -77,7 +77,7 @@ test('what the palette leads to has the focus, wherever it was before', async ({
   await page.keyboard.press('g')
   await page.keyboard.press('l')
   await expect(dock(page).locator(':focus')).toHaveCount(1)
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('deployments')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('grid', { name: 'Deployments' }).getByRole('row').nth(2)).toBeVisible()

@@ -22,7 +22,7 @@ async function someKubeconfig(folder: string): Promise<string> {
 }
 
 async function openByPalette(page: Page): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('dump')
   await page.getByRole('option', { name: /Open YAML or a dump/ }).waitFor()
   await page.keyboard.press('Enter')
@@ -187,7 +187,7 @@ test('the command line leads into its dump, and a dump says of what it lacks tha
   await expect(page.getByRole('banner')).toContainText('dump, read only')
   await expect(page.getByRole('banner')).not.toContainText('connected')
   await expectAccessible(page)
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('sts')
   await page.keyboard.press('Enter')
   await main.getByRole('heading', { name: 'This dump holds no StatefulSets' }).waitFor()

@@ -27,7 +27,7 @@ test('open contexts stand beside each other, and a cell shows both objects', asy
   await writeFile(join(folder, 'policies.yaml'), dump)
   await open()
   await page.getByRole('grid', { name: 'Pods' }).waitFor()
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('dump')
   await page.getByRole('option', { name: /Open YAML or a dump/ }).waitFor()
   await page.keyboard.press('Enter')

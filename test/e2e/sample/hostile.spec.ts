@@ -193,7 +193,7 @@ test('the palette, menus, filters and tabs show hostile names as text', async ({
   await expect(page.getByRole('dialog')).toBeVisible()
   await expectInert(page, 'namespaces')
   await page.keyboard.press('Escape')
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   for (const text of ['invoice', '<img', 'pay', 'hostile', '__proto__']) {
     await page.getByRole('combobox').fill(text)
     await expect(page.getByRole('listbox', { name: 'Results' }).getByRole('option').first()).toBeVisible()

@@ -23,7 +23,7 @@ test.afterAll(() => fleet.stop())
 
 /** Opens a context by the palette. */
 async function openByName(page: Page, name: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type(name)
   await expect(page.getByRole('option', { name: new RegExp(`^${name}`) }).first()).toBeVisible()
   await page.keyboard.press('Enter')
@@ -45,7 +45,7 @@ test('one list over several contexts, each told in words while the others are li
   open,
 }) => {
   await openFleet(page, open, 'east', 'west', 'dead', 'login', 'denied', 'lacking', 'silent')
-  await page.keyboard.press('Control+1')
+  await page.keyboard.press('ControlOrMeta+1')
   await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
   await page.getByRole('button', { name: /^Contexts: east/ }).focus()
   await page.keyboard.press('Enter')
@@ -81,7 +81,7 @@ test('a merged list has an address, filters by context, and opens an object in i
   await expect(page).toHaveURL(/#\/c\/.*\/l\/core\/v1\/pods/)
   const west = new URL(page.url()).hash
   const idOf = (hash: string) => decodeURIComponent(hash.split('/')[2] ?? '')
-  await page.keyboard.press('Control+1')
+  await page.keyboard.press('ControlOrMeta+1')
   await expect(page.getByRole('heading', { name: 'east', level: 1 })).toBeVisible()
   const east = new URL(page.url()).hash
   await page.evaluate(
@@ -152,7 +152,7 @@ for (const scheme of ['light', 'dark'] as const)
     await page.setViewportSize({ width: 1024, height: 700 })
     await page.emulateMedia({ colorScheme: scheme })
     await openFleet(page, open, 'east', 'dead', 'denied')
-    await page.keyboard.press('Control+1')
+    await page.keyboard.press('ControlOrMeta+1')
     await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
     await page.getByRole('button', { name: 'All that are open' }).press('Enter')
     await page.keyboard.press('Escape')

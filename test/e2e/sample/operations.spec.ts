@@ -156,7 +156,7 @@ test('by keyboard: a drain waits for a budget, is cancelled, and goes on', async
   await show(page, '#/c/sample/l/core/v1/nodes')
   const rows = page.getByRole('grid', { name: 'Nodes' })
   await expect(rows.getByRole('row')).toHaveCount(4)
-  await rows.press('Control+a')
+  await rows.press('ControlOrMeta+a')
   await page.keyboard.press('Shift+F10')
   await page.keyboard.press('Escape')
   await expect(rows).toBeFocused()

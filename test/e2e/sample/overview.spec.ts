@@ -102,7 +102,7 @@ test('a list knows ready and unready rows', async ({ page, open }) => {
 test('the overview is reached and used by keyboard alone', async ({ page, open }) => {
   await open()
   await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('overview')
   await page.keyboard.press('Enter')
   const first = page.getByRole('list', { name: 'Pods by state' }).getByRole('link').first()

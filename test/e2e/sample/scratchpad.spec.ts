@@ -40,7 +40,7 @@ test('an expression is completed, evaluated as it is typed, and marked where it 
   await page.keyboard.press('ArrowRight')
   await expect(page.getByRole('note', { name: 'Value at the cursor' })).toContainText('"kind": "Pod"')
   await expectAccessible(page)
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type(' && 1 == "a"')
   await page.keyboard.press('Escape')
   await expect(card).toContainText('found no matching overload')
@@ -63,7 +63,7 @@ test('a policy of the cluster is taken, and its expressions are told one by one'
   await expectAccessible(page)
   // Fields of `params` are those of the kind that the policy names.
   await page.getByRole('textbox', { name: 'Policy' }).click()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('  - expression: params.spec.ma')
   await expect(page.getByRole('option', { name: /^maxReplicas/ }).first()).toBeVisible(patient)
 })

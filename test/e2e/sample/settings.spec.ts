@@ -2,6 +2,8 @@ import { mkdtemp, readdir, readFile, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { settingsFolder } from '../../../main/settings/folder.ts'
+import { isolatedEnv } from '../../support/cli.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 
 async function kubeconfigWith(names: readonly string[]): Promise<string> {
@@ -190,7 +192,10 @@ test('what is stored is measured, cleared, and taken elsewhere', async ({ page, 
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
   // The page shows what was chosen before it is written.
   await expect(async () => {
-    const kept = await readFile(join(app.dataFolder, 'config/gatehouse/settings.json'), 'utf8')
+    const kept = await readFile(
+      join(settingsFolder(isolatedEnv(app.dataFolder), process.platform), 'settings.json'),
+      'utf8',
+    )
     expect(JSON.parse(kept)).toMatchObject({ theme: 'dark' })
   }).toPass()
 })
@@ -210,7 +215,7 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   await page.evaluate(() => {
     location.hash = '#/c/sample/journal'
   })
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('apply yaml')
   await page.keyboard.press('Enter')
   const manifest = page.locator('[data-view-active]').getByRole('textbox', { name: 'Manifest' })
@@ -232,7 +237,9 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   await expectAccessible(page)
   await dialog.getByRole('button', { name: 'Delete' }).click()
   await expect(files).toContainText(/Drafts.*nothing/)
-  await expect.poll(() => readdir(join(app.dataFolder, 'config/gatehouse/drafts'))).toEqual([])
+  await expect
+    .poll(() => readdir(join(settingsFolder(isolatedEnv(app.dataFolder), process.platform), 'drafts')))
+    .toEqual([])
   await page.getByRole('button', { name: 'Paste settings…' }).click()
   const compare = { serverFields: true, defaults: true, paths: { pods: ['spec.nodeName'] } }
   await page.getByRole('dialog').getByRole('textbox').fill(JSON.stringify({ compare }))

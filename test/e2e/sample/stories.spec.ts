@@ -27,13 +27,13 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
 
 /** Asks what happens to a YAML text, from the palette on. */
 async function askWhatHappens(page: Page, text: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
   await page.keyboard.type('What happens if')
   await page.keyboard.press('Enter')
   await tabTo(page, /^YAML of the object/)
   await page.evaluate(yaml => navigator.clipboard.writeText(yaml), text)
-  await page.keyboard.press('Control+v')
+  await page.keyboard.press('ControlOrMeta+v')
   await expect(steps(page)).toBeVisible(patient)
 }
 

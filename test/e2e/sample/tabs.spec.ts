@@ -18,7 +18,7 @@ test.beforeAll(async () => {
 test.afterAll(() => fleet.stop())
 
 async function openByName(page: Page, name: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type(name)
   await expect(page.getByRole('option', { name: new RegExp(`^${name}`) }).first()).toBeVisible()
   await page.keyboard.press('Enter')
@@ -26,7 +26,7 @@ async function openByName(page: Page, name: string): Promise<void> {
 }
 
 async function go(page: Page, words: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type(words)
   await expect(page.getByRole('option').first()).toBeVisible()
   await page.keyboard.press('Enter')
@@ -65,7 +65,7 @@ test('a context is found as it was left: filter, scroll, selection and focus', a
   expect(before.top).toBeGreaterThan(500)
   await openByName(page, 'west')
   await expect(page.getByRole('contentinfo')).toContainText('300 rows')
-  await page.keyboard.press('Control+1')
+  await page.keyboard.press('ControlOrMeta+1')
   await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('running')
   const after = await placeIn(pods(page))
   expect(after.top).toBe(before.top)
@@ -116,7 +116,7 @@ test('the order of the rail is the reader’s own, and Ctrl with a number follow
   await expect.poll(order).toEqual(['east', 'north', 'west'])
   await page.keyboard.press('Alt+ArrowUp')
   await expect.poll(order).toEqual(['north', 'east', 'west'])
-  await page.keyboard.press('Control+2')
+  await page.keyboard.press('ControlOrMeta+2')
   await expect(page.getByRole('heading', { name: 'east', level: 1 })).toBeVisible()
   await rail(page).getByRole('button', { name: 'west' }).press('Delete')
   await expect.poll(order).toEqual(['north', 'east'])
@@ -152,10 +152,10 @@ test('after a restart tabs, order and scroll are back, and nothing is contacted 
       await page.goto(second.address)
       await expect(listed(page)).toBeVisible()
       await expect(rail(page).getByRole('button', { name: 'east, not open' })).toBeVisible()
-      await page.keyboard.press('Control+1')
+      await page.keyboard.press('ControlOrMeta+1')
       await expect(page.getByRole('heading', { name: 'east is not open' })).toBeVisible()
       await expectAccessible(page)
-      await page.keyboard.press('Control+2')
+      await page.keyboard.press('ControlOrMeta+2')
       expect(await titles(page)).toEqual(['Pods\n2 contexts', 'Services'])
       const strip = page.getByRole('region', { name: 'Contexts of this list' })
       await expect(strip).toContainText('0 of 2 contexts live')

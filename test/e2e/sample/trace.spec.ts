@@ -41,7 +41,7 @@ async function go(page: Page, address: string): Promise<void> {
 const view = (page: Page): Locator => page.locator('[data-view-active]')
 
 async function fromPalette(page: Page, words: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
   await page.keyboard.type(words)
   await page.keyboard.press('Enter')
@@ -118,7 +118,7 @@ test('pasted YAML is followed through admission, and the object step by step, by
   await expectAccessible(page)
   // What is pasted anywhere in the empty view is the object, and the focus goes to it.
   await page.evaluate(text => navigator.clipboard.writeText(text), checkout)
-  await page.keyboard.press('Control+v')
+  await page.keyboard.press('ControlOrMeta+v')
   await expect(view(page).getByRole('textbox', { name: 'YAML of the object' })).toBeFocused(patient)
   const steps = view(page).getByRole('listbox', { name: 'Steps' })
   await expect(steps.getByRole('option', { name: /replica-limits.*70/ })).toBeVisible(patient)
@@ -148,11 +148,11 @@ test('text that is no object is told with its line, and what was shown stays', a
   await view(page).getByRole('button', { name: 'As sent' }).click()
   const editor = view(page).getByRole('textbox', { name: 'YAML of the object' })
   await editor.click()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('\n  : [')
   await expect(view(page)).toContainText(/What is shown is of the text before/, patient)
   await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
   await expect(view(page)).toContainText('What happens if this object is sent?')
   await expect(editor).toBeFocused()

@@ -16,14 +16,14 @@ async function show(page: Page, hash: string): Promise<void> {
 }
 
 async function run(page: Page, action: string): Promise<void> {
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type(action)
   await page.keyboard.press('Enter')
 }
 
 async function write(page: Page, text: string): Promise<void> {
   await manifest(page).focus()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
   await page.keyboard.insertText(text)
 }
@@ -125,7 +125,7 @@ test('by keyboard: e opens the object of the YAML for editing, and what was type
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('kind: Deployment')
   await manifest(page).focus()
-  await page.keyboard.press('Control+Home')
+  await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.insertText('# a note of mine\n')
   await expect(active(page).getByText('kept on disk')).toBeVisible()
   const method = active(page).getByRole('button', { name: /Method/ })
@@ -192,7 +192,7 @@ test('by keyboard: a file is opened to be applied, and saved with no other byte 
   await door.getByRole('button', { name: 'Apply to Sample cluster…' }).press('Enter')
   await expect(manifest(page)).toContainText('from-file')
   await expect(active(page).getByRole('heading', { name: 'Apply settings.yaml' })).toBeVisible()
-  await manifest(page).press('Control+End')
+  await manifest(page).press('ControlOrMeta+End')
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.type('-too')
   await active(page).getByRole('button', { name: 'Save as file…' }).press('Enter')

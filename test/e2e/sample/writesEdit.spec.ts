@@ -16,7 +16,7 @@ async function show(page: Page, hash: string): Promise<void> {
 
 async function write(page: Page, text: string): Promise<void> {
   await manifest(page).focus()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
   await page.keyboard.insertText(text)
 }
@@ -41,7 +41,7 @@ async function secondWriter(
   return {
     other,
     apply: async text => {
-      await other.keyboard.press('Control+k')
+      await other.keyboard.press('ControlOrMeta+k')
       await other.keyboard.type('apply yaml')
       await other.keyboard.press('Enter')
       await expect(manifest(other)).toBeVisible()
@@ -122,7 +122,7 @@ test('a draft is one in two windows; an object that another writer deletes is to
   await editShared(page)
   await other.goto(page.url())
   await expect(manifest(other)).toContainText('# mine')
-  await manifest(other).press('Control+End')
+  await manifest(other).press('ControlOrMeta+End')
   await other.keyboard.insertText('# of the other window')
   await expect(manifest(page)).toContainText('# of the other window')
   await remove()
@@ -140,7 +140,7 @@ test('by keyboard: Escape leaves the editor, then the view, and the draft stays 
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('kind: Deployment')
   await manifest(page).focus()
-  await page.keyboard.press('Control+Home')
+  await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.insertText('# a note of mine\n')
   // An Escape ends completion first, which is looked for as one types.
   await expect(kept(page)).toBeVisible()
@@ -171,7 +171,7 @@ test('by keyboard: n and p go through the changes, folds open in one column, and
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('replicas: 3')
   await manifest(page).focus()
-  await page.keyboard.press('Control+Home')
+  await page.keyboard.press('ControlOrMeta+Home')
   for (let line = 0; line < 11; line++) await page.keyboard.press('ArrowDown')
   await expect(active(page).locator('.cm-activeLine')).toContainText('replicas: 3')
   await page.keyboard.press('End')
@@ -227,7 +227,7 @@ test('a field that cannot be changed is named with both values, marked at its li
 test('what the server refuses is marked in the text beside what the schema says', async ({ page, open }) => {
   await open()
   await show(page, '#/c/sample/journal')
-  await page.keyboard.press('Control+k')
+  await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('apply yaml')
   await page.keyboard.press('Enter')
   await write(page, config('  colour: green\nnothing: 1\n'))
