@@ -9,7 +9,7 @@ it('configures no feed, homepage or maintainer by default', () => {
 
 it('gives a signed macOS build the feed and leaves its fuses alone', () => {
   expect(releaseConfiguration('darwin', { ...feed, CSC_LINK: 'file' }, vi.fn())).toEqual({
-    mac: { notarize: false },
+    mac: { notarize: false, sign: './build/package/sign-mac.mjs' },
     publish: { provider: 'generic', url: feed.GATEHOUSE_UPDATE_URL },
   })
 })

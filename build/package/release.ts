@@ -16,7 +16,7 @@ export function releaseConfiguration(
     throw new Error('GATEHOUSE_UPDATE_URL must be an https:// URL.')
   if (url && isAdHoc) warn('This build has no update check: macOS updates only signed apps.')
   return {
-    mac,
+    mac: platform === 'darwin' && !isAdHoc ? { ...mac, sign: './build/package/sign-mac.mjs' } : mac,
     // Each ad hoc build has a new signature, so macOS would ask for Keychain access after every update.
     ...(isAdHoc && { electronFuses: { enableCookieEncryption: false } }),
     ...(url && !isAdHoc && { publish: { provider: 'generic', url } }),
