@@ -1,6 +1,7 @@
-import { existsSync, globSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import type { Command } from 'commander'
+import { globSync } from 'glob'
 import { isAppError } from '../../shared/errors/index.ts'
 import {
   LimitError,
@@ -81,7 +82,7 @@ function expandPath(path: string): readonly string[] {
     throw new WrongCommand('-f does not download URLs. Download the file, or pipe it into -f -.')
   if (existsSync(path)) return [path]
   if (path.includes(',')) return path.split(',').flatMap(expandPath)
-  const matches = /[*?[]/.test(path) ? globSync(path).sort() : []
+  const matches = /[*?[]/.test(path) ? globSync(path, { windowsPathsNoEscape: true }).sort() : []
   return matches.length > 0 ? matches : [path]
 }
 
