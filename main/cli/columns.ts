@@ -1,18 +1,24 @@
 import { hiddenMark, visibleText } from '../../shared/kube/index.ts'
 
+/** kubectl's minimum, without the gap between columns. */
+const minWidth = 3
+
 /**
- * Lines of a table with columns padded to their widest cell, three spaces apart.
- * @param rows cells as text; a row with fewer cells than the header is padded with nothing
+ * Pads each column to its widest cell, with three spaces between columns.
+ * @param widths widths from earlier rows of the same table; updated in place
  */
-export function alignColumns(header: readonly string[], rows: readonly (readonly string[])[]): string[] {
-  const clean = rows.map(row => row.map(oneLine))
-  const titles = header.map(oneLine)
-  const widths = titles.map((name, column) =>
-    clean.reduce((widest, row) => Math.max(widest, (row[column] ?? '').length), name.length),
-  )
-  return [titles, ...clean].map(row =>
-    widths
-      .map((width, column) => (row[column] ?? '').padEnd(width))
+export function alignColumns(
+  header: readonly string[],
+  rows: readonly (readonly string[])[],
+  widths: number[] = [],
+): string[] {
+  const lines = [header, ...rows].map(row => row.map(oneLine))
+  for (const line of lines)
+    for (const [column, cell] of line.entries())
+      widths[column] = Math.max(widths[column] ?? minWidth, cell.length)
+  return lines.map(line =>
+    line
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
       .join('   ')
       .trimEnd(),
   )

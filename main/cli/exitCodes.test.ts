@@ -82,7 +82,7 @@ describe('what is wrong with the command or its input ends with 2, and says wher
     [
       'a kind by its name',
       ['trace', '--resource', 'nopes', '--name', 'a'],
-      'The server serves no kind “nopes”.',
+      'The server has no resource type "nopes".',
     ],
     [
       'another namespace',

@@ -42,7 +42,7 @@ it('every field inside is named with --recursive', async () => {
 
 it.each([
   [['deployments.spec.nothing'], /There is no field spec\.nothing\. spec has: /],
-  [['nothings'], /no kind “nothings”/],
+  [['nothings'], /no resource type "nothings"/],
 ])(
   '%j ends with 3 and says why',
   async (args, why) => {

@@ -15,14 +15,11 @@ export function addExplain(program: Command, version: string, source: (command: 
   source(
     program
       .command('explain')
-      .description('tell what a kind or one of its fields is made of, as the server publishes it')
-      .argument('<kind.path>', 'a kind, and behind it the path of a field: deployments.spec.strategy'),
+      .description('show the schema of a resource type or field')
+      .argument('<kind.path>', 'resource type and optional field path, such as deployments.spec.strategy'),
   )
-    .option(
-      '--api-version <version>',
-      'group and version of the kind, e.g. apps/v1; default: the preferred one',
-    )
-    .option('--recursive', 'name every field inside, without documentation', false)
+    .option('--api-version <version>', 'API version, such as apps/v1 (default: the preferred version)')
+    .option('--recursive', 'list all nested fields without descriptions', false)
     .action((asked: string, options: ExplainOptions) =>
       withSource(options, version, source => explain(source, asked, options)),
     )
@@ -54,7 +51,8 @@ function kindAndPath(
   apiVersion: string | undefined,
 ): { readonly info: Kind; readonly path: readonly string[] } {
   const segments = asked.split('.')
-  if (segments.some(segment => segment === '')) throw new WrongCommand(`“${asked}” has an empty part.`)
+  if (segments.some(segment => segment === ''))
+    throw new WrongCommand(`Invalid field path "${asked}": a segment is empty.`)
   const wanted = apiVersion === undefined ? null : parseApiVersion(apiVersion)
   for (let count = segments.length; count > 1; count--) {
     const name = segments.slice(0, count).join('.')

@@ -25,25 +25,16 @@ interface FindingsOptions extends SourceOptions {
 const patience = 60_000
 
 export function addFindings(program: Command, version: string, source: (command: Command) => Command): void {
-  source(
-    program
-      .command('findings')
-      .description(
-        'tell what is wrong or risky in how admission is set up, with why it matters and what to do',
-      ),
-  )
+  source(program.command('findings').description('report problems and risks in the admission configuration'))
     .addOption(
-      new Option('--fail-on <severity>', 'end with exit code 1 for findings that are as grave').choices(
+      new Option('--fail-on <severity>', 'exit with 1 if a finding has this severity or higher').choices(
         severities,
       ),
     )
-    .option('--read-secrets', 'read Secrets too, for the certificates that webhooks present')
-    .option(
-      '--handshake',
-      'ask a pod of each webhook for its certificate, by a TLS handshake through a forwarded port',
-    )
+    .option('--read-secrets', 'read Secrets to check webhook serving certificates')
+    .option('--handshake', 'check webhook certificates with a TLS handshake over a port forward')
     .addOption(
-      new Option('-o, --output <format>', 'output').choices(['text', 'json', 'sarif']).default('text'),
+      new Option('-o, --output <format>', 'output format').choices(['text', 'json', 'sarif']).default('text'),
     )
     .action((options: FindingsOptions) => tellFindings(options, version))
 }

@@ -1,198 +1,158 @@
-import { printYaml } from '../../shared/diff/index.ts'
-import { assertNever } from '../../shared/errors/index.ts'
-import { systemClock } from '../../shared/flow/index.ts'
-import type { ContextEntry } from '../../shared/ipc/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import { type Command, Option } from 'commander'
+import { AppError, isAppError } from '../../shared/errors/index.ts'
+import { mapAtOnce } from '../../shared/flow/index.ts'
+import { JsonPathError } from '../../shared/printing/index.ts'
 import { createEngine, type Engine } from '../engine.ts'
-import { type ListedTable, listOnce } from '../tables/index.ts'
-import { endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
-import { findKind } from './kinds.ts'
-import { type PrintedTable, printTable } from './printed.ts'
-import { chooseContexts, untilReady } from './ready.ts'
-import { addSnapshot, tellProblems } from './snapshot.ts'
-import { type GetOptions, type GetTarget, showsNamespace } from './target.ts'
-import { watchTable } from './watch.ts'
+import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
+import { collect, repeated } from './flags.ts'
+import { findKinds } from './kinds.ts'
+import { outputFormats, parseOutput, parsePath } from './output.ts'
+import { RowPrinter } from './printed.ts'
+import { chooseContexts } from './ready.ts'
+import { readRows, sortRows } from './rows.ts'
+import { type OpenedSource, openSource } from './session.ts'
+import { type GetOptions, type GetTarget, parseSelections, type Selection } from './target.ts'
+import { watchRows } from './watch.ts'
 
-/** Silence longer than this needs a word of what is waited for. */
-const patienceMillis = 3000
+const maxParallelReads = 8
 
-/** Prints objects of a kind from one or several contexts. @throws AppError */
-export async function get(
-  kind: string,
-  name: string | undefined,
-  options: GetOptions,
-  version: string,
-): Promise<void> {
-  refuseContradictions(kind, name, options)
+export function addGet(program: Command, version: string): void {
+  program
+    .command('get')
+    .description('list or show resources')
+    .argument(
+      '<kind>',
+      'resource type (pods, deploy.apps), several types (po,svc), category (all), or TYPE/NAME',
+    )
+    .argument('[name...]', 'object names, or more TYPE/NAME arguments')
+    .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
+    .option('-A, --all-namespaces', 'list across all namespaces')
+    .option(
+      '--context <name>',
+      'contexts (comma-separated or repeated; default: the current context)',
+      collect,
+    )
+    .option('--snapshot <path>', 'read a cluster dump instead of a cluster (repeatable)', repeated)
+    .option('-l, --selector <selector>', 'label selector')
+    .option('--field-selector <selector>', 'field selector')
+    .addOption(
+      new Option('-o, --output <format>', outputFormats)
+        .argParser(parseOutput)
+        .default({ format: 'table' }, 'table'),
+    )
+    .option('--no-headers', 'omit the header row')
+    .option('--show-labels', 'add a column with all labels')
+    .option('-L, --label-columns <labels>', 'add a column for each of these labels', collect)
+    .option('--show-kind', 'prefix names with the resource type')
+    .option('--show-managed-fields', 'keep managedFields in JSON and YAML')
+    .option('--sort-by <jsonpath>', 'sort by a field, such as .metadata.name', parsePath)
+    .option('--ignore-not-found', 'exit with 0 when a named object does not exist')
+    .option('-w, --watch', 'print changes after the list, until interrupted')
+    .option('--watch-only', 'print only changes')
+    .action((kind: string, names: readonly string[], options: GetOptions) =>
+      get(parseSelections([kind, ...names]), options, version),
+    )
+}
+
+async function get(selections: readonly Selection[], options: GetOptions, version: string): Promise<void> {
+  validate(selections, options)
   const ended = endedFromOutside()
-  const engine = await createEngine({
-    host: 'serve',
-    usesTerminal: true,
-    version,
-    kubeconfig: options.kubeconfig,
-  })
+  const { kubeconfig, impersonate } = options
+  const engine = await createEngine({ host: 'serve', usesTerminal: true, version, kubeconfig, impersonate })
   try {
-    // Whatever is waited for, closing the engine ends it: requests, plugins, watches.
-    await Promise.race([read(engine, kind, name, options, ended), rejectWhenEnded(ended)])
+    await Promise.race([run(engine, selections, options, ended), rejectWhenEnded(ended)])
+  } catch (error) {
+    if (!(error instanceof JsonPathError)) throw error
+    throw new AppError({ kind: 'invalid', message: `Cannot evaluate the JSONPath: ${error.message}.` })
   } finally {
+    // Also ends pending requests, plugins and watches.
     await engine.close()
   }
 }
 
-async function read(
+function validate(selections: readonly Selection[], options: GetOptions): void {
+  if (options.snapshot && options.context) throw new WrongCommand('--snapshot cannot be used with --context.')
+  if (options.showLabels && !isTableOutput(options))
+    throw new WrongCommand(`--show-labels cannot be used with -o ${options.output.format}.`)
+  if (selections.some(({ names }) => names.length > 0) && (options.selector || options.fieldSelector))
+    throw new WrongCommand('Specify either names or a selector, not both.')
+}
+
+async function run(
   engine: Engine,
-  kind: string,
-  name: string | undefined,
+  selections: readonly Selection[],
   options: GetOptions,
   ended: AbortSignal,
 ): Promise<void> {
-  const entries =
-    options.snapshot.length > 0
-      ? [await addSnapshot(engine, options.snapshot)]
-      : chooseContexts(engine.kubeconfig.list.get(), options.context)
-  if (entries.some(({ origin }) => origin === 'sample') && options.context.length === 0)
-    console.error('There is no kubeconfig: this is the sample cluster.')
-  const targets = await Promise.all(entries.map(entry => open(engine, entry, kind, options)))
-  if (options.watch) await watchTable(engine, targets, name, options, ended)
-  else await print(targets, name, options)
-}
-
-function refuseContradictions(kind: string, name: string | undefined, options: GetOptions): void {
-  if (/[,/]/.test(kind)) {
-    throw new WrongCommand(`“${kind}”: one kind at a time, and a name stands beside it: get KIND NAME.`)
-  }
-  if (options.allNamespaces && options.namespace.length > 0) {
-    throw new WrongCommand('-A and -n contradict each other.')
-  }
-  if (options.snapshot.length > 0 && options.context.length > 0) {
-    throw new WrongCommand('--snapshot and --context contradict each other.')
-  }
-  if (options.watch && options.output !== 'table' && options.output !== 'wide') {
-    throw new WrongCommand('--watch prints tables; leave -o out or use -o wide.')
-  }
-  if (name === undefined) return
-  if (options.allNamespaces) throw new WrongCommand('A name stands in one namespace: give -n instead of -A.')
-  if (options.selector !== '' || options.fieldSelector !== '') {
-    throw new WrongCommand('Give a name or a selector, not both.')
-  }
-}
-
-async function open(
-  engine: Engine,
-  entry: ContextEntry,
-  kind: string,
-  options: GetOptions,
-): Promise<GetTarget> {
-  const patience = setTimeout(
-    () =>
-      console.error(
-        entry.origin === 'snapshot'
-          ? `Reading ${entry.name} …`
-          : `Waiting for ${entry.name} (${entry.server}) …`,
-      ),
-    patienceMillis,
+  const { context = [], snapshot = [] } = options
+  // Reject an unknown context before connecting to any of them.
+  if (context.length > 0) chooseContexts(engine.kubeconfig.list.get(), context)
+  const choices = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
+  const sources = await Promise.all(choices.map(choice => openSource(engine, { snapshot, ...choice }, ended)))
+  if (options.impersonate && sources.some(({ entry }) => entry.origin !== 'kubeconfig'))
+    throw new WrongCommand('Impersonation requires a kubeconfig context.')
+  const targets = sources.flatMap(source =>
+    selections.flatMap(selection => targetsOf(source, selection, options)),
   )
-  const api = await engine.contexts.open(entry.id)
-  await untilReady(api).finally(() => {
-    clearTimeout(patience)
-    tellProblems(engine, entry)
-  })
-  const info = findKind(api, kind, entry.origin === 'snapshot')
-  const chosen = options.namespace.length > 0 ? options.namespace : [entry.namespace || 'default']
-  const namespaces = !info.namespaced || options.allNamespaces ? [''] : [...new Set(chosen)]
-  return { entry, api, info, namespaces }
+  if (options.watch || options.watchOnly) await watchRows(engine.watches, targets, options, ended)
+  else await printOnce(targets, options, ended)
 }
 
-async function print(
-  targets: readonly GetTarget[],
-  name: string | undefined,
+function targetsOf(
+  { entry, api }: OpenedSource,
+  { type, names }: Selection,
   options: GetOptions,
-): Promise<void> {
-  const { output } = options
-  switch (output) {
-    case 'table':
-    case 'wide': {
-      const tables = await Promise.all(targets.flatMap(target => tablesOf(target, name, options)))
-      printTable(tables, { isWide: output === 'wide', manyContexts: targets.length > 1 })
-      return
-    }
-    case 'name': {
-      for (const { info, rows } of await Promise.all(
-        targets.flatMap(target => tablesOf(target, name, options)),
-      )) {
-        const type = info.group === '' ? info.singular : `${info.singular}.${info.group}`
-        for (const row of rows) console.log(`${type}/${row.name}`)
-      }
-      return
-    }
-    case 'json':
-    case 'yaml': {
-      const objects = (await Promise.all(targets.map(target => objectsOf(target, name, options)))).flat()
-      const value =
-        name !== undefined && objects.length === 1
-          ? objects[0]
-          : { apiVersion: 'v1', items: objects, kind: 'List', metadata: { resourceVersion: '' } }
-      console.log(output === 'json' ? JSON.stringify(value, null, 4) : printYaml(value).slice(0, -1))
-      return
-    }
-    default:
-      assertNever(output)
-  }
-}
-
-function tablesOf(
-  target: GetTarget,
-  name: string | undefined,
-  options: GetOptions,
-): readonly Promise<PrintedTable>[] {
-  const { api, info, entry } = target
-  return target.namespaces.map(async namespace => {
-    const scope = {
-      namespace,
-      labelSelector: options.selector,
-      fieldSelector: options.fieldSelector,
-      ...(name === undefined ? {} : { name }),
-    }
-    const table: ListedTable = await listOnce(api, info, scope, { clock: systemClock })
-    return {
-      ...table,
-      info,
-      contextName: entry.name,
-      showsNamespace: showsNamespace(target),
-    }
-  })
-}
-
-async function objectsOf(
-  target: GetTarget,
-  name: string | undefined,
-  options: GetOptions,
-): Promise<readonly KubeObject[]> {
-  const { api, info } = target
-  const found: KubeObject[] = []
-  for (const namespace of target.namespaces) {
-    if (name !== undefined) {
-      found.push(await api.get({ resource: info, namespace, name }))
-      continue
-    }
-    let token = ''
-    do {
-      const page = await api.list(info, {
+): readonly GetTarget[] {
+  const { allNamespaces, selector: labelSelector = '', fieldSelector = '' } = options
+  const chosen = options.namespace?.length ? [...new Set(options.namespace)] : [entry.namespace || 'default']
+  return findKinds(api, type, entry.origin === 'snapshot').flatMap(resource => {
+    if (resource.namespaced && allNamespaces && names.length > 0)
+      throw new WrongCommand('Cannot get an object by name across all namespaces. Use -n instead of -A.')
+    return (resource.namespaced && !allNamespaces ? chosen : ['']).flatMap(namespace =>
+      (names.length === 0 ? [undefined] : names).map(name => ({
+        entry,
+        api,
+        resource,
         namespace,
-        labelSelector: options.selector,
-        fieldSelector: options.fieldSelector,
-        limit: 500,
-        continue: token,
-      })
-      found.push(...page.items)
-      token = page.continue
-    } while (token !== '')
-  }
-  return found.map(withoutManagedFields)
+        name,
+        labelSelector,
+        fieldSelector,
+      })),
+    )
+  })
 }
 
-/** As kubectl prints it: field owners are noise in a file. */
-function withoutManagedFields(object: KubeObject): KubeObject {
-  const { managedFields: _, ...metadata } = object.metadata
-  return { ...object, metadata }
+/** Like kubectl, prints what could be read before reporting what could not. */
+async function printOnce(
+  targets: readonly GetTarget[],
+  options: GetOptions,
+  ended: AbortSignal,
+): Promise<void> {
+  const results = await mapAtOnce(targets, maxParallelReads, target =>
+    readRows(target, options, ended).catch((error: unknown) => {
+      if (!isAppError(error) || ended.aborted) throw error
+      return options.ignoreNotFound && error.body.status === 404 ? [] : error
+    }),
+  )
+  const errors = results.filter(isAppError)
+  const rows = results.flatMap(result => (isAppError(result) ? [] : result))
+  const isSingle = targets.length === 1 && targets[0]?.name !== undefined
+  if (rows.length > 0 || (errors.length === 0 && !options.ignoreNotFound)) {
+    process.stdout.write(new RowPrinter(targets, options).format(sortRows(rows, options.sortBy), !isSingle))
+    if (rows.length === 0 && isTableOutput(options)) console.error(emptyMessage(targets))
+  }
+  for (const { body } of errors)
+    console.error([`error: ${body.message}`, ...(body.causes ?? [])].join('\n  '))
+  if (errors.length > 0) throw new EndWith(1)
+}
+
+function isTableOutput({ output }: GetOptions): boolean {
+  return output.format === 'table' || output.format === 'wide'
+}
+
+function emptyMessage(targets: readonly GetTarget[]): string {
+  const [namespace, ...others] = new Set(targets.map(target => target.namespace))
+  return namespace && others.length === 0
+    ? `No resources found in ${namespace} namespace.`
+    : 'No resources found.'
 }

@@ -2,10 +2,18 @@ import { AppError } from '../../shared/errors/index.ts'
 import { kindNames, type ResourceInfo } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 
+/** The resources of a category such as `all`, or else the one resource with this name. */
+export function findKinds(api: ApiClient, text: string, isDump: boolean): readonly ResourceInfo[] {
+  const members = api.discovery
+    .get()
+    .resources.filter(info => info.preferred && info.categories.includes(text))
+  return members.length > 0 ? members : [findKind(api, text, isDump)]
+}
+
 /**
- * The kind a person means: plural, singular, kind or short name, with `.group` or
- * `.version.group` after it where they say so. The core group and preferred versions come first.
- * @throws AppError `gone` when the server has nothing of that name.
+ * Resolves a plural, singular, kind or short name, optionally followed by `.group` or `.version.group`.
+ * Full names win over short names, then preferred versions, then the core group.
+ * @throws AppError `gone` when no resource matches
  */
 export function findKind(api: ApiClient, text: string, isDump = false): ResourceInfo {
   const { resources, failures } = api.discovery.get()
@@ -13,14 +21,18 @@ export function findKind(api: ApiClient, text: string, isDump = false): Resource
   const suffix = rest.join('.')
   const candidates = resources
     .filter(info => kindNames(info).includes(word) && fits(info, suffix))
-    .sort((a, b) => rank(a) - rank(b))
+    .sort((a, b) => rank(a, word) - rank(b, word))
   const [found] = candidates
   if (found !== undefined) return found
-  const causes = failures.map(({ groupVersion, error }) => `${groupVersion}: ${error.message}`)
+  const causes = failures.map(
+    ({ groupVersion, error }) => `Discovery failed for ${groupVersion}: ${error.message}`,
+  )
   throw new AppError({
     kind: 'gone',
     context: api.context,
-    message: `${isDump ? 'The dump holds' : 'The server serves'} no kind “${text}”.${causes.length === 0 ? '' : ' Parts of its API could not be read:'}`,
+    message: isDump
+      ? `The dump has no resource type "${text}".`
+      : `The server has no resource type "${text}".`,
     causes,
   })
 }
@@ -34,6 +46,7 @@ function fits(info: ResourceInfo, suffix: string): boolean {
   )
 }
 
-function rank(info: ResourceInfo): number {
-  return (info.preferred ? 0 : 2) + (info.group === '' ? 0 : 1)
+function rank(info: ResourceInfo, word: string): number {
+  const isFullName = [info.resource, info.singular, info.kind.toLowerCase()].includes(word)
+  return (isFullName ? 0 : 4) + (info.preferred ? 0 : 2) + (info.group === '' ? 0 : 1)
 }

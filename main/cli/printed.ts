@@ -1,68 +1,149 @@
-import type { Column } from '../../shared/ipc/index.ts'
-import type { ResourceInfo } from '../../shared/kube/index.ts'
-import { drawnText, type ListedRow, type ListedTable } from '../tables/index.ts'
+import { goJson, plain } from '../../shared/admission/values/index.ts'
+import { printYaml } from '../../shared/diff/index.ts'
+import { formatAge, ownValue } from '../../shared/kube/index.ts'
+import { evaluateTemplate, findAll } from '../../shared/printing/index.ts'
 import { alignColumns } from './columns.ts'
+import type { CustomColumn } from './output.ts'
+import type { Row } from './rows.ts'
+import type { GetOptions, GetTarget } from './target.ts'
 
-export interface PrintedTable extends ListedTable {
-  readonly info: ResourceInfo
-  readonly contextName: string
-  readonly showsNamespace: boolean
-}
+/** The header and the text of one cell. */
+type Cell = readonly [string, string]
 
-export interface PrintOptions {
-  readonly isWide: boolean
-  readonly manyContexts: boolean
-}
+/** Formats the output of `get`. Remembers header and column widths, so that a watch can append rows. */
+export class RowPrinter {
+  readonly #options: GetOptions
+  readonly #showsKind: boolean
+  readonly #showsContext: boolean
+  #tableKey = ''
+  #widths: number[] = []
+  #hasPrinted = false
 
-/** Prints tables of one kind as one: the columns of the first that has any. */
-export function printTable(tables: readonly PrintedTable[], options: PrintOptions): void {
-  const rows = tables.flatMap(table => table.rows.map(row => lineOf(table, row, options)))
-  if (rows.length === 0) {
-    console.error('No resources found.')
-    return
+  constructor(targets: readonly GetTarget[], options: GetOptions) {
+    this.#options = options
+    this.#showsKind = options.showKind === true || new Set(targets.map(typeName)).size > 1
+    this.#showsContext = new Set(targets.map(({ entry }) => entry.id)).size > 1
   }
-  const first = tables.find(table => table.rows.length > 0)
-  if (first === undefined) return
-  for (const line of alignColumns(headerOf(first, first.columns, options), rows)) console.log(line)
+
+  /** @param asList wraps the objects in a List, for formats that print documents */
+  format(rows: readonly Row[], asList: boolean): string {
+    const { output } = this.#options
+    switch (output.format) {
+      case 'name':
+        return rows.map(row => `${typeName(row.target)}/${row.name}\n`).join('')
+      case 'table':
+      case 'wide':
+        return this.#serverTables(rows)
+      case 'custom-columns':
+        return this.#table(
+          'custom',
+          output.columns.map(({ header }) => header),
+          rows.map(row => output.columns.map(column => customCell(column, row))),
+        )
+      default: {
+        const items = rows.map(row => this.#objectOf(row))
+        const list = { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } }
+        return (asList ? [list] : items).map(document => this.#document(document)).join('')
+      }
+    }
+  }
+
+  #objectOf({ object }: Row): unknown {
+    if (object === null || this.#options.showManagedFields || 'template' in this.#options.output)
+      return object
+    const { managedFields: _, ...metadata } = object.metadata
+    return { ...object, metadata }
+  }
+
+  #document(document: unknown): string {
+    const { output } = this.#options
+    if ('template' in output) {
+      const format = output.format === 'jsonpath' ? templateText : jsonText
+      return evaluateTemplate(output.template, document).map(format).join('')
+    }
+    if (output.format === 'json') return jsonText(document)
+    const separator = this.#hasPrinted ? '---\n' : ''
+    this.#hasPrinted = true
+    return separator + printYaml(document)
+  }
+
+  /** One table for each resource type. Contexts share a table when their columns are the same. */
+  #serverTables(rows: readonly Row[]): string {
+    const lines = rows.map(row => {
+      const cells = this.#cellsOf(row)
+      const header = cells.map(([name]) => name.toUpperCase())
+      const texts = [...cells.map(([, text]) => text), ...(row.isDeleted ? ['(deleted)'] : [])]
+      return { key: `${typeName(row.target)} ${header}`, header, texts }
+    })
+    return [...Map.groupBy(lines, ({ key }) => key)]
+      .map(([key, group]) =>
+        this.#table(
+          key,
+          group[0]?.header ?? [],
+          group.map(({ texts }) => texts),
+        ),
+      )
+      .join('')
+  }
+
+  #table(key: string, header: readonly string[], rows: readonly (readonly string[])[]): string {
+    const isNew = key !== this.#tableKey
+    const hasHeader = isNew && this.#options.headers
+    const separator = hasHeader && this.#tableKey !== '' ? '\n' : ''
+    if (isNew) this.#widths = []
+    this.#tableKey = key
+    const [first, ...others] = hasHeader ? [header, ...rows] : rows
+    return first === undefined ? '' : `${separator}${alignColumns(first, others, this.#widths).join('\n')}\n`
+  }
+
+  #cellsOf(row: Row): readonly Cell[] {
+    const { output, allNamespaces, namespace, labelColumns = [], showLabels } = this.#options
+    const labels = row.object?.metadata.labels ?? {}
+    const cells: Cell[] = []
+    if (this.#showsContext) cells.push(['Context', row.target.entry.name])
+    if (row.target.resource.namespaced && (allNamespaces || new Set(namespace).size > 1))
+      cells.push(['Namespace', row.namespace])
+    for (const [index, { name, priority }] of row.columns.entries()) {
+      const prefix = this.#showsKind && name === 'Name' ? `${typeName(row.target)}/` : ''
+      if (priority === 0 || output.format === 'wide') cells.push([name, prefix + serverCell(row, index)])
+    }
+    for (const key of labelColumns) cells.push([key.replace(/^.*\//, ''), ownValue(labels, key) ?? ''])
+    if (showLabels) cells.push(['Labels', labelsText(labels)])
+    return cells
+  }
 }
 
-export function headerOf(
-  table: { readonly showsNamespace: boolean },
-  columns: readonly Column[],
-  options: PrintOptions,
-): readonly string[] {
-  return [
-    ...(options.manyContexts ? ['CONTEXT'] : []),
-    ...(table.showsNamespace ? ['NAMESPACE'] : []),
-    ...columns.filter(column => isShown(column, options)).map(({ name }) => name.toUpperCase()),
-  ]
+/** For example `pod` or `deployment.apps`. */
+function typeName({ resource: { kind, group } }: GetTarget): string {
+  return group === '' ? kind.toLowerCase() : `${kind.toLowerCase()}.${group}`
 }
 
-export function lineOf(
-  table: {
-    readonly showsNamespace: boolean
-    readonly contextName: string
-    readonly columns: readonly Column[]
-  },
-  row: ListedRow,
-  options: PrintOptions,
-): readonly string[] {
-  const cells = table.columns.flatMap((column, index) =>
-    isShown(column, options) ? [firstLine(drawnText(row.cells[index] ?? null, column.type, Date.now()))] : [],
+function labelsText(labels: Readonly<Record<string, string>>): string {
+  return (
+    Object.keys(labels)
+      .sort()
+      .map(key => `${key}=${labels[key]}`)
+      .join(',') || '<none>'
   )
-  return [
-    ...(options.manyContexts ? [table.contextName] : []),
-    ...(table.showsNamespace ? [row.namespace] : []),
-    ...cells,
-  ]
 }
 
-/** A row is one line: what a cell has beyond its first is left to `-o yaml`, as in kubectl. */
-function firstLine(text: string): string {
-  const end = text.search(/[\f\n\r]/)
-  return end < 0 ? text : `${text.slice(0, end)}...`
+function serverCell({ cells, columns, object, created }: Row, index: number): string {
+  const value = cells[index] ?? ''
+  // Without a Table from the server, the Age column holds the timestamp.
+  if (columns[index]?.name === 'Age' && value === object?.metadata.creationTimestamp)
+    return formatAge(Date.now() - created)
+  return plain(value).replace(/[\f\n\r].*/s, '...')
 }
 
-function isShown(column: Column, { isWide }: PrintOptions): boolean {
-  return isWide || column.priority === 0
+function customCell({ path }: CustomColumn, { object }: Row): string {
+  const values = findAll(path, object)
+  return values.length === 0 ? '<none>' : values.map(value => plain(value)).join(',')
+}
+
+function templateText(values: readonly unknown[]): string {
+  return values.map(value => (typeof value === 'object' ? goJson(value) : plain(value))).join(' ')
+}
+
+function jsonText(value: unknown): string {
+  return `${JSON.stringify(value, null, 4)}\n`
 }

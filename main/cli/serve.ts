@@ -11,11 +11,11 @@ import {
   wakePace,
 } from '../hosts/serve/index.ts'
 import { onEnding } from './ending.ts'
+import type { GlobalOptions } from './flags.ts'
 import { openBrowser } from './open-browser.ts'
 import { addSnapshot } from './snapshot.ts'
 
-export interface ServeCommandOptions {
-  readonly kubeconfig?: string
+export interface ServeCommandOptions extends GlobalOptions {
   readonly port: number
   readonly open: boolean
   /** Paths of a dump to list and open. */
@@ -24,7 +24,12 @@ export interface ServeCommandOptions {
 
 /** Runs the serve host until it is interrupted. */
 export async function serveCommand(options: ServeCommandOptions, version: string): Promise<void> {
-  const engine = await createEngine({ host: 'serve', version, kubeconfig: options.kubeconfig })
+  const engine = await createEngine({
+    host: 'serve',
+    version,
+    kubeconfig: options.kubeconfig,
+    impersonate: options.impersonate,
+  })
   reportUncaught(engine.log)
   const wake = paced(() => engine.wake(), wakePace, systemClock)
   let host: ServeHost

@@ -3,12 +3,12 @@ import type { ContextEntry } from '../../shared/ipc/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { createEngine, type Engine } from '../engine.ts'
 import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
+import type { GlobalOptions } from './flags.ts'
 import { chooseContexts, untilReady } from './ready.ts'
 import { addSnapshot, tellProblems } from './snapshot.ts'
 
 /** Options by which a command that asks one cluster, or one dump, names it. */
-export interface SourceOptions {
-  readonly kubeconfig?: string
+export interface SourceOptions extends GlobalOptions {
   readonly context?: string
   /** Paths of a dump to read instead of a cluster. */
   readonly snapshot: readonly string[]
@@ -43,10 +43,11 @@ export async function withSource<T>(
     usesTerminal: true,
     version,
     kubeconfig: options.kubeconfig,
+    impersonate: options.impersonate,
   })
   try {
     // Whatever is waited for, closing the engine ends it: requests, plugins, watches, threads.
-    return await Promise.race([open(engine, options, ended).then(run), rejectWhenEnded(ended)])
+    return await Promise.race([openSource(engine, options, ended).then(run), rejectWhenEnded(ended)])
   } catch (error) {
     // What an end from outside cuts off fails in its own words.
     if (ended.aborted) throw ended.reason
@@ -64,7 +65,11 @@ function endingOf({ kind, message, causes = [] }: AppErrorBody): WrongCommand | 
   return new EndWith(3)
 }
 
-async function open(engine: Engine, options: SourceOptions, ended: AbortSignal): Promise<OpenedSource> {
+export async function openSource(
+  engine: Engine,
+  options: SourceOptions,
+  ended: AbortSignal,
+): Promise<OpenedSource> {
   const entry = await entryOf(engine, options)
   const waited =
     entry.origin === 'snapshot' ? `Reading ${entry.name} …` : `Waiting for ${entry.name} (${entry.server}) …`

@@ -1,30 +1,57 @@
 import type { ContextEntry } from '../../shared/ipc/index.ts'
 import type { ResourceInfo } from '../../shared/kube/index.ts'
+import type { JsonPath } from '../../shared/printing/index.ts'
 import type { ApiClient } from '../api/index.ts'
+import type { WatchTarget } from '../watch/index.ts'
+import { WrongCommand } from './ending.ts'
+import type { GlobalOptions } from './flags.ts'
+import type { Output } from './output.ts'
 
-export interface GetOptions {
-  readonly kubeconfig?: string
-  readonly namespace: readonly string[]
-  readonly allNamespaces: boolean
-  readonly context: readonly string[]
-  readonly selector: string
-  readonly fieldSelector: string
-  readonly output: 'table' | 'wide' | 'yaml' | 'json' | 'name'
-  readonly watch: boolean
-  /** Paths of a dump to read from instead of a cluster. */
-  readonly snapshot: readonly string[]
+export interface GetOptions extends GlobalOptions {
+  readonly namespace?: readonly string[]
+  readonly allNamespaces?: boolean
+  readonly context?: readonly string[]
+  readonly snapshot?: readonly string[]
+  readonly selector?: string
+  readonly fieldSelector?: string
+  readonly output: Output
+  readonly headers: boolean
+  readonly showLabels?: boolean
+  readonly labelColumns?: readonly string[]
+  readonly showKind?: boolean
+  readonly showManagedFields?: boolean
+  readonly sortBy?: JsonPath
+  readonly ignoreNotFound?: boolean
+  readonly watch?: boolean
+  readonly watchOnly?: boolean
 }
 
-/** What is read from one context. */
-export interface GetTarget {
+/** A resource type or category as the user wrote it, and the names to get. No names means all. */
+export interface Selection {
+  readonly type: string
+  readonly names: readonly string[]
+}
+
+/** One collection or one object to read. */
+export interface GetTarget extends WatchTarget {
   readonly entry: ContextEntry
   readonly api: ApiClient
-  readonly info: ResourceInfo
-  /** One empty name: all namespaces, or a cluster-scoped kind. */
-  readonly namespaces: readonly string[]
+  readonly resource: ResourceInfo
+  readonly name: string | undefined
 }
 
-/** Rows need their namespace beside them when they come from several. */
-export function showsNamespace({ info, namespaces }: GetTarget): boolean {
-  return info.namespaced && (namespaces.length > 1 || namespaces[0] === '')
+/** Parses `TYPE[,TYPE...] [NAME...]` or `TYPE/NAME...`. @throws WrongCommand */
+export function parseSelections(args: readonly string[]): readonly Selection[] {
+  if (args.some(arg => arg.includes('/'))) return args.map(parseTypeAndName)
+  const [list = '', ...names] = args
+  const types = [...new Set(list.split(','))].filter(type => type !== '')
+  if (types.length === 0 || names.includes(''))
+    throw new WrongCommand('Resource types and names cannot be empty.')
+  return types.map(type => ({ type, names }))
+}
+
+function parseTypeAndName(arg: string): Selection {
+  const [, type, name] = /^([^/,]+)\/([^/]+)$/.exec(arg) ?? []
+  if (type !== undefined && name !== undefined) return { type, names: [name] }
+  throw new WrongCommand(`Invalid argument "${arg}". Use either "get TYPE NAME..." or "get TYPE/NAME...".`)
 }

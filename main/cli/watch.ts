@@ -1,90 +1,140 @@
-import { systemClock } from '../../shared/flow/index.ts'
-import type { Column, SourcePhase } from '../../shared/ipc/index.ts'
-import type { Engine } from '../engine.ts'
-import { followTable, type TableEvent } from '../tables/index.ts'
-import { alignColumns } from './columns.ts'
-import { headerOf, lineOf, type PrintOptions } from './printed.ts'
-import { type GetOptions, type GetTarget, showsNamespace } from './target.ts'
+import { AppError } from '../../shared/errors/index.ts'
+import type { SourcePhase } from '../../shared/ipc/index.ts'
+import {
+  nameSelector,
+  type Received,
+  type ReceivedColumn,
+  type Watches,
+  type WatchStore,
+} from '../watch/index.ts'
+import { rejectWhenEnded } from './ending.ts'
+import { formOf } from './output.ts'
+import { RowPrinter } from './printed.ts'
+import { type Row, sortRows } from './rows.ts'
+import type { GetOptions, GetTarget } from './target.ts'
 
-/** Prints rows as they come and change until `ended` aborts; a deleted row says so. */
-export async function watchTable(
-  engine: Engine,
+/**
+ * Prints the current objects and then every change, until `ended` aborts.
+ * @throws AppError when none of the targets can be listed and retrying would not help
+ */
+export async function watchRows(
+  watches: Watches,
   targets: readonly GetTarget[],
-  name: string | undefined,
   options: GetOptions,
   ended: AbortSignal,
 ): Promise<void> {
-  const print = { isWide: options.output === 'wide', manyContexts: targets.length > 1 }
-  const follows = targets.flatMap(target => target.namespaces.map(namespace => ({ target, namespace })))
-  const printer = new RowPrinter(print, follows.length)
-  await Promise.all(
-    follows.map(async ({ target, namespace }) => {
-      const watched = {
-        resource: target.info,
-        namespace,
-        labelSelector: options.selector,
-        fieldSelector: name === undefined ? options.fieldSelector : `metadata.name=${name}`,
+  const printer = new RowPrinter(targets, options)
+  const failure = Promise.withResolvers<never>()
+  const loading = new Set(targets)
+  const usable = new Set(targets)
+  const initial: Row[] = []
+  const print = (rows: readonly Row[], sortBy?: GetOptions['sortBy']): void => {
+    try {
+      process.stdout.write(printer.format(sortRows(rows, sortBy), false))
+    } catch (error) {
+      failure.reject(error)
+    }
+  }
+  const shares = targets.map(target => {
+    const store = new ChangeStore(target, rows => {
+      if (options.watchOnly && loading.has(target)) return
+      if (loading.size === 0) print(rows)
+      else for (const row of rows) initial.push(row)
+    })
+    const share = watches.share(
+      target.api,
+      target.name === undefined ? target : { ...target, fieldSelector: nameSelector(target.name) },
+      { form: formOf(options.output), isExact: true, keepsRowObjects: true, create: () => store },
+    )
+    const report = statusReporter(targets.length > 1 ? `${target.entry.name}: ` : '')
+    share.phase.subscribe(phase => {
+      if (phase.phase === 'waiting' || phase.phase === 'loading') return
+      if ('error' in phase && !share.isSynced && ['denied', 'invalid', 'gone'].includes(phase.error.kind)) {
+        usable.delete(target)
+        if (usable.size === 0) return failure.reject(new AppError(phase.error))
       }
-      const followed = followTable(engine.watches, target.api, watched, { clock: systemClock, signal: ended })
-      let columns: readonly Column[] = []
-      for await (const event of followed) {
-        if (event.type === 'columns') columns = event.columns
-        else if (event.type === 'phase') printer.phase(event.phase)
-        else printer.row(target, columns, event)
-      }
-    }),
-  )
+      report(phase)
+      if (loading.delete(target) && loading.size === 0) print(initial.splice(0), options.sortBy)
+    })
+    return share
+  })
+  await Promise.race([failure.promise, rejectWhenEnded(ended)]).finally(() => {
+    for (const share of shares) share.release()
+  })
 }
 
-/**
- * One table of all that is followed. The rows there are at first are aligned together; later
- * ones keep the widths, and widen them.
- */
-class RowPrinter {
-  readonly #options: PrintOptions
-  #waitsFor: number
-  /** Not printed yet. */
-  #rows: (readonly string[])[] = []
-  #header: readonly string[] = []
-  #widths: readonly number[] = []
+const resumed = 'Watch resumed.'
 
-  /** @param follows how many lists must be complete before the first rows are printed */
-  constructor(options: PrintOptions, follows: number) {
-    this.#options = options
-    this.#waitsFor = follows
+/** Writes the status to standard error when it changes. A normal start prints nothing. */
+function statusReporter(prefix: string): (phase: SourcePhase) => void {
+  let last = resumed
+  return phase => {
+    const status = statusOf(phase) ?? last
+    if (status !== last) console.error(prefix + status)
+    last = status
+  }
+}
+
+function statusOf(phase: SourcePhase): string | null {
+  if (phase.phase === 'stale') return `stale: ${phase.reason.message}`
+  if ('error' in phase) return `error: ${phase.error.message}`
+  if (phase.phase !== 'live' || phase.fallback === 'unconfirmed') return null
+  if (phase.fallback === 'polling')
+    return 'Using polling: watches are forbidden, unsupported, or buffered by a proxy.'
+  return phase.fallback === 'listWatch' ? 'Using list and watch: streaming lists are unavailable.' : resumed
+}
+
+/** Reports new, changed and deleted objects. Listing an unchanged object again reports nothing. */
+class ChangeStore implements WatchStore {
+  readonly #target: GetTarget
+  readonly #onChange: (rows: readonly Row[]) => void
+  #columns: readonly ReceivedColumn[] = []
+  #rows = new Map<string, Row>()
+  #listed: Map<string, Row> | null = null
+
+  constructor(target: GetTarget, onChange: (rows: readonly Row[]) => void) {
+    this.#target = target
+    this.#onChange = onChange
   }
 
-  row(target: GetTarget, columns: readonly Column[], event: Extract<TableEvent, { row: unknown }>): void {
-    const table = { showsNamespace: showsNamespace(target), contextName: target.entry.name, columns }
-    if (this.#header.length === 0) this.#header = headerOf(table, columns, this.#options)
-    const cells = lineOf(table, event.row, this.#options)
-    const line = event.type === 'deleted' ? [...cells, '(deleted)'] : cells
-    this.#rows.push(line)
-    if (this.#waitsFor <= 0) this.#printRows()
+  setColumns(columns: readonly ReceivedColumn[]): void {
+    this.#columns = columns
   }
 
-  phase(phase: SourcePhase): void {
-    if (phase.phase === 'live' && phase.fallback === 'polling')
-      console.error('Using polling: watches are forbidden, unsupported, or buffered by a proxy.')
-    if (phase.phase === 'live' && phase.fallback === 'listWatch')
-      console.error('Using list and watch: streaming lists are unavailable.')
-    if (phase.phase === 'stale') console.error(`stale: ${phase.reason.message}`)
-    else if ('error' in phase) console.error(`${phase.phase}: ${phase.error.message}`)
-    if (phase.phase === 'waiting' || phase.phase === 'loading') return
-    this.#waitsFor -= 1
-    if (this.#waitsFor === 0) this.#printRows()
+  begin(): void {
+    this.#listed = new Map()
   }
 
-  #printRows(): void {
-    const rows = this.#rows
-    this.#rows = []
-    if (rows.length === 0) return
-    const lines = this.#widths.length === 0 ? [this.#header, ...rows] : rows
-    const widest = (column: number): number => Math.max(...lines.map(line => (line[column] ?? '').length))
-    this.#widths = this.#header.map((_, column) => Math.max(this.#widths[column] ?? 0, widest(column)))
-    for (const line of lines) {
-      const padded = line.map((cell, column) => cell.padEnd(this.#widths[column] ?? 0))
-      console.log(alignColumns(padded, [])[0])
-    }
+  put(item: Received): void {
+    const row = { ...item, target: this.#target, columns: this.#columns }
+    const rows = this.#listed ?? this.#rows
+    rows.set(`${item.namespace}/${item.name}`, row)
+    if (this.#listed === null) this.#onChange([row])
+  }
+
+  remove(namespace: string, name: string): void {
+    const key = `${namespace}/${name}`
+    const row = this.#rows.get(key)
+    this.#rows.delete(key)
+    if (row !== undefined) this.#onChange([{ ...row, isDeleted: true }])
+  }
+
+  commit(): void {
+    const before = this.#rows
+    this.#rows = this.#listed ?? new Map()
+    this.#listed = null
+    const changed = [...this.#rows]
+      .filter(([key, { version }]) => version === '' || version !== before.get(key)?.version)
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+    const deleted = [...before].filter(([key]) => !this.#rows.has(key))
+    this.#onChange([
+      ...changed.map(([, row]) => row),
+      ...deleted.map(([, row]) => ({ ...row, isDeleted: true })),
+    ])
+  }
+
+  clear(): void {
+    this.begin()
+    this.commit()
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Cell } from '../../shared/ipc/index.ts'
 import type { Received } from '../watch/index.ts'
-import { CellReader, drawnText, textOfCell } from './cells.ts'
+import { CellReader, textOfCell } from './cells.ts'
 
 const now = Date.parse('2026-06-01T12:00:00Z')
 const minutes = (count: number) => count * 60_000
@@ -96,11 +96,10 @@ test('odd cells are kept as text', () => {
 })
 
 test.each([
-  [{ prefix: '3 (', since: 0, suffix: ' ago)' }, 'string', '3', '3 (5m ago)'],
-  [0, 'date', '0', '5m'],
-  [7, 'integer', '7', '7'],
-  [null, 'string', '', ''],
-] as const)('%j is searched as its lasting text and drawn with its age', (cell, type, text, drawn) => {
+  [{ prefix: '3 (', since: 0, suffix: ' ago)' }, '3'],
+  [0, '0'],
+  [7, '7'],
+  [null, ''],
+] as const)('%j is searched without its age', (cell, text) => {
   expect(textOfCell(cell)).toBe(text)
-  expect(drawnText(cell, type, minutes(5))).toBe(drawn)
 })

@@ -125,10 +125,3 @@ export function textOfCell(cell: Cell): string {
   if (typeof cell === 'object') return cell.prefix.replace(/\s*\($/, '')
   return String(cell)
 }
-
-/** Text of a cell as it is drawn. */
-export function drawnText(cell: Cell, type: Column['type'], now: number): string {
-  if (cell === null) return ''
-  if (typeof cell === 'object') return `${cell.prefix}${formatAge(now - cell.since)}${cell.suffix}`
-  return type === 'date' && typeof cell === 'number' ? formatAge(now - cell) : String(cell)
-}

@@ -5,7 +5,7 @@ import type { HandlersOf, OpenState, TableFrame } from '../../shared/ipc/index.t
 import { PlainApi, PlainSession, pods, ScriptedServer } from '../watch/fixture/index.ts'
 import { createWatches, type Watches } from '../watch/index.ts'
 import type { ViewParams, ViewUpdate } from './frames.ts'
-import { createTables, followTable, listOnce, type TableEvent } from './index.ts'
+import { createTables } from './index.ts'
 
 let server: ScriptedServer
 let base: string
@@ -171,51 +171,4 @@ test('search finds what is in memory, prefixes first, and asks for nothing', asy
     ['a-10', 'Pod'],
   ])
   expect(server.asked.length).toBe(asked)
-})
-
-describe('for the command line', () => {
-  test('a list at once goes through all pages', async () => {
-    for (let index = 0; index < 1100; index++) server.put(`shop/p${index}`)
-    const { columns, rows } = await listOnce(
-      apis.get('blue')!,
-      pods,
-      { namespace: '' },
-      { clock: systemClock },
-    )
-    expect(columns.map(({ name }) => name)).toEqual(['Name', 'Status', 'Age'])
-    expect(rows).toHaveLength(1103)
-    expect(rows[0]).toMatchObject({ namespace: 'shop', name: 'a-1' })
-  })
-
-  test('a server without Tables prints Name and Age', async () => {
-    server.hasTables = false
-    const { columns, rows } = await listOnce(
-      apis.get('blue')!,
-      pods,
-      { namespace: 'shop' },
-      { clock: systemClock },
-    )
-    expect(columns.map(({ name }) => name)).toEqual(['Name', 'Age'])
-    expect(rows[0]?.cells).toEqual(['a-1', Date.parse('2026-01-01T00:00:00Z')])
-  })
-
-  test('a followed table tells every row and every change until it is given up', async () => {
-    const controller = new AbortController()
-    const target = { resource: pods, namespace: '', labelSelector: '', fieldSelector: '' }
-    const events: TableEvent[] = []
-    for await (const event of followTable(watches, apis.get('blue')!, target, {
-      clock: systemClock,
-      signal: controller.signal,
-    })) {
-      events.push(event)
-      if (event.type === 'phase' && event.phase.phase === 'live') {
-        server.put('shop/a-1', 'Failed')
-        server.remove('shop/a-9')
-      }
-      if (event.type === 'deleted') controller.abort()
-    }
-    const told = events.flatMap(event => ('row' in event ? [`${event.type} ${event.row.name}`] : []))
-    expect(told).toEqual(['added a-1', 'added a-10', 'added a-9', 'modified a-1', 'deleted a-9'])
-    expect(events.find(({ type }) => type !== 'phase')?.type).toBe('columns')
-  })
 })

@@ -471,7 +471,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
       this.#kind.form,
       this.#target,
       this.#api.find(this.#target.resource)?.kind ?? '',
-      this.#kind.isExact,
+      this.#kind,
     )
   }
 

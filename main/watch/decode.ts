@@ -3,7 +3,7 @@ import type { AppErrorBody } from '../../shared/errors/index.ts'
 import { apiVersionOf, type KubeObject, type ObjectMeta, parseExact } from '../../shared/kube/index.ts'
 import { defaultPrinter, type Printer } from '../../shared/printing/index.ts'
 import { errorOfStatus } from './status.ts'
-import type { Form, Received, ReceivedColumn, WatchTarget } from './types.ts'
+import type { DecodeOptions, Form, Received, ReceivedColumn, WatchTarget } from './types.ts'
 import { withoutManagedFields } from './withoutManagedFields.ts'
 
 /** What one line of a watch says. */
@@ -32,6 +32,7 @@ export class Decoder {
   readonly #form: Form
   readonly #apiVersion: string
   readonly #kind: string
+  readonly #keepsRowObjects: boolean
   readonly parseJson: (text: string) => unknown
   /** True after a MODIFIED or DELETED event. Initial events are all ADDED. */
   hasSeenChange = false
@@ -39,8 +40,9 @@ export class Decoder {
   #printer: Printer | null = null
 
   /** @param kind of one object, for lists whose items do not say; may be empty. */
-  constructor(form: Form, target: WatchTarget, kind: string, isExact = false) {
-    this.parseJson = isExact ? parseExact : JSON.parse
+  constructor(form: Form, target: WatchTarget, kind: string, options: DecodeOptions = {}) {
+    this.#keepsRowObjects = options.keepsRowObjects === true
+    this.parseJson = options.isExact ? parseExact : JSON.parse
     this.#form = form
     this.#apiVersion = apiVersionOf(target.resource)
     this.#kind = kind
@@ -77,15 +79,15 @@ export class Decoder {
   /** @returns null when the answer is no list. */
   page(answer: unknown): ListPage | null {
     if (!isFields(answer)) return null
-    const isTable = answer.kind === 'Table'
-    const entries = isTable ? answer.rows : answer.items
+    const hasRows = isTable(answer)
+    const entries = hasRows ? answer.rows : answer.items
     // An empty list is `null` in the JSON of some servers.
-    if (!Array.isArray(entries) && entries !== null && !(isTable && entries === undefined)) return null
+    if (!Array.isArray(entries) && entries !== null && !(hasRows && entries === undefined)) return null
     const metadata = isFields(answer.metadata) ? answer.metadata : {}
-    const columns = isTable ? columnsOf(answer.columnDefinitions) : this.#printedColumns()
+    const columns = hasRows ? columnsOf(answer.columnDefinitions) : this.#printedColumns()
     const items: Received[] = []
     for (const entry of entries ?? []) {
-      const item = isTable ? rowOf(entry) : this.#objectItem(entry)
+      const item = hasRows ? rowOf(entry, this.#keepsRowObjects) : this.#objectItem(entry)
       if (item !== null) items.push(item)
     }
     return {
@@ -106,9 +108,10 @@ export class Decoder {
   }
 
   *#changes(type: 'put' | 'remove', object: Fields): Generator<WatchEvent> {
-    if (object.kind === 'Table') {
+    if (isTable(object)) {
       yield* tableColumns(object)
-      for (const row of Array.isArray(object.rows) ? object.rows : []) yield changeOf(type, rowOf(row))
+      for (const row of Array.isArray(object.rows) ? object.rows : [])
+        yield changeOf(type, rowOf(row, this.#keepsRowObjects))
       return
     }
     if (this.#form === 'table' && this.#printer === null) {
@@ -129,12 +132,14 @@ export class Decoder {
     const item = itemOf(value.metadata, [], null)
     if (item === null) return null
     const object = {
+      // First as well, so that apiVersion and kind lead the printed object.
+      ...this.#typeOf(value),
       ...value,
       ...this.#typeOf(value),
       metadata: this.#metadataOf(value.metadata),
     } as KubeObject
     return this.#form === 'table'
-      ? { ...item, cells: this.#printer?.cells(object) ?? [] }
+      ? { ...item, cells: this.#printer?.cells(object) ?? [], object: this.#keepsRowObjects ? object : null }
       : { ...item, object }
   }
 
@@ -155,8 +160,13 @@ export class Decoder {
   }
 }
 
+/** Custom resources can have the kind Table too, for example in DynamoDB controllers. */
+export function isTable({ kind, apiVersion = 'meta.k8s.io/v1' }: Fields): boolean {
+  return kind === 'Table' && textOf(apiVersion).startsWith('meta.k8s.io/')
+}
+
 function* tableColumns(object: Fields): Generator<WatchEvent> {
-  const columns = object.kind === 'Table' ? columnsOf(object.columnDefinitions) : null
+  const columns = isTable(object) ? columnsOf(object.columnDefinitions) : null
   if (columns !== null) yield { type: 'columns', columns }
 }
 
@@ -168,7 +178,7 @@ function changeOf(type: 'put' | 'remove', item: Received | null): WatchEvent {
 
 /** A bookmark of a Table watch is a Table whose row carries the version. */
 function bookmarkOf(object: Fields): WatchEvent {
-  const row: unknown = object.kind === 'Table' && Array.isArray(object.rows) ? object.rows[0] : undefined
+  const row: unknown = isTable(object) && Array.isArray(object.rows) ? object.rows[0] : undefined
   const carrier = isFields(row) && isFields(row.object) ? row.object : object
   const metadata = isFields(carrier.metadata) ? carrier.metadata : {}
   const annotations = isFields(metadata.annotations) ? metadata.annotations : {}
@@ -179,9 +189,13 @@ function bookmarkOf(object: Fields): WatchEvent {
   }
 }
 
-function rowOf(row: unknown): Received | null {
+function rowOf(row: unknown, keepsObject: boolean): Received | null {
   if (!isFields(row) || !isFields(row.object) || !isFields(row.object.metadata)) return null
-  return itemOf(row.object.metadata, Array.isArray(row.cells) ? row.cells : [], null)
+  return itemOf(
+    row.object.metadata,
+    Array.isArray(row.cells) ? row.cells : [],
+    keepsObject ? (row.object as KubeObject) : null,
+  )
 }
 
 function itemOf(metadata: Fields, cells: readonly unknown[], object: KubeObject | null): Received | null {

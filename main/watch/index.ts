@@ -6,12 +6,12 @@
  * silent connection is stale within seconds and comes back by itself.
  */
 
-export { Decoder } from './decode.ts'
+export { Decoder, isTable } from './decode.ts'
 export { followKinds } from './followKinds.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
 export { Slicer } from './slicer.ts'
-export { acceptOf, collectionPath, nameSelector, targetWords } from './target.ts'
+export { acceptOf, collectionPath, listRequest, nameSelector, targetWords } from './target.ts'
 export type {
   Changes,
   Form,

@@ -71,7 +71,7 @@ export interface Received {
   readonly deleting: boolean
   /** Cells in the order of the columns; empty unless the form is `table`. */
   readonly cells: readonly unknown[]
-  /** Absent in the form `table`. */
+  /** Null in the form `table`, unless `keepsRowObjects` is set. */
   readonly object: KubeObject | null
 }
 
@@ -90,11 +90,16 @@ export interface WatchStore {
   clear(): void
 }
 
-/** A kind of store. Its identity is part of the key by which streams are shared. */
-export interface StoreKind<S extends WatchStore> {
-  readonly form: Form
-  /** Parses integers beyond 2^53 as bigints. Needed for objects that may be written back. */
+export interface DecodeOptions {
+  /** Parses integers beyond 2^53 as bigints. Needed for objects that are printed or written back. */
   readonly isExact?: boolean
+  /** Keeps the object or metadata that comes with each Table row. */
+  readonly keepsRowObjects?: boolean
+}
+
+/** A kind of store. Its identity is part of the key by which streams are shared. */
+export interface StoreKind<S extends WatchStore> extends DecodeOptions {
+  readonly form: Form
   /** No view shows the objects, so they are checked and polled less often. */
   readonly isBackground?: boolean
   create(api: ApiClient, target: WatchTarget): S

@@ -1,90 +1,224 @@
-/** One step of a path. A filter keeps the elements whose field at `path` compares as stated. */
+type Operand = { readonly path: JsonPath } | { readonly literal: unknown }
+
+interface Filter {
+  readonly type: 'filter'
+  readonly left: Operand
+  /** Absent when the filter only tests that a field exists. */
+  readonly comparison?: { readonly operator: string; readonly right: Operand }
+}
+
 type Step =
   | { readonly type: 'field'; readonly name: string }
   | { readonly type: 'index'; readonly index: number }
-  | { readonly type: 'all' }
   | {
-      readonly type: 'filter'
-      readonly path: readonly Step[]
-      readonly comparison: { readonly equal: boolean; readonly value: string } | null
+      readonly type: 'slice'
+      readonly start: number
+      readonly end: number | undefined
+      readonly step: number
     }
+  | { readonly type: 'all' }
+  | { readonly type: 'descendants' }
+  | { readonly type: 'union'; readonly paths: readonly JsonPath[] }
+  /** `['a.b']`: kubectl reads this as the path `.a.b`. A key with that exact name is accepted too. */
+  | { readonly type: 'quoted'; readonly name: string; readonly path: JsonPath }
+  | Filter
 
 export type JsonPath = readonly Step[]
 
-/**
- * Reads the part of kubectl's JSONPath that printer columns use: `.field`, `['field']`, `[0]`,
- * `[-1]`, `[*]`, `.*`, `[?(@.type=="Ready")]` and `\.` for a dot within a name.
- * @returns null for text outside this part
- */
+/** A path that does not fit the data, such as an index beyond the end of a list. */
+export class JsonPathError extends Error {}
+
+/** Paths also come from CRDs, so their size and the work they cause are limited. */
+const maxLength = 2000
+const maxColumnResults = 100_000
+const maxResults = 20_000_000
+
+/** Matches a string literal in single or double quotes. */
+export const quotedPattern: string = String.raw`"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'`
+const stepPattern = [
+  String.raw`\.\.(?!\.)`,
+  String.raw`\.?(?<name>(?:\\.|[^\s.,[\]\\{}()@$"'])+)`,
+  String.raw`\[\?\((?<filter>(?:${quotedPattern}|[^)"'])*)\)\]`,
+  String.raw`\[(?<subscript>(?:${quotedPattern}|[^\]"'])*)\]`,
+  String.raw`\.(?=\[|$)|[\s@$]`,
+].join('|')
+
+/** Parses one expression in the Kubernetes dialect of JSONPath, with or without braces. Null if invalid. */
 export function parseJsonPath(text: string): JsonPath | null {
-  const inner = text.trim().replace(/^\{(.*)\}$/, '$1')
-  const steps: Step[] = []
-  const pattern =
-    /\.\*|\.?((?:\\.|[^.[\]\\?()@])+)|\[([^\]"']*(?:(?:"[^"]*"|'[^']*')[^\]"']*)*)\]|\.(?=\[|$)/gy
-  let at = inner.startsWith('$') ? 1 : 0
-  while (at < inner.length) {
-    pattern.lastIndex = at
-    const match = pattern.exec(inner)
+  if (text.length > maxLength) return null
+  const source = text.trim().replace(/^\{(.*)\}$/, '$1')
+  const pattern = new RegExp(stepPattern, 'y')
+  const steps: (Step | null)[] = []
+  while (pattern.lastIndex < source.length) {
+    const match = pattern.exec(source)
     if (match === null) return null
-    at = pattern.lastIndex
-    const [whole, name, bracket] = match
-    if (whole === '.*') steps.push({ type: 'all' })
-    else if (name !== undefined) steps.push({ type: 'field', name: name.replace(/\\(.)/g, '$1') })
-    else if (bracket !== undefined) {
-      const step = bracketStep(bracket.trim())
-      if (step === null) return null
-      steps.push(step)
+    steps.push(...stepsOf(match))
+  }
+  return steps.every(step => step !== null) ? steps : null
+}
+
+function stepsOf(match: RegExpExecArray): readonly (Step | null)[] {
+  const { name, filter, subscript } = match.groups ?? {}
+  if (match[0] === '..') return [{ type: 'descendants' }]
+  if (name === '*') return [{ type: 'all' }]
+  if (name !== undefined) return [{ type: 'field', name: name.replaceAll('\\', '') }]
+  if (filter !== undefined) return [parseFilter(filter)]
+  if (subscript === undefined) return []
+  const parts = subscript.split(',').map(part => parseSubscript(part.trim()))
+  return [parts.every(part => part !== null) ? { type: 'union', paths: parts.map(part => [part]) } : null]
+}
+
+function parseSubscript(text: string): Step | null {
+  if (text === '*') return { type: 'all' }
+  if (/^(-?\d+)?$/.test(text)) return { type: 'index', index: Number(text) }
+  const name = /^(['"])(.*)\1$/.exec(text)?.[2]
+  if (name !== undefined)
+    return { type: 'quoted', name, path: parseJsonPath(name) ?? [{ type: 'field', name }] }
+  const [slice, start = 0, end, step = 1] = /^(-?\d+)?:(-?\d+)?(?::([1-9]\d*)?)?$/.exec(text) ?? []
+  if (slice === undefined) return null
+  return {
+    type: 'slice',
+    start: Number(start),
+    end: end === undefined ? end : Number(end),
+    step: Number(step),
+  }
+}
+
+function parseFilter(text: string): Filter | null {
+  const [, leftText = '', operator, rightText = ''] = /^([^!<>=]+)(?:([!=]=|[<>]=?)(.+))?$/.exec(text) ?? []
+  const left = parseOperand(leftText.trim())
+  if (left === null) return null
+  if (operator === undefined) return { type: 'filter', left }
+  const right = parseOperand(rightText.trim())
+  return right && { type: 'filter', left, comparison: { operator, right } }
+}
+
+function parseOperand(text: string): Operand | null {
+  if (text === 'true' || text === 'false') return { literal: text === 'true' }
+  if (/^[+-]?\d+$/.test(text)) return { literal: BigInt(text) }
+  if (/^[+-]?\d+\.\d*$/.test(text)) return { literal: Number(text) }
+  const literal = unquote(text)
+  if (literal !== null) return { literal }
+  const path = /^[@$.]/.test(text) ? parseJsonPath(text) : null
+  return path && { path }
+}
+
+const escapes: Readonly<Record<string, string>> = {
+  n: '\n',
+  t: '\t',
+  r: '\r',
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  v: '\v',
+}
+
+/** The value of a string literal with Go's escapes, or null if the text is not one. */
+export function unquote(text: string): string | null {
+  if (!new RegExp(`^(?:${quotedPattern})$`).test(text)) return null
+  return text.slice(1, -1).replace(/\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|[0-7]{3}|.)/g, (_, code: string) => {
+    if (code.length === 1) return escapes[code] ?? code
+    return String.fromCharCode(
+      /^\d/.test(code) ? Number.parseInt(code, 8) : Number.parseInt(code.slice(1), 16),
+    )
+  })
+}
+
+/** All values at a path. Missing fields are skipped. @throws JsonPathError */
+export function findAll(path: JsonPath, root: unknown): readonly unknown[] {
+  return new Evaluation(maxResults).run(path, [root])
+}
+
+/** The value of a printer column: the first match, or undefined if there is none or the path does not fit. */
+export function findFirst(path: JsonPath, root: unknown): unknown {
+  try {
+    return new Evaluation(maxColumnResults).run(path, [root])[0]
+  } catch (error) {
+    if (error instanceof JsonPathError) return undefined
+    throw error
+  }
+}
+
+class Evaluation {
+  #remaining: number
+
+  constructor(limit: number) {
+    this.#remaining = limit
+  }
+
+  run(path: JsonPath, roots: readonly unknown[]): readonly unknown[] {
+    let values = roots
+    for (const step of path) {
+      const inputs = values
+      values =
+        step.type === 'union'
+          ? step.paths.flatMap(part => this.run(part, inputs))
+          : inputs.flatMap(value => this.#counted(this.#apply(step, value)))
+    }
+    return values
+  }
+
+  #counted(values: readonly unknown[]): readonly unknown[] {
+    this.#remaining -= values.length + 1
+    if (this.#remaining < 0) throw new JsonPathError('the expression matches too many values')
+    return values
+  }
+
+  #apply(step: Exclude<Step, { type: 'union' }>, value: unknown): readonly unknown[] {
+    if (typeof value !== 'object' || value === null) return []
+    switch (step.type) {
+      case 'field':
+        return fieldOf(value, step.name)
+      case 'quoted':
+        return Object.hasOwn(value, step.name) ? fieldOf(value, step.name) : this.run(step.path, [value])
+      case 'index':
+        return [listOf(value, step.index).at(step.index)]
+      case 'slice':
+        return listOf(value)
+          .slice(step.start, step.end)
+          .filter((_, index) => index % step.step === 0)
+      case 'all':
+        return Object.values(value)
+      case 'descendants':
+        return [value, ...Object.values(value).flatMap(child => this.#apply(step, child))]
+      case 'filter':
+        return listOf(value).filter(item => this.#passes(step, item))
     }
   }
-  return steps
-}
 
-function bracketStep(text: string): Step | null {
-  if (text === '*') return { type: 'all' }
-  if (/^-?\d+$/.test(text)) return { type: 'index', index: Number(text) }
-  const quoted = /^(?:'([^']*)'|"([^"]*)")$/.exec(text)
-  if (quoted !== null) return { type: 'field', name: quoted[1] ?? quoted[2] ?? '' }
-  const filter = /^\?\(\s*@(.*?)\s*(?:(==|!=)\s*(.*?))?\s*\)$/.exec(text)
-  if (filter === null) return null
-  const path = parseJsonPath(filter[1] ?? '')
-  if (path === null) return null
-  const [, , operator, value = ''] = filter
-  const comparison =
-    operator === undefined ? null : { equal: operator === '==', value: value.replace(/^(["'])(.*)\1$/, '$2') }
-  return { type: 'filter', path, comparison }
-}
-
-/** The first value at a path, or undefined. */
-export function findFirst(path: JsonPath, root: unknown): unknown {
-  for (const value of walk(path, 0, root)) return value
-  return undefined
-}
-
-function* walk(path: JsonPath, depth: number, value: unknown): Generator<unknown> {
-  const step = path[depth]
-  if (step === undefined) {
-    if (value !== undefined) yield value
-    return
-  }
-  for (const child of childrenOf(step, value)) yield* walk(path, depth + 1, child)
-}
-
-function childrenOf(step: Step, value: unknown): readonly unknown[] {
-  if (typeof value !== 'object' || value === null) return []
-  switch (step.type) {
-    case 'field':
-      return Object.hasOwn(value, step.name) ? [(value as Readonly<Record<string, unknown>>)[step.name]] : []
-    case 'index':
-      return Array.isArray(value) ? [value.at(step.index)] : []
-    case 'all':
-      return Object.values(value)
-    case 'filter':
-      return Object.values(value).filter(element => passes(step, element))
+  #passes({ left, comparison }: Filter, item: unknown): boolean {
+    const read = (operand: Operand) =>
+      'path' in operand ? this.run(operand.path, [item]) : [operand.literal]
+    const lefts = read(left)
+    if (comparison === undefined) return lefts.length > 0
+    const rights = read(comparison.right)
+    if (lefts.length === 0 || rights.length === 0) return false
+    if (lefts.length > 1 || rights.length > 1)
+      throw new JsonPathError('a filter can compare only single values')
+    return compare(lefts[0], comparison.operator, rights[0])
   }
 }
 
-function passes({ path, comparison }: Step & { readonly type: 'filter' }, element: unknown): boolean {
-  const found = findFirst(path, element)
-  if (comparison === null) return found !== undefined
-  return (found !== undefined && String(found) === comparison.value) === comparison.equal
+function fieldOf(value: object, name: string): readonly unknown[] {
+  return !Array.isArray(value) && Object.hasOwn(value, name) ? [Reflect.get(value, name)] : []
+}
+
+/** @param index must exist in the list, if given */
+function listOf(value: object, index?: number): readonly unknown[] {
+  if (!Array.isArray(value)) throw new JsonPathError('only a list can be indexed or filtered')
+  if (index !== undefined && (index >= value.length || index < -value.length))
+    throw new JsonPathError(`array index out of bounds: index ${index}, length ${value.length}`)
+  return value
+}
+
+function compare(left: unknown, operator: string, right: unknown): boolean {
+  const [leftType, rightType] = [left, right].map(value =>
+    typeof value === 'bigint' ? 'number' : typeof value,
+  )
+  if (leftType !== rightType || leftType === 'object')
+    throw new JsonPathError(`cannot compare ${leftType} with ${rightType}`)
+  const [a, b] = [left as string | number, right as string | number]
+  if (a < b) return ['<', '<=', '!='].includes(operator)
+  if (a > b) return ['>', '>=', '!='].includes(operator)
+  return ['==', '<=', '>='].includes(operator)
 }

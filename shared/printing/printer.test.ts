@@ -63,7 +63,12 @@ describe('paths', () => {
     expect(findFirst(path!, object)).toBe(value)
   })
 
-  test.each(['.spec[', '.a[?(x)]', '.a[1:2]', '.a]'])('%s is refused', text => {
+  test('gives up on a path whose matches multiply', () => {
+    const nested = JSON.parse(`${'['.repeat(40)}1${']'.repeat(40)}`)
+    expect(findFirst(parseJsonPath('[0,0,0,0]'.repeat(40))!, nested)).toBeUndefined()
+  })
+
+  test.each(['.spec[', '.a[?(x)]', '.a[1:2:0]', '.a....b', '.a]'])('%s is refused', text => {
     expect(parseJsonPath(text)).toBeNull()
   })
 })

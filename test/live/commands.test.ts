@@ -29,6 +29,7 @@ let both: string
 beforeAll(async () => {
   cluster = await startCluster()
   await fill(cluster)
+  await cluster.load({ kind: 'configmaps', count: 510, namespace: 'pages' })
   await cluster.kubectl(['wait', '--for=condition=Available', 'deployment', '--all', '-A', '--timeout=20s'])
   both = join(cluster.dir, 'both.kubeconfig')
   const { contexts, ...rest } = parse(await readFile(cluster.kubeconfig, 'utf8')) as {
@@ -100,6 +101,44 @@ it('one object by name, rows by label, and one namespace of several are those of
   )
 })
 
+/** Ages differ between two runs, and so does the padding after them. */
+const withoutAges = (text: string): string =>
+  text.replace(/ (AGE|(\d+[smh])+)\b */g, ' AGE ').replace(/ +$/gm, '')
+
+it.concurrent.for([
+  'get sa -n=lists',
+  '-n lists --context second get sa --no-headers',
+  'get ns/default cm/stays -nlists',
+  'get deploy,svc,no -n lists',
+  'get po,svc',
+  'get ns default absent lists',
+  'get ns absent --ignore-not-found -o json',
+  'get all -A -l fixed=yes -o name',
+  'get api-extensions -o=name',
+  'get ns -l=kubernetes.io/metadata.name=lists --show-labels --show-kind -L kubernetes.io/metadata.name,absent',
+  'get ns default -A --watch=false',
+  'get svc -n lists -Ao=wide --sort-by=.spec.clusterIP',
+  'get cm -n pages --sort-by={.metadata.uid} --no-headers=true',
+  'get ns --sort-by metadata.resourceVersion -o name',
+  'get ns --sort-by .absent -o name',
+  'get sa --as viewer --as-group system:masters',
+  'get ns -o jsonpath={.items[*].metadata.name}',
+  'get ns default lists -o jsonpath={.kind}:{.items[-1:].metadata.labels}{.absent}{..phase}',
+  "get ns -o jsonpath={.items[0:4:2]['metadata.name','status.phase']}{.items[1,0].metadata.uid}",
+  String.raw`get svc -A -o jsonpath={range.items[*]}{.metadata.name}{"\t"}{range.spec.ports[?(@.port>=443)]}{@}{end}{'\n'}{end}`,
+  'get svc -A -o jsonpath={.items[?(@.metadata.labels.fixed!="no")].metadata.name}',
+  'get ns default -o jsonpath={.metadata.managedFields[0].manager}',
+  'get ns -o jsonpath={.items[99]}',
+  'get ns -o jsonpath-as-json={.items[*].metadata.name}',
+  'get svc -A -o custom-columns=N:.metadata.name,X:spec.ports[*].port,L:{.metadata.labels},none:.a,P:.spec.ports',
+  'get po -n pages -o custom-columns=A:.metadata.name,B:.kind',
+])('matches kubectl: %s', async (command, test) => {
+  const args = ['--kubeconfig', both, ...command.split(' ')]
+  const [ours, theirs] = await Promise.all([gatehouse(...args), cluster.kubectl(args)])
+  test.expect(withoutAges(ours.stdout), ours.stderr + theirs.stderr).toBe(withoutAges(theirs.stdout))
+  test.expect(ours.code).toBe(theirs.code)
+})
+
 it('several contexts stand in one table, each row with its context', async () => {
   const { stdout } = await gatehouse('get', 'lanterns', '-A', '--context', 'first', '--context', 'second')
   const { header, rows } = parsePrinted(stdout)
@@ -113,10 +152,11 @@ it('several contexts stand in one table, each row with its context', async () =>
 })
 
 it.each([
-  { args: ['get', 'nothings'], code: 1, says: /no kind “nothings”/ },
+  { args: ['get', 'nothings'], code: 1, says: /no resource type "nothings"/ },
   { args: ['get', 'pods', '--context', 'nowhere'], code: 2, says: /No context is called “nowhere”/ },
   { args: ['get', 'pods', 'absent', '-n', 'lists'], code: 1, says: /pods "absent" not found/ },
-  { args: ['get', 'pods', '-A', '-n', 'lists'], code: 2, says: /contradict/ },
+  { args: ['get', 'sa', '--as', 'viewer'], code: 1, says: /"viewer" cannot list/ },
+  { args: ['--as=viewer', 'get', 'sa', '-w'], code: 1, says: /"viewer" cannot list/ },
   { args: ['get', 'pods', '-o', 'nonsense'], code: 2, says: /nonsense/ },
   { args: ['get'], code: 2, says: /kind/ },
   { args: ['get', 'pods', '--kubeconfig', '/nowhere/config'], code: 2, says: /config/ },

@@ -1,6 +1,6 @@
+import { printerOf } from '../../../shared/printing/index.ts'
 import { ageCell } from './duration.ts'
 import { at, list, text } from './fields.ts'
-import { evaluateJsonPath } from './jsonPath.ts'
 import type { Cell, Printer } from './print.ts'
 
 /** A column of a table, as the API server describes it. */
@@ -23,12 +23,20 @@ const ageColumn = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTime
 export function customTable(version: unknown, nameColumn: ColumnDefinition): CustomTable {
   const declared = list(at(version, 'additionalPrinterColumns'))
   const definitions = declared.length === 0 ? [ageColumn] : declared
+  const columns = definitions.map(definition => ({
+    ...columnOf(definition),
+    jsonPath: text(at(definition, 'jsonPath')),
+  }))
+  const printer = printerOf(columns)
   return {
     columns: [nameColumn, ...definitions.map(columnOf)],
     print: (object, now) =>
-      definitions.map(definition =>
-        cellOf(text(at(definition, 'type')), evaluateJsonPath(object, text(at(definition, 'jsonPath'))), now),
-      ),
+      printer
+        .cells(object)
+        .slice(1)
+        .map((cell, index) =>
+          columns[index]?.type === 'date' && cell !== null ? ageCell(cell, now) : (cell as Cell),
+        ),
   }
 }
 
@@ -45,25 +53,4 @@ function columnOf(definition: unknown): ColumnDefinition {
     ),
     priority: typeof priority === 'number' ? priority : 0,
   }
-}
-
-/** Follows cellForJSONValue of k8s.io/apiextensions-apiserver's table convertor. */
-function cellOf(type: string, values: readonly unknown[], now: number): Cell {
-  const [value] = values
-  if (values.length === 0) return type === 'date' ? null : null
-  switch (type) {
-    case 'integer':
-    case 'number':
-      return typeof value === 'number' ? (type === 'integer' ? Math.trunc(value) : value) : null
-    case 'boolean':
-      return typeof value === 'boolean' ? value : null
-    case 'date':
-      return ageCell(value, now)
-    default:
-      return values.map(shown).join(',')
-  }
-}
-
-function shown(value: unknown): string {
-  return typeof value === 'object' ? JSON.stringify(value) : text(value)
 }

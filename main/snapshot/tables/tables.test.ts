@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import { Catalog } from '../catalog/index.ts'
 import { SnapshotStore } from '../store/index.ts'
+import { customTable } from './custom.ts'
 import { humanDuration } from './duration.ts'
-import { evaluateJsonPath } from './jsonPath.ts'
 
 const second = 1000
 const minute = 60 * second
@@ -36,6 +36,9 @@ it.each([
 
 describe('a JSONPath of a printer column', () => {
   const object = {
+    apiVersion: 'example.com/v1',
+    kind: 'Bucket',
+    metadata: { name: 'a', annotations: { 'crossplane.io/external-name': 'external' } },
     spec: {
       list: [
         { name: 'a', value: 1 },
@@ -54,7 +57,9 @@ describe('a JSONPath of a printer column', () => {
   it.each([
     ['.spec.list[0].name', ['a']],
     ['.spec.list[-1].name', ['b']],
-    ['.spec.list[*].value', [1, 2]],
+    ['.spec.list[*].value', ['1']],
+    ['.spec.list[?(@.value==2)].name', ['b']],
+    ['.metadata.annotations.crossplane\\.io/external-name', ['external']],
     ["{.spec['odd.key']}", ['odd']],
     ['.spec.odd\\.key', ['odd']],
     ['.status.conditions[?(@.type=="Ready")].status', ['True']],
@@ -62,10 +67,12 @@ describe('a JSONPath of a printer column', () => {
     ['.spec.nothing', []],
     ['.spec.absent.deeper', []],
     ['.spec.list[5].name', []],
-    ['.spec..list', []],
+    ['.spec..name', ['a']],
     ['.constructor', []],
   ])('%s', (path, expected) => {
-    expect(evaluateJsonPath(object, path)).toEqual(expected)
+    const column = { name: 'Value', type: 'string', format: '', description: '', priority: 0 }
+    const { print } = customTable({ additionalPrinterColumns: [{ ...column, jsonPath: path }] }, column)
+    expect(print(object, 0)).toEqual([expected[0] ?? null])
   })
 })
 

@@ -1,0 +1,112 @@
+import { type Command, Option } from 'commander'
+import type { ImpersonationOverride } from '../kubeconfig/index.ts'
+import { WrongCommand } from './ending.ts'
+
+/** What the global flags add to the options of every command. */
+export interface GlobalOptions {
+  readonly kubeconfig?: string
+  readonly impersonate?: ImpersonationOverride
+}
+
+/** Parser for a repeatable flag. */
+export function repeated(value: string, previous: readonly string[] = []): readonly string[] {
+  return [...previous, value]
+}
+
+/** Parser for a repeatable flag that also takes comma-separated values. */
+export function collect(value: string, previous: readonly string[] = []): readonly string[] {
+  return [...previous, ...value.split(',').filter(part => part !== '')]
+}
+
+function globalFlags(): readonly Option[] {
+  return [
+    new Option('--kubeconfig <file>', 'kubeconfig file (default: $KUBECONFIG or ~/.kube/config)'),
+    new Option('--context <name>', 'context to use (default: the current context)'),
+    new Option('-n, --namespace <namespace>', 'namespace to use'),
+    new Option('--as <user>', 'user to impersonate'),
+    new Option('--as-group <group>', 'group to impersonate (repeatable)').argParser(repeated),
+    new Option('--as-uid <uid>', 'UID to impersonate'),
+  ]
+}
+
+/** Flags that are accepted so that shell aliases work, but have no effect on a command. */
+const ignoredFlags: Readonly<Record<string, readonly string[]>> = {
+  serve: ['context', 'namespace'],
+  contexts: ['context', 'namespace', 'as', 'as-group', 'as-uid'],
+  explain: ['namespace'],
+  findings: ['namespace'],
+  trace: ['as-uid'],
+}
+
+/** Adds the global flags to every command. A command that declares one itself keeps its own meaning. */
+export function addGlobalFlags(program: Command): void {
+  const help = globalFlags().map(({ flags, description }) => `  ${flags.padEnd(29)}${description}`)
+  program.addHelpText('after', `\nGlobal flags (before or after the command):\n${help.join('\n')}`)
+  for (const command of program.commands) {
+    const added = globalFlags().filter(({ long }) => findOption(command.options, long) === undefined)
+    const ignored = added.filter(flag => ignoredFlags[command.name()]?.includes(flag.name()))
+    for (const flag of added)
+      command.addOption(flag.helpGroup('Global flags:').hideHelp(ignored.includes(flag)))
+    command.hook('preAction', () => {
+      for (const flag of ignored.filter(one => command.getOptionValue(one.attributeName()) !== undefined))
+        console.error(`warning: ${flag.long} has no effect on "${command.name()}".`)
+      if (findOption(added, '--as') !== undefined)
+        command.setOptionValue('impersonate', impersonationOf(command))
+    })
+  }
+}
+
+function impersonationOf(command: Command): ImpersonationOverride | undefined {
+  const { as, asGroup, asUid, snapshot } = command.opts<{
+    as?: string
+    asGroup?: string[]
+    asUid?: string
+    snapshot?: string[]
+  }>()
+  if (!as && !asGroup && !asUid) return undefined
+  if (snapshot?.length)
+    throw new WrongCommand('Impersonation requires a cluster and cannot be used with --snapshot.')
+  return { user: as, groups: asGroup, uid: asUid }
+}
+
+/**
+ * Rewrites the spellings that kubectl accepts and Commander does not: flags before the command,
+ * `-n=shop`, and `--watch=true`. Flag values and everything after `--` stay unchanged.
+ */
+export function normalizeArgs(program: Command, args: readonly string[]): readonly string[] {
+  const allOptions = program.commands.flatMap(({ options }) => options)
+  const rest = [...args]
+  while (rest[0]?.startsWith('-')) takeFlag(allOptions, rest)
+  const command = program.commands.find(one => one.name() === rest[0])
+  const leading = args.slice(0, args.length - rest.length)
+  if (command === undefined) return rest[0] === 'help' ? rest : args
+  rest.shift()
+  const result = [command.name()]
+  while (leading.length > 0) {
+    // Joined, so that a flag that takes several values does not swallow the command's arguments.
+    const flag = takeFlag(command.options, leading)
+    if (flag.length > 0) result.push(flag.join('='))
+  }
+  while (rest.length > 0 && rest[0] !== '--') result.push(...takeFlag(command.options, rest))
+  return [...result, ...rest]
+}
+
+/** Removes one argument from `args`, with its value if it is a flag that takes one. */
+function takeFlag(options: readonly Option[], args: string[]): readonly string[] {
+  const arg = args.shift() ?? ''
+  const [, name, suffix = ''] = /^(--[^=]+|-[^-])(.*)$/s.exec(arg) ?? []
+  const option = findOption(options, name)
+  if (option?.long === undefined) return [arg]
+  if (suffix === '') return option.required ? [option.long, ...args.splice(0, 1)] : [option.long]
+  if (option.required || option.optional) return [`${option.long}=${suffix.replace(/^=/, '')}`]
+  if (/^=(false|f|0)$/i.test(suffix)) return []
+  if (/^=(true|t|1)$/i.test(suffix)) return [option.long]
+  if (suffix.startsWith('=')) return [arg]
+  // Combined short flags, as in -Ao=wide.
+  args.unshift(`-${suffix}`)
+  return [option.long]
+}
+
+function findOption(options: readonly Option[], name: string | undefined): Option | undefined {
+  return name === undefined ? undefined : options.find(({ long, short }) => long === name || short === name)
+}

@@ -1,0 +1,75 @@
+import { AppError } from '../../shared/errors/index.ts'
+import { isMapping, quantityNumber } from '../../shared/kube/index.ts'
+import { findAll, type JsonPath, JsonPathError } from '../../shared/printing/index.ts'
+import { resourcePath } from '../api/index.ts'
+import { Decoder, isTable, listRequest, type Received, type ReceivedColumn } from '../watch/index.ts'
+import { formOf } from './output.ts'
+import type { GetOptions, GetTarget } from './target.ts'
+
+/** One object that `get` prints. */
+export interface Row extends Received {
+  readonly target: GetTarget
+  readonly columns: readonly ReceivedColumn[]
+  readonly isDeleted?: boolean
+}
+
+const pageSize = 500
+
+/** Reads all pages of a collection, or one object. @throws AppError */
+export async function readRows(
+  target: GetTarget,
+  options: GetOptions,
+  signal: AbortSignal,
+): Promise<readonly Row[]> {
+  const { api, resource, namespace, name } = target
+  const form = formOf(options.output)
+  const decoder = new Decoder(form, target, resource.kind, { isExact: true, keepsRowObjects: true })
+  const fullObjects = form === 'table' && options.sortBy !== undefined ? { includeObject: 'Object' } : {}
+  const rows: Row[] = []
+  let token = ''
+  do {
+    const list = listRequest({ target, form, isNamespaced: resource.namespaced, signal }, pageSize, token)
+    const response = await api.session.request({
+      ...list,
+      whenThrottled: 'wait',
+      ...(name === undefined
+        ? { query: { ...list.query, ...fullObjects } }
+        : {
+            query: fullObjects,
+            path: resourcePath(resource, { namespace, name }),
+            purpose: `get ${resource.resource} ${name}`,
+          }),
+    })
+    if (token === '') for (const warning of response.warnings) console.error(`Warning: ${warning}`)
+    const body = await response.json(decoder.parseJson)
+    const isList = name === undefined || (isMapping(body) && isTable(body))
+    const page = decoder.page(isList ? body : { items: [body] })
+    if (page === null || (!isList && page.items.length === 0))
+      throw new AppError({
+        kind: 'serverFault',
+        message: `The server sent an invalid response for ${resource.resource}.`,
+      })
+    const columns = page.columns ?? rows[0]?.columns ?? []
+    for (const item of page.items) rows.push({ ...item, target, columns })
+    token = page.continue
+  } while (token !== '')
+  return rows
+}
+
+/** Sorts like kubectl: missing values first, quantities by amount, other strings by code. @throws JsonPathError */
+export function sortRows(rows: readonly Row[], path: JsonPath | undefined): readonly Row[] {
+  if (path === undefined || path.length === 0 || rows.length === 0) return rows
+  const keyed = rows.map(row => ({ row, key: findAll(path, row.object)[0] }))
+  if (keyed.every(({ key }) => key === undefined))
+    throw new JsonPathError('no object has the --sort-by field')
+  return keyed.sort((a, b) => compareKeys(a.key, b.key)).map(({ row }) => row)
+}
+
+function compareKeys(a: unknown, b: unknown): number {
+  if (a == null || b == null) return Number(a != null) - Number(b != null)
+  if (typeof a === 'object' || typeof b === 'object')
+    throw new JsonPathError('the --sort-by field must be a string or a number')
+  const [left, right] = [a, b].map(key => (typeof key === 'string' ? quantityNumber(key) : null))
+  if (left != null && right != null) return left - right
+  return Number(a > b) - Number(a < b)
+}
