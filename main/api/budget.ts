@@ -9,6 +9,7 @@ const maxDebtMs = 30_000
 interface Task {
   readonly requests: number
   readonly run: () => void
+  readonly group: string | undefined
 }
 
 /** Spaces out the periodic requests of one context, so that their total does not depend on the open views. */
@@ -22,9 +23,12 @@ export class RequestBudget {
     this.#clock = clock
   }
 
-  /** Like `Clock.after`, but then also waits for its turn to send `requests` requests. */
-  after(delayMs: number, requests: number, run: () => void): Timer {
-    const task = { requests, run }
+  /**
+   * Like `Clock.after`, but then also waits for its turn to send `requests` requests.
+   * @param group tasks of one group share a turn, so that many of them cannot crowd out other tasks
+   */
+  after(delayMs: number, requests: number, run: () => void, group?: string): Timer {
+    const task = { requests, run, group }
     const delay = this.#clock.after(delayMs, () => {
       this.#queue.add(task)
       this.#drain()
@@ -54,7 +58,15 @@ export class RequestBudget {
       }
       this.#queue.delete(task)
       this.spend(task.requests)
+      if (task.group !== undefined) this.#moveToBack(task.group)
       task.run()
+    }
+  }
+
+  #moveToBack(group: string): void {
+    for (const task of [...this.#queue].filter(one => one.group === group)) {
+      this.#queue.delete(task)
+      this.#queue.add(task)
     }
   }
 }

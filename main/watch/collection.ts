@@ -67,6 +67,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
   #headerTimeoutMs = watchHeaderTimeoutMs
   /** An existing object, for probes. */
   #sample: ObjectName | null = null
+  #sampleDeleted: AbortController | null = null
   #isStreamed = false
 
   constructor(
@@ -98,7 +99,9 @@ export class CollectionReader implements Pulsing, ProbeSource {
   async probe(signal: AbortSignal): Promise<boolean> {
     const sample = this.#sample
     if (sample === null) return false
-    return this.#open(requestTimeoutMs, signal, linked => probeRequest(this.#parts(linked), sample))
+    this.#sampleDeleted = new AbortController()
+    const ended = AbortSignal.any([signal, this.#sampleDeleted.signal])
+    return this.#open(requestTimeoutMs, ended, linked => probeRequest(this.#parts(linked), sample))
       .then(connection => deliversEvents(connection, this.#environment.clock))
       .catch(() => false)
   }
@@ -376,7 +379,10 @@ export class CollectionReader implements Pulsing, ProbeSource {
         this.#store.put(event.item)
         return this.#advance(event.item.version)
       case 'remove':
-        if (this.#sample?.name === event.item.name) this.#sample = null
+        if (this.#sample?.name === event.item.name) {
+          this.#sample = null
+          this.#sampleDeleted?.abort()
+        }
         this.#store.remove(event.item.namespace, event.item.name)
         return this.#advance(event.item.version)
       case 'bookmark':

@@ -15,7 +15,7 @@ const firstDeadlineMs = 1200
 const recheckDeadlineMs = 5000
 /** A probe outlives the deadline, so that a slow server still proves itself. */
 const probeTimeoutMs = 25_000
-const probeRetryMs = 3000
+const probeRetryMs = 500
 const retryStreamingAfterMs = 300_000
 
 /** What one context has learned about the proxies between Gatehouse and the API server. */
@@ -28,6 +28,7 @@ export class Delivery {
   #nextProbe: Timer | null = null
   #streamFailedAt = Number.NEGATIVE_INFINITY
   #hasStreamed = false
+  #failures = 0
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -85,7 +86,9 @@ export class Delivery {
     const isDirect = await source.probe(probe.signal)
     if (probe.signal.aborted) return
     if (isDirect) this.#confirm()
-    else this.#scheduleProbe(probeRetryMs)
+    // An error response is no reason to give up watches that have worked.
+    else if (this.state.get() === 'direct') this.stop()
+    else this.#scheduleProbe(Math.min(probeRetryMs * 2 ** this.#failures++, probeTimeoutMs))
   }
 
   #scheduleProbe(delayMs: number): void {
@@ -109,5 +112,6 @@ export class Delivery {
     this.#nextProbe?.cancel()
     this.#probe = null
     this.#deadline = null
+    this.#failures = 0
   }
 }

@@ -89,6 +89,16 @@ test.each([1, 7, 50, 200])(
   },
 )
 
+test('many queued rechecks do not hold up a poll', async () => {
+  const { clock, session } = scene(0)
+  const budget = budgetOf(session, clock)
+  const order: string[] = []
+  for (let count = 0; count < 20; count++) budget.after(0, 3, () => order.push('recheck'), 'recheck')
+  budget.after(1000, 1, () => order.push('poll'))
+  await clock.advance(600_000)
+  expect([order.indexOf('poll'), order.length]).toEqual([2, 21])
+})
+
 test('checks one silent watch among 50 busy ones within two minutes', async () => {
   const { clock, streams } = scene(51)
   for (let second = 0; second < 115; second++) {

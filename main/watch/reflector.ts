@@ -169,7 +169,7 @@ export class Reflector {
     const backoffMs = isBackground ? maxRecheckMs : delayMs * 2 ** (this.#rechecks - quickRechecks)
     const budget = budgetOf(this.#api.session, this.#environment.clock)
     // A recheck is a streaming list, a plain list, and usually one access review.
-    const timer = budget.after(Math.min(backoffMs, maxRecheckMs), 3, () => this.#bell.ring())
+    const timer = budget.after(Math.min(backoffMs, maxRecheckMs), 3, () => this.#bell.ring(), 'recheck')
     await this.#bell.wait(Number.POSITIVE_INFINITY)
     timer.cancel()
   }
