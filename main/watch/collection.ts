@@ -5,13 +5,14 @@ import type { ApiClient } from '../api/index.ts'
 import type { ApiRequest } from '../session/index.ts'
 import { deliversEvents, hasEvents } from './checks.ts'
 import { Connection, connectionError, headerTimeout } from './connection.ts'
-import { isVersionAhead, type Outcome, type Step } from './decisions.ts'
+import type { Outcome, Step } from './decisions.ts'
 import { Decoder, type ListPage, type WatchEvent } from './decode.ts'
 import type { ProbeSource } from './delivery.ts'
 import type { WatchEnvironment } from './environment.ts'
 import { LineSplitter, LineTooLong } from './lines.ts'
 import type { Phases } from './phases.ts'
 import type { Pulsing } from './pulse.ts'
+import { checkVersionReached } from './restore.ts'
 import { StallGuard } from './stallGuard.ts'
 import {
   checkRequest,
@@ -34,9 +35,6 @@ const streamTimeoutMs = 5000
 const watchHeaderTimeoutMs = 4000
 /** The API server itself gives up on a request after 60 seconds. */
 const requestTimeoutMs = 65_000
-/** Pauses between the questions whether the server has come as far as a version, in milliseconds. */
-const firstConfirmPause = 500
-const lastConfirmPause = 16_000
 const openingBrace = 0x7b
 
 /**
@@ -232,6 +230,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
       watchRequest(this.#parts(signal), version, this.#watchSeconds()),
     )
     this.#headerTimeoutMs = watchHeaderTimeoutMs
+    this.#connection = connection
     this.#showLive(this.#fallback())
     if (this.#wasAway) {
       // The new connection may pass through a different proxy.
@@ -241,36 +240,13 @@ export class CollectionReader implements Pulsing, ProbeSource {
     return this.#consume(connection)
   }
 
-  /**
-   * A server that was restored from a backup counts its versions on from an older one. It takes a
-   * watch from a version it has not reached without a word and sends nothing until it gets there.
-   */
   async #confirm(connection: Connection, version: string): Promise<void> {
-    const { clock } = this.#environment
-    // A server that just came up refuses for many reasons; each pause is twice the last.
-    for (let pause = firstConfirmPause; pause <= lastConfirmPause; pause *= 2) {
-      const answer = await this.#asksReached(version)
-      if (answer !== 'unknown') {
-        this.#wasAway = false
-        if (answer !== 'reached') connection.interrupt({ type: 'failed', error: answer })
-        return
-      }
-      await new Promise<void>(resolve => clock.after(pause, resolve))
-      if (this.#connection !== connection) return
-    }
-  }
-
-  async #asksReached(version: string): Promise<'reached' | 'unknown' | AppErrorBody> {
-    try {
-      const request = reachedRequest(this.#parts(this.#step.signal), version)
-      const response = await this.#api.session.request({ ...request, idleTimeout: requestTimeoutMs })
-      // Read to its end, so that its connection serves on.
-      await response.text()
-      return 'reached'
-    } catch (error) {
-      if (!isAppError(error)) throw error
-      return isVersionAhead(error.body) ? error.body : 'unknown'
-    }
+    const request = reachedRequest(this.#parts(this.#step.signal), version)
+    const isOpen = (): boolean => this.#connection === connection
+    const result = await checkVersionReached(this.#api.session, this.#environment.clock, request, isOpen)
+    if (result === 'unknown') return
+    this.#wasAway = false
+    if (result !== 'reached') connection.interrupt({ type: 'failed', error: result })
   }
 
   async #list(step: 'pages' | 'poll'): Promise<Outcome> {

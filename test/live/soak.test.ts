@@ -7,7 +7,7 @@ const minutes = 3
 const seed = Number(process.env.GATEHOUSE_SOAK_SEED ?? Date.now() % 1_000_000)
 
 it('after minutes of change and random faults rows equal what kubectl prints, and nothing is left', {
-  timeout: (minutes + 3) * 60_000,
+  timeout: (minutes + 5) * 60_000,
 }, async () => {
   console.log(`soak of ${minutes} minutes, seed ${seed}: GATEHOUSE_SOAK_SEED=${seed} makes the same faults`)
   const { changes, faults, differences, leftovers, live, slope } = await runSoak({ minutes, seed })

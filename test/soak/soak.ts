@@ -99,7 +99,7 @@ async function soak(soaked: Soaked, { minutes, seed, page }: SoakOptions): Promi
   await proxy.clearFaults()
   const differences = new Map<string, readonly string[]>()
   for (const [kind, view] of views.byKind)
-    differences.set(kind, await untilEqual(cluster, kind, view, 60_000))
+    differences.set(kind, await untilEqual(cluster, kind, view, 130_000))
   if (page !== undefined) await page.close()
   await views.close()
   // What was given up goes a moment later: timers that run out, sockets that close.

@@ -22,6 +22,7 @@ export function useFacts(context: ContextId, resource: Resource, snapshot: Table
 /** A merged list of which some contexts are live is live in part, whatever the others do. */
 export function mergedLiveness(sources: readonly SourceStatus[]): Liveness {
   const isMerged = new Set(sources.map(({ context }) => context)).size > 1
-  const live = sources.filter(({ status }) => status.phase === 'live').length
-  return isMerged && live > 0 && live < sources.length ? { state: 'partial' } : livenessOf(sources)
+  const live = sources.filter(({ status }) => status.phase === 'live')
+  if (!isMerged || live.length === 0 || live.length === sources.length) return livenessOf(sources)
+  return { ...livenessOf(live), state: 'partial' }
 }

@@ -1,5 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../cluster/harness/index.ts'
+import { startGateway } from '../../support/gateways.ts'
+import { findTool } from '../../support/tools.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 
 let cluster: Cluster
@@ -154,4 +156,27 @@ test('an object that is changed and deleted elsewhere says so, and keeps what wa
   await cluster.kubectl(['delete', 'configmap', 'moving'])
   await expect(page.getByRole('main')).toContainText(/deleted/i)
   await expectAccessible(page)
+})
+
+test('shows data and the polling status behind nginx', async ({ page, open }) => {
+  test.skip(findTool('nginx') === undefined, 'nginx is not installed')
+  const gateway = await startGateway(cluster, 'nginx')
+  try {
+    await open({ kubeconfig: gateway.kubeconfig })
+    await testCluster(page).dblclick()
+    const status = page.getByRole('contentinfo')
+    for (const name of ['Overview', 'Policies', 'Webhooks', 'Deployments']) {
+      await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name }).first().click()
+      await expect(status).toContainText('polling')
+      await expect(status).not.toContainText('live')
+    }
+    await cluster.kubectl(['create', 'deployment', 'behind-nginx', '--image=none', '--replicas=0'])
+    await page
+      .getByRole('grid', { name: 'Deployments' })
+      .getByRole('row', { name: /behind-nginx/ })
+      .dblclick()
+    await expect(page.getByRole('main').getByText('polling', { exact: true })).toBeVisible()
+  } finally {
+    await gateway.stop()
+  }
 })
