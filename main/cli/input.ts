@@ -4,6 +4,7 @@ import type { Command } from 'commander'
 import { globSync } from 'glob'
 import { isAppError } from '../../shared/errors/index.ts'
 import {
+  findOversized,
   LimitError,
   type LocatedObject,
   manifestLimits,
@@ -50,8 +51,15 @@ export function hasInput({ filename, kustomize }: InputOptions): boolean {
   return filename !== undefined || kustomize !== undefined
 }
 
-/** @throws WrongCommand if any file cannot be read */
+/** @throws WrongCommand if any file cannot be read, or the input is too large */
 export async function readInputFiles(options: InputOptions): Promise<readonly ManifestFile[]> {
+  const files = await loadFiles(options)
+  const oversized = files[findOversized(files.map(({ text }) => text))]
+  if (oversized !== undefined) throw new WrongCommand(`${oversized.file}: ${new LimitError('nodes').message}`)
+  return files
+}
+
+async function loadFiles(options: InputOptions): Promise<readonly ManifestFile[]> {
   const { filename, recursive: isRecursive = false, kustomize } = options
   if (kustomize !== undefined) {
     if (filename !== undefined || isRecursive) throw new WrongCommand('-k cannot be combined with -f or -R.')
@@ -104,6 +112,7 @@ function renderHint({ file, text }: ManifestFile): string | undefined {
 /** The objects of all input files, in order. @throws WrongCommand for invalid or empty input */
 export async function readInputObjects(options: InputOptions): Promise<readonly InputObject[]> {
   const files = await readInputFiles(options)
+  // Counted again here, because aliases add nodes when they are expanded.
   let nodes = 0
   const objects = files.flatMap(source => {
     const read = readObjects(source.text)

@@ -6,7 +6,9 @@ export const manifestLimits = {
   /** One text, also after alias expansion. Leaves room for the separators between joined files. */
   characters: 16_000_000,
   /** Keys, scalars and collections, also after alias expansion. */
-  nodes: 1_000_000,
+  nodes: 600_000,
+  /** Line breaks inside strings. Each is a line of a preview or a diff. */
+  lines: 1_000_000,
   documents: 50_000,
   depth: 400,
 } as const
@@ -15,7 +17,7 @@ export const tooDeep = `The document is nested more than ${manifestLimits.depth}
 
 /** Stops reading the whole input, not only the current document. */
 export class LimitError extends Error {
-  constructor(limit: 'characters' | 'nodes' | 'documents') {
+  constructor(limit: 'characters' | 'nodes' | 'lines' | 'documents') {
     const unit = limit === 'nodes' ? 'keys and values' : limit
     super(
       `The input is too large: it has more than ${manifestLimits[limit].toLocaleString('en')} ${unit}. Split it into smaller parts.`,
@@ -27,9 +29,12 @@ export class LimitError extends Error {
 export class Budget {
   nodes = 0
   #characters = 0
+  #lines = 0
 
   /** @throws LimitError */
-  addNode(characters = 0): void {
+  addNode(characters = 0, lines = 0): void {
+    this.#lines += lines
+    if (this.#lines > manifestLimits.lines) throw new LimitError('lines')
     this.#characters += characters
     if (++this.nodes > manifestLimits.nodes) throw new LimitError('nodes')
     if (this.#characters > manifestLimits.characters) throw new LimitError('characters')

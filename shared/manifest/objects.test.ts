@@ -38,7 +38,9 @@ it('keeps the items and null labels inside a custom resource', () => {
 const nested = (inner: string): string => '['.repeat(300) + inner + ']'.repeat(300)
 
 it.each([
-  ['1,000,000 keys and values', `a: [${'a,'.repeat(manifestLimits.nodes)}]`],
+  ['600,000 keys and values', `a: [${'a,'.repeat(manifestLimits.nodes)}]`],
+  ['1,000,000 lines', `a: "${'\\n'.repeat(manifestLimits.lines + 1)}"`],
+  ['16,000,000 characters', `a: ${nested('a,'.repeat(50_000))}`],
   ['50,000 documents', '---\n'.repeat(manifestLimits.documents + 1)],
   ['16,000,000 characters', `a: &a ${'x'.repeat(100_000)}\nb: [${'*a,'.repeat(200)}]`],
   ['400 levels', `a: &a ${nested('')}\nb: ${nested('*a')}`],

@@ -1,7 +1,10 @@
 import { type Budget, manifestLimits, tooDeep } from './limits.ts'
+import { countLineFeeds } from './lines.ts'
 import type { ProblemList } from './problems.ts'
 import { type MapNode, mergeSources, type TreeNode } from './tree.ts'
 
+/** Beyond this depth, the indentation that printing would add counts toward the size limit. */
+const ordinaryDepth = 40
 const lowCount = 400_000
 const highCount = 4_000_000
 
@@ -34,7 +37,7 @@ export class ValueReader {
   }
 
   #value(node: TreeNode | null, depth: number, isAliased: boolean): unknown {
-    this.#countNode(depth, isAliased, node?.type === 'scalar' ? node.text.length : 0)
+    this.#countNode(depth, isAliased, node?.type === 'scalar' ? node.text : '')
     if (node === null) return null
     switch (node.type) {
       case 'scalar':
@@ -48,8 +51,10 @@ export class ValueReader {
     }
   }
 
-  #countNode(depth: number, isAliased: boolean, characters: number): void {
-    this.#budget.addNode(characters)
+  #countNode(depth: number, isAliased: boolean, text: string): void {
+    const lines = countLineFeeds(text)
+    const indentation = 2 * Math.max(0, depth - ordinaryDepth) * (lines + 1)
+    this.#budget.addNode(text.length + indentation, lines)
     this.#count++
     if (!isAliased) return
     if (depth > manifestLimits.depth) throw new ExpansionError(tooDeep)
@@ -64,7 +69,7 @@ export class ValueReader {
     for (const entry of node.entries) {
       const { name, isMerge } = entry
       if (name === null) continue
-      this.#countNode(depth, isAliased, name.length)
+      this.#countNode(depth, isAliased, name)
       if (isMerge) this.#merge(fields, mergeSources(entry), depth + 1, isAliased)
       else setField(fields, name, this.#value(entry.value, depth, isAliased))
     }
@@ -79,7 +84,7 @@ export class ValueReader {
   ): void {
     for (const source of sources.toReversed()) {
       const target = source?.type === 'alias' ? source.target : source
-      this.#countNode(depth, isAliased, 0)
+      this.#countNode(depth, isAliased, '')
       if (target?.type === 'map') this.#assign(fields, target, depth, isAliased || target !== source)
     }
   }

@@ -15,7 +15,7 @@ const overLimit = {
 }
 
 const underLimit = {
-  bytes: () => `${head}data:\n  k: |\n${'   a\n'.repeat(bytes / 5 - 100)}`,
+  bytes: () => `${head}data:\n  k: |\n${'    0123456789\n'.repeat(bytes / 15 - 100)}`,
   nodes: () => `${head}x:\n${'- a: 1\n'.repeat(nodes / 3 - 100)}`,
 }
 
@@ -34,7 +34,7 @@ export function benchManifests(): Promise<void> {
     const env = { NODE_OPTIONS: `--import=${pathToFileURL(probe)}` }
     for (const [group, inputs, bound] of [
       ['over', overLimit, '400'],
-      ['under', underLimit, '1000'],
+      ['under', underLimit, '1200'],
     ] as const)
       for (const [limit, make] of Object.entries(inputs)) {
         await writeFile(file, make())

@@ -41,7 +41,7 @@ export async function peek(source: AsyncIterable<Uint8Array>, length: number): P
     }
   }
   return {
-    head: Buffer.concat(chunks).subarray(0, length),
+    head: Buffer.concat(chunks, Math.min(size, length)),
     isComplete: isDone && failure === undefined,
     bytes: bytes(),
   }

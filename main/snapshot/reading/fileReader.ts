@@ -177,10 +177,7 @@ export class FileReader {
       log: () => figures.logs++,
       tick,
     })
-    // Splitting is for large or damaged files, and for JSON, where it is faster.
-    const maxWholeBytes =
-      format === 'json' && /\.json$/i.test(name) ? 0 : Math.min(chunkBytes, limits.objectBytes)
-    const start = await peek(bytes, maxWholeBytes)
+    const start = await peek(bytes, Math.min(maxWholeBytes(format, name), limits.objectBytes))
     if (start.isComplete && reader.tryWholeFile(decodeText(start.head).text)) return
     const splitter =
       format === 'json'
@@ -197,6 +194,13 @@ export class FileReader {
     if (isNamed || isObjects) this.#options.problems.add(label, 0, 'The file is empty.')
     else this.#options.figures.others++
   }
+}
+
+/** Smaller files are parsed whole. Larger or damaged ones are split into objects first, which takes less memory. */
+function maxWholeBytes(format: 'json' | 'yaml', name: string): number {
+  if (format === 'yaml') return 64 * 1024
+  // Under another name, a file that starts like JSON may continue as YAML.
+  return /\.json$/i.test(name) ? 0 : chunkBytes
 }
 
 /** `{{` starts a template, not JSON. */

@@ -50,6 +50,7 @@ export class NodeFactory {
       if (existing !== null || !cursor.advance(pattern)) throw cursor.error('property')
       const source = cursor.text.slice(from, cursor.offset)
       if (char === '&') {
+        this.#budget.addNode()
         found.anchor = { name: source.slice(1), node: null }
         this.#anchors.set(found.anchor.name, found.anchor)
       } else found.tag = source.replace(/^!<(.*)>$/, '$1').replace(/^!!/, standardTagPrefix)
@@ -129,5 +130,23 @@ export class NodeFactory {
   list(items: readonly ListItem[], isFlow: boolean, from: number, to = items.at(-1)?.to ?? from): TreeNode {
     this.#depth--
     return { type: 'list', isFlow, items: items.slice(), from, start: from, to, anchor: null, tag: null }
+  }
+}
+
+/** Counts nodes without keeping them: every entry and item is replaced by the first one. */
+export class CountingNodeFactory extends NodeFactory {
+  #entry: MapEntry | undefined
+  #item: ListItem | undefined
+
+  override entry(from: number, key: TreeNode, colon: number): MapEntry {
+    const entry = super.entry(from, key, colon, null)
+    this.#entry ??= entry
+    return this.#entry
+  }
+
+  override item(from: number): ListItem {
+    const item = super.item(from, null)
+    this.#item ??= item
+    return this.#item
   }
 }

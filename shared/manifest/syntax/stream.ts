@@ -1,10 +1,10 @@
 import { Budget, LimitError, manifestLimits } from '../limits.ts'
-import type { LineIndex } from '../lines.ts'
-import type { ProblemList } from '../problems.ts'
+import { LineIndex } from '../lines.ts'
+import { ProblemList } from '../problems.ts'
 import type { TreeDocument, TreeNode } from '../tree.ts'
 import { Cursor } from './cursor.ts'
 import { reportSyntaxError, YamlSyntaxError } from './errors.ts'
-import { type Anchors, NodeFactory } from './nodes.ts'
+import { type Anchors, CountingNodeFactory, NodeFactory } from './nodes.ts'
 import { Parser } from './parser.ts'
 
 /** Like kubectl, split at `---` lines before parsing, so a broken document cannot swallow the next one. */
@@ -42,6 +42,29 @@ export function* parseStream(
       from = cursor.offset
     } while (!cursor.isAtEnd)
   }
+}
+
+/** Index of the text at which the node limit is exceeded, or -1. Builds no trees, so it needs little memory. */
+export function findOversized(texts: readonly string[]): number {
+  const budget = new Budget()
+  return texts.findIndex(text => {
+    const ignored = new ProblemList(new LineIndex(text))
+    try {
+      for (const { cursor } of sections(text))
+        while (!cursor.isAtEnd) {
+          budget.addNode()
+          // The real read reports syntax errors.
+          if (
+            parseDocument(cursor, new CountingNodeFactory(cursor, ignored, budget)) instanceof YamlSyntaxError
+          )
+            return false
+        }
+      return false
+    } catch (error) {
+      if (error instanceof LimitError) return true
+      throw error
+    }
+  })
 }
 
 /** A cursor for each stretch between separators. The preamble precedes the first separator. */

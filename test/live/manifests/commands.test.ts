@@ -209,7 +209,6 @@ describe.concurrent('manifest input', () => {
   it('names the same cause in trace, diff and snapshots', async () => {
     await write('fence.yaml', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`)
     await write('space.yaml', configMap('a').replace(' ', '\u00a0'))
-    await write('items.yaml', `${configMap('a')}x:\n${'- a: 1\n'.repeat(manifestLimits.nodes / 3)}`)
     const causes = {
       'cp1252.yaml': 'not valid UTF-8',
       'chart/templates/a.yaml': 'template that has not been rendered',
@@ -217,7 +216,6 @@ describe.concurrent('manifest input', () => {
       'duplicate-key.yaml': 'Duplicate key',
       'fence.yaml': 'Markdown code fence',
       'space.yaml': 'no-break space',
-      'items.yaml': '1,000,000 keys and values',
     }
     const files = Object.keys(causes)
     const diff = await gatehouse(`diff -f ${files.join(' -f ')}`)
@@ -242,6 +240,7 @@ describe.concurrent('manifest input', () => {
       'standard input:2:1: An object of the draft has no name',
       '\napiVersion: v1\nkind: Namespace',
     ],
+    ['diff -f a.yaml -f -', '600,000 keys and values', '- a: 1\n'.repeat(manifestLimits.nodes / 3 - 1)],
     ['trace -f -', 'the limit is 15 MB', '#'.repeat(manifestLimits.bytes + 1)],
   ])('refuses %s', async (command, message, input) => {
     expect(await gatehouse(command, { input })).toMatchObject({
