@@ -54,8 +54,8 @@ export function hasInput({ filename, kustomize }: InputOptions): boolean {
 /** @throws WrongCommand if any file cannot be read, or the input is too large */
 export async function readInputFiles(options: InputOptions): Promise<readonly ManifestFile[]> {
   const files = await loadFiles(options)
-  const oversized = files[findOversized(files.map(({ text }) => text))]
-  if (oversized !== undefined) throw new WrongCommand(`${oversized.file}: ${new LimitError('nodes').message}`)
+  const oversized = findOversized(files)
+  if (oversized !== undefined) throw new WrongCommand(`${oversized.source.file}: ${oversized.message}`)
   return files
 }
 

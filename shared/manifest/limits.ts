@@ -32,9 +32,13 @@ export class Budget {
   #lines = 0
 
   /** @throws LimitError */
-  addNode(characters = 0, lines = 0): void {
+  addLines(lines: number): void {
     this.#lines += lines
     if (this.#lines > manifestLimits.lines) throw new LimitError('lines')
+  }
+
+  /** @throws LimitError */
+  addNode(characters = 0): void {
     this.#characters += characters
     if (++this.nodes > manifestLimits.nodes) throw new LimitError('nodes')
     if (this.#characters > manifestLimits.characters) throw new LimitError('characters')

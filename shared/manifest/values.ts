@@ -54,7 +54,8 @@ export class ValueReader {
   #countNode(depth: number, isAliased: boolean, text: string): void {
     const lines = countLineFeeds(text)
     const indentation = 2 * Math.max(0, depth - ordinaryDepth) * (lines + 1)
-    this.#budget.addNode(text.length + indentation, lines)
+    this.#budget.addNode(text.length + indentation)
+    this.#budget.addLines(lines)
     this.#count++
     if (!isAliased) return
     if (depth > manifestLimits.depth) throw new ExpansionError(tooDeep)

@@ -169,7 +169,7 @@ it.each([
     'no kind',
     'a.yaml',
     '\n# x\na: 1\n',
-    'a.yaml:3 This is no Kubernetes object: it has no apiVersion or no kind.',
+    'a.yaml:3 This is not a Kubernetes object: it has no apiVersion or no kind.',
   ],
   ['no name', 'a.yaml', 'apiVersion: v1\nkind: Pod\n', 'a.yaml:1 This Pod has no name (metadata.name).'],
   [

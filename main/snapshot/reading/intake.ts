@@ -97,8 +97,9 @@ export class Intake {
     const { file, line } = place
     const apiVersion = textOf(value.apiVersion)
     const kind = textOf(value.kind)
-    if (apiVersion === '' || !/^[A-Za-z][A-Za-z0-9]*$/.test(kind)) {
-      this.#problems.add(file, line, 'This is no Kubernetes object: it has no apiVersion or no kind.')
+    const typeError = this.#typeError(apiVersion, kind)
+    if (typeError !== undefined) {
+      this.#problems.add(file, line, typeError)
       return
     }
     if (kind === 'Config' && ('clusters' in value || 'contexts' in value || 'users' in value)) {
@@ -127,6 +128,14 @@ export class Intake {
     const written = textOf(metadata.namespace)
     const namespace = known === null ? written : known.namespaced ? written || 'default' : ''
     this.#take(shaped(value, apiVersion, kind, name, namespace), { group, version, kind }, place)
+  }
+
+  #typeError(apiVersion: string, kind: string): string | undefined {
+    if (apiVersion === '' || kind === '')
+      return 'This is not a Kubernetes object: it has no apiVersion or no kind.'
+    if (!/^[A-Za-z][A-Za-z0-9]*$/.test(kind)) return 'The kind is invalid. Use only ASCII letters and digits.'
+    const spelling = this.#builtIn.spelling(parseApiVersion(apiVersion).group, kind)
+    return spelling === kind ? undefined : `Kinds are case-sensitive. Change ${kind} to ${spelling}.`
   }
 
   #take(object: KubeObject, of: Pick<TakenKind, 'group' | 'version' | 'kind'>, place: Place): void {

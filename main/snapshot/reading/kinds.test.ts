@@ -407,3 +407,11 @@ it('one state of an object in two forms is no problem, two states are one', asyn
   expect((await folder.read([short, full])).problems).toEqual([])
   expect((await folder.read([short, later])).problems).toHaveLength(1)
 })
+
+it.each([
+  ['Configmap', 'Change Configmap to ConfigMap'],
+  ['ConfigMap.', 'The kind is invalid'],
+])('reports the misspelled kind %s', async (kind, message) => {
+  const file = await folder.write('a.yaml', `apiVersion: v1\nkind: ${kind}\nmetadata: {name: a}\n`)
+  expect((await folder.read([file])).problems).toEqual([expect.stringContaining(message)])
+})

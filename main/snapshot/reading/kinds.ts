@@ -13,6 +13,7 @@ export class BuiltInKinds {
   readonly #exact = new Map<string, KnownKind>()
   readonly #anyVersion = new Map<string, KnownKind>()
   readonly #anyGroup = new Map<string, KnownKind>()
+  readonly #spellings = new Map<string, string>()
 
   constructor() {
     for (const { metadata, versions } of builtInGroups())
@@ -21,6 +22,7 @@ export class BuiltInKinds {
           const group = metadata.name ?? ''
           const { kind } = responseKind
           const known = { group, version, kind, resource, namespaced: scope === 'Namespaced' }
+          this.#spellings.set(`${group}/${kind.toLowerCase()}`, kind)
           this.#exact.set(`${group}/${version}/${kind}`, known)
           if (!this.#anyVersion.has(`${group}/${kind}`)) this.#anyVersion.set(`${group}/${kind}`, known)
           if (!this.#anyGroup.has(kind)) this.#anyGroup.set(kind, known)
@@ -29,6 +31,11 @@ export class BuiltInKinds {
 
   find(group: string, version: string, kind: string): KnownKind | null {
     return this.#exact.get(`${group}/${version}/${kind}`) ?? null
+  }
+
+  /** The correct capitalization of a built-in kind. Other kinds are returned unchanged. */
+  spelling(group: string, kind: string): string {
+    return this.#spellings.get(`${group}/${kind.toLowerCase()}`) ?? kind
   }
 
   /** The kind in the version that is served, for an object of another. */

@@ -1,4 +1,5 @@
 import { type Budget, manifestLimits } from '../limits.ts'
+import { countLineFeeds } from '../lines.ts'
 import type { ProblemList } from '../problems.ts'
 import { keyName, plainScalar } from '../scalars.ts'
 import { standardTagPrefix, taggedScalar } from '../tags.ts'
@@ -90,6 +91,7 @@ export class NodeFactory {
   }
 
   scalar(style: ScalarStyle, text: string, from: number, to: number = this.#cursor.offset): TreeNode {
+    this.#budget.addLines(countLineFeeds(text))
     const value = style === 'plain' ? plainScalar(text) : text
     return { type: 'scalar', style, text, value, from, start: from, to, anchor: null, tag: null }
   }

@@ -44,27 +44,31 @@ export function* parseStream(
   }
 }
 
-/** Index of the text at which the node limit is exceeded, or -1. Builds no trees, so it needs little memory. */
-export function findOversized(texts: readonly string[]): number {
+/** The first limit that the files exceed together. Builds no trees, so it needs little memory. */
+export function findOversized<File extends { readonly text: string }>(
+  files: readonly File[],
+): { readonly source: File; readonly message: string } | undefined {
   const budget = new Budget()
-  return texts.findIndex(text => {
-    const ignored = new ProblemList(new LineIndex(text))
+  for (const source of files) {
     try {
-      for (const { cursor } of sections(text))
-        while (!cursor.isAtEnd) {
-          budget.addNode()
-          // The real read reports syntax errors.
-          if (
-            parseDocument(cursor, new CountingNodeFactory(cursor, ignored, budget)) instanceof YamlSyntaxError
-          )
-            return false
-        }
-      return false
+      countNodes(source.text, budget)
     } catch (error) {
-      if (error instanceof LimitError) return true
+      if (error instanceof LimitError) return { source, message: error.message }
       throw error
     }
-  })
+  }
+  return undefined
+}
+
+/** Stops at a syntax error, which the real read reports. */
+function countNodes(text: string, budget: Budget): void {
+  const ignored = new ProblemList(new LineIndex(text))
+  for (const { cursor } of sections(text))
+    while (!cursor.isAtEnd) {
+      budget.addNode()
+      const result = parseDocument(cursor, new CountingNodeFactory(cursor, ignored, budget))
+      if (result instanceof YamlSyntaxError) return
+    }
 }
 
 /** A cursor for each stretch between separators. The preamble precedes the first separator. */
