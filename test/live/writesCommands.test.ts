@@ -82,7 +82,7 @@ it('diff tells what would change and by its exit code whether, apply asks the se
   expect(await gatehouse(['apply', '-f', folder, '--yes'])).toMatchObject({
     code: 2,
     stdout: '',
-    stderr: expect.stringContaining('broken.yaml:2:4: '),
+    stderr: expect.stringContaining('broken.yaml:2:5: '),
   })
   expect((await gatehouse(['diff', '-f', join(home, 'nowhere.yaml')])).code).toBe(2)
 })
