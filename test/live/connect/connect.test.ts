@@ -260,7 +260,9 @@ for (const names of ['', 'IP:127.0.0.1']) {
   both(`ignores the common name when the SANs are "${names}"`, async client => {
     const tls = intermediate.issue(names, { subject: '/CN=localhost' })
     const config = await through(pass, { tls, fields: { 'tls-server-name': 'localhost' } })
-    expect(await get(client, config)).toEqual(result(1, /SAN|name/))
+    expect(await get(client, config)).toEqual(
+      result(1, /x509: certificate|no subject alternative names|is for another name/),
+    )
   })
 }
 
