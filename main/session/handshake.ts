@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream'
 import type { Dispatcher } from 'undici'
 import type { Way } from './link.ts'
 import { orAborted } from './orAborted.ts'
-import { agent } from './send.ts'
+import { agent } from './transport.ts'
 import type { ChannelRequest } from './types.ts'
 
 type AnswerHeaders = Dispatcher.ResponseData['headers']

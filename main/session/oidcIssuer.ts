@@ -8,9 +8,9 @@ import { networkFailure } from './failure.ts'
 import { textAt } from './fields.ts'
 import { proxyFromEnvironment } from './proxy.ts'
 import { maxRedirects, redirectLocation } from './redirect.ts'
-import { agent, limitedText } from './send.ts'
+import { limitedText } from './response.ts'
 import { readMaterial } from './tls.ts'
-import { createTransport } from './transport.ts'
+import { agent, createTransport } from './transport.ts'
 import { trustOptions, verifyHostname } from './trust.ts'
 
 export interface IssuerOptions {

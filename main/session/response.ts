@@ -66,7 +66,7 @@ export function toResponse(answer: Answer, options: ResponseOptions): ApiRespons
   }
 }
 
-export function decodedBody({ headers, body }: Answer): Readable {
+function decodedBody({ headers, body }: Answer): Readable {
   if (String(headers['content-encoding']).toLowerCase() !== 'gzip') return body
   const gunzip = createGunzip()
   body.on('error', error => gunzip.destroy(error))
@@ -94,4 +94,16 @@ export function flatHeaders(headers: Dispatcher.ResponseData['headers']): Record
 function valuesOf(value: string | readonly string[] | undefined): readonly string[] {
   if (value === undefined) return []
   return typeof value === 'string' ? [value] : value
+}
+
+const maximumErrorBytes = 200_000
+
+/** The decompressed body of a response that should be small, truncated if it is not. */
+export async function limitedText(response: Dispatcher.ResponseData): Promise<string> {
+  let text = ''
+  for await (const chunk of decodedBody(response).setEncoding('utf8')) {
+    text += String(chunk)
+    if (text.length > maximumErrorBytes) break
+  }
+  return text
 }

@@ -2,7 +2,7 @@ import type { Dispatcher } from 'undici'
 import { AppError } from '../../shared/errors/index.ts'
 import type { Way } from './link.ts'
 import { maxRedirects, safeRedirect } from './redirect.ts'
-import { decodedBody } from './response.ts'
+import { agent } from './transport.ts'
 import type { ApiRequest } from './types.ts'
 import { isReview, refuseWrites } from './writes.ts'
 
@@ -10,8 +10,6 @@ import { isReview, refuseWrites } from './writes.ts'
 const defaultIdleMillis = 70_000
 /** Even a watch must be accepted within this time. */
 const watchHeadersMillis = 60_000
-
-export const agent = `gatehouse (${process.platform})`
 
 /**
  * Sends one request over a way and resolves with the head of the answer, whatever its status.
@@ -82,16 +80,4 @@ function queryOf({ query }: ApiRequest): string {
 export function isRepeatable({ method, path, consent }: ApiRequest): boolean {
   if (consent !== undefined) return false
   return method === 'GET' || (method === 'POST' && isReview(path))
-}
-
-const maximumErrorBytes = 200_000
-
-/** The decompressed body of a response that should be small, truncated if it is not. */
-export async function limitedText(response: Dispatcher.ResponseData): Promise<string> {
-  let text = ''
-  for await (const chunk of decodedBody(response).setEncoding('utf8')) {
-    text += String(chunk)
-    if (text.length > maximumErrorBytes) break
-  }
-  return text
 }

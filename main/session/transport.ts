@@ -14,6 +14,8 @@ export interface TransportTarget {
   readonly warn?: (message: string) => void
 }
 
+export const agent = `gatehouse (${process.platform})`
+
 /** Go's limit. Cookies from an authenticating proxy can exceed Node's 16 KiB. */
 const maxHeaderSize = 10 * 1024 * 1024
 const connectTimeoutMillis = 10_000
