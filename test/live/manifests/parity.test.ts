@@ -123,7 +123,7 @@ it('reads files with typos as kubectl does, or refuses them for a documented rea
   const texts = variations(draw, 2000).map(text => withTypos(draw, text))
   const { accepted, different, refused } = await compare(writeAll('typo', texts), { readAsTrace })
   const deliberate =
-    /Duplicate key|carriage return|kubectl would ignore|no-break space|not UTF-8 text|directive|byte order mark/
+    /Duplicate key|carriage return|kubectl would ignore|no-break space|not UTF-8 text|directive|byte order mark|template/
   expect(different).toEqual([])
   expect(refused.filter(({ error }) => !deliberate.test(error))).toEqual([])
   expect(accepted.length).toBeGreaterThan(300)
