@@ -120,6 +120,24 @@ test('saves on retry when the file became read-only during the refresh', async (
   expect(fs.readFileSync(file, 'utf8')).toContain('refresh-token: refresh-1')
 })
 
+test('saves pending tokens after the context is reopened', async () => {
+  issuer.onRefresh = () => fs.chmodSync(file, 0o400)
+  const { engine, session } = await connect()
+  engine.contexts.close(session.context)
+  fs.chmodSync(file, 0o600)
+  const reopened = await engine.contexts.open(session.context)
+  expect([(await stateWhen(reopened.session)).phase, issuer.refreshes]).toEqual(['ready', 1])
+})
+
+test('recovers from an issuer outage without a new sign-in', async () => {
+  const { answer } = issuer
+  issuer.answer = (_seen, response) => json(response, 503, {})
+  const { session, state } = await connect()
+  expect(state.phase).toBe('unreachable')
+  issuer.answer = answer
+  await stateWhen(session, ({ phase }) => phase === 'ready')
+})
+
 test('sends nothing to an issuer with an untrusted certificate', async () => {
   write({ 'idp-certificate-authority-data': '' })
   expect((await connect()).state.reason?.message).toMatch(/Cannot refresh the ID token.*certificate/)

@@ -12,6 +12,12 @@ import { type IssuerOptions, OidcIssuer } from './oidcIssuer.ts'
 
 const expiryMarginMs = 10_000
 
+/**
+ * Refresh results whose save failed, by file and user. The next attempt of any context saves them instead of
+ * reusing the spent token.
+ */
+const unsaved = new Map<string, { readonly spent: string; readonly tokens: OidcTokens }>()
+
 export interface OidcOptions extends IssuerOptions {
   readonly clock: Clock
   /** Registers a credential to be masked in logs. */
@@ -29,8 +35,7 @@ export class OidcCredential implements Credential {
   readonly #closed = new AbortController()
   /** The tokens last seen in the file. */
   #tokens: OidcTokens
-  /** A refresh result whose save failed. The next attempt saves it instead of reusing the spent token. */
-  #unsaved: { readonly spent: string; readonly tokens: OidcTokens } | null = null
+  readonly #userKey: string
   #grant: Grant | null = null
   #refreshing: Promise<void> | null = null
 
@@ -39,6 +44,7 @@ export class OidcCredential implements Credential {
     this.#provider = provider
     this.#issuer = new OidcIssuer(context, provider, options)
     this.#tokens = provider
+    this.#userKey = JSON.stringify([provider.file, provider.user])
   }
 
   async grant(): Promise<Grant> {
@@ -92,16 +98,17 @@ export class OidcCredential implements Credential {
       async stored =>
         this.#mask(isFresh(stored) ? stored : await this.#exchange(endpoint, stored.refreshToken)),
     )
-    this.#unsaved = null
+    unsaved.delete(this.#userKey)
     if (this.#tokens.idToken === '') throw this.#issuer.failure('the issuer returned no id_token')
   }
 
   async #exchange(endpoint: string, spent: string): Promise<OidcTokens> {
-    if (this.#unsaved?.spent !== spent) {
-      const { idToken, refreshToken } = await this.#issuer.refresh(endpoint, spent)
-      this.#unsaved = { spent, tokens: { idToken, refreshToken: refreshToken || spent } }
-    }
-    return this.#unsaved.tokens
+    const pending = unsaved.get(this.#userKey)
+    if (pending?.spent === spent) return pending.tokens
+    const { idToken, refreshToken } = await this.#issuer.refresh(endpoint, spent)
+    const tokens = { idToken, refreshToken: refreshToken || spent }
+    unsaved.set(this.#userKey, { spent, tokens })
+    return tokens
   }
 
   #mask(tokens: OidcTokens): OidcTokens {

@@ -42,6 +42,7 @@ export class OidcIssuer {
   async tokenEndpoint(signal: AbortSignal): Promise<string> {
     const address = `${this.#provider.issuer.replace(/\/+$/, '')}/.well-known/openid-configuration`
     const { value, statusCode } = await this.#fetch(address, { method: 'GET', signal })
+    this.#checkAvailable(statusCode)
     const endpoint = textAt(value, ['token_endpoint'])
     if (endpoint === '') throw this.failure(`${address} returned no token_endpoint (status ${statusCode})`)
     return endpoint
@@ -64,6 +65,7 @@ export class OidcIssuer {
     if (response.statusCode >= 400) {
       response = await post({ client_id: clientId, ...(clientSecret && { client_secret: clientSecret }) }, {})
     }
+    this.#checkAvailable(response.statusCode)
     const field = (name: string): string => textAt(response.value, [name])
     if (response.statusCode < 300) return { idToken: field('id_token'), refreshToken: field('refresh_token') }
     const reason =
@@ -75,6 +77,13 @@ export class OidcIssuer {
     const { id, userLabel } = this.#context
     const message = redactText(`Cannot refresh the ID token for ${userLabel}: ${reason}. Sign in again.`)
     return new AppError({ kind: 'loginNeeded', context: id, message, reason: 'Oidc' })
+  }
+
+  /** An outage leaves the refresh token valid, so the session retries instead of asking for a sign-in. */
+  #checkAvailable(status: number): void {
+    if (status !== 429 && status < 500) return
+    const message = `Cannot refresh the ID token: the issuer returned status ${status}. Try again later.`
+    throw new AppError({ kind: 'unreachable', context: this.#context.id, message, reason: 'Oidc' })
   }
 
   async #fetch(address: string, request: Request, redirects = 0): Promise<Response> {
