@@ -6,7 +6,7 @@ import { UnifiedDiff } from '../diff/index.ts'
 import { Button, Chip, Consequences, EmptyState } from '../ui/index.ts'
 import { PatchMenu } from './PatchMenu.tsx'
 import { Steps } from './StepTable.tsx'
-import { mainStepOf } from './sendable.ts'
+import { listedSteps, mainStepOf } from './sendable.ts'
 import type { OpenDraft } from './useDraft.ts'
 import styles from './Writes.module.css'
 import { stepState } from './words.ts'
@@ -42,7 +42,7 @@ export function EditDiff({ open, plan, isPatch, onRecreate }: EditDiffProps) {
 function Planned({ plan, onRecreate }: { readonly plan: Plan; readonly onRecreate: (() => void) | null }) {
   const main = mainStepOf(plan.steps)
   const states = Map.groupBy(
-    (main === null ? plan.steps : [main]).map(step => stepState(step)),
+    listedSteps(plan.steps).map(step => stepState(step)),
     ({ text }) => text,
   )
   return (

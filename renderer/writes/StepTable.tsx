@@ -1,11 +1,11 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { useMemo, useRef, useState } from 'react'
 import type { PlanStep } from '../../shared/ipc/index.ts'
-import { visibleText } from '../../shared/kube/index.ts'
+import { refKey, visibleText } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { Button, Checkbox, Chip, FilterField } from '../ui/index.ts'
 import { StepDetail } from './StepDetail.tsx'
-import { heldBy, mainStepOf, sendableOf } from './sendable.ts'
+import { heldBy, listedSteps, mainStepOf, sendableOf } from './sendable.ts'
 import styles from './Writes.module.css'
 import { stepState } from './words.ts'
 
@@ -36,7 +36,8 @@ function StepTable({ steps, choice }: StepsProps) {
   const words = filter.toLowerCase()
   const sendable = useMemo(() => new Set(sendableOf(steps)), [steps])
   const held = useMemo(() => heldBy(steps), [steps])
-  const rows = steps.filter(step =>
+  const listed = listedSteps(steps)
+  const rows = listed.filter(step =>
     `${step.title} ${stepState(step, held).text}`.toLowerCase().includes(words),
   )
   const detail = steps.find(step => step.index === shown)
@@ -49,7 +50,11 @@ function StepTable({ steps, choice }: StepsProps) {
           </Button>
           <strong>{visibleText(detail.title)}</strong>
         </p>
-        <StepDetail step={detail} isBeside={choice === null} />
+        <StepDetail
+          step={detail}
+          requests={steps.filter(step => step === detail || isOwnershipOf(step, detail))}
+          isBeside={choice === null}
+        />
       </>
     )
   return (
@@ -63,7 +68,7 @@ function StepTable({ steps, choice }: StepsProps) {
           <>
             <span
               className={styles.quiet}
-            >{`${choice.chosen.size} of ${counted(steps.length, 'request')} chosen`}</span>
+            >{`${choice.chosen.size} of ${counted(listed.length, 'request')} chosen`}</span>
             <Button
               onPress={() =>
                 choice.onChoose(new Set(rows.map(({ index }) => index).filter(index => sendable.has(index))))
@@ -77,6 +82,10 @@ function StepTable({ steps, choice }: StepsProps) {
       <StepRows {...{ rows, choice, sendable, held }} onShow={setShown} />
     </>
   )
+}
+
+function isOwnershipOf({ isOwnershipOnly, ref }: PlanStep, write: PlanStep): boolean {
+  return isOwnershipOnly === true && ref !== null && write.ref !== null && refKey(ref) === refKey(write.ref)
 }
 
 interface StepRowsProps {

@@ -1,8 +1,13 @@
 import type { PlanStep } from '../../shared/ipc/index.ts'
 
+/** The steps that a review lists. A change of field ownership goes with its write and is listed only if it fails. */
+export function listedSteps(steps: readonly PlanStep[]): readonly PlanStep[] {
+  return steps.filter(step => !step.isOwnershipOnly || step.problem !== undefined)
+}
+
 /** The only step of a plan that changes values, or null if there are several. */
 export function mainStepOf(steps: readonly PlanStep[]): PlanStep | null {
-  const [first = null, ...rest] = steps.filter(step => !step.isOwnershipOnly || step.problem !== undefined)
+  const [first = null, ...rest] = listedSteps(steps)
   return rest.length === 0 ? first : null
 }
 
@@ -22,7 +27,7 @@ export function heldBy(steps: readonly PlanStep[]): ReadonlyMap<number, PlanStep
 /** Steps that can be sent: accepted, not held back, and with something to change. */
 export function sendableOf(steps: readonly PlanStep[]): readonly number[] {
   const held = heldBy(steps)
-  return steps
+  return listedSteps(steps)
     .filter(({ index, problem, isUnchanged }) => problem === undefined && !isUnchanged && !held.has(index))
     .map(({ index }) => index)
 }

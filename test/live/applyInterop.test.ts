@@ -165,6 +165,52 @@ it.each([
   expect(await dataOf(ref)).toEqual({ a: '2' })
 })
 
+it('writes nothing for the manifest that kubectl last applied', async () => {
+  const text = deployment(newRef('deployments', 'apps'), {})
+  await kubectl('apply', text)
+  expect((await app.plan(text)).canSend).toBe(false)
+})
+
+it('updates the annotation when the object already has the new values', async () => {
+  const ref = newRef('secrets')
+  const [old, next] = ['old', 'new'].map(value =>
+    manifest('Secret', ref, { data: { a: base64(`${value}-password`) } }),
+  )
+  await kubectl('apply', old)
+  await kubectl(`patch secret ${ref.name} -p ${next}`)
+  await send(app.plan(String(next)))
+  expect(JSON.stringify(await app.get(ref))).not.toContain(base64('old-password'))
+})
+
+it('clears a replaced Secret value when a custom manager migrates the object', async () => {
+  const ref = newRef('secrets')
+  const secret = (a: string) => manifest('Secret', ref, { data: { a: base64(a), b: base64('b') } })
+  await kubectl('apply', secret('first-password'))
+  await send(operate(ref, { type: 'keys', set: { a: Buffer.from('second-password') } }))
+  await send(app.plan(secret('third-password'), { method: { ...apply(true), manager: 'ci' } }))
+  expect(JSON.stringify(await app.get(ref))).not.toContain(base64('second-password'))
+})
+
+it('applies an exported manifest, and rejects it once it is stale', async () => {
+  const ref = newRef()
+  await kubectl('apply', configMap(ref, { a: 'one' }))
+  const { stdout: exported } = await kubectl(`get configmap ${ref.name} -o yaml`)
+  await send(app.plan(exported.replace('a: one', 'a: two')))
+  expect(await dataOf(ref)).toEqual({ a: 'two' })
+  expect((await app.get(ref)).metadata.annotations?.[lastApplied]).not.toContain('resourceVersion')
+  expect((await app.plan(exported)).steps[0]?.problem?.status).toBe(409)
+})
+
+it('migrates ownership only for the objects selected in the review', async () => {
+  const [selected, other] = [newRef(), newRef()]
+  const both = (data: object) => [selected, other].map(ref => configMap(ref, data)).join('\n')
+  await kubectl('apply', both({ a: '1', b: '2' }))
+  const before = await app.get(other)
+  await app.over(await app.send(await app.plan(both({ a: '1' })), { only: [1, 2] }))
+  expect(await dataOf(selected)).toEqual({ a: '1' })
+  expect(await app.get(other)).toEqual(before)
+})
+
 it('names a dropped field that another manager keeps', async () => {
   const ref = newRef()
   await kubectl('apply --server-side', configMap(ref, { a: '1', b: '2' }))

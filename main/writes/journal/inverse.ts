@@ -57,7 +57,11 @@ export async function inverseOf(
   const requests: PlannedRequest[] = []
   for (const { request, ownership } of undone) {
     if (ownership === undefined) requests.push(request)
-    else requests.push({ ...request, isOwnershipRestored: true }, { ...ownership, after: [requests.length] })
+    else
+      requests.push(
+        { ...request, isOwnershipRestored: true, isAlwaysSent: true },
+        { ...ownership, after: [requests.length] },
+      )
   }
   const warnings = [...Map.groupBy(undone, ({ warning }) => warning)]
     .filter(([text]) => text !== '')

@@ -1,5 +1,5 @@
 import { kubectlManager, lastAppliedOf, lastAppliedPath } from '../../../shared/apply/index.ts'
-import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import { textsAt } from '../../../shared/relations/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { isSame } from './changes.ts'
@@ -33,8 +33,7 @@ export function withoutOldSecretValues(
   const { body, contentType, renewed } = request
   const manifest = lastAppliedOf(result)
   if (manifest === null || typeof body !== 'string' || !isExtensible(body)) return request
-  // With a `preview`, the apply follows a migration and replaces or removes the annotation.
-  if (replacesLastApplied(request, live) || request.preview !== undefined) return request
+  if (replacesLastApplied(request, live)) return request
   if (JSON.stringify(live?.data) === JSON.stringify(result.data)) return request
   const annotation = JSON.stringify(withCurrentValues(manifest, textsAt(result, 'data') ?? {}))
   if (annotation === JSON.stringify(manifest)) return request
@@ -48,6 +47,11 @@ export function withoutOldSecretValues(
   }
   return {
     ...request,
+    // A predicted preview finds no conflicts, so the apply has to take the annotation explicitly.
+    ...(request.preview && {
+      takes: [...(request.takes ?? []), formatPath(lastAppliedPath)],
+      query: { ...request.query, force: true },
+    }),
     body: extend(body),
     renewed: current => {
       if (!isSame(valueAt(current, lastAppliedPath), valueAt(live, lastAppliedPath)))

@@ -70,7 +70,9 @@ export class Plans {
         ...(isProtected ? [protection] : []),
       ],
       typed: this.#typedFor(context, confirmationOf(steps, typed ?? null)),
-      canSend: !isProtected && steps.some(({ step }) => step.problem === undefined && !step.isUnchanged),
+      canSend:
+        !isProtected &&
+        steps.some(({ step }) => step.problem === undefined && !step.isUnchanged && !step.isOwnershipOnly),
     }
     this.#keep({ plan, steps, wanted, ...source })
     return plan

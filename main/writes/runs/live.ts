@@ -41,7 +41,7 @@ export class LiveRun {
     this.plan = plan
     this.#sources = sources
     const chosen = only === null ? null : new Set(only)
-    this.#steps = plan.steps.map(planned => firstStep(planned, chosen))
+    this.#steps = initialSteps(plan.steps, chosen)
     const { title, context } = plan.plan
     const head = { id: randomUUID(), title, context, startedAt: sources.clock.now() }
     this.state = new Observable<Run>({ ...head, phase: 'running', ...this.#tail(), canResume: false })
@@ -201,6 +201,20 @@ export class LiveRun {
   #tail(): Pick<Run, 'steps' | 'counts'> {
     return { steps: [...this.#steps], counts: countsOf(this.#steps) }
   }
+}
+
+/** A change of field ownership is sent if and only if the write that it belongs to is sent. */
+function initialSteps(steps: readonly PlannedStep[], chosen: ReadonlySet<number> | null): RunStep[] {
+  const sentOrigins = new Set(
+    steps
+      .filter(planned => !planned.step.isOwnershipOnly && firstStep(planned, chosen).phase === 'waiting')
+      .map(({ request }) => request.origin),
+  )
+  return steps.map(planned => {
+    if (!planned.step.isOwnershipOnly) return firstStep(planned, chosen)
+    const step = firstStep(planned, null)
+    return sentOrigins.has(planned.request.origin) ? step : { ...step, phase: 'unchanged' }
+  })
 }
 
 /** What the server refused when it was asked is not sent. */

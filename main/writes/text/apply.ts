@@ -1,13 +1,16 @@
+import { isDeepStrictEqual } from 'node:util'
 import {
   type ApplyConflict,
   isAppliedByKubectl,
   kubectlManager,
+  lastAppliedOf,
   lastAppliedPath,
   migrateToServerSide,
   predictApply,
   released,
   retainedFields,
 } from '../../../shared/apply/index.ts'
+import { withoutServerFields } from '../../../shared/diff/index.ts'
 import type { WriteMethod } from '../../../shared/ipc/index.ts'
 import { formatPath, type KubeObject } from '../../../shared/kube/index.ts'
 import { isOwnConflict } from '../plan/conflicts.ts'
@@ -27,13 +30,11 @@ export function applyRequests(
   base: PlannedRequest,
   name: string,
 ): readonly PlannedRequest[] {
-  const { object, live, edit, shape, left, release } = document
+  const { object, live, edit, shape, release } = document
   const { force } = method
   const manager = managerFor(document, method)
   const update = { ...base, query: { ...base.query, fieldManager: manager } }
-  // An exported manifest carries an old copy of the annotation. The API server writes the new one.
-  const omitted = manager === kubectlManager ? [...left, lastAppliedPath] : left
-  const applied = edit?.applied ?? (omitted.reduce<unknown>(withoutValue, object) as KubeObject)
+  const applied = edit?.applied ?? manifestOf(document, manager)
   const apply = { ...update, method: 'PATCH', contentType: applyType, body: JSON.stringify(applied) } as const
   if (live === null) return [{ ...apply, force }]
 
@@ -49,7 +50,7 @@ export function applyRequests(
   const after = [...first.keys()]
   if (edit?.applied === null) {
     const put = { ...update, ...updateTo(edit.wanted, live, shape), title: `update ${name}`, after }
-    return [...first, { ...put, ...withConflicts(edit.conflicts, force) }]
+    return [...first, { ...put, isAlwaysSent: first.length > 0, ...withConflicts(edit.conflicts, force) }]
   }
   const warnings = (edit === null ? retainedFields(reassigned, object, manager, shape) : []).map(
     ({ path, managers }) =>
@@ -69,6 +70,8 @@ export function applyRequests(
     ...(takes.length === 0 ? {} : { takes, query: { ...apply.query, force: true } }),
     after,
     warnings,
+    // The preview shows values only, but the apply also changes ownership and the annotation.
+    isAlwaysSent: release.length > 0 || manager !== kubectlManager || !isLastApplied(applied, live),
     // A dry run cannot see the first step, so preview the predicted result of both.
     preview: current => ({
       ...apply,
@@ -80,6 +83,26 @@ export function applyRequests(
     }),
   }
   return second.problem === undefined ? [...first, second] : [{ ...second, after: [] }]
+}
+
+/** The manifest to send, without the fields left to others and the bookkeeping of `kubectl get -o yaml`. */
+function manifestOf({ object, live, left }: Document, manager: string): KubeObject {
+  const omitted = [...left, ...(manager === kubectlManager ? [lastAppliedPath] : [])]
+  // A migration would outdate the version, and the annotation must not record it. A stale one stays and is rejected.
+  if (
+    live !== null &&
+    isAppliedByKubectl(live) &&
+    object.metadata.resourceVersion === live.metadata.resourceVersion
+  )
+    omitted.push(['metadata', 'resourceVersion'])
+  return omitted.reduce<unknown>(withoutValue, object) as KubeObject
+}
+
+function isLastApplied(manifest: KubeObject, live: KubeObject): boolean {
+  const last = lastAppliedOf(live)
+  return (
+    last !== null && isDeepStrictEqual(withoutServerFields(last as KubeObject), withoutServerFields(manifest))
+  )
 }
 
 /** A manifest for an object that kubectl applied is applied as kubectl, so that the two tools can take turns. */
