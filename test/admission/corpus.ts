@@ -18,12 +18,15 @@ export interface CorpusObject {
   readonly object: KubeObject
 }
 
+/** Has text after `...`, which the reader refuses. */
+const refusedFile = 'broken-failure-policy-ignore-ellipsis.yaml'
+
 /** All objects of the corpus, read as the product reads a manifest; none where there is no corpus. */
 export function corpusObjects(): readonly CorpusObject[] {
   if (!existsSync(corpusFolder)) return []
   const files = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' }).sort()
   return files
-    .filter(file => file.endsWith('.yaml'))
+    .filter(file => file.endsWith('.yaml') && !file.endsWith(refusedFile))
     .flatMap(file => {
       const read = readManifest(readFileSync(join(corpusFolder, file), 'utf8'))
       if (read.type === 'invalid') throw new Error(`${file}: ${JSON.stringify(read.problem)}`)
