@@ -19,7 +19,7 @@ export interface CorpusObject {
 }
 
 /** Has text after `...`, which the reader refuses. */
-const refusedFile = 'broken-failure-policy-ignore-ellipsis.yaml'
+export const refusedFile = 'broken-failure-policy-ignore-ellipsis.yaml'
 
 /** All objects of the corpus, read as the product reads a manifest; none where there is no corpus. */
 export function corpusObjects(): readonly CorpusObject[] {

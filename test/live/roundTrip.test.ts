@@ -17,7 +17,7 @@ import {
   parseManifest,
   rangeOf,
 } from '../../shared/manifest/index.ts'
-import { corpusFolder, corpusObjects } from '../admission/corpus.ts'
+import { corpusFolder, corpusObjects, refusedFile } from '../admission/corpus.ts'
 import { inParallel } from '../admission/writing.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { figure } from './figures.ts'
@@ -82,6 +82,8 @@ async function roundTrip(file: string, number: number): Promise<string> {
   const [{ objects, faults, count }, theirs] = await Promise.all([dryRuns(path), kubectl(`${path}.kubectl`)])
   counts.objects += count
   if (faults.length > 0) counts.refusedFiles++
+  if (file.endsWith(refusedFile))
+    return faults.length > 0 && theirs.failure !== '' ? '' : `${file}: not refused by both`
   // Where one object is refused kubectl prints none.
   if (
     faults.length === 0 &&
