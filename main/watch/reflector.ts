@@ -165,7 +165,7 @@ export class Reflector {
 
   async #untilRecheck(delayMs: number): Promise<void> {
     const { isBackground } = this.#reader
-    if (!isBackground && this.#rechecks++ < quickRechecks) return this.#bell.wait(delayMs)
+    if (this.#rechecks++ < quickRechecks) return this.#bell.wait(delayMs)
     const backoffMs = isBackground ? maxRecheckMs : delayMs * 2 ** (this.#rechecks - quickRechecks)
     const budget = budgetOf(this.#api.session, this.#environment.clock)
     // A recheck is a streaming list, a plain list, and usually one access review.
