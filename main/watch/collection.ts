@@ -35,6 +35,7 @@ const streamTimeoutMs = 5000
 const watchHeaderTimeoutMs = 4000
 /** The API server itself gives up on a request after 60 seconds. */
 const requestTimeoutMs = 65_000
+const confirmJitterMs = 500
 const openingBrace = 0x7b
 
 /**
@@ -230,17 +231,17 @@ export class CollectionReader implements Pulsing, ProbeSource {
       watchRequest(this.#parts(signal), version, this.#watchSeconds()),
     )
     this.#headerTimeoutMs = watchHeaderTimeoutMs
-    this.#connection = connection
     this.#showLive(this.#fallback())
-    if (this.#wasAway) {
-      // The new connection may pass through a different proxy.
-      this.#environment.delivery.verify()
-      void this.#confirm(connection, version)
-    }
-    return this.#consume(connection)
+    // After sleep, every watch reconnects at once. Their TLS handshakes go before the follow-up requests.
+    const { clock, random } = this.#environment
+    const delayMs = this.#now() - this.#startedAt + random() * confirmJitterMs
+    const timer = this.#wasAway ? clock.after(delayMs, () => void this.#confirm(connection, version)) : null
+    return this.#consume(connection).finally(() => timer?.cancel())
   }
 
   async #confirm(connection: Connection, version: string): Promise<void> {
+    // The new connection may pass through a different proxy.
+    this.#environment.delivery.verify()
     const request = reachedRequest(this.#parts(this.#step.signal), version)
     const isOpen = (): boolean => this.#connection === connection
     const result = await checkVersionReached(this.#api.session, this.#environment.clock, request, isOpen)

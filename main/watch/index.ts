@@ -11,7 +11,7 @@ export { followKinds } from './followKinds.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
 export { Slicer } from './slicer.ts'
-export { acceptOf, collectionPath, listRequest, nameSelector, targetWords } from './target.ts'
+export { acceptOf, collectionPath, listRequest, nameSelector } from './target.ts'
 export type {
   Changes,
   Form,
