@@ -4,7 +4,7 @@ import { textsAt } from '../../../shared/relations/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { isSame } from './changes.ts'
 import { valueAt, withValue } from './fields.ts'
-import { applyType, jsonPatchType, parsed, pointerOf } from './place.ts'
+import { applyBody, applyType, jsonPatchType, parsed, pointerOf } from './place.ts'
 import { changedSince } from './update.ts'
 
 /** Whether the API server will copy the request body into the last-applied annotation. */
@@ -39,7 +39,7 @@ export function withoutOldSecretValues(
   if (annotation === JSON.stringify(manifest)) return request
   const extend = (text: string): string => {
     const value = parsed(text)
-    return JSON.stringify(
+    return applyBody(
       contentType === jsonPatchType && Array.isArray(value)
         ? [...value, { op: 'add', path: pointerOf(lastAppliedPath), value: annotation }]
         : withValue(value, lastAppliedPath, annotation),

@@ -6,6 +6,14 @@ export const ownManager = 'gatehouse'
 export const applyType = 'application/apply-patch+yaml'
 export const jsonPatchType = 'application/json-patch+json'
 
+/** JSON for an apply. The API server parses it as YAML, which rejects or folds some characters that JSON allows. */
+export function applyBody(value: unknown): string {
+  return JSON.stringify(value).replace(
+    /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
+    character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+}
+
 /** The JSON Pointer (RFC 6901) of a field. */
 export function pointerOf(path: readonly string[]): string {
   return path.map(name => `/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('')

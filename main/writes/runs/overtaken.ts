@@ -3,7 +3,7 @@ import { changesOf, compare, withoutServerFields } from '../../../shared/diff/in
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import { isWithin } from '../plan/changes.ts'
 import { valueAt } from '../plan/fields.ts'
-import { applyType, bodyOf } from '../plan/place.ts'
+import { applyBody, applyType, bodyOf } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import { changedSince } from '../plan/update.ts'
 
@@ -63,7 +63,7 @@ function changedOf(
 export function boundTo(body: string, { metadata }: KubeObject, by: Binding): string | null {
   const applied = bodyOf({ body })
   if (!isMapping(applied?.metadata)) return null
-  return JSON.stringify({ ...applied, metadata: { [by]: metadata[by], ...applied.metadata } })
+  return applyBody({ ...applied, metadata: { [by]: metadata[by], ...applied.metadata } })
 }
 
 /** This very version of the object, or any version of it. */

@@ -16,7 +16,7 @@ import { formatPath, type KubeObject } from '../../../shared/kube/index.ts'
 import { isOwnConflict } from '../plan/conflicts.ts'
 import { withoutOwners, withoutValue } from '../plan/fields.ts'
 import { ownershipPatch } from '../plan/ownership.ts'
-import { applyType, jsonPatchType, ownManager, pointerOf } from '../plan/place.ts'
+import { applyBody, applyType, jsonPatchType, ownManager, pointerOf } from '../plan/place.ts'
 import { updateTo } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
 import type { Document } from './types.ts'
@@ -35,7 +35,7 @@ export function applyRequests(
   const manager = managerFor(document, method)
   const update = { ...base, query: { ...base.query, fieldManager: manager } }
   const applied = edit?.applied ?? manifestOf(document, manager)
-  const apply = { ...update, method: 'PATCH', contentType: applyType, body: JSON.stringify(applied) } as const
+  const apply = { ...update, method: 'PATCH', contentType: applyType, body: applyBody(applied) } as const
   if (live === null) return [{ ...apply, force }]
 
   const reassign = (current: KubeObject): KubeObject =>

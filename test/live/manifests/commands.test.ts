@@ -265,12 +265,7 @@ describe.concurrent('manifest input', () => {
 
 it('every YAML export reads back unchanged, here and in kubectl', async () => {
   const draw = new Draw(1)
-  // The server parses an apply body as YAML, where these are not literal. parity.test.ts covers printing them.
-  const notLiteral = /[\u007f-\u009f\u2028\u2029\uffff]/g
-  const random = Array.from({ length: 300 }, (_, index) => [
-    `k${index}`,
-    awkwardString(draw).replace(notLiteral, ''),
-  ])
+  const random = Array.from({ length: 300 }, (_, index) => [`k${index}`, awkwardString(draw)])
   const data = { ...Object.fromEntries(random), on: 'no', '0644': '1_000', bidi: 'a\u202eb\u200b\nc' }
   // `value` is printed last, where trimming the output would change it.
   const object = {
