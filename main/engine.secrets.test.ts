@@ -395,12 +395,14 @@ async function readSecrets(context: string): Promise<void> {
     () => undefined,
   )
   const overview = handlers['overview.view']({ context }, () => undefined)
-  await handlers['overview.tlsSecrets']({ context }, quiet).catch(() => null)
-  await engine.contexts
-    .get(context)
-    .get({ resource, namespace: 'shop', name: 'db' })
-    .catch(() => null)
-  await new Promise(resolve => setTimeout(resolve, 600))
+  // The mock server echoes the Secret in its errors.
+  await expect(handlers['overview.tlsSecrets']({ context }, quiet)).rejects.toMatchObject({
+    body: { status: 500 },
+  })
+  await engine.contexts.get(context).get({ resource, namespace: 'shop', name: 'db' })
+  await expect
+    .poll(() => JSON.stringify(view.take()?.sources ?? []), { timeout: 10_000 })
+    .toContain('"status":500')
   view.close()
   overview.close()
 }

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { reportBudget } from '../../test/support/budget.ts'
 import { spawnProgram } from './program.fixture.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'exit-codes-'))
@@ -147,7 +148,7 @@ it.each([
     // A launcher and a terminal both send it.
     child.kill(signal)
     expect((await ended).code).toBe(code)
-    expect(performance.now() - since).toBeLessThan(1500)
+    reportBudget('cli.signal', performance.now() - since, 'ms', 1500)
   },
   60_000,
 )

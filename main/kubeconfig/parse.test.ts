@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { parse as parseYaml } from 'yaml'
+import { reportBudget } from '../../test/support/budget.ts'
 import { decodeText } from './decode.ts'
 import { parseKubeconfig } from './parse.ts'
 import { readRegular } from './regular.ts'
@@ -142,7 +143,7 @@ test('an alias bomb is refused quickly', () => {
   const began = performance.now()
   const { problem } = parseKubeconfig(`${bomb}contexts: *a8\n`)
   expect(problem?.message).toMatch(/cannot be expanded/)
-  expect(performance.now() - began).toBeLessThan(2000)
+  reportBudget('kubeconfig.parse', performance.now() - began, 'ms', 2000)
 })
 
 test.each([

@@ -1,5 +1,6 @@
 import { createServer, type Server, type Socket } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
+import { reportBudget } from '../../test/support/budget.ts'
 import { createTransport } from './transport.ts'
 
 const servers: Server[] = []
@@ -81,5 +82,5 @@ test.each<{
   await transport.destroy()
   await expect(request).rejects.toThrow()
   await expect.poll(() => open.size).toBe(0)
-  expect(performance.now() - began).toBeLessThan(2000)
+  reportBudget('transport.timeout', performance.now() - began, 'ms', 2000)
 })

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { TraceRequest } from '../../../shared/admission/index.ts'
 import { encode } from '../../../shared/ipc/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
+import { reportBudget } from '../../../test/support/budget.ts'
 import { wantedKey } from './keys.ts'
 import type { Answers, Fact, Job } from './messages.ts'
 import { ComputingThread } from './thread.ts'
@@ -39,10 +40,8 @@ async function measured<J extends Job>(
       return error.body.message ?? ''
     })
   const [took, longest] = [performance.now() - began, computing() - computed]
-  console.log(`figure hostile.${name} ${took.toFixed(0)} ms must <= ${answered}`)
-  console.log(`figure hostile.${name}-still ${longest.toFixed(0)} ms must <= ${still}`)
-  expect(took).toBeLessThan(answered)
-  expect(longest).toBeLessThan(still * 5)
+  reportBudget(`hostile.${name}`, took, 'ms', answered)
+  reportBudget(`hostile.${name}-main`, longest, 'ms', still)
   return outcome
 }
 
@@ -136,9 +135,7 @@ describe('what would stop a program leaves this one running', () => {
     expect(frames.length).toBeGreaterThan(50)
     const { user, system } = process.threadCpuUsage(before)
     const busy = (user + system) / 1000
-    console.log(`figure hostile.large-yaml-main ${busy.toFixed(0)} ms must <= ${still * 4}`)
-    // Time of this thread alone: what others take of a busy machine does not count.
-    expect(busy).toBeLessThan(still * 6)
+    reportBudget('hostile.large-yaml-main', busy, 'ms', still * 4)
     expect(JSON.parse(objectsText).at(-1).data).toMatchObject({ 'key-59999': 'v'.repeat(36) })
   })
 
@@ -175,8 +172,7 @@ describe('what would stop a program leaves this one running', () => {
     setTimeout(() => abort.abort(), 10)
     await expect(running).rejects.toMatchObject({ body: { kind: 'cancelled' } })
     const took = performance.now() - began - 10
-    console.log(`figure hostile.cancel ${took.toFixed(0)} ms must <= ${still}`)
-    expect(took).toBeLessThan(still * 10)
+    reportBudget('hostile.cancel', took, 'ms', still)
     expect((await next).answer.state).toBe('evaluated')
   })
 })

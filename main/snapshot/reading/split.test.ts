@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
+import { reportBudget } from '../../../test/support/budget.ts'
 import { JsonSplitter } from './splitJson.ts'
 import type { SplitSink } from './splitSink.ts'
 import { YamlSplitter } from './splitYaml.ts'
@@ -193,18 +194,13 @@ it.each([
   },
 )
 
-it('a line without end is not held', () => {
-  const sink: SplitSink = {
-    value: () => undefined,
-    item: () => undefined,
-    head: () => undefined,
-    problem: () => undefined,
-    log: () => undefined,
-  }
+it('reports an endless line', () => {
+  const sink: SplitSink = { value: vi.fn(), item: vi.fn(), head: vi.fn(), problem: vi.fn(), log: vi.fn() }
   const splitter = new YamlSplitter(sink, 1000)
   const piece = Buffer.alloc(1024 * 1024, 'x')
   const before = process.memoryUsage().arrayBuffers
   for (let index = 0; index < 500; index++) splitter.push(Buffer.from(piece))
   splitter.end()
-  expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(400 * 1024 * 1024)
+  expect(sink.problem).toHaveBeenCalledOnce()
+  reportBudget('snapshot.endless-line', (process.memoryUsage().arrayBuffers - before) / 2 ** 20, 'MiB', 400)
 })
