@@ -10,15 +10,15 @@ const checkGraceMs = 400
 const stillOpenMs = 100
 const newline = 0x0a
 
-/** Reads and closes a check. True if it delivered an event. */
-export async function hasEvents(check: Connection, clock: Clock): Promise<boolean> {
+/** Reads and closes a check. True if it delivered an event, or if the version is too old to tell. */
+export async function mayHaveMissedEvents(check: Connection, clock: Clock): Promise<boolean> {
   const limit = clock.after(checkLimitMs, () => check.interrupt({ type: 'ended' }))
   try {
     for (;;) {
       const chunk = await check.next()
       if (chunk.type !== 'bytes') return false
       const text = Buffer.from(chunk.bytes).toString('latin1')
-      if (text.includes('"type":"ERROR"')) return false
+      if (text.includes('"type":"ERROR"') && !text.includes('"code":410')) return false
       if (text.trim() === '') continue
       await new Promise<void>(resolve => clock.after(checkGraceMs, resolve))
       return true

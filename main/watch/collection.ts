@@ -3,7 +3,7 @@ import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import type { WatchFallback } from '../../shared/ipc/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { ApiRequest } from '../session/index.ts'
-import { deliversEvents, hasEvents } from './checks.ts'
+import { deliversEvents, mayHaveMissedEvents } from './checks.ts'
 import { Connection, connectionError, headerTimeout } from './connection.ts'
 import type { Outcome, Step } from './decisions.ts'
 import { Decoder, type ListPage, type WatchEvent } from './decode.ts'
@@ -144,7 +144,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
         checkRequest(this.#parts(signal), version),
       )
       // The answer tells that the server lives; what it holds comes by and by.
-      void hasEvents(check, this.#environment.clock).then(hasMissed => {
+      void mayHaveMissedEvents(check, this.#environment.clock).then(hasMissed => {
         const isStillSilent = this.#connection === connection && this.lastByteAt === lastByteAt
         if (!hasMissed || !isStillSilent) return
         this.#environment.delivery.verify()
@@ -154,7 +154,8 @@ export class CollectionReader implements Pulsing, ProbeSource {
     } catch (error) {
       if (!isAppError(error)) return 'alive'
       // A right that was taken back ends no watch by itself: servers ask at its start only.
-      if (error.body.kind === 'denied') connection.interrupt({ type: 'failed', error: error.body })
+      if (error.body.kind === 'denied' || error.body.status === 410)
+        connection.interrupt({ type: 'failed', error: error.body })
       // An answer of any kind comes from a living server; the old stream may serve on.
       return error.body.kind === 'unreachable' ? 'silent' : 'alive'
     }

@@ -233,6 +233,7 @@ export class Reflector {
 
   #wake(): void {
     this.#wakes++
+    this.#reader.distrust()
     this.#reader.interrupt({ type: 'woken' }, freshFor)
     this.#bell.ring()
   }

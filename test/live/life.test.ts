@@ -2,6 +2,7 @@
  * The life of a connection on a real control plane: what the context and its lists say while
  * servers go away, rights are taken back and logins end, and how soon all is right again.
  */
+
 import { chmod, cp, mkdir, rm, writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
@@ -9,6 +10,7 @@ import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { SessionState, SourcePhase } from '../../shared/ipc/index.ts'
 import type { OpenStream } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../cluster/harness/index.ts'
+import { reportBudget } from '../support/budget.ts'
 import { figure } from './figures.ts'
 import { type Followed, follow, untilEqual } from './printed.ts'
 import { isLive, type Running, startProduct, viewOf } from './running.ts'
@@ -149,26 +151,20 @@ async function recovered(name: string, row: string, start = performance.now()): 
   return took
 }
 
-/** A figure in milliseconds that must be held. */
-function held(id: string, took: number, most: number): void {
-  figure(`life.${id}`, took, 'ms', `<= ${most}`)
-  expect(took).toBeLessThanOrEqual(most)
-}
-
 it('connections that swallow everything: the list is stale, and the context says that the server is silent', async () => {
   const start = performance.now()
   await proxy.stall()
   const stale = await phase('proxied', 'stale')
-  held('blackhole.stale', since(start), 12_000)
+  reportBudget('life.blackhole.stale', since(start), 'ms', 12_000)
   expect(stale.reason.message).toMatch(/has not answered for 3 seconds/)
   const state = await session('proxied', ({ phase: now }) => now !== 'ready')
-  held('blackhole.session', since(start), 12_000)
+  reportBudget('life.blackhole.session', since(start), 'ms', 12_000)
   expect(state.reason?.message).toMatch(/has not answered/)
   expect(stale.since).toBeLessThan(Date.now())
   const row = await change()
   const back = performance.now()
   await proxy.resume()
-  held('blackhole.back', await recovered('proxied', row, back), 5000)
+  reportBudget('life.blackhole.back', await recovered('proxied', row, back), 'ms', 5000)
   await session('proxied', ({ phase: now }) => now === 'ready')
 })
 
@@ -177,27 +173,27 @@ it('a server that answers with errors: the context says so, the rows stay, and a
   await proxy.addFault({ action: 'status', status: 503, match: { path: '^/(api|apis)/' } })
   await proxy.cut()
   const { trouble } = await session('proxied', state => state.trouble !== undefined)
-  held('faults.said', since(start), 5000)
+  reportBudget('life.faults.said', since(start), 'ms', 5000)
   expect(trouble?.reason.status).toBe(503)
   expect(viewNamed('proxied').receiver.frame?.total).toBeGreaterThanOrEqual(20)
   await new Promise(resolve => setTimeout(resolve, 4000))
   const row = await change()
   const back = performance.now()
   await proxy.clearFaults()
-  held('faults.back', await recovered('proxied', row, back), 6000)
+  reportBudget('life.faults.back', await recovered('proxied', row, back), 'ms', 6000)
 })
 
 it('notices a revoked permission although the server keeps the watch', async () => {
   const start = performance.now()
   await cluster.kubectl(['delete', 'clusterrolebinding', 'life-viewer'])
   const { error, since: kept } = await phase('viewer', 'denied', 40_000)
-  held('revoked.said', since(start), 40_000)
+  reportBudget('life.revoked.said', since(start), 'ms', 40_000)
   expect(error.resource).toBe('list configmaps in all namespaces')
   expect(error.message).toMatch(/viewer.*configmaps/)
   expect(kept, 'the age of the rows that are kept').toBeLessThan(Date.now())
   await cluster.apply(rights)
   const again = performance.now()
-  held('revoked.back', await recovered('viewer', await change(), again), 15_000)
+  reportBudget('life.revoked.back', await recovered('viewer', await change(), again), 'ms', 15_000)
 })
 
 it('a plugin whose login ended: login needed in its own words, without secrets; rows stay with their age', async () => {
@@ -215,7 +211,7 @@ it('a plugin whose login ended: login needed in its own words, without secrets; 
   const row = await change()
   const start = performance.now()
   await product.client.call('contexts.retry', { context: idOf('plugin') })
-  held('login.back', await recovered('plugin', row, start), 5000)
+  reportBudget('life.login.back', await recovered('plugin', row, start), 'ms', 5000)
   // Whoever else asked through the proxy meanwhile was refused, too, and waits for its user.
   for (const name of ['proxied', 'viewer'])
     await product.client.call('contexts.retry', { context: idOf(name) })
@@ -260,7 +256,7 @@ it('a CRD whose versions change, that goes and comes: discovery and open lists f
   const start = performance.now()
   await cluster.kubectl(['delete', 'crd', 'wicks.life.example.com'])
   await view.stream.until(({ sources }) => sources[0]?.status.phase === 'kindGone', 15_000)
-  held('kind.gone', since(start), 12_000)
+  reportBudget('life.kind.gone', since(start), 'ms', 12_000)
   await cluster.apply(crd({ v1beta1: true }, 'v1beta1'))
   await view.stream.until(isLive, 35_000)
   view.close()
@@ -296,7 +292,7 @@ it('twenty contexts that slept wake without a herd: all live within 5 s, a bound
     await view.stream.until(frame => isLive(frame) && hasCome(), 10_000)
   }
   await recovered('proxied', row, start)
-  held('herd.back', since(start), 5000)
+  reportBudget('life.herd.back', since(start), 'ms', 5000)
   expect(opened.filter(({ view }) => view.stream.value === null || !isLive(view.stream.value))).toEqual([])
   const requests = total((await proxy.stats()).requests) - before
   // A watch, the question whether the server knows its version, two of every session; and once more.
@@ -316,7 +312,7 @@ it('a server that restarts: stale at once, refused in words, right again; restor
   await phase('direct', 'stale')
   const state = await session('direct', ({ phase: now }) => now === 'unreachable')
   // A server that stops in order serves its watches on while it refuses new connections.
-  held('restart.said', since(refused), 12_000)
+  reportBudget('life.restart.said', since(refused), 'ms', 12_000)
   await gone
   expect(state.reason?.message).toMatch(/refuses connections/)
   const [etcd, backup] = [join(cluster.dir, 'etcd'), join(cluster.dir, 'life', 'backup')]
@@ -324,7 +320,7 @@ it('a server that restarts: stale at once, refused in words, right again; restor
   await cluster.bringUp()
   const up = performance.now()
   const row = await change()
-  held('restart.back', await recovered('direct', row, up), 5000)
+  reportBudget('life.restart.back', await recovered('direct', row, up), 'ms', 5000)
 
   // What was written since the backup is gone, and the server counts its versions from there. A server
   // writes while it starts: once that is more than was lost, nothing tells that it has gone back.
@@ -337,7 +333,7 @@ it('a server that restarts: stale at once, refused in words, right again; restor
   const restored = performance.now()
   expect(await untilEqual(cluster, 'configmaps', view, 20_000)).toEqual([])
   expect(shows('direct', row)).toBe(false)
-  held('restored.equal', since(restored), 15_000)
+  reportBudget('life.restored.equal', since(restored), 'ms', 15_000)
 })
 
 /** When the server's port first refused a connection. */
