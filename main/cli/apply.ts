@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import { type Command, Option } from 'commander'
-import type { Plan, PlanStep, Run } from '../../shared/ipc/index.ts'
+import type { Consequence, Plan, PlanStep, Run } from '../../shared/ipc/index.ts'
+import { nameOf } from '../writes/index.ts'
 import { diffOf } from './diff.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
@@ -13,16 +14,16 @@ interface ApplyOptions extends ManifestOptions {
 
 export function addApply(program: Command, version: string, source: (command: Command) => Command): void {
   withManifestOptions(source(program.command('apply')))
-    .description('apply manifests on the server, after showing what that changes and asking')
+    .description('preview manifests, ask for confirmation, and apply them')
     .addOption(
-      new Option('--dry-run <where>', 'server: only ask; none: write')
+      new Option('--dry-run <mode>', 'with server, preview without writing')
         .choices(['server', 'none'])
         .default('none'),
     )
-    .option('-y, --yes', 'write without asking', false)
+    .option('-y, --yes', 'apply without confirmation, even if a webhook rejects the dry run', false)
     .addHelpText(
       'after',
-      '\nExit codes: 0 done, 1 refused or not confirmed, 2 wrong command or files, 3 cluster not reached.',
+      '\nExit codes: 0 applied, 1 rejected or not confirmed, 2 usage or input error, 3 cluster unreachable.',
     )
     .action((options: ApplyOptions) => apply(options, version))
 }
@@ -33,12 +34,11 @@ async function apply(options: ApplyOptions, version: string): Promise<void> {
   const asksOnInput = !isDry && !options.yes
   if (asksOnInput && (options.filename?.includes('-') || !process.stdin.isTTY))
     throw new WrongCommand(
-      'Nobody can be asked here: add --yes to write, or --dry-run=server to see what would change.',
+      'Cannot prompt for confirmation. Use --yes to apply or --dry-run=server to preview.',
     )
   const isDone = await withPlan(options, version, async (steps, plan, opened) => {
     if (asksOnInput) for (const line of steps.flatMap(diffOf)) console.log(line)
-    for (const { text, severity } of plan.consequences)
-      console.error(`${severity === 'info' ? 'note' : severity}: ${text}`)
+    plan.consequences.forEach(printConsequence)
     for (const step of steps) if (step.problem === undefined) console.log(forecastOf(step))
     const isRefused = steps.some(({ problem }) => problem !== undefined)
     if (isRefused && !isDry) console.error('Nothing was written.')
@@ -48,9 +48,16 @@ async function apply(options: ApplyOptions, version: string): Promise<void> {
       throw new WrongCommand(`${opened.entry.name} is protected: nothing is written to it.`)
     if (!plan.canSend) return true
     const typed = await confirmation(plan, options.yes)
+    if (typed === null) console.error('Canceled. Nothing was written.')
     return typed !== null && carryOut(opened, plan, typed)
   })
   if (!isDone) throw new EndWith(1)
+}
+
+function printConsequence({ severity, text, refs, total }: Consequence): void {
+  console.error(`${severity === 'info' ? 'note' : severity}: ${text}`)
+  for (const { kind, ref } of refs) console.error(`  ${nameOf(kind, ref)}`)
+  if (total > refs.length) console.error(`  and ${total - refs.length} more`)
 }
 
 function forecastOf({ title, isUnchanged, isPreviewed, live, changes }: PlanStep): string {
@@ -65,11 +72,12 @@ async function confirmation({ typed, title }: Plan, isAgreed: boolean): Promise<
   const wanted = typed?.text ?? 'yes'
   if (typed !== null) console.error(typed.why)
   // The terminal edits the line itself: codes that move its cursor would be shown as marks (`guardTerminal`).
-  process.stderr.write(`${title}? Type ${wanted} to go on: `)
+  process.stderr.write(`${title}? Type ${wanted} to continue: `)
   const lines = createInterface({ input: process.stdin })
   const { value: answer = '' } = await lines[Symbol.asyncIterator]().next()
   lines.close()
-  return answer.trim() === wanted ? (typed?.text ?? '') : null
+  const isConfirmed = typed === null ? /^y(es)?$/i.test(answer.trim()) : answer.trim() === wanted
+  return isConfirmed ? (typed?.text ?? '') : null
 }
 
 /** Whether all was written. Each write is told as it is done: who interrupts knows how far it came. */

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { comparedPart, printYaml, unifiedDiff } from '../../shared/diff/index.ts'
+import { printYaml, unifiedDiff, withoutBookkeeping } from '../../shared/diff/index.ts'
 import type { PlanStep } from '../../shared/ipc/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
@@ -49,11 +49,6 @@ export function diffOf({
   return unifiedDiff(textOf(live), after, [`${name} (live)`, `${name} (${how})`])
 }
 
-/** These are others in every dry run. */
-const paths = ['resourceVersion', 'generation', 'uid', 'creationTimestamp'].map(name => `metadata.${name}`)
-
 function textOf(object: KubeObject | null): string {
-  return object === null
-    ? ''
-    : printYaml(comparedPart(object, { serverFields: false, defaults: false, paths }))
+  return object === null ? '' : printYaml(withoutBookkeeping(object))
 }

@@ -56,7 +56,7 @@ export function onEnding(listener: (signal: EndingSignal) => void): void {
  * closed terminal). The reason is an `Ending`. After a signal the program ends within a second, unless
  * refreshed OIDC tokens still have to be saved.
  */
-export function endedFromOutside(): AbortSignal {
+export function endedFromOutside({ ignoreClosedOutput = false } = {}): AbortSignal {
   const ended = new AbortController()
   onEnding(signal => {
     ended.abort(signal satisfies Ending)
@@ -66,7 +66,7 @@ export function endedFromOutside(): AbortSignal {
       process.exit(codeOfSignal(signal))
     }, graceMillis).unref()
   })
-  process.stdout.on('error', () => ended.abort('reader gone' satisfies Ending))
+  if (!ignoreClosedOutput) process.stdout.on('error', () => ended.abort('reader gone' satisfies Ending))
   return ended.signal
 }
 

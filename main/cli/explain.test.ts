@@ -55,7 +55,7 @@ it.each([
 
 it.each([
   [['deployments', '--api-version', 'apps/v9'], /does not serve Deployment in apps\/v9/],
-  [['deployments..spec'], /empty part/],
+  [['deployments..spec'], /segment is empty/],
 ])(
   '%j is a wrong command and ends with 2',
   async (args, why) => {

@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process'
 
-/** Starts the command line from its sources, with a home of its own. */
+/** Starts the built CLI, with a home of its own. */
 export function spawnProgram(
   args: readonly string[],
   home: string,
   env: Readonly<Record<string, string>> = {},
 ) {
   const { PATH, NODE_COMPILE_CACHE } = process.env
-  return spawn(process.execPath, ['--disable-warning=ExperimentalWarning', 'main/cli.ts', ...args], {
+  return spawn(process.execPath, ['--disable-warning=ExperimentalWarning', 'dist/main/cli.js', ...args], {
     env: { PATH, NODE_COMPILE_CACHE, HOME: home, XDG_CONFIG_HOME: home, TMPDIR: home, ...env },
   })
 }

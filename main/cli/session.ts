@@ -37,7 +37,8 @@ export async function withSource<T>(
 ): Promise<T> {
   if (options.snapshot.length > 0 && options.context !== undefined)
     throw new WrongCommand('--snapshot and --context contradict each other.')
-  const ended = endedFromOutside()
+  // Piping into `head` must not interrupt writes or replace the verdict in the exit code.
+  const ended = endedFromOutside({ ignoreClosedOutput: true })
   const engine = await createEngine({
     host: 'serve',
     usesTerminal: true,

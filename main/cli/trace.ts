@@ -87,6 +87,8 @@ async function trace(options: TraceOptions, version: string): Promise<void> {
   })
   if (options.output === 'json') console.log(JSON.stringify(traceJson(traced), null, 2))
   else console.log(traced.map(each => traceText(each, options.all)).join('\n\n'))
+  if (traced.some(({ check }) => check?.reason === 'AlreadyExists'))
+    console.error('note: To trace a change to an existing object, add --operation update.')
   throw new EndWith(worstCode(traced))
 }
 
