@@ -69,7 +69,7 @@ function StepNotes({ step, isBeside }: StepDetailProps) {
         !isBeside &&
         [...Map.groupBy(conflicts, ({ managers }) => managers.join(', '))].map(([managers, all]) => (
           <Banner key={managers} meaning="warning">
-            {`Takes ${all.map(({ field }) => field).join(', ')} from ${managers}, which may set ${all.length > 1 ? 'them' : 'it'} again.`}
+            {`Takes ${all.map(({ field }) => field).join(', ')} from ${managers}.`}
           </Banner>
         ))}
       {immutable.map(({ field, before, after }) => (

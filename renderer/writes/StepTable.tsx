@@ -120,6 +120,7 @@ function StepRows({ rows, choice, onShow, sendable, held }: StepRowsProps) {
         {virtualizer.getVirtualItems().map(({ index, start }) => {
           const step = rows[index]
           if (step === undefined) return null
+          const removals = step.changes.filter(({ kind }) => kind === 'removed').length
           const state = stepState(step, held)
           return (
             <li key={step.index} className={styles.step} style={{ transform: `translateY(${start}px)` }}>
@@ -139,6 +140,7 @@ function StepRows({ rows, choice, onShow, sendable, held }: StepRowsProps) {
               {step.changes.length > 0 && (
                 <span className={styles.quiet}>{counted(step.changes.length, 'change')}</span>
               )}
+              {removals > 0 && <Chip meaning="warning">{counted(removals, 'removal')}</Chip>}
               <Chip meaning={state.meaning} title={step.problem?.message ?? heldText(held.get(step.index))}>
                 {state.text}
               </Chip>

@@ -1,5 +1,5 @@
 /** Gatehouse taking turns with real kubectl and Helm on the same objects. */
-import { execFile } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:https'
@@ -12,7 +12,7 @@ import { Authority } from '../../main/session/fixture/index.ts'
 import type { Operation, Plan, Run } from '../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { isolatedEnv, runCli } from '../support/cli.ts'
+import { builtCli, isolatedEnv, runCli } from '../support/cli.ts'
 import { findTool } from '../support/tools.ts'
 import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
 
@@ -104,6 +104,7 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
     await send(app.plan(changed))
     expect(await dataOf(ref)).toEqual({ a: '2', debug: 'true' })
     expect((await app.plan(changed)).canSend).toBe(false)
+    expect((await gatehouse('diff', original)).stdout).not.toContain(lastApplied)
     expect((await kubectl(command, original)).stderr).toBe('')
     expect(await dataOf(ref)).toEqual({ a: '1', obsolete: '2' })
     await send(app.plan(configMap(ref, { a: '3' })))
@@ -220,6 +221,26 @@ it('names a dropped field that another manager keeps', async () => {
   ])
 })
 
+it('warns that a dropped stringData key stays', async () => {
+  const ref = newRef('secrets')
+  await send(app.plan(manifest('Secret', ref, { stringData: { a: '1', b: '2' } })))
+  const plan = await app.plan(manifest('Secret', ref, { stringData: { a: '1' } }))
+  expect(plan.steps[0]?.warnings).toEqual([expect.stringMatching(/^stringData\.b .* stays/)])
+  await send(plan)
+  expect(await dataOf(ref)).toHaveProperty('b')
+})
+
+it('finishes an apply when its output is closed', async () => {
+  const refs = Array.from({ length: 10 }, () => newRef())
+  const child = spawn(process.execPath, [builtCli, 'apply', '--server-side', '--yes', '-f', '-'], {
+    env: { ...isolatedEnv(app.home), KUBECONFIG: cluster.kubeconfig },
+  })
+  child.stdout.destroy()
+  child.stdin.end(refs.map(ref => configMap(ref, { a: '1' })).join('\n'))
+  expect(await once(child, 'exit')).toEqual([0, null])
+  for (const ref of refs) expect(await dataOf(ref)).toEqual({ a: '1' })
+})
+
 it('honors an explicit field manager', async () => {
   const [serverSide, clientSide] = [newRef(), newRef()]
   await kubectl('apply --server-side', configMap(serverSide, { a: '1' }))
@@ -326,7 +347,7 @@ describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
     )
     const restart = await operate(ref, { type: 'restart' })
     expect(warningsOf(restart)).not.toContain('will fail')
-    await send(restart)
+    expect(warningsOf(await undo(await send(restart)))).toContain('pods are replaced')
     await upgrade(ref, deployment(ref, { image: 'app:2' }))
   })
 })

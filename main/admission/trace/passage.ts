@@ -200,7 +200,7 @@ function addedStep(who: Attribution, status: NonNullable<Trace['status']>): Trac
 function unattributed({ code, reason, message }: Observation): TraceStep {
   const why =
     code === 409
-      ? 'Not admission refuses it, but the store: '
+      ? 'Admission allowed the request, but it conflicts with a stored object: '
       : code === 404
         ? 'What it is about is not there: '
         : 'The server does not say who refuses it: '

@@ -16,9 +16,11 @@ import { asNew } from '../plan/asNew.ts'
 import { withFieldFrom, withoutOwners, withValue } from '../plan/fields.ts'
 import { ownershipPatch } from '../plan/ownership.ts'
 import { nameOf, ownManager, placeOfRequest } from '../plan/place.ts'
+import type { Wanted } from '../plan/plans.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
 import { updateTo } from '../plan/update.ts'
-import type { PlannedRequest, PlanRequest, WritesSources } from '../types.ts'
+import { consequencesOf } from '../text/consequences.ts'
+import type { PlannedRequest, WritesSources } from '../types.ts'
 import { shapeFor } from '../work/index.ts'
 import type { Before, StoredEntry } from './journal.ts'
 
@@ -40,7 +42,7 @@ export async function inverseOf(
   entries: readonly StoredEntry[],
   sources: WritesSources,
   signal: AbortSignal,
-): Promise<PlanRequest> {
+): Promise<Wanted> {
   const schemaOf = schemasOf(api)
   const undoable = entries.map(entry => undoableIn(api, entry)).reverse()
   const kinds = [...new Set(undoable.map(({ kind }) => kind))]
@@ -79,6 +81,7 @@ export async function inverseOf(
     title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} writes`,
     requests,
     consequences: [...warnings, ...deletions.flatMap(({ consequences }) => consequences)],
+    consequencesOf: steps => consequencesOf(steps.filter(({ request }) => request.method !== 'DELETE')),
     again: (ids, later) =>
       inverseOf(
         sources.contexts.get(api.context),

@@ -12,13 +12,13 @@ const maxFields = 3
 export function toolWarnings(planned: PlannedStep): readonly string[] {
   const { request, live, result, parent } = planned
   const object = placeOfRequest(request)?.subresource === '' ? live : parent
-  if (object === null || request.method === 'GET') return []
+  if (object === null || request.method === 'GET' || request.isOwnershipRestored) return []
   const owner = managedBy(object)
   const losesAnnotation =
     live !== null && result !== null && lastAppliedOf(live) !== null && lastAppliedOf(result) === null
+  const conflicts = conflictWarnings(planned, object)
   return [
-    ...(owner === null ? [] : [ownerWarning(owner, request.method === 'DELETE')]),
-    ...(request.isOwnershipRestored ? [] : conflictWarnings(planned, object)),
+    ...(owner === null ? conflicts : ownerWarnings(owner, request.method === 'DELETE', conflicts)),
     ...(losesAnnotation
       ? [
           'This write removes the last-applied annotation. The next kubectl apply will not remove fields that are missing from its manifest.',
@@ -27,12 +27,17 @@ export function toolWarnings(planned: PlannedStep): readonly string[] {
   ]
 }
 
-function ownerWarning({ tool, kind, name }: ManagedBy, isDeletion: boolean): string {
+function ownerWarnings(
+  { tool, kind, name }: ManagedBy,
+  isDeletion: boolean,
+  conflicts: readonly string[],
+): readonly string[] {
   const owner = name === '' ? tool : `${tool} ${kind} ${name}`
   const run = { Helm: 'helm upgrade', 'Argo CD': 'sync', Flux: 'reconciliation' }[tool]
-  return isDeletion
-    ? `Managed by ${owner}. The next ${run} may recreate the object.`
-    : `Managed by ${owner}. The next ${run} may revert this change.`
+  if (isDeletion) return [`Managed by ${owner}. The next ${run} may recreate the object.`]
+  if (tool === 'Helm' && conflicts.length > 0)
+    return conflicts.map(conflict => `Managed by ${owner}. ${conflict}`)
+  return [`Managed by ${owner}. The next ${run} may revert this change.`, ...conflicts]
 }
 
 function conflictWarnings(

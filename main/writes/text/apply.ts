@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import {
   type ApplyConflict,
+  appliedFields,
   isAppliedByKubectl,
   kubectlManager,
   lastAppliedOf,
@@ -12,9 +13,9 @@ import {
 } from '../../../shared/apply/index.ts'
 import { withoutServerFields } from '../../../shared/diff/index.ts'
 import type { WriteMethod } from '../../../shared/ipc/index.ts'
-import { formatPath, type KubeObject } from '../../../shared/kube/index.ts'
+import { type FieldPath, formatPath, type KubeObject } from '../../../shared/kube/index.ts'
 import { isOwnConflict } from '../plan/conflicts.ts'
-import { withoutOwners, withoutValue } from '../plan/fields.ts'
+import { valueAt, withoutOwners, withoutValue } from '../plan/fields.ts'
 import { ownershipPatch } from '../plan/ownership.ts'
 import { applyBody, applyType, jsonPatchType, ownManager, pointerOf } from '../plan/place.ts'
 import { updateTo } from '../plan/update.ts'
@@ -30,7 +31,7 @@ export function applyRequests(
   base: PlannedRequest,
   name: string,
 ): readonly PlannedRequest[] {
-  const { object, live, edit, shape, release } = document
+  const { live, edit, shape, release } = document
   const { force } = method
   const manager = managerFor(document, method)
   const update = { ...base, query: { ...base.query, fieldManager: manager } }
@@ -52,10 +53,7 @@ export function applyRequests(
     const put = { ...update, ...updateTo(edit.wanted, live, shape), title: `update ${name}`, after }
     return [...first, { ...put, isAlwaysSent: first.length > 0, ...withConflicts(edit.conflicts, force) }]
   }
-  const warnings = (edit === null ? retainedFields(reassigned, object, manager, shape) : []).map(
-    ({ path, managers }) =>
-      `${formatPath(path)} is not in the manifest but stays, because it is also managed by ${managers.join(', ')}.`,
-  )
+  const warnings = edit === null ? retentionWarnings(document, reassigned, manager) : []
   if (first.length === 0) return [{ ...apply, force, warnings }]
 
   const prediction = { applied, manager, shape, now: '' }
@@ -96,6 +94,28 @@ function manifestOf({ object, live, left }: Document, manager: string): KubeObje
   )
     omitted.push(['metadata', 'resourceVersion'])
   return omitted.reduce<unknown>(withoutValue, object) as KubeObject
+}
+
+/** Names the fields that were dropped from the manifest but that the apply does not remove. */
+function retentionWarnings(
+  { object, shape }: Document,
+  live: KubeObject,
+  manager: string,
+): readonly string[] {
+  const shared = retainedFields(live, object, manager, shape).map(
+    ({ path, managers }) =>
+      `${formatPath(path)} is not in the manifest but stays, because it is also managed by ${managers.join(', ')}.`,
+  )
+  if (object.kind !== 'Secret') return shared
+  const has = (secret: KubeObject, key: FieldPath): boolean =>
+    ['data', 'stringData'].some(field => valueAt(secret, [field, ...key]) !== undefined)
+  const keys = appliedFields(live, manager)
+    .filter(([field, ...key]) => field === 'stringData' && has(live, key) && !has(object, key))
+    .map(
+      path =>
+        `${formatPath(path)} is not in the manifest but stays, because apply cannot remove stringData keys. Edit the Secret to remove it.`,
+    )
+  return [...shared, ...keys]
 }
 
 function isLastApplied(manifest: KubeObject, live: KubeObject): boolean {

@@ -9,7 +9,7 @@ export function ProblemList({
   none,
 }: {
   readonly problems: readonly Problem[]
-  readonly none: string
+  readonly none?: string
 }) {
   if (problems.length === 0) {
     return (

@@ -6,6 +6,7 @@ import {
   type WebhookEntry,
 } from '../../../shared/admission/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
+import { addressOf } from '../../live/index.ts'
 import { type Definition, DefinitionList, Section } from '../../ui/index.ts'
 import styles from '../parts/Detail.module.css'
 import { MatchConditions, Names, SettingValue, Writers } from '../parts/facts.tsx'
@@ -39,7 +40,15 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
       </div>
       <div className={`${styles.part} ${entry.problems.length > 0 ? styles.urgent : ''}`}>
         <Section title="Problems" aside={entry.problems.length === 0 ? undefined : entry.problems.length}>
-          <ProblemList problems={entry.problems} none="Nothing found wrong with this webhook" />
+          {entry.problems.length === 0 ? (
+            <p>No configuration problems.</p>
+          ) : (
+            <ProblemList problems={entry.problems} />
+          )}
+          <p>
+            Calls to this webhook are not checked here. See <a href={addressOf.findings(context)}>Findings</a>{' '}
+            for failed and slow calls.
+          </p>
         </Section>
       </div>
     </div>
