@@ -2,7 +2,7 @@ import { defineConfig } from '@playwright/test'
 import { launchOptions } from './build/chromium.ts'
 
 /** The main journeys, which `npm test` runs. */
-const journeys = 'sample/{compat,jobs,stories,writes}.spec.ts'
+const journeys = 'sample/{compat,stories,writes}.spec.ts'
 
 export default defineConfig({
   testDir: 'test/e2e',

@@ -18,8 +18,8 @@ export default defineConfig({
           name: 'unit',
           include: ['{main,renderer,shared,preload,build,test/compat}/**/*.test.{ts,tsx}'],
           testTimeout: 20_000,
-          // Many wait for sockets and timers: one worker fewer than cores, the default, leaves a core idle.
-          maxWorkers: 2,
+          // Many wait for sockets and timers: three workers keep two cores busy.
+          maxWorkers: 3,
         },
       },
       {

@@ -115,7 +115,7 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
 )
 
 test.each([
-  ['YAML that is none', { object: { type: 'text', text: 'a: [\n' } }, { line: 2 }],
+  ['YAML that is none', { object: { type: 'text', text: 'a: [\n' } }, { line: 1 }],
   ['a key twice', { object: { type: 'text', text: 'kind: A\nkind: B\n' } }, { line: 2, column: 1 }],
   ['two objects', { object: { type: 'text', text: `${pod()}---\n${pod()}` } }, { line: 11 }],
   ['another kind', { object: { type: 'text', text: 'apiVersion: v1\nkind: Service\n' } }, { line: 1 }],

@@ -14,13 +14,13 @@ afterEach(() => {
 })
 
 const request = configMapRequest('a', 'x')
+const slow = { type: 'parse', text: `a:\n${'- b: 1\n'.repeat(150_000)}` } as const
 const evaluate = (text: string) =>
   ({ type: 'evaluate', scratch: { type: 'expression', text }, request, minor: 36, now: 0 }) as const
 
 it('a computation that takes too long is given up, and the next one is answered', async () => {
   const one = thread()
-  const slow = { type: 'parse', text: `a: ${'['.repeat(200_000)}` } as const
-  await expect(one.run({ job: slow, world: 'w' }, { limit: 50 })).rejects.toMatchObject({
+  await expect(one.run({ job: slow, world: 'w' }, { limit: 1 })).rejects.toMatchObject({
     body: { kind: 'invalid', reason: 'TookTooLong' },
   })
   const next = await one.run({ job: { type: 'parse', text: 'kind: A' }, world: 'w' })
@@ -30,10 +30,13 @@ it('a computation that takes too long is given up, and the next one is answered'
 it('a computation is cancelled at once, and what waits behind it goes on', async () => {
   const one = thread()
   const abort = new AbortController()
-  const slow = { type: 'parse', text: `a: ${'['.repeat(200_000)}` } as const
-  const running = one.run({ job: slow, world: 'w' }, { signal: abort.signal })
+  // Called when the job is sent to the worker.
+  const facts = () => {
+    setImmediate(() => abort.abort())
+    return []
+  }
+  const running = one.run({ job: slow, world: 'w', facts }, { signal: abort.signal })
   const waiting = one.run({ job: { type: 'parse', text: 'kind: A' }, world: 'w' })
-  setTimeout(() => abort.abort(), 300)
   await expect(running).rejects.toMatchObject({ body: { kind: 'cancelled' } })
   expect(await waiting).toMatchObject({ type: 'objects' })
 }, 20_000)
@@ -70,8 +73,7 @@ it('a new thread is told everything again', async () => {
   const job = { type: 'parse', text: 'kind: A' } as const
   await one.run({ job, world: 'w', facts })
   await one.run({ job, world: 'w', facts })
-  const slow = { type: 'parse', text: `a: ${'['.repeat(200_000)}` } as const
-  await one.run({ job: slow, world: 'w' }, { limit: 20 }).catch(() => undefined)
+  await one.run({ job: slow, world: 'w' }, { limit: 1 }).catch(() => undefined)
   await one.run({ job, world: 'w', facts })
   expect(generations).toEqual([1, 1, 2])
 }, 20_000)
@@ -136,8 +138,7 @@ it('a job that is settled leaves nothing at the signal, however it ended', async
   }
   const job = { type: 'parse', text: 'kind: A' } as const
   for (let count = 0; count < 5; count++) await one.run({ job, world: 'w' }, { signal })
-  const slow = { type: 'parse', text: `a: ${'['.repeat(200_000)}` } as const
-  await expect(one.run({ job: slow, world: 'w' }, { signal, limit: 20 })).rejects.toThrow()
+  await expect(one.run({ job: slow, world: 'w' }, { signal, limit: 1 })).rejects.toThrow()
   const closed = one.run({ job: slow, world: 'w' }, { signal })
   one.close()
   await expect(closed).rejects.toThrow()

@@ -154,7 +154,10 @@ test('every kind of the sample opens as a list without a fault', async ({ page, 
     await page.evaluate(hash => {
       location.hash = hash
     }, address)
-    await expect(page.getByRole('contentinfo')).toContainText('live')
+    // ComponentStatus does not support watch.
+    await expect(page.getByRole('contentinfo')).toContainText(
+      address.includes('componentstatuses') ? 'polling' : 'live',
+    )
   }
 })
 
