@@ -309,7 +309,8 @@ it('a server that restarts: stale at once, refused in words, right again; restor
   const view = viewNamed('direct')
   const gone = cluster.takeDown()
   const refused = await untilRefused(cluster.server)
-  await phase('direct', 'stale')
+  // During a graceful shutdown, open watches keep working, and their bookmarks postpone the heartbeat.
+  await phase('direct', 'stale', 45_000)
   const state = await session('direct', ({ phase: now }) => now === 'unreachable')
   // A server that stops in order serves its watches on while it refuses new connections.
   reportBudget('life.restart.said', since(refused), 'ms', 12_000)

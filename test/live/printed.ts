@@ -27,6 +27,8 @@ export interface Asked extends Printed {
   /** Between these moments kubectl read the ages, in milliseconds since the epoch. */
   readonly from: number
   readonly to: number
+  /** The longest that an event was held up in transit. Ages inside text, such as `3 (5m ago)`, lag by that much. */
+  readonly maxDelayMs?: number
 }
 
 export async function askKubectl(cluster: Cluster, kind: string, ...more: readonly string[]): Promise<Asked> {
@@ -43,7 +45,7 @@ const ageTolerance = 2000
 export function textsOf(
   cell: Cell,
   type: Column['type'],
-  { from, to }: Pick<Asked, 'from' | 'to'>,
+  { from, to, maxDelayMs = 0 }: Pick<Asked, 'from' | 'to' | 'maxDelayMs'>,
 ): readonly string[] {
   const isMoment = type === 'date' && typeof cell === 'number'
   if (!isMoment && (typeof cell !== 'object' || cell === null)) return [cell === null ? '' : String(cell)]
@@ -51,7 +53,7 @@ export function textsOf(
     ? { prefix: '', since: cell, suffix: '' }
     : (cell as Exclude<Cell, string | number | boolean | null>)
   const texts = new Set<string>()
-  for (let now = from - ageTolerance; now <= to + ageTolerance; now += 250)
+  for (let now = from - ageTolerance; now <= to + ageTolerance + (isMoment ? 0 : maxDelayMs); now += 250)
     texts.add(`${prefix}${formatAge(now - since)}${suffix}`)
   return [...texts]
 }
@@ -107,11 +109,12 @@ export async function untilEqual(
   kind: string,
   { receiver }: Followed,
   milliseconds = 15_000,
+  maxDelayMs = 0,
 ): Promise<readonly string[]> {
   const deadline = Date.now() + milliseconds
   for (;;) {
     const found = await askKubectl(cluster, kind).then(
-      asked => differences(receiver, asked),
+      asked => differences(receiver, { ...asked, maxDelayMs }),
       (error: Error) => [error.message],
     )
     if (found.length === 0 || Date.now() > deadline) return found

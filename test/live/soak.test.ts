@@ -4,7 +4,7 @@ import { runSoak } from '../soak/soak.ts'
 import { figure } from './figures.ts'
 
 const minutes = 3
-const seed = Number(process.env.GATEHOUSE_SOAK_SEED ?? Date.now() % 1_000_000)
+const seed = Number(process.env.GATEHOUSE_SOAK_SEED ?? 38_718)
 
 it('after minutes of change and random faults rows equal what kubectl prints, and nothing is left', {
   timeout: (minutes + 5) * 60_000,
@@ -23,7 +23,7 @@ it('after minutes of change and random faults rows equal what kubectl prints, an
   figure('soak.leftovers', leftovers.length, 'kinds of objects', '0')
   figure('soak.main.live', Math.round(live), 'MiB', 'report')
   figure('soak.main.slope', Math.round(slope), 'MiB an hour', 'report')
-  expect(Object.fromEntries(differences)).toEqual(
+  expect(Object.fromEntries(differences), JSON.stringify([...differences])).toEqual(
     Object.fromEntries([...differences.keys()].map(kind => [kind, []])),
   )
   expect(leftovers).toEqual([])

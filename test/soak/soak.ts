@@ -39,6 +39,8 @@ export interface SoakResult {
 
 /** Objects changed each second, of both kinds together. */
 const rate = 50
+/** Covers a stalled connection followed by a sleep (faults.ts). */
+const maxStallMs = 30_000
 /** Kinds that are followed, in namespaces few enough that their rows fit one window. */
 const followed = [
   { group: '', version: 'v1', resource: 'configmaps' },
@@ -99,7 +101,7 @@ async function soak(soaked: Soaked, { minutes, seed, page }: SoakOptions): Promi
   await proxy.clearFaults()
   const differences = new Map<string, readonly string[]>()
   for (const [kind, view] of views.byKind)
-    differences.set(kind, await untilEqual(cluster, kind, view, 130_000))
+    differences.set(kind, await untilEqual(cluster, kind, view, 130_000, maxStallMs))
   if (page !== undefined) await page.close()
   await views.close()
   // What was given up goes a moment later: timers that run out, sockets that close.
