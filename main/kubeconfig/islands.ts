@@ -7,7 +7,7 @@ import type { KubeconfigSource } from './files.ts'
 import { contextIdOf } from './id.ts'
 import type { Steps } from './turns.ts'
 import type { NamedEntry, ParsedKubeconfig } from './types.ts'
-import { nobody, readUser, type User, withoutCredentials } from './user.ts'
+import { anonymousUser, readUser, type User, withoutCredentials } from './user.ts'
 
 /** A file as it was read. */
 export interface Island {
@@ -92,7 +92,7 @@ function joinContext(context: NamedEntry, occurrence: number, island: Island, re
   const cluster =
     foundCluster && readCluster(foundCluster.entry.fields, path.dirname(foundCluster.island.path))
   const isPlainHttp = cluster?.server.startsWith('http:') === true
-  const configured = foundUser ? readUser(foundUser.entry, foundUser.island.path) : nobody
+  const configured = foundUser ? readUser(foundUser.entry, foundUser.island.path) : anonymousUser
   const user = isPlainHttp ? withoutCredentials(configured) : configured
   const label = (kind: string, name: string, found: Found | null) =>
     `${kind} "${name}" of ${(found?.island ?? island).path}`

@@ -20,7 +20,7 @@ export interface User {
   readonly fault: string
 }
 
-export const nobody: User = { authentication: { type: 'none' }, fault: '' }
+export const anonymousUser: User = { authentication: { type: 'none' }, fault: '' }
 
 export function readUser(entry: NamedEntry, file: string): User {
   const { fields } = entry
@@ -148,7 +148,7 @@ function execFault(plugin: ExecPlugin): string {
 /** client-go uses credentials only over TLS. Impersonation still applies, for example through `kubectl proxy`. */
 export function withoutCredentials({ impersonation }: User): User {
   return {
-    ...nobody,
+    ...anonymousUser,
     ...(impersonation && { impersonation }),
     fault: impersonationFault(impersonation ?? null),
   }

@@ -84,7 +84,7 @@ export function isClientSide(entry: ManagedFieldsEntry): boolean {
   )
 }
 
-/** Fields of the last-applied manifest that still have its value, whoever wrote them first (`kubectl create`). */
+/** Fields whose live value matches the last-applied manifest, including those that `kubectl create` owns. */
 function declaredFields(object: KubeObject, shape: Shape): FieldSet {
   const manifest = lastAppliedOf(object)
   if (manifest?.apiVersion !== object.apiVersion) return new FieldSet()

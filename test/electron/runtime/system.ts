@@ -66,14 +66,14 @@ export const powerMonitor = strict(
   new KnownEvents('powerMonitor', ['suspend', 'resume', 'lock-screen', 'unlock-screen']),
 )
 
-const nobody = (what: string) => (): never => {
+const unhandled = (what: string) => (): never => {
   throw new Error(`No test answers ${what}.`)
 }
 
 type ShowDialog = (...args: { readonly message?: string; readonly defaultPath?: string }[]) => unknown
 
-let messageBox: ShowDialog = nobody('dialog.showMessageBox')
-let openDialog: ShowDialog = nobody('dialog.showOpenDialog')
+let messageBox: ShowDialog = unhandled('dialog.showMessageBox')
+let openDialog: ShowDialog = unhandled('dialog.showOpenDialog')
 
 export const clipboard = strict('clipboard', {
   writeText: (text: string) => {
@@ -105,6 +105,6 @@ export const dialog = strict('dialog', {
 })
 
 export const shell = strict('shell', {
-  openExternal: nobody('shell.openExternal'),
-  showItemInFolder: nobody('shell.showItemInFolder'),
+  openExternal: unhandled('shell.openExternal'),
+  showItemInFolder: unhandled('shell.showItemInFolder'),
 })
