@@ -22,6 +22,7 @@ export default defineConfig({
   ],
   use: {
     viewport: { width: 1600, height: 1000 },
+    actionTimeout: 20_000,
     screenshot: 'only-on-failure',
     launchOptions,
   },

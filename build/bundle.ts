@@ -17,7 +17,7 @@ export async function bundle(): Promise<void> {
   const files = await Promise.all([bundleMain(), bundlePolyfills(), bundlePreload(), bundleRenderer()])
   await writeFile(join(dist, 'licences.txt'), licencesFile(await licencesOf(files.flat())))
   // The in-memory server reads its schemas from beside its worker.
-  await cp(join(root, 'main/snapshot/schemas'), join(dist, 'main/schemas'), {
+  await cp(join(root, 'main/simulator/schemas'), join(dist, 'main/schemas'), {
     recursive: true,
     filter: name => !name.endsWith('.mjs'),
   })

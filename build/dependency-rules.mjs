@@ -19,7 +19,7 @@ const inShared = (folder, ...lower) =>
     `shared-${folder}`,
     `^shared/${folder}/`,
     `^shared/(${[folder, ...lower].join('|')})/`,
-    'errors, kube, flow, words ← relations, printing, diff, cel ← manifest, admission ← apply, ipc ← logs',
+    'errors, kube, flow, words ← kinds, printing, diff, cel ← manifest, admission ← apply, ipc ← logs',
   )
 const inRenderer = (folder, ...lower) =>
   only(
@@ -30,7 +30,7 @@ const inRenderer = (folder, ...lower) =>
   )
 
 const base = ['errors', 'kube', 'flow', 'words']
-const rendererBase = ['table', 'charts', 'yaml', 'diff', 'live', 'ui']
+const rendererBase = ['table', 'charts', 'yaml', 'diff', 'panels', 'routing', 'keys', 'live', 'ui']
 
 export default {
   forbidden: [
@@ -50,11 +50,12 @@ export default {
       to: { path: '^(main|renderer|shared)/[^/]+/', pathNot: ['^$1/$2/', '/index\\.tsx?$'] },
     },
     ...base.map(folder => inShared(folder, ...base)),
-    ...['relations', 'printing', 'diff', 'cel'].map(folder => inShared(folder, ...base)),
-    inShared('admission', ...base, 'relations', 'diff', 'cel'),
+    ...['kinds', 'printing', 'diff', 'cel'].map(folder => inShared(folder, ...base)),
+    ...['rbac', 'quantity'].map(folder => inShared(folder, ...base, 'cel')),
+    inShared('admission', ...base, 'kinds', 'diff', 'cel', 'rbac', 'quantity'),
     inShared('manifest', ...base, 'diff'),
     inShared('apply', ...base, 'diff', 'admission', 'manifest'),
-    inShared('ipc', ...base, 'relations', 'printing', 'diff', 'cel', 'admission'),
+    inShared('ipc', ...base, 'kinds', 'printing', 'diff', 'cel', 'admission'),
     inShared('logs', ...base, 'ipc'),
     never(
       'shared-is-pure',
@@ -80,15 +81,27 @@ export default {
     inMain('session', 'kubeconfig'),
     inMain('api', 'session', 'kubeconfig'),
     inMain('watch', 'api', 'session', 'kubeconfig'),
-    inMain('facts', 'watch', 'api', 'session', 'kubeconfig'),
+    inMain('live', 'watch', 'api', 'session', 'kubeconfig'),
     ...['tables', 'objects', 'graph', 'admission', 'overview', 'usage', 'events', 'streams'].map(folder =>
-      inMain(folder, 'facts', 'watch', 'api', 'session', 'kubeconfig'),
+      inMain(folder, 'live', 'watch', 'api', 'session', 'kubeconfig'),
     ),
-    inMain('writes', 'facts', 'watch', 'api', 'session', 'kubeconfig'),
+    inMain('writes', 'live', 'watch', 'api', 'session', 'kubeconfig'),
     ...['operations', 'explorer', 'compare'].map(folder =>
-      inMain(folder, 'writes', 'facts', 'watch', 'api', 'session', 'kubeconfig'),
+      inMain(folder, 'writes', 'live', 'watch', 'api', 'session', 'kubeconfig'),
     ),
-    only('main-snapshot', '^main/snapshot/', '^(shared|main/snapshot)/', 'reached over HTTP only'),
+    only(
+      'main-simulator',
+      '^main/simulator/',
+      '^(shared|main/simulator)/|^main/sample/index',
+      'reached over HTTP only',
+    ),
+    only('main-sample', '^main/sample/', '^(shared|main/(sample|simulator))/', 'data for the simulator'),
+    only(
+      'main-snapshot',
+      '^main/snapshot/',
+      '^(shared|main/(snapshot|sample|simulator))/',
+      'reached over HTTP only',
+    ),
     only('main-leaves', '^main/(settings|diagnostics)/', '^(shared|main/(settings|diagnostics))/', 'leaves'),
     never(
       'engine-knows-no-host',
@@ -100,9 +113,12 @@ export default {
     inRenderer('jsx'),
     inRenderer('bridge'),
     inRenderer('live', 'bridge'),
+    inRenderer('keys', 'live'),
+    inRenderer('routing', 'live', 'bridge', 'ui'),
+    inRenderer('panels', 'routing', 'live', 'bridge', 'ui'),
     inRenderer('charts', 'live', 'bridge', 'ui'),
-    inRenderer('table', 'charts', 'live', 'bridge', 'ui'),
-    inRenderer('yaml', 'live', 'bridge', 'ui'),
+    inRenderer('table', 'charts', 'routing', 'keys', 'live', 'bridge', 'ui'),
+    inRenderer('yaml', 'keys', 'live', 'bridge', 'ui'),
     inRenderer('diff', 'ui'),
     ...[
       'contexts',

@@ -1,7 +1,8 @@
 import './ui/base.css'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { startNavigation, startStores } from './live/index.ts'
+import { startStores } from './live/index.ts'
+import { startNavigation } from './routing/index.ts'
 import { Fault, reportFault, Shell } from './shell/index.ts'
 
 // The token is taken out of the address before anything reads the address.

@@ -1,11 +1,9 @@
 import { describe, expect, it, test } from 'vitest'
-import type { Known } from '../../shared/admission/index.ts'
 import { isNotInDump, notInDump } from '../../shared/errors/index.ts'
-import type { KubeObject, ResourceInfo } from '../../shared/kube/index.ts'
+import type { Known, KubeObject, ResourceInfo } from '../../shared/kube/index.ts'
+import type { Sources, Wanted } from '../live/index.ts'
 import { sourcesOfDump } from './dump.ts'
-import type { Sources } from './live-view.ts'
 import { readPolicies } from './policies.ts'
-import type { Wanted } from './watch-set.ts'
 import { readWebhooks } from './webhooks.ts'
 
 const taken = '2026-01-01T00:00:00Z'

@@ -1,8 +1,6 @@
-import type { Known } from '../../shared/admission/index.ts'
 import { type AppErrorBody, notInDump } from '../../shared/errors/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
-import type { Sources } from './live-view.ts'
-import type { Wanted } from './watch-set.ts'
+import type { Known, KubeObject } from '../../shared/kube/index.ts'
+import type { Sources, Wanted } from '../live/index.ts'
 
 /**
  * What a dump tells: that something is in it. That something is not there it tells only of a list

@@ -1,12 +1,12 @@
 import {
-  type Known,
   type ParamLookup,
   type PolicyInventory,
   type PolicySnapshot,
   policyInventory,
   selectorQuery,
 } from '../../shared/admission/index.ts'
-import type { Sources } from './live-view.ts'
+import type { Known } from '../../shared/kube/index.ts'
+import type { Sources } from '../live/index.ts'
 
 const group = 'admissionregistration.k8s.io'
 

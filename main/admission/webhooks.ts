@@ -4,7 +4,7 @@ import {
   type WebhookSnapshot,
   webhookInventory,
 } from '../../shared/admission/index.ts'
-import type { Sources } from './live-view.ts'
+import type { Sources } from '../live/index.ts'
 
 const group = 'admissionregistration.k8s.io'
 

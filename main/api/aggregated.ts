@@ -1,6 +1,14 @@
 import type { Discovery, DiscoveryFailure } from '../../shared/ipc/index.ts'
-import { apiVersionOf, type ResourceInfo, type SubresourceInfo } from '../../shared/kube/index.ts'
-import { type Fields, fieldsOf, listOf, textOf, textsOf } from './read.ts'
+import {
+  apiVersionOf,
+  type Fields,
+  fieldsOf,
+  listOf,
+  type ResourceInfo,
+  type SubresourceInfo,
+  stringOf,
+  stringsOf,
+} from '../../shared/kube/index.ts'
 
 export type Found = Pick<Discovery, 'resources' | 'failures'>
 
@@ -23,10 +31,10 @@ export function readAggregated(document: unknown): Found {
   const resources: ResourceInfo[] = []
   const failures: DiscoveryFailure[] = []
   for (const item of listOf(fieldsOf(document).items)) {
-    const group = textOf(fieldsOf(fieldsOf(item).metadata).name)
+    const group = stringOf(fieldsOf(fieldsOf(item).metadata).name)
     for (const [index, entry] of listOf(fieldsOf(item).versions).entries()) {
       const fields = fieldsOf(entry)
-      const version = textOf(fields.version)
+      const version = stringOf(fields.version)
       if (version === '') continue
       const groupVersion = apiVersionOf({ group, version })
       if (fields.freshness === 'Stale') failures.push(staleFailure(groupVersion))
@@ -55,18 +63,18 @@ function readResource(
   version: string,
   preferred: boolean,
 ): ResourceInfo | null {
-  const resource = textOf(fields.resource)
+  const resource = stringOf(fields.resource)
   if (resource === '') return null
   return {
     group,
     version,
     resource,
-    kind: textOf(fieldsOf(fields.responseKind).kind) || resource,
-    singular: textOf(fields.singularResource),
-    shortNames: textsOf(fields.shortNames),
-    categories: textsOf(fields.categories),
+    kind: stringOf(fieldsOf(fields.responseKind).kind) || resource,
+    singular: stringOf(fields.singularResource),
+    shortNames: stringsOf(fields.shortNames),
+    categories: stringsOf(fields.categories),
     namespaced: fields.scope === 'Namespaced',
-    verbs: textsOf(fields.verbs),
+    verbs: stringsOf(fields.verbs),
     preferred,
     subresources: listOf(fields.subresources).map(readSubresource),
   }
@@ -75,8 +83,8 @@ function readResource(
 function readSubresource(value: unknown): SubresourceInfo {
   const fields = fieldsOf(value)
   return {
-    name: textOf(fields.subresource),
-    kind: textOf(fieldsOf(fields.responseKind).kind),
-    verbs: textsOf(fields.verbs),
+    name: stringOf(fields.subresource),
+    kind: stringOf(fieldsOf(fields.responseKind).kind),
+    verbs: stringsOf(fields.verbs),
   }
 }

@@ -1,5 +1,5 @@
 import type { DiscoveryFailure } from '../../shared/ipc/index.ts'
-import { fieldsOf, listOf, textOf } from './read.ts'
+import { fieldsOf, listOf, stringOf } from '../../shared/kube/index.ts'
 
 /** Path of the objects that say which server stands behind a group-version. */
 export const apiServicesPath = '/apis/apiregistration.k8s.io/v1/apiservices'
@@ -16,8 +16,9 @@ export function withConditions(failures: readonly DiscoveryFailure[], list: unkn
     const why = unavailability(fieldsOf(fieldsOf(item).status).conditions)
     if (why === null) continue
     const { namespace, name } = fieldsOf(service)
-    const who = textOf(name) === '' ? 'another server' : `the service ${textOf(namespace)}/${textOf(name)}`
-    const groupVersion = `${textOf(group)}/${textOf(version)}`
+    const who =
+      stringOf(name) === '' ? 'another server' : `the service ${stringOf(namespace)}/${stringOf(name)}`
+    const groupVersion = `${stringOf(group)}/${stringOf(version)}`
     words.set(groupVersion, `The API ${groupVersion} is served by ${who}, which is not available: ${why}`)
   }
   return failures.map(failure => {
@@ -31,5 +32,5 @@ function unavailability(conditions: unknown): string | null {
     .map(fieldsOf)
     .find(({ type, status }) => type === 'Available' && status === 'False')
   if (condition === undefined) return null
-  return textOf(condition.message) || textOf(condition.reason) || 'it gives no reason.'
+  return stringOf(condition.message) || stringOf(condition.reason) || 'it gives no reason.'
 }

@@ -2,16 +2,18 @@ import { AppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import {
   apiVersionOf,
+  fieldsOf,
   type KubeObject,
+  listOf,
   type ObjectRef,
   parseExact,
   type Resource,
   type ResourceInfo,
+  stringOf,
 } from '../../shared/kube/index.ts'
 import { type ClusterSession, selfAccessReviewRequest } from '../session/index.ts'
 import { FollowedDiscovery } from './discovery.ts'
 import { resourcePath } from './paths.ts'
-import { fieldsOf, listOf, textOf } from './read.ts'
 import { OpenApiSchemas } from './schemas.ts'
 import type { ApiClient, ListOptions, ObjectList } from './types.ts'
 
@@ -59,7 +61,8 @@ async function getObject(session: ClusterSession, ref: ObjectRef, signal?: Abort
 
 function objectOf(value: unknown, context: string): KubeObject {
   const fields = fieldsOf(value)
-  if (textOf(fields.kind) !== '' && textOf(fieldsOf(fields.metadata).name) !== '') return value as KubeObject
+  if (stringOf(fields.kind) !== '' && stringOf(fieldsOf(fields.metadata).name) !== '')
+    return value as KubeObject
   throw new AppError({
     kind: 'serverFault',
     context,
@@ -92,15 +95,15 @@ async function listObjects(
   const { remainingItemCount } = metadata
   return {
     items: listOf(list.items).map(item => withKind(item, list, resource)),
-    resourceVersion: textOf(metadata.resourceVersion),
-    continue: textOf(metadata.continue),
+    resourceVersion: stringOf(metadata.resourceVersion),
+    continue: stringOf(metadata.continue),
     remaining: typeof remainingItemCount === 'number' ? remainingItemCount : null,
   }
 }
 
 /** Items of a list carry neither kind nor apiVersion for built-in kinds; the list's kind tells. */
 function withKind(item: unknown, list: Readonly<Record<string, unknown>>, resource: Resource): KubeObject {
-  const kind = textOf(list.kind).replace(/List$/, '')
+  const kind = stringOf(list.kind).replace(/List$/, '')
   return { apiVersion: apiVersionOf(resource), kind, ...(item as object) } as KubeObject
 }
 

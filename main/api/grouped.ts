@@ -2,12 +2,16 @@ import { isAppError } from '../../shared/errors/index.ts'
 import type { DiscoveryFailure } from '../../shared/ipc/index.ts'
 import {
   apiVersionOf,
+  type Fields,
+  fieldsOf,
   type GroupVersion,
+  listOf,
   type ResourceInfo,
   type SubresourceInfo,
+  stringOf,
+  stringsOf,
 } from '../../shared/kube/index.ts'
 import type { Found } from './aggregated.ts'
-import { type Fields, fieldsOf, listOf, textOf, textsOf } from './read.ts'
 
 type Fetch = (path: string) => Promise<unknown>
 
@@ -46,7 +50,7 @@ export async function readGrouped(core: unknown, groups: unknown, fetch: Fetch):
 }
 
 function coreVersions(document: unknown): readonly ServedVersion[] {
-  return textsOf(fieldsOf(document).versions).map((version, index) => ({
+  return stringsOf(fieldsOf(document).versions).map((version, index) => ({
     group: '',
     version,
     preferred: index === 0,
@@ -56,10 +60,10 @@ function coreVersions(document: unknown): readonly ServedVersion[] {
 function groupVersions(document: unknown): readonly ServedVersion[] {
   return listOf(fieldsOf(document).groups).flatMap(item => {
     const group = fieldsOf(item)
-    const preferred = textOf(fieldsOf(group.preferredVersion).version)
+    const preferred = stringOf(fieldsOf(group.preferredVersion).version)
     return listOf(group.versions).map(entry => {
-      const version = textOf(fieldsOf(entry).version)
-      return { group: textOf(group.name), version, preferred: version === preferred }
+      const version = stringOf(fieldsOf(entry).version)
+      return { group: stringOf(group.name), version, preferred: version === preferred }
     })
   })
 }
@@ -67,29 +71,29 @@ function groupVersions(document: unknown): readonly ServedVersion[] {
 function readResourceList(document: unknown, served: ServedVersion): ResourceInfo[] {
   const listed = listOf(fieldsOf(document).resources).map(fieldsOf)
   return listed
-    .filter(fields => textOf(fields.name) !== '' && !textOf(fields.name).includes('/'))
+    .filter(fields => stringOf(fields.name) !== '' && !stringOf(fields.name).includes('/'))
     .map(fields => ({
       group: served.group,
       version: served.version,
-      resource: textOf(fields.name),
-      kind: textOf(fields.kind),
-      singular: textOf(fields.singularName) || textOf(fields.kind).toLowerCase(),
-      shortNames: textsOf(fields.shortNames),
-      categories: textsOf(fields.categories),
+      resource: stringOf(fields.name),
+      kind: stringOf(fields.kind),
+      singular: stringOf(fields.singularName) || stringOf(fields.kind).toLowerCase(),
+      shortNames: stringsOf(fields.shortNames),
+      categories: stringsOf(fields.categories),
       namespaced: fields.namespaced === true,
-      verbs: textsOf(fields.verbs),
+      verbs: stringsOf(fields.verbs),
       preferred: served.preferred,
-      subresources: subresourcesOf(listed, textOf(fields.name)),
+      subresources: subresourcesOf(listed, stringOf(fields.name)),
     }))
 }
 
 function subresourcesOf(listed: readonly Fields[], resource: string): readonly SubresourceInfo[] {
   const prefix = `${resource}/`
   return listed
-    .filter(fields => textOf(fields.name).startsWith(prefix))
+    .filter(fields => stringOf(fields.name).startsWith(prefix))
     .map(fields => ({
-      name: textOf(fields.name).slice(prefix.length),
-      kind: textOf(fields.kind),
-      verbs: textsOf(fields.verbs),
+      name: stringOf(fields.name).slice(prefix.length),
+      kind: stringOf(fields.kind),
+      verbs: stringsOf(fields.verbs),
     }))
 }

@@ -8,6 +8,6 @@ export { createApi, isAllowed, type Right } from './client.ts'
 export { type Contexts, type ContextsSources, contextHandlers, createContexts } from './contexts.ts'
 export { resourceHandlers } from './handlers.ts'
 export { resourcePath } from './paths.ts'
-export { type Fields, fieldsOf, listOf, textOf } from './read.ts'
+
 export type { ApiClient, ListOptions, OpenContexts } from './types.ts'
 export { noteNamespaces } from './usedNamespaces.ts'

@@ -1,8 +1,7 @@
 import { AppError } from '../../shared/errors/index.ts'
 import type { KindSchema } from '../../shared/ipc/index.ts'
-import { apiVersionOf } from '../../shared/kube/index.ts'
+import { apiVersionOf, fieldsOf, listOf, stringOf } from '../../shared/kube/index.ts'
 import type { ClusterSession } from '../session/index.ts'
-import { fieldsOf, listOf, textOf } from './read.ts'
 
 type Schemas = Readonly<Record<string, unknown>>
 
@@ -31,7 +30,7 @@ export class OpenApiSchemas {
     const index = fieldsOf(fieldsOf(await this.#json('/openapi/v3')).paths)
     const isServed = Object.hasOwn(index, own)
     for (const key of isServed ? new Set([own, coreDocument]) : []) {
-      const url = textOf(fieldsOf(index[key]).serverRelativeURL)
+      const url = stringOf(fieldsOf(index[key]).serverRelativeURL)
       const schemas = url === '' ? {} : await this.#document(url)
       const root = Object.keys(schemas).find(name => describes(schemas[name], group, version, kind))
       if (root !== undefined) return { root, schemas: withReferences(schemas, root) }

@@ -1,5 +1,5 @@
 import type { OverviewSource } from '../../shared/ipc/index.ts'
-import { FollowedKind, type FollowSetup } from '../facts/index.ts'
+import { FollowedKind, type FollowSetup } from '../live/index.ts'
 import { type EventFact, eventFacts } from './record.ts'
 
 /** Which events. */

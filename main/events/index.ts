@@ -13,7 +13,7 @@ import type {
   ParamsOf,
 } from '../../shared/ipc/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
-import { MadeState } from '../facts/index.ts'
+import { MadeState } from '../live/index.ts'
 import type { Watches } from '../watch/index.ts'
 import { FollowedEvents } from './followed.ts'
 import { grouped, shownGroups } from './groups.ts'

@@ -1,6 +1,6 @@
 import type { EventRecord } from '../../shared/ipc/index.ts'
-import { at, numberAt, textAt } from '../../shared/relations/index.ts'
-import { factStores } from '../facts/index.ts'
+import { at, numberAt, textAt } from '../../shared/kube/index.ts'
+import { factStores } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
 
 /** What is kept of an event. */

@@ -1,7 +1,6 @@
 import { isAppError } from '../../shared/errors/index.ts'
 import type { ApiAnswer } from '../../shared/ipc/index.ts'
-import { parseExact } from '../../shared/kube/index.ts'
-import { fieldsOf } from '../api/index.ts'
+import { fieldsOf, parseExact } from '../../shared/kube/index.ts'
 import { type ApiResponse, type ClusterSession, dryRunDeletion } from '../session/index.ts'
 import { answersSecrets, type Mask, maskedValue } from './masking.ts'
 import { isBinaryForm } from './operations.ts'

@@ -2,8 +2,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { AppError, isAppError } from '../../shared/errors/index.ts'
 import { Observable, type ReadonlyObservable } from '../../shared/flow/index.ts'
 import type { ApiCatalog, ApiOperation, ApiOperationSummary } from '../../shared/ipc/index.ts'
+import { fieldsOf, listOf, stringOf } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
-import { fieldsOf, listOf, textOf } from '../api/index.ts'
 import { discoveredOperations, plainOperations } from './discovered.ts'
 import { operationsOf } from './operations.ts'
 
@@ -86,7 +86,7 @@ export class ApiDocuments {
     ])
     this.#listed = listOf(fieldsOf(listed).paths).filter(path => typeof path === 'string')
     const served = Object.entries(fieldsOf(fieldsOf(index).paths)).map(
-      ([name, entry]) => [name, textOf(fieldsOf(entry).serverRelativeURL)] as const,
+      ([name, entry]) => [name, stringOf(fieldsOf(entry).serverRelativeURL)] as const,
     )
     for (const name of this.#read.keys()) {
       if (!served.some(([known]) => known === name)) this.#read.delete(name)

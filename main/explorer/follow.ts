@@ -1,8 +1,7 @@
 import { isAppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import type { FollowEntry, FollowFrame, OpenState } from '../../shared/ipc/index.ts'
-import { parseExact } from '../../shared/kube/index.ts'
-import { type Fields, fieldsOf, textOf } from '../api/index.ts'
+import { type Fields, fieldsOf, parseExact, stringOf } from '../../shared/kube/index.ts'
 import type { ClusterSession } from '../session/index.ts'
 import { LineSplitter } from '../watch/index.ts'
 import { headOf, sentOf } from './answer.ts'
@@ -134,9 +133,9 @@ export class Follow implements OpenState<unknown, FollowFrame> {
     const { reveal, mask } = this.#options
     const object = reveal ? event.object : maskedValue(event.object, mask, this.#isSecret)
     return {
-      type: textOf(event.type) || 'LINE',
+      type: stringOf(event.type) || 'LINE',
       title: titleOf(fieldsOf(object)),
-      resourceVersion: textOf(fieldsOf(fieldsOf(object).metadata).resourceVersion),
+      resourceVersion: stringOf(fieldsOf(fieldsOf(object).metadata).resourceVersion),
       text: JSON.stringify(object ?? null).slice(0, longestText),
     }
   }
@@ -160,7 +159,7 @@ function titleOf(object: Fields): string {
   const [row] = Array.isArray(object.rows) ? object.rows : []
   const own = row === undefined ? object : fieldsOf(fieldsOf(row).object)
   const { name, namespace } = fieldsOf(own.metadata)
-  const kind = row === undefined ? textOf(object.kind) : 'Row'
-  if (textOf(name) === '') return kind
-  return `${kind} ${textOf(namespace) === '' ? '' : `${textOf(namespace)}/`}${textOf(name)}`.trim()
+  const kind = row === undefined ? stringOf(object.kind) : 'Row'
+  if (stringOf(name) === '') return kind
+  return `${kind} ${stringOf(namespace) === '' ? '' : `${stringOf(namespace)}/`}${stringOf(name)}`.trim()
 }

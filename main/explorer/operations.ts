@@ -1,5 +1,5 @@
 import type { ApiAction, ApiMethod, ApiOperation } from '../../shared/ipc/index.ts'
-import { type Fields, fieldsOf, textOf } from '../api/index.ts'
+import { type Fields, fieldsOf, stringOf } from '../../shared/kube/index.ts'
 import { knownParameters, readParameters, takesBody } from './parameters.ts'
 
 const methods: Readonly<Record<string, ApiMethod>> = {
@@ -60,15 +60,15 @@ function operationOf(
   schemas: Fields,
 ): ApiOperation {
   const place = placeOfTemplate(path)
-  const action = actions[textOf(declared['x-kubernetes-action'])] ?? 'read'
+  const action = actions[stringOf(declared['x-kubernetes-action'])] ?? 'read'
   const kind = fieldsOf(declared['x-kubernetes-group-version-kind'])
   const answered = Object.keys(fieldsOf(fieldsOf(fieldsOf(declared.responses)['200']).content))
-  const documentation = textOf(declared.description)
+  const documentation = stringOf(declared.description)
   return {
     id: `${method} ${path}`,
     ...{ method, path, action, documentation },
     ...place,
-    kind: textOf(kind.kind),
+    kind: stringOf(kind.kind),
     parameters: parametersOf(action, readParameters(path, [declared.parameters, ofPath])),
     body: bodyOf(method, action, fieldsOf(declared.requestBody), schemas, answered),
     accepts: acceptsOf(action, place.subresource, answered),
@@ -113,7 +113,7 @@ function bodyOf(
     return { contentTypes: ['text/plain', json], isRequired: false, group: '', version: '', kind: '' }
   const [first = ''] = declaredTypes
   const reference =
-    textOf(fieldsOf(fieldsOf(content[first]).schema).$ref)
+    stringOf(fieldsOf(fieldsOf(content[first]).schema).$ref)
       .split('/')
       .at(-1) ?? ''
   const kinds = fieldsOf(schemas[reference])['x-kubernetes-group-version-kind']
@@ -123,9 +123,9 @@ function bodyOf(
     // Options of a deletion are looked into before they are sent.
     contentTypes: method === 'DELETE' ? [json] : isAny ? sentForms(answered) : patchesFirst(declaredTypes),
     isRequired: declared.required === true && method !== 'DELETE',
-    group: textOf(kind.group),
-    version: textOf(kind.version),
-    kind: textOf(kind.kind) || (method === 'PATCH' ? '' : named),
+    group: stringOf(kind.group),
+    version: stringOf(kind.version),
+    kind: stringOf(kind.kind) || (method === 'PATCH' ? '' : named),
   }
 }
 

@@ -1,6 +1,6 @@
 import type { ApiAction, ApiMethod, ApiParameter } from '../../shared/ipc/index.ts'
-import type { Fields } from '../api/index.ts'
-import { fieldsOf, listOf, textOf } from '../api/index.ts'
+import type { Fields } from '../../shared/kube/index.ts'
+import { fieldsOf, listOf, stringOf } from '../../shared/kube/index.ts'
 
 type Type = ApiParameter['type']
 
@@ -121,7 +121,7 @@ export function readParameters(path: string, lists: readonly unknown[]): readonl
   for (const value of lists.flatMap(listOf)) {
     const fields = fieldsOf(value)
     const place = fields.in === 'path' ? 'path' : fields.in === 'query' ? 'query' : null
-    const name = textOf(fields.name)
+    const name = stringOf(fields.name)
     if (place === null || name === '' || found.has(`${place} ${name}`)) continue
     // Proxies declare `path` twice; it is filled in once.
     if ((place === 'path') !== path.includes(`{${name}}`)) continue
@@ -140,7 +140,7 @@ function declared(fields: Fields, name: string, place: 'path' | 'query'): ApiPar
   const schema = fieldsOf(fields.schema)
   const type = schema.type === 'integer' || schema.type === 'boolean' ? schema.type : 'string'
   const documentation =
-    textOf(fields.description) || known[name]?.[1] || (place === 'path' ? segmentText(name) : '')
+    stringOf(fields.description) || known[name]?.[1] || (place === 'path' ? segmentText(name) : '')
   return parameterOf({ name, in: place, type, documentation, isRequired: fields.required === true })
 }
 

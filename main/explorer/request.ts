@@ -6,9 +6,8 @@ import type {
   CallRoute,
   RequestPreview,
 } from '../../shared/ipc/index.ts'
-import { isMapping } from '../../shared/kube/index.ts'
+import { isMapping, listOf } from '../../shared/kube/index.ts'
 import { parseManifest } from '../../shared/manifest/index.ts'
-import { listOf } from '../api/index.ts'
 import { isBinaryForm } from './operations.ts'
 import { deleting } from './parameters.ts'
 

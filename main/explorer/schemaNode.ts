@@ -1,5 +1,5 @@
 import type { KindSchema, SchemaField } from '../../shared/ipc/index.ts'
-import { type Fields, fieldsOf, listOf, textOf } from '../api/index.ts'
+import { type Fields, fieldsOf, listOf, stringOf } from '../../shared/kube/index.ts'
 
 const prefix = '#/components/schemas/'
 /** References that lead to references; no schema of a server has as many. */
@@ -100,9 +100,9 @@ function nodeOf(
 
 /** `$ref`, or the `allOf` of one reference that carries a default beside it. */
 function referenceOf(schema: Fields): string {
-  const own = textOf(schema.$ref)
+  const own = stringOf(schema.$ref)
   const only = listOf(schema.allOf)
-  const text = own !== '' || only.length !== 1 ? own : textOf(fieldsOf(only[0]).$ref)
+  const text = own !== '' || only.length !== 1 ? own : stringOf(fieldsOf(only[0]).$ref)
   return text.startsWith(prefix) ? text.slice(prefix.length) : ''
 }
 
@@ -120,11 +120,11 @@ export function describeNode(set: KindSchema, node: SchemaNode): SchemaField {
     path: node.path,
     name: node.name,
     type: typeOf(set, node),
-    documentation: textOf(node.outer.description) || textOf(node.schema.description),
+    documentation: stringOf(node.outer.description) || stringOf(node.schema.description),
     isRequired: node.isRequired,
     isNullable: say('nullable') === true,
     listType:
-      textOf(say('x-kubernetes-list-type')) ||
+      stringOf(say('x-kubernetes-list-type')) ||
       (say('x-kubernetes-patch-strategy') === 'merge' ? 'merge' : ''),
     listKeys: keysOf(say),
     defaultValue: say('default') === undefined ? '' : JSON.stringify(say('default')),
@@ -133,8 +133,8 @@ export function describeNode(set: KindSchema, node: SchemaNode): SchemaField {
     ),
     constraints: constraintsOf({ ...node.schema, ...node.outer }),
     rules: listOf(say('x-kubernetes-validations')).map(rule => ({
-      rule: textOf(fieldsOf(rule).rule),
-      message: textOf(fieldsOf(rule).message) || textOf(fieldsOf(rule).messageExpression),
+      rule: stringOf(fieldsOf(rule).rule),
+      message: stringOf(fieldsOf(rule).message) || stringOf(fieldsOf(rule).messageExpression),
     })),
     hasFields: Object.keys(fieldsOf(holder.schema.properties)).length > 0,
     isRecursive: isRecursive(set, node),
@@ -143,7 +143,7 @@ export function describeNode(set: KindSchema, node: SchemaNode): SchemaField {
 
 function keysOf(say: (name: string) => unknown): readonly string[] {
   const keys = listOf(say('x-kubernetes-list-map-keys')).map(String)
-  const merge = textOf(say('x-kubernetes-patch-merge-key'))
+  const merge = stringOf(say('x-kubernetes-patch-merge-key'))
   return keys.length > 0 || merge === '' ? keys : [merge]
 }
 
@@ -164,8 +164,8 @@ export function typeOf(set: KindSchema, node: SchemaNode, depth = 0): string {
     if (schema.type === undefined) return hasFields ? 'object' : 'anything'
   }
   if (hasFields && named !== '') return named
-  const format = textOf(schema.format)
-  return format === '' ? textOf(schema.type) : `${textOf(schema.type)} (${format})`
+  const format = stringOf(schema.format)
+  return format === '' ? stringOf(schema.type) : `${stringOf(schema.type)} (${format})`
 }
 
 const limits: readonly (readonly [string, (value: string) => string])[] = [

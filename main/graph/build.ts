@@ -1,11 +1,5 @@
 import type { Meaning, TreeNode } from '../../shared/ipc/index.ts'
 import {
-  type KubeObject,
-  type ObjectRef,
-  printLabelSelector,
-  type ResourceInfo,
-} from '../../shared/kube/index.ts'
-import {
   bindingParameters,
   healthOf,
   type KindName,
@@ -18,7 +12,13 @@ import {
   referencesOf,
   selectorAt,
   usersOf,
-} from '../../shared/relations/index.ts'
+} from '../../shared/kinds/index.ts'
+import {
+  type KubeObject,
+  type ObjectRef,
+  printLabelSelector,
+  type ResourceInfo,
+} from '../../shared/kube/index.ts'
 import type { Known } from './sources.ts'
 
 /** Where a build gets objects from. It may know some of them later only. */

@@ -1,7 +1,6 @@
 import { isAppError, isCancelled } from '../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../shared/flow/index.ts'
-import { isMapping, type ResourceInfo } from '../../shared/kube/index.ts'
-import { listAt, textAt } from '../../shared/relations/index.ts'
+import { isMapping, listAt, type ResourceInfo, textAt } from '../../shared/kube/index.ts'
 import { type ApiClient, budgetOf, resourcePath } from '../api/index.ts'
 
 /** At most so many lists run at the same time: a tree must not crowd out what is on screen. */

@@ -1,5 +1,6 @@
 import path from 'node:path'
-import { fieldOf, flagOf, listOf, textOf } from './fields.ts'
+import { at, listOf } from '../../shared/kube/index.ts'
+import { flagOf, scalarText } from './scalars.ts'
 import type { Material, TlsTarget } from './types.ts'
 
 /** One entry of `clusters`, read against the folder of the file that holds it. */
@@ -16,19 +17,19 @@ export interface Cluster {
 
 export function readCluster(fields: unknown, folder: string): Cluster {
   const authority = materialOf(fields, 'certificate-authority', folder)
-  const insecure = flagOf(fieldOf(fields, 'insecure-skip-tls-verify'))
-  const written = textOf(fieldOf(fields, 'server'))
+  const insecure = flagOf(at(fields, 'insecure-skip-tls-verify'))
+  const written = scalarText(at(fields, 'server'))
   const { server, fault } = readServer(written, insecure || authority !== null)
-  const proxyUrl = textOf(fieldOf(fields, 'proxy-url'))
+  const proxyUrl = scalarText(at(fields, 'proxy-url'))
   return {
     server,
     tls: {
       insecure,
-      serverName: textOf(fieldOf(fields, 'tls-server-name')),
+      serverName: scalarText(at(fields, 'tls-server-name')),
       ...(authority && { authority }),
     },
     proxyUrl,
-    disableCompression: flagOf(fieldOf(fields, 'disable-compression')),
+    disableCompression: flagOf(at(fields, 'disable-compression')),
     execConfig: execExtension(fields),
     fault: fault || tlsFault(insecure, authority) || proxyFault(proxyUrl),
   }
@@ -39,9 +40,9 @@ export function readCluster(fields: unknown, folder: string): Cluster {
  * relative path starts at the folder of the file that holds the entry.
  */
 export function materialOf(fields: unknown, name: string, folder: string): Material | null {
-  const encoded = textOf(fieldOf(fields, `${name}-data`))
+  const encoded = scalarText(at(fields, `${name}-data`))
   if (encoded !== '') return { type: 'data', base64: encoded }
-  const written = textOf(fieldOf(fields, name))
+  const written = scalarText(at(fields, name))
   if (written === '') return null
   return { type: 'file', path: path.resolve(folder, written), written }
 }
@@ -73,8 +74,8 @@ function proxyFault(proxyUrl: string): string {
 }
 
 function execExtension(fields: unknown): unknown {
-  const extension = listOf(fieldOf(fields, 'extensions')).find(
-    item => textOf(fieldOf(item, 'name')) === 'client.authentication.k8s.io/exec',
+  const extension = listOf(at(fields, 'extensions')).find(
+    item => scalarText(at(item, 'name')) === 'client.authentication.k8s.io/exec',
   )
-  return fieldOf(extension, 'extension')
+  return at(extension, 'extension')
 }

@@ -1,10 +1,11 @@
 import path from 'node:path'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
+import { at, isMapping } from '../../shared/kube/index.ts'
 import { type Cluster, readCluster } from './cluster.ts'
-import { fieldOf, isMapping, textOf } from './fields.ts'
 import type { KubeconfigSource } from './files.ts'
 import { contextIdOf } from './id.ts'
+import { scalarText } from './scalars.ts'
 import type { Steps } from './turns.ts'
 import type { NamedEntry, ParsedKubeconfig } from './types.ts'
 import { anonymousUser, readUser, type User, withoutCredentials } from './user.ts'
@@ -85,8 +86,8 @@ function find(reach: Reach, list: 'clusters' | 'users', name: string): Found | n
 }
 
 function joinContext(context: NamedEntry, occurrence: number, island: Island, reach: Reach): JoinedContext {
-  const clusterName = textOf(fieldOf(context.fields, 'cluster'))
-  const userName = textOf(fieldOf(context.fields, 'user'))
+  const clusterName = scalarText(at(context.fields, 'cluster'))
+  const userName = scalarText(at(context.fields, 'user'))
   const foundCluster = find(reach, 'clusters', clusterName)
   const foundUser = userName === '' ? null : find(reach, 'users', userName)
   const cluster =
@@ -115,7 +116,7 @@ function joinContext(context: NamedEntry, occurrence: number, island: Island, re
     island,
     clusterName,
     userName,
-    namespace: textOf(fieldOf(context.fields, 'namespace')),
+    namespace: scalarText(at(context.fields, 'namespace')),
     cluster,
     user,
     clusterLabel,

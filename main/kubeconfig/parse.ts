@@ -1,9 +1,10 @@
 import { LineCounter, parseDocument, YAMLMap, type Document as YamlDocument } from 'yaml'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
+import { at, isMapping, listOf } from '../../shared/kube/index.ts'
 import { liftBlobs, restoreBlobs } from './blobs.ts'
 import { replaceBareCr } from './decode.ts'
-import { fieldOf, isMapping, listOf, textOf } from './fields.ts'
 import { readRegular } from './regular.ts'
+import { scalarText } from './scalars.ts'
 import { atOnce, type Steps } from './turns.ts'
 import type { NamedEntry, ParsedKubeconfig, Tree } from './types.ts'
 import { pasteMistake, yamlWords } from './yamlWords.ts'
@@ -31,13 +32,13 @@ export function* parsing(text: string): Steps<ParsedKubeconfig> {
   const isKubeconfig = ['contexts', 'clusters', 'users'].some(name => Object.hasOwn(root, name))
   const entries = (list: string, field: string) => namedEntries(outcome.tree, list, field)
   return {
-    currentContext: textOf(root['current-context']),
+    currentContext: scalarText(root['current-context']),
     contexts: entries('contexts', 'context'),
     clusters: entries('clusters', 'cluster'),
     users: entries('users', 'user'),
     isKubeconfig,
     ...(outcome.warning && { problem: outcome.warning }),
-    ...(isKubeconfig || textOf(root.kind) === 'Config' ? {} : { problem: notOne }),
+    ...(isKubeconfig || scalarText(root.kind) === 'Config' ? {} : { problem: notOne }),
   }
 }
 
@@ -60,15 +61,15 @@ function looksLikeKubeconfig(text: string): boolean {
 }
 
 function namedEntries({ root, lineOf }: Tree, list: string, field: string): readonly NamedEntry[] {
-  return listOf(fieldOf(root, list))
+  return listOf(at(root, list))
     .filter(isMapping)
     .map(item => ({ name: nameOf(item), fields: item[field], line: lineOf(item) }))
 }
 
 /** A name is taken as written: a context may well be called `null`. */
 function nameOf(item: Readonly<Record<string, unknown>>): string {
-  const name = fieldOf(item, 'name')
-  return typeof name === 'string' ? name : textOf(name)
+  const name = at(item, 'name')
+  return typeof name === 'string' ? name : scalarText(name)
 }
 
 type Outcome = { readonly tree: Tree; readonly warning?: AppErrorBody } | { readonly problem: AppErrorBody }
@@ -154,7 +155,7 @@ function linesOfItems(
 ): ReadonlyMap<unknown, number> {
   const lines = new Map<unknown, number>()
   for (const list of ['contexts', 'clusters', 'users']) {
-    listOf(fieldOf(root, list)).forEach((item, index) => {
+    listOf(at(root, list)).forEach((item, index) => {
       const node = document.getIn([list, index])
       if (node instanceof YAMLMap && node.range) lines.set(item, lineCounter.linePos(node.range[0]).line)
     })

@@ -1,7 +1,8 @@
 import path from 'node:path'
 import type { SignIn } from '../../shared/ipc/index.ts'
+import { at, isMapping, listOf } from '../../shared/kube/index.ts'
 import { materialOf } from './cluster.ts'
-import { fieldOf, flagOf, isMapping, listOf, textOf, textsOf } from './fields.ts'
+import { flagOf, scalarText, scalarTexts } from './scalars.ts'
 import type {
   Authentication,
   ClientCertificate,
@@ -51,7 +52,7 @@ export function signInOf(user: User): SignIn {
 /** In client-go's order: a token or password stands before a plugin, the file of a token before its text. */
 function readAuthentication({ name: user, fields }: NamedEntry, file: string): Authentication {
   const folder = path.dirname(file)
-  const text = (name: string) => textOf(fieldOf(fields, name))
+  const text = (name: string) => scalarText(at(fields, name))
   const token = text('token')
   const tokenFile = text('tokenFile')
   if (tokenFile !== '') return { type: 'tokenFile', file: path.resolve(folder, tokenFile), fallback: token }
@@ -59,38 +60,38 @@ function readAuthentication({ name: user, fields }: NamedEntry, file: string): A
   if (text('username') !== '' || text('password') !== '') {
     return { type: 'basic', username: text('username'), password: text('password') }
   }
-  const exec = fieldOf(fields, 'exec')
+  const exec = at(fields, 'exec')
   if (isMapping(exec)) return { type: 'exec', plugin: readExec(exec, folder) }
-  const provider = fieldOf(fields, 'auth-provider')
-  if (textOf(fieldOf(provider, 'name')) === 'oidc') {
-    return { type: 'oidc', provider: readOidc(fieldOf(provider, 'config'), file, user) }
+  const provider = at(fields, 'auth-provider')
+  if (scalarText(at(provider, 'name')) === 'oidc') {
+    return { type: 'oidc', provider: readOidc(at(provider, 'config'), file, user) }
   }
   return { type: 'none' }
 }
 
 function readExec(exec: unknown, folder: string): ExecPlugin {
-  const command = textOf(fieldOf(exec, 'command'))
+  const command = scalarText(at(exec, 'command'))
   const isRelative = /[/\\]/.test(command) && !path.isAbsolute(command)
   return {
-    apiVersion: textOf(fieldOf(exec, 'apiVersion')),
+    apiVersion: scalarText(at(exec, 'apiVersion')),
     command: isRelative ? path.join(folder, command) : command,
-    args: textsOf(fieldOf(exec, 'args')),
-    env: listOf(fieldOf(exec, 'env'))
-      .map(item => ({ name: textOf(fieldOf(item, 'name')), value: rawText(fieldOf(item, 'value')) }))
+    args: scalarTexts(at(exec, 'args')),
+    env: listOf(at(exec, 'env'))
+      .map(item => ({ name: scalarText(at(item, 'name')), value: rawText(at(item, 'value')) }))
       .filter(item => item.name !== ''),
-    installHint: textOf(fieldOf(exec, 'installHint')).trim(),
-    provideClusterInfo: flagOf(fieldOf(exec, 'provideClusterInfo')),
-    interactiveMode: textOf(fieldOf(exec, 'interactiveMode')) || 'IfAvailable',
+    installHint: scalarText(at(exec, 'installHint')).trim(),
+    provideClusterInfo: flagOf(at(exec, 'provideClusterInfo')),
+    interactiveMode: scalarText(at(exec, 'interactiveMode')) || 'IfAvailable',
     clusterInfo: {},
   }
 }
 
 function rawText(value: unknown): string {
-  return typeof value === 'string' ? value : textOf(value)
+  return typeof value === 'string' ? value : scalarText(value)
 }
 
 function readOidc(config: unknown, file: string, user: string): OidcProvider {
-  const text = (name: string) => textOf(fieldOf(config, name))
+  const text = (name: string) => scalarText(at(config, name))
   const authority = materialOf(config, 'idp-certificate-authority', path.dirname(file))
   return {
     file,
@@ -105,11 +106,14 @@ function readOidc(config: unknown, file: string, user: string): OidcProvider {
 }
 
 function readImpersonation(fields: unknown): Impersonation | null {
-  const user = textOf(fieldOf(fields, 'as'))
-  const uid = textOf(fieldOf(fields, 'as-uid'))
-  const groups = textsOf(fieldOf(fields, 'as-groups'))
-  const extra = fieldOf(fields, 'as-user-extra')
-  const extras = Object.entries(isMapping(extra) ? extra : {}).map(([key, values]) => [key, textsOf(values)])
+  const user = scalarText(at(fields, 'as'))
+  const uid = scalarText(at(fields, 'as-uid'))
+  const groups = scalarTexts(at(fields, 'as-groups'))
+  const extra = at(fields, 'as-user-extra')
+  const extras = Object.entries(isMapping(extra) ? extra : {}).map(([key, values]) => [
+    key,
+    scalarTexts(values),
+  ])
   if (user === '' && uid === '' && groups.length === 0 && extras.length === 0) return null
   return { user, uid, groups, extra: Object.fromEntries(extras) as Impersonation['extra'] }
 }
@@ -120,13 +124,13 @@ function impersonationFault(impersonation: Impersonation | null): string {
 }
 
 function authenticationFault(fields: unknown, authentication: Authentication): string {
-  const provider = fieldOf(fields, 'auth-provider')
-  const hasExec = isMapping(fieldOf(fields, 'exec'))
+  const provider = at(fields, 'auth-provider')
+  const hasExec = isMapping(at(fields, 'exec'))
   if (isMapping(provider) && hasExec) {
     return 'has both exec and auth-provider, of which only one may be given: remove one of them'
   }
   if (authentication.type === 'exec') return execFault(authentication.plugin)
-  const name = textOf(fieldOf(provider, 'name'))
+  const name = scalarText(at(provider, 'name'))
   if (isMapping(provider) && authentication.type === 'none') {
     return `uses the auth-provider "${name}", which Kubernetes 1.26 removed: sign in by an exec plugin instead`
   }

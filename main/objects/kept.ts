@@ -1,6 +1,6 @@
 import type { Revision } from '../../shared/ipc/index.ts'
-import { isMapping, type KubeObject, printLabelSelector } from '../../shared/kube/index.ts'
-import { at, selectorAt, textAt } from '../../shared/relations/index.ts'
+import { selectorAt } from '../../shared/kinds/index.ts'
+import { at, isMapping, type KubeObject, printLabelSelector, textAt } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 
 export interface KeptRevision {

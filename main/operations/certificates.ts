@@ -1,7 +1,7 @@
 import type { Operation } from '../../shared/ipc/index.ts'
+import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import { nameOf } from '../writes/index.ts'
 import { needsKind } from './kinds.ts'
-import { at, listAt, textAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, putOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
 import { identityAsked } from './signingRequest.ts'

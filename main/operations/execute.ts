@@ -1,6 +1,6 @@
 import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import { mapAtOnce } from '../../shared/flow/index.ts'
-import { finalizersOf } from '../../shared/relations/index.ts'
+import { finalizersOf } from '../../shared/kinds/index.ts'
 import type { Executor, PlannedRequest } from '../writes/index.ts'
 
 const sentAtOnce = 4

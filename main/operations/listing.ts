@@ -1,6 +1,13 @@
 import { isAppError } from '../../shared/errors/index.ts'
-import { apiVersionOf, type KubeObject, parseExact, type ResourceInfo } from '../../shared/kube/index.ts'
-import { listAt, numberAt, textAt } from '../../shared/relations/index.ts'
+import {
+  apiVersionOf,
+  type KubeObject,
+  listAt,
+  numberAt,
+  parseExact,
+  type ResourceInfo,
+  textAt,
+} from '../../shared/kube/index.ts'
 import { resourcePath } from '../api/index.ts'
 import type { Setup, Target } from './targets.ts'
 

@@ -1,12 +1,18 @@
-import { fileNameFaults, labelValueFaults, qualifiedNameFaults } from '../../shared/admission/index.ts'
 import { AppError } from '../../shared/errors/index.ts'
 import { mapAtOnce } from '../../shared/flow/index.ts'
 import type { Consequence, Operation } from '../../shared/ipc/index.ts'
-import { type LabelSelector, matchesLabels } from '../../shared/kube/index.ts'
-import { mainOwner, selectorAt } from '../../shared/relations/index.ts'
+import { mainOwner, selectorAt } from '../../shared/kinds/index.ts'
+import {
+  at,
+  fileNameFaults,
+  type LabelSelector,
+  labelValueFaults,
+  matchesLabels,
+  qualifiedNameFaults,
+  textsAt,
+} from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { nameOf } from '../writes/index.ts'
-import { at, textsAt } from './reading.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'

@@ -1,5 +1,4 @@
-import { type FieldPath, formatPath, isMapping, type PathElement } from '../../shared/kube/index.ts'
-import { at } from '../../shared/relations/index.ts'
+import { at, type FieldPath, formatPath, isMapping, type PathElement } from '../../shared/kube/index.ts'
 import type { PlannedRequest } from '../writes/index.ts'
 
 /** A step of a JSON patch (RFC 6902). */

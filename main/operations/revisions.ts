@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
-import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
+import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } from '../../shared/kube/index.ts'
 import { needsKind } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
-import { at, listAt, numberAt, printedSelector, textAt, textsAt } from './reading.ts'
+import { printedSelector } from './reading.ts'
 import { refusal, type Setup, type Target } from './targets.ts'
 
 export interface KnownRevision {

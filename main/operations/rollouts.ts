@@ -1,5 +1,5 @@
 import type { Consequence } from '../../shared/ipc/index.ts'
-import { at, numberAt, textAt } from '../../shared/relations/index.ts'
+import { at, numberAt, textAt } from '../../shared/kube/index.ts'
 import { nameOf } from '../writes/index.ts'
 import { needsKind } from './kinds.ts'
 import {

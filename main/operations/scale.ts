@@ -1,8 +1,16 @@
 import { isAppError } from '../../shared/errors/index.ts'
 import { mapAtOnce } from '../../shared/flow/index.ts'
 import type { Consequence, Operation } from '../../shared/ipc/index.ts'
-import { type KubeObject, ownValue, parseApiVersion } from '../../shared/kube/index.ts'
-import { at, listAt, mainOwner, numberAt, textAt } from '../../shared/relations/index.ts'
+import { mainOwner } from '../../shared/kinds/index.ts'
+import {
+  at,
+  type KubeObject,
+  listAt,
+  numberAt,
+  ownValue,
+  parseApiVersion,
+  textAt,
+} from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
 import { nameOf } from '../writes/index.ts'

@@ -2,10 +2,10 @@ import { X509Certificate } from 'node:crypto'
 import type { CertificateBundle } from '../../shared/admission/index.ts'
 import type { CertificatePlace, Overview, OverviewSource } from '../../shared/ipc/index.ts'
 import type { Resource } from '../../shared/kube/index.ts'
+import { textAt } from '../../shared/kube/index.ts'
 import type { SeenCertificates } from '../diagnostics/index.ts'
-import type { FollowedKind } from '../facts/index.ts'
+import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
-import { textAt } from './read.ts'
 
 /** Decodes a caBundle (base64 of PEM blocks); never throws. */
 export type Decode = (caBundle: string) => CertificateBundle

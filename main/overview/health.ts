@@ -1,8 +1,9 @@
 import { AppError, isAppError } from '../../shared/errors/index.ts'
 import type { Clock, Timer, Unsubscribe } from '../../shared/flow/index.ts'
 import type { HealthCheck, HealthReport, ServerFacts } from '../../shared/ipc/index.ts'
+import { textAt } from '../../shared/kube/index.ts'
 import { type ApiClient, budgetOf } from '../api/index.ts'
-import { cut, textAt } from './read.ts'
+import { cut } from './cut.ts'
 
 /** The endpoints give no watch: they are asked again this often in milliseconds while somebody looks. */
 const askEvery = 30_000

@@ -1,7 +1,8 @@
 import type { Overview, TerminatingNamespace } from '../../shared/ipc/index.ts'
-import type { FollowedKind } from '../facts/index.ts'
+import { listAt, textAt, timeAt } from '../../shared/kube/index.ts'
+import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
-import { cut, listAt, textAt, timeAt } from './read.ts'
+import { cut } from './cut.ts'
 
 /** `active`, or what is known of one that is being deleted. */
 export type NamespaceFact = 'active' | TerminatingNamespace

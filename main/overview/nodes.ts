@@ -1,8 +1,8 @@
 import type { NodeFacts, NodePressure, Tally } from '../../shared/ipc/index.ts'
-import type { FollowedKind } from '../facts/index.ts'
+import { at, listAt, textAt } from '../../shared/kube/index.ts'
+import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
 import { equalFilter } from './filters.ts'
-import { at, listAt, textAt } from './read.ts'
 import { worstFirst } from './workloads.ts'
 
 /** What is kept of a node. Texts are as the server's Table prints them, so that filters fit. */

@@ -1,9 +1,10 @@
 import type { Overview, UnavailableService } from '../../shared/ipc/index.ts'
-import type { FollowedKind } from '../facts/index.ts'
+import { at, listAt, textAt, timeAt } from '../../shared/kube/index.ts'
+import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
 import { type BundleFact, bundleFact, type Decode } from './certificates.ts'
+import { cut } from './cut.ts'
 import { equalFilter } from './filters.ts'
-import { at, cut, listAt, textAt, timeAt } from './read.ts'
 
 /** What is kept of an APIService. */
 export interface ServiceFact {

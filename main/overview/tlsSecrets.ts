@@ -1,8 +1,8 @@
 import type { CertificatePlace, TlsSecretCertificates } from '../../shared/ipc/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
+import { textAt } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { readCertificate } from './certificates.ts'
-import { textAt } from './read.ts'
 
 const resource = { group: '', version: 'v1', resource: 'secrets' }
 const type = 'kubernetes.io/tls'

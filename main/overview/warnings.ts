@@ -1,9 +1,9 @@
 import type { Overview, WarningGroup } from '../../shared/ipc/index.ts'
-import { type ObjectRef, parseApiVersion } from '../../shared/kube/index.ts'
+import { at, type ObjectRef, parseApiVersion, textAt, timeAt } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
-import type { FollowedKind } from '../facts/index.ts'
+import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
-import { at, cut, textAt, timeAt } from './read.ts'
+import { cut } from './cut.ts'
 
 /** What is kept of a warning. */
 export interface WarningFact {

@@ -1,6 +1,6 @@
 import type { KindTallies, Tally } from '../../shared/ipc/index.ts'
 import { isAllReady } from '../../shared/kube/index.ts'
-import type { CellsOf, FollowedKind } from '../facts/index.ts'
+import type { CellsOf, FollowedKind } from '../live/index.ts'
 import { equalFilter } from './filters.ts'
 
 /** A kind whose objects are counted by state, from the cells of the server's own Table. */

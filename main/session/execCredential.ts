@@ -2,10 +2,10 @@ import { stripVTControlCharacters } from 'node:util'
 import { parse } from 'yaml'
 import { AppError, type AppErrorBody } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
+import { textAt } from '../../shared/kube/index.ts'
 import { redactText } from '../diagnostics/index.ts'
 import type { ExecPlugin, ResolvedContext } from '../kubeconfig/index.ts'
 import { commandLine, type Environment, findCommand, normalizeEnvironment } from './command.ts'
-import { textAt } from './fields.ts'
 import type { Credential, Grant } from './grant.ts'
 import type { PluginOutcome, SignIns } from './signIns.ts'
 import { readMaterial } from './tls.ts'
@@ -180,7 +180,7 @@ function parseExecCredential(stdout: string, apiVersion: string, now: number): H
   if (stdout.trim() === '') return 'the output is empty'
   const printed = parseOutput(stdout)
   if (typeof printed !== 'object') return 'the output is not a JSON or YAML object'
-  const field = (...path: readonly string[]): string => textAt(printed, path)
+  const field = (...path: readonly string[]): string => textAt(printed, ...path)
   if (!['', 'ExecCredential'].includes(field('kind')))
     return `kind is ${field('kind')} instead of ExecCredential`
   if (field('apiVersion') !== apiVersion)

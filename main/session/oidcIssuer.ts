@@ -1,11 +1,11 @@
 import { createSecureContext } from 'node:tls'
 import type { Dispatcher } from 'undici'
 import { AppError } from '../../shared/errors/index.ts'
+import { textAt } from '../../shared/kube/index.ts'
 import { redactText } from '../diagnostics/index.ts'
 import type { OidcProvider, OidcTokens, ResolvedContext } from '../kubeconfig/index.ts'
 import type { Environment } from './command.ts'
 import { networkFailure } from './failure.ts'
-import { textAt } from './fields.ts'
 import { proxyFromEnvironment } from './proxy.ts'
 import { maxRedirects, redirectLocation } from './redirect.ts'
 import { limitedText } from './response.ts'
@@ -43,7 +43,7 @@ export class OidcIssuer {
     const address = `${this.#provider.issuer.replace(/\/+$/, '')}/.well-known/openid-configuration`
     const { value, statusCode } = await this.#fetch(address, { method: 'GET', signal })
     this.#checkAvailable(statusCode)
-    const endpoint = textAt(value, ['token_endpoint'])
+    const endpoint = textAt(value, 'token_endpoint')
     if (endpoint === '') throw this.failure(`${address} returned no token_endpoint (status ${statusCode})`)
     return endpoint
   }
@@ -66,7 +66,7 @@ export class OidcIssuer {
       response = await post({ client_id: clientId, ...(clientSecret && { client_secret: clientSecret }) }, {})
     }
     this.#checkAvailable(response.statusCode)
-    const field = (name: string): string => textAt(response.value, [name])
+    const field = (name: string): string => textAt(response.value, name)
     if (response.statusCode < 300) return { idToken: field('id_token'), refreshToken: field('refresh_token') }
     const reason =
       field('error_description') || field('error') || `${endpoint} returned status ${response.statusCode}`

@@ -1,5 +1,5 @@
 import { AppError } from '../../shared/errors/index.ts'
-import { textAt } from './fields.ts'
+import { textAt } from '../../shared/kube/index.ts'
 import type { ApiRequest, ApiResponse } from './types.ts'
 
 type Send = (request: ApiRequest) => Promise<ApiResponse>
@@ -9,7 +9,7 @@ const timeoutMillis = 10_000
 /** The server's version, such as `v1.36.3`. Empty if the API is reachable but `/version` is not. @throws AppError */
 export async function readVersion(send: Send): Promise<string> {
   try {
-    return textAt(await readJson(send, '/version'), ['gitVersion'])
+    return textAt(await readJson(send, '/version'), 'gitVersion')
   } catch (error) {
     if (hasKind(error, 'denied', 'gone')) return ''
     if (!hasKind(error, 'serverFault', 'invalid')) throw error
@@ -50,5 +50,5 @@ export async function readUserName(send: Send): Promise<string> {
     whenThrottled: 'fail',
     idleTimeout: timeoutMillis,
   })
-  return textAt(await response.json(), ['status', 'userInfo', 'username'])
+  return textAt(await response.json(), 'status', 'userInfo', 'username')
 }

@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { systemClock } from '../../shared/flow/index.ts'
+import { Churn, crowdedStore } from '../sample/index.ts'
+import { createSnapshotServer } from '../simulator/server/index.ts'
+import type { SnapshotStore } from '../simulator/store/index.ts'
 import { privateAddress } from './address.ts'
-import { Churn, crowdedStore } from './sample/index.ts'
-import { createSnapshotServer } from './server/index.ts'
-import type { SnapshotStore } from './store/index.ts'
 
 export interface BenchOptions {
   readonly pods: number

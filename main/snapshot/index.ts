@@ -5,8 +5,8 @@
  * any `SnapshotStore`. Its clients reach it over HTTP alone, as they reach any cluster.
  */
 
+export { createSnapshotServer, type SnapshotServer } from '../simulator/server/index.ts'
+export { SnapshotStore } from '../simulator/store/index.ts'
 export { createDumps, type Dumps, snapshotHandlers } from './dumps/index.ts'
 export { SampleCluster } from './sampleCluster.ts'
 export { sampleEntry } from './sampleEntry.ts'
-export { createSnapshotServer, type SnapshotServer } from './server/index.ts'
-export { SnapshotStore } from './store/index.ts'

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { ask, askJson, openWatch } from '../simulator/server/testClient.ts'
 import { startBench } from './bench.ts'
-import { ask, askJson, openWatch } from './server/testClient.ts'
 import { startSample } from './start.ts'
 
 const here = dirname(fileURLToPath(import.meta.url))

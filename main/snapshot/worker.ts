@@ -32,9 +32,9 @@ async function serveSample({
   seed,
 }: Extract<WorkerStart, { readonly serves: 'sample' }>): Promise<void> {
   const { measure, metricsKinds, samplePodLogs, sampleStore, sampleWebhooks, startSampleLife } = await import(
-    './sample/index.ts'
+    '../sample/index.ts'
   )
-  const { createSnapshotServer } = await import('./server/index.ts')
+  const { createSnapshotServer } = await import('../simulator/server/index.ts')
   const store = sampleStore(systemClock.now())
   measure(store, systemClock.now())
   const server = createSnapshotServer(store, {

@@ -1,5 +1,5 @@
-import { type Amounts, milliValue } from '../../shared/admission/gates/index.ts'
 import { quantityNumber } from '../../shared/kube/index.ts'
+import { type Amounts, milliValue } from '../../shared/quantity/index.ts'
 
 /** Thousandths of a core in a quantity such as `250m` or `12345678n`, exact to a nanocore; null for other text. */
 export function milliCores(quantity: unknown): number | null {

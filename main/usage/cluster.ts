@@ -5,7 +5,7 @@ import type {
   PodUsage,
   QuotaLine,
 } from '../../shared/ipc/index.ts'
-import { FollowedKind, MadeState } from '../facts/index.ts'
+import { FollowedKind, MadeState } from '../live/index.ts'
 import { nodeFacts, type PodFact, podFacts, quotaFacts } from './facts.ts'
 import type { UsageSetup } from './rows.ts'
 import { count, emptyTally, figuresOf, nodeUsageOf, podUsageOf, type Tally } from './tallies.ts'

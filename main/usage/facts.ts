@@ -1,7 +1,7 @@
-import { podSum } from '../../shared/admission/gates/index.ts'
 import type { Allocatable, PartUsage, QuotaLine } from '../../shared/ipc/index.ts'
-import { at, listAt, textAt } from '../../shared/relations/index.ts'
-import { factStores } from '../facts/index.ts'
+import { at, listAt, textAt } from '../../shared/kube/index.ts'
+import { podSum } from '../../shared/quantity/index.ts'
+import { factStores } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
 import { milliCores, type Pair, pairOf, wholeUnits } from './amounts.ts'
 

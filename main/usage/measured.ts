@@ -1,4 +1,4 @@
-import { at, listAt, textAt } from '../../shared/relations/index.ts'
+import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import { milliCores, noPair, type Pair, wholeUnits } from './amounts.ts'
 import { type Beats, Series } from './series.ts'
 

@@ -6,7 +6,7 @@ import type {
   ParamsOf,
   PartUsage,
 } from '../../shared/ipc/index.ts'
-import { FollowedKind, type FollowSetup, MadeState } from '../facts/index.ts'
+import { FollowedKind, type FollowSetup, MadeState } from '../live/index.ts'
 import { noPair, type Pair, plus } from './amounts.ts'
 import { worse } from './cluster.ts'
 import { type NodeFact, nodeFacts, type PodDetail, podDetails, quotaFacts } from './facts.ts'

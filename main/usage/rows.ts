@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../../shared/flow/index.ts'
 import type { Contract, OpenState, ParamsOf, RowsUsage, RowUsage, UpdateOf } from '../../shared/ipc/index.ts'
 import type { ApiClient } from '../api/index.ts'
-import { FollowedKind } from '../facts/index.ts'
+import { FollowedKind } from '../live/index.ts'
 import type { Watches } from '../watch/index.ts'
 import { noPair, type Pair } from './amounts.ts'
 import { type NodeFact, nodeFacts, type PodFact, podFacts } from './facts.ts'

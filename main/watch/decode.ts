@@ -1,6 +1,12 @@
 import type { Buffer } from 'node:buffer'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
-import { apiVersionOf, type KubeObject, type ObjectMeta, parseExact } from '../../shared/kube/index.ts'
+import {
+  apiVersionOf,
+  type KubeObject,
+  type ObjectMeta,
+  parseExact,
+  stringOf,
+} from '../../shared/kube/index.ts'
 import { defaultPrinter, type Printer } from '../../shared/printing/index.ts'
 import { errorOfStatus } from './status.ts'
 import type { DecodeOptions, Form, Received, ReceivedColumn, WatchTarget } from './types.ts'
@@ -93,8 +99,8 @@ export class Decoder {
     return {
       columns,
       items,
-      version: textOf(metadata.resourceVersion),
-      continue: textOf(metadata.continue),
+      version: stringOf(metadata.resourceVersion),
+      continue: stringOf(metadata.continue),
       remaining: typeof metadata.remainingItemCount === 'number' ? metadata.remainingItemCount : null,
     }
   }
@@ -162,7 +168,7 @@ export class Decoder {
 
 /** Custom resources can have the kind Table too, for example in DynamoDB controllers. */
 export function isTable({ kind, apiVersion = 'meta.k8s.io/v1' }: Fields): boolean {
-  return kind === 'Table' && textOf(apiVersion).startsWith('meta.k8s.io/')
+  return kind === 'Table' && stringOf(apiVersion).startsWith('meta.k8s.io/')
 }
 
 function* tableColumns(object: Fields): Generator<WatchEvent> {
@@ -184,7 +190,7 @@ function bookmarkOf(object: Fields): WatchEvent {
   const annotations = isFields(metadata.annotations) ? metadata.annotations : {}
   return {
     type: 'bookmark',
-    version: textOf(metadata.resourceVersion),
+    version: stringOf(metadata.resourceVersion),
     endsInitialEvents: annotations['k8s.io/initial-events-end'] === 'true',
   }
 }
@@ -201,10 +207,10 @@ function rowOf(row: unknown, keepsObject: boolean): Received | null {
 function itemOf(metadata: Fields, cells: readonly unknown[], object: KubeObject | null): Received | null {
   if (typeof metadata.name !== 'string') return null
   return {
-    namespace: textOf(metadata.namespace),
+    namespace: stringOf(metadata.namespace),
     name: metadata.name,
-    uid: textOf(metadata.uid),
-    version: textOf(metadata.resourceVersion),
+    uid: stringOf(metadata.uid),
+    version: stringOf(metadata.resourceVersion),
     created: timeOf(metadata.creationTimestamp),
     deleting: typeof metadata.deletionTimestamp === 'string',
     cells,
@@ -215,9 +221,9 @@ function itemOf(metadata: Fields, cells: readonly unknown[], object: KubeObject 
 function columnsOf(definitions: unknown): readonly ReceivedColumn[] | null {
   if (!Array.isArray(definitions) || definitions.length === 0) return null
   return definitions.filter(isFields).map(({ name, type, description, priority }) => ({
-    name: textOf(name),
-    type: textOf(type),
-    description: textOf(description),
+    name: stringOf(name),
+    type: stringOf(type),
+    description: stringOf(description),
     priority: typeof priority === 'number' ? priority : 0,
   }))
 }
@@ -226,8 +232,6 @@ function timeOf(text: unknown): number {
   const time = typeof text === 'string' ? Date.parse(text) : Number.NaN
   return Number.isNaN(time) ? 0 : time
 }
-
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -1,4 +1,4 @@
-import { addressOf, type ComparePlace, navigate } from '../live/index.ts'
+import { addressOf, type ComparePlace, navigate } from '../routing/index.ts'
 import { Tabs } from '../ui/index.ts'
 import styles from './Compare.module.css'
 import { KindTab } from './KindTab.tsx'

@@ -1,7 +1,8 @@
 import { useState } from 'react'
 import { engine } from '../bridge/index.ts'
-import { announce, copyText, errorBody, savingInFolder } from '../live/index.ts'
-import { Button, Icon, Menu, SaveInFolder } from '../ui/index.ts'
+import { errorBody } from '../live/index.ts'
+import { savingInFolder } from '../panels/index.ts'
+import { announce, Button, copyText, Icon, Menu, SaveInFolder } from '../ui/index.ts'
 
 const formats = [
   { id: 'csv', label: 'CSV: a line a document, for spreadsheets…' },

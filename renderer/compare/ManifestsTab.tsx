@@ -4,16 +4,9 @@ import type { Drift, DriftRow } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { engine, isDesktop } from '../bridge/index.ts'
-import {
-  announce,
-  errorBody,
-  useCall,
-  useContextEntry,
-  usePathCompletions,
-  useStream,
-} from '../live/index.ts'
+import { errorBody, useCall, useContextEntry, usePathCompletions, useStream } from '../live/index.ts'
 import type { LocalRow } from '../table/index.ts'
-import { Button, EmptyState, FilterField, PathField, useLater } from '../ui/index.ts'
+import { announce, Button, EmptyState, FilterField, PathField, useLater } from '../ui/index.ts'
 import styles from './Compare.module.css'
 import { Comparison } from './Comparison.tsx'
 import { DriftSave } from './DriftSave.tsx'

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import { parseIgnored } from '../../shared/diff/index.ts'
 import { ownValue } from '../../shared/kube/index.ts'
-import { announce, errorBody } from '../live/index.ts'
-import { Button, Dialog, TextField } from '../ui/index.ts'
+import { errorBody } from '../live/index.ts'
+import { announce, Button, Dialog, TextField } from '../ui/index.ts'
 import styles from './Compare.module.css'
 import { choose, setPaths, useOverlooked, useRules } from './overlooked.ts'
 

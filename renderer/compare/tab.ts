@@ -1,5 +1,5 @@
 import type { ContextId } from '../../shared/kube/index.ts'
-import type { ComparePlace } from '../live/index.ts'
+import type { ComparePlace } from '../routing/index.ts'
 
 export interface CompareTabProps {
   readonly context: ContextId

@@ -3,7 +3,8 @@ import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { ObjectState } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '../../shared/kube/index.ts'
 import { expandLists, parseManifest } from '../../shared/manifest/index.ts'
-import { type ComparedObject, useCall, useContextEntry, useStream } from '../live/index.ts'
+import { useCall, useContextEntry, useStream } from '../live/index.ts'
+import type { ComparedObject } from '../routing/index.ts'
 
 /** One side with what it takes to change it. */
 export interface Side {

@@ -1,7 +1,7 @@
 import { useId, useState } from 'react'
 import { engine } from '../bridge/index.ts'
-import { announce, errorBody } from '../live/index.ts'
-import { Button, Dialog, TextField } from '../ui/index.ts'
+import { errorBody } from '../live/index.ts'
+import { announce, Button, Dialog, TextField } from '../ui/index.ts'
 import styles from './Contexts.module.css'
 
 interface DialogProps {

@@ -1,6 +1,7 @@
 import type { ContextEntry, SessionState, SessionTrouble } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { addressOf, navigate, useSnapshot } from '../live/index.ts'
+import { useSnapshot } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
 import { Age, Banner, Button, EmptyState, useLater } from '../ui/index.ts'
 import { DumpBanner } from './DumpProblems.tsx'
 import { EntryBanner } from './EntryBanner.tsx'

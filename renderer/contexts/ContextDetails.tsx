@@ -1,8 +1,19 @@
 import type { ReactNode } from 'react'
 import type { ContextEntry, SessionState } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
-import { copyText, requestClose, useSnapshot } from '../live/index.ts'
-import { Age, Button, Chip, type Definition, DefinitionList, Icon, Menu, Section } from '../ui/index.ts'
+import { useSnapshot } from '../live/index.ts'
+import { requestClose } from '../panels/index.ts'
+import {
+  Age,
+  Button,
+  Chip,
+  copyText,
+  type Definition,
+  DefinitionList,
+  Icon,
+  Menu,
+  Section,
+} from '../ui/index.ts'
 import styles from './ContextDetails.module.css'
 import { ContextOptions } from './ContextOptions.tsx'
 import { contextActions } from './contextActions.ts'

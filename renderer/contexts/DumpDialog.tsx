@@ -1,16 +1,10 @@
 import { type KeyboardEvent, useState } from 'react'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import {
-  addressOf,
-  announce,
-  errorBody,
-  navigate,
-  openFilesToApply,
-  usePathCompletions,
-  whenListed,
-} from '../live/index.ts'
-import { Button, Dialog, Icon, PathField } from '../ui/index.ts'
+import { errorBody, usePathCompletions, whenListed } from '../live/index.ts'
+import { openFilesToApply } from '../panels/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
+import { announce, Button, Dialog, Icon, PathField } from '../ui/index.ts'
 import { ApplyFiles } from './ApplyFiles.tsx'
 import styles from './Dump.module.css'
 

@@ -1,6 +1,6 @@
 import { type DragEvent, type ReactNode, useState } from 'react'
 import { pathOfFile } from '../bridge/index.ts'
-import { announce } from '../live/index.ts'
+import { announce } from '../ui/index.ts'
 import { showDoor } from './doors.ts'
 import { droppedPaths } from './droppedPaths.ts'
 import styles from './FileDrop.module.css'

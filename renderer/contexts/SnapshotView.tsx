@@ -1,6 +1,6 @@
 import type { ContextEntry, Snapshot, SnapshotPhase } from '../../shared/ipc/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { addressOf, navigate } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
 import { Button, EmptyState, useLater } from '../ui/index.ts'
 import { closeContext, removeDump } from './contextActions.ts'
 import styles from './Dump.module.css'

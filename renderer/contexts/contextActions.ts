@@ -1,17 +1,11 @@
 import type { ContextEntry, SessionState, Settings } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import {
-  addressOf,
-  announce,
-  changeSettings,
-  copyLink,
-  copyText,
-  currentSettings,
-  errorBody,
-  requestClose,
-} from '../live/index.ts'
+import { changeSettings, currentSettings, errorBody } from '../live/index.ts'
+import { requestClose } from '../panels/index.ts'
+import { addressOf, copyLink } from '../routing/index.ts'
 import type { MenuEntry } from '../ui/index.ts'
+import { announce, copyText } from '../ui/index.ts'
 
 export interface ContextActionSources {
   readonly entry: ContextEntry

@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import { engine } from '../bridge/index.ts'
-import { announce, errorBody } from '../live/index.ts'
+import { errorBody } from '../live/index.ts'
+import { announce } from '../ui/index.ts'
 
 /** A way to more contexts: a kubeconfig by path, one that is pasted, a dump. */
 export type Door = 'path' | 'paste' | 'dump'

@@ -3,8 +3,9 @@ import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { ContextEntry } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { addressOf, announce, errorBody, navigate } from '../live/index.ts'
-import { Button, CodeBlock, Dialog } from '../ui/index.ts'
+import { errorBody } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
+import { announce, Button, CodeBlock, Dialog } from '../ui/index.ts'
 import styles from './Contexts.module.css'
 
 export interface Opening {

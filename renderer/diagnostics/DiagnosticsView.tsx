@@ -1,4 +1,5 @@
-import { addressOf, navigate, useIsViewActive } from '../live/index.ts'
+import { useIsViewActive } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
 import { Tabs } from '../ui/index.ts'
 import styles from './Diagnostics.module.css'
 import { LogTab } from './LogTab.tsx'

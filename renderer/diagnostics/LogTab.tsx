@@ -1,8 +1,17 @@
 import { memo, useDeferredValue, useEffect, useRef, useState } from 'react'
 import type { LogLevel, LogLine } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
-import { copyText, useCall, useContextList } from '../live/index.ts'
-import { Banner, Button, EmptyState, FilterField, type Meaning, MeaningMark, Select } from '../ui/index.ts'
+import { useCall, useContextList } from '../live/index.ts'
+import {
+  Banner,
+  Button,
+  copyText,
+  EmptyState,
+  FilterField,
+  type Meaning,
+  MeaningMark,
+  Select,
+} from '../ui/index.ts'
 import styles from './Diagnostics.module.css'
 import { fitting, type KnownLog, type LogFilter, plainLine } from './logLines.ts'
 import { useLog } from './useLog.ts'

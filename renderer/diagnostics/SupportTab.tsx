@@ -2,8 +2,8 @@ import { useState } from 'react'
 import type { BundlePreview } from '../../shared/ipc/index.ts'
 import { bytesText } from '../../shared/words/index.ts'
 import { engine, isDesktop } from '../bridge/index.ts'
-import { announce, copyText, errorBody, useCall } from '../live/index.ts'
-import { Banner, Button, Checkbox, EmptyState, TextField } from '../ui/index.ts'
+import { errorBody, useCall } from '../live/index.ts'
+import { announce, Banner, Button, Checkbox, copyText, EmptyState, TextField } from '../ui/index.ts'
 import styles from './Diagnostics.module.css'
 
 /** What goes into a support bundle, exactly, and where it is written. */

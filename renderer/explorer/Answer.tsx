@@ -2,8 +2,16 @@ import { useMemo, useState } from 'react'
 import { assertNever } from '../../shared/errors/index.ts'
 import type { ApiAnswer, ApiOperation } from '../../shared/ipc/index.ts'
 import { bytesText } from '../../shared/words/index.ts'
-import { copyText } from '../live/index.ts'
-import { Banner, Button, CodeBlock, DefinitionList, EmptyState, Section, Tabs } from '../ui/index.ts'
+import {
+  Banner,
+  Button,
+  CodeBlock,
+  copyText,
+  DefinitionList,
+  EmptyState,
+  Section,
+  Tabs,
+} from '../ui/index.ts'
 import { Headers, Refused, StatusChip } from './AnswerParts.tsx'
 import { drawn, jsonOf, tableOf, yamlOf } from './answerText.ts'
 import { ChannelAnswer } from './ChannelAnswer.tsx'

@@ -1,5 +1,5 @@
 import type { ContextId } from '../../shared/kube/index.ts'
-import { addressOf, type ExplorerPlace, navigate } from '../live/index.ts'
+import { addressOf, type ExplorerPlace, navigate } from '../routing/index.ts'
 import { Tabs } from '../ui/index.ts'
 import styles from './Explorer.module.css'
 import { OperationsTab } from './OperationsTab.tsx'

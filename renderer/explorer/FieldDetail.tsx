@@ -1,7 +1,16 @@
 import type { ReactNode } from 'react'
 import type { FieldVersion, SchemaField } from '../../shared/ipc/index.ts'
-import { copyText, useCall } from '../live/index.ts'
-import { Button, Chip, CodeBlock, type Definition, DefinitionList, EmptyState, Icon } from '../ui/index.ts'
+import { useCall } from '../live/index.ts'
+import {
+  Button,
+  Chip,
+  CodeBlock,
+  copyText,
+  type Definition,
+  DefinitionList,
+  EmptyState,
+  Icon,
+} from '../ui/index.ts'
 import styles from './Explorer.module.css'
 import { pathText } from './FieldSummary.tsx'
 import { fieldPath } from './fieldKey.ts'

@@ -9,7 +9,8 @@ import type {
   FollowFrame,
 } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody, openReview } from '../live/index.ts'
+import { errorBody } from '../live/index.ts'
+import { openReview } from '../panels/index.ts'
 
 /** Entries of a stream that the page keeps: the newest. */
 export const mostKept = 1000

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../shared/kube/index.ts'
+import { isMapping } from '../../shared/kube/index.ts'
 
 /** A container of a pod that a terminal could be opened in, or files be copied from. */
 export interface PodContainer {
@@ -19,7 +20,7 @@ export function containersOf(pod: KubeObject): readonly PodContainer[] {
   const running = new Set(
     ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'].flatMap(field =>
       objectsAt(pod.status, field)
-        .filter(({ state }) => isObject(state) && isObject(state.running))
+        .filter(({ state }) => isMapping(state) && isMapping(state.running))
         .map(({ name }) => String(name)),
     ),
   )
@@ -47,10 +48,6 @@ export function containersOf(pod: KubeObject): readonly PodContainer[] {
 }
 
 function objectsAt(parent: unknown, field: string): readonly Record<string, unknown>[] {
-  const value = isObject(parent) ? parent[field] : undefined
-  return Array.isArray(value) ? value.filter(isObject) : []
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
+  const value = isMapping(parent) ? parent[field] : undefined
+  return Array.isArray(value) ? value.filter(isMapping) : []
 }

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { type LogPlace, useSettings, useStable } from '../live/index.ts'
+import { useSettings, useStable } from '../live/index.ts'
+import type { LogPlace } from '../routing/index.ts'
 import { SplitPane } from '../ui/index.ts'
 import { LineDetail } from './detail/LineDetail.tsx'
 import { LogNotices } from './LogNotices.tsx'

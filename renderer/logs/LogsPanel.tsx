@@ -1,6 +1,6 @@
 import type { LogTarget } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { addressOf, navigate } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
 import { LogsBody } from './LogsBody.tsx'
 import { keepPanelPlace, usePanelPlace } from './panelPlaces.ts'
 

@@ -1,5 +1,7 @@
 import type { ContextId } from '../../shared/kube/index.ts'
-import { addressOf, type LogPlace, navigate, openLogs, useIsViewActive } from '../live/index.ts'
+import { useIsViewActive } from '../live/index.ts'
+import { openLogs } from '../panels/index.ts'
+import { addressOf, type LogPlace, navigate } from '../routing/index.ts'
 import { LogsBody } from './LogsBody.tsx'
 import { keepPanelPlace } from './panelPlaces.ts'
 

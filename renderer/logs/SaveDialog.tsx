@@ -2,8 +2,8 @@ import { useState } from 'react'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import { bytesText, counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
-import { copyText, errorBody } from '../live/index.ts'
-import { Banner, Button, Checkbox, Dialog, TextField } from '../ui/index.ts'
+import { errorBody } from '../live/index.ts'
+import { Banner, Button, Checkbox, copyText, Dialog, TextField } from '../ui/index.ts'
 
 export interface SaveDialogProps {
   readonly session: string

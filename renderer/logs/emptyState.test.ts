@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { LogSource } from '../../shared/ipc/index.ts'
-import { plainLogFilter, plainLogLooks, plainLogOptions } from '../live/index.ts'
+import { plainLogFilter, plainLogLooks, plainLogOptions } from '../routing/index.ts'
 import { type EmptyLogs, emptyState } from './emptyState.ts'
 import type { LogFacts } from './feed/LogFeed.ts'
 

@@ -1,6 +1,6 @@
 import { type AppErrorBody, isNotInDump } from '../../shared/errors/index.ts'
 import type { LogSource } from '../../shared/ipc/index.ts'
-import type { LogPlace } from '../live/index.ts'
+import type { LogPlace } from '../routing/index.ts'
 import type { Meaning } from '../ui/index.ts'
 import type { LogFacts } from './feed/LogFeed.ts'
 

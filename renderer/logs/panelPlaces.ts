@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import type { LogTarget } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
+import { useStable } from '../live/index.ts'
 import {
   type LogLooks,
   type LogPlace,
@@ -8,8 +9,7 @@ import {
   plainLogFilter,
   plainLogLooks,
   plainLogOptions,
-  useStable,
-} from '../live/index.ts'
+} from '../routing/index.ts'
 
 interface PanelPlaces {
   readonly byTarget: ReadonlyMap<string, LogPlace>

@@ -1,4 +1,4 @@
-import type { LogPlace } from '../live/index.ts'
+import type { LogPlace } from '../routing/index.ts'
 import type { Reading } from './lines/follow.ts'
 import type { ShownCursor } from './lines/LogGrid.ts'
 import type { LogActions } from './useLogActions.ts'

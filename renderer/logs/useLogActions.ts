@@ -1,15 +1,10 @@
 import { type KeyboardEvent, type RefObject, useMemo, useRef } from 'react'
 import { counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
-import {
-  announce,
-  copyText,
-  errorBody,
-  type LogPlace,
-  type LogPlaceFilter,
-  logTimes,
-  shortcutKey,
-} from '../live/index.ts'
+import { shortcutKey } from '../keys/index.ts'
+import { errorBody } from '../live/index.ts'
+import { type LogPlace, type LogPlaceFilter, logTimes } from '../routing/index.ts'
+import { announce, copyText } from '../ui/index.ts'
 import type { LogFeed } from './feed/LogFeed.ts'
 import type { LogGrid } from './lines/LogGrid.ts'
 

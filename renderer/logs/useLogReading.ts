@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react'
 import type { LogFilter, LogSource } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import type { LogPlace } from '../live/index.ts'
+import type { LogPlace } from '../routing/index.ts'
 import { type Followed, useLogFeed } from './feed/useLogFeed.ts'
 import { hitsOf, patternProblem } from './lines/hits.ts'
 import type { TextRange } from './lines/segments.ts'

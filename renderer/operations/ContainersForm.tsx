@@ -1,6 +1,6 @@
 import type { Operation } from '../../shared/ipc/index.ts'
-import { visibleText } from '../../shared/kube/index.ts'
-import { listAt, podSpecOf, textAt, textsAt } from '../../shared/relations/index.ts'
+import { podSpecOf } from '../../shared/kinds/index.ts'
+import { listAt, textAt, textsAt, visibleText } from '../../shared/kube/index.ts'
 import { EmptyState, TextField } from '../ui/index.ts'
 import { EnvironmentFields } from './EnvironmentFields.tsx'
 import type { FormProps } from './form.ts'

@@ -1,5 +1,4 @@
-import { isMapping, visibleText } from '../../shared/kube/index.ts'
-import { at, listAt, textAt } from '../../shared/relations/index.ts'
+import { at, isMapping, listAt, textAt, visibleText } from '../../shared/kube/index.ts'
 import { Button, TextField } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import { keepLineEnds, plainLineEnds } from './lineEnds.ts'

@@ -3,16 +3,8 @@ import { type AppErrorBody, isCancelled } from '../../shared/errors/index.ts'
 import type { Operation } from '../../shared/ipc/index.ts'
 import { type KubeObject, visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import {
-  errorBody,
-  type OperationQuestion,
-  openReview,
-  useCall,
-  useContextEntry,
-  useFollowedRun,
-  useReview,
-  useStream,
-} from '../live/index.ts'
+import { errorBody, useCall, useContextEntry, useStream } from '../live/index.ts'
+import { type OperationQuestion, openReview, useFollowedRun, useReview } from '../panels/index.ts'
 import { Banner, Button, ContextName, Dialog, EmptyState } from '../ui/index.ts'
 import { initialOperation, missingOf, plainTypes } from './draft.ts'
 import { OperationForm } from './OperationForm.tsx'

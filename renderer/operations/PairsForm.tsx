@@ -1,5 +1,4 @@
-import { visibleText } from '../../shared/kube/index.ts'
-import { textsAt } from '../../shared/relations/index.ts'
+import { textsAt, visibleText } from '../../shared/kube/index.ts'
 import { Button } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'

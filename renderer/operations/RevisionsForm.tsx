@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
 import { compare, diffLines } from '../../shared/diff/index.ts'
-import { isMapping, type KubeObject, visibleText } from '../../shared/kube/index.ts'
-import { at } from '../../shared/relations/index.ts'
+import { at, isMapping, type KubeObject, visibleText } from '../../shared/kube/index.ts'
 import { DiffView } from '../diff/index.ts'
 import { useCall } from '../live/index.ts'
 import { Age, Button, EmptyState } from '../ui/index.ts'

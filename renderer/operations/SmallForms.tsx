@@ -1,5 +1,5 @@
-import { visibleText } from '../../shared/kube/index.ts'
-import { finalizersOf, listAt, numberAt, textAt } from '../../shared/relations/index.ts'
+import { finalizersOf } from '../../shared/kinds/index.ts'
+import { listAt, numberAt, textAt, visibleText } from '../../shared/kube/index.ts'
 import { Banner, Checkbox, DefinitionList, TextField } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'

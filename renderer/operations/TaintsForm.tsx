@@ -1,6 +1,5 @@
 import { useState } from 'react'
-import { visibleText } from '../../shared/kube/index.ts'
-import { listAt, textAt } from '../../shared/relations/index.ts'
+import { listAt, textAt, visibleText } from '../../shared/kube/index.ts'
 import { Button, Select } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'

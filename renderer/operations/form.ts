@@ -1,6 +1,6 @@
 import type { Operation } from '../../shared/ipc/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
-import type { OperationQuestion } from '../live/index.ts'
+import type { OperationQuestion } from '../panels/index.ts'
 
 /** What the fields of every operation are given. */
 export interface FormProps<Type extends Operation['type'] = Operation['type']> {

@@ -1,6 +1,6 @@
 import type { OperationType } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
-import type { OperationQuestion } from '../live/index.ts'
+import type { OperationQuestion } from '../panels/index.ts'
 
 const verbs: Readonly<Record<OperationType, string>> = {
   scale: 'Scale',

@@ -1,6 +1,6 @@
 import type { Overview, OverviewSource, WarningGroup } from '../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
-import { addressOf } from '../live/index.ts'
+import { addressOf } from '../routing/index.ts'
 import { Age, MeaningMark, momentText } from '../ui/index.ts'
 import styles from './Overview.module.css'
 import { Absent, AppLink, Card, isAbsent, listOf, numberText, Remark } from './parts.tsx'

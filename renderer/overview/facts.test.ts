@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { SourceNote } from '../../shared/admission/index.ts'
 import type { CertificatePlace, Overview, OverviewSource, WebhookInventory } from '../../shared/ipc/index.ts'
+import type { SourceNote } from '../../shared/kube/index.ts'
 import { authorityCertificates, bySoonness, meaningOf } from './certificates.ts'
 import { objectsBySeverity, placedProblems, unreadInWords } from './problems.ts'
 import { pluralOf, staleSince, unreadableOf } from './sources.ts'

@@ -3,7 +3,7 @@ import { isNotInDump } from '../../shared/errors/index.ts'
 import type { OverviewSource, Tally } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
-import { addressOf, navigate } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
 import { Age, Chip, type Meaning, MeaningMark } from '../ui/index.ts'
 import styles from './Overview.module.css'
 

@@ -1,7 +1,7 @@
-import { namesInWords, type Problem, type SourceNote } from '../../shared/admission/index.ts'
+import { namesInWords, type Problem } from '../../shared/admission/index.ts'
 import { isNotInDump } from '../../shared/errors/index.ts'
 import type { PolicyInventory, WebhookInventory } from '../../shared/ipc/index.ts'
-import type { ObjectRef } from '../../shared/kube/index.ts'
+import type { ObjectRef, SourceNote } from '../../shared/kube/index.ts'
 import { pluralOf } from './sources.ts'
 
 /** A problem of the admission configuration, with the object that has it. */

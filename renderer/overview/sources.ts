@@ -1,6 +1,6 @@
-import type { SourceNote } from '../../shared/admission/index.ts'
 import { type AppErrorBody, isNotInDump } from '../../shared/errors/index.ts'
 import type { Overview, OverviewSource } from '../../shared/ipc/index.ts'
+import type { SourceNote } from '../../shared/kube/index.ts'
 
 /** Something that cannot be read, or only in part. */
 export interface Unreadable {

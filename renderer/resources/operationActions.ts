@@ -1,7 +1,8 @@
 import type { ContextEntry, OperationType } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef, Resource, ResourceInfo } from '../../shared/kube/index.ts'
-import { at, listAt, textAt } from '../../shared/relations/index.ts'
-import { announce, openOperation } from '../live/index.ts'
+import { at, listAt, textAt } from '../../shared/kube/index.ts'
+import { openOperation } from '../panels/index.ts'
+import { announce } from '../ui/index.ts'
 
 /** Something that can be done to objects of one kind. */
 export interface OperationAction {

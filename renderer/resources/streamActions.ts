@@ -1,7 +1,6 @@
 import type { ContextEntry } from '../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef, Resource } from '../../shared/kube/index.ts'
 import {
-  announce,
   openAttach,
   openDebug,
   openFiles,
@@ -9,7 +8,8 @@ import {
   openLogs,
   openShell,
   streamRefusal,
-} from '../live/index.ts'
+} from '../panels/index.ts'
+import { announce } from '../ui/index.ts'
 
 type StreamActionId = 'logs' | 'shell' | 'attach' | 'debug' | 'forward' | 'files'
 

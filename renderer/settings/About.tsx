@@ -1,6 +1,7 @@
 import { useState } from 'react'
-import { addressOf, copyText, navigate, useCall } from '../live/index.ts'
-import { Button, CodeBlock, DefinitionList, Section } from '../ui/index.ts'
+import { useCall } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
+import { Button, CodeBlock, copyText, DefinitionList, Section } from '../ui/index.ts'
 import { Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
 

@@ -1,6 +1,7 @@
 import type { ContextEntry, Settings } from '../../shared/ipc/index.ts'
 import { type ContextId, ownValue, visibleText } from '../../shared/kube/index.ts'
-import { addressOf, useContextList, useSettings } from '../live/index.ts'
+import { useContextList, useSettings } from '../live/index.ts'
+import { addressOf } from '../routing/index.ts'
 import { Button, Chip, Section } from '../ui/index.ts'
 import { Patterns } from './Patterns.tsx'
 import { Line, Lines, Note } from './parts.tsx'

@@ -1,5 +1,6 @@
 import type { MouseEvent } from 'react'
-import { addressOf, navigate, useSettings } from '../live/index.ts'
+import { useSettings } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
 import { About } from './About.tsx'
 import { Appearance } from './Appearance.tsx'
 import { CompareChoices } from './CompareChoices.tsx'

@@ -8,8 +8,8 @@ import {
   keysOf,
   type Shortcut,
   shortcutGroups,
-  useSettings,
-} from '../live/index.ts'
+} from '../keys/index.ts'
+import { useSettings } from '../live/index.ts'
 import { Button, KeyHint, keyLabel, Section } from '../ui/index.ts'
 import { Note } from './parts.tsx'
 import styles from './Shortcuts.module.css'

@@ -1,6 +1,7 @@
 import type { Settings, StoredWhat } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, changeSettings, errorBody } from '../live/index.ts'
+import { changeSettings, errorBody } from '../live/index.ts'
+import { announce } from '../ui/index.ts'
 
 /** Writes some of the settings; a failure is said on the status line. */
 export function save(change: Partial<Settings>): void {

@@ -1,4 +1,6 @@
-import { addressOf, keysOf, navigate, type Shortcut, shortcutGroups, useSettings } from '../live/index.ts'
+import { keysOf, type Shortcut, shortcutGroups } from '../keys/index.ts'
+import { useSettings } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
 import { Button, Dialog, KeyHint, Section } from '../ui/index.ts'
 import styles from './CheatSheet.module.css'
 

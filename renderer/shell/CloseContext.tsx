@@ -1,15 +1,8 @@
 import { useLayoutEffect } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import {
-  endClosing,
-  useClosing,
-  useContextEntry,
-  useForwards,
-  useRuns,
-  useTerminals,
-  useTransfers,
-} from '../live/index.ts'
+import { useContextEntry, useForwards, useRuns, useTerminals, useTransfers } from '../live/index.ts'
+import { endClosing, useClosing } from '../panels/index.ts'
 import { Button, Dialog } from '../ui/index.ts'
 import { closeContext } from './actions.ts'
 

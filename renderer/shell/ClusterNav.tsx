@@ -1,18 +1,7 @@
 import { useState } from 'react'
 import type { Discovery } from '../../shared/ipc/index.ts'
 import type { ContextId, ResourceInfo } from '../../shared/kube/index.ts'
-import {
-  type Address,
-  addressOf,
-  firstListOf,
-  navigate,
-  useDiscovery,
-  useForwards,
-  useSession,
-  useSettings,
-  useSnapshot,
-  useStream,
-} from '../live/index.ts'
+import { useDiscovery, useForwards, useSession, useSettings, useSnapshot, useStream } from '../live/index.ts'
 import {
   groupKinds,
   type KindGroup,
@@ -23,6 +12,7 @@ import {
   preferredKinds,
   useListFacts,
 } from '../resources/index.ts'
+import { type Address, addressOf, firstListOf, navigate } from '../routing/index.ts'
 import { Button, FilterField, Icon, MeaningMark } from '../ui/index.ts'
 import { togglePin } from './actions.ts'
 import styles from './ClusterNav.module.css'

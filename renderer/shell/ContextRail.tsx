@@ -1,15 +1,9 @@
 import { type DragEvent, type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
-import {
-  type Address,
-  addressOf,
-  announce,
-  fullName,
-  navigate,
-  requestClose,
-  useTwins,
-} from '../live/index.ts'
-import { Icon, keyLabel, MeaningMark, type MenuEntry, PointMenu, Tooltip } from '../ui/index.ts'
+import { fullName, useTwins } from '../live/index.ts'
+import { requestClose } from '../panels/index.ts'
+import { type Address, addressOf, navigate } from '../routing/index.ts'
+import { announce, Icon, keyLabel, MeaningMark, type MenuEntry, PointMenu, Tooltip } from '../ui/index.ts'
 import { ask } from './actions.ts'
 import styles from './ContextRail.module.css'
 import { initialsAmong } from './initials.ts'

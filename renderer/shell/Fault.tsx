@@ -1,6 +1,6 @@
 import { Component, type ReactNode } from 'react'
 import { engine } from '../bridge/index.ts'
-import { addressOf, navigate } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
 import { Button, EmptyState } from '../ui/index.ts'
 
 interface FaultProps {

@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { closeOperation, useOperationQuestion } from '../live/index.ts'
+import { closeOperation, useOperationQuestion } from '../panels/index.ts'
 
 const OperationDialog = lazy(async () => ({
   default: (await import('../operations/index.ts')).OperationDialog,

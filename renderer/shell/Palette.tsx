@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useState } from 'react'
 import { Dialog, Modal, ModalOverlay } from 'react-aria-components'
-import { currentAddress } from '../live/index.ts'
+import { currentAddress } from '../routing/index.ts'
 import { Icon, KeyHint, overlayPlace } from '../ui/index.ts'
 import styles from './Palette.module.css'
 import { bestItems, type PaletteItem } from './palette.ts'

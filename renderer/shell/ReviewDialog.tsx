@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { closeReview, useReview } from '../live/index.ts'
+import { closeReview, useReview } from '../panels/index.ts'
 
 const PlanReview = lazy(async () => ({ default: (await import('../writes/index.ts')).PlanReview }))
 

@@ -1,15 +1,9 @@
 import { useCallback, useEffect, useState } from 'react'
 import { visibleText } from '../../shared/kube/index.ts'
 import { Doors, OpenDialog, SignInPrompts, useOpenContext } from '../contexts/index.ts'
-import {
-  ContextOpener,
-  useAddress,
-  useContextEntry,
-  useContextList,
-  useDock,
-  useEngineConnection,
-  useSettings,
-} from '../live/index.ts'
+import { useContextEntry, useContextList, useEngineConnection, useSettings } from '../live/index.ts'
+import { useDock } from '../panels/index.ts'
+import { ContextOpener, useAddress } from '../routing/index.ts'
 import { ShownKeysContext } from '../ui/index.ts'
 import { CheatSheet } from './CheatSheet.tsx'
 import { CloseContext } from './CloseContext.tsx'

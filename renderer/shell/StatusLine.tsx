@@ -2,11 +2,8 @@ import type { WatchFallback } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import {
-  type Address,
-  useAnnouncement,
   useConnectionFigures,
   useContextEntry,
-  useDock,
   useEngineConnection,
   useForwards,
   useSession,
@@ -14,9 +11,11 @@ import {
   useSnapshots,
   useTerminals,
 } from '../live/index.ts'
+import { useDock } from '../panels/index.ts'
 import { kindKey, type ListFacts, listKey, useListFacts } from '../resources/index.ts'
+import type { Address } from '../routing/index.ts'
 import { type Liveness, progressText } from '../table/index.ts'
-import { Age, MeaningMark } from '../ui/index.ts'
+import { Age, MeaningMark, useAnnouncement } from '../ui/index.ts'
 import { toggleDock } from './dock/dockFocus.ts'
 import { runningForwards, runningTerminals } from './dock/dockTitles.ts'
 import { showInDock } from './dock/useDockKeeping.ts'

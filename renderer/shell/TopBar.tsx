@@ -1,15 +1,8 @@
 import type { SessionState } from '../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
-import {
-  addressOf,
-  goBack,
-  navigate,
-  requestClose,
-  useContextEntry,
-  useEngineConnection,
-  useSession,
-  useTwins,
-} from '../live/index.ts'
+import { useContextEntry, useEngineConnection, useSession, useTwins } from '../live/index.ts'
+import { requestClose } from '../panels/index.ts'
+import { addressOf, goBack, navigate } from '../routing/index.ts'
 import { Button, Chip, Icon, KeyHint, keyLabel, type Meaning, Menu } from '../ui/index.ts'
 import { ask, copyAddress } from './actions.ts'
 import styles from './TopBar.module.css'

@@ -2,9 +2,6 @@ import { lazy, memo, Suspense, useMemo, useRef } from 'react'
 import type { ContextId, ObjectRef, Resource, ResourceInfo } from '../../shared/kube/index.ts'
 import { ConnectionBanner, ConnectionView, ContextsView, showDoor } from '../contexts/index.ts'
 import {
-  type Address,
-  addressOf,
-  navigate,
   useContextEntry,
   useContextList,
   useDiscovery,
@@ -14,6 +11,7 @@ import {
   ViewActiveContext,
 } from '../live/index.ts'
 import { ResourceListView } from '../resources/index.ts'
+import { type Address, addressOf, navigate } from '../routing/index.ts'
 import { Button, EmptyState, useLater } from '../ui/index.ts'
 import { closeContext } from './actions.ts'
 import { Fault } from './Fault.tsx'

@@ -2,20 +2,11 @@ import type { Settings } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { showDoor } from '../contexts/index.ts'
-import {
-  addressOf,
-  announce,
-  changeSettings,
-  copyLink,
-  currentAddress,
-  currentSettings,
-  errorBody,
-  formatAddress,
-  navigate,
-  openEditor,
-  requestClose,
-} from '../live/index.ts'
+import { changeSettings, currentSettings, errorBody } from '../live/index.ts'
+import { openEditor, requestClose } from '../panels/index.ts'
 import { kindKey, listActions } from '../resources/index.ts'
+import { addressOf, copyLink, currentAddress, formatAddress, navigate } from '../routing/index.ts'
+import { announce } from '../ui/index.ts'
 import { maximiseDock, toggleDock } from './dock/dockFocus.ts'
 import { showInDock } from './dock/useDockKeeping.ts'
 import type { PaletteItem } from './palette.ts'

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import type { Address } from '../live/index.ts'
+import type { Address } from '../routing/index.ts'
 import { identityOf } from './tabs.ts'
 
 /** A view that stays in the document. */

@@ -1,5 +1,7 @@
 import { engine } from '../bridge/index.ts'
-import { addressOf, announce, errorBody, navigate } from '../live/index.ts'
+import { errorBody } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
+import { announce } from '../ui/index.ts'
 
 /** Lists the contexts of kubeconfig files. @throws AppError of the first that cannot be added */
 export async function addKubeconfigs(paths: readonly string[]): Promise<void> {

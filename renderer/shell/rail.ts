@@ -2,7 +2,6 @@ import { useEffect, useMemo, useRef } from 'react'
 import type { ContextEntry, SessionState } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import {
-  announce,
   changeSettings,
   currentSettings,
   errorBody,
@@ -10,6 +9,7 @@ import {
   useSessions,
   useSettings,
 } from '../live/index.ts'
+import { announce } from '../ui/index.ts'
 import { afterChange, keptOrder, moved } from './order.ts'
 
 /** A context that stands on the rail. */

@@ -1,20 +1,17 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
 import { type ContextId, ownValue } from '../../shared/kube/index.ts'
+import { changeSettings, currentContexts, errorBody, useSettings } from '../live/index.ts'
 import {
   type Address,
   addressOf,
-  announce,
-  changeSettings,
-  currentContexts,
-  errorBody,
   firstListOf,
   formatAddress,
   navigate,
   parseAddress,
-  useSettings,
   withoutSecrets,
-} from '../live/index.ts'
+} from '../routing/index.ts'
+import { announce } from '../ui/index.ts'
 import { type ContextTabs, closeOthers, closeTab, identityOf, moveTab, noTabs, visit } from './tabs.ts'
 import { callForView } from './useFocusAsLeft.ts'
 

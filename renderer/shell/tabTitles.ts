@@ -1,15 +1,14 @@
 import type { LogTarget } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
+import { useDiscovery, useStream } from '../live/index.ts'
+import { pluralTitle } from '../resources/index.ts'
 import {
   type Address,
   type AdmissionQuestion,
   type ComparePlace,
   type ExplorerPlace,
   parseAddress,
-  useDiscovery,
-  useStream,
-} from '../live/index.ts'
-import { pluralTitle } from '../resources/index.ts'
+} from '../routing/index.ts'
 
 export interface TabTitle {
   readonly title: string

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseAddress } from '../live/index.ts'
+import { parseAddress } from '../routing/index.ts'
 import { closeOthers, closeTab, identityOf, moveTab, noTabs, visit } from './tabs.ts'
 
 const identities = (address: string) => identityOf(parseAddress(address) ?? { view: 'contexts' })

@@ -1,6 +1,6 @@
 import { assertNever } from '../../shared/errors/index.ts'
 import { refKey, resourceKey } from '../../shared/kube/index.ts'
-import { type Address, logTargetKey } from '../live/index.ts'
+import { type Address, logTargetKey } from '../routing/index.ts'
 import { moved } from './order.ts'
 
 /** Tabs of one context as addresses, and which of them is in front. */

@@ -7,8 +7,8 @@ import {
   keysInTerminals,
   shownKeysOf,
   translationOf,
-  useSettings,
-} from '../live/index.ts'
+} from '../keys/index.ts'
+import { useSettings } from '../live/index.ts'
 
 /**
  * Turns keys that the user chose into those that the views listen to, before anything hears them.

@@ -3,16 +3,9 @@ import type { HostCommand, Settings } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine, isDesktop } from '../bridge/index.ts'
 import { showDoor } from '../contexts/index.ts'
-import {
-  addressOf,
-  announce,
-  changeSettings,
-  errorBody,
-  goBack,
-  historyReach,
-  navigate,
-  useAddress,
-} from '../live/index.ts'
+import { changeSettings, errorBody } from '../live/index.ts'
+import { addressOf, goBack, historyReach, navigate, useAddress } from '../routing/index.ts'
+import { announce } from '../ui/index.ts'
 import { copyAddress } from './actions.ts'
 import { addKubeconfigs, pickAnd } from './openFiles.ts'
 import { closeActiveTab, stepTab, useTabs } from './tabStore.ts'

@@ -1,15 +1,8 @@
 import { useEffect, useRef } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
-import {
-  currentAddress,
-  focusDock,
-  goBack,
-  hasMod,
-  isInTerminal,
-  isMac,
-  navigate,
-  shortcutKey,
-} from '../live/index.ts'
+import { hasMod, isInTerminal, isMac, shortcutKey } from '../keys/index.ts'
+import { focusDock } from '../panels/index.ts'
+import { currentAddress, goBack, navigate } from '../routing/index.ts'
 import { activeRows, pressInRows } from '../table/index.ts'
 import { focusView, isInDock, maximiseDock, stepDockTab, switchPart, toggleDock } from './dock/dockFocus.ts'
 import { useRail } from './rail.ts'

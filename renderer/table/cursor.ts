@@ -1,5 +1,5 @@
 import type { Row } from '../../shared/ipc/index.ts'
-import { shortcutKey } from '../live/index.ts'
+import { shortcutKey } from '../keys/index.ts'
 import { rowAt, type TableSnapshot } from './snapshot.ts'
 
 /** The active row and the selected ones, as others see them. */

@@ -3,16 +3,15 @@ import { type DebugPlan, type DebugTarget, defaultSettings } from '../../shared/
 import { type ContextId, type ObjectRef, visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import {
-  announce,
   changeSettings,
   containersOf,
   errorBody,
-  streamRefusal,
   useContextEntry,
   useSettings,
   useStream,
 } from '../live/index.ts'
-import { Banner, Button, Dialog } from '../ui/index.ts'
+import { streamRefusal } from '../panels/index.ts'
+import { announce, Banner, Button, Dialog } from '../ui/index.ts'
 import { DebugFields, type DebugWish } from './DebugFields.tsx'
 import { DebugPlanView } from './DebugPlanView.tsx'
 import { LeftPods } from './LeftPods.tsx'

@@ -2,8 +2,8 @@ import { useState } from 'react'
 import type { LeftPod } from '../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, errorBody, useLeftPods } from '../live/index.ts'
-import { Banner, Button } from '../ui/index.ts'
+import { errorBody, useLeftPods } from '../live/index.ts'
+import { announce, Banner, Button } from '../ui/index.ts'
 
 export interface LeftPodsProps {
   readonly context: ContextId

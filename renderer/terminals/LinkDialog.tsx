@@ -1,6 +1,5 @@
 import { isDesktop } from '../bridge/index.ts'
-import { copyText } from '../live/index.ts'
-import { Button, CodeBlock, Dialog } from '../ui/index.ts'
+import { Button, CodeBlock, copyText, Dialog } from '../ui/index.ts'
 import styles from './Terminal.module.css'
 
 export interface LinkDialogProps {

@@ -2,16 +2,15 @@ import { useEffect, useRef, useState } from 'react'
 import type { ContextId, ObjectRef } from '../../shared/kube/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import {
-  announce,
   containersOf,
   errorBody,
   type PodContainer,
-  streamRefusal,
   useCall,
   useContextEntry,
   useStream,
 } from '../live/index.ts'
-import { Button, Chip, Dialog, Select, useLater } from '../ui/index.ts'
+import { streamRefusal } from '../panels/index.ts'
+import { announce, Button, Chip, Dialog, Select, useLater } from '../ui/index.ts'
 import { openTerminal } from './opening.ts'
 import styles from './Terminal.module.css'
 

@@ -1,8 +1,8 @@
 import type { Terminal } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, errorBody, useContextEntry } from '../live/index.ts'
-import { Button, Icon, KeyHint } from '../ui/index.ts'
+import { errorBody, useContextEntry } from '../live/index.ts'
+import { announce, Button, Icon, KeyHint } from '../ui/index.ts'
 import styles from './Terminal.module.css'
 
 export interface TerminalTitleProps {

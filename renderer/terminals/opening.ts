@@ -1,7 +1,7 @@
 import type { DebugPlan, TerminalTarget } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { openInDock } from '../live/index.ts'
+import { openInDock } from '../panels/index.ts'
 
 interface TerminalSize {
   readonly columns: number

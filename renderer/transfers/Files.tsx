@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useState } from 'react'
 import type { ObjectRef } from '../../shared/kube/index.ts'
-import { openDebug } from '../live/index.ts'
+import { openDebug } from '../panels/index.ts'
 import { Button, Icon } from '../ui/index.ts'
 import { Browser } from './Browser.tsx'
 import { CopyForm } from './CopyForm.tsx'

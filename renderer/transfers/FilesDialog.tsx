@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { type ContextId, type ObjectRef, visibleText } from '../../shared/kube/index.ts'
-import { containersOf, type PodContainer, streamRefusal, useContextEntry, useStream } from '../live/index.ts'
+import { containersOf, type PodContainer, useContextEntry, useStream } from '../live/index.ts'
+import { streamRefusal } from '../panels/index.ts'
 import { Button, Chip, ContextName, Dialog, EmptyState, Select, useLater } from '../ui/index.ts'
 import { Files } from './Files.tsx'
 import styles from './Transfers.module.css'

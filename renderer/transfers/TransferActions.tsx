@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import type { Transfer } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, copyText, errorBody } from '../live/index.ts'
-import { Button } from '../ui/index.ts'
+import { errorBody } from '../live/index.ts'
+import { announce, Button, copyText } from '../ui/index.ts'
 import { nameOf } from './paths.ts'
 
 export interface TransferActionsProps {

@@ -2,7 +2,9 @@ import { useEffect, useRef, useState } from 'react'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { Transfer } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, errorBody, openInDock, useTransfers } from '../live/index.ts'
+import { errorBody, useTransfers } from '../live/index.ts'
+import { openInDock } from '../panels/index.ts'
+import { announce } from '../ui/index.ts'
 import type { FilesPlace } from './place.ts'
 
 export interface CopyWish {

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import type { DraftSummary } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, errorBody } from '../live/index.ts'
-import { Button, Dialog } from '../ui/index.ts'
+import { errorBody } from '../live/index.ts'
+import { announce, Button, Dialog } from '../ui/index.ts'
 
 export interface DiscardButtonProps {
   readonly draft: DraftSummary

@@ -1,6 +1,7 @@
 import type { ContextId } from '../../shared/kube/index.ts'
-import { announce, editPlaceOf, errorBody, openEditor, useContextEntry, useStream } from '../live/index.ts'
-import { Age, Button, Chip, DockTable, EmptyState } from '../ui/index.ts'
+import { errorBody, useContextEntry, useStream } from '../live/index.ts'
+import { editPlaceOf, openEditor } from '../panels/index.ts'
+import { Age, announce, Button, Chip, DockTable, EmptyState } from '../ui/index.ts'
 import { DiscardButton } from './DiscardButton.tsx'
 import styles from './Writes.module.css'
 

@@ -2,17 +2,10 @@ import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 're
 import type { Plan } from '../../shared/ipc/index.ts'
 import { type ContextId, parseApiVersion } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import {
-  addressOf,
-  announce,
-  goBack,
-  historyReach,
-  navigate,
-  shortcutKey,
-  useContextEntry,
-  useIsViewActive,
-} from '../live/index.ts'
-import { Button, EmptyState, SplitPane } from '../ui/index.ts'
+import { shortcutKey } from '../keys/index.ts'
+import { useContextEntry, useIsViewActive } from '../live/index.ts'
+import { addressOf, goBack, historyReach, navigate } from '../routing/index.ts'
+import { announce, Button, EmptyState, SplitPane } from '../ui/index.ts'
 import { ManifestEditor, type ManifestEditorHandle } from '../yaml/index.ts'
 import { ConflictList } from './ConflictList.tsx'
 import { EditDiff } from './EditDiff.tsx'

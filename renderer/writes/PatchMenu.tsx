@@ -1,7 +1,6 @@
 import type { DiffRow } from '../../shared/diff/index.ts'
 import { mergePatch, unifiedPatch } from '../diff/index.ts'
-import { announce, copyText } from '../live/index.ts'
-import { Button, Icon, Menu } from '../ui/index.ts'
+import { announce, Button, copyText, Icon, Menu } from '../ui/index.ts'
 
 export interface PatchMenuProps {
   readonly rows: readonly DiffRow[]

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import type { RunStep } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, copyText, errorBody } from '../live/index.ts'
-import { Button, CodeBlock } from '../ui/index.ts'
+import { errorBody } from '../live/index.ts'
+import { announce, Button, CodeBlock, copyText } from '../ui/index.ts'
 import styles from './Writes.module.css'
 
 /** What the server answered, in clear on the reader's wish, and once: main forgets it as it hands it out. */

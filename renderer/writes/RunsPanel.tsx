@@ -1,8 +1,9 @@
 import type { Run, RunSummary } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { announce, errorBody, followRun, useContextEntry, useFollowedRun, useStream } from '../live/index.ts'
-import { Button, ContextName, EmptyState, Select } from '../ui/index.ts'
+import { errorBody, useContextEntry, useStream } from '../live/index.ts'
+import { followRun, useFollowedRun } from '../panels/index.ts'
+import { announce, Button, ContextName, EmptyState, Select } from '../ui/index.ts'
 import { RunResult, review, undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 

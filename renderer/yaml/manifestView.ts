@@ -6,7 +6,7 @@ import { Compartment, EditorState, type Extension, Transaction } from '@codemirr
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import type { EditorSettings } from '../../shared/ipc/index.ts'
 import type { TextEdit } from '../../shared/manifest/index.ts'
-import { announce } from '../live/index.ts'
+import { announce } from '../ui/index.ts'
 import { fieldHints } from './fieldHints.ts'
 import { insideOffset, joinEnds, splitEnds } from './lineEnds.ts'
 import { lookOf } from './look.ts'

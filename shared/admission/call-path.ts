@@ -1,9 +1,7 @@
 import type { AppErrorBody } from '../errors/index.ts'
+import { endpointsOfSlice, isNamed, portsOfService, slicesOfService } from '../kinds/index.ts'
 import type { KubeObject, ObjectRef } from '../kube/index.ts'
-import { endpointsOfSlice, isNamed, portsOfService, slicesOfService } from '../relations/index.ts'
-import { fieldsOf, stringOf } from './fields.ts'
-import { gapOf, itemsOf, type Known } from './known.ts'
-import { identityOf } from './meta.ts'
+import { fieldsOf, gapOf, identityOf, itemsOf, type Known, stringOf } from '../kube/index.ts'
 import { callAddress, type ServiceTarget, serviceOf, type Webhook } from './webhooks.ts'
 
 /** State of one station on the way of a call. */

@@ -1,5 +1,4 @@
-import type { KubeObject, ResourceInfo } from '../kube/index.ts'
-import type { Known } from './known.ts'
+import type { Known, KubeObject, ResourceInfo } from '../kube/index.ts'
 
 /** Objects and answers of a small cluster, for the tests of this folder. */
 export function known(...items: readonly KubeObject[]): Known {

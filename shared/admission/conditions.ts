@@ -1,4 +1,4 @@
-import { fieldsOf, listOf, stringOf } from './fields.ts'
+import { fieldsOf, listOf, stringOf } from '../kube/index.ts'
 
 export interface MatchCondition {
   readonly name: string

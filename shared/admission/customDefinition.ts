@@ -1,7 +1,6 @@
 import type { GroupVersionResource } from '../cel/kubernetes/index.ts'
 import type { KubeObject } from '../kube/index.ts'
-import { itemsOf } from './known.ts'
-import { identityOf } from './meta.ts'
+import { identityOf, itemsOf } from '../kube/index.ts'
 import type { World } from './trace/types.ts'
 
 export interface DefinitionFound {

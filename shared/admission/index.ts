@@ -8,9 +8,6 @@ export { celTokens, type Token } from './cel-tokens.ts'
 export { type Certificate, type CertificateBundle, commonName, spanInWords } from './certificates.ts'
 export { actsOn, requestLimitSeconds, secondsOf } from './chains.ts'
 export type { MatchCondition } from './conditions.ts'
-export type { Setting } from './fields.ts'
-export { gapOf, itemsOf, type Known, noteOf, type SourceNote } from './known.ts'
-export type { Writer } from './meta.ts'
 export type { ParamLookup, ParamResolution } from './params.ts'
 export type { Policy } from './policies.ts'
 export {
@@ -23,10 +20,10 @@ export {
   typed,
 } from './policy-inventory.ts'
 export type { Problem } from './problem.ts'
-export { qualityOfService } from './qualityOfService.ts'
 export { operations, patternInWords, resourceMatches } from './rules.ts'
+export type { Setting } from './setting.ts'
 // From their file: who checks a name needs no schemas.
-export { fileNameFaults, labelValueFaults, qualifiedNameFaults, subdomainFaults } from './schema/names.ts'
+
 export { isEmptySelector, namespacesInWords, objectsInWords, selectorQuery } from './selectors.ts'
 export type { Served } from './served.ts'
 export { createsOnUpdate, scaleOf, subresourceKind } from './subresources.ts'

@@ -1,7 +1,13 @@
 import type { AppErrorBody } from '../errors/index.ts'
-import { apiVersionOf, type ObjectRef, type ResourceInfo } from '../kube/index.ts'
-import { gapOf, itemsOf, type Known } from './known.ts'
-import { identityOf } from './meta.ts'
+import {
+  apiVersionOf,
+  gapOf,
+  identityOf,
+  itemsOf,
+  type Known,
+  type ObjectRef,
+  type ResourceInfo,
+} from '../kube/index.ts'
 import type { Binding, ParamKind, Policy } from './policies.ts'
 import { type LabelSelector, selectorQuery } from './selectors.ts'
 

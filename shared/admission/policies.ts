@@ -1,18 +1,19 @@
 import type { KubeObject } from '../kube/index.ts'
-import { type MatchCondition, readMatchConditions } from './conditions.ts'
 import {
   type Fields,
   fieldsOf,
-  isFields,
+  identityOf,
+  isMapping,
   listOf,
-  type Setting,
   stringOf,
   stringsOf,
-  textSetting,
-} from './fields.ts'
-import { identityOf, type Writer, writersOf } from './meta.ts'
+  type Writer,
+  writersOf,
+} from '../kube/index.ts'
+import { type MatchCondition, readMatchConditions } from './conditions.ts'
 import { type Rule, readRules } from './rules.ts'
 import { type LabelSelector, readSelector } from './selectors.ts'
+import { type Setting, textSetting } from './setting.ts'
 import { readTypeChecking, type TypeChecking } from './type-checking.ts'
 
 export type PolicyFlavour = 'validating' | 'mutating'
@@ -126,8 +127,8 @@ export function readBinding(object: KubeObject): Binding {
     name: identityOf(object).name,
     apiVersion: stringOf(object.apiVersion),
     policyName: stringOf(spec.policyName),
-    paramRef: isFields(spec.paramRef) ? readParamRef(spec.paramRef) : null,
-    match: isFields(spec.matchResources) ? readMatch(spec.matchResources) : null,
+    paramRef: isMapping(spec.paramRef) ? readParamRef(spec.paramRef) : null,
+    match: isMapping(spec.matchResources) ? readMatch(spec.matchResources) : null,
     validationActions: stringsOf(spec.validationActions),
     writers: writersOf(object),
   }
@@ -150,7 +151,7 @@ function readMatch(value: unknown): MatchResources {
 
 // Before v1beta1 the kind was written as group and version.
 function readParamKind(value: unknown): ParamKind | null {
-  if (!isFields(value)) return null
+  if (!isMapping(value)) return null
   const old = [stringOf(value.group), stringOf(value.version)].filter(part => part !== '').join('/')
   return { apiVersion: stringOf(value.apiVersion) || old, kind: stringOf(value.kind) }
 }
@@ -159,7 +160,7 @@ function readParamRef(fields: Fields): ParamRef {
   return {
     name: stringOf(fields.name),
     namespace: stringOf(fields.namespace),
-    selector: isFields(fields.selector) ? readSelector(fields.selector) : null,
+    selector: isMapping(fields.selector) ? readSelector(fields.selector) : null,
     notFoundAction: stringOf(fields.parameterNotFoundAction),
   }
 }

@@ -1,5 +1,13 @@
-import { apiVersionOf, type KubeObject, type ObjectRef } from '../kube/index.ts'
-import { gapOf, itemsOf, type Known, noteOf, type SourceNote } from './known.ts'
+import {
+  apiVersionOf,
+  gapOf,
+  itemsOf,
+  type Known,
+  type KubeObject,
+  noteOf,
+  type ObjectRef,
+  type SourceNote,
+} from '../kube/index.ts'
 import { type ParamLookup, type ParamResolution, paramQuery, resolveParams } from './params.ts'
 import {
   type Binding,

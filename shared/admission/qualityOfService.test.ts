@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { qualityOfService } from './qualityOfService.ts'
+import { qualityOfService } from '../quantity/index.ts'
 
 const both = { cpu: '1', memory: '1Gi' }
 

@@ -1,8 +1,7 @@
 import { isNotInDump } from '../errors/index.ts'
 import type { ResourceInfo } from '../kube/index.ts'
+import { gapOf, identityOf, itemsOf, type Known, type ObjectIdentity } from '../kube/index.ts'
 import { counted } from '../words/index.ts'
-import { gapOf, itemsOf, type Known } from './known.ts'
-import { identityOf, type ObjectIdentity } from './meta.ts'
 import { type Rule, resourceMatches } from './rules.ts'
 import {
   isEmptySelector,

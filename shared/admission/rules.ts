@@ -1,5 +1,6 @@
 import type { ResourceInfo } from '../kube/index.ts'
-import { fieldsOf, listOf, stringsOf, textSetting } from './fields.ts'
+import { fieldsOf, listOf, stringsOf } from '../kube/index.ts'
+import { textSetting } from './setting.ts'
 
 /** One rule of a webhook or of matchConstraints. */
 export interface Rule {

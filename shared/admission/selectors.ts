@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, isFields, listOf, own, stringOf, stringsOf } from './fields.ts'
+import { type Fields, fieldsOf, isMapping, listOf, ownValue, stringOf, stringsOf } from '../kube/index.ts'
 
 export interface LabelRequirement {
   readonly key: string
@@ -17,7 +17,7 @@ export type Labels = Readonly<Record<string, string>>
 const selectsEverything: LabelSelector = { requirements: [] }
 
 export function readSelector(value: unknown): LabelSelector {
-  if (!isFields(value)) return selectsEverything
+  if (!isMapping(value)) return selectsEverything
   const labels = Object.entries(fieldsOf(value.matchLabels)).map(([key, label]) => ({
     key,
     operator: '=',
@@ -50,7 +50,7 @@ export function selectorMatches(selector: LabelSelector, labels: Labels): boolea
 }
 
 function requirementHolds({ key, operator, values }: LabelRequirement, labels: Labels): boolean | null {
-  const label = own(labels, key)
+  const label = ownValue(labels, key)
   switch (operator) {
     case '=':
     case 'In':

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../kube/index.ts'
-import { fieldsOf, isFields, listOf, numberOf, stringOf } from './fields.ts'
+import { fieldsOf, isMapping, listOf, numberOf, stringOf } from '../kube/index.ts'
 import type { Rule } from './rules.ts'
 
 export interface TypeWarning {
@@ -42,7 +42,7 @@ export function readTypeChecking(
     }
   }
   if (observed !== generation) return { state: 'stale', observed, generation }
-  const warnings = isFields(status.typeChecking) ? readWarnings(status.typeChecking.expressionWarnings) : []
+  const warnings = isMapping(status.typeChecking) ? readWarnings(status.typeChecking.expressionWarnings) : []
   const gaps = gapsOf(rules)
   if (warnings.length > 0) return { state: 'warnings', warnings, gaps: gaps.text }
   if (gaps.everything) return { state: 'notChecked', reason: gaps.text }

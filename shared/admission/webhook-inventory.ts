@@ -1,5 +1,12 @@
 import { isNotInDump } from '../errors/index.ts'
-import { type ObjectRef, parseApiVersion } from '../kube/index.ts'
+import {
+  itemsOf,
+  type Known,
+  noteOf,
+  type ObjectRef,
+  parseApiVersion,
+  type SourceNote,
+} from '../kube/index.ts'
 import { type CallPath, callPathOf, type ServiceSources } from './call-path.ts'
 import {
   type BundleState,
@@ -9,7 +16,6 @@ import {
   spanInWords,
 } from './certificates.ts'
 import { slowChains } from './chains.ts'
-import { itemsOf, type Known, noteOf, type SourceNote } from './known.ts'
 import { coversOf } from './policy-inventory.ts'
 import { bySeverity, type Problem } from './problem.ts'
 import { type Reach, reachOf, type Surroundings, surroundingsOf } from './reach.ts'

@@ -1,20 +1,20 @@
 import type { KubeObject } from '../kube/index.ts'
-import { type MatchCondition, readMatchConditions } from './conditions.ts'
 import {
   type Fields,
   fieldsOf,
-  isFields,
+  identityOf,
+  isMapping,
   listOf,
   numberOf,
-  numberSetting,
-  type Setting,
   stringOf,
   stringsOf,
-  textSetting,
-} from './fields.ts'
-import { identityOf, type Writer, writersOf } from './meta.ts'
+  type Writer,
+  writersOf,
+} from '../kube/index.ts'
+import { type MatchCondition, readMatchConditions } from './conditions.ts'
 import { type Rule, readRules } from './rules.ts'
 import { type LabelSelector, readSelector } from './selectors.ts'
+import { numberSetting, type Setting, textSetting } from './setting.ts'
 
 export interface ServiceTarget {
   readonly namespace: string
@@ -132,7 +132,7 @@ function readReviewVersions(value: unknown, defaults: Defaults): Setting<readonl
 /** A clientConfig, of webhooks and of conversions alike. */
 export function readClient(client: Fields): ClientConfig {
   const url = stringOf(client.url)
-  if (!isFields(client.service)) return url === '' ? { type: 'neither' } : { type: 'url', url }
+  if (!isMapping(client.service)) return url === '' ? { type: 'neither' } : { type: 'url', url }
   const service = {
     namespace: stringOf(client.service.namespace),
     name: stringOf(client.service.name),

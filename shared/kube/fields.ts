@@ -1,6 +1,7 @@
+import { isMapping } from './access.ts'
 import { parseExact } from './json.ts'
 import type { KubeObject, ManagedFieldsEntry } from './object.ts'
-import { type FieldPath, isMapping, isScalar, type PathElement, type Scalar } from './path.ts'
+import { type FieldPath, isScalar, type PathElement, type Scalar } from './path.ts'
 
 /** One entry of managedFields: who wrote, how and when. */
 export interface FieldOwner {

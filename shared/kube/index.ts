@@ -3,6 +3,7 @@
  * functions that every process shares.
  */
 
+export * from './access.ts'
 export { type AgeInText, formatAge, parseAge, parseAgo } from './age.ts'
 export {
   type FieldRequirement,
@@ -21,15 +22,18 @@ export {
   readOwnership,
 } from './fields.ts'
 export { parseExact } from './json.ts'
+export * from './known.ts'
+export * from './lookups.ts'
+export * from './meta.ts'
 export { matchesName } from './namePattern.ts'
 export { kindNames, longest } from './names.ts'
+export * from './nameValidation.ts'
 export type { KubeObject, ManagedFieldsEntry, ObjectMeta, OwnerReference } from './object.ts'
-export { ownValue } from './ownValue.ts'
+
 export {
   elementKey,
   type FieldPath,
   formatPath,
-  isMapping,
   isScalar,
   type KeyElement,
   keyOfItem,

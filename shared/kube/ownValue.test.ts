@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ownValue } from './ownValue.ts'
+import { ownValue } from './access.ts'
 
 it.each([...Object.getOwnPropertyNames(Object.prototype)])('finds no %s that every object inherits', key => {
   expect(ownValue({ a: 1 }, key)).toBeUndefined()

@@ -1,3 +1,4 @@
+import { isMapping } from './access.ts'
 export type Scalar = string | number | bigint | boolean | null
 
 /** A list item named by the values of its key fields, in order of the field names. */
@@ -44,11 +45,6 @@ export function elementKey(element: PathElement): string {
   if (typeof element === 'number') return `i:${element}`
   if ('value' in element) return `v:${JSON.stringify(element.value)}`
   return `k:${JSON.stringify(element.key)}`
-}
-
-/** True for a mapping as JSON has it: neither null nor a list. */
-export function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 export function isScalar(value: unknown): value is Scalar {

@@ -9,8 +9,8 @@ import { connect, createServer as createForwarder, type Server, type Socket } fr
 import { createInterface } from 'node:readline'
 import { parseArgs } from 'node:util'
 import { parse } from 'yaml'
+import type { SnapshotStore } from '../../main/simulator/store/index.ts'
 import { startBench } from '../../main/snapshot/bench.ts'
-import type { SnapshotStore } from '../../main/snapshot/store/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
 import { definitionsIn, ownedObjects, podBelow, podMetrics } from './objects.ts'
 

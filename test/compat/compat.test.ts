@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { addressOfLink } from '../../main/hosts/electron/links.ts'
-import { parseAddress } from '../../renderer/live/address.ts'
+import { parseAddress } from '../../renderer/routing/address.ts'
 import { findingIds } from '../../shared/admission/findings/ids.ts'
 import addresses from '../cases/release-1/addresses.json' with { type: 'json' }
 import commands from '../cases/release-1/commands.json' with { type: 'json' }

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Operation, Plan, Run } from '../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../shared/kube/index.ts'
-import { at, listAt, textAt } from '../../shared/relations/index.ts'
+import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import { figure } from './figures.ts'
 import { type EngineUnderTest, eventually, startEngine } from './operationsEngine.ts'
 

@@ -1,7 +1,7 @@
 /** Logs on the real control plane: what kubectl would show, and what it does not: restarts, losses, floods. */
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { seededRandom } from '../../main/snapshot/sample/life.ts'
+import { seededRandom } from '../../main/sample/life.ts'
 import { type MeasuredApp, startMeasured } from '../bench/product.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../cluster/harness/index.ts'

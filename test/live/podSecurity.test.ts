@@ -9,9 +9,9 @@ import {
   violationsInWords,
 } from '../../shared/admission/gates/podSecurity/index.ts'
 import { levelText } from '../../shared/admission/gates/podSecurity/levels.ts'
-import { decideByRbac } from '../../shared/admission/gates/rbac.ts'
 import { requestOf, worldOf } from '../../shared/admission/gates/world.fixture.ts'
 import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
+import { decideByRbac } from '../../shared/rbac/index.ts'
 import { figure } from './figures.ts'
 import { needsOracle, oraclePath } from './needs.ts'
 import { PodMaker } from './podRandom.ts'

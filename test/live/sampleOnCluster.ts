@@ -1,4 +1,4 @@
-import { sampleObjects } from '../../main/snapshot/sample/index.ts'
+import { sampleObjects } from '../../main/sample/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 

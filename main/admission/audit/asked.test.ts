@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Known } from '../../../shared/admission/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { Known, KubeObject } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { missingNamespaces, refusalOf, refuseNamespaces } from './asked.ts'
 

@@ -1,6 +1,5 @@
-import { gapOf, type Known } from '../../../shared/admission/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
-import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { gapOf, isMapping, type Known, type KubeObject } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 
 /** `reason` of an error about something that was named and is not there; it is not about a draft. */

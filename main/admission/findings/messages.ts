@@ -6,8 +6,7 @@ import type {
   Trial,
   TrialSubject,
 } from '../../../shared/admission/findings/index.ts'
-import type { WantedObjects } from '../../../shared/admission/trace/index.ts'
-import type { ResourceInfo } from '../../../shared/kube/index.ts'
+import type { ResourceInfo, WantedObjects } from '../../../shared/kube/index.ts'
 
 /** What findings ask of a computing thread: whatever compiles or runs expressions of a cluster. */
 export type FindingJob =

@@ -6,9 +6,10 @@ import {
   type Scene,
 } from '../../../shared/admission/findings/index.ts'
 import { eventsOf, webhookHealth } from '../../../shared/admission/health/index.ts'
-import { type CertificateBundle, itemsOf, type Known, noteOf } from '../../../shared/admission/index.ts'
+import type { CertificateBundle } from '../../../shared/admission/index.ts'
 import type { ResourceInfo } from '../../../shared/kube/index.ts'
-import type { Sources } from '../live-view.ts'
+import { itemsOf, type Known, noteOf } from '../../../shared/kube/index.ts'
+import type { Sources } from '../../live/index.ts'
 import { policySnapshot } from '../policies.ts'
 import { webhookSnapshot } from '../webhooks.ts'
 import type { Surroundings } from './surroundings.ts'

@@ -4,10 +4,9 @@ import {
   ExpressionTrial,
   seen,
 } from '../../../shared/admission/findings/index.ts'
-import { itemsOf } from '../../../shared/admission/index.ts'
-import type { WantedObjects } from '../../../shared/admission/trace/index.ts'
 import { assertNever } from '../../../shared/errors/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { KubeObject, WantedObjects } from '../../../shared/kube/index.ts'
+import { itemsOf } from '../../../shared/kube/index.ts'
 import type { FactWorld } from '../trace/factWorld.ts'
 import { allOfKind, type FindingAnswers, type FindingJob, objectsOfKind, type Tried } from './messages.ts'
 

@@ -1,14 +1,13 @@
-import type { Known, Served, World } from '../../../shared/admission/index.ts'
+import type { Served, World } from '../../../shared/admission/index.ts'
 import type {
   AssumeWebhooks,
   SchemaKnown,
-  WantedObjects,
   WebhookAnswer,
   Wish,
 } from '../../../shared/admission/trace/index.ts'
 import { KnownAnswers } from '../../../shared/cel/kubernetes/index.ts'
 import { assertNever } from '../../../shared/errors/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { Known, KubeObject, WantedObjects } from '../../../shared/kube/index.ts'
 import { kindKey, wantedKey, wishKey } from './keys.ts'
 import type { Fact, ObjectsState } from './messages.ts'
 

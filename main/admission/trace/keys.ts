@@ -1,5 +1,6 @@
-import type { WantedObjects, Wish } from '../../../shared/admission/trace/index.ts'
+import type { Wish } from '../../../shared/admission/trace/index.ts'
 import type { GroupVersionKind } from '../../../shared/cel/kubernetes/index.ts'
+import type { WantedObjects } from '../../../shared/kube/index.ts'
 
 let worlds = 0
 

@@ -1,6 +1,5 @@
 import {
   createsOnUpdate,
-  type Known,
   scaleOf,
   subresourceKind,
   type TraceRequest,
@@ -11,9 +10,11 @@ import type { TraceQuestion } from '../../../shared/ipc/index.ts'
 import {
   apiVersionOf,
   isMapping,
+  type Known,
   type KubeObject,
   parseApiVersion,
   type ResourceInfo,
+  stringOf,
 } from '../../../shared/kube/index.ts'
 import type { Fields, ManifestObject, Unreadable } from './manifest.ts'
 
@@ -45,10 +46,10 @@ export function placeOf({ question, info, object }: Pick<RequestInputs, 'questio
 } {
   const metadata = metadataOf(object)
   const isCreate = question.operation === 'CREATE' && question.subresource === ''
-  const ownName = textOf(metadata.name)
+  const ownName = stringOf(metadata.name)
   const name = isCreate ? ownName || question.name : question.name || ownName
   if (!info.namespaced) return { namespace: '', name }
-  return { namespace: question.namespace || textOf(metadata.namespace) || 'default', name }
+  return { namespace: question.namespace || stringOf(metadata.namespace) || 'default', name }
 }
 
 /** Whether the request is about an object that the cluster has to tell of. */
@@ -158,7 +159,7 @@ function mismatchOf(
   if (metadata !== undefined && metadata !== null && !isMapping(metadata))
     return refused('invalid', 'The metadata of the object have no fields.', object, 'metadata')
   const own = metadataOf(object)
-  const ownNamespace = textOf(own.namespace)
+  const ownNamespace = stringOf(own.namespace)
   if (info.namespaced && ownNamespace !== '' && ownNamespace !== place.namespace)
     return refused(
       'invalid',
@@ -166,7 +167,7 @@ function mismatchOf(
       object,
       'metadata.namespace',
     )
-  const ownName = textOf(own.name)
+  const ownName = stringOf(own.name)
   if (question.operation !== 'CREATE' && ownName !== '' && ownName !== place.name)
     return refused(
       'invalid',
@@ -250,7 +251,7 @@ function placed(
   info: ResourceInfo,
 ): Fields {
   const metadata = isMapping(object.metadata) ? object.metadata : {}
-  const generated = textOf(metadata.generateName) !== '' && textOf(metadata.name) === ''
+  const generated = stringOf(metadata.generateName) !== '' && stringOf(metadata.name) === ''
   const { name, namespace } = named(place, info)
   return {
     ...object,
@@ -284,8 +285,6 @@ function metadataOf(object: ManifestObject | null): Fields {
   return isMapping(metadata) ? metadata : {}
 }
 
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
-
 const asJson = (value: object): JsonObject => value as unknown as JsonObject
 
 /** The resource that an object of a file is sent to; null where none takes it, or several subresources do. */
@@ -294,8 +293,8 @@ export function resourceOfObject(
   object: Fields,
   subresource: string,
 ): ResourceInfo | null {
-  const { group, version } = parseApiVersion(textOf(object.apiVersion))
-  const kind = textOf(object.kind)
+  const { group, version } = parseApiVersion(stringOf(object.apiVersion))
+  const kind = stringOf(object.kind)
   const isKind = (info: GroupVersionKind): boolean =>
     info.group === group && info.version === version && info.kind === kind
   const main = resources.find(isKind)

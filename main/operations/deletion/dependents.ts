@@ -1,8 +1,14 @@
 import { isAppError } from '../../../shared/errors/index.ts'
 import { mapAtOnce } from '../../../shared/flow/index.ts'
-import { type KubeObject, parseApiVersion, type ResourceInfo } from '../../../shared/kube/index.ts'
+import {
+  at,
+  type KubeObject,
+  listAt,
+  parseApiVersion,
+  type ResourceInfo,
+  textAt,
+} from '../../../shared/kube/index.ts'
 import { listKind } from '../listing.ts'
-import { at, listAt, textAt } from '../reading.ts'
 import type { Setup, Target } from '../targets.ts'
 
 /** An object that names one that goes as its owner. */

@@ -1,12 +1,12 @@
 import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence } from '../../../shared/ipc/index.ts'
 import type { ResourceInfo } from '../../../shared/kube/index.ts'
+import { at, listAt, textAt } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { budgetsOf, judge } from '../drain/budgets.ts'
 import { podsReading } from '../keys.ts'
 import { kindKey } from '../kinds.ts'
 import { type Listing, listIfReadable, listKind } from '../listing.ts'
-import { at, listAt, textAt } from '../reading.ts'
 import { concerning, consequence, pluralOf } from '../requests.ts'
 import type { Setup, Target } from '../targets.ts'
 

@@ -1,5 +1,5 @@
 import type { Consequence, DeletionPreview } from '../../../shared/ipc/index.ts'
-import { finalizersOf, mainOwner } from '../../../shared/relations/index.ts'
+import { finalizersOf, mainOwner } from '../../../shared/kinds/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { noGrace } from '../pods.ts'
 import { consequence, pluralOf } from '../requests.ts'

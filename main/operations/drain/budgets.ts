@@ -1,8 +1,7 @@
 import { mapAtOnce } from '../../../shared/flow/index.ts'
-import { labelSelectorOf, matchesLabels } from '../../../shared/kube/index.ts'
+import { at, labelSelectorOf, listAt, matchesLabels, numberAt, textAt } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { listIfReadable } from '../listing.ts'
-import { at, listAt, numberAt, textAt } from '../reading.ts'
 import type { Setup, Target } from '../targets.ts'
 
 /** Budgets of some namespaces. */

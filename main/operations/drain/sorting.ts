@@ -1,5 +1,5 @@
-import { mainOwner } from '../../../shared/relations/index.ts'
-import { at, listAt, textAt } from '../reading.ts'
+import { mainOwner } from '../../../shared/kinds/index.ts'
+import { at, listAt, textAt } from '../../../shared/kube/index.ts'
 import type { Target } from '../targets.ts'
 
 /** Why a pod is not evicted. */

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../shared/kube/index.ts'
-import { type FieldValues, fieldsOf, isFields, textOf } from './fields.ts'
+import { type Fields, fieldsOf, isMapping, listOf, stringOf } from '../../../shared/kube/index.ts'
 
 /**
  * The version v1 of an object of an older one, for the kinds that Gatehouse explains: what the API
@@ -23,7 +23,7 @@ export function asV1(group: string, version: string, object: KubeObject): KubeOb
 
 /** Where v1beta1 and v1 say nothing, they mean different things (k8s.io/kubernetes/pkg/apis/admissionregistration/v1beta1/defaults.go). */
 function webhookAsV1(webhook: unknown): unknown {
-  if (!isFields(webhook)) return webhook
+  if (!isMapping(webhook)) return webhook
   return {
     failurePolicy: 'Ignore',
     matchPolicy: 'Exact',
@@ -45,24 +45,20 @@ function definitionAsV1(object: KubeObject): KubeObject {
     apiVersion: 'apiextensions.k8s.io/v1',
     spec: {
       ...rest,
-      scope: textOf(rest.scope) || 'Namespaced',
-      versions: named.filter(isFields).map(one => ({
+      scope: stringOf(rest.scope) || 'Namespaced',
+      versions: named.filter(isMapping).map(one => ({
         subresources,
         ...withoutNull(one),
         schema: one.schema ?? validation,
         additionalPrinterColumns: listOf(one.additionalPrinterColumns ?? additionalPrinterColumns)
-          .filter(isFields)
+          .filter(isMapping)
           .map(({ JSONPath, ...column }) => ({ jsonPath: JSONPath, ...column })),
       })),
     },
   }
 }
 
-function listOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : []
-}
-
-function withoutNull(value: FieldValues): FieldValues {
+function withoutNull(value: Fields): Fields {
   return Object.fromEntries(
     Object.entries(value).filter(([, field]) => field !== null && field !== undefined),
   )

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../shared/kube/index.ts'
-import { fieldsOf, isFields, textOf } from './fields.ts'
+import { fieldsOf, isMapping, stringOf } from '../../../shared/kube/index.ts'
 
 /** A kind as a CustomResourceDefinition of the dump has it. */
 export interface DefinedKind {
@@ -18,12 +18,12 @@ const subdomain = /^(?=.{1,253}$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0
 export function definedKind(definition: KubeObject): DefinedKind | null {
   const spec = fieldsOf(definition.spec)
   const names = fieldsOf(spec.names)
-  const [group, kind, plural] = [textOf(spec.group), textOf(names.kind), textOf(names.plural)]
+  const [group, kind, plural] = [stringOf(spec.group), stringOf(names.kind), stringOf(names.plural)]
   if (!subdomain.test(group) || kind === '' || !label.test(plural)) return null
-  const versions = Array.isArray(spec.versions) ? spec.versions.filter(isFields) : []
+  const versions = Array.isArray(spec.versions) ? spec.versions.filter(isMapping) : []
   const served = versions
     .filter(version => version.served === true)
-    .map(version => textOf(version.name))
+    .map(version => stringOf(version.name))
     .filter(name => label.test(name))
   return { group, kind, plural, namespaced: spec.scope !== 'Cluster', servedVersions: new Set(served) }
 }

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer'
-import { parseExact } from '../../../shared/kube/index.ts'
+import { fieldsOf, isMapping, parseExact, stringOf } from '../../../shared/kube/index.ts'
 import {
   type Anchors,
   manifestLimits,
@@ -8,7 +8,6 @@ import {
   syntaxMessages,
   tooDeep,
 } from '../../../shared/manifest/index.ts'
-import { fieldsOf, isFields, textOf } from './fields.ts'
 import type { Intake } from './intake.ts'
 import type { PathHint } from './pathHint.ts'
 import type { Problems } from './problems.ts'
@@ -99,7 +98,7 @@ export class DocumentReader implements SplitSink {
     this.#options.tick()
     if (parsed === undefined) return
     const value = this.#options.format === 'yaml' && Array.isArray(parsed) ? parsed[0] : parsed
-    if (isFields(value) && textOf(value.kind) === '')
+    if (isMapping(value) && stringOf(value.kind) === '')
       this.#unnamed.push({ bytes: this.#slabs.keep(JSON.stringify(value)), line })
     else this.#options.intake.document(value, this.#place(line))
   }
@@ -109,7 +108,7 @@ export class DocumentReader implements SplitSink {
     this.#unnamed = []
     this.#slabs = new Slabs()
     const head = fieldsOf(this.#parse(text, line)[0])
-    const kind = textOf(head.kind)
+    const kind = stringOf(head.kind)
     // kubectl writes it behind the items.
     if (kind === '' && this.#options.format === 'yaml')
       this.problem(line, 'The list that begins here has no kind at its end: the text may be cut off.')

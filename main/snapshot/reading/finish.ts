@@ -1,6 +1,6 @@
 import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
-import type { FurtherKinds } from '../catalog/index.ts'
-import { PackedObject, SnapshotStore, type StoredResource } from '../store/index.ts'
+import type { FurtherKinds } from '../../simulator/catalog/index.ts'
+import { PackedObject, SnapshotStore, type StoredResource } from '../../simulator/store/index.ts'
 import { asV1 } from './conversion.ts'
 import { type DefinedKind, definedKind } from './definitions.ts'
 import { compareAge, type Intake, type Taken, type TakenKind } from './intake.ts'

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { sampleObjects } from '../sample/index.ts'
-import { seededRandom } from '../sample/life.ts'
+import { sampleObjects } from '../../sample/index.ts'
+import { seededRandom } from '../../sample/life.ts'
 import { folderForEachTest, tarOf, zipOf } from './underTest.ts'
 
 const folder = folderForEachTest()

@@ -1,6 +1,13 @@
-import { type KubeObject, longest, parseApiVersion } from '../../../shared/kube/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  isMapping,
+  type KubeObject,
+  longest,
+  parseApiVersion,
+  stringOf,
+} from '../../../shared/kube/index.ts'
 import { fillEmptyLabels, listItems, notAnObject } from '../../../shared/manifest/index.ts'
-import { type FieldValues, fieldsOf, isFields, textOf } from './fields.ts'
 import type { BuiltInKinds } from './kinds.ts'
 import type { PathHint } from './pathHint.ts'
 import type { Problems } from './problems.ts'
@@ -79,24 +86,24 @@ export class Intake {
   document(value: unknown, place: Place): void {
     if (value === null || value === undefined) return
     for (const { value: item } of listItems(fillEmptyLabels(value))) {
-      if (isFields(item)) this.#object(item, place)
+      if (isMapping(item)) this.#object(item, place)
       else this.#problems.add(place.file, place.line, notAnObject)
     }
     this.listEnded(fieldsOf(value))
   }
 
   /** Records the kind of a typed List: an empty one shows that the kind has no objects. */
-  listEnded(list: FieldValues): void {
-    if (!textOf(list.kind).endsWith('List')) return
-    const { group, version } = parseApiVersion(textOf(list.apiVersion))
-    const kind = textOf(list.kind).slice(0, -'List'.length)
+  listEnded(list: Fields): void {
+    if (!stringOf(list.kind).endsWith('List')) return
+    const { group, version } = parseApiVersion(stringOf(list.apiVersion))
+    const kind = stringOf(list.kind).slice(0, -'List'.length)
     if (this.#builtIn.find(group, version, kind) !== null) this.#bucket({ group, version, kind })
   }
 
-  #object(value: FieldValues, place: Place): void {
+  #object(value: Fields, place: Place): void {
     const { file, line } = place
-    const apiVersion = textOf(value.apiVersion)
-    const kind = textOf(value.kind)
+    const apiVersion = stringOf(value.apiVersion)
+    const kind = stringOf(value.kind)
     const typeError = this.#typeError(apiVersion, kind)
     if (typeError !== undefined) {
       this.#problems.add(file, line, typeError)
@@ -119,13 +126,13 @@ export class Intake {
       this.#problems.add(file, line, `This ${kind} ${what}.`)
       return
     }
-    const tooLong = overlong({ group, version, name, namespace: textOf(metadata.namespace) })
+    const tooLong = overlong({ group, version, name, namespace: stringOf(metadata.namespace) })
     if (tooLong !== undefined) {
       this.#problems.add(file, line, `This ${kind} has a ${tooLong} that is longer than any of a cluster.`)
       return
     }
     const known = this.#builtIn.find(group, version, kind)
-    const written = textOf(metadata.namespace)
+    const written = stringOf(metadata.namespace)
     const namespace = known === null ? written : known.namespaced ? written || 'default' : ''
     this.#take(shaped(value, apiVersion, kind, name, namespace), { group, version, kind }, place)
   }
@@ -200,7 +207,7 @@ export class Intake {
 
   #noteVersion({ apiVersion, kind, status }: KubeObject): void {
     if (kind !== 'Node' || apiVersion !== 'v1') return
-    const version = textOf(fieldsOf(fieldsOf(status).nodeInfo).kubeletVersion)
+    const version = stringOf(fieldsOf(fieldsOf(status).nodeInfo).kubeletVersion)
     if (/^v\d+\.\d+/.test(version) && compareVersions(version, this.#kubeletVersion) > 0)
       this.#kubeletVersion = version
   }
@@ -215,7 +222,7 @@ function ownText(text: string): string {
   return Buffer.from(text).toString('utf8')
 }
 
-function nameOf({ name, generateName }: FieldValues): string {
+function nameOf({ name, generateName }: Fields): string {
   if (typeof name === 'string' && name !== '') return name
   if (typeof name === 'number' || typeof name === 'boolean') return String(name)
   return typeof generateName === 'string' && generateName !== '' ? `${generateName}unnamed` : ''
@@ -224,7 +231,7 @@ function nameOf({ name, generateName }: FieldValues): string {
 function latestTime({ managedFields = [], creationTimestamp = '' }: KubeObject['metadata']): string {
   let latest = creationTimestamp
   for (const entry of managedFields as readonly unknown[]) {
-    const time = textOf(fieldsOf(entry).time)
+    const time = stringOf(fieldsOf(entry).time)
     if (time > latest) latest = time
   }
   return latest

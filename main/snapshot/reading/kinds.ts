@@ -1,4 +1,4 @@
-import { builtInGroups } from '../catalog/index.ts'
+import { builtInGroups } from '../../simulator/catalog/index.ts'
 
 export interface KnownKind {
   readonly group: string

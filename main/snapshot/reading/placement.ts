@@ -1,5 +1,5 @@
-import type { FurtherKinds, InferredKind } from '../catalog/index.ts'
-import type { StoredResource } from '../store/index.ts'
+import type { FurtherKinds, InferredKind } from '../../simulator/catalog/index.ts'
+import type { StoredResource } from '../../simulator/store/index.ts'
 import type { DefinedKind } from './definitions.ts'
 import type { TakenKind } from './intake.ts'
 import { type BuiltInKinds, guessedPlural } from './kinds.ts'

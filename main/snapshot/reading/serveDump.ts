@@ -1,6 +1,6 @@
 import { freemem } from 'node:os'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
-import { createSnapshotServer } from '../server/index.ts'
+import { createSnapshotServer } from '../../simulator/server/index.ts'
 import type { DumpProgress, DumpReport, FromWorker, WorkerStart } from '../threads.ts'
 import { dumpPodLogs } from './dumpLogs.ts'
 import { Refused } from './files.ts'

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 import type { KubeObject } from '../../../shared/kube/index.ts'
-import { type FieldValues, fieldsOf } from './fields.ts'
+import { type Fields, fieldsOf } from '../../../shared/kube/index.ts'
 
 /** Makes an object of what a file holds: fields of a wrong shape go, those that a server sets are given. */
 export function shaped(
-  value: FieldValues,
+  value: Fields,
   apiVersion: string,
   kind: string,
   name: string,

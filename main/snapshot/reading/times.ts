@@ -1,4 +1,4 @@
-import { type FieldValues, fieldsOf, textOf } from './fields.ts'
+import { type Fields, fieldsOf, stringOf } from '../../../shared/kube/index.ts'
 
 /**
  * The newest time at which something happened by what an object says: who wrote it, its conditions,
@@ -6,7 +6,7 @@ import { type FieldValues, fieldsOf, textOf } from './fields.ts'
  * @param written when it was last written
  * @returns milliseconds since the epoch; 0 without any
  */
-export function newestTime(object: FieldValues, written: string, now = Date.now()): number {
+export function newestTime(object: Fields, written: string, now = Date.now()): number {
   const { status, spec, series, ...rest } = object
   const times = [
     written,
@@ -16,10 +16,10 @@ export function newestTime(object: FieldValues, written: string, now = Date.now(
     rest.deprecatedLastTimestamp,
     rest.eventTime,
     fieldsOf(spec).renewTime,
-  ].map(time => Date.parse(textOf(time)))
+  ].map(time => Date.parse(stringOf(time)))
   return times.reduce((newest, time) => (time > newest && time <= now ? time : newest), 0)
 }
 
-function listOf(value: unknown): readonly FieldValues[] {
+function listOf(value: unknown): readonly Fields[] {
   return Array.isArray(value) ? value.map(fieldsOf) : []
 }

@@ -1,14 +1,6 @@
+import { isPortNumber, portBehind, portOfPod, portOfService } from '../../../shared/kinds/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
-import {
-  at,
-  isPortNumber,
-  listAt,
-  numberAt,
-  portBehind,
-  portOfPod,
-  portOfService,
-  textAt,
-} from '../../../shared/relations/index.ts'
+import { at, listAt, numberAt, textAt } from '../../../shared/kube/index.ts'
 import type { Target } from './target.ts'
 
 /** A pod that connections may go to. */

@@ -1,14 +1,7 @@
 import { AppError } from '../../../shared/errors/index.ts'
 import type { ForwardedPort } from '../../../shared/ipc/index.ts'
-import {
-  isPortNumber,
-  listAt,
-  numberAt,
-  podPorts,
-  podSpecOf,
-  portBehind,
-  textAt,
-} from '../../../shared/relations/index.ts'
+import { isPortNumber, podPorts, podSpecOf, portBehind } from '../../../shared/kinds/index.ts'
+import { listAt, numberAt, textAt } from '../../../shared/kube/index.ts'
 import { schemeOf } from './scheme.ts'
 import { type Target, targetName } from './target.ts'
 

@@ -1,6 +1,13 @@
 import { AppError } from '../../../shared/errors/index.ts'
-import { isMapping, type KubeObject, type ObjectRef, printLabelSelector } from '../../../shared/kube/index.ts'
-import { at, mapSelector, selectorAt, textAt } from '../../../shared/relations/index.ts'
+import { mapSelector, selectorAt } from '../../../shared/kinds/index.ts'
+import {
+  at,
+  isMapping,
+  type KubeObject,
+  type ObjectRef,
+  printLabelSelector,
+  textAt,
+} from '../../../shared/kube/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 
 /** Where the pods of a target are found. */

@@ -1,6 +1,6 @@
 import type { LogSource } from '../../../shared/ipc/index.ts'
-import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
-import { type FactStore, factStores } from '../../facts/index.ts'
+import { isMapping, type KubeObject, stringOf } from '../../../shared/kube/index.ts'
+import { type FactStore, factStores } from '../../live/index.ts'
 import type { StoreKind } from '../../watch/index.ts'
 
 /** How a container's run came to its end. */
@@ -42,23 +42,23 @@ type Fields = Readonly<Record<string, unknown>>
 
 const fieldsOf = (value: unknown): Fields => (isMapping(value) ? value : {})
 const listOf = (value: unknown): readonly Fields[] => (Array.isArray(value) ? value.map(fieldsOf) : [])
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 export function podRecord(pod: KubeObject): PodRecord {
   const { metadata } = pod
   const spec = fieldsOf(pod.spec)
   const status = fieldsOf(pod.status)
-  const isOver = metadata.deletionTimestamp !== undefined || /^(Succeeded|Failed)$/.test(textOf(status.phase))
-  const policy = isOver ? 'Never' : textOf(spec.restartPolicy) || 'Always'
+  const isOver =
+    metadata.deletionTimestamp !== undefined || /^(Succeeded|Failed)$/.test(stringOf(status.phase))
+  const policy = isOver ? 'Never' : stringOf(spec.restartPolicy) || 'Always'
   const unscheduled = unscheduledText(status)
   const recordsOf = (
     containers: unknown,
     statuses: unknown,
     kind: LogSource['kind'],
   ): readonly ContainerRecord[] => {
-    const found = new Map(listOf(statuses).map(one => [textOf(one.name), one]))
+    const found = new Map(listOf(statuses).map(one => [stringOf(one.name), one]))
     return listOf(containers).map(container =>
-      containerRecord(container, found.get(textOf(container.name)) ?? {}, kind, policy, unscheduled),
+      containerRecord(container, found.get(stringOf(container.name)) ?? {}, kind, policy, unscheduled),
     )
   }
   return {
@@ -86,11 +86,11 @@ function containerRecord(
   const end = endOf(state.terminated) ?? lastEnd
   const isRunning = isMapping(state.running)
   const hasBegun = isRunning || end !== null
-  const own = textOf(container.restartPolicy)
+  const own = stringOf(container.restartPolicy)
   // A sidecar is an init container that is restarted as long as the pod lives, and runs beside the others.
   const isSidecar = kind === 'init' && own === 'Always'
   return {
-    name: textOf(container.name),
+    name: stringOf(container.name),
     kind: isSidecar ? 'container' : kind,
     run: hasBegun ? Number(status.restartCount) || 0 : null,
     isRunning,
@@ -109,16 +109,16 @@ function isRestarted(podPolicy: string, own: string, isInit: boolean, end: RunEn
 
 function endOf(value: unknown): RunEnd | null {
   if (!isMapping(value)) return null
-  return { exitCode: Number(value.exitCode) || 0, reason: textOf(value.reason) }
+  return { exitCode: Number(value.exitCode) || 0, reason: stringOf(value.reason) }
 }
 
 function waitingText(value: unknown): string {
   if (!isMapping(value)) return ''
-  return [textOf(value.reason), textOf(value.message)].filter(text => text !== '').join(': ')
+  return [stringOf(value.reason), stringOf(value.message)].filter(text => text !== '').join(': ')
 }
 
 function unscheduledText(status: Fields): string {
   const condition = listOf(status.conditions).find(({ type }) => type === 'PodScheduled')
   if (condition === undefined || condition.status !== 'False') return ''
-  return `the pod is not scheduled: ${textOf(condition.message) || textOf(condition.reason)}`
+  return `the pod is not scheduled: ${stringOf(condition.message) || stringOf(condition.reason)}`
 }

@@ -9,7 +9,7 @@ import {
   printLabelSelector,
 } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
-import type { FactStore } from '../../facts/index.ts'
+import type { FactStore } from '../../live/index.ts'
 import type { ObjectWatch, SharedWatch, Watches } from '../../watch/index.ts'
 import { type PodRecord, podRecord, podStores } from './pods.ts'
 

@@ -1,5 +1,5 @@
 import { AppError } from '../../../shared/errors/index.ts'
-import { at, listAt, textAt } from '../../../shared/relations/index.ts'
+import { at, listAt, textAt } from '../../../shared/kube/index.ts'
 
 const mostSeries = 60
 const mostPoints = 1000

@@ -1,4 +1,4 @@
-import { at, listAt, numberAt, textAt } from '../../../shared/relations/index.ts'
+import { at, listAt, numberAt, textAt } from '../../../shared/kube/index.ts'
 
 /** A Service that answers queries as Prometheus does. */
 export interface Found {

@@ -1,6 +1,5 @@
 import { kubectlManager, lastAppliedOf, lastAppliedPath } from '../../../shared/apply/index.ts'
-import { formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
-import { textsAt } from '../../../shared/relations/index.ts'
+import { formatPath, isMapping, type KubeObject, textsAt } from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { isSame } from './changes.ts'
 import { valueAt, withValue } from './fields.ts'

@@ -1,6 +1,6 @@
 import { appliedFields, kubectlManager, lastAppliedOf, managersOf } from '../../../shared/apply/index.ts'
+import { type ManagedBy, managedBy } from '../../../shared/kinds/index.ts'
 import { type FieldPath, formatPath, type KubeObject } from '../../../shared/kube/index.ts'
-import { type ManagedBy, managedBy } from '../../../shared/relations/index.ts'
 import { placeOfRequest } from './place.ts'
 import type { PlannedStep } from './step.ts'
 

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
 import { printYaml, withoutServerFields } from '../../../shared/diff/index.ts'
 import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
-import { announce, useStream } from '../../live/index.ts'
-import { Button, SearchSelect } from '../../ui/index.ts'
+import { useStream } from '../../live/index.ts'
+import { announce, Button, SearchSelect } from '../../ui/index.ts'
 import styles from './Audit.module.css'
 
 export interface DraftToolsProps {

@@ -1,8 +1,9 @@
 import { useState } from 'react'
 import type { AuditView } from '../../../shared/ipc/index.ts'
 import { engine } from '../../bridge/index.ts'
-import { announce, copyText, errorBody, savingInFolder } from '../../live/index.ts'
-import { Button, Icon, Menu, SaveInFolder } from '../../ui/index.ts'
+import { errorBody } from '../../live/index.ts'
+import { savingInFolder } from '../../panels/index.ts'
+import { announce, Button, copyText, Icon, Menu, SaveInFolder } from '../../ui/index.ts'
 
 const formats = [
   { id: 'csv', title: 'CSV', what: 'one line a finding, for spreadsheets' },

@@ -1,8 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { FixDiff } from '../../../shared/admission/findings/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
-import { copyText } from '../../live/index.ts'
-import { Button } from '../../ui/index.ts'
+import { Button, copyText } from '../../ui/index.ts'
 import styles from './FixLines.module.css'
 import { diffText, foldText, type TextLine, textDiff } from './lines.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type Known, type PolicySnapshot, policyInventory } from '../../../shared/admission/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import { type PolicySnapshot, policyInventory } from '../../../shared/admission/index.ts'
+import type { Known, KubeObject } from '../../../shared/kube/index.ts'
 import { type FleetMember, fleetMatrix, shownRows } from './matrix.ts'
 
 interface PolicyShape {

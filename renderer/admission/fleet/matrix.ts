@@ -1,13 +1,7 @@
-import type {
-  BindingEntry,
-  Policy,
-  PolicyEntry,
-  SourceNote,
-  WebhookEntry,
-} from '../../../shared/admission/index.ts'
+import type { BindingEntry, Policy, PolicyEntry, WebhookEntry } from '../../../shared/admission/index.ts'
 import { isNotInDump } from '../../../shared/errors/index.ts'
 import type { PolicyInventory, WebhookInventory } from '../../../shared/ipc/index.ts'
-import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
+import type { ContextId, ObjectRef, SourceNote } from '../../../shared/kube/index.ts'
 
 /** What is known of one context; null while it is not read. */
 export interface FleetMember {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { SourceNote } from '../../../shared/admission/index.ts'
+import type { SourceNote } from '../../../shared/kube/index.ts'
 import type { FleetMember } from './matrix.ts'
 import { isReading, lackInWords, staleSince } from './sources.ts'
 

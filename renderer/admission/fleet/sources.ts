@@ -1,5 +1,6 @@
-import { namesInWords, type SourceNote } from '../../../shared/admission/index.ts'
+import { namesInWords } from '../../../shared/admission/index.ts'
 import { isNotInDump } from '../../../shared/errors/index.ts'
+import type { SourceNote } from '../../../shared/kube/index.ts'
 import type { FleetMember } from './matrix.ts'
 
 /** What rows are made of in one context; kinds that only say more about them are left out. */

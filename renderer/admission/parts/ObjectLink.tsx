@@ -1,5 +1,5 @@
 import { type ContextId, type ObjectRef, visibleText } from '../../../shared/kube/index.ts'
-import { addressOf } from '../../live/index.ts'
+import { addressOf } from '../../routing/index.ts'
 import styles from './ObjectLink.module.css'
 
 export interface ObjectLinkProps {

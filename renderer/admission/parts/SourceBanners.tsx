@@ -1,5 +1,6 @@
-import { namesInWords, type SourceNote } from '../../../shared/admission/index.ts'
+import { namesInWords } from '../../../shared/admission/index.ts'
 import { type AppErrorBody, isNotInDump } from '../../../shared/errors/index.ts'
+import type { SourceNote } from '../../../shared/kube/index.ts'
 import { Age, Banner, EmptyState } from '../../ui/index.ts'
 
 /** What holds for the whole view: lost connection, kinds that may not be read or are not served. */

@@ -1,11 +1,6 @@
 import { useState } from 'react'
-import {
-  type AdmissionQuestion,
-  addressOf,
-  plainQuestion,
-  type ScratchPlace,
-  useDiscovery,
-} from '../../live/index.ts'
+import { useDiscovery } from '../../live/index.ts'
+import { type AdmissionQuestion, addressOf, plainQuestion, type ScratchPlace } from '../../routing/index.ts'
 import { Button, Tabs } from '../../ui/index.ts'
 import { AuditResult } from '../audit/AuditResult.tsx'
 import { isUnderWay } from '../audit/groups.ts'

@@ -1,14 +1,8 @@
 import { lazy, type ReactNode, Suspense, useMemo } from 'react'
 import type { Discovery, KindSchema } from '../../../shared/ipc/index.ts'
 import { apiVersionOf, type ContextId, visibleText } from '../../../shared/kube/index.ts'
-import {
-  type AdmissionQuestion,
-  type ScratchPlace,
-  useCall,
-  useContextEntry,
-  useDiscovery,
-  useSession,
-} from '../../live/index.ts'
+import { useCall, useContextEntry, useDiscovery, useSession } from '../../live/index.ts'
+import type { AdmissionQuestion, ScratchPlace } from '../../routing/index.ts'
 import { SplitPane } from '../../ui/index.ts'
 import viewStyles from '../parts/View.module.css'
 import { type Asked, askedOf, kindOf } from '../trace/asked.ts'

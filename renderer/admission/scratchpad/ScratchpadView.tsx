@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import type { ContextId } from '../../../shared/kube/index.ts'
-import { type AdmissionQuestion, addressOf, navigate, type ScratchPlace } from '../../live/index.ts'
+import { type AdmissionQuestion, addressOf, navigate, type ScratchPlace } from '../../routing/index.ts'
 import { Scratchpad } from './Scratchpad.tsx'
 
 export interface ScratchpadViewProps {

@@ -1,5 +1,6 @@
 import type { ContextId } from '../../../shared/kube/index.ts'
-import { type AdmissionQuestion, type ScratchPlace, useDiscovery, useStream } from '../../live/index.ts'
+import { useDiscovery, useStream } from '../../live/index.ts'
+import type { AdmissionQuestion, ScratchPlace } from '../../routing/index.ts'
 import { SearchSelect, Select } from '../../ui/index.ts'
 import { ruleRequests } from '../trace/ruleRequests.ts'
 

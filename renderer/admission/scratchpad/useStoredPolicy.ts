@@ -1,7 +1,8 @@
 import { useMemo } from 'react'
 import { printYaml, withoutServerFields } from '../../../shared/diff/index.ts'
 import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
-import { type ScratchPlace, useStream } from '../../live/index.ts'
+import { useStream } from '../../live/index.ts'
+import type { ScratchPlace } from '../../routing/index.ts'
 
 export interface StoredPolicy {
   /** Its YAML; null while it is not read. */

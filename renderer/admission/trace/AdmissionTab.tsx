@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { assertNever } from '../../../shared/errors/index.ts'
 import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
-import { type AdmissionQuestion, addressOf, plainQuestion } from '../../live/index.ts'
+import { type AdmissionQuestion, addressOf, plainQuestion } from '../../routing/index.ts'
 import { Select } from '../../ui/index.ts'
 import viewStyles from '../parts/View.module.css'
 import { Rail } from '../pipeline/Rail.tsx'

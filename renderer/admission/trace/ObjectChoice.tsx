@@ -1,7 +1,8 @@
 import { useState } from 'react'
 import type { TraceQuestion } from '../../../shared/ipc/index.ts'
 import type { ContextId, ResourceInfo } from '../../../shared/kube/index.ts'
-import { type AdmissionQuestion, useCall } from '../../live/index.ts'
+import { useCall } from '../../live/index.ts'
+import type { AdmissionQuestion } from '../../routing/index.ts'
 import { SearchSelect, Select } from '../../ui/index.ts'
 
 export interface ObjectChoiceProps {

@@ -1,5 +1,6 @@
 import type { ContextId } from '../../../shared/kube/index.ts'
-import { addressOf, useDiscovery } from '../../live/index.ts'
+import { useDiscovery } from '../../live/index.ts'
+import { addressOf } from '../../routing/index.ts'
 import { type RuleShape, ruleRequests } from './ruleRequests.ts'
 
 export interface RequestLinksProps {

@@ -1,6 +1,7 @@
 import { useCallback, useMemo, useState } from 'react'
 import type { ContextId } from '../../../shared/kube/index.ts'
-import { type AdmissionQuestion, addressOf, useStream } from '../../live/index.ts'
+import { useStream } from '../../live/index.ts'
+import { type AdmissionQuestion, addressOf } from '../../routing/index.ts'
 import { Banner, SplitPane } from '../../ui/index.ts'
 import viewStyles from '../parts/View.module.css'
 import { healthLookup } from '../pipeline/health.ts'

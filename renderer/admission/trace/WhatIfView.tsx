@@ -1,5 +1,5 @@
 import type { ContextId } from '../../../shared/kube/index.ts'
-import { type AdmissionQuestion, addressOf, navigate } from '../../live/index.ts'
+import { type AdmissionQuestion, addressOf, navigate } from '../../routing/index.ts'
 import { RequestView } from './RequestView.tsx'
 
 export interface WhatIfViewProps {

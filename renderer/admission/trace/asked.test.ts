@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Discovery } from '../../../shared/ipc/index.ts'
-import { type AdmissionQuestion, plainQuestion } from '../../live/index.ts'
+import { type AdmissionQuestion, plainQuestion } from '../../routing/index.ts'
 import { askedOf } from './asked.ts'
 
 const info = (group: string, version: string, resource: string, kind: string, namespaced = true) => ({

@@ -1,6 +1,6 @@
 import type { Discovery, TraceQuestion } from '../../../shared/ipc/index.ts'
 import type { Resource, ResourceInfo } from '../../../shared/kube/index.ts'
-import type { AdmissionQuestion } from '../../live/index.ts'
+import type { AdmissionQuestion } from '../../routing/index.ts'
 import { type NamedObject, namedObject, servedKind } from './namedObject.ts'
 
 /** What can be asked of the engine, or what it lacks. */

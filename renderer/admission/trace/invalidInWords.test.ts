@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { plainQuestion } from '../../live/index.ts'
+import { plainQuestion } from '../../routing/index.ts'
 import { askedOf } from './asked.ts'
 import { invalidInWords } from './NoWay.tsx'
 

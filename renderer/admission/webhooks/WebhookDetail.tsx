@@ -6,7 +6,7 @@ import {
   type WebhookEntry,
 } from '../../../shared/admission/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
-import { addressOf } from '../../live/index.ts'
+import { addressOf } from '../../routing/index.ts'
 import { type Definition, DefinitionList, Section } from '../../ui/index.ts'
 import styles from '../parts/Detail.module.css'
 import { MatchConditions, Names, SettingValue, Writers } from '../parts/facts.tsx'

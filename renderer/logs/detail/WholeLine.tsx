@@ -1,5 +1,5 @@
-import { copyText, useCall } from '../../live/index.ts'
-import { Button, EmptyState, useLater } from '../../ui/index.ts'
+import { useCall } from '../../live/index.ts'
+import { Button, copyText, EmptyState, useLater } from '../../ui/index.ts'
 import { chunksOf } from './chunks.ts'
 import styles from './LineDetail.module.css'
 

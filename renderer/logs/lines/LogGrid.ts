@@ -1,6 +1,6 @@
 import { startTransition } from 'react'
 import type { LogEntry } from '../../../shared/ipc/index.ts'
-import { shortcutKey } from '../../live/index.ts'
+import { shortcutKey } from '../../keys/index.ts'
 import type { LogFeed } from '../feed/LogFeed.ts'
 import { keyTarget, type LineCursor, type Marked, selectedOf, shifted } from './cursor.ts'
 import { afterEvent, type Reading, type ReadingEvent } from './follow.ts'

@@ -1,6 +1,6 @@
 import type { LogLevelName, PodLogLine } from '../../../shared/ipc/index.ts'
 import { ownValue } from '../../../shared/kube/index.ts'
-import type { LogTime } from '../../live/index.ts'
+import type { LogTime } from '../../routing/index.ts'
 import type { TextRange } from './segments.ts'
 import type { SourceTag } from './sources.ts'
 

@@ -1,5 +1,5 @@
 import { assertNever } from '../../../shared/errors/index.ts'
-import type { LogTime } from '../../live/index.ts'
+import type { LogTime } from '../../routing/index.ts'
 import { formatDuration } from '../../ui/index.ts'
 
 /** Characters that the time of a line takes at most. */

@@ -1,7 +1,6 @@
 import type { LogEntry, PodLogLine } from '../../../shared/ipc/index.ts'
 import { ownValue, visibleText } from '../../../shared/kube/index.ts'
-import { copyText } from '../../live/index.ts'
-import { type MenuEntry, PointMenu } from '../../ui/index.ts'
+import { copyText, type MenuEntry, PointMenu } from '../../ui/index.ts'
 import type { LinePoint } from '../lines/LogLines.tsx'
 import type { SourceTag } from '../lines/sources.ts'
 import type { FieldTerm, LogActions } from '../useLogActions.ts'

@@ -1,4 +1,4 @@
-import type { LogPlace, LogPlaceFilter } from '../../live/index.ts'
+import type { LogPlace, LogPlaceFilter } from '../../routing/index.ts'
 import { Button, Icon, KeyHint, Select, TextField } from '../../ui/index.ts'
 import styles from '../Logs.module.css'
 import type { LogParts } from '../parts.ts'

@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
 import { counted } from '../../../shared/words/index.ts'
-import type { LogPlace } from '../../live/index.ts'
+import type { LogPlace } from '../../routing/index.ts'
 import { Button, Checkbox, Icon, overlayPlace, Section } from '../../ui/index.ts'
 import type { LogFacts } from '../feed/LogFeed.ts'
 import styles from '../Logs.module.css'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
-import { type LogTime, logTimes } from '../../live/index.ts'
+import { type LogTime, logTimes } from '../../routing/index.ts'
 import { Button, Checkbox, Icon, KeyHint, overlayPlace, Section, TextField } from '../../ui/index.ts'
 import styles from '../Logs.module.css'
 import type { LogParts } from '../parts.ts'

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
-import { type ListQuery, useContextEntry, useSession } from '../../live/index.ts'
+import { useContextEntry, useSession } from '../../live/index.ts'
+import type { ListQuery } from '../../routing/index.ts'
 import {
   ended,
   livenessOf,

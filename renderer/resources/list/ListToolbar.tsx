@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { Row } from '../../../shared/ipc/index.ts'
 import type { ContextId, Resource, ResourceInfo } from '../../../shared/kube/index.ts'
-import type { ListQuery } from '../../live/index.ts'
+import type { ListQuery } from '../../routing/index.ts'
 import { choosableColumns, focusRows, type TableSnapshot, type ViewParams } from '../../table/index.ts'
 import { Button, Chip, FilterField, MultiSelect } from '../../ui/index.ts'
 import { kindKey } from '../kinds.ts'

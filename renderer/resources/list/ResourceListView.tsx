@@ -1,7 +1,9 @@
 import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { Row } from '../../../shared/ipc/index.ts'
 import type { ContextId, Resource, ResourceInfo } from '../../../shared/kube/index.ts'
-import { addressOf, type ListQuery, navigate, shortcutKey, useSettings } from '../../live/index.ts'
+import { shortcutKey } from '../../keys/index.ts'
+import { useSettings } from '../../live/index.ts'
+import { addressOf, type ListQuery, navigate } from '../../routing/index.ts'
 import {
   type Cursor,
   type MenuAsked,

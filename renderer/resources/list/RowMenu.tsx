@@ -1,7 +1,7 @@
 import type { Row } from '../../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
-import { editObject } from '../../live/index.ts'
+import { editObject } from '../../panels/index.ts'
 import type { Cursor, MenuAsked } from '../../table/index.ts'
 import { PointMenu } from '../../ui/index.ts'
 import { operationEntries } from '../OperationButtons.tsx'

@@ -2,16 +2,10 @@ import { useState } from 'react'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
-import {
-  announce,
-  errorBody,
-  type ListQuery,
-  useContextList,
-  useContextOpener,
-  useSessions,
-} from '../../live/index.ts'
+import { errorBody, useContextList, useSessions } from '../../live/index.ts'
+import { type ListQuery, useContextOpener } from '../../routing/index.ts'
 import type { TableSnapshot } from '../../table/index.ts'
-import { Button, Icon, MeaningMark, meaningColour } from '../../ui/index.ts'
+import { announce, Button, Icon, MeaningMark, meaningColour } from '../../ui/index.ts'
 import styles from './SourceStrip.module.css'
 import { type ContextWords, contextWords, summaryText } from './sourceWords.ts'
 import type { ContextLooks } from './useContextLooks.ts'

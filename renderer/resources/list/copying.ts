@@ -2,8 +2,9 @@ import type { Row, YamlCopy } from '../../../shared/ipc/index.ts'
 import { mostYamlObjects } from '../../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
-import { announce, copyText, errorBody } from '../../live/index.ts'
+import { errorBody } from '../../live/index.ts'
 import type { ViewParams } from '../../table/index.ts'
+import { announce, copyText } from '../../ui/index.ts'
 
 /** `1 pod`-like words for the rows that are copied. */
 export function countedRows(selected: number, matching: number): string {

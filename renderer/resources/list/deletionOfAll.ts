@@ -1,7 +1,10 @@
 import type { Operation, Row } from '../../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef, ResourceInfo } from '../../../shared/kube/index.ts'
-import { announce, currentContexts, type ListQuery, openOperation } from '../../live/index.ts'
+import { currentContexts } from '../../live/index.ts'
+import { openOperation } from '../../panels/index.ts'
+import type { ListQuery } from '../../routing/index.ts'
 import type { TableSnapshot } from '../../table/index.ts'
+import { announce } from '../../ui/index.ts'
 import { type OperationAction, writeRefusal } from '../operationActions.ts'
 import { operationsOfRows } from './operationsOfRows.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { SourcePhase } from '../../../shared/ipc/index.ts'
-import type { ListQuery } from '../../live/index.ts'
+import type { ListQuery } from '../../routing/index.ts'
 import type { TableSnapshot } from '../../table/index.ts'
 import { emptyReason } from './emptyReason.ts'
 

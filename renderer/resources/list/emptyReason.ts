@@ -1,4 +1,4 @@
-import type { ListQuery } from '../../live/index.ts'
+import type { ListQuery } from '../../routing/index.ts'
 import { progressText, type TableSnapshot } from '../../table/index.ts'
 import { mergedLiveness } from './useFacts.ts'
 

@@ -1,6 +1,7 @@
 import type { Column, OperationType, Row } from '../../../shared/ipc/index.ts'
 import type { ObjectRef, ResourceInfo } from '../../../shared/kube/index.ts'
-import { announce, currentContexts } from '../../live/index.ts'
+import { currentContexts } from '../../live/index.ts'
+import { announce } from '../../ui/index.ts'
 import { type OperationAction, operationActions } from '../operationActions.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { Row, SourceStatus } from '../../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef, Resource } from '../../../shared/kube/index.ts'
-import type { ListQuery } from '../../live/index.ts'
+import type { ListQuery } from '../../routing/index.ts'
 import type { ViewParams } from '../../table/index.ts'
 
 /** What to ask main for, from where the list is. */

@@ -1,5 +1,5 @@
 import { parseFieldSelector, parseLabelSelector } from '../../../shared/kube/index.ts'
-import type { ListQuery } from '../../live/index.ts'
+import type { ListQuery } from '../../routing/index.ts'
 
 export interface SelectorErrors {
   readonly label: string | undefined

@@ -1,13 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { Settings } from '../../../shared/ipc/index.ts'
-import {
-  announce,
-  changeSettings,
-  currentSettings,
-  errorBody,
-  type ListQuery,
-  useSettings,
-} from '../../live/index.ts'
+import { changeSettings, currentSettings, errorBody, useSettings } from '../../live/index.ts'
+import type { ListQuery } from '../../routing/index.ts'
+import { announce } from '../../ui/index.ts'
 
 /** How the columns of a kind stand. */
 export interface ColumnChoice {

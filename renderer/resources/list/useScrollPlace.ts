@@ -1,5 +1,6 @@
 import { type RefObject, useEffect, useRef } from 'react'
-import { addressOf, currentAddress, navigate, useIsViewActive } from '../../live/index.ts'
+import { useIsViewActive } from '../../live/index.ts'
+import { addressOf, currentAddress, navigate } from '../../routing/index.ts'
 
 /** Scrolling has come to rest after so many milliseconds. */
 const rest = 400

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { mostYamlObjects, type Row, type YamlCopy } from '../../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../../shared/kube/index.ts'
-import { announce, copyText } from '../../live/index.ts'
+import { announce, copyText } from '../../ui/index.ts'
 import { fetchYaml, type YamlRun } from './copying.ts'
 
 export interface YamlCopying {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
+import type { KindName } from '../../../shared/kinds/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
-import type { KindName } from '../../../shared/relations/index.ts'
-import { addressOf } from '../../live/index.ts'
+import { addressOf } from '../../routing/index.ts'
 import styles from './Object.module.css'
 import { refOfKind, useSubject } from './subject.ts'
 

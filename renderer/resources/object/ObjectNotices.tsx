@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { ObjectState } from '../../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
-import { addressOf, navigate } from '../../live/index.ts'
+import { addressOf, navigate } from '../../routing/index.ts'
 import { Age, Banner, Button, EmptyState, useLater } from '../../ui/index.ts'
 import { DeletionNotice } from './DeletionNotice.tsx'
 import { useSubject } from './subject.ts'

@@ -2,15 +2,9 @@ import { type ComponentType, lazy, Suspense, useEffect, useRef } from 'react'
 import { assertNever } from '../../../shared/errors/index.ts'
 import type { ObjectState } from '../../../shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, type Resource, visibleText } from '../../../shared/kube/index.ts'
-import {
-  addressOf,
-  editObject,
-  navigate,
-  useContextEntry,
-  useDiscovery,
-  useIsViewActive,
-  useStream,
-} from '../../live/index.ts'
+import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '../../live/index.ts'
+import { editObject } from '../../panels/index.ts'
+import { addressOf, navigate } from '../../routing/index.ts'
 import { EmptyState, Tabs, useLater } from '../../ui/index.ts'
 import { offerListActions } from '../list/listActions.ts'
 import { kindOf, needlessFor, operationActions } from '../operationActions.ts'

@@ -1,7 +1,7 @@
 import { createContext, use } from 'react'
 import type { Discovery } from '../../../shared/ipc/index.ts'
+import type { KindName } from '../../../shared/kinds/index.ts'
 import type { ContextId, KubeObject, ObjectRef, ResourceInfo } from '../../../shared/kube/index.ts'
-import type { KindName } from '../../../shared/relations/index.ts'
 
 /** What the parts of the page are about. */
 export interface Subject {

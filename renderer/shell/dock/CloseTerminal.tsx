@@ -2,8 +2,9 @@ import { useEffect, useRef, useState } from 'react'
 import type { Terminal } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
-import { announce, closeInDock, dockKey, errorBody, useContextEntry } from '../../live/index.ts'
-import { Banner, Button, Dialog } from '../../ui/index.ts'
+import { errorBody, useContextEntry } from '../../live/index.ts'
+import { closeInDock, dockKey } from '../../panels/index.ts'
+import { announce, Banner, Button, Dialog } from '../../ui/index.ts'
 
 export interface CloseTerminalProps {
   readonly terminal: Terminal

@@ -1,14 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
-import {
-  changeDock,
-  clearNews,
-  closeInDock,
-  dockKey,
-  useDock,
-  useForwards,
-  useTerminals,
-  useTransfers,
-} from '../../live/index.ts'
+import { useForwards, useTerminals, useTransfers } from '../../live/index.ts'
+import { changeDock, clearNews, closeInDock, dockKey, useDock } from '../../panels/index.ts'
 import { Button, EmptyState, Icon } from '../../ui/index.ts'
 import { CloseTerminal } from './CloseTerminal.tsx'
 import styles from './Dock.module.css'

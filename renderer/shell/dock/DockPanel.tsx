@@ -1,15 +1,8 @@
 import { lazy, memo, Suspense, useRef } from 'react'
 import type { ContextId } from '../../../shared/kube/index.ts'
-import {
-  type DockItem,
-  dockKey,
-  useContextEntry,
-  useContextOpener,
-  useDock,
-  useSession,
-  useTerminals,
-  ViewActiveContext,
-} from '../../live/index.ts'
+import { useContextEntry, useSession, useTerminals, ViewActiveContext } from '../../live/index.ts'
+import { type DockItem, dockKey, useDock } from '../../panels/index.ts'
+import { useContextOpener } from '../../routing/index.ts'
 import { Button, EmptyState, useLater } from '../../ui/index.ts'
 import { Fault } from '../Fault.tsx'
 import styles from './Dock.module.css'

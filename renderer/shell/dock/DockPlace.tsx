@@ -1,5 +1,5 @@
 import { lazy, Suspense, useRef } from 'react'
-import { dockKey, useDock } from '../../live/index.ts'
+import { dockKey, useDock } from '../../panels/index.ts'
 import styles from './Dock.module.css'
 import { useDockKeeping } from './useDockKeeping.ts'
 

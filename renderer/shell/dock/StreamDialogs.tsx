@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { closeStreamQuestion, type StreamQuestion, useStreamQuestion } from '../../live/index.ts'
+import { closeStreamQuestion, type StreamQuestion, useStreamQuestion } from '../../panels/index.ts'
 
 const FilesDialog = lazy(async () => ({ default: (await import('../../transfers/index.ts')).FilesDialog }))
 const ForwardDialog = lazy(async () => ({ default: (await import('../../forwards/index.ts')).ForwardDialog }))

@@ -1,4 +1,4 @@
-import { changeDock, currentDock, dockKey, focusDock } from '../../live/index.ts'
+import { changeDock, currentDock, dockKey, focusDock } from '../../panels/index.ts'
 import { activeRows } from '../../table/index.ts'
 
 /** What had the focus before it went to the dock. */

@@ -1,6 +1,6 @@
 import type { Terminal, Transfer } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
-import type { DockItem } from '../../live/index.ts'
+import type { DockItem } from '../../panels/index.ts'
 import type { IconName, Meaning } from '../../ui/index.ts'
 
 /** How a tab of the dock is called and marked. */

@@ -1,25 +1,26 @@
 import { useEffect, useRef } from 'react'
 import {
-  addressOf,
-  announce,
-  changeDock,
   changeSettings,
-  currentDock,
-  type DockItem,
-  type DockState,
-  dockKey,
   errorBody,
-  followDock,
-  noteNews,
-  openInDock,
-  parseAddress,
-  restoreDock,
-  showTerminals,
   useForwards,
   useSettings,
   useTerminals,
   useTransfers,
 } from '../../live/index.ts'
+import {
+  changeDock,
+  currentDock,
+  type DockItem,
+  type DockState,
+  dockKey,
+  followDock,
+  noteNews,
+  openInDock,
+  restoreDock,
+  showTerminals,
+} from '../../panels/index.ts'
+import { addressOf, parseAddress } from '../../routing/index.ts'
+import { announce } from '../../ui/index.ts'
 import { type DockStreams, dockNews } from './dockNews.ts'
 
 /** What changes of the dock is written down this long after, in milliseconds. */

@@ -1,6 +1,6 @@
 import type { EventGroup } from '../../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
-import { addressOf } from '../../live/index.ts'
+import { addressOf } from '../../routing/index.ts'
 import { Age, Chip, DefinitionList, momentText } from '../../ui/index.ts'
 import styles from './Events.module.css'
 

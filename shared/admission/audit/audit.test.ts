@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
-import type { Known } from '../known.ts'
+import type { Known, KubeObject, ResourceInfo } from '../../kube/index.ts'
 import type { World } from '../trace/types.ts'
 import {
   type AuditFinding,

@@ -1,7 +1,6 @@
 import type { JsonObject, Subject } from '../../cel/kubernetes/index.ts'
 import { changesOf, compare } from '../../diff/index.ts'
-import { formatPath, type KubeObject, type ResourceInfo } from '../../kube/index.ts'
-import { itemsOf } from '../known.ts'
+import { formatPath, itemsOf, type KubeObject, type ResourceInfo } from '../../kube/index.ts'
 import { matchWebhook } from '../matching/index.ts'
 import { type Policy, type PolicyFlavour, readPolicy } from '../policies.ts'
 import type { CompiledPolicies } from '../trace/compiled.ts'

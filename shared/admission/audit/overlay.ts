@@ -1,7 +1,6 @@
-import type { KubeObject } from '../../kube/index.ts'
+import type { Known, KubeObject, WantedObjects } from '../../kube/index.ts'
 import { parseApiVersion } from '../../kube/index.ts'
-import type { Known } from '../known.ts'
-import type { WantedObjects, World } from '../trace/types.ts'
+import type { World } from '../trace/types.ts'
 
 export const admissionGroup = 'admissionregistration.k8s.io'
 

@@ -1,5 +1,5 @@
 import type { ResourceInfo } from '../../kube/index.ts'
-import { itemsOf } from '../known.ts'
+import { itemsOf } from '../../kube/index.ts'
 import { type Rule, resourceMatches } from '../rules.ts'
 import type { World } from '../trace/types.ts'
 import { readWebhooks } from '../webhooks.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { reportBudget } from '../../../test/support/budget.ts'
 import { type Amount, addAmounts, compareAmounts, printAmount } from '../../cel/kubernetes/index.ts'
-import { parseQuantity, roundedToMilli } from './quantity.ts'
+import { parseQuantity, roundedToMilli } from '../../quantity/index.ts'
 
 const printed = (text: string) => {
   const quantity = parseQuantity(text)

@@ -1,6 +1,6 @@
 import { type Json, type JsonObject, printAmount } from '../../cel/kubernetes/index.ts'
+import { parseQuantity, roundedToMilli } from '../../quantity/index.ts'
 import { base64Fault } from '../values/index.ts'
-import { parseQuantity, roundedToMilli } from './quantity.ts'
 import { type GoType, type Struct, structOf } from './table.ts'
 import { canonicalTime } from './time.ts'
 

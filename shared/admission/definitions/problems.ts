@@ -1,5 +1,5 @@
 import { RuleCompiler } from '../../cel/kubernetes/index.ts'
-import { type Fields, fieldsOf, isFields, listOf, stringOf } from '../fields.ts'
+import { type Fields, fieldsOf, isMapping, listOf, stringOf } from '../../kube/index.ts'
 import { type FieldProblem, invalid, notSupported } from '../schema/index.ts'
 import { deepest, goJson, sameJson } from '../values/index.ts'
 
@@ -39,7 +39,7 @@ function* nodeProblems(
   minor: number,
   depth: number,
 ): Generator<FieldProblem> {
-  if (depth > deepest || !isFields(schema)) return
+  if (depth > deepest || !isMapping(schema)) return
   for (const [at, rule] of listOf(schema['x-kubernetes-validations']).entries())
     yield* ruleProblems(fieldsOf(rule), schema, `${path}.x-kubernetes-validations[${at}]`, isRoot, minor)
   for (const [name, property] of Object.entries(fieldsOf(schema.properties)))

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
-import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
+import type { Known, KubeObject, ResourceInfo } from '../../kube/index.ts'
 import { denied, known, served, webhooks } from '../cluster.fixture.ts'
-import type { Known } from '../known.ts'
 import { enginesOf } from './engines.ts'
 
 function kind(group: string, name: string): ResourceInfo {

@@ -1,9 +1,15 @@
 import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
-import { parseApiVersion } from '../../kube/index.ts'
-import { fieldsOf, listOf, stringOf } from '../fields.ts'
+import {
+  fieldsOf,
+  gapOf,
+  identityOf,
+  itemsOf,
+  type Known,
+  listOf,
+  parseApiVersion,
+  stringOf,
+} from '../../kube/index.ts'
 import type { FindingObject } from '../findings/types.ts'
-import { gapOf, itemsOf, type Known } from '../known.ts'
-import { identityOf } from '../meta.ts'
 import type { Served } from '../served.ts'
 import { type Signature, signatures } from './signatures.ts'
 import type { Engine, EngineObject, EngineSource } from './types.ts'

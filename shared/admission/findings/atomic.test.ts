@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { type Fields, fieldsOf, listOf, stringOf } from '../fields.ts'
+import { type Fields, fieldsOf, listOf, stringOf } from '../../kube/index.ts'
 import { atomicAt } from './atomic.ts'
 import { atomicInKind, atomicInPodSpec, podSpecAt } from './atomicPaths.ts'
 
-const folder = join(import.meta.dirname, '../../../main/snapshot/schemas/openapi')
+const folder = join(import.meta.dirname, '../../../main/simulator/schemas/openapi')
 const schemas = new Map<string, Fields>(
   readdirSync(folder).flatMap(file => {
     const document = fieldsOf(JSON.parse(gunzipSync(readFileSync(join(folder, file))).toString('utf8')))

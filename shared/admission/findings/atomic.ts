@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../kube/index.ts'
-import { type Fields, fieldsOf, isFields, listOf, own, stringOf } from '../fields.ts'
+import { type Fields, fieldsOf, isMapping, listOf, ownValue, stringOf } from '../../kube/index.ts'
 import { atomicInKind, atomicInPodSpec, podSpecAt } from './atomicPaths.ts'
 
 /** Paths of built-in resources that are atomic; lists are named without their items. */
@@ -35,8 +35,8 @@ function atomicInDefinition(definition: KubeObject, path: readonly string[]): st
   const version = versions.find(each => each.storage === true) ?? versions[0]
   let schema: Fields = fieldsOf(fieldsOf(version?.schema).openAPIV3Schema)
   for (const [at, step] of path.entries()) {
-    const next = own(fieldsOf(schema.properties), step)
-    if (!isFields(next)) return null
+    const next = ownValue(fieldsOf(schema.properties), step)
+    if (!isMapping(next)) return null
     const isList = next.type === 'array'
     const isAtomic = isList
       ? !['map', 'set'].includes(stringOf(next['x-kubernetes-list-type']))

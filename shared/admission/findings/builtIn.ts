@@ -1,5 +1,4 @@
-import { itemsOf } from '../known.ts'
-import { identityOf } from '../meta.ts'
+import { identityOf, itemsOf } from '../../kube/index.ts'
 import type { FindingSources } from './scene.ts'
 
 /** Groups of the API server itself that have a dot. Source: kubernetes 1.36, pkg/apis and staging. */

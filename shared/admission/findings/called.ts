@@ -1,5 +1,5 @@
 import { budgets, EvaluationGroup } from '../../cel/kubernetes/index.ts'
-import { fieldsOf } from '../fields.ts'
+import { fieldsOf } from '../../kube/index.ts'
 import type { CompiledExpressions } from './expressions.ts'
 import type { Probe } from './probedRequest.ts'
 

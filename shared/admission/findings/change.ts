@@ -1,6 +1,5 @@
 import { printYaml, withoutServerFields } from '../../diff/index.ts'
-import { type KubeObject, parseApiVersion } from '../../kube/index.ts'
-import { isFields, own } from '../fields.ts'
+import { isMapping, type KubeObject, ownValue, parseApiVersion } from '../../kube/index.ts'
 import type { FindingObject, FixDiff, FixOperation } from './types.ts'
 
 /** Longest text of a value that is shown in full where it does not change. */
@@ -64,7 +63,7 @@ function applied(value: unknown, path: readonly string[], operation: FixOperatio
     if (operation.op === 'remove') return value.toSpliced(at, 1)
     return value.with(at, operation.value)
   }
-  const entries = new Map(Object.entries(isFields(value) ? value : {}))
+  const entries = new Map(Object.entries(isMapping(value) ? value : {}))
   if (rest.length > 0) entries.set(step, applied(entries.get(step), rest, operation))
   else if (operation.op === 'remove') entries.delete(step)
   else entries.set(step, operation.value)
@@ -83,7 +82,7 @@ function excerpt(value: unknown, paths: readonly (readonly string[])[]): unknown
       index < value.length ? [excerpt(value[index], tails(paths, String(index)))] : [],
     )
   }
-  if (!isFields(value)) return value
+  if (!isMapping(value)) return value
   return Object.fromEntries(
     Object.entries(value).map(([name, field]) => [name, excerpt(field, tails(paths, name))]),
   )
@@ -102,7 +101,7 @@ function shortened(text: string, isChanged: boolean): string {
 export function setting(content: unknown, path: readonly (string | number)[], value: unknown): FixOperation {
   let at = content
   for (const step of path) {
-    at = Array.isArray(at) ? at[Number(step)] : isFields(at) ? own(at, String(step)) : undefined
+    at = Array.isArray(at) ? at[Number(step)] : isMapping(at) ? ownValue(at, String(step)) : undefined
   }
   return { op: at === undefined ? 'add' : 'replace', path: pointer(...path), value }
 }

@@ -1,6 +1,5 @@
+import { identityOf, itemsOf } from '../../kube/index.ts'
 import { actsOn } from '../chains.ts'
-import { itemsOf } from '../known.ts'
-import { identityOf } from '../meta.ts'
 import { isEmptySelector, type Labels, selectorMatches } from '../selectors.ts'
 import type { Webhook } from '../webhooks.ts'
 import type { Probe } from './probedRequest.ts'

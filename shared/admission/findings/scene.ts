@@ -1,7 +1,6 @@
 import type { KubeObject, ObjectRef } from '../../kube/index.ts'
+import { identityOf, itemsOf, type Known } from '../../kube/index.ts'
 import type { CallMeasures, ServingCertificate } from '../health/types.ts'
-import { itemsOf, type Known } from '../known.ts'
-import { identityOf } from '../meta.ts'
 import type { PolicyFlavour } from '../policies.ts'
 import {
   type BindingEntry,

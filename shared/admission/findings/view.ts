@@ -1,6 +1,6 @@
+import type { SourceNote } from '../../kube/index.ts'
 import type { Engine } from '../engines/types.ts'
 import type { MeasuresNote, PolicyHealth, WebhookHealth } from '../health/types.ts'
-import type { SourceNote } from '../known.ts'
 import type { Finding } from './types.ts'
 
 /**

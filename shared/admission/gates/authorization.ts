@@ -1,8 +1,8 @@
 import type { AuthorizationAnswer, AuthorizationQuestion } from '../../cel/kubernetes/index.ts'
 import type { AppErrorBody } from '../../errors/index.ts'
+import { decideByRbac, type RbacDecision } from '../../rbac/index.ts'
 import type { Certainty, TraceRequest, TraceStatus, TraceStep, World } from '../trace/types.ts'
 import type { GateResult } from './gate.ts'
-import { decideByRbac, type RbacDecision } from './rbac.ts'
 import { forbidden } from './statuses.ts'
 
 /**

@@ -1,8 +1,5 @@
 import type { AuthorizationQuestion, JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, stringOf } from '../fields.ts'
-import { sameJson } from '../patch/index.ts'
-import type { TraceRequest, World } from '../trace/types.ts'
-import type { Gate, GateResult } from './gate.ts'
+import { fieldsOf, isSet, objectOf, ownValue, stringOf, textAt } from '../../kube/index.ts'
 import {
   answerOf,
   type HeldRules,
@@ -12,8 +9,11 @@ import {
   type RoleRule,
   readRoleRules,
   referencedRules,
-} from './heldRules.ts'
-import { changed, fieldOf, isSet, objectOf, textAt } from './json.ts'
+} from '../../rbac/index.ts'
+import { sameJson } from '../patch/index.ts'
+import type { TraceRequest, World } from '../trace/types.ts'
+import type { Gate, GateResult } from './gate.ts'
+import { changed } from './json.ts'
 import { deniedBy, dependsOnContent, endedBy, notKnown, passed, unconcerned } from './plugin.ts'
 import { groupResource } from './statuses.ts'
 
@@ -72,7 +72,7 @@ function writeRole(request: TraceRequest, object: JsonObject, world: World): Gat
     request,
     object,
     held,
-    readRoleRules(fieldOf(object, 'rules')),
+    readRoleRules(ownValue(object, 'rules')),
     answer === undefined,
   )
   if (refused !== null) return refused
@@ -90,7 +90,7 @@ function writeRole(request: TraceRequest, object: JsonObject, world: World): Gat
 }
 
 function writeBinding(request: TraceRequest, object: JsonObject, world: World): GateResult {
-  const reference = fieldsOf(fieldOf(object, 'roleRef'))
+  const reference = fieldsOf(ownValue(object, 'roleRef'))
   const isCluster = stringOf(reference.kind) === 'ClusterRole'
   const asked = questionOf(request, 'bind', {
     group: stringOf(reference.apiGroup),
@@ -142,6 +142,6 @@ function confirm(
   const who = `user ${JSON.stringify(username)} (groups=${quotedList(groups)})`
   const why = `${who} is attempting to grant RBAC permissions not currently held:\n${lacking.join('\n')}${lost}`
   // Here the server takes the name from the object alone.
-  const named = { ...request, name: textAt(objectOf(fieldOf(object, 'metadata')), 'name') }
+  const named = { ...request, name: textAt(objectOf(ownValue(object, 'metadata')), 'name') }
   return deniedBy(plugin, named, object, why, { field: 'rules' })
 }

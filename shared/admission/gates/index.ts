@@ -6,8 +6,5 @@
 export { authorizationStep, authorize } from './authorization.ts'
 export { lastGates, mutatingGates, validatingGates } from './chain.ts'
 export type { Gate, GateResult } from './gate.ts'
-export { heldRules } from './heldRules.ts'
+
 export { assumedPlugins } from './otherPlugins.ts'
-export { podSum } from './podResources.ts'
-export { type Amounts, milliValue } from './quantities.ts'
-export { authorizerFromRbac } from './rbac.ts'

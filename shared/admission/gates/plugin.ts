@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import type { NotKnown } from '../../kube/index.ts'
 import type { StepOutcome, TraceRequest, TraceStatus, TraceStep } from '../trace/types.ts'
 import type { GateResult } from './gate.ts'
-import type { NotKnown } from './lookups.ts'
 import { refused } from './statuses.ts'
 
 type Extras = Partial<Pick<TraceStep, 'name' | 'field' | 'status' | 'param'>>

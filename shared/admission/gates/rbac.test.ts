@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { AuthorizationQuestion, ResourceAttributes } from '../../cel/kubernetes/index.ts'
-import { authorizerFromRbac, decideByRbac, ruleAllows } from './rbac.ts'
+import { authorizerFromRbac, decideByRbac, ruleAllows } from '../../rbac/index.ts'
 import { loading, unreadable, worldOf } from './world.fixture.ts'
 
 const ada = { username: 'ada', groups: ['devs'] }

@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, stringOf } from '../fields.ts'
+import { fieldsOf, stringOf } from '../../kube/index.ts'
 import type { TraceRequest, TraceStatus } from '../trace/types.ts'
 
 /** `deployments.apps`, or `pods` for the core group. */

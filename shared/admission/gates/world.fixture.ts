@@ -1,6 +1,5 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import type { KubeObject } from '../../kube/index.ts'
-import type { Known } from '../known.ts'
+import type { Known, KubeObject } from '../../kube/index.ts'
 import type { TraceRequest, World } from '../trace/types.ts'
 
 /** Requests and worlds for the tests of this folder. */

@@ -1,7 +1,5 @@
 import type { KubeObject } from '../../kube/index.ts'
-import { parseApiVersion } from '../../kube/index.ts'
-import { fieldsOf, numberOf, stringOf } from '../fields.ts'
-import { identityOf } from '../meta.ts'
+import { fieldsOf, identityOf, numberOf, parseApiVersion, stringOf } from '../../kube/index.ts'
 import type { WebhookEntry } from '../webhook-inventory.ts'
 import type { HealthEvent } from './types.ts'
 

@@ -1,7 +1,7 @@
 import type { GroupVersionKind, GroupVersionResource } from '../../cel/kubernetes/index.ts'
 import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
+import { fieldsOf, isMapping, listOf, stringOf } from '../../kube/index.ts'
 import { customDefinition } from '../customDefinition.ts'
-import { fieldsOf, isFields, listOf, stringOf } from '../fields.ts'
 import { isCustomGroup } from '../served.ts'
 import { subresourceKind } from '../subresources.ts'
 import type { TraceRequest, World } from '../trace/types.ts'
@@ -69,7 +69,7 @@ function definedEquivalents(
     const version = stringOf(fieldsOf(each).name)
     if (version === '' || version === resource.version) continue
     const subresources = fieldsOf(fieldsOf(each).subresources)
-    if (subresource !== '' && !isFields(subresources[subresource])) continue
+    if (subresource !== '' && !isMapping(subresources[subresource])) continue
     const own = { group: resource.group, version, kind }
     const taken = subresource === 'scale' ? { group: 'autoscaling', version: 'v1', kind: 'Scale' } : own
     found.push({ resource: { ...resource, version }, kind: taken })

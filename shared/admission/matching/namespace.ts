@@ -1,6 +1,5 @@
 import type { KubeObject } from '../../kube/index.ts'
-import { fieldsOf } from '../fields.ts'
-import { gapOf, itemsOf } from '../known.ts'
+import { fieldsOf, gapOf, itemsOf } from '../../kube/index.ts'
 import type { TraceStatus, World } from '../trace/types.ts'
 
 export type NamespaceFound =

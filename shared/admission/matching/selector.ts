@@ -1,6 +1,5 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf } from '../fields.ts'
-import { identityOf } from '../meta.ts'
+import { fieldsOf, identityOf } from '../../kube/index.ts'
 import {
   describeRequirement,
   isEmptySelector,

@@ -1,5 +1,6 @@
 import type { GoFields, GoValue } from '../../cel/kubernetes/index.ts'
-import { deepest, isObject, type JsonObject, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { deepest, type JsonObject } from '../values/index.ts'
 import { conform, problemText } from './conform.ts'
 import { merged } from './merge.ts'
 import type { MergeResult } from './result.ts'
@@ -32,7 +33,7 @@ export function mergeApplyConfiguration(
     )
   const patch: Record<string, GoValue> = Object.assign(Object.create(null), configuration)
   for (const name of ['apiVersion', 'kind']) {
-    const value = own(live, name)
+    const value = ownValue(live, name)
     if (typeof value === 'string') patch[name] = value
   }
   const wrong = conform(shape, patch, { allowDuplicates: false })
@@ -46,7 +47,7 @@ export function mergeApplyConfiguration(
   if (wrongLive.length > 0)
     return failed(`failed to convert original object to typed object: ${problemText(wrongLive)}`)
   const document = merged(shape, live, patch as JsonObject)
-  return isObject(document)
+  return isMapping(document)
     ? { type: 'merged', document: document as JsonObject }
     : { type: 'merged', document: live }
 }
@@ -57,7 +58,7 @@ const failed = (message: string): MergeResult => ({
 })
 
 function kindText(object: JsonObject): string {
-  const [apiVersion, kind] = [own(object, 'apiVersion'), own(object, 'kind')]
+  const [apiVersion, kind] = [ownValue(object, 'apiVersion'), ownValue(object, 'kind')]
   const version = typeof apiVersion === 'string' ? apiVersion : ''
   // A version alone stands behind the slash of a group that is empty.
   return `${version.includes('/') ? version : `/${version}`}, Kind=${typeof kind === 'string' ? kind : ''}`
@@ -67,7 +68,7 @@ function kindText(object: JsonObject): string {
 function atomicPaths(shape: Shape | null, value: unknown, path = '', depth = 0): readonly string[] {
   if (shape === null || depth > deepest) return []
   const found: string[] = []
-  if (isObject(value) && shape.map !== null) {
+  if (isMapping(value) && shape.map !== null) {
     if (shape.map.isAtomic) found.push(path)
     // Fields that are declared alone: the server does not look into others.
     for (const [name, field] of Object.entries(value)) {

@@ -1,5 +1,6 @@
 import { ForeignValue } from '../../cel/kubernetes/index.ts'
-import { byBytes, deepest, goJson, isObject, numberText, own, quote } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { byBytes, deepest, goJson, numberText, quote } from '../values/index.ts'
 import type { ListShape } from './shapes.ts'
 
 /** What tells an element of an associative list from the others. */
@@ -18,12 +19,12 @@ export function elementName(list: ListShape, element: unknown): ElementName | st
 function keyed(list: ListShape, element: unknown): ElementName | string {
   if (element === null || element === undefined)
     return 'associative list with keys may not have a null element'
-  if (!isObject(element) || element instanceof ForeignValue)
+  if (!isMapping(element) || element instanceof ForeignValue)
     return 'associative list with keys may not have non-map elements'
   const values: [name: string, value: unknown][] = []
   for (const key of list.keys) {
     const shape = list.element()
-    if (Object.hasOwn(element, key)) values.push([key, own(element, key)])
+    if (Object.hasOwn(element, key)) values.push([key, ownValue(element, key)])
     else if (shape === null) return `couldn't find default value for ${key}: invalid elementType for list`
     else if (shape.map === null)
       return `couldn't find default value for ${key}: associative list may not have non-map types`
@@ -49,7 +50,7 @@ function member(element: unknown): ElementName | string {
     return "associative list without keys has an element that's an explicit null"
   if (element instanceof ForeignValue) return { identity: undefinedText, text: `[=${undefinedText}]` }
   if (Array.isArray(element)) return 'not supported: associative list with lists as elements'
-  if (isObject(element)) return "associative list without keys has an element that's a map type"
+  if (isMapping(element)) return "associative list without keys has an element that's a map type"
   return { identity: goJson(element), text: `[=${shown(element)}]` }
 }
 
@@ -59,9 +60,9 @@ function shown(value: unknown, depth = 0): string {
   if (typeof value === 'string') return quote(value)
   if (typeof value === 'number' || typeof value === 'bigint') return numberText(value)
   if (Array.isArray(value)) return `[${value.map(one => shown(one, depth + 1)).join(',')}]`
-  if (!isObject(value)) return String(value)
+  if (!isMapping(value)) return String(value)
   return Object.keys(value)
     .sort(byBytes)
-    .map(name => `${name}=${shown(own(value, name), depth + 1)}`)
+    .map(name => `${name}=${shown(ownValue(value, name), depth + 1)}`)
     .join('')
 }

@@ -1,4 +1,5 @@
-import { deepest, isObject, type Json, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { deepest, type Json } from '../values/index.ts'
 import { shapeOf } from './conform.ts'
 import { type ElementName, elementName } from './elements.ts'
 import type { ListShape, MapShape, Shape } from './shapes.ts'
@@ -21,7 +22,7 @@ export function merged(shape: Shape | null, one: Side, other: Side, depth = 0): 
 const kept = (one: Side, other: Side): Side => (other === undefined ? one : other)
 
 function mergedMap(map: MapShape, one: Side, other: Side, depth: number): Side {
-  const [left, right] = [isObject(one) ? one : {}, isObject(other) ? other : {}]
+  const [left, right] = [isMapping(one) ? one : {}, isMapping(other) ? other : {}]
   const names = [...new Set([...Object.keys(left), ...Object.keys(right)])]
   if (map.isAtomic || names.length === 0) return kept(one, other)
   const result: Record<string, Json> = Object.create(null)
@@ -34,7 +35,7 @@ function mergedMap(map: MapShape, one: Side, other: Side, depth: number): Side {
 }
 
 const side = (fields: Readonly<Record<string, unknown>>, name: string): Side =>
-  own(fields, name) as Json | undefined
+  ownValue(fields, name) as Json | undefined
 
 function mergedList(list: ListShape, one: Side, other: Side, depth: number): Side {
   const [left, right] = [Array.isArray(one) ? one : [], Array.isArray(other) ? other : []]

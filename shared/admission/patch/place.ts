@@ -1,4 +1,5 @@
-import { deepest, isObject } from '../values/index.ts'
+import { isMapping } from '../../kube/index.ts'
+import { deepest } from '../values/index.ts'
 
 /** Why an operation does not apply. */
 export class PatchError extends Error {
@@ -22,7 +23,7 @@ interface Members {
 /** A copy that may be changed, with nothing inherited. What is no JSON becomes null. */
 export function copyOf(value: unknown, depth = 0): Node {
   if (Array.isArray(value)) return depth > deepest ? null : value.map(element => copyOf(element, depth + 1))
-  if (isObject(value)) {
+  if (isMapping(value)) {
     const copy: Members = Object.create(null)
     if (depth > deepest) return copy
     for (const [name, field] of Object.entries(value)) copy[name] = copyOf(field, depth + 1)

@@ -1,4 +1,4 @@
-import { isObject, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
 
 /** What a structured merge knows of a type: the kinds of values that it takes (structured-merge-diff’s `Atom`). */
 export interface Shape {
@@ -69,16 +69,16 @@ export class Shapes {
     if (whole !== undefined) return whole
     const known = this.#named.get(name)
     if (known !== undefined) return known
-    const schema = own(this.#schemas, name)
+    const schema = ownValue(this.#schemas, name)
     const shape =
-      !isObject(schema) || typeof own(schema, '$ref') === 'string' ? null : this.#read(schema, false)
+      !isMapping(schema) || typeof ownValue(schema, '$ref') === 'string' ? null : this.#read(schema, false)
     this.#named.set(name, shape)
     return shape
   }
 
   #read(schema: Fields, preservesAround: boolean): Shape {
-    const preserves = preservesAround || own(schema, 'x-kubernetes-preserve-unknown-fields') === true
-    const declared = own(schema, 'type')
+    const preserves = preservesAround || ownValue(schema, 'x-kubernetes-preserve-unknown-fields') === true
+    const declared = ownValue(schema, 'type')
     const type = Array.isArray(declared) ? declared[0] : declared
     switch (type) {
       case undefined:
@@ -94,7 +94,7 @@ export class Shapes {
       case 'boolean':
         return { scalar: 'boolean', list: null, map: null }
       case 'string': {
-        const format = own(schema, 'format')
+        const format = ownValue(schema, 'format')
         const isPlain = format === undefined || format === '' || format === 'byte'
         return { scalar: isPlain ? 'string' : 'untyped', list: null, map: null }
       }
@@ -104,25 +104,25 @@ export class Shapes {
   }
 
   #list(schema: Fields, preserves: boolean): ListShape {
-    const items = own(schema, 'items')
+    const items = ownValue(schema, 'items')
     return {
       ...listRelationship(schema),
-      element: isObject(items) ? once(() => this.#reference(items, preserves)) : () => untyped,
+      element: isMapping(items) ? once(() => this.#reference(items, preserves)) : () => untyped,
     }
   }
 
   #map(schema: Fields, preserves: boolean): MapShape {
-    const properties = own(schema, 'properties')
-    const declared = isObject(properties) ? properties : {}
+    const properties = ownValue(schema, 'properties')
+    const declared = isMapping(properties) ? properties : {}
     const known = new Map<string, FieldShape | undefined>()
     const read = (name: string): FieldShape | undefined => {
-      const member = own(declared, name)
-      return isObject(member)
-        ? { shape: once(() => this.#reference(member, preserves)), default: own(member, 'default') }
+      const member = ownValue(declared, name)
+      return isMapping(member)
+        ? { shape: once(() => this.#reference(member, preserves)), default: ownValue(member, 'default') }
         : undefined
     }
     return {
-      isAtomic: own(schema, 'x-kubernetes-map-type') === 'atomic',
+      isAtomic: ownValue(schema, 'x-kubernetes-map-type') === 'atomic',
       field: name => {
         if (!known.has(name)) known.set(name, read(name))
         return known.get(name)
@@ -132,8 +132,8 @@ export class Shapes {
   }
 
   #rest(schema: Fields, preserves: boolean, isFree: boolean): (() => Shape | null) | undefined {
-    const additional = own(schema, 'additionalProperties')
-    if (isObject(additional)) return once(() => this.#reference(additional, preserves))
+    const additional = ownValue(schema, 'additionalProperties')
+    if (isMapping(additional)) return once(() => this.#reference(additional, preserves))
     if (additional === true) return () => deduced
     if (additional === false) return undefined
     return preserves || isFree ? () => deduced : undefined
@@ -144,7 +144,7 @@ export class Shapes {
     const name = referenceOf(schema)
     if (name === null) return this.#read(schema, preserves)
     const shape = this.named(name)
-    const relationship = own(schema, 'x-kubernetes-map-type')
+    const relationship = ownValue(schema, 'x-kubernetes-map-type')
     if (shape === null || (relationship !== 'atomic' && relationship !== 'granular')) return shape
     const isAtomic = relationship === 'atomic'
     if (shape.map !== null) return { ...shape, map: { ...shape.map, isAtomic } }
@@ -154,25 +154,25 @@ export class Shapes {
 
 /** The last part of what is referred to, by the schema or by the only one of its `allOf`. */
 function referenceOf(schema: Fields): string | null {
-  const all = own(schema, 'allOf')
+  const all = ownValue(schema, 'allOf')
   const [only] = Array.isArray(all) && all.length === 1 ? all : []
-  const reference = own(schema, '$ref') ?? (isObject(only) ? own(only, '$ref') : undefined)
+  const reference = ownValue(schema, '$ref') ?? (isMapping(only) ? ownValue(only, '$ref') : undefined)
   if (typeof reference !== 'string') return null
   const name = reference.slice(reference.lastIndexOf('/') + 1)
   return name === '' ? null : name
 }
 
 function listRelationship(schema: Fields): Pick<ListShape, 'isAtomic' | 'keys'> {
-  const type = own(schema, 'x-kubernetes-list-type')
+  const type = ownValue(schema, 'x-kubernetes-list-type')
   if (type === 'set') return { isAtomic: false, keys: [] }
   if (type === 'map') {
-    const keys = own(schema, 'x-kubernetes-list-map-keys')
+    const keys = ownValue(schema, 'x-kubernetes-list-map-keys')
     return { isAtomic: false, keys: Array.isArray(keys) ? keys.filter(key => typeof key === 'string') : [] }
   }
   if (type !== undefined) return { isAtomic: true, keys: [] }
-  const strategy = own(schema, 'x-kubernetes-patch-strategy')
+  const strategy = ownValue(schema, 'x-kubernetes-patch-strategy')
   if (strategy !== 'merge' && strategy !== 'merge,retainKeys') return { isAtomic: true, keys: [] }
-  const key = own(schema, 'x-kubernetes-patch-merge-key')
+  const key = ownValue(schema, 'x-kubernetes-patch-merge-key')
   return { isAtomic: false, keys: typeof key === 'string' ? [key] : [] }
 }
 

@@ -1,15 +1,7 @@
 import type { Compiled } from '../../cel/index.ts'
 import { PolicyCompiler, usableMinor } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, listOf, stringOf } from '../fields.ts'
-import {
-  duplicate,
-  type FieldProblem,
-  internal,
-  invalid,
-  qualifiedNameFaults,
-  required,
-  tooMany,
-} from '../schema/index.ts'
+import { fieldsOf, listOf, qualifiedNameFaults, stringOf } from '../../kube/index.ts'
+import { duplicate, type FieldProblem, internal, invalid, required, tooMany } from '../schema/index.ts'
 
 /** How expressions are compiled that are written now: what an older server knows may be used, and no more. */
 export interface Writing {

@@ -1,16 +1,15 @@
 import type { PolicyCompiler } from '../../cel/kubernetes/index.ts'
-import { type Fields, fieldsOf, listOf, stringOf, stringsOf } from '../fields.ts'
 import {
   byteLength,
-  duplicate,
-  type FieldProblem,
-  forbidden,
-  invalid,
-  notSupported,
+  type Fields,
+  fieldsOf,
+  listOf,
   qualifiedNameFaults,
-  required,
+  stringOf,
+  stringsOf,
   subdomainFaults,
-} from '../schema/index.ts'
+} from '../../kube/index.ts'
+import { duplicate, type FieldProblem, forbidden, invalid, notSupported, required } from '../schema/index.ts'
 import { sameJson } from '../values/index.ts'
 import { compiledProblems, compilerOf, conditionProblems, type Writing } from './expressions.ts'
 import { identifierFaults, isIdentifier } from './identifiers.ts'

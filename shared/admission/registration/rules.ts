@@ -1,12 +1,5 @@
-import { type Fields, fieldsOf, listOf, stringOf, stringsOf } from '../fields.ts'
-import {
-  duplicate,
-  type FieldProblem,
-  invalid,
-  notSupported,
-  pathSegmentFaults,
-  required,
-} from '../schema/index.ts'
+import { type Fields, fieldsOf, listOf, pathSegmentFaults, stringOf, stringsOf } from '../../kube/index.ts'
+import { duplicate, type FieldProblem, invalid, notSupported, required } from '../schema/index.ts'
 
 const operations: readonly string[] = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']
 const scopes: readonly string[] = ['*', 'Cluster', 'Namespaced']

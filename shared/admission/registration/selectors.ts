@@ -1,12 +1,12 @@
-import { fieldsOf, listOf, stringOf, stringsOf } from '../fields.ts'
 import {
-  type FieldProblem,
-  forbidden,
-  invalid,
+  fieldsOf,
   labelValueFaults,
+  listOf,
   qualifiedNameFaults,
-  required,
-} from '../schema/index.ts'
+  stringOf,
+  stringsOf,
+} from '../../kube/index.ts'
+import { type FieldProblem, forbidden, invalid, required } from '../schema/index.ts'
 
 /** Faults of a label selector; none of one that is not there. */
 export function selectorProblems(selector: unknown, field: string): readonly FieldProblem[] {

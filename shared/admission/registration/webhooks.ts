@@ -1,5 +1,5 @@
-import { type Fields, fieldsOf, listOf, stringOf, stringsOf } from '../fields.ts'
-import { duplicate, type FieldProblem, invalid, required, subdomainFaults } from '../schema/index.ts'
+import { type Fields, fieldsOf, listOf, stringOf, stringsOf, subdomainFaults } from '../../kube/index.ts'
+import { duplicate, type FieldProblem, invalid, required } from '../schema/index.ts'
 import { sameJson } from '../values/index.ts'
 import { conditionProblems } from './expressions.ts'
 import { identifierFaults } from './identifiers.ts'

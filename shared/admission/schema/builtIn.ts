@@ -1,4 +1,5 @@
-import { deepest, isObject, type JsonObject, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { deepest, type JsonObject } from '../values/index.ts'
 import { codedProblems, codedUpdateProblems } from './coded.ts'
 import { Correlation } from './correlation.ts'
 import { decodeProblems } from './decode.ts'
@@ -73,8 +74,8 @@ function* problemsOf(
         yield* problemsOf(items, element, `${path}[${index}]`, depth + 1)
     return
   }
-  if (!isObject(value)) {
-    const values = own(schema.json, 'enum')
+  if (!isMapping(value)) {
+    const values = ownValue(schema.json, 'enum')
     // Empty texts are those that were not given.
     if (!Array.isArray(values) || typeof value !== 'string' || value === '' || values.includes(value)) return
     yield notSupported(path, value, values.filter(one => typeof one === 'string' && one !== '').sort())
@@ -96,15 +97,15 @@ const written: ReadonlySet<string> = new Set([
 ])
 
 function* missingFields(schema: Fields, value: Fields, path: string): Generator<FieldProblem> {
-  const names = own(schema, 'required')
-  const properties = own(schema, 'properties')
+  const names = ownValue(schema, 'required')
+  const properties = ownValue(schema, 'properties')
   for (const name of Array.isArray(names) ? names : []) {
     if (typeof name !== 'string' || written.has(name)) continue
-    const member = isObject(properties) ? own(properties, name) : undefined
-    const type = isObject(member) ? own(member, 'type') : undefined
+    const member = isMapping(properties) ? ownValue(properties, name) : undefined
+    const type = isMapping(member) ? ownValue(member, 'type') : undefined
     // A number or a boolean that is missing is zero or false, which may be meant.
     if (type === 'integer' || type === 'number' || type === 'boolean') continue
-    const field = own(value, name)
+    const field = ownValue(value, name)
     const isMissing =
       field === undefined || field === null || field === '' || (Array.isArray(field) && field.length === 0)
     if (isMissing) yield required(childPath(path, name))
@@ -137,7 +138,7 @@ function readPublished({ root, schemas }: PublishedSchema, minor: number): Publi
   const before = roots.get(key)
   if (before !== undefined) return before
   const resolve = (reference: string): unknown =>
-    own(schemas, reference.slice(reference.lastIndexOf('/') + 1))
+    ownValue(schemas, reference.slice(reference.lastIndexOf('/') + 1))
   // By its reference, so that it has its name.
   const schema = readStructural({ $ref: `#/components/schemas/${root}` }, resolve)
   const rules = hasRules(schema) ? new RuleTree(schema, schema, true, { minor, resolve }) : null

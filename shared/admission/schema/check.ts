@@ -1,4 +1,5 @@
-import { deepest, isInt64, isObject, own, sameJson } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { deepest, isInt64, sameJson } from '../values/index.ts'
 import { checkCombinations } from './combinations.ts'
 import type { Correlation } from './correlation.ts'
 import {
@@ -68,7 +69,7 @@ class Check {
     this.#correlation = correlation
     this.#depth = depth
     this.#types = typesOf(schema)
-    this.#format = knownFormat(this.#types, own(schema, 'format'), options.minor)
+    this.#format = knownFormat(this.#types, ownValue(schema, 'format'), options.minor)
   }
 
   run(): Findings {
@@ -100,7 +101,7 @@ class Check {
     }
     if (Array.isArray(value)) this.#list(value)
     this.#step(this.#enumFailure(), 1, 1)
-    if (isObject(value)) this.#object(value)
+    if (isMapping(value)) this.#object(value)
     found.held += 1
     return found
   }
@@ -116,7 +117,7 @@ class Check {
   }
 
   #nullFailure(): Failure | null {
-    if (this.#types.length === 0 || own(this.#schema, 'nullable') === true) return null
+    if (this.#types.length === 0 || ownValue(this.#schema, 'nullable') === true) return null
     return typeFailure(this.#path, this.#types.join(','), 'null')
   }
 
@@ -140,7 +141,7 @@ class Check {
   #textFailure(text: string): Failure | null {
     const length = [...text].length
     const [longest, shortest] = [this.#number('maxLength'), this.#number('minLength')]
-    const pattern = own(this.#schema, 'pattern')
+    const pattern = ownValue(this.#schema, 'pattern')
     if (longest !== null && length > longest) return tooLongFailure(this.#path, longest)
     if (shortest !== null && length < shortest)
       return invalidFailure(this.#path, text, `should be at least ${shortest} chars long`)
@@ -152,7 +153,7 @@ class Check {
   }
 
   #enumFailure(): Failure | null {
-    const values = own(this.#schema, 'enum')
+    const values = ownValue(this.#schema, 'enum')
     if (!Array.isArray(values) || values.length === 0) return null
     return values.some(one => isEnumValue(this.#value, one))
       ? null
@@ -160,8 +161,8 @@ class Check {
   }
 
   #list(list: readonly unknown[]): void {
-    const items = own(this.#schema, 'items')
-    if (isObject(items))
+    const items = ownValue(this.#schema, 'items')
+    if (isMapping(items))
       for (const [index, element] of list.entries())
         this.#inside(items, element, `${this.#path}[${index}]`, this.#correlation?.index(index) ?? null)
     const [fewest, most] = [this.#number('minItems'), this.#number('maxItems')]
@@ -169,7 +170,7 @@ class Check {
       this.#found.add(invalidFailure(this.#path, list.length, `should have at least ${fewest} items`))
     if (most !== null && list.length > most)
       this.#found.add(tooManyFailure(this.#path, 'items', list.length, most))
-    const isUnique = own(this.#schema, 'uniqueItems') !== true || !hasRepeated(list)
+    const isUnique = ownValue(this.#schema, 'uniqueItems') !== true || !hasRepeated(list)
     if (!isUnique) this.#found.add(invalidFailure(this.#path, '', "shouldn't contain duplicates"))
     this.#found.held += 2
   }
@@ -180,18 +181,18 @@ class Check {
     if (fewest !== null && count < fewest)
       this.#found.add(invalidFailure(this.#path, count, `should have at least ${fewest} properties`))
     if (most !== null && count > most) this.#found.add(tooManyFailure(this.#path, 'properties', count, most))
-    const declared = own(this.#schema, 'properties')
-    const properties = isObject(declared) ? declared : {}
+    const declared = ownValue(this.#schema, 'properties')
+    const properties = isMapping(declared) ? declared : {}
     this.#additional(object, properties)
     for (const [name, property] of Object.entries(properties))
-      if (Object.hasOwn(object, name) && isObject(property))
+      if (Object.hasOwn(object, name) && isMapping(property))
         this.#inside(
           property,
-          own(object, name),
+          ownValue(object, name),
           this.#path === '' ? name : `${this.#path}.${name}`,
           this.#correlated(name),
         )
-    const required = own(this.#schema, 'required')
+    const required = ownValue(this.#schema, 'required')
     for (const name of Array.isArray(required) ? required : [])
       if (typeof name === 'string' && !Object.hasOwn(object, name))
         this.#found.add(requiredFailure(`${this.#path}.${name}`))
@@ -199,8 +200,8 @@ class Check {
   }
 
   #additional(object: Fields, properties: Fields): void {
-    const additional = own(this.#schema, 'additionalProperties')
-    if (additional !== false && !isObject(additional)) return
+    const additional = ownValue(this.#schema, 'additionalProperties')
+    if (additional !== false && !isMapping(additional)) return
     for (const [name, field] of Object.entries(object)) {
       if (Object.hasOwn(properties, name)) continue
       const path = `${this.#path}.${name}`
@@ -221,14 +222,14 @@ class Check {
   }
 
   #number(name: string): number | null {
-    const value = own(this.#schema, name)
+    const value = ownValue(this.#schema, name)
     return typeof value === 'number' ? value : null
   }
 }
 
 function typesOf(schema: Fields): readonly string[] {
-  if (own(schema, 'x-kubernetes-int-or-string') === true) return ['integer', 'string']
-  const type = own(schema, 'type')
+  if (ownValue(schema, 'x-kubernetes-int-or-string') === true) return ['integer', 'string']
+  const type = ownValue(schema, 'type')
   return typeof type === 'string' && type !== '' ? [type] : []
 }
 

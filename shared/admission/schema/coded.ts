@@ -1,8 +1,8 @@
 import { CelError } from '../../cel/index.ts'
 import { type Amount, compareAmounts, parseAmount } from '../../cel/kubernetes/index.ts'
-import { isObject, own, sameJson } from '../values/index.ts'
+import { fileNameFaults, isMapping, labelFaults, ownValue } from '../../kube/index.ts'
+import { sameJson } from '../values/index.ts'
 import { childPath } from './fieldPath.ts'
-import { fileNameFaults, labelFaults } from './names.ts'
 import { duplicate, type FieldProblem, forbidden, invalid, required } from './problem.ts'
 import type { Fields } from './structural.ts'
 
@@ -37,15 +37,15 @@ export function codedProblems(name: string, value: Fields, path: string): Iterab
 
 /** Keys become names of files. */
 function* files(object: Fields, path: string): Generator<FieldProblem> {
-  const [data, binary] = ['data', 'binaryData'].map(name => own(object, name))
+  const [data, binary] = ['data', 'binaryData'].map(name => ownValue(object, name))
   for (const [name, map] of [
     ['data', data],
     ['binaryData', binary],
   ] as const) {
-    for (const key of isObject(map) ? Object.keys(map) : []) {
+    for (const key of isMapping(map) ? Object.keys(map) : []) {
       const field = `${childPath(path, name)}[${key}]`
       for (const fault of fileNameFaults(key)) yield invalid(field, key, fault)
-      if (name === 'data' && isObject(binary) && Object.hasOwn(binary, key))
+      if (name === 'data' && isMapping(binary) && Object.hasOwn(binary, key))
         yield invalid(field, key, 'duplicate of key present in binaryData')
     }
   }
@@ -57,14 +57,14 @@ const isPort = (value: unknown): boolean => typeof value === 'number' && value >
 
 /** Only a name for something else, or one without an address, needs no ports. */
 function* service(spec: Fields, path: string): Generator<FieldProblem> {
-  const ports = own(spec, 'ports')
+  const ports = ownValue(spec, 'ports')
   if (Array.isArray(ports) && ports.length > 0) return
-  if (own(spec, 'type') !== 'ExternalName' && own(spec, 'clusterIP') !== 'None')
+  if (ownValue(spec, 'type') !== 'ExternalName' && ownValue(spec, 'clusterIP') !== 'None')
     yield required(`${path}.ports`)
 }
 
 function* servicePort(port: Fields, path: string): Generator<FieldProblem> {
-  const [number = 0, target, name] = ['port', 'targetPort', 'name'].map(one => own(port, one))
+  const [number = 0, target, name] = ['port', 'targetPort', 'name'].map(one => ownValue(port, one))
   if (typeof name === 'string' && name !== '')
     for (const fault of labelFaults(name)) yield invalid(`${path}.name`, name, fault)
   if (!isPort(number)) yield invalid(`${path}.port`, number, badPort)
@@ -74,15 +74,15 @@ function* servicePort(port: Fields, path: string): Generator<FieldProblem> {
 }
 
 function* containerPort(port: Fields, path: string): Generator<FieldProblem> {
-  const number = own(port, 'containerPort') ?? 0
+  const number = ownValue(port, 'containerPort') ?? 0
   if (number === 0) yield required(`${path}.containerPort`)
   else if (!isPort(number)) yield invalid(`${path}.containerPort`, number, badPort)
-  const host = own(port, 'hostPort') ?? 0
+  const host = ownValue(port, 'hostPort') ?? 0
   if (host !== 0 && !isPort(host)) yield invalid(`${path}.hostPort`, host, badPort)
 }
 
 function* container(one: Fields, path: string): Generator<FieldProblem> {
-  const [name, image] = [own(one, 'name'), own(one, 'image')]
+  const [name, image] = [ownValue(one, 'name'), ownValue(one, 'image')]
   if (typeof name === 'string' && name !== '')
     for (const fault of labelFaults(name)) yield invalid(`${path}.name`, name, fault)
   if (image === undefined || image === null || image === '') yield required(`${path}.image`)
@@ -90,10 +90,10 @@ function* container(one: Fields, path: string): Generator<FieldProblem> {
 
 /** What a container asks for must not be more than it may have. */
 function* resources(requirements: Fields, path: string): Generator<FieldProblem> {
-  const [requests, limits] = [own(requirements, 'requests'), own(requirements, 'limits')]
-  if (!isObject(requests) || !isObject(limits)) return
+  const [requests, limits] = [ownValue(requirements, 'requests'), ownValue(requirements, 'limits')]
+  if (!isMapping(requests) || !isMapping(limits)) return
   for (const [name, request] of Object.entries(requests)) {
-    const limit = own(limits, name)
+    const limit = ownValue(limits, name)
     const [asked, allowed] = [amountOf(request), amountOf(limit)]
     if (asked === null || allowed === null || compareAmounts(asked, allowed) <= 0) continue
     const text = `must be less than or equal to ${name} limit of ${String(limit)}`
@@ -142,7 +142,7 @@ const sources = [
 ]
 
 function* volume(value: Fields, path: string): Generator<FieldProblem> {
-  const given = sources.filter(source => (own(value, source) ?? null) !== null)
+  const given = sources.filter(source => (ownValue(value, source) ?? null) !== null)
   for (const source of given.slice(1))
     yield forbidden(`${path}.${source}`, 'may not specify more than 1 volume type')
 }
@@ -150,9 +150,9 @@ function* volume(value: Fields, path: string): Generator<FieldProblem> {
 function* podSpec(spec: Fields, path: string): Generator<FieldProblem> {
   for (const list of ['volumes', 'containers', 'initContainers']) {
     const seen = new Set<unknown>()
-    const elements = own(spec, list)
+    const elements = ownValue(spec, list)
     for (const [index, element] of (Array.isArray(elements) ? elements : []).entries()) {
-      const name = isObject(element) ? own(element, 'name') : undefined
+      const name = isMapping(element) ? ownValue(element, 'name') : undefined
       if (typeof name === 'string' && seen.has(name)) yield duplicate(`${path}.${list}[${index}].name`, name)
       seen.add(name)
     }
@@ -174,7 +174,7 @@ const counted = [
 
 function* counts(spec: Fields, path: string): Generator<FieldProblem> {
   for (const name of counted) {
-    const value = own(spec, name)
+    const value = ownValue(spec, name)
     if (typeof value === 'number' && value < 0)
       yield invalid(`${path}.${name}`, value, 'must be greater than or equal to 0')
   }
@@ -182,14 +182,14 @@ function* counts(spec: Fields, path: string): Generator<FieldProblem> {
 
 function* workload(spec: Fields, path: string): Generator<FieldProblem> {
   yield* counts(spec, path)
-  const selector = own(spec, 'selector')
-  const template = own(spec, 'template')
-  const metadata = isObject(template) ? own(template, 'metadata') : undefined
-  const labels = isObject(metadata) ? own(metadata, 'labels') : undefined
-  const wanted = isObject(selector) ? own(selector, 'matchLabels') : undefined
-  const has = isObject(labels) ? labels : {}
+  const selector = ownValue(spec, 'selector')
+  const template = ownValue(spec, 'template')
+  const metadata = isMapping(template) ? ownValue(template, 'metadata') : undefined
+  const labels = isMapping(metadata) ? ownValue(metadata, 'labels') : undefined
+  const wanted = isMapping(selector) ? ownValue(selector, 'matchLabels') : undefined
+  const has = isMapping(labels) ? labels : {}
   const isMatching =
-    !isObject(wanted) || Object.entries(wanted).every(([name, value]) => own(has, name) === value)
+    !isMapping(wanted) || Object.entries(wanted).every(([name, value]) => ownValue(has, name) === value)
   if (!isMatching)
     yield invalid(
       `${path}.template.metadata.labels`,
@@ -202,16 +202,16 @@ const fixedSelectors: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet',
 
 /** What may not change. */
 export function codedUpdateProblems(object: Fields, old: unknown): readonly FieldProblem[] {
-  const kind = own(object, 'kind')
-  if (typeof kind !== 'string' || !isObject(old)) return []
-  const core = own(object, 'apiVersion') === 'v1' ? kind : ''
-  if (core === 'Secret' && own(object, 'type') !== own(old, 'type'))
-    return [invalid('type', own(object, 'type') ?? '', 'field is immutable'), ...frozen(object, old)]
+  const kind = ownValue(object, 'kind')
+  if (typeof kind !== 'string' || !isMapping(old)) return []
+  const core = ownValue(object, 'apiVersion') === 'v1' ? kind : ''
+  if (core === 'Secret' && ownValue(object, 'type') !== ownValue(old, 'type'))
+    return [invalid('type', ownValue(object, 'type') ?? '', 'field is immutable'), ...frozen(object, old)]
   if (core === 'Secret' || core === 'ConfigMap') return frozen(object, old)
   if (!fixedSelectors.has(kind)) return []
   const selectorOf = (whole: Fields): unknown => {
-    const spec = own(whole, 'spec')
-    return isObject(spec) ? (own(spec, 'selector') ?? null) : null
+    const spec = ownValue(whole, 'spec')
+    return isMapping(spec) ? (ownValue(spec, 'selector') ?? null) : null
   }
   const [selector, before] = [selectorOf(object), selectorOf(old)]
   // A Job gets its selector from the server.
@@ -221,11 +221,11 @@ export function codedUpdateProblems(object: Fields, old: unknown): readonly Fiel
 
 /** A ConfigMap or a Secret that was made so does not change any more. */
 function frozen(object: Fields, old: Fields): readonly FieldProblem[] {
-  if (own(old, 'immutable') !== true) return []
+  if (ownValue(old, 'immutable') !== true) return []
   const isChanged = (name: string): boolean =>
     name === 'immutable'
-      ? own(object, name) !== true
-      : !sameJson(own(object, name) ?? {}, own(old, name) ?? {})
+      ? ownValue(object, name) !== true
+      : !sameJson(ownValue(object, name) ?? {}, ownValue(old, name) ?? {})
   return ['immutable', 'data', 'binaryData']
     .filter(isChanged)
     .map(name => forbidden(name, 'field is immutable when `immutable` is set'))

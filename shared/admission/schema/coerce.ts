@@ -1,4 +1,5 @@
-import { deepest, isObject, type Json, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { deepest, type Json } from '../values/index.ts'
 import { childPath } from './fieldPath.ts'
 import { decodeMetadata, readMetadata } from './objectMeta.ts'
 import { type FieldProblem, invalid, undecodable, unknownField } from './problem.ts'
@@ -28,7 +29,7 @@ function coerced(
     return value.map((element: Json, index) =>
       coerced(element, schema.items, `${path}[${index}]`, problems, depth + 1),
     )
-  if (!isObject(value)) return value
+  if (!isMapping(value)) return value
   const result: Record<string, Json> = Object.create(null)
   for (const [name, field] of Object.entries(value) as [string, Json][]) {
     const property = schema.properties.get(name)
@@ -41,7 +42,7 @@ function coerced(
 
 function ofResource(resource: Record<string, Json>, path: string, problems: FieldProblem[]): void {
   for (const name of ['apiVersion', 'kind']) {
-    const value = own(resource, name)
+    const value = ownValue(resource, name)
     if (value === undefined || typeof value === 'string') continue
     const wrong = invalid(childPath(path, name), value, 'must be a string')
     problems.push(undecodable(wrong.field, wrong.message))

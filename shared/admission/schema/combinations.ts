@@ -1,4 +1,5 @@
-import { isObject, own, quote } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { quote } from '../values/index.ts'
 import { Findings, wholeFailure } from './failures.ts'
 import type { Fields } from './structural.ts'
 
@@ -16,16 +17,16 @@ export function checkCombinations(
   )
   oneOf(branches(schema, 'oneOf').map(check), path, found)
   allOf(branches(schema, 'allOf').map(check), path, found)
-  const not = own(schema, 'not')
-  if (isObject(not) && check(not).isValid)
+  const not = ownValue(schema, 'not')
+  if (isMapping(not) && check(not).isValid)
     found.add(wholeFailure(`${quote(path)} must not validate the schema (not)`))
   found.held += 1
   return found
 }
 
 function branches(schema: Fields, name: string): readonly Fields[] {
-  const listed = own(schema, name)
-  return Array.isArray(listed) ? listed.filter(isObject) : []
+  const listed = ownValue(schema, name)
+  return Array.isArray(listed) ? listed.filter(isMapping) : []
 }
 
 /** The one in which most checks held, the first of equals. */

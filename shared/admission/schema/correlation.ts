@@ -1,4 +1,5 @@
-import { deepest, isInt64, isObject, own, sameJson } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { deepest, isInt64, sameJson } from '../values/index.ts'
 import type { Structural } from './structural.ts'
 
 /** A value beside the old one in its place, as far as a schema tells which that is (`pkg/cel/common/equality.go`). */
@@ -34,7 +35,7 @@ export class Correlation {
       if (this.#schema.listType !== 'map') return sameJson(value, old)
       return value.every((_, index) => this.index(index)?.isSame === true)
     }
-    if (isObject(value) && isObject(old)) {
+    if (isMapping(value) && isMapping(old)) {
       const names = Object.keys(value)
       return names.length === Object.keys(old).length && names.every(name => this.key(name)?.isSame === true)
     }
@@ -44,12 +45,12 @@ export class Correlation {
   /** Null where there is no such field on both sides. */
   key(name: string): Correlation | null {
     return this.#child(name, () => {
-      if (!isObject(this.value) || !isObject(this.old)) return null
+      if (!isMapping(this.value) || !isMapping(this.old)) return null
       if (!Object.hasOwn(this.value, name) || !Object.hasOwn(this.old, name)) return null
       const schema = this.#schema.properties.get(name) ?? this.#schema.additional ?? null
       return schema === null
         ? null
-        : new Correlation(own(this.value, name), own(this.old, name), schema, this.#depth + 1)
+        : new Correlation(ownValue(this.value, name), ownValue(this.old, name), schema, this.#depth + 1)
     })
   }
 
@@ -88,10 +89,10 @@ export function byKey(list: readonly unknown[], keys: readonly string[]): Readon
 
 /** Null for what is no element of such a list. */
 export function keyOf(element: unknown, keys: readonly string[]): string | null {
-  if (!isObject(element) || keys.length === 0) return null
+  if (!isMapping(element) || keys.length === 0) return null
   const parts: string[] = []
   for (const key of keys) {
-    const value = own(element, key)
+    const value = ownValue(element, key)
     if (typeof value === 'string' || typeof value === 'boolean') parts.push(JSON.stringify(value))
     else if (typeof value === 'bigint') parts.push(`${value}`)
     else if (typeof value === 'number') parts.push(isInt64(value) ? `${value}` : `${value}f`)

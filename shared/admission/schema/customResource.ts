@@ -1,5 +1,6 @@
 import type { GroupVersionKind } from '../../cel/kubernetes/index.ts'
-import { isObject, type Json, type JsonObject, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import type { Json, JsonObject } from '../values/index.ts'
 import { check } from './check.ts'
 import { coerceEmbedded } from './coerce.ts'
 import { Correlation } from './correlation.ts'
@@ -85,7 +86,7 @@ export class CustomResource implements CustomKind {
     readonly object: JsonObject
     readonly problems: readonly FieldProblem[]
   } {
-    const metadata = own(object, 'metadata') as Json | undefined
+    const metadata = ownValue(object, 'metadata') as Json | undefined
     const { value, problems } = this.#read(object, this.#options.schema)
     const filled = this.withDefaults(fieldsOf(value))
     if (metadata === undefined) return { object: filled, problems }
@@ -112,7 +113,7 @@ export class CustomResource implements CustomKind {
 
   stored(object: JsonObject): Stored {
     const { schema, storage } = this.#options
-    const metadata = own(object, 'metadata') as Json | undefined
+    const metadata = ownValue(object, 'metadata') as Json | undefined
     const malformed = metadata === undefined ? undefined : decodeMetadata(metadata).find(isMalformed)
     // Objects that are stored as they are sent are looked at when they are read, and then what is wrong is dropped.
     if (malformed !== undefined && storage !== null) return { object, problem: malformed }
@@ -147,12 +148,12 @@ export class CustomResource implements CustomKind {
   #statusProblems(object: JsonObject, old: JsonObject): readonly FieldProblem[] {
     const { schema, scale } = this.#options
     const status = schema.properties.get('status')
-    const value = own(object, 'status')
+    const value = ownValue(object, 'status')
     const isChecked = status !== undefined && value !== undefined
     return [
       ...metadataUpdateProblems(object, old),
       ...(isChecked
-        ? this.#checked(status, value, new Correlation(value, own(old, 'status'), status), 'status')
+        ? this.#checked(status, value, new Correlation(value, ownValue(old, 'status'), status), 'status')
         : []),
       ...(scale === null ? [] : scaleProblems(scale, object, false)),
       ...this.#listProblems(object, old),
@@ -182,7 +183,7 @@ export class CustomResource implements CustomKind {
       ['apiVersion', `${group}/${version}`],
     ]
     return wanted.flatMap(([name, value]) => {
-      const given = own(object, name) ?? ''
+      const given = ownValue(object, name) ?? ''
       return given === value ? [] : [invalid(name, given, `must be ${value}`)]
     })
   }
@@ -205,4 +206,4 @@ export class CustomResource implements CustomKind {
 
 const isMalformed = ({ stage }: FieldProblem): boolean => stage === 'decode'
 
-const fieldsOf = (value: Json): JsonObject => (isObject(value) ? (value as JsonObject) : {})
+const fieldsOf = (value: Json): JsonObject => (isMapping(value) ? (value as JsonObject) : {})

@@ -1,4 +1,5 @@
-import { base64Fault, deepest, isInt64, isObject, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { base64Fault, deepest, isInt64 } from '../values/index.ts'
 import { type GoKind, goKind, goName, jsonKind } from './goTypes.ts'
 import { type FieldProblem, undecodable, unknownField } from './problem.ts'
 import type { Fields } from './structural.ts'
@@ -15,7 +16,7 @@ export function decodeProblems(
   path = '',
 ): readonly FieldProblem[] {
   const decoder = new Decoder(schemas)
-  decoder.decode(own(schemas, root), root, object, {
+  decoder.decode(ownValue(schemas, root), root, object, {
     path,
     names: path === '' ? [] : path.split('.'),
     struct: '',
@@ -55,13 +56,13 @@ class Decoder {
     else if (!isOfKind(kind, value)) this.#wrong(kind.type, value, at)
     else if (kind.kind === 'bytes') this.#told(base64Fault(String(value)), at)
     else if (Array.isArray(value)) this.#list(schema, value, at)
-    else if (isObject(value) && kind.kind === 'struct') this.#struct(schema, kind.name, value, at)
-    else if (isObject(value)) this.#map(schema, value, at)
+    else if (isMapping(value) && kind.kind === 'struct') this.#struct(schema, kind.name, value, at)
+    else if (isMapping(value)) this.#map(schema, value, at)
   }
 
   #struct(schema: Fields, struct: string, value: Fields, at: At): void {
-    const declared = own(schema, 'properties')
-    const properties = isObject(declared) ? declared : {}
+    const declared = ownValue(schema, 'properties')
+    const properties = isMapping(declared) ? declared : {}
     for (const [name, field] of Object.entries(value)) {
       const inside = {
         path: at.path === '' ? name : `${at.path}.${name}`,
@@ -70,19 +71,19 @@ class Decoder {
         depth: at.depth + 1,
       }
       if (Object.hasOwn(properties, name)) this.decode(properties[name], '', field, inside)
-      else if (isObject(declared)) this.unknown.push(inside.path)
+      else if (isMapping(declared)) this.unknown.push(inside.path)
     }
   }
 
   #map(schema: Fields, value: Fields, at: At): void {
-    const additional = own(schema, 'additionalProperties')
+    const additional = ownValue(schema, 'additionalProperties')
     for (const [name, field] of Object.entries(value))
       this.decode(additional, '', field, { ...at, path: `${at.path}.${name}`, depth: at.depth + 1 })
   }
 
   #list(schema: Fields, value: readonly unknown[], at: At): void {
     for (const [index, element] of value.entries())
-      this.decode(own(schema, 'items'), '', element, {
+      this.decode(ownValue(schema, 'items'), '', element, {
         ...at,
         path: `${at.path}[${index}]`,
         depth: at.depth + 1,
@@ -93,11 +94,11 @@ class Decoder {
   #resolve(given: unknown, givenName: string): { readonly schema: Fields | null; readonly name: string } {
     let [schema, name] = [given, givenName]
     for (let steps = 0; steps < 10; steps += 1) {
-      if (!isObject(schema)) return { schema: null, name }
+      if (!isMapping(schema)) return { schema: null, name }
       const reference = referenceOf(schema)
       if (reference === null) return { schema, name }
       name = reference
-      schema = own(this.#schemas, reference)
+      schema = ownValue(this.#schemas, reference)
     }
     return { schema: null, name }
   }
@@ -143,13 +144,13 @@ function isOfKind(kind: Exclude<GoKind, { kind: 'own' | 'anything' }>, value: un
       return Array.isArray(value)
     case 'map':
     case 'struct':
-      return isObject(value)
+      return isMapping(value)
   }
 }
 
 function referenceOf(schema: Fields): string | null {
-  const all = own(schema, 'allOf')
+  const all = ownValue(schema, 'allOf')
   const [only] = Array.isArray(all) && all.length === 1 ? all : []
-  const reference = own(schema, '$ref') ?? (isObject(only) ? own(only, '$ref') : undefined)
+  const reference = ownValue(schema, '$ref') ?? (isMapping(only) ? ownValue(only, '$ref') : undefined)
   return typeof reference === 'string' ? reference.slice(reference.lastIndexOf('/') + 1) : null
 }

@@ -1,4 +1,5 @@
-import { deepest, isObject, type Json } from '../values/index.ts'
+import { isMapping } from '../../kube/index.ts'
+import { deepest, type Json } from '../values/index.ts'
 import type { Structural } from './structural.ts'
 
 /**
@@ -15,7 +16,7 @@ export function withSchemaDefaults(value: Json, schema: Structural | null, depth
       return withSchemaDefaults(filled, items, depth + 1)
     })
   }
-  if (!isObject(value)) return value
+  if (!isMapping(value)) return value
   const result: Record<string, Json> = Object.assign(Object.create(null), value)
   for (const name of schema.properties.names) {
     const property = schema.properties.get(name)
@@ -42,7 +43,7 @@ export function withoutNulls(value: Json, schema: Structural | null, depth = 0):
   if (depth > deepest) return value
   if (Array.isArray(value))
     return value.map((element: Json) => withoutNulls(element, schema?.items ?? null, depth + 1))
-  if (!isObject(value)) return value
+  if (!isMapping(value)) return value
   const result: Record<string, Json> = Object.create(null)
   for (const [name, field] of Object.entries(value) as [string, Json][]) {
     const inside = schema?.properties.get(name) ?? schema?.additional ?? null

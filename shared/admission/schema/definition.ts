@@ -1,4 +1,5 @@
-import { isObject, type JsonObject, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import type { JsonObject } from '../values/index.ts'
 import type { CustomKind } from './customKind.ts'
 import { CustomResource } from './customResource.ts'
 import { deprecationOf } from './deprecation.ts'
@@ -31,28 +32,28 @@ export function readDefinition(
 
 function readVersion(definition: object, version: string, { minor }: DefinitionOptions): CustomKind | null {
   const spec = inside(definition as Fields, 'spec')
-  const listed = own(spec, 'versions')
-  const versions = Array.isArray(listed) ? listed.filter(isObject) : []
-  const wanted = versions.find(one => own(one, 'name') === version)
-  const [group, kind] = [own(spec, 'group'), own(inside(spec, 'names'), 'kind')]
+  const listed = ownValue(spec, 'versions')
+  const versions = Array.isArray(listed) ? listed.filter(isMapping) : []
+  const wanted = versions.find(one => ownValue(one, 'name') === version)
+  const [group, kind] = [ownValue(spec, 'group'), ownValue(inside(spec, 'names'), 'kind')]
   if (wanted === undefined || typeof group !== 'string' || typeof kind !== 'string') return null
   const subresources = inside(wanted, 'subresources')
-  const conversion = own(inside(spec, 'conversion'), 'strategy') === 'Webhook' ? 'Webhook' : 'None'
-  const stored = versions.find(one => own(one, 'storage') === true) ?? wanted
+  const conversion = ownValue(inside(spec, 'conversion'), 'strategy') === 'Webhook' ? 'Webhook' : 'None'
+  const stored = versions.find(one => ownValue(one, 'storage') === true) ?? wanted
   return new CustomResource({
     kind: { group, version, kind },
-    isNamespaced: own(spec, 'scope') === 'Namespaced',
-    hasStatus: isObject(own(subresources, 'status')),
+    isNamespaced: ownValue(spec, 'scope') === 'Namespaced',
+    hasStatus: isMapping(ownValue(subresources, 'status')),
     scale: readScale(subresources),
     conversion,
     versions: versions.flatMap(one => {
-      const name = own(one, 'name')
+      const name = ownValue(one, 'name')
       return typeof name === 'string' ? [name] : []
     }),
     deprecation: deprecationOf({ group, kind, wanted, versions }),
     schema: schemaOf(wanted),
     storage: stored === wanted || conversion === 'Webhook' ? null : schemaOf(stored),
-    preservesUnknown: own(spec, 'preserveUnknownFields') === true,
+    preservesUnknown: ownValue(spec, 'preserveUnknownFields') === true,
     minor,
   })
 }
@@ -61,8 +62,8 @@ const schemaOf = (version: Fields): Structural =>
   readStructural(inside(inside(version, 'schema'), 'openAPIV3Schema'))
 
 function inside(fields: Fields, name: string): Fields {
-  const value = own(fields, name)
-  return isObject(value) ? value : {}
+  const value = ownValue(fields, name)
+  return isMapping(value) ? value : {}
 }
 
 /** An object in another version of its kind; null where only a webhook of the cluster could tell. */

@@ -1,4 +1,4 @@
-import { own } from '../values/index.ts'
+import { ownValue } from '../../kube/index.ts'
 import type { Fields } from './structural.ts'
 
 /**
@@ -16,12 +16,12 @@ export function deprecationOf({
   readonly wanted: Fields
   readonly versions: readonly Fields[]
 }): string | null {
-  if (own(wanted, 'deprecated') !== true) return null
-  const given = own(wanted, 'deprecationWarning')
+  if (ownValue(wanted, 'deprecated') !== true) return null
+  const given = ownValue(wanted, 'deprecationWarning')
   if (typeof given === 'string') return given
   const name = nameOf(wanted)
   const [best] = versions
-    .filter(each => own(each, 'served') === true && own(each, 'deprecated') !== true)
+    .filter(each => ownValue(each, 'served') === true && ownValue(each, 'deprecated') !== true)
     .map(nameOf)
     .filter(each => compareVersions(name, each) < 0)
     .sort((one, other) => compareVersions(other, one))
@@ -30,7 +30,7 @@ export function deprecationOf({
 }
 
 function nameOf(version: Fields): string {
-  const name = own(version, 'name')
+  const name = ownValue(version, 'name')
   return typeof name === 'string' ? name : ''
 }
 

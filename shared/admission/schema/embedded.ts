@@ -1,4 +1,5 @@
-import { deepest, isObject, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { deepest } from '../values/index.ts'
 import { metadataProblems } from './metadata.ts'
 import { decodeMetadata, metadataOf } from './objectMeta.ts'
 import { type FieldProblem, invalid, required } from './problem.ts'
@@ -16,7 +17,7 @@ export function embeddedProblems(
     return value.flatMap((element, index) =>
       embeddedProblems(element, schema.items, `${path}[${index}]`, depth + 1),
     )
-  if (!isObject(value)) return []
+  if (!isMapping(value)) return []
   const found = schema.isEmbeddedResource ? [...ofResource(value, path)] : []
   for (const [name, field] of Object.entries(value)) {
     const property = schema.properties.get(name)
@@ -46,16 +47,16 @@ const kindForm =
   "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
 
 function* ofMetadata(resource: Fields, path: string): Generator<FieldProblem> {
-  const metadata = own(resource, 'metadata')
+  const metadata = ownValue(resource, 'metadata')
   const wrong = decodeMetadata(metadata).find(({ stage }) => stage === 'decode')
   if (wrong !== undefined) {
     yield invalid(`${path}.metadata`, metadata, wrong.message)
     return
   }
   const fields = metadataOf(resource)
-  const namespace = own(fields, 'namespace')
+  const namespace = ownValue(fields, 'namespace')
   // Its name may be missing: it is no object of the server’s.
-  const named = own(fields, 'name') ? fields : { ...fields, name: 'fakename' }
+  const named = ownValue(fields, 'name') ? fields : { ...fields, name: 'fakename' }
   const rules = {
     isNamespaced: typeof namespace === 'string' && namespace !== '',
     names: 'pathSegment',

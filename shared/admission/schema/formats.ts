@@ -1,5 +1,5 @@
+import { byteLength } from '../../kube/index.ts'
 import { isAddress, isHardwareAddress, isNetwork } from './addresses.ts'
-import { byteLength } from './names.ts'
 import { matches } from './patterns.ts'
 
 /** Names of formats of texts, without their dashes (kube-openapi’s `strfmt`). */

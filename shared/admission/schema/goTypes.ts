@@ -1,4 +1,5 @@
-import { isInt64, isObject, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { isInt64 } from '../values/index.ts'
 import { isDate } from './formats.ts'
 import type { Fields } from './structural.ts'
 
@@ -36,24 +37,24 @@ export function goKind(schema: Fields, schemaName: string, itemType: (schema: Fi
   const name = goName(schemaName)
   const decode = schemaName === '' ? undefined : ownDecoders.get(name)
   if (decode !== undefined) return { kind: 'own', decode }
-  const [type, format] = [own(schema, 'type'), own(schema, 'format')]
+  const [type, format] = [ownValue(schema, 'type'), ownValue(schema, 'format')]
   switch (type) {
     case 'object': {
-      if (isObject(own(schema, 'properties')))
+      if (isMapping(ownValue(schema, 'properties')))
         return { kind: 'struct', name: name.split('.').at(-1) ?? '', type: name }
-      const additional = own(schema, 'additionalProperties')
+      const additional = ownValue(schema, 'additionalProperties')
       if (schemaName !== '')
-        return isObject(additional)
+        return isMapping(additional)
           ? { kind: 'map', type: name }
           : { kind: 'struct', name: name.split('.').at(-1) ?? '', type: name }
       return {
         kind: 'map',
-        type: `map[string]${isObject(additional) ? itemType(additional) : 'interface {}'}`,
+        type: `map[string]${isMapping(additional) ? itemType(additional) : 'interface {}'}`,
       }
     }
     case 'array': {
-      const items = own(schema, 'items')
-      return { kind: 'list', type: `[]${isObject(items) ? itemType(items) : 'interface {}'}` }
+      const items = ownValue(schema, 'items')
+      return { kind: 'list', type: `[]${isMapping(items) ? itemType(items) : 'interface {}'}` }
     }
     case 'string':
       if (format === 'byte') return { kind: 'bytes', type: '[]uint8' }

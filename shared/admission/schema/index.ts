@@ -8,14 +8,7 @@ export { builtInAssumption, type PublishedSchema, type ValidateOptions, validate
 export type { Conversion, CustomKind } from './customKind.ts'
 export { convertible, type DefinitionOptions, readDefinition } from './definition.ts'
 export { builtInMetadataProblems } from './metadata.ts'
-export {
-  byteLength,
-  labelFaults,
-  labelValueFaults,
-  pathSegmentFaults,
-  qualifiedNameFaults,
-  subdomainFaults,
-} from './names.ts'
+
 export {
   duplicate,
   type FieldProblem,

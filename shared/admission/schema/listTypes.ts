@@ -1,4 +1,5 @@
-import { deepest, goJson, isObject, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { deepest, goJson } from '../values/index.ts'
 import { duplicate, type FieldProblem, invalid } from './problem.ts'
 import type { Structural } from './structural.ts'
 
@@ -16,7 +17,7 @@ export function listProblems(
       found.push(...listProblems(element, schema.items, `${path}[${index}]`, depth + 1))
     return found
   }
-  if (!isObject(value)) return []
+  if (!isMapping(value)) return []
   const found: FieldProblem[] = []
   for (const [name, field] of Object.entries(value)) {
     if (schema.additional)
@@ -32,13 +33,13 @@ function ofList(list: readonly unknown[], schema: Structural, path: string): rea
   if (schema.listType === 'set')
     return repeated(list).map(index => duplicate(`${path}[${index}]`, list[index]))
   if (schema.listType !== 'map') return []
-  const odd = list.findIndex(element => element !== null && !isObject(element))
+  const odd = list.findIndex(element => element !== null && !isMapping(element))
   if (odd >= 0)
     return [invalid(`${path}[${odd}]`, list[odd], 'must be an object for an array of list-type map')]
   const keys = list.map(element => {
     const key: Record<string, unknown> = Object.create(null)
     for (const name of schema.listKeys)
-      if (isObject(element) && Object.hasOwn(element, name)) key[name] = own(element, name)
+      if (isMapping(element) && Object.hasOwn(element, name)) key[name] = ownValue(element, name)
     return key
   })
   return repeated(keys).map(index => duplicate(`${path}[${index}]`, keys[index]))

@@ -1,13 +1,15 @@
-import { byBytes, isObject, own, sameJson } from '../values/index.ts'
 import {
   asPrefix,
   byteLength,
+  isMapping,
   labelFaults,
   labelValueFaults,
+  ownValue,
   pathSegmentFaults,
   qualifiedNameFaults,
   subdomainFaults,
-} from './names.ts'
+} from '../../kube/index.ts'
+import { byBytes, sameJson } from '../values/index.ts'
 import { metadataOf } from './objectMeta.ts'
 import { type FieldProblem, forbidden, invalid, required, tooLong } from './problem.ts'
 import type { Fields } from './structural.ts'
@@ -19,7 +21,7 @@ export interface MetadataRules {
 }
 
 const text = (fields: Fields, name: string): string => {
-  const value = own(fields, name)
+  const value = ownValue(fields, name)
   return typeof value === 'string' ? value : ''
 }
 
@@ -53,7 +55,7 @@ function* newProblems(
     else for (const fault of labelFaults(namespace)) yield invalid(`${path}.namespace`, namespace, fault)
   } else if (namespace !== undefined && namespace !== '')
     yield forbidden(`${path}.namespace`, 'not allowed on this type')
-  const generation = own(metadata, 'generation')
+  const generation = ownValue(metadata, 'generation')
   if (typeof generation === 'number' && generation < 0)
     yield invalid(`${path}.generation`, generation, 'must be greater than or equal to 0')
   yield* commonProblems(metadata, path)
@@ -86,7 +88,7 @@ function* updateProblems(metadata: Fields, old: Fields): Generator<FieldProblem>
       )
   }
   for (const name of fixedFields) {
-    const [value, before] = [own(metadata, name) ?? null, own(old, name) ?? null]
+    const [value, before] = [ownValue(metadata, name) ?? null, ownValue(old, name) ?? null]
     if (!sameJson(value, before)) yield invalid(`metadata.${name}`, value ?? '', 'field is immutable')
   }
   yield* commonProblems(metadata, 'metadata')
@@ -110,10 +112,10 @@ function* commonProblems(metadata: Fields, path: string): Generator<FieldProblem
 const annotationsLimit = 256 * 1024
 
 function* ownerProblems(metadata: Fields, path: string): Generator<FieldProblem> {
-  const listed = own(metadata, 'ownerReferences')
+  const listed = ownValue(metadata, 'ownerReferences')
   let controller = ''
   for (const owner of Array.isArray(listed) ? listed : []) {
-    if (!isObject(owner)) continue
+    if (!isMapping(owner)) continue
     const [apiVersion, kind, name, uid] = ['apiVersion', 'kind', 'name', 'uid'].map(one => text(owner, one))
     const hasVersion = apiVersion !== '' && /^[^/]*(\/[^/]*)?$/.test(apiVersion ?? '')
     if (!hasVersion) yield invalid(`${path}.apiVersion`, apiVersion, 'version must not be empty')
@@ -122,7 +124,7 @@ function* ownerProblems(metadata: Fields, path: string): Generator<FieldProblem>
     if (uid === '') yield invalid(`${path}.uid`, uid, 'must not be empty')
     if (apiVersion === 'v1' && kind === 'Event')
       yield invalid(path, owner, '/v1, Kind=Event is disallowed from being an owner')
-    if (own(owner, 'controller') !== true) continue
+    if (ownValue(owner, 'controller') !== true) continue
     const current = `${kind}/${name}`
     if (controller === '') controller = current
     else
@@ -143,9 +145,9 @@ function* finalizerProblems(metadata: Fields, path: string): Generator<FieldProb
 }
 
 function* managerProblems(metadata: Fields, path: string): Generator<FieldProblem> {
-  const listed = own(metadata, 'managedFields')
+  const listed = ownValue(metadata, 'managedFields')
   for (const [index, entry] of (Array.isArray(listed) ? listed : []).entries()) {
-    if (!isObject(entry)) continue
+    if (!isMapping(entry)) continue
     const [operation, fieldsType] = [text(entry, 'operation'), text(entry, 'fieldsType')]
     if (operation !== 'Apply' && operation !== 'Update')
       yield invalid(`${path}[${index}].operation`, operation, 'must be `Apply` or `Update`')
@@ -173,13 +175,13 @@ export function finalizerWarnings(object: unknown, old: unknown): readonly strin
 const standardFinalizers: ReadonlySet<string> = new Set(['orphan', 'foregroundDeletion', 'kubernetes'])
 
 function textsOf(fields: Fields, name: string): readonly string[] {
-  const value = own(fields, name)
+  const value = ownValue(fields, name)
   return Array.isArray(value) ? value.filter(one => typeof one === 'string') : []
 }
 
 function textEntries(fields: Fields, name: string): readonly (readonly [string, string])[] {
-  const value = own(fields, name)
-  if (!isObject(value)) return []
+  const value = ownValue(fields, name)
+  if (!isMapping(value)) return []
   return Object.entries(value)
     .map(([key, entry]) => [key, typeof entry === 'string' ? entry : ''] as const)
     .sort(([one], [other]) => byBytes(one, other))
@@ -202,9 +204,9 @@ const otherNames: ReadonlySet<string> = new Set([
 
 /** Metadata of a built-in object; whether its kind is namespaced is not looked at. */
 export function builtInMetadataProblems(object: unknown, old: unknown): readonly FieldProblem[] {
-  if (isObject(old))
+  if (isMapping(old))
     return [...metadataUpdateProblems(withStored(object, old), old), ...unqualifiedFinalizers(object)]
-  const kind = isObject(object) ? own(object, 'kind') : ''
+  const kind = isMapping(object) ? ownValue(object, 'kind') : ''
   if (typeof kind !== 'string' || kind.endsWith('Review')) return []
   const namespace = text(metadataOf(object), 'namespace')
   const found = [
@@ -225,7 +227,7 @@ const libraryGroups: ReadonlySet<string> = new Set([
 
 /** Source: kubernetes, pkg/apis/core/validation, `ValidateFinalizerName`. */
 function unqualifiedFinalizers(object: unknown): readonly FieldProblem[] {
-  const apiVersion = isObject(object) ? text(object, 'apiVersion') : ''
+  const apiVersion = isMapping(object) ? text(object, 'apiVersion') : ''
   if (libraryGroups.has(apiVersion.split('/')[0] ?? '')) return []
   return textsOf(metadataOf(object), 'finalizers').flatMap((finalizer, at) =>
     finalizer.includes('/') || standardFinalizers.has(finalizer)
@@ -245,8 +247,8 @@ function withStored(object: unknown, old: unknown): unknown {
   const [metadata, before] = [metadataOf(object), metadataOf(old)]
   const stored = Object.fromEntries(
     ['uid', 'creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds'].flatMap(name => {
-      const value = own(before, name)
-      return value === undefined ? [] : [[name, name === 'uid' ? (own(metadata, name) ?? value) : value]]
+      const value = ownValue(before, name)
+      return value === undefined ? [] : [[name, name === 'uid' ? (ownValue(metadata, name) ?? value) : value]]
     }),
   )
   return { metadata: { ...metadata, ...stored } }

@@ -1,4 +1,5 @@
-import { isInt64, numberText, own } from '../values/index.ts'
+import { ownValue } from '../../kube/index.ts'
+import { isInt64, numberText } from '../values/index.ts'
 import { type Failure, Findings, invalidFailure, otherFailure, wholeFailure } from './failures.ts'
 import type { Fields } from './structural.ts'
 
@@ -22,7 +23,7 @@ export function checkNumber(
     prefix: string,
     compare: (bound: number, isWhole: boolean) => Failure | null,
   ): void => {
-    const limit = own(schema, name)
+    const limit = ownValue(schema, name)
     if (typeof limit !== 'number') return
     const unfit = rangeFailure(limit, prefix, range)
     if (unfit !== null) found.add(unfit)
@@ -32,13 +33,13 @@ export function checkNumber(
   }
   bound('multipleOf', 'MultipleOf', (factor, isWhole) => multipleFailure(value, factor, isWhole, path))
   bound('minimum', 'Minimum boundary', minimum => {
-    const isExclusive = own(schema, 'exclusiveMinimum') === true
+    const isExclusive = ownValue(schema, 'exclusiveMinimum') === true
     const isGood = isExclusive ? value > minimum : value >= minimum
     const says = isExclusive ? 'should be greater than' : 'should be greater than or equal to'
     return isGood ? null : invalidFailure(path, value, `${says} ${numberText(minimum)}`)
   })
   bound('maximum', 'Maximum boundary', maximum => {
-    const isExclusive = own(schema, 'exclusiveMaximum') === true
+    const isExclusive = ownValue(schema, 'exclusiveMaximum') === true
     const isGood = isExclusive ? value < maximum : value <= maximum
     const says = isExclusive ? 'should be less than' : 'should be less than or equal to'
     return isGood ? null : invalidFailure(path, value, `${says} ${numberText(maximum)}`)

@@ -1,4 +1,5 @@
-import { isObject, type Json, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import type { Json } from '../values/index.ts'
 import { decodeProblems } from './decode.ts'
 import type { FieldProblem } from './problem.ts'
 import type { Fields } from './structural.ts'
@@ -83,7 +84,7 @@ export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {
 
 /** Without the fields that no decoder takes. */
 export function wellFormed(metadata: Json): Json {
-  if (!isObject(metadata)) return metadata
+  if (!isMapping(metadata)) return metadata
   const isTaken = ([name, value]: [string, Json]): boolean =>
     decodeMetadata({ [name]: value }).every(({ stage }) => stage !== 'decode')
   return Object.fromEntries((Object.entries(metadata) as [string, Json][]).filter(isTaken))
@@ -95,7 +96,7 @@ const known: ReadonlySet<string> = new Set(
 
 /** As it is written again: fields that it does not have are gone, and empty ones that are left out. */
 export function readMetadata(metadata: Json): Json {
-  if (!isObject(metadata)) return metadata
+  if (!isMapping(metadata)) return metadata
   const read: Record<string, Json> = Object.create(null)
   for (const [name, value] of Object.entries(metadata) as [string, Json][])
     if (known.has(name) && !isEmpty(value)) read[name] = value
@@ -109,6 +110,6 @@ function isEmpty(value: Json): boolean {
 
 /** Fields of an object’s metadata, of which nothing is trusted. */
 export function metadataOf(object: unknown): Fields {
-  const metadata = isObject(object) ? own(object, 'metadata') : undefined
-  return isObject(metadata) ? metadata : {}
+  const metadata = isMapping(object) ? ownValue(object, 'metadata') : undefined
+  return isMapping(metadata) ? metadata : {}
 }

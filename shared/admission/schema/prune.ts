@@ -1,4 +1,5 @@
-import { deepest, isObject, type Json } from '../values/index.ts'
+import { isMapping } from '../../kube/index.ts'
+import { deepest, type Json } from '../values/index.ts'
 import type { Structural } from './structural.ts'
 
 const metaFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata'])
@@ -38,7 +39,7 @@ function pruned(value: Json, schema: Structural | null, at: At): Json {
       if (schema?.preservesUnknown === true) return kept(element, schema.items, inside)
       return pruned(element, schema?.items ?? null, inside)
     })
-  if (!isObject(value)) return value
+  if (!isMapping(value)) return value
   return fields(value as Readonly<Record<string, Json>>, schema, schema?.preservesUnknown === true, at)
 }
 
@@ -49,7 +50,7 @@ function kept(value: Json, schema: Structural | null, at: At): Json {
     return value.map((element: Json, index) =>
       kept(element, schema.items, { ...at, path: `${at.path}[${index}]`, depth: at.depth + 1 }),
     )
-  return isObject(value) ? fields(value as Readonly<Record<string, Json>>, schema, true, at) : value
+  return isMapping(value) ? fields(value as Readonly<Record<string, Json>>, schema, true, at) : value
 }
 
 function fields(

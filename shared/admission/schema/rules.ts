@@ -1,9 +1,9 @@
 import { CelError } from '../../cel/index.ts'
 import { rulesBudget } from '../../cel/kubernetes/index.ts'
-import { deepest, isObject, own, quote } from '../values/index.ts'
+import { byteLength, isMapping, ownValue } from '../../kube/index.ts'
+import { deepest, quote } from '../values/index.ts'
 import { byKey, type Correlation, keyOf } from './correlation.ts'
 import { childPath } from './fieldPath.ts'
-import { byteLength } from './names.ts'
 import { duplicate, type FieldProblem, forbidden, invalid, omitted, required } from './problem.ts'
 import type { CompiledRule, RuleTree } from './ruleTree.ts'
 import type { Structural, ValidationRule } from './structural.ts'
@@ -63,11 +63,11 @@ class Run {
       this.at(branch, { ...node, ratchet: { current: null, parent: ratchet.parent }, depth: depth + 1 })
     }
     if (Array.isArray(value)) this.#list(tree, node, value)
-    else if (isObject(value)) {
-      const old = isObject(node.old) && isCorrelatable(tree.schema) ? node.old : {}
+    else if (isMapping(value)) {
+      const old = isMapping(node.old) && isCorrelatable(tree.schema) ? node.old : {}
       const inside = (name: string, at: string): Node => ({
-        value: own(value, name),
-        old: own(old, name),
+        value: ownValue(value, name),
+        old: ownValue(old, name),
         path: at,
         ratchet: keyOfRatchet(ratchet, name),
         depth: depth + 1,

@@ -1,4 +1,5 @@
-import { isInt64, isObject, own, plain, typeName } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { isInt64, plain, typeName } from '../values/index.ts'
 import { type FieldProblem, invalid } from './problem.ts'
 import type { Fields } from './structural.ts'
 
@@ -10,10 +11,10 @@ export interface ScalePaths {
 }
 
 export function readScale(subresources: Fields): ScalePaths | null {
-  const scale = own(subresources, 'scale')
-  if (!isObject(scale)) return null
+  const scale = ownValue(subresources, 'scale')
+  if (!isMapping(scale)) return null
   const text = (name: string): string => {
-    const value = own(scale, name)
+    const value = ownValue(scale, name)
     return typeof value === 'string' ? value : ''
   }
   return {
@@ -68,10 +69,10 @@ function found(path: string, object: unknown): unknown {
   const names = path.replace(/^\./, '').split('.')
   for (const [index, name] of names.entries()) {
     if (at === null) return undefined
-    if (!isObject(at))
+    if (!isMapping(at))
       return new Fault(wrongType(`.${names.slice(0, index).join('.')}`, at, 'map[string]interface{}'))
     if (!Object.hasOwn(at, name)) return undefined
-    at = own(at, name)
+    at = ownValue(at, name)
   }
   return at
 }

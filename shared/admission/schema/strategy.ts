@@ -1,4 +1,5 @@
-import { type Json, type JsonObject, own, sameJson } from '../values/index.ts'
+import { ownValue } from '../../kube/index.ts'
+import { type Json, type JsonObject, sameJson } from '../values/index.ts'
 import { metadataOf } from './objectMeta.ts'
 
 export interface WriteOptions {
@@ -32,7 +33,7 @@ function preparedStatus(object: JsonObject, old: JsonObject): JsonObject {
   delete prepared.status
   if (Object.hasOwn(object, 'status')) prepared.status = object.status ?? null
   const metadata: Record<string, Json> = Object.assign(Object.create(null), metadataOf(old))
-  const managed = own(metadataOf(object), 'managedFields')
+  const managed = ownValue(metadataOf(object), 'managedFields')
   delete metadata.managedFields
   if (managed !== undefined) metadata.managedFields = managed as Json
   return { ...prepared, metadata }
@@ -50,15 +51,15 @@ function newMetadata(object: JsonObject): JsonObject {
 function updatedMetadata(object: JsonObject, old: JsonObject): JsonObject {
   const metadata: Record<string, Json> = Object.assign(Object.create(null), metadataOf(object))
   const before = metadataOf(old)
-  if (own(metadata, 'uid') === undefined && own(before, 'uid') !== undefined)
-    metadata.uid = own(before, 'uid') as Json
+  if (ownValue(metadata, 'uid') === undefined && ownValue(before, 'uid') !== undefined)
+    metadata.uid = ownValue(before, 'uid') as Json
   for (const name of ['creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds']) {
-    const value = own(before, name)
+    const value = ownValue(before, name)
     if (value !== undefined) metadata[name] = value as Json
     else if (name === 'creationTimestamp') delete metadata[name]
   }
   const rest = (whole: JsonObject): JsonObject => ({ ...whole, metadata: null })
-  const generation = own(before, 'generation')
+  const generation = ownValue(before, 'generation')
   const current = typeof generation === 'number' ? generation : 0
   metadata.generation = sameJson(rest(object), rest(old)) ? current : current + 1
   if (metadata.generation === 0) delete metadata.generation

@@ -1,4 +1,5 @@
-import { isObject, type Json, own } from '../values/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import type { Json } from '../values/index.ts'
 
 /** A node of a schema, as far as pruning, defaults, lists and rules go. Nodes below are read when asked for. */
 export interface Structural {
@@ -44,7 +45,7 @@ export type Resolve = (reference: string) => unknown
 
 /** Reads a schema of a custom resource, or with `resolve` one of OpenAPI, whatever shape it has. */
 export function readStructural(json: unknown, resolve: Resolve = () => undefined): Structural {
-  const { fields, name } = resolved(isObject(json) ? json : {}, resolve)
+  const { fields, name } = resolved(isMapping(json) ? json : {}, resolve)
   return new Node(fields, name, resolve)
 }
 
@@ -56,7 +57,7 @@ function resolved(json: Fields, resolve: Resolve): { readonly fields: Fields; re
     const reference = referenceOf(fields)
     if (reference === null) return { fields, name }
     const found = resolve(reference)
-    if (!isObject(found)) return { fields: {}, name }
+    if (!isMapping(found)) return { fields: {}, name }
     fields = found
     name = reference.slice(reference.lastIndexOf('/') + 1)
   }
@@ -64,9 +65,9 @@ function resolved(json: Fields, resolve: Resolve): { readonly fields: Fields; re
 }
 
 function referenceOf(json: Fields): string | null {
-  const all = own(json, 'allOf')
+  const all = ownValue(json, 'allOf')
   const [only] = Array.isArray(all) && all.length === 1 ? all : []
-  const reference = own(json, '$ref') ?? (isObject(only) ? own(only, '$ref') : undefined)
+  const reference = ownValue(json, '$ref') ?? (isMapping(only) ? ownValue(only, '$ref') : undefined)
   return typeof reference === 'string' ? reference : null
 }
 
@@ -87,12 +88,12 @@ class Node implements Structural {
   }
 
   #text(name: string): string {
-    const value = own(this.json, name)
+    const value = ownValue(this.json, name)
     return typeof value === 'string' ? value : ''
   }
 
   #isSet(name: string): boolean {
-    return own(this.json, name) === true
+    return ownValue(this.json, name) === true
   }
 
   #read(json: unknown): Structural {
@@ -124,7 +125,7 @@ class Node implements Structural {
   }
 
   get listKeys(): readonly string[] {
-    const keys = own(this.json, 'x-kubernetes-list-map-keys')
+    const keys = ownValue(this.json, 'x-kubernetes-list-map-keys')
     return Array.isArray(keys) ? keys.filter(key => typeof key === 'string') : []
   }
 
@@ -133,7 +134,7 @@ class Node implements Structural {
   }
 
   get default(): Json | undefined {
-    return (own(this.json, 'default') ?? undefined) as Json | undefined
+    return (ownValue(this.json, 'default') ?? undefined) as Json | undefined
   }
 
   get properties(): Members {
@@ -142,12 +143,12 @@ class Node implements Structural {
   }
 
   #members(): Members {
-    const properties = own(this.json, 'properties')
-    const declared = isObject(properties) ? properties : {}
+    const properties = ownValue(this.json, 'properties')
+    const declared = isMapping(properties) ? properties : {}
     const known = new Map<string, Structural | undefined>()
     const read = (name: string): Structural | undefined => {
-      const json = own(declared, name)
-      return isObject(json) ? this.#read(json) : undefined
+      const json = ownValue(declared, name)
+      return isMapping(json) ? this.#read(json) : undefined
     }
     return {
       names: Object.keys(declared),
@@ -160,8 +161,8 @@ class Node implements Structural {
 
   get additional(): Structural | null | undefined {
     if (this.#additional === undefined) {
-      const json = own(this.json, 'additionalProperties')
-      const value = isObject(json) ? this.#read(json) : json === true || json === false ? null : undefined
+      const json = ownValue(this.json, 'additionalProperties')
+      const value = isMapping(json) ? this.#read(json) : json === true || json === false ? null : undefined
       this.#additional = { value }
     }
     return this.#additional.value
@@ -169,21 +170,21 @@ class Node implements Structural {
 
   get items(): Structural | null {
     if (this.#items === undefined) {
-      const json = own(this.json, 'items')
-      this.#items = { value: isObject(json) ? this.#read(json) : null }
+      const json = ownValue(this.json, 'items')
+      this.#items = { value: isMapping(json) ? this.#read(json) : null }
     }
     return this.#items.value
   }
 
   get rules(): readonly ValidationRule[] {
-    this.#rules ??= rulesOf(own(this.json, 'x-kubernetes-validations'))
+    this.#rules ??= rulesOf(ownValue(this.json, 'x-kubernetes-validations'))
     return this.#rules
   }
 
   get allOf(): readonly Structural[] {
     if (this.#allOf === undefined) {
-      const all = own(this.json, 'allOf')
-      this.#allOf = Array.isArray(all) ? all.filter(isObject).map(json => this.#read(json)) : []
+      const all = ownValue(this.json, 'allOf')
+      this.#allOf = Array.isArray(all) ? all.filter(isMapping).map(json => this.#read(json)) : []
     }
     return this.#allOf
   }
@@ -191,9 +192,9 @@ class Node implements Structural {
 
 function rulesOf(json: unknown): readonly ValidationRule[] {
   if (!Array.isArray(json)) return []
-  return json.filter(isObject).map(fields => {
+  return json.filter(isMapping).map(fields => {
     const text = (name: string): string => {
-      const value = own(fields, name)
+      const value = ownValue(fields, name)
       return typeof value === 'string' ? value : ''
     }
     return {
@@ -202,7 +203,7 @@ function rulesOf(json: unknown): readonly ValidationRule[] {
       messageExpression: text('messageExpression'),
       reason: text('reason'),
       fieldPath: text('fieldPath'),
-      hasOptionalOldSelf: own(fields, 'optionalOldSelf') === true,
+      hasOptionalOldSelf: ownValue(fields, 'optionalOldSelf') === true,
     }
   })
 }

@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from '../../cel/kubernetes/index.ts'
+import { fieldsOf, listOf, stringOf } from '../../kube/index.ts'
+import { qualityOfService } from '../../quantity/index.ts'
 import { convertBuiltIn, withDefaults } from '../defaults/index.ts'
-import { fieldsOf, listOf, stringOf } from '../fields.ts'
-import { qualityOfService } from '../qualityOfService.ts'
 import type { TraceRequest, World } from './types.ts'
 
 /**

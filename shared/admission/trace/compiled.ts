@@ -1,7 +1,7 @@
 import type { Compiled } from '../../cel/index.ts'
 import { type DeclaredVariables, PolicyCompiler } from '../../cel/kubernetes/index.ts'
 import type { KubeObject } from '../../kube/index.ts'
-import { fieldsOf, stringOf } from '../fields.ts'
+import { fieldsOf, stringOf } from '../../kube/index.ts'
 import { type Binding, type Policy, readBinding, readPolicy } from '../policies.ts'
 import { byteOrder, readWebhooks, type Webhook } from '../webhooks.ts'
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../kube/index.ts'
-import type { Known } from '../known.ts'
+import type { Known, KubeObject } from '../../kube/index.ts'
 import { traceRequest } from './traceRequest.ts'
 import type { Trace, TraceStep } from './types.ts'
 import { binding, namespaceNamed, policy, requestOf, rule, webhooks, worldOf } from './world.fixture.ts'

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import { fieldsOf, stringOf } from '../../kube/index.ts'
 import { convertBuiltIn } from '../defaults/index.ts'
-import { fieldsOf, stringOf } from '../fields.ts'
 import type { Match } from '../matching/index.ts'
 import { applyJsonPatch, sameJson } from '../patch/index.ts'
 import { changeWords } from './changeWords.ts'

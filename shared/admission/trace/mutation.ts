@@ -10,6 +10,7 @@ import {
   patchJson,
   type RequestAttributes,
 } from '../../cel/kubernetes/index.ts'
+import { isJsonObject } from '../../kube/index.ts'
 import { applyJsonPatch, mergeApplyConfiguration } from '../patch/index.ts'
 import { validateAgainst } from '../schema/index.ts'
 import { isCustomGroup } from '../served.ts'
@@ -79,7 +80,7 @@ function applyPatch(value: Value, { object, schema }: Mutating, { kind }: Reques
   }
   const result = applyJsonPatch(object, operations, { testFailureIsNoError: true })
   if (result.type !== 'patched') return failed(`JSON Patch: ${result.message}`)
-  if (!isObject(result.document))
+  if (!isJsonObject(result.document))
     return { type: 'ended', status: internalError('the patched document is no object') }
   // A custom resource has no type that fields could be missing from.
   const isTyped = schema.state === 'known' && !isCustomGroup(kind.group)
@@ -146,6 +147,3 @@ function applyConfiguration(value: Value, { object, schema }: Mutating, request:
   if (result.type === 'merged') return { type: 'mutated', object: result.document }
   return failed(result.message)
 }
-
-const isObject = (value: Json): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -1,7 +1,13 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { apiVersionOf, type KubeObject, parseApiVersion, type ResourceInfo } from '../../kube/index.ts'
-import { gapOf, itemsOf } from '../known.ts'
-import { identityOf } from '../meta.ts'
+import {
+  apiVersionOf,
+  gapOf,
+  identityOf,
+  itemsOf,
+  type KubeObject,
+  parseApiVersion,
+  type ResourceInfo,
+} from '../../kube/index.ts'
 import type { Binding, ParamKind, Policy } from '../policies.ts'
 import { isEmptySelector, selectorMatches, selectorQuery } from '../selectors.ts'
 import { isCustomGroup } from '../served.ts'

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, stringOf } from '../fields.ts'
+import { fieldsOf, stringOf } from '../../kube/index.ts'
 import { sameJson } from '../patch/index.ts'
 import { prepareBuiltIn } from './builtInStrategy.ts'
 import type { Run } from './run.ts'

@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, listOf, stringOf } from '../fields.ts'
+import { fieldsOf, listOf, stringOf } from '../../kube/index.ts'
 import type { TraceRequest } from './types.ts'
 
 /**

@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '../../errors/index.ts'
-import { fieldsOf, isFields } from '../fields.ts'
-import { gapOf, type Known } from '../known.ts'
-import type { WantedObjects, Wish, World } from './types.ts'
+import type { WantedObjects } from '../../kube/index.ts'
+import { fieldsOf, gapOf, isMapping, type Known } from '../../kube/index.ts'
+import type { Wish, World } from './types.ts'
 
 /** A world that writes down what was asked of it and is not there. */
 export interface RecordingWorld {
@@ -78,8 +78,8 @@ const isSame = (one: WantedObjects, other: WantedObjects): boolean =>
 
 /** What is no object at all is left out, so that nobody else has to look. */
 function withoutOdd(found: Known): Known {
-  if (found.state !== 'known' || found.items.every(isFields)) return found
-  return { ...found, items: found.items.filter(isFields) }
+  if (found.state !== 'known' || found.items.every(isMapping)) return found
+  return { ...found, items: found.items.filter(isMapping) }
 }
 
 const plainly = (_key: string, value: unknown): unknown => (value instanceof Map ? [...value] : value)

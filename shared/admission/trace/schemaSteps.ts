@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import { fieldsOf, stringOf } from '../../kube/index.ts'
 import { withDefaults } from '../defaults/index.ts'
 import { definitionProblems } from '../definitions/index.ts'
-import { fieldsOf, stringOf } from '../fields.ts'
 import { sameJson } from '../patch/index.ts'
 import { registrationProblems } from '../registration/index.ts'
 import {

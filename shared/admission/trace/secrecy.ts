@@ -9,7 +9,7 @@ import {
   type Value,
 } from '../../cel/index.ts'
 import type { AdmissionInput } from '../../cel/kubernetes/index.ts'
-import { fieldsOf } from '../fields.ts'
+import { fieldsOf } from '../../kube/index.ts'
 
 /** How the values of an expression are told. */
 export interface Telling {

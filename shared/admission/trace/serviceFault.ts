@@ -1,5 +1,5 @@
+import type { Known } from '../../kube/index.ts'
 import { callPathOf } from '../call-path.ts'
-import type { Known } from '../known.ts'
 import { callAddress, serviceOf, type Webhook } from '../webhooks.ts'
 import type { World } from './types.ts'
 

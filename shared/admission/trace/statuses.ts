@@ -1,5 +1,5 @@
 import type { GroupVersionKind, JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, stringOf } from '../fields.ts'
+import { fieldsOf, stringOf } from '../../kube/index.ts'
 import type { TraceRequest, TraceStatus } from './types.ts'
 
 /** A failure inside the server. */

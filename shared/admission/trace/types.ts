@@ -7,7 +7,7 @@ import type {
   Subject,
 } from '../../cel/kubernetes/index.ts'
 import type { AppErrorBody } from '../../errors/index.ts'
-import type { Known } from '../known.ts'
+import type { Known, WantedObjects } from '../../kube/index.ts'
 import type { Operation } from '../rules.ts'
 import type { Served } from '../served.ts'
 
@@ -45,17 +45,6 @@ export type SchemaKnown =
   | { readonly state: 'loading' }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
   | { readonly state: 'none' }
-
-/** Objects that are looked for. An empty version is the preferred one. */
-export interface WantedObjects {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
-  /** Empty: all namespaces, or a cluster-scoped kind. */
-  readonly namespace: string
-  /** Of one object; empty for all. */
-  readonly name: string
-}
 
 /**
  * What a trace may ask for. Everything answers at once: what is not there yet answers `loading` or

@@ -1,9 +1,9 @@
 import type { GroupVersionKind, JsonObject } from '../../cel/kubernetes/index.ts'
+import { isMapping } from '../../kube/index.ts'
 import { customDefinition } from '../customDefinition.ts'
 import { convertBuiltIn, withDefaults } from '../defaults/index.ts'
 import { type CustomKind, convertible, readDefinition } from '../schema/index.ts'
 import { isCustomGroup } from '../served.ts'
-import { isObject } from '../values/index.ts'
 import type { TraceRequest, World } from './types.ts'
 
 /** How the server knows the kind of an object. */
@@ -67,7 +67,7 @@ export function redecoded(object: JsonObject, request: TraceRequest, world: Worl
   const known = kindOf(request, world)
   if (known.type === 'unknown') return { type: 'decoded', object }
   if (known.type === 'custom') {
-    const hasMetadata = object.metadata === undefined || isObject(object.metadata)
+    const hasMetadata = object.metadata === undefined || isMapping(object.metadata)
     return hasMetadata
       ? { type: 'decoded', object: known.custom.withDefaults(object) }
       : { type: 'failed', message: 'system metadata was not initialized' }

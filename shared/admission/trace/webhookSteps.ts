@@ -1,4 +1,4 @@
-import { itemsOf } from '../known.ts'
+import { itemsOf } from '../../kube/index.ts'
 import { type Match, matchWebhook } from '../matching/index.ts'
 import { byteOrder, type WebhookPhase } from '../webhooks.ts'
 import type { CompiledWebhook } from './compiled.ts'

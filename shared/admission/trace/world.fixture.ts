@@ -1,6 +1,5 @@
 import type { AuthorizationLookup, JsonObject } from '../../cel/kubernetes/index.ts'
-import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
-import type { Known } from '../known.ts'
+import type { Known, KubeObject, ResourceInfo } from '../../kube/index.ts'
 import type { SchemaKnown, TraceRequest, TraceStep, WebhookAnswer, WebhookCall, World } from './types.ts'
 
 /** A cluster of which everything is known but what a test takes away. */

@@ -1,6 +1,7 @@
 import { ForeignValue } from '../../cel/kubernetes/index.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
 import { quoteGo as quote } from '../../words/index.ts'
-import { deepest, isObject, own } from './json.ts'
+import { deepest } from './json.ts'
 
 /** Values as Go prints them, for the server’s words. */
 
@@ -25,9 +26,9 @@ export function plain(value: unknown, depth = 0): string {
   if (value === null || value === undefined) return '<nil>'
   if (typeof value === 'number' || typeof value === 'bigint') return numberText(value)
   if (Array.isArray(value)) return `[${value.map(one => plain(one, depth + 1)).join(' ')}]`
-  if (!isObject(value) || value instanceof ForeignValue) return String(value)
+  if (!isMapping(value) || value instanceof ForeignValue) return String(value)
   const fields = Object.keys(value).sort(byBytes)
-  return `map[${fields.map(name => `${name}:${plain(own(value, name), depth + 1)}`).join(' ')}]`
+  return `map[${fields.map(name => `${name}:${plain(ownValue(value, name), depth + 1)}`).join(' ')}]`
 }
 
 /** As `%#v` of a decoded value. */
@@ -37,9 +38,9 @@ export function literal(value: unknown, depth = 0): string {
   if (typeof value === 'string') return quote(value)
   if (Array.isArray(value)) return `[]interface {}{${value.map(one => literal(one, depth + 1)).join(', ')}}`
   if (value instanceof ForeignValue) return value.literal
-  if (!isObject(value)) return plain(value)
+  if (!isMapping(value)) return plain(value)
   const fields = Object.keys(value).sort(byBytes)
-  return `map[string]interface {}{${fields.map(name => `${quote(name)}:${literal(own(value, name), depth + 1)}`).join(', ')}}`
+  return `map[string]interface {}{${fields.map(name => `${quote(name)}:${literal(ownValue(value, name), depth + 1)}`).join(', ')}}`
 }
 
 /** As `%T` of a decoded value. */
@@ -72,9 +73,9 @@ export function goJson(value: unknown, depth = 0): string {
   if (typeof value === 'bigint') return String(value)
   if (typeof value === 'number') return jsonNumber(value)
   if (Array.isArray(value)) return `[${value.map(one => goJson(one, depth + 1)).join(',')}]`
-  if (!isObject(value)) return String(value)
+  if (!isMapping(value)) return String(value)
   const fields = Object.keys(value).sort(byBytes)
-  return `{${fields.map(name => `${jsonText(name)}:${goJson(own(value, name), depth + 1)}`).join(',')}}`
+  return `{${fields.map(name => `${jsonText(name)}:${goJson(ownValue(value, name), depth + 1)}`).join(',')}}`
 }
 
 const jsonText = (text: string): string =>

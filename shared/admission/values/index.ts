@@ -5,5 +5,5 @@
 export { quoteGo as quote } from '../../words/index.ts'
 export { base64Fault } from './base64.ts'
 export { byBytes, goJson, isInt64, literal, numberText, plain, typeName } from './goText.ts'
-export { deepest, isObject, type Json, type JsonObject, own, sizeOf } from './json.ts'
+export { deepest, type Json, type JsonObject, sizeOf } from './json.ts'
 export { sameJson } from './same.ts'

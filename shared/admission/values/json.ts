@@ -5,13 +5,6 @@ export type { Json, JsonObject } from '../../cel/kubernetes/index.ts'
 /** Levels that are looked into; what lies deeper is left as it is, or is null in a copy. No object of sense is this deep. */
 export const deepest = 1000
 
-export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
-/** What an object says under a name itself, not by what it inherits. */
-export const own = (object: Readonly<Record<string, unknown>>, name: string): unknown =>
-  Object.hasOwn(object, name) ? object[name] : undefined
-
 /** Bytes of a value as JSON without blanks, as the server writes it. */
 export function sizeOf(value: Json): number {
   if (value === null) return 4

@@ -1,4 +1,5 @@
-import { deepest, isObject, own } from './json.ts'
+import { isMapping, ownValue } from '../../kube/index.ts'
+import { deepest } from './json.ts'
 
 /**
  * Whether two values of JSON say the same, whatever the order of their fields. Numbers are compared by
@@ -17,11 +18,13 @@ export function sameJson(one: unknown, other: unknown, depth = 0): boolean {
       one.length === other.length &&
       one.every((element, index) => sameJson(element, other[index], depth + 1))
     )
-  if (!isObject(one) || !isObject(other)) return false
+  if (!isMapping(one) || !isMapping(other)) return false
   const names = Object.keys(one)
   return (
     names.length === Object.keys(other).length &&
-    names.every(name => Object.hasOwn(other, name) && sameJson(own(one, name), own(other, name), depth + 1))
+    names.every(
+      name => Object.hasOwn(other, name) && sameJson(ownValue(one, name), ownValue(other, name), depth + 1),
+    )
   )
 }
 

@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, listOf, own, stringOf } from '../fields.ts'
+import { type Fields, fieldsOf, listOf, ownValue, stringOf } from '../../kube/index.ts'
 import { sameJson } from '../values/index.ts'
 import { type PlacedContainer, portWarnings } from './ports.ts'
 import { fractionWarnings } from './quantities.ts'
@@ -49,7 +49,10 @@ function profileWarnings(
     (context.appArmorProfile ?? null) === null &&
     stringOf(fieldsOf(spec.os).name) !== 'windows' &&
     Object.hasOwn(annotations, appArmor) &&
-    !sameJson(fieldsOf(spec.securityContext).appArmorProfile ?? null, appArmorOf(own(annotations, appArmor)))
+    !sameJson(
+      fieldsOf(spec.securityContext).appArmorProfile ?? null,
+      appArmorOf(ownValue(annotations, appArmor)),
+    )
   return [
     ...(isSeccomp
       ? [`${annotationAt(seccomp)}: non-functional in v1.27+; use the "seccompProfile" field instead`]

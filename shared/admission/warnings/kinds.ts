@@ -1,6 +1,5 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, numberOf, stringOf } from '../fields.ts'
-import { labelFaults } from '../schema/index.ts'
+import { fieldsOf, labelFaults, numberOf, stringOf } from '../../kube/index.ts'
 import { sameJson } from '../values/index.ts'
 import { storageWarnings } from './quantities.ts'
 import { specWarnings } from './spec.ts'

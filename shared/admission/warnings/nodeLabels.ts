@@ -1,5 +1,12 @@
-import { type Fields, fieldsOf, listOf, own, stringOf, stringsOf } from '../fields.ts'
-import { labelValueFaults } from '../schema/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  labelValueFaults,
+  listOf,
+  ownValue,
+  stringOf,
+  stringsOf,
+} from '../../kube/index.ts'
 
 /** Labels of nodes that have gone out of use. Source: kubernetes, pkg/api/node/util.go. */
 const deprecated: Readonly<Record<string, string>> = {
@@ -17,7 +24,7 @@ const deprecated: Readonly<Record<string, string>> = {
   'node-role.kubernetes.io/master': 'use "node-role.kubernetes.io/control-plane" instead',
 }
 
-const messageOf = (label: string): string => stringOf(own(deprecated, label))
+const messageOf = (label: string): string => stringOf(ownValue(deprecated, label))
 
 /** Of the labels by which nodes are chosen. */
 export function nodeWarnings(spec: Fields, at: (path: string) => string): readonly string[] {

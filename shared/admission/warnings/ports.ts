@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, listOf, numberOf, stringOf } from '../fields.ts'
+import { type Fields, fieldsOf, listOf, numberOf, stringOf } from '../../kube/index.ts'
 
 export interface PlacedContainer {
   readonly container: Fields

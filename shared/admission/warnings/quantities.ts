@@ -1,10 +1,10 @@
 import { CelError } from '../../cel/index.ts'
 import { type Amount, parseAmount, printAmount, roundedUp } from '../../cel/kubernetes/index.ts'
-import { type Fields, fieldsOf, own } from '../fields.ts'
+import { type Fields, fieldsOf, ownValue } from '../../kube/index.ts'
 
 /** A quantity that is no whole number of bytes, in the server’s words; empty where it is one, or absent. */
 export function fractionWarnings(list: unknown, resource: string, path: string): readonly string[] {
-  const value = own(fieldsOf(list), resource)
+  const value = ownValue(fieldsOf(list), resource)
   if (typeof value !== 'string' && typeof value !== 'number') return []
   const amount = parseAmount(String(value))
   if (amount instanceof CelError || isWhole(amount)) return []

@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, listOf, stringOf, stringsOf } from '../fields.ts'
+import { type Fields, fieldsOf, listOf, stringOf, stringsOf } from '../../kube/index.ts'
 import { addressWarnings } from './addresses.ts'
 import { containerWarnings } from './containers.ts'
 import { nodeWarnings, topologyWarnings } from './nodeLabels.ts'

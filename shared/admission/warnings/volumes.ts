@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, isFields, listOf, stringOf } from '../fields.ts'
+import { type Fields, fieldsOf, isMapping, listOf, stringOf } from '../../kube/index.ts'
 import { storageWarnings } from './quantities.ts'
 
 /** Kinds of volumes that have gone out of use. */
@@ -36,9 +36,9 @@ function kindWarnings(volume: Fields, path: string, minor: number): readonly str
   const git = `deprecated in v1.11${minor >= firstWithoutGit ? ', and disabled by default in v1.33+' : ''}`
   const claim = fieldsOf(fieldsOf(volume.ephemeral).volumeClaimTemplate)
   return [
-    ...(isFields(volume.gitRepo) ? [`${path}.gitRepo: ${git}`] : []),
+    ...(isMapping(volume.gitRepo) ? [`${path}.gitRepo: ${git}`] : []),
     ...Object.entries(deprecated).flatMap(([kind, message]) =>
-      isFields(volume[kind]) ? [`${path}.${written[kind] ?? kind}: ${message}`] : [],
+      isMapping(volume[kind]) ? [`${path}.${written[kind] ?? kind}: ${message}`] : [],
     ),
     ...storageWarnings(fieldsOf(claim.spec), `${path}.ephemeral.volumeClaimTemplate.spec`),
   ]
@@ -58,7 +58,7 @@ function overlapWarnings(volume: Fields): readonly string[] {
     ...of(`ConfigMap ${quoted(fieldsOf(configMap).name)}`, fieldsOf(configMap).items),
     ...of(`Secret ${quoted(fieldsOf(secret).secretName)}`, fieldsOf(secret).items),
     ...of('DownwardAPI', fieldsOf(downwardAPI).items),
-    ...(isFields(projected) ? projectedWarnings(projected, name) : []),
+    ...(isMapping(projected) ? projectedWarnings(projected, name) : []),
   ]
 }
 
@@ -78,19 +78,19 @@ function projectedWarnings(projected: Fields, name: string): readonly string[] {
 function pathsOf(source: Fields): readonly Mapped[] {
   const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle, podCertificate } = source
   const items = (of: unknown): unknown => fieldsOf(of).items
-  if (isFields(configMap) && Array.isArray(configMap.items))
+  if (isMapping(configMap) && Array.isArray(configMap.items))
     return mapped(items(configMap), `ConfigMap ${quoted(configMap.name)}`)
-  if (isFields(secret) && Array.isArray(secret.items))
+  if (isMapping(secret) && Array.isArray(secret.items))
     return mapped(items(secret), `Secret ${quoted(secret.name)}`)
-  if (isFields(downwardAPI) && Array.isArray(downwardAPI.items))
+  if (isMapping(downwardAPI) && Array.isArray(downwardAPI.items))
     return mapped(items(downwardAPI), 'DownwardAPI')
-  if (isFields(serviceAccountToken))
+  if (isMapping(serviceAccountToken))
     return [{ path: stringOf(serviceAccountToken.path), source: 'ServiceAccountToken' }]
-  if (isFields(clusterTrustBundle)) {
+  if (isMapping(clusterTrustBundle)) {
     const { name, signerName, path } = clusterTrustBundle
     return [{ path: stringOf(path), source: `ClusterTrustBundle ${quoted(name ?? signerName)}` }]
   }
-  return isFields(podCertificate) ? certificatePaths(podCertificate) : []
+  return isMapping(podCertificate) ? certificatePaths(podCertificate) : []
 }
 
 function certificatePaths(certificate: Fields): readonly Mapped[] {

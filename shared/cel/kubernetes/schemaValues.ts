@@ -1,3 +1,4 @@
+import { isJsonObject } from '../../kube/index.ts'
 import { mapKey } from '../values/containers.ts'
 import { parseDuration, parseTimestamp } from '../values/time.ts'
 import {
@@ -26,7 +27,7 @@ export function typedValue(json: unknown, schema: Schema): Result {
   }
   switch (schema.type) {
     case 'object':
-      return isObject(json)
+      return isJsonObject(json)
         ? new SchemaMap(json, schema.isEmbeddedResource ? withResourceFields(schema) : schema)
         : invalid('expected a map for the provided schema with type=object')
     case 'array':
@@ -64,9 +65,6 @@ function wholeNumber(json: unknown): bigint | null {
 }
 
 type JsonObject = Readonly<Record<string, unknown>>
-
-const isObject = (json: unknown): json is JsonObject =>
-  typeof json === 'object' && json !== null && !Array.isArray(json)
 
 function typedText(text: string, format: string): Result {
   switch (format) {

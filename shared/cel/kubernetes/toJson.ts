@@ -1,3 +1,4 @@
+import type { Json, JsonObject } from '../../kube/index.ts'
 import { JoinedList } from '../values/containers.ts'
 import { showValue } from '../values/show.ts'
 import { printDuration, printTimestamp } from '../values/time.ts'
@@ -17,12 +18,6 @@ import {
 } from '../values/value.ts'
 import { ForeignValue, type GoFields, type GoValue, goFieldsOf, goValueOf } from './goValue.ts'
 import { JsonPatchValue, ObjectValue } from './patchTypes.ts'
-
-export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject
-/** Has no prototype: names come from a cluster. */
-export interface JsonObject {
-  readonly [name: string]: Json
-}
 
 /**
  * The value of an operation of a JSON patch, or why the server makes none of it. An `Object{…}` that is an item
@@ -182,3 +177,5 @@ function sourceOf(value: Value, type: string): string {
   const isPlain = typeof value === 'boolean' || value instanceof ListValue || value instanceof MapValue
   return isPlain ? type : `'${shortNames.get(type) ?? type}'`
 }
+
+export type { Json, JsonObject }

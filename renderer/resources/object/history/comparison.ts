@@ -9,8 +9,7 @@ import {
   withoutServerFields,
 } from '../../../../shared/diff/index.ts'
 import type { Revision } from '../../../../shared/ipc/index.ts'
-import { isMapping, type KubeObject } from '../../../../shared/kube/index.ts'
-import { at } from '../../../../shared/relations/index.ts'
+import { at, isMapping, type KubeObject } from '../../../../shared/kube/index.ts'
 
 export interface ComparisonOptions {
   /** Overlooks what the server or a controller sets by itself, status included. */

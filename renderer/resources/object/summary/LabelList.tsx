@@ -1,7 +1,6 @@
 import { useState } from 'react'
 import { isMapping, visibleText } from '../../../../shared/kube/index.ts'
-import { copyText } from '../../../live/index.ts'
-import { Button, Icon, Section } from '../../../ui/index.ts'
+import { Button, copyText, Icon, Section } from '../../../ui/index.ts'
 import styles from '../Object.module.css'
 
 interface LabelListProps {

@@ -1,6 +1,6 @@
 import type { TreeNode } from '../../../../shared/ipc/index.ts'
 import { visibleText } from '../../../../shared/kube/index.ts'
-import { addressOf } from '../../../live/index.ts'
+import { addressOf } from '../../../routing/index.ts'
 import { Banner, Chip, Section, useLater } from '../../../ui/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'

@@ -1,4 +1,4 @@
-import { addressOf } from '../../../live/index.ts'
+import { addressOf } from '../../../routing/index.ts'
 import { Section } from '../../../ui/index.ts'
 import { EventList } from '../EventList.tsx'
 import styles from '../Object.module.css'

@@ -1,4 +1,5 @@
-import { addressOf, useStream } from '../../../live/index.ts'
+import { useStream } from '../../../live/index.ts'
+import { addressOf } from '../../../routing/index.ts'
 import { useSubject } from '../subject.ts'
 import { FactTableView } from './FactView.tsx'
 import { healthTable } from './webhookHealth.ts'

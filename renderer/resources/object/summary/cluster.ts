@@ -1,5 +1,12 @@
-import { isMapping, type KubeObject } from '../../../../shared/kube/index.ts'
-import { at, listAt, numberAt, textAt, textsAt } from '../../../../shared/relations/index.ts'
+import {
+  at,
+  isMapping,
+  type KubeObject,
+  listAt,
+  numberAt,
+  textAt,
+  textsAt,
+} from '../../../../shared/kube/index.ts'
 import { amountText } from '../../../charts/index.ts'
 import {
   chip,

@@ -1,5 +1,5 @@
 import type { Meaning } from '../../../../shared/ipc/index.ts'
-import type { KindName } from '../../../../shared/relations/index.ts'
+import type { KindName } from '../../../../shared/kinds/index.ts'
 
 /** One piece of a value, so that kinds say what to show and not how. */
 export type FactPart =

@@ -1,5 +1,5 @@
+import { kindOf } from '../../../../shared/kinds/index.ts'
 import type { KubeObject } from '../../../../shared/kube/index.ts'
-import { kindOf } from '../../../../shared/relations/index.ts'
 import {
   bindingFacts,
   claimFacts,

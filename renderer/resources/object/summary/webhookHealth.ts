@@ -1,6 +1,6 @@
 import type { WebhookEntry } from '../../../../shared/admission/index.ts'
+import { kindOf } from '../../../../shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '../../../../shared/kube/index.ts'
-import { kindOf } from '../../../../shared/relations/index.ts'
 import { chip, code, type FactTable } from './fact.ts'
 
 /** Whether an object configures webhooks, so that its page tells how they do. */

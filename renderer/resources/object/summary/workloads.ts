@@ -1,5 +1,13 @@
-import { isMapping, type KubeObject } from '../../../../shared/kube/index.ts'
-import { at, listAt, numberAt, podSpecOf, textAt, textsAt } from '../../../../shared/relations/index.ts'
+import { podSpecOf } from '../../../../shared/kinds/index.ts'
+import {
+  at,
+  isMapping,
+  type KubeObject,
+  listAt,
+  numberAt,
+  textAt,
+  textsAt,
+} from '../../../../shared/kube/index.ts'
 import {
   chip,
   code,

@@ -1,5 +1,5 @@
 import { visibleText } from '../../../../shared/kube/index.ts'
-import { addressOf } from '../../../live/index.ts'
+import { addressOf } from '../../../routing/index.ts'
 import { Chip, Icon, MeaningMark } from '../../../ui/index.ts'
 import { useSubject } from '../subject.ts'
 import { hiddenMeaning, lineWords, type OutlineLine } from './outline.ts'

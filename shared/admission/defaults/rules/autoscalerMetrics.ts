@@ -1,4 +1,4 @@
-import { parseQuantity } from '../quantity.ts'
+import { parseQuantity } from '../../../quantity/index.ts'
 import { emptyFields, type Fields, type Value } from '../read.ts'
 import { found, text } from './rule.ts'
 

@@ -6,7 +6,7 @@ import {
   integerAmount,
   printAmount,
 } from '../../../cel/kubernetes/index.ts'
-import { parseQuantity } from '../quantity.ts'
+import { parseQuantity } from '../../../quantity/index.ts'
 import { emptyFields, type Fields } from '../read.ts'
 import { fill, found, inside, isEmpty, listed, text } from './rule.ts'
 

@@ -1,8 +1,14 @@
 import type { KubeObject, ObjectRef } from '../../../kube/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  identityOf,
+  itemsOf,
+  listOf,
+  stringOf,
+  stringsOf,
+} from '../../../kube/index.ts'
 import { callPathOf } from '../../call-path.ts'
-import { type Fields, fieldsOf, listOf, stringOf, stringsOf } from '../../fields.ts'
-import { itemsOf } from '../../known.ts'
-import { identityOf } from '../../meta.ts'
 import { type Callee, problemsOfBundle, problemsOfPath, problemsOfVersions } from '../../webhook-problems.ts'
 import { readClient } from '../../webhooks.ts'
 import { pointer } from '../change.ts'

@@ -1,5 +1,4 @@
-import { itemsOf } from '../../known.ts'
-import { identityOf } from '../../meta.ts'
+import { identityOf, itemsOf } from '../../../kube/index.ts'
 import type { PolicyEntry } from '../../policy-inventory.ts'
 import { isEmptySelector, selectorMatches } from '../../selectors.ts'
 import type { WebhookEntry } from '../../webhook-inventory.ts'

@@ -1,11 +1,20 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
 import type { KubeObject } from '../../../kube/index.ts'
-import { fieldsOf, own, stringOf } from '../../fields.ts'
-import { identityOf } from '../../meta.ts'
+import {
+  compareNames,
+  fieldsOf,
+  identityOf,
+  isSet,
+  type LookedFor,
+  listObjects,
+  missingOf,
+  objectOf,
+  ownValue,
+  stringOf,
+} from '../../../kube/index.ts'
 import type { World } from '../../trace/types.ts'
 import type { Gate, GateResult } from '../gate.ts'
-import { changed, fieldOf, isSet, objectOf, withField } from '../json.ts'
-import { compareNames, type LookedFor, listObjects, missingOf } from '../lookups.ts'
+import { changed, withField } from '../json.ts'
 import { dependsOnContent, isRequestOn, mutated, notKnown, passed, unconcerned } from '../plugin.ts'
 
 interface Defaulted {
@@ -54,9 +63,9 @@ function gateOf(group: string, resource: string, how: Defaulted): Gate {
 }
 
 function setDefault(object: JsonObject, world: World, how: Defaulted): GateResult {
-  const annotations = objectOf(fieldOf(objectOf(fieldOf(object, 'metadata')), 'annotations'))
-  const names = isSet(objectOf(fieldOf(object, 'spec')), how.field)
-  if (names || fieldOf(annotations, how.annotation) !== undefined) return unconcerned(object)
+  const annotations = objectOf(ownValue(objectOf(ownValue(object, 'metadata')), 'annotations'))
+  const names = isSet(objectOf(ownValue(object, 'spec')), how.field)
+  if (names || ownValue(annotations, how.annotation) !== undefined) return unconcerned(object)
   const found = listObjects(world, how.classes, '')
   const missing = missingOf(found)
   if (found.state === 'unknown' || missing !== null)
@@ -72,7 +81,7 @@ function setDefault(object: JsonObject, world: World, how: Defaulted): GateResul
 function newestDefault(classes: readonly KubeObject[], marks: readonly string[]): string | null {
   const defaults = classes.filter(each => {
     const annotations = fieldsOf(fieldsOf(each.metadata).annotations)
-    return marks.some(mark => own(annotations, mark) === 'true')
+    return marks.some(mark => ownValue(annotations, mark) === 'true')
   })
   const made = (each: KubeObject): number =>
     Date.parse(stringOf(fieldsOf(each.metadata).creationTimestamp)) || 0

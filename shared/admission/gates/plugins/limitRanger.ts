@@ -1,10 +1,19 @@
 import type { Json, JsonObject } from '../../../cel/kubernetes/index.ts'
 import type { KubeObject } from '../../../kube/index.ts'
-import { identityOf } from '../../meta.ts'
+import {
+  compareNames,
+  identityOf,
+  isSet,
+  listObjects,
+  missingOf,
+  objectOf,
+  objectsAt,
+  ownValue,
+  textAt,
+} from '../../../kube/index.ts'
 import type { TraceRequest, World } from '../../trace/types.ts'
 import type { Gate, GateResult } from '../gate.ts'
-import { changed, fieldOf, isSet, objectOf, objectsAt, textAt, withField } from '../json.ts'
-import { compareNames, listObjects, missingOf } from '../lookups.ts'
+import { changed, withField } from '../json.ts'
 import { dependsOnContent, isRequestOn, notKnown, stepOf, unconcerned } from '../plugin.ts'
 import { refused } from '../statuses.ts'
 import { limitProblems } from './limits.ts'
@@ -70,7 +79,7 @@ function withRanges(
   const isUpdate =
     request.operation === 'UPDATE' &&
     (isRequestOn(request, '', 'pods/resize') || isRequestOn(request, '', 'persistentvolumeclaims'))
-  const isGoing = isSet(objectOf(fieldOf(objectOf(request.oldObject), 'metadata')), 'deletionTimestamp')
+  const isGoing = isSet(objectOf(ownValue(objectOf(request.oldObject), 'metadata')), 'deletionTimestamp')
   if ((!isNew && !isUpdate) || object === null || isGoing) return unconcerned(object)
   const found = listObjects(world, rangeKind, request.namespace)
   const missing = missingOf(found)
@@ -115,11 +124,11 @@ interface Defaults {
 function defaultsOf(range: KubeObject): Defaults {
   const requests = new Map<string, Json>()
   const limits = new Map<string, Json>()
-  for (const limit of objectsAt(objectOf(fieldOf(objectOf(range), 'spec')), 'limits')) {
+  for (const limit of objectsAt(objectOf(ownValue(objectOf(range), 'spec')), 'limits')) {
     if (textAt(limit, 'type') !== 'Container') continue
-    for (const [name, value] of Object.entries(objectOf(fieldOf(limit, 'defaultRequest'))))
+    for (const [name, value] of Object.entries(objectOf(ownValue(limit, 'defaultRequest'))))
       requests.set(name, value)
-    for (const [name, value] of Object.entries(objectOf(fieldOf(limit, 'default')))) limits.set(name, value)
+    for (const [name, value] of Object.entries(objectOf(ownValue(limit, 'default')))) limits.set(name, value)
   }
   return { requests, limits }
 }
@@ -149,8 +158,8 @@ function fill(
   words: string,
   set: string[],
 ): JsonObject {
-  const present = objectOf(fieldOf(resources, part))
-  const missing = [...defaults].filter(([name]) => fieldOf(present, name) === undefined)
+  const present = objectOf(ownValue(resources, part))
+  const missing = [...defaults].filter(([name]) => ownValue(present, name) === undefined)
   if (missing.length === 0) return resources
   const names = missing.map(([name]) => name).toSorted(compareNames)
   set.push(`${names.join(', ')} ${words}`)

@@ -1,16 +1,16 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
 import type { KubeObject } from '../../../kube/index.ts'
-import { fieldOf, objectOf, objectsAt, textAt } from '../json.ts'
-import { compareNames } from '../lookups.ts'
-import { podSum, resourcesOf } from '../podResources.ts'
+import { compareNames, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
 import {
   type Amount,
   type Amounts,
   amountsAt,
   compareAmounts,
   milliValue,
+  podSum,
   printAmount,
-} from '../quantities.ts'
+  resourcesOf,
+} from '../../../quantity/index.ts'
 
 /** What an object breaks of a LimitRange, in the server's words. */
 export interface LimitProblem {
@@ -31,7 +31,7 @@ export function limitProblems(
   object: JsonObject,
   minor: number,
 ): readonly LimitProblem[] {
-  const limits = objectsAt(objectOf(fieldOf(objectOf(range), 'spec')), 'limits')
+  const limits = objectsAt(objectOf(ownValue(objectOf(range), 'spec')), 'limits')
   return limits.flatMap((limit, index) => {
     const type = textAt(limit, 'type')
     return askedBy(type, resource, object, minor).flatMap(asked =>
@@ -43,7 +43,7 @@ export function limitProblems(
 }
 
 function askedBy(type: string, resource: string, object: JsonObject, minor: number): readonly Asked[] {
-  const spec = objectOf(fieldOf(object, 'spec'))
+  const spec = objectOf(ownValue(object, 'spec'))
   const ofOne = (one: JsonObject): Asked => ({
     requests: resourcesOf(one, 'requests'),
     limits: resourcesOf(one, 'limits'),

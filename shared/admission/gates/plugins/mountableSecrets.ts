@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
-import { fieldOf, isSet, objectOf, objectsAt, textAt } from '../json.ts'
+import { isSet, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
 
 interface SecretUse {
   readonly secret: string
@@ -27,27 +27,27 @@ const volumesWithReference = [
 ]
 
 function secretsOfVolume(volume: JsonObject): readonly string[] {
-  const source = (name: string): JsonObject => objectOf(fieldOf(volume, name))
+  const source = (name: string): JsonObject => objectOf(ownValue(volume, name))
   return [
     textAt(source('azureFile'), 'secretName'),
     textAt(source('secret'), 'secretName'),
     ...objectsAt(source('projected'), 'sources').map(each =>
-      textAt(objectOf(fieldOf(each, 'secret')), 'name'),
+      textAt(objectOf(ownValue(each, 'secret')), 'name'),
     ),
-    ...volumesWithReference.map(([kind, field]) => textAt(objectOf(fieldOf(source(kind), field)), 'name')),
+    ...volumesWithReference.map(([kind, field]) => textAt(objectOf(ownValue(source(kind), field)), 'name')),
   ]
 }
 
 function usesOf(container: JsonObject): readonly SecretUse[] {
   const ofVariables = objectsAt(container, 'env').flatMap(variable => {
-    const reference = objectOf(fieldOf(variable, 'valueFrom'))
+    const reference = objectOf(ownValue(variable, 'valueFrom'))
     if (!isSet(reference, 'secretKeyRef')) return []
-    const secret = textAt(objectOf(fieldOf(reference, 'secretKeyRef')), 'name')
+    const secret = textAt(objectOf(ownValue(reference, 'secretKeyRef')), 'name')
     return [{ secret, by: `envVar ${textAt(variable, 'name')}` }]
   })
   const ofSources = objectsAt(container, 'envFrom').flatMap(source =>
     isSet(source, 'secretRef')
-      ? [{ secret: textAt(objectOf(fieldOf(source, 'secretRef')), 'name'), by: 'envFrom' }]
+      ? [{ secret: textAt(objectOf(ownValue(source, 'secretRef')), 'name'), by: 'envFrom' }]
       : [],
   )
   return [...ofVariables, ...ofSources]
@@ -63,7 +63,7 @@ export function foreignSecret(
   name: string,
   isDebug: boolean,
 ): string | null {
-  const spec = objectOf(fieldOf(pod, 'spec'))
+  const spec = objectOf(ownValue(pod, 'spec'))
   const namesAt = (field: string): ReadonlySet<string> =>
     new Set(objectsAt(account, field).map(secret => textAt(secret, 'name')))
   const mountable = namesAt('secrets')
@@ -72,7 +72,7 @@ export function foreignSecret(
   if (isDebug) return foreignIn(spec, 'ephemeralContainers', 'ephemeral container', mountable, refuse)
   for (const volume of objectsAt(spec, 'volumes')) {
     if (!isSet(volume, 'secret')) continue
-    const secret = textAt(objectOf(fieldOf(volume, 'secret')), 'secretName')
+    const secret = textAt(objectOf(ownValue(volume, 'secret')), 'secretName')
     if (!mountable.has(secret)) return refuse('volume with secret.secretName', secret)
   }
   const inContainers =

@@ -1,6 +1,5 @@
-import { fieldsOf, stringOf } from '../../fields.ts'
+import { fieldsOf, findObject, stringOf } from '../../../kube/index.ts'
 import type { Gate } from '../gate.ts'
-import { findObject } from '../lookups.ts'
 import { deniedBy, endedBy, notKnown, passed, unconcerned } from '../plugin.ts'
 import { notFound } from '../statuses.ts'
 

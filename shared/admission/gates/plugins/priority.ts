@@ -1,11 +1,20 @@
 import type { Json, JsonObject } from '../../../cel/kubernetes/index.ts'
 import type { KubeObject } from '../../../kube/index.ts'
-import { numberOf, stringOf } from '../../fields.ts'
-import { identityOf } from '../../meta.ts'
+import {
+  findObject,
+  identityOf,
+  isSet,
+  listObjects,
+  missingOf,
+  numberOf,
+  objectOf,
+  ownValue,
+  stringOf,
+  textAt,
+} from '../../../kube/index.ts'
 import type { TraceRequest, World } from '../../trace/types.ts'
 import type { Gate, GateResult } from '../gate.ts'
-import { changed, fieldOf, integerAt, isSet, objectOf, textAt, withField } from '../json.ts'
-import { findObject, listObjects, missingOf } from '../lookups.ts'
+import { changed, integerAt, withField } from '../json.ts'
 import { deniedBy, dependsOnContent, isRequestOn, mutated, notKnown, passed, unconcerned } from '../plugin.ts'
 
 const plugin = 'Priority'
@@ -36,12 +45,12 @@ export const priorityClassDefault: Gate = {
   run: (request, object, world) => {
     const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE'
     if (!isWrite || !isRequestOn(request, 'scheduling.k8s.io', 'priorityclasses')) return unconcerned(object)
-    if (object === null || fieldOf(object, 'globalDefault') !== true) return unconcerned(object)
+    if (object === null || ownValue(object, 'globalDefault') !== true) return unconcerned(object)
     const found = listObjects(world, classKind, '')
     const missing = missingOf(found)
     const other = found.state === 'known' ? lowestDefault(found.items) : undefined
     const name = other === undefined ? '' : identityOf(other).name
-    const own = request.name || textAt(objectOf(fieldOf(object, 'metadata')), 'name')
+    const own = request.name || textAt(objectOf(ownValue(object, 'metadata')), 'name')
     if (other !== undefined && (request.operation === 'CREATE' || name !== own)) {
       const why = `PriorityClass ${name} is already marked as default. Only one default can exist`
       return deniedBy(plugin, request, object, why, { name, field: 'globalDefault' })
@@ -52,18 +61,18 @@ export const priorityClassDefault: Gate = {
 }
 
 function keepOld(request: TraceRequest, object: JsonObject): GateResult {
-  const old = objectOf(fieldOf(objectOf(request.oldObject), 'spec'))
-  const spec = objectOf(fieldOf(object, 'spec'))
+  const old = objectOf(ownValue(objectOf(request.oldObject), 'spec'))
+  const spec = objectOf(ownValue(object, 'spec'))
   const kept = ['priority', 'preemptionPolicy'].filter(name => !isSet(spec, name) && isSet(old, name))
   if (kept.length === 0) return unconcerned(object)
   const filled = changed(object, 'spec', before =>
-    kept.reduce((fields, name) => withField(fields, name, fieldOf(old, name) ?? null), before),
+    kept.reduce((fields, name) => withField(fields, name, ownValue(old, name) ?? null), before),
   )
   return mutated(plugin, filled, `It keeps ${kept.join(' and ')} of the stored pod.`)
 }
 
 function establish(request: TraceRequest, object: JsonObject, world: World): GateResult {
-  const spec = objectOf(fieldOf(object, 'spec'))
+  const spec = objectOf(ownValue(object, 'spec'))
   const wanted = textAt(spec, 'priorityClassName')
   const found = wanted === '' ? defaultPriority(world) : namedPriority(world, wanted)
   if (found.state === 'unknown') return notKnown(plugin, object, found, { name: wanted })

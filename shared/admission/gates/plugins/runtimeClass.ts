@@ -1,10 +1,18 @@
 import type { Json, JsonObject } from '../../../cel/kubernetes/index.ts'
+import {
+  type FoundObject,
+  findObject,
+  isSet,
+  objectOf,
+  objectsAt,
+  ownValue,
+  textAt,
+} from '../../../kube/index.ts'
+import { amountsAt, sameAmounts } from '../../../quantity/index.ts'
 import type { TraceRequest, World } from '../../trace/types.ts'
 import type { Gate, GateResult } from '../gate.ts'
-import { changed, fieldOf, integerAt, isSet, objectOf, objectsAt, textAt, withField } from '../json.ts'
-import { type FoundObject, findObject } from '../lookups.ts'
+import { changed, integerAt, withField } from '../json.ts'
 import { deniedBy, dependsOnContent, isRequestOn, mutated, notKnown, passed, unconcerned } from '../plugin.ts'
-import { amountsAt, sameAmounts } from '../quantities.ts'
 
 const plugin = 'RuntimeClass'
 const classKind = { group: 'node.k8s.io', version: 'v1', kind: 'RuntimeClass' }
@@ -20,7 +28,7 @@ export const runtimeClass: Gate = {
     withClass(request, object, world, (pod, found, name) => {
       if (found.state !== 'found') return unconcerned(pod)
       const overhead = podFixed(found)
-      const spec = objectOf(fieldOf(pod, 'spec'))
+      const spec = objectOf(ownValue(pod, 'spec'))
       const own = amountsAt(spec, 'overhead')
       if (overhead !== null && own.size > 0 && !sameAmounts(own, amountsAt({ overhead }, 'overhead')))
         return deniedBy(plugin, request, pod, mismatch, { name, field: 'overhead' })
@@ -42,7 +50,7 @@ export const runtimeClassOverhead: Gate = {
   run: (request, object, world) =>
     withClass(request, object, world, (pod, found, name) => {
       const overhead = found.state === 'found' ? podFixed(found) : null
-      const spec = objectOf(fieldOf(pod, 'spec'))
+      const spec = objectOf(ownValue(pod, 'spec'))
       if (overhead !== null)
         return sameAmounts(amountsAt(spec, 'overhead'), amountsAt({ overhead }, 'overhead'))
           ? passed(plugin, pod, `The overhead is that of runtime class ${name}.`, { name })
@@ -65,7 +73,7 @@ function withClass(
     return unconcerned(object)
   if (!request.isObjectKnown)
     return dependsOnContent(plugin, object, 'It depends on the runtime class of the pod')
-  const spec = objectOf(fieldOf(object, 'spec'))
+  const spec = objectOf(ownValue(object, 'spec'))
   if (!isSet(spec, 'runtimeClassName')) return decide(object, { state: 'absent' }, '')
   const name = textAt(spec, 'runtimeClassName')
   const found = findObject(world, classKind, '', name)
@@ -80,20 +88,20 @@ function withClass(
 
 function podFixed(found: Extract<FoundObject, { state: 'found' }>): JsonObject | null {
   const overhead = objectOf(found.object.overhead)
-  return isSet(objectOf(found.object), 'overhead') ? objectOf(fieldOf(overhead, 'podFixed')) : null
+  return isSet(objectOf(found.object), 'overhead') ? objectOf(ownValue(overhead, 'podFixed')) : null
 }
 
 function scheduled(request: TraceRequest, pod: JsonObject, scheduling: JsonObject, name: string): GateResult {
-  const spec = objectOf(fieldOf(pod, 'spec'))
-  const wanted = Object.entries(objectOf(fieldOf(scheduling, 'nodeSelector')))
-  const own = objectOf(fieldOf(spec, 'nodeSelector'))
+  const spec = objectOf(ownValue(pod, 'spec'))
+  const wanted = Object.entries(objectOf(ownValue(scheduling, 'nodeSelector')))
+  const own = objectOf(ownValue(spec, 'nodeSelector'))
   for (const [key, value] of wanted) {
-    const present = fieldOf(own, key)
+    const present = ownValue(own, key)
     if (present === undefined || present === value) continue
     const why = `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${present}`
     return deniedBy(plugin, request, pod, why, { name, field: 'scheduling.nodeSelector' })
   }
-  const added = wanted.filter(([key]) => fieldOf(own, key) === undefined)
+  const added = wanted.filter(([key]) => ownValue(own, key) === undefined)
   const extra = objectsAt(scheduling, 'tolerations')
   const before = objectsAt(spec, 'tolerations')
   const tolerations = extra.length === 0 ? before : mergeTolerations([...before, ...extra])

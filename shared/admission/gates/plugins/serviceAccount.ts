@@ -1,8 +1,8 @@
 import type { Json, JsonObject } from '../../../cel/kubernetes/index.ts'
+import { findObject, isSet, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
 import type { TraceRequest, World } from '../../trace/types.ts'
 import type { Gate, GateResult } from '../gate.ts'
-import { booleanAt, changed, fieldOf, isSet, objectOf, objectsAt, textAt, withField } from '../json.ts'
-import { findObject } from '../lookups.ts'
+import { booleanAt, changed, withField } from '../json.ts'
 import { deniedBy, dependsOnContent, isRequestOn, mutated, notKnown, passed, unconcerned } from '../plugin.ts'
 import { foreignSecret, referencedSecrets } from './mountableSecrets.ts'
 
@@ -28,7 +28,7 @@ export const serviceAccount: Gate = {
     if (!request.isObjectKnown)
       return dependsOnContent(plugin, object, 'It depends on the service account of the pod')
     if (isMirror(object)) return mirrorPod(request, object)
-    const spec = objectOf(fieldOf(object, 'spec'))
+    const spec = objectOf(ownValue(object, 'spec'))
     const name = textAt(spec, 'serviceAccountName') || 'default'
     const named = changed(object, 'spec', before =>
       textAt(before, 'serviceAccountName') === name ? before : withNames(before, name),
@@ -47,9 +47,9 @@ export const serviceAccountSecrets: Gate = {
     if (!request.isObjectKnown)
       return dependsOnContent(plugin, object, 'It depends on the service account of the pod')
     if (isNew && isMirror(object)) return mirrorPod(request, object)
-    const name = textAt(objectOf(fieldOf(object, 'spec')), 'serviceAccountName')
+    const name = textAt(objectOf(ownValue(object, 'spec')), 'serviceAccountName')
     if (name === '') {
-      const own = textAt(objectOf(fieldOf(object, 'metadata')), 'name')
+      const own = textAt(objectOf(ownValue(object, 'metadata')), 'name')
       const why = `no service account specified for pod ${request.namespace}/${own}`
       return deniedBy(plugin, request, object, why, { field: 'spec.serviceAccountName' })
     }
@@ -60,17 +60,17 @@ export const serviceAccountSecrets: Gate = {
 }
 
 const isMirror = (pod: JsonObject): boolean =>
-  fieldOf(objectOf(fieldOf(objectOf(fieldOf(pod, 'metadata')), 'annotations')), mirrorAnnotation) !==
+  ownValue(objectOf(ownValue(objectOf(ownValue(pod, 'metadata')), 'annotations')), mirrorAnnotation) !==
   undefined
 
 function mirrorPod(request: TraceRequest, pod: JsonObject): GateResult {
-  const spec = objectOf(fieldOf(pod, 'spec'))
+  const spec = objectOf(ownValue(pod, 'spec'))
   const refuse = (why: string) => deniedBy(plugin, request, pod, why)
   if (textAt(spec, 'serviceAccountName') !== '')
     return refuse('a mirror pod may not reference service accounts')
   if (referencedSecrets(spec).length > 0) return refuse('a mirror pod may not reference secrets')
   const projectsToken = objectsAt(spec, 'volumes').some(volume =>
-    objectsAt(objectOf(fieldOf(volume, 'projected')), 'sources').some(each =>
+    objectsAt(objectOf(ownValue(volume, 'projected')), 'sources').some(each =>
       isSet(each, 'serviceAccountToken'),
     ),
   )
@@ -102,15 +102,15 @@ function admit(
   name: string,
 ): GateResult {
   const shown = `${request.namespace}/${name}`
-  const mounts = automounts(account, objectOf(fieldOf(named, 'spec')))
+  const mounts = automounts(account, objectOf(ownValue(named, 'spec')))
   const tokened = mounts ? changed(named, 'spec', mountToken) : named
   const filled = changed(tokened, 'spec', spec => addPullSecrets(spec, account))
   const enforced = enforceSecrets(request, filled, account, name, false)
   if (enforced.denied !== undefined) return enforced
-  const before = objectOf(fieldOf(object, 'spec'))
-  const after = objectOf(fieldOf(filled, 'spec'))
+  const before = objectOf(ownValue(object, 'spec'))
+  const after = objectOf(ownValue(filled, 'spec'))
   const added = ['serviceAccountName', 'volumes', 'imagePullSecrets'].filter(
-    field => fieldOf(before, field) !== fieldOf(after, field),
+    field => ownValue(before, field) !== ownValue(after, field),
   )
   if (after === before) return passed(plugin, object, `Service account ${name} is there.`, { name: shown })
   const words = added.length === 0 ? 'mounts of its token' : added.join(', ')
@@ -136,7 +136,7 @@ function enforceSecrets(
 ): GateResult {
   const shown = `${request.namespace}/${name}`
   const mark = 'kubernetes.io/enforce-mountable-secrets'
-  const annotations = objectOf(fieldOf(objectOf(fieldOf(account, 'metadata')), 'annotations'))
+  const annotations = objectOf(ownValue(objectOf(ownValue(account, 'metadata')), 'annotations'))
   const isEnforced = /^(1|t|T|TRUE|true|True)$/.test(textAt(annotations, mark))
   if (!isEnforced) return unconcerned(pod)
   const why = foreignSecret(pod, account, name, isDebug)
@@ -166,7 +166,7 @@ function addPullSecrets(spec: JsonObject, account: JsonObject): JsonObject {
 }
 
 function mountToken(spec: JsonObject): JsonObject {
-  const volumes = fieldOf(spec, 'volumes')
+  const volumes = ownValue(spec, 'volumes')
   const present = Array.isArray(volumes) ? volumes : []
   const own = objectsAt(spec, 'volumes').find(volume => textAt(volume, 'name').startsWith(volumePrefix))
   const name = own === undefined ? `${volumePrefix}${drawnLetters}` : textAt(own, 'name')

@@ -1,6 +1,7 @@
 import type { Json, JsonObject } from '../../../cel/kubernetes/index.ts'
+import { objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
 import type { Gate } from '../gate.ts'
-import { changed, fieldOf, objectOf, objectsAt, textAt, withField } from '../json.ts'
+import { changed, withField } from '../json.ts'
 import { dependsOnContent, isRequestOn, mutated, passed, unconcerned } from '../plugin.ts'
 
 const notReady = 'node.kubernetes.io/not-ready'
@@ -17,7 +18,7 @@ export const taintNodes: Gate = {
       return unconcerned(object)
     if (!request.isObjectKnown)
       return dependsOnContent(plugin, object, 'It depends on the taints of the node')
-    const spec = objectOf(fieldOf(object, 'spec'))
+    const spec = objectOf(ownValue(object, 'spec'))
     const taints = objectsAt(spec, 'taints')
     if (taints.some(taint => textAt(taint, 'key') === notReady && textAt(taint, 'effect') === 'NoSchedule'))
       return passed(plugin, object, `The node has the taint ${notReady} already.`)
@@ -36,7 +37,7 @@ export const defaultTolerationSeconds: Gate = {
     if (!isWrite || !isRequestOn(request, '', 'pods') || object === null) return unconcerned(object)
     if (!request.isObjectKnown)
       return dependsOnContent(plugin, object, 'It depends on the tolerations of the pod')
-    const spec = objectOf(fieldOf(object, 'spec'))
+    const spec = objectOf(ownValue(object, 'spec'))
     const missing = [notReady, unreachable].filter(
       key => !objectsAt(spec, 'tolerations').some(each => tolerates(each, key)),
     )
@@ -65,6 +66,6 @@ function tolerates(toleration: JsonObject, taint: string): boolean {
 }
 
 function listAt(object: JsonObject, name: string): readonly Json[] {
-  const list = fieldOf(object, name)
+  const list = ownValue(object, name)
   return Array.isArray(list) ? list : []
 }

@@ -1,9 +1,9 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
+import { findObject, objectOf, ownValue, textAt } from '../../../kube/index.ts'
+import { amountsAt, compareAmounts } from '../../../quantity/index.ts'
 import type { Gate } from '../gate.ts'
-import { changed, fieldOf, objectOf, textAt, withField } from '../json.ts'
-import { findObject } from '../lookups.ts'
+import { changed, withField } from '../json.ts'
 import { deniedBy, dependsOnContent, isRequestOn, mutated, notKnown, passed, unconcerned } from '../plugin.ts'
-import { amountsAt, compareAmounts } from '../quantities.ts'
 
 const finalizers: readonly (readonly [string, string, string])[] = [
   ['', 'persistentvolumes', 'kubernetes.io/pv-protection'],
@@ -19,7 +19,7 @@ export const storageObjectInUse: Gate = {
     if (request.operation !== 'CREATE' || object === null) return unconcerned(object)
     const finalizer = finalizers.find(([group, resource]) => isRequestOn(request, group, resource))?.[2]
     if (finalizer === undefined) return unconcerned(object)
-    const list = fieldOf(objectOf(fieldOf(object, 'metadata')), 'finalizers')
+    const list = ownValue(objectOf(ownValue(object, 'metadata')), 'finalizers')
     const present = Array.isArray(list) ? list : []
     if (present.includes(finalizer)) return unconcerned(object)
     const kept = changed(object, 'metadata', metadata =>
@@ -45,7 +45,7 @@ export const volumeClaimResize: Gate = {
     if (!request.isObjectKnown)
       return dependsOnContent(plugin, object, 'It depends on the size that the claim asks for')
     if (object === null || oldObject === null || !grows(object, oldObject)) return unconcerned(object)
-    if (textAt(objectOf(fieldOf(oldObject, 'status')), 'phase') !== 'Bound')
+    if (textAt(objectOf(ownValue(oldObject, 'status')), 'phase') !== 'Bound')
       return deniedBy(plugin, request, object, 'Only bound persistent volume claims can be expanded', {
         field: 'status.phase',
       })
@@ -63,7 +63,7 @@ export const volumeClaimResize: Gate = {
 
 function grows(object: JsonObject, old: JsonObject): boolean {
   const size = (claim: JsonObject) =>
-    amountsAt(objectOf(fieldOf(objectOf(fieldOf(claim, 'spec')), 'resources')), 'requests').get('storage')
+    amountsAt(objectOf(ownValue(objectOf(ownValue(claim, 'spec')), 'resources')), 'requests').get('storage')
   const wanted = size(object)
   const before = size(old)
   if (wanted === undefined) return false
@@ -72,8 +72,8 @@ function grows(object: JsonObject, old: JsonObject): boolean {
 
 /** Name of a claim's storage class: the old annotation, else the field. */
 export function classOf(claim: JsonObject): string {
-  const annotations = objectOf(fieldOf(objectOf(fieldOf(claim, 'metadata')), 'annotations'))
-  const annotated = fieldOf(annotations, 'volume.beta.kubernetes.io/storage-class')
+  const annotations = objectOf(ownValue(objectOf(ownValue(claim, 'metadata')), 'annotations'))
+  const annotated = ownValue(annotations, 'volume.beta.kubernetes.io/storage-class')
   if (typeof annotated === 'string') return annotated
-  return textAt(objectOf(fieldOf(claim, 'spec')), 'storageClassName')
+  return textAt(objectOf(ownValue(claim, 'spec')), 'storageClassName')
 }

@@ -1,5 +1,6 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
-import { fieldOf, integerAt, isSet, objectOf, objectsAt, textAt } from '../json.ts'
+import { isSet, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
+import { integerAt } from '../json.ts'
 import {
   type Check,
   containersInWords,
@@ -17,7 +18,7 @@ import {
  */
 
 export const privileged: Check = pod => {
-  const bad = namesOf(pod.containers.filter(each => fieldOf(securityOf(each), 'privileged') === true))
+  const bad = namesOf(pod.containers.filter(each => ownValue(securityOf(each), 'privileged') === true))
   if (bad.length === 0) return null
   return {
     reason: 'privileged',
@@ -26,7 +27,7 @@ export const privileged: Check = pod => {
 }
 
 export const hostNamespaces: Check = pod => {
-  const set = ['hostNetwork', 'hostPID', 'hostIPC'].filter(name => fieldOf(pod.spec, name) === true)
+  const set = ['hostNetwork', 'hostPID', 'hostIPC'].filter(name => ownValue(pod.spec, name) === true)
   return set.length === 0
     ? null
     : { reason: 'host namespaces', detail: set.map(name => `${name}=true`).join(', ') }
@@ -55,10 +56,10 @@ export const hostPorts: Check = pod => {
 }
 
 const handlersOf = (container: JsonObject): readonly JsonObject[] => {
-  const lifecycle = objectOf(fieldOf(container, 'lifecycle'))
+  const lifecycle = objectOf(ownValue(container, 'lifecycle'))
   return [
-    ...['livenessProbe', 'readinessProbe', 'startupProbe'].map(name => objectOf(fieldOf(container, name))),
-    ...['postStart', 'preStop'].map(name => objectOf(fieldOf(lifecycle, name))),
+    ...['livenessProbe', 'readinessProbe', 'startupProbe'].map(name => objectOf(ownValue(container, name))),
+    ...['postStart', 'preStop'].map(name => objectOf(ownValue(lifecycle, name))),
   ]
 }
 
@@ -68,7 +69,7 @@ export const hostProbes: Check = pod => {
   for (const container of pod.containers) {
     for (const handler of handlersOf(container)) {
       for (const action of ['httpGet', 'tcpSocket']) {
-        const host = textAt(objectOf(fieldOf(handler, action)), 'host')
+        const host = textAt(objectOf(ownValue(handler, action)), 'host')
         if (host === '') continue
         hosts.add(host)
         bad.add(textAt(container, 'name'))
@@ -90,7 +91,7 @@ const ordinaryCapabilities: ReadonlySet<string> = new Set([
 ])
 
 export function capabilitiesAt(container: JsonObject, list: 'add' | 'drop'): readonly string[] {
-  const capabilities = fieldOf(securityPart(container, 'capabilities') ?? {}, list)
+  const capabilities = ownValue(securityPart(container, 'capabilities') ?? {}, list)
   return Array.isArray(capabilities) ? capabilities.map(String) : []
 }
 
@@ -190,7 +191,7 @@ export const seccompAnnotations: Check = pod => {
   const keys = [podSeccomp, ...namesOf(pod.containers).map(name => `${containerSeccomp}${name}`)]
   const bad = new Set<string>()
   for (const key of keys) {
-    const value = fieldOf(pod.annotations, key)
+    const value = ownValue(pod.annotations, key)
     if (typeof value !== 'string') continue
     const isAllowed =
       value === 'runtime/default' || value === 'docker/default' || value.startsWith('localhost/')
@@ -255,7 +256,7 @@ function sysctlCheck(allowed: readonly string[]): Check {
 
 export const windowsHostProcess: Check = pod => {
   const isBad = (owner: JsonObject): boolean =>
-    fieldOf(securityPart(owner, 'windowsOptions') ?? {}, 'hostProcess') === true
+    ownValue(securityPart(owner, 'windowsOptions') ?? {}, 'hostProcess') === true
   const setters = settersInWords(isBad(pod.spec), namesOf(pod.containers.filter(isBad)))
   if (setters === '') return null
   return {

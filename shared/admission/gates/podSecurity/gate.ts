@@ -1,8 +1,7 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
+import { findObject, isSet, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
 import type { TraceRequest, TraceStep, World } from '../../trace/types.ts'
 import type { Gate, GateResult } from '../gate.ts'
-import { fieldOf, isSet, objectOf, objectsAt, textAt } from '../json.ts'
-import { findObject } from '../lookups.ts'
 import { dependsOnContent, notKnown, passed, stepOf, unconcerned } from '../plugin.ts'
 import { forbidden } from '../statuses.ts'
 import { violations, violationsInWords } from './evaluate.ts'
@@ -70,8 +69,8 @@ function pods(request: TraceRequest, object: JsonObject, world: World): GateResu
       return passed(plugin, object, 'No image and no container changes, so the pod is not looked at.', {
         name: request.namespace,
       })
-    const metadata = objectOf(fieldOf(object, 'metadata'))
-    const pod = checkedPod(metadata, objectOf(fieldOf(object, 'spec')))
+    const metadata = objectOf(ownValue(object, 'metadata'))
+    const pod = checkedPod(metadata, objectOf(ownValue(object, 'spec')))
     return evaluate(request, object, world, policy, pod, true)
   })
 }
@@ -88,12 +87,12 @@ function template(
       return unconcerned(object)
     if (!request.isObjectKnown)
       return dependsOnContent(plugin, object, `It depends on the pod template: ${levelText(warn)} warns`)
-    const owner = path.slice(0, -1).reduce((part, name) => objectOf(fieldOf(part, name)), object)
+    const owner = path.slice(0, -1).reduce((part, name) => objectOf(ownValue(part, name)), object)
     const last = path.at(-1) ?? ''
     // Only the template of a replication controller is optional.
     if (!isSet(owner, last)) return unconcerned(object)
-    const found = objectOf(fieldOf(owner, last))
-    const pod = checkedPod(objectOf(fieldOf(found, 'metadata')), objectOf(fieldOf(found, 'spec')))
+    const found = objectOf(ownValue(owner, last))
+    const pod = checkedPod(objectOf(ownValue(found, 'metadata')), objectOf(ownValue(found, 'spec')))
     return evaluate(request, object, world, policy, pod, false)
   })
 }
@@ -108,7 +107,7 @@ function withPolicy(
   if (found.state === 'unknown') return notKnown(plugin, object, found, { name: request.namespace })
   // What is in no namespace that exists was refused before.
   if (found.state === 'absent') return unconcerned(object)
-  return decide(readPolicy(objectOf(fieldOf(objectOf(found.object.metadata), 'labels'))))
+  return decide(readPolicy(objectOf(ownValue(objectOf(found.object.metadata), 'labels'))))
 }
 
 function evaluate(
@@ -139,7 +138,7 @@ function evaluate(
   const enforced = enforces ? inWords(enforce) : ''
   if (enforced !== '') {
     const why = `violates PodSecurity ${JSON.stringify(levelText(enforce))}: ${enforced}`
-    const name = request.name || textAt(objectOf(fieldOf(object, 'metadata')), 'name')
+    const name = request.name || textAt(objectOf(ownValue(object, 'metadata')), 'name')
     const denied = forbidden(request.resource, name, why)
     const step = stepOf(plugin, 'denied', `It ${why}.`, { ...extras('enforce'), status: denied })
     return { ...base, steps: [...steps, step], denied }
@@ -161,7 +160,7 @@ const aggregated = (errors: readonly string[]): string =>
 
 /** Only images, and how many containers there are, make an update worth a look. */
 function isSignificant(pod: JsonObject, old: JsonObject): boolean {
-  const lists = (object: JsonObject, name: string) => objectsAt(objectOf(fieldOf(object, 'spec')), name)
+  const lists = (object: JsonObject, name: string) => objectsAt(objectOf(ownValue(object, 'spec')), name)
   for (const name of ['containers', 'initContainers']) {
     const now = lists(pod, name)
     const before = lists(old, name)

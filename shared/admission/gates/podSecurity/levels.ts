@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
-import { fieldOf } from '../json.ts'
+import { ownValue } from '../../../kube/index.ts'
 
 export type Level = 'privileged' | 'baseline' | 'restricted'
 const levels: readonly Level[] = ['privileged', 'baseline', 'restricted']
@@ -40,7 +40,7 @@ export const compareLevels = (one: Level, other: Level): number =>
 export function readPolicy(labels: JsonObject): PodSecurityPolicy {
   const errors: string[] = []
   const text = (name: string): string | undefined => {
-    const value = fieldOf(labels, `${labelPrefix}${name}`)
+    const value = ownValue(labels, `${labelPrefix}${name}`)
     return typeof value === 'string' ? value : undefined
   }
   const complain = (name: string, value: string, message: string): void => {

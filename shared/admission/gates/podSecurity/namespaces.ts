@@ -1,10 +1,16 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
 import type { KubeObject } from '../../../kube/index.ts'
-import { identityOf } from '../../meta.ts'
+import {
+  compareNames,
+  identityOf,
+  listObjects,
+  missingOf,
+  objectOf,
+  ownValue,
+  textAt,
+} from '../../../kube/index.ts'
 import type { TraceRequest, TraceStatus, World } from '../../trace/types.ts'
 import type { GateResult } from '../gate.ts'
-import { fieldOf, objectOf, textAt } from '../json.ts'
-import { compareNames, listObjects, missingOf } from '../lookups.ts'
 import { dependsOnContent, endedBy, notKnown, passed, stepOf, unconcerned } from '../plugin.ts'
 import { violations } from './evaluate.ts'
 import { compareLevels, type LevelVersion, labelPrefix, levelText, readPolicy, sameLevel } from './levels.ts'
@@ -18,7 +24,7 @@ const field = `metadata.labels["${labelPrefix}enforce"]`
 export function namespaceLabels(request: TraceRequest, object: JsonObject, world: World): GateResult {
   if (!request.isObjectKnown)
     return dependsOnContent(plugin, object, 'It depends on the labels of the namespace')
-  const name = request.name || textAt(objectOf(fieldOf(object, 'metadata')), 'name')
+  const name = request.name || textAt(objectOf(ownValue(object, 'metadata')), 'name')
   const policy = readPolicy(labelsOf(object))
   const isNew = request.operation === 'CREATE'
   const old = isNew ? null : readPolicy(labelsOf(objectOf(request.oldObject)))
@@ -36,7 +42,7 @@ export function namespaceLabels(request: TraceRequest, object: JsonObject, world
 }
 
 const labelsOf = (namespace: JsonObject): JsonObject =>
-  objectOf(fieldOf(objectOf(fieldOf(namespace, 'metadata')), 'labels'))
+  objectOf(ownValue(objectOf(ownValue(namespace, 'metadata')), 'labels'))
 
 function invalid(name: string, errors: readonly string[]): TraceStatus {
   const said = errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`

@@ -1,6 +1,5 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
-import { fieldOf, isSet, objectOf, objectsAt, textAt } from '../json.ts'
-import { compareNames } from '../lookups.ts'
+import { compareNames, isSet, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
 
 /** What checks look at: a pod, or the template of one. */
 export interface CheckedPod {
@@ -22,17 +21,17 @@ export function checkedPod(metadata: JsonObject, spec: JsonObject): CheckedPod {
   const lists = ['initContainers', 'containers', 'ephemeralContainers']
   return {
     spec,
-    annotations: objectOf(fieldOf(metadata, 'annotations')),
+    annotations: objectOf(ownValue(metadata, 'annotations')),
     containers: lists.flatMap(list => objectsAt(spec, list)),
   }
 }
 
-export const securityOf = (owner: JsonObject): JsonObject => objectOf(fieldOf(owner, 'securityContext'))
+export const securityOf = (owner: JsonObject): JsonObject => objectOf(ownValue(owner, 'securityContext'))
 
 /** A field of the security context as an object, or null where it is not set. */
 export function securityPart(owner: JsonObject, name: string): JsonObject | null {
   const security = securityOf(owner)
-  return isSet(security, name) ? objectOf(fieldOf(security, name)) : null
+  return isSet(security, name) ? objectOf(ownValue(security, name)) : null
 }
 
 export const namesOf = (containers: readonly JsonObject[]): readonly string[] =>
@@ -55,7 +54,7 @@ export function settersInWords(isPod: boolean, names: readonly string[]): string
 }
 
 /** Pods in a user namespace of their own are root of nothing. */
-export const hasOwnUsers = (pod: CheckedPod): boolean => fieldOf(pod.spec, 'hostUsers') === false
+export const hasOwnUsers = (pod: CheckedPod): boolean => ownValue(pod.spec, 'hostUsers') === false
 
 export const isWindows = (pod: CheckedPod): boolean =>
-  textAt(objectOf(fieldOf(pod.spec, 'os')), 'name') === 'windows'
+  textAt(objectOf(ownValue(pod.spec, 'os')), 'name') === 'windows'

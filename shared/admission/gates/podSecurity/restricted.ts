@@ -1,4 +1,5 @@
-import { booleanAt, fieldOf, integerAt, isSet, objectsAt } from '../json.ts'
+import { isSet, objectsAt, ownValue } from '../../../kube/index.ts'
+import { booleanAt, integerAt } from '../json.ts'
 import { capabilitiesAt, isSeccomp, seccompProfile, seccompType } from './baseline.ts'
 import {
   type Check,
@@ -17,7 +18,7 @@ import {
 
 export const allowPrivilegeEscalation: Check = pod => {
   const bad = namesOf(
-    pod.containers.filter(each => fieldOf(securityOf(each), 'allowPrivilegeEscalation') !== false),
+    pod.containers.filter(each => ownValue(securityOf(each), 'allowPrivilegeEscalation') !== false),
   )
   if (bad.length === 0) return null
   return {

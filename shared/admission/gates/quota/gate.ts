@@ -1,11 +1,14 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
 import type { KubeObject } from '../../../kube/index.ts'
-import { identityOf } from '../../meta.ts'
-import type { TraceRequest, TraceStep } from '../../trace/types.ts'
-import type { Gate, GateResult } from '../gate.ts'
-import { fieldOf, objectOf, textAt } from '../json.ts'
-import { compareNames, listObjects, missingOf } from '../lookups.ts'
-import { deniedBy, dependsOnContent, notKnown, stepOf, unconcerned } from '../plugin.ts'
+import {
+  compareNames,
+  identityOf,
+  listObjects,
+  missingOf,
+  objectOf,
+  ownValue,
+  textAt,
+} from '../../../kube/index.ts'
 import {
   type Amounts,
   addLists,
@@ -14,7 +17,10 @@ import {
   masked,
   moreThan,
   printAmount,
-} from '../quantities.ts'
+} from '../../../quantity/index.ts'
+import type { TraceRequest, TraceStep } from '../../trace/types.ts'
+import type { Gate, GateResult } from '../gate.ts'
+import { deniedBy, dependsOnContent, notKnown, stepOf, unconcerned } from '../plugin.ts'
 import { groupResource } from '../statuses.ts'
 import { scopesOf } from './scopes.ts'
 import { type Evaluator, evaluatorOf } from './usage.ts'
@@ -113,7 +119,7 @@ function unusable(quota: KubeObject, object: JsonObject, evaluator: Evaluator): 
 /** An update is charged for what it adds, if the stored object was charged to the same quota. */
 function addedTo(request: TraceRequest, quota: KubeObject, evaluator: Evaluator, usage: Amounts): Amounts {
   const old = objectOf(request.oldObject)
-  const isStored = textAt(objectOf(fieldOf(old, 'metadata')), 'resourceVersion') !== ''
+  const isStored = textAt(objectOf(ownValue(old, 'metadata')), 'resourceVersion') !== ''
   const wasCharged =
     request.operation === 'UPDATE' &&
     isStored &&
@@ -124,7 +130,7 @@ function addedTo(request: TraceRequest, quota: KubeObject, evaluator: Evaluator,
 
 function checkOne(request: TraceRequest, object: JsonObject, quota: KubeObject, added: Amounts): GateResult {
   const { name } = identityOf(quota)
-  const status = objectOf(fieldOf(objectOf(quota), 'status'))
+  const status = objectOf(ownValue(objectOf(quota), 'status'))
   const [hard, used] = [amountsAt(status, 'hard'), amountsAt(status, 'used')]
   const requested = masked(added, hard.keys())
   const after = addLists(used, requested)
@@ -146,7 +152,7 @@ function checkOne(request: TraceRequest, object: JsonObject, quota: KubeObject, 
 }
 
 const namesOf = (quota: KubeObject, part: 'hard' | 'used'): readonly string[] =>
-  Object.keys(objectOf(fieldOf(objectOf(fieldOf(objectOf(quota), 'status')), part)))
+  Object.keys(objectOf(ownValue(objectOf(ownValue(objectOf(quota), 'status')), part)))
 
 const inOrder = (names: readonly string[]): readonly string[] => names.toSorted(compareNames)
 

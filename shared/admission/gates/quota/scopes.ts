@@ -1,8 +1,8 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
 import type { KubeObject } from '../../../kube/index.ts'
-import { stringsOf } from '../../fields.ts'
-import { fieldOf, integerAt, isSet, objectOf, objectsAt, textAt } from '../json.ts'
-import { amountsAt } from '../quantities.ts'
+import { isSet, objectOf, objectsAt, ownValue, stringsOf, textAt } from '../../../kube/index.ts'
+import { amountsAt } from '../../../quantity/index.ts'
+import { integerAt } from '../json.ts'
 
 /** A scope of a quota with its operator. */
 export interface Scope {
@@ -14,18 +14,18 @@ export interface Scope {
 }
 
 export function scopesOf(quota: KubeObject): readonly Scope[] {
-  const spec = objectOf(fieldOf(objectOf(quota), 'spec'))
-  const plain = stringsOf(fieldOf(spec, 'scopes')).map((name, index) => ({
+  const spec = objectOf(ownValue(objectOf(quota), 'spec'))
+  const plain = stringsOf(ownValue(spec, 'scopes')).map((name, index) => ({
     name,
     operator: 'Exists',
     values: [],
     field: `spec.scopes[${index}]`,
   }))
-  const selected = objectsAt(objectOf(fieldOf(spec, 'scopeSelector')), 'matchExpressions').map(
+  const selected = objectsAt(objectOf(ownValue(spec, 'scopeSelector')), 'matchExpressions').map(
     (expression, index) => ({
       name: textAt(expression, 'scopeName'),
       operator: textAt(expression, 'operator'),
-      values: stringsOf(fieldOf(expression, 'values')),
+      values: stringsOf(ownValue(expression, 'values')),
       field: `spec.scopeSelector.matchExpressions[${index}]`,
     }),
   )
@@ -34,7 +34,7 @@ export function scopesOf(quota: KubeObject): readonly Scope[] {
 
 /** Whether a pod is in a scope. Source: kubernetes, pkg/quota/v1/evaluator/core/pods.go. */
 export function podInScope(scope: Scope, pod: JsonObject, minor: number): boolean {
-  const spec = objectOf(fieldOf(pod, 'spec'))
+  const spec = objectOf(ownValue(pod, 'spec'))
   switch (scope.name) {
     case 'Terminating':
       return isTerminating(pod)
@@ -58,11 +58,11 @@ export function podInScope(scope: Scope, pod: JsonObject, minor: number): boolea
 /** Whether a claim is in a scope: only that of its volume attributes class. */
 export function claimInScope(scope: Scope, claim: JsonObject): boolean {
   if (scope.name !== 'VolumeAttributesClass') return false
-  const status = objectOf(fieldOf(claim, 'status'))
+  const status = objectOf(ownValue(claim, 'status'))
   const names = [
-    textAt(objectOf(fieldOf(claim, 'spec')), 'volumeAttributesClassName'),
+    textAt(objectOf(ownValue(claim, 'spec')), 'volumeAttributesClassName'),
     textAt(status, 'currentVolumeAttributesClassName'),
-    textAt(objectOf(fieldOf(status, 'modifyVolumeStatus')), 'targetVolumeAttributesClassName'),
+    textAt(objectOf(ownValue(status, 'modifyVolumeStatus')), 'targetVolumeAttributesClassName'),
   ]
   return selects(
     scope,
@@ -87,17 +87,17 @@ function selects({ operator, values }: Scope, names: readonly string[]): boolean
 }
 
 export function isTerminating(pod: JsonObject): boolean {
-  const seconds = integerAt(objectOf(fieldOf(pod, 'spec')), 'activeDeadlineSeconds')
+  const seconds = integerAt(objectOf(ownValue(pod, 'spec')), 'activeDeadlineSeconds')
   return seconds !== null && seconds >= 0
 }
 
 /** A pod of which nothing asks for cpu or memory. */
 function isBestEffort(pod: JsonObject, minor: number): boolean {
-  const decided = textAt(objectOf(fieldOf(pod, 'status')), 'qosClass')
+  const decided = textAt(objectOf(ownValue(pod, 'status')), 'qosClass')
   if (decided !== '') return decided === 'BestEffort'
-  const spec = objectOf(fieldOf(pod, 'spec'))
+  const spec = objectOf(ownValue(pod, 'spec'))
   const asks = (owner: JsonObject): boolean => {
-    const resources = objectOf(fieldOf(owner, 'resources'))
+    const resources = objectOf(ownValue(owner, 'resources'))
     return ['requests', 'limits'].some(part => {
       const amounts = amountsAt(resources, part)
       return ['cpu', 'memory'].some(name => (amounts.get(name)?.unscaled ?? 0n) > 0n)
@@ -109,15 +109,15 @@ function isBestEffort(pod: JsonObject, minor: number): boolean {
 }
 
 function crossesNamespaces(spec: JsonObject): boolean {
-  const affinity = objectOf(fieldOf(spec, 'affinity'))
+  const affinity = objectOf(ownValue(spec, 'affinity'))
   const crosses = (term: JsonObject): boolean =>
-    stringsOf(fieldOf(term, 'namespaces')).length > 0 || isSet(term, 'namespaceSelector')
+    stringsOf(ownValue(term, 'namespaces')).length > 0 || isSet(term, 'namespaceSelector')
   return ['podAffinity', 'podAntiAffinity'].some(kind => {
-    const terms = objectOf(fieldOf(affinity, kind))
+    const terms = objectOf(ownValue(affinity, kind))
     return (
       objectsAt(terms, 'requiredDuringSchedulingIgnoredDuringExecution').some(crosses) ||
       objectsAt(terms, 'preferredDuringSchedulingIgnoredDuringExecution').some(each =>
-        crosses(objectOf(fieldOf(each, 'podAffinityTerm'))),
+        crosses(objectOf(ownValue(each, 'podAffinityTerm'))),
       )
     )
   })

@@ -1,10 +1,18 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
+import { compareNames, isSet, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
+import {
+  type Amount,
+  type Amounts,
+  amountsAt,
+  compareAmounts,
+  count,
+  podSum,
+  resourcesOf,
+  roundedUp,
+} from '../../../quantity/index.ts'
 import type { TraceRequest, World } from '../../trace/types.ts'
-import { fieldOf, integerAt, isSet, objectOf, objectsAt, textAt } from '../json.ts'
-import { compareNames } from '../lookups.ts'
+import { integerAt } from '../json.ts'
 import { classOf } from '../plugins/volumes.ts'
-import { podSum, resourcesOf } from '../podResources.ts'
-import { type Amount, type Amounts, amountsAt, compareAmounts, count, roundedUp } from '../quantities.ts'
 import { groupResource } from '../statuses.ts'
 import { claimInScope, isTerminating, podInScope, type Scope } from './scopes.ts'
 
@@ -78,7 +86,7 @@ const isPodLevelResource = (name: string): boolean =>
 const hasPodLevel =
   (minor: number) =>
   (pod: JsonObject): boolean => {
-    const resources = objectOf(fieldOf(objectOf(fieldOf(pod, 'spec')), 'resources'))
+    const resources = objectOf(ownValue(objectOf(ownValue(pod, 'spec')), 'resources'))
     return (
       minor >= 34 &&
       ['requests', 'limits'].some(part => [...amountsAt(resources, part).keys()].some(isPodLevelResource))
@@ -99,9 +107,9 @@ function podUsage(pod: JsonObject, { now, minor }: World): Amounts {
 
 /** Pods that have ended, or should have, use nothing but their place. */
 function isOver(pod: JsonObject, now: number): boolean {
-  const phase = textAt(objectOf(fieldOf(pod, 'status')), 'phase')
+  const phase = textAt(objectOf(ownValue(pod, 'status')), 'phase')
   if (phase === 'Failed' || phase === 'Succeeded') return true
-  const metadata = objectOf(fieldOf(pod, 'metadata'))
+  const metadata = objectOf(ownValue(pod, 'metadata'))
   const grace = integerAt(metadata, 'deletionGracePeriodSeconds')
   const deleted = Date.parse(textAt(metadata, 'deletionTimestamp'))
   return grace !== null && now > deleted + grace * 1000
@@ -123,7 +131,7 @@ function usageOf(requests: Amounts, limits: Amounts): Amounts {
 }
 
 function missingOfPod(tracked: readonly string[], pod: JsonObject): string | null {
-  const spec = objectOf(fieldOf(pod, 'spec'))
+  const spec = objectOf(ownValue(pod, 'spec'))
   const missing = new Map<string, Set<string>>()
   for (const container of [...objectsAt(spec, 'containers'), ...objectsAt(spec, 'initContainers')]) {
     const said = usageOf(resourcesOf(container, 'requests'), resourcesOf(container, 'limits'))
@@ -148,11 +156,11 @@ function serviceEvaluator(request: TraceRequest): Evaluator {
     inScope: () => false,
     missing: () => null,
     usage: service => {
-      const spec = objectOf(fieldOf(service, 'spec'))
+      const spec = objectOf(ownValue(service, 'spec'))
       const type = textAt(spec, 'type')
       const ports = objectsAt(spec, 'ports')
       const isBalanced = type === 'LoadBalancer'
-      const onlyGiven = isBalanced && fieldOf(spec, 'allocateLoadBalancerNodePorts') === false
+      const onlyGiven = isBalanced && ownValue(spec, 'allocateLoadBalancerNodePorts') === false
       const given = ports.filter(port => (integerAt(port, 'nodePort') ?? 0) !== 0)
       const opened = onlyGiven ? given.length : isBalanced || type === 'NodePort' ? ports.length : 0
       return new Map([
@@ -190,9 +198,9 @@ function claimUsage(claim: JsonObject): Amounts {
     if (name !== '') used.set(`${name}${ofClass}${resource}`, amount)
   }
   charge('persistentvolumeclaims', count(1))
-  const asked = resourcesOf(objectOf(fieldOf(claim, 'spec')), 'requests').get('storage')
+  const asked = resourcesOf(objectOf(ownValue(claim, 'spec')), 'requests').get('storage')
   if (asked === undefined) return used
-  const status = objectOf(fieldOf(claim, 'status'))
+  const status = objectOf(ownValue(claim, 'status'))
   const given = isSet(status, 'allocatedResources')
     ? amountsAt(status, 'allocatedResources').get('storage')
     : undefined

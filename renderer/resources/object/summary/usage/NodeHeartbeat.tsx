@@ -1,4 +1,4 @@
-import { at, listAt, numberAt, textAt } from '../../../../../shared/relations/index.ts'
+import { at, listAt, numberAt, textAt } from '../../../../../shared/kube/index.ts'
 import { useStream } from '../../../../live/index.ts'
 import { Age, Chip, Section, useAge } from '../../../../ui/index.ts'
 import objectStyles from '../../Object.module.css'

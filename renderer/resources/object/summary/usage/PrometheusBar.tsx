@@ -6,8 +6,8 @@ import {
   type PrometheusState,
 } from '../../../../../shared/ipc/index.ts'
 import { visibleText } from '../../../../../shared/kube/index.ts'
-import { announce, errorBody, useContextEntry } from '../../../../live/index.ts'
-import { Button, Panel, Select } from '../../../../ui/index.ts'
+import { errorBody, useContextEntry } from '../../../../live/index.ts'
+import { announce, Button, Panel, Select } from '../../../../ui/index.ts'
 import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
 import { agree } from './agree.ts'

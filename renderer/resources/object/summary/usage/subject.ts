@@ -1,5 +1,5 @@
+import { kindOf, mapSelector, selectorAt } from '../../../../../shared/kinds/index.ts'
 import { type KubeObject, printLabelSelector } from '../../../../../shared/kube/index.ts'
-import { kindOf, mapSelector, selectorAt } from '../../../../../shared/relations/index.ts'
 
 /** What has figures of use of its own. */
 export interface UsageSubject {

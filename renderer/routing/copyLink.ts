@@ -1,0 +1,27 @@
+import type { ContextEntry } from '../../shared/ipc/index.ts'
+import { isDesktop } from '../bridge/index.ts'
+import { currentContexts } from '../live/index.ts'
+import { copyText } from '../ui/index.ts'
+import { type Address, formatAddress, parseAddress } from './address.ts'
+
+/** Copies a link to a view: `gatehouse://…` in the desktop app, the page's URL in a browser. */
+export function copyLink(hash: string): void {
+  const address = isDesktop() ? parseAddress(hash) : null
+  const link =
+    address === null ? `${location.origin}${location.pathname}${hash}` : linkOf(address, currentContexts())
+  void copyText(link, 'the address')
+}
+
+/** The deep link to a view. It uses the context's name if that is unique, so that it works on other machines. */
+export function linkOf(address: Address, contexts: readonly ContextEntry[]): string {
+  const rest = formatAddress(portable(address, contexts)).replace(/^#\/?/, '')
+  return `gatehouse://${rest}`
+}
+
+function portable(address: Address, contexts: readonly ContextEntry[]): Address {
+  if (!('context' in address)) return address
+  const name = contexts.find(({ id }) => id === address.context)?.name
+  if (name === undefined) return address
+  const isUnique = contexts.filter(entry => entry.name === name || entry.id === name).length === 1
+  return isUnique ? { ...address, context: name } : address
+}

@@ -1,0 +1,34 @@
+import type { KubeObject } from '../kube/index.ts'
+import { listAt, textAt } from '../kube/index.ts'
+
+/** The deployment tool that manages an object. */
+export interface ManagedBy {
+  readonly tool: 'Helm' | 'Argo CD' | 'Flux'
+  readonly kind: 'release' | 'Application' | 'Kustomization' | 'HelmRelease'
+  /** Empty if only the field manager identifies the tool. */
+  readonly name: string
+}
+
+const argoManagers = ['argocd-controller', 'argocd-application-controller']
+
+/** Reads the labels, annotations and field managers of Helm, Argo CD and Flux. Null if none manages the object. */
+export function managedBy(object: KubeObject): ManagedBy | null {
+  // Controllers copy labels and annotations to the objects they own.
+  if (listAt(object, 'metadata', 'ownerReferences').length > 0) return null
+  const label = (key: string): string => textAt(object, 'metadata', 'labels', key)
+  const annotation = (key: string): string => textAt(object, 'metadata', 'annotations', key)
+  const trackingId = annotation('argocd.argoproj.io/tracking-id')
+  const [application = ''] = trackingId.endsWith(`/${object.metadata.name}`) ? trackingId.split(':') : []
+  const candidates: readonly ManagedBy[] = [
+    { tool: 'Flux', kind: 'HelmRelease', name: label('helm.toolkit.fluxcd.io/name') },
+    { tool: 'Flux', kind: 'Kustomization', name: label('kustomize.toolkit.fluxcd.io/name') },
+    { tool: 'Argo CD', kind: 'Application', name: application || label('argocd.argoproj.io/instance') },
+    { tool: 'Helm', kind: 'release', name: annotation('meta.helm.sh/release-name') },
+  ]
+  const named = candidates.find(({ name }) => name !== '')
+  if (named !== undefined) return named
+  const managers = listAt(object, 'metadata', 'managedFields').map(entry => textAt(entry, 'manager'))
+  return managers.some(manager => argoManagers.includes(manager))
+    ? { tool: 'Argo CD', kind: 'Application', name: label('app.kubernetes.io/instance') }
+    : null
+}

@@ -1,0 +1,101 @@
+/**
+ * Field accessors for untrusted values. A missing field or a value of the wrong type reads as
+ * absent, and inherited properties such as `constructor` are never returned.
+ */
+export type Fields = Readonly<Record<string, unknown>>
+
+const noFields: Fields = Object.freeze({})
+
+export function isMapping(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}
+
+export function fieldsOf(value: unknown): Fields {
+  return isMapping(value) ? value : noFields
+}
+
+export function listOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : []
+}
+
+export function stringOf(value: unknown): string {
+  return typeof value === 'string' ? value : ''
+}
+
+/** The strings in a list. Other entries are skipped. */
+export function stringsOf(value: unknown): readonly string[] {
+  return listOf(value).filter(entry => typeof entry === 'string')
+}
+
+export function numberOf(value: unknown): number | null {
+  return typeof value === 'number' && Number.isFinite(value) ? value : null
+}
+
+/** Looks up a key that comes from a URL, a file or a cluster. */
+export function ownValue<Value>(
+  record: Readonly<Record<string, Value>> | null | undefined,
+  key: string,
+): Value | undefined {
+  return record !== null && record !== undefined && Object.hasOwn(record, key) ? record[key] : undefined
+}
+
+/** The value at a path of field names. */
+export function at(value: unknown, ...path: readonly string[]): unknown {
+  let current = value
+  for (const name of path) {
+    if (!isMapping(current) || !Object.hasOwn(current, name)) return undefined
+    current = current[name]
+  }
+  return current
+}
+
+export function textAt(value: unknown, ...path: readonly string[]): string {
+  return stringOf(at(value, ...path))
+}
+
+export function numberAt(value: unknown, ...path: readonly string[]): number | null {
+  return numberOf(at(value, ...path))
+}
+
+export function listAt(value: unknown, ...path: readonly string[]): readonly unknown[] {
+  return listOf(at(value, ...path))
+}
+
+/** A timestamp in milliseconds since the epoch, or 0. */
+export function timeAt(value: unknown, ...path: readonly string[]): number {
+  return Date.parse(textAt(value, ...path)) || 0
+}
+
+/** A string map such as `metadata.labels`, or null. */
+export function textsAt(value: unknown, ...path: readonly string[]): Readonly<Record<string, string>> | null {
+  const found = at(value, ...path)
+  if (!isMapping(found)) return null
+  return Object.fromEntries(
+    Object.entries(found).map(([name, text]) => [name, text === null ? '' : String(text)]),
+  )
+}
+
+export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject
+
+export interface JsonObject {
+  readonly [name: string]: Json
+}
+
+export function isJsonObject(value: unknown): value is JsonObject {
+  return isMapping(value)
+}
+
+/** `fieldsOf` for values that are known to be JSON. */
+export function objectOf(value: unknown): JsonObject {
+  return fieldsOf(value) as JsonObject
+}
+
+/** The objects in a list. Other entries become empty objects, which preserves indexes. */
+export function objectsAt(value: unknown, ...path: readonly string[]): readonly JsonObject[] {
+  return listAt(value, ...path).map(objectOf)
+}
+
+/** Whether a field is present and not null, like a non-nil pointer in Go. */
+export function isSet(value: unknown, ...path: readonly string[]): boolean {
+  return (at(value, ...path) ?? null) !== null
+}
