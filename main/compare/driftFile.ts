@@ -1,5 +1,6 @@
 import { comparedPart, printYaml, unifiedDiff } from '../../shared/diff/index.ts'
 import type { DriftRow } from '../../shared/ipc/index.ts'
+import { csvLine } from '../../shared/printing/index.ts'
 import { faultText } from '../writes/index.ts'
 import type { DriftRun } from './drift.ts'
 
@@ -11,7 +12,7 @@ export function driftFile(run: DriftRun, format: Format): { readonly name: strin
   const name = `drift.${format}`
   switch (format) {
     case 'csv':
-      return { name, text: [header, ...rows.map(csvRow)].join('\r\n').concat('\r\n') }
+      return { name, text: [header, ...rows.map(csvCells)].map(csvLine).join('') }
     case 'json':
       return { name, text: `${JSON.stringify({ counts, documents: rows }, null, 2)}\n` }
     case 'patch':
@@ -25,19 +26,10 @@ export function driftFile(run: DriftRun, format: Format): { readonly name: strin
   }
 }
 
-const header = 'file,line,kind,namespace,name,state,changes,fields,message'
+const header = ['file', 'line', 'kind', 'namespace', 'name', 'state', 'changes', 'fields', 'message']
 
-function csvRow({ file, line, kind, ref, state, changes, fields, message }: DriftRow): string {
+function csvCells({ file, line, kind, ref, state, changes, fields, message }: DriftRow): (string | number)[] {
   return [file, line, kind, ref?.namespace ?? '', ref?.name ?? '', state, changes, fields.join(' '), message]
-    .map(cell)
-    .join(',')
-}
-
-/** A spreadsheet takes what begins like a formula for one; a quote in front makes it text. */
-function cell(value: string | number): string {
-  const text = String(value)
-  const safe = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
 }
 
 /** What has no two sides stands as a comment: a patch that is empty says that nothing differs. */

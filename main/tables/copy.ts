@@ -1,5 +1,6 @@
 import { AppError } from '../../shared/errors/index.ts'
 import type { Cell, Column, Contract, ParamsOf, Row } from '../../shared/ipc/index.ts'
+import { csvLine } from '../../shared/printing/index.ts'
 import type { Slicer } from '../watch/index.ts'
 import { rowKey } from './rowStore.ts'
 import { View, type ViewOptions } from './view.ts'
@@ -56,22 +57,22 @@ async function textOfRows(
       signal.throwIfAborted()
     }
     if (wanted?.has(rowKey(row)) === false) continue
-    parts.push(format === 'csv' ? csvLine(columns, view.drawn(row)) : row.name)
+    parts.push(format === 'csv' ? csvRow(columns, view.drawn(row)) : row.name)
   }
   return parts.join(format === 'csv' ? '' : '\n')
 }
 
 /** Header and rows with CRLF (RFC 4180). Times are ISO 8601. */
 export function csvOf(columns: readonly Column[], rows: readonly Row[]): string {
-  return csvHead(columns) + rows.map(row => csvLine(columns, row)).join('')
+  return csvHead(columns) + rows.map(row => csvRow(columns, row)).join('')
 }
 
 function csvHead(columns: readonly Column[]): string {
-  return `${columns.map(({ name }) => fieldOf(name)).join(',')}\r\n`
+  return csvLine(columns.map(({ name }) => name))
 }
 
-function csvLine(columns: readonly Column[], { cells }: Row): string {
-  return `${columns.map(({ type }, index) => fieldOf(textOf(cells[index] ?? null, type))).join(',')}\r\n`
+function csvRow(columns: readonly Column[], { cells }: Row): string {
+  return csvLine(columns.map(({ type }, index) => textOf(cells[index] ?? null, type)))
 }
 
 function textOf(cell: Cell, type: Column['type']): string | number {
@@ -84,14 +85,4 @@ function textOf(cell: Cell, type: Column['type']): string | number {
 function isoOf(time: number): string {
   const date = new Date(time)
   return Number.isNaN(date.getTime()) ? '' : date.toISOString()
-}
-
-/**
- * A text that a spreadsheet would run as a formula is kept from it by an apostrophe, and one that it might
- * split at another separator by quotes (OWASP, CSV injection).
- */
-function fieldOf(value: string | number): string {
-  if (typeof value === 'number') return String(value)
-  const safe = /^[=+\-@＝＋－＠\t\r\n]/.test(value) ? `'${value}` : value
-  return /[",;\t\r\n]/.test(safe) || safe !== value ? `"${safe.replaceAll('"', '""')}"` : safe
 }

@@ -1,0 +1,16 @@
+/** Spreadsheets run a cell that starts with one of these as a formula (OWASP, CSV injection). */
+const formulaStart = /^[=+\-@＝＋－＠\t\r\n]/
+/** Some spreadsheets also split cells at semicolons and tabs. */
+const needsQuotes = /[",;\t\r\n]/
+
+/** One RFC 4180 record, including its CRLF. Strings are escaped so that they cannot run as formulas. */
+export function csvLine(cells: readonly (string | number)[]): string {
+  return `${cells.map(csvCell).join(',')}\r\n`
+}
+
+function csvCell(value: string | number): string {
+  if (typeof value === 'number') return String(value)
+  const escaped = value.replaceAll('"', '""')
+  if (formulaStart.test(value)) return `"'${escaped}"`
+  return needsQuotes.test(value) ? `"${escaped}"` : value
+}
