@@ -35,7 +35,7 @@ describe('kinds in the navigation', () => {
   it('stand in their groups, custom ones under their API group', () => {
     expect(groups.map(({ title, kinds }) => [title, kinds.map(({ resource }) => resource)])).toEqual([
       ['Workloads', ['pods', 'deployments']],
-      ['Cluster', ['novelties']],
+      ['More', ['novelties']],
       ['example.com', ['widgets']],
     ])
   })

@@ -1,10 +1,10 @@
 /**
- * How objects belong together, as pure functions: what an object names, selects or owns and what
- * names, selects or owns it, declared as lookups so that a reader can answer many of them with
- * few requests; and how an object is doing, in a word.
+ * The kind registry (`registry.ts`) and the pure functions built on it: health, relations between
+ * objects, actions, navigation groups and starter manifests.
  */
 export * from './admission.ts'
 export { bindingParameters } from './configuration.ts'
+export { kindInfo, kindOf, ownedKinds, podSpecOf, referencesOf, resourceInfo, usersOf } from './info.ts'
 export {
   type KindName,
   type Lookup,
@@ -14,9 +14,8 @@ export {
   selectorAt,
 } from './lookup.ts'
 export { type ManagedBy, managedBy } from './managedBy.ts'
-export { mainOwner, type Owner, ownedKinds } from './owners.ts'
+export { mainOwner, type Owner } from './owners.ts'
 export { isPortNumber, type PodPort, podPorts, portBehind, portOfPod, portOfService } from './podPorts.ts'
-
-export { kindOf, referencesOf, usersOf } from './relations.ts'
 export { finalizersOf, healthOf, type ObjectHealth } from './state.ts'
-export { podClaims, podSpecOf } from './workloads.ts'
+export { type KindInfo, type KindOperation, type NavGroup, navGroups, type StreamActionId } from './types.ts'
+export { podClaims } from './workloads.ts'

@@ -10,16 +10,8 @@ import {
   selects,
 } from './lookup.ts'
 
-/** Where a kind keeps the specification of its pods; null for kinds that have none. */
-export function podSpecOf(object: KubeObject): unknown {
-  if (object.kind === 'Pod') return object.spec
-  if (object.kind === 'CronJob') return at(object, 'spec', 'jobTemplate', 'spec', 'template', 'spec')
-  return at(object, 'spec', 'template', 'spec') ?? null
-}
-
-/** What a pod specification names: configuration, claims, account and node. Each object once. */
-export function podReferences(object: KubeObject): readonly Lookup[] {
-  const spec = podSpecOf(object)
+/** The ConfigMaps, Secrets, PVCs, ServiceAccount and node that a Pod spec references, each once. */
+export function podReferences(object: KubeObject, spec: unknown = object.spec): readonly Lookup[] {
   if (!isMapping(spec)) return []
   const namespace = namespaceOf(object)
   const found = [
@@ -38,8 +30,7 @@ export function podReferences(object: KubeObject): readonly Lookup[] {
 
 /** Claims that a pod mounts: in a tree they hang below each pod of a StatefulSet. */
 export function podClaims(object: KubeObject): readonly Lookup[] {
-  const spec = podSpecOf(object)
-  if (listAt(spec, 'volumes').every(volume => !isClaim(volume))) return none
+  if (listAt(object, 'spec', 'volumes').every(volume => !isClaim(volume))) return none
   return podReferences(object).filter(lookup => lookup.kind === kinds.volumeClaim)
 }
 

@@ -1,0 +1,75 @@
+import { at, type KubeObject, parseApiVersion } from '../kube/index.ts'
+import type { KindName, Lookup } from './lookup.ts'
+import { registry } from './registry.ts'
+import type { KindEntry, KindInfo } from './types.ts'
+import { podReferences } from './workloads.ts'
+
+/** The API groups that Kubernetes serves itself. Many CRDs also use groups under `k8s.io`. */
+const builtInGroups: ReadonlySet<string> = new Set([
+  ...['', 'apps', 'batch', 'autoscaling', 'policy', 'extensions'],
+  ...'admissionregistration apiextensions apiregistration authentication authorization certificates coordination discovery events flowcontrol.apiserver internal.apiserver networking node rbac.authorization resource scheduling storage storagemigration'
+    .split(' ')
+    .map(name => `${name}.k8s.io`),
+])
+
+function describe(name: KindName, entry: KindEntry, navOrder: number): KindInfo {
+  const defaults: KindEntry = builtInGroups.has(name.group) ? { navGroup: 'More', owns: [] } : {}
+  return { ...defaults, ...entry, group: name.group, kind: name.kind, navOrder }
+}
+
+function pluralOf(kind: string): string {
+  return `${kind
+    .toLowerCase()
+    .replace(/s$/, 'se')
+    .replace(/(?<![aeiou])y$/, 'ie')}s`
+}
+
+const byKind = new Map<string, KindInfo>()
+const byResource = new Map<string, KindInfo>()
+for (const [key, entry] of Object.entries(registry)) {
+  const [group = '', kind = ''] = key.split('/')
+  const info = describe({ group, kind }, entry, byKind.size)
+  byKind.set(key, info)
+  byResource.set(`${group}/${entry.resource ?? pluralOf(kind)}`, info)
+}
+
+/** The registry entry of a kind. Kinds without one get the defaults. */
+export function kindInfo(name: KindName): KindInfo {
+  return byKind.get(`${name.group}/${name.kind}`) ?? describe(name, {}, byKind.size)
+}
+
+/** The registry entry for a resource such as `apps/deployments`, if there is one. */
+export function resourceInfo(name: {
+  readonly group: string
+  readonly resource: string
+}): KindInfo | undefined {
+  return byResource.get(`${name.group}/${name.resource}`)
+}
+
+export function kindOf(object: KubeObject): KindName {
+  return { group: parseApiVersion(String(object.apiVersion)).group, kind: String(object.kind) }
+}
+
+/** The Pod spec of a Pod or workload, or null. Custom resources usually follow the Deployment layout. */
+export function podSpecOf(object: KubeObject): unknown {
+  return at(object, ...(kindInfo(kindOf(object)).podTemplate ?? ['spec', 'template']), 'spec') ?? null
+}
+
+/** Lookups for the objects that this one references or selects. */
+export function referencesOf(object: KubeObject): readonly Lookup[] {
+  const { podTemplate, references } = kindInfo(kindOf(object))
+  return [
+    ...(podTemplate === undefined ? [] : podReferences(object, at(object, ...podTemplate, 'spec'))),
+    ...(references?.(object) ?? []),
+  ]
+}
+
+/** Lookups for the objects that reference or select this one. */
+export function usersOf(object: KubeObject): readonly Lookup[] {
+  return kindInfo(kindOf(object)).users?.(object) ?? []
+}
+
+/** The kinds that an object can own. Null for custom resources, which can own any kind. */
+export function ownedKinds(kind: KindName): readonly KindName[] | null {
+  return kindInfo(kind).owns ?? null
+}
