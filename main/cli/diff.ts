@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import { printYaml, unifiedDiff, withoutBookkeeping } from '../../shared/diff/index.ts'
-import type { PlanStep } from '../../shared/ipc/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
+import type { FileStep } from '../writes/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 
@@ -37,16 +37,15 @@ export function diffOf({
   live,
   result,
   isPreviewed,
-  title,
+  subject,
   body,
   problem,
   isDryRunRejected,
-}: PlanStep): readonly string[] {
+}: FileStep): readonly string[] {
   if (problem !== undefined || isDryRunRejected) return []
-  const name = title.replace(/^apply /, '')
   // Its namespace or its kind comes with the same manifests.
   const [after, how] = isPreviewed ? [textOf(result), 'applied'] : [body, 'as written']
-  return unifiedDiff(textOf(live), after, [`${name} (live)`, `${name} (${how})`])
+  return unifiedDiff(textOf(live), after, [`${subject} (live)`, `${subject} (${how})`])
 }
 
 function textOf(object: KubeObject | null): string {

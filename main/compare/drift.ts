@@ -98,8 +98,8 @@ export class DriftRun {
   #rows({ steps, faults }: FilesPlan): Pick<Drift, 'rows' | 'counts'> {
     const rows = [
       ...steps.map(step => {
-        const { kind, ref, title, file, line, column } = step
-        return { kind, ref, title: title.replace(/^\w+ /, ''), file, line, column, ...this.#verdict(step) }
+        const { kind, ref, subject, file, line, column } = step
+        return { kind, ref, title: subject, file, line, column, ...this.#verdict(step) }
       }),
       ...faults.map(fault => ({
         ...fault,

@@ -30,15 +30,17 @@ function requiredOf(set: KindSchema, node: SchemaNode, depth: number): Record<st
 }
 
 function emptyOf(set: KindSchema, node: SchemaNode, depth: number): unknown {
-  const { type, choices, defaultValue } = describeNode(set, node)
+  const { choices, defaultValue } = describeNode(set, node)
+  const { type, format, properties, 'x-kubernetes-int-or-string': isIntOrString } = node.schema
   if (defaultValue !== '') return JSON.parse(defaultValue)
   if (choices[0] !== undefined) return choices[0]
-  if (type.startsWith('list of ')) {
+  if (type === 'array') {
     const inside = requiredOf(set, node, depth)
     return Object.keys(inside).length === 0 ? [] : [inside]
   }
-  if (type.startsWith('map of ')) return {}
-  if (type.startsWith('integer') || type.startsWith('number')) return 0
+  if (type === 'object' && properties === undefined) return {}
+  if (type === 'integer' || type === 'number' || format === 'int-or-string' || isIntOrString === true)
+    return 0
   if (type === 'boolean') return false
   return childrenOf(set, node).length > 0 ? requiredOf(set, node, depth) : ''
 }

@@ -1,10 +1,9 @@
-import type { Operation } from '../../shared/ipc/index.ts'
+import type { Consequence, Operation } from '../../shared/ipc/index.ts'
 import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import { nameOf } from '../writes/index.ts'
 import { needsKind } from './kinds.ts'
 import { consequence, forEachTarget, type PlannedOperation, putOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
-import { identityAsked } from './signingRequest.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 type Review = Extract<Operation, { readonly type: 'approve' | 'deny' }>
@@ -47,15 +46,16 @@ export async function planReview(setup: Setup, targets: Targets, review: Review)
   return {
     title: titleOf(approves ? 'Approve' : 'Deny', setup, refsOf(targets)),
     requests,
-    consequences: approves ? targets.found.map(asked) : [],
+    consequences: approves ? await Promise.all(targets.found.map(approvalWarning)) : [],
   }
 }
 
-function asked(target: Target) {
+async function approvalWarning(target: Target): Promise<Consequence> {
+  const { requestedIdentity } = await import('./signingRequest.ts')
   const { object } = target
   const groups = listAt(object, 'spec', 'groups').join(', ')
   const usages = listAt(object, 'spec', 'usages').join(', ')
-  const identity = identityAsked(textAt(object, 'spec', 'request'))
+  const identity = requestedIdentity(textAt(object, 'spec', 'request'))
   const names = identity.join(', ') || 'a name that cannot be read'
   const isMaster = identity.includes('O=system:masters')
   const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} asked ${textAt(object, 'spec', 'signerName')} for a certificate for ${usages} as ${names}.${isMaster ? ' The group system:masters may do everything, whatever roles say.' : ''} It cannot be revoked before it ends.`

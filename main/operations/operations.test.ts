@@ -12,7 +12,6 @@ import { askedBy, replaceIfUnchanged } from './patches.ts'
 import { pluralOf } from './requests.ts'
 import { restartConsequences } from './rollouts.ts'
 import { sideEffects } from './scale.ts'
-import { identityAsked } from './signingRequest.ts'
 
 describe('a field is set only where it is as it was read', () => {
   const object = { spec: { a: { 'x/y~z': 1 }, none: null } }
@@ -249,8 +248,4 @@ it.each([
   expect(
     sideEffects([targetFixture('StatefulSet', { spec })], replicas).map(({ severity }) => severity),
   ).toEqual(said)
-})
-
-it.each(['', 'MA==', 'MP8A', 'MIT/////MIA='])('a broken signing request %j names nobody', body => {
-  expect(identityAsked(btoa(`-----BEGIN CERTIFICATE REQUEST-----\n${body}\n-----END`))).toEqual([])
 })

@@ -6,6 +6,6 @@
  */
 export { createWrites } from './create.ts'
 export { nameOf } from './plan/place.ts'
-export { type FilesPlan, faultText } from './text/filePlan.ts'
+export { type FileStep, type FilesPlan, faultText } from './text/filePlan.ts'
 export { type ManifestFile, readManifests } from './text/folders.ts'
 export type { Executor, PlannedRequest, PlanRequest, RunHandle, Writes, WritesSources } from './types.ts'

@@ -16,6 +16,10 @@ export interface PlannedRequest {
   readonly kind: string
   /** In words, with a verb in front: `scale Deployment shop/web to 3`. */
   readonly title: string
+  /** The object's kind and name, for requests made from a manifest: `Deployment shop/web`. */
+  readonly subject?: string
+  /** The manifest sets `status`, which only the status subresource can change. */
+  readonly isStatusIgnored?: boolean
   readonly method: ApiRequest['method']
   /** Each segment encoded once. */
   readonly path: string

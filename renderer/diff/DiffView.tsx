@@ -7,7 +7,7 @@ import { EmptyState } from '../ui/index.ts'
 import { changeStarts } from './changeStarts.ts'
 import styles from './DiffView.module.css'
 import { Fold } from './Fold.tsx'
-import { differingParts, type LinePart } from './intraline.ts'
+import { differingParts, type LineParts } from './intraline.ts'
 import { LineTable } from './LineTable.tsx'
 import { LineText } from './LineText.tsx'
 
@@ -82,8 +82,8 @@ function Row({ row }: { readonly row: DiffRow }) {
     kind === 'changed' && before !== null && after !== null ? differingParts(before.text, after.text) : null
   return (
     <span className={styles.row} role="presentation">
-      <Side side={before} kind={kind} part={parts?.before ?? null} isBefore />
-      <Side side={after} kind={kind} part={parts?.after ?? null} isBefore={false} />
+      <Side side={before} kind={kind} parts={parts?.before ?? null} isBefore />
+      <Side side={after} kind={kind} parts={parts?.after ?? null} isBefore={false} />
     </span>
   )
 }
@@ -91,11 +91,11 @@ function Row({ row }: { readonly row: DiffRow }) {
 interface SideProps {
   readonly side: DiffSide | null
   readonly kind: DiffRow['kind']
-  readonly part: LinePart | null
+  readonly parts: LineParts | null
   readonly isBefore: boolean
 }
 
-function Side({ side, kind, part, isBefore }: SideProps) {
+function Side({ side, kind, parts, isBefore }: SideProps) {
   const change = kind === 'same' ? 'same' : side === null ? 'absent' : isBefore ? 'removed' : 'added'
   const sign = change === 'absent' ? '' : signs[change]
   return (
@@ -104,7 +104,7 @@ function Side({ side, kind, part, isBefore }: SideProps) {
         {side?.number ?? ''}
       </span>
       <span className={styles.sign}>{sign}</span>
-      <LineText text={side?.text ?? ''} part={part} />
+      <LineText text={side?.text ?? ''} parts={parts} />
     </span>
   )
 }

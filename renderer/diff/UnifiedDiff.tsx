@@ -8,14 +8,14 @@ import { changeStarts } from './changeStarts.ts'
 import styles from './DiffView.module.css'
 import type { DiffViewProps } from './DiffView.tsx'
 import { Fold } from './Fold.tsx'
-import { differingParts, type LinePart } from './intraline.ts'
+import { differingParts, type LineParts } from './intraline.ts'
 import { LineTable } from './LineTable.tsx'
 import { LineText } from './LineText.tsx'
 
 interface TextLine {
   readonly kind: 'same' | 'removed' | 'added'
   readonly text: string
-  readonly part: LinePart | null
+  readonly parts: LineParts | null
 }
 
 type UnifiedLine = TextLine | { readonly kind: 'fold'; readonly segment: DiffSegment }
@@ -44,7 +44,7 @@ export function UnifiedDiff({ rows, sameDetail }: DiffViewProps) {
           <span role="cell" className={`${styles.side} ${styles[line.kind]}`}>
             <span aria-hidden="true" />
             <span className={styles.sign}>{signs[line.kind]}</span>
-            <LineText text={line.text} part={line.part} />
+            <LineText text={line.text} parts={line.parts} />
           </span>
         )
       }}
@@ -65,13 +65,13 @@ function textLines(rows: readonly DiffRow[]): readonly UnifiedLine[] {
   let added: TextLine[] = []
   for (const { kind, before, after } of rows) {
     if (kind === 'same') {
-      lines.push(...added, { kind, text: (after ?? before)?.text ?? '', part: null })
+      lines.push(...added, { kind, text: (after ?? before)?.text ?? '', parts: null })
       added = []
       continue
     }
     const parts = before !== null && after !== null ? differingParts(before.text, after.text) : null
-    if (before !== null) lines.push({ kind: 'removed', text: before.text, part: parts?.before ?? null })
-    if (after !== null) added.push({ kind: 'added', text: after.text, part: parts?.after ?? null })
+    if (before !== null) lines.push({ kind: 'removed', text: before.text, parts: parts?.before ?? null })
+    if (after !== null) added.push({ kind: 'added', text: after.text, parts: parts?.after ?? null })
   }
   return [...lines, ...added]
 }

@@ -5,12 +5,15 @@ function marked(before: string, after: string): readonly string[] | null {
   const parts = differingParts(before, after)
   return parts === null
     ? null
-    : [before.slice(parts.before.from, parts.before.to), after.slice(parts.after.from, parts.after.to)]
+    : [parts.before, parts.after].map(side =>
+        side.flatMap(part => (part.isChanged ? part.value : [])).join('|'),
+      )
 }
 
 test('whole words that differ are marked, between what is common', () => {
   expect(marked('  image: web:1.24', '  image: web:1.27')).toEqual(['24', '27'])
   expect(marked('replicas: 3', 'replicas: 30')).toEqual(['3', '30'])
+  expect(marked('a: 1 b 2', 'a: 3 b 4')).toEqual(['1|2', '3|4'])
   expect(marked('a: x', 'a: x y')).toEqual(['', ' y'])
   expect(marked('a: x x', 'a: x x x')).toEqual(['', ' x'])
 })

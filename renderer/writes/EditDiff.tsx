@@ -19,14 +19,20 @@ export interface EditDiffProps {
   readonly isPatch: boolean
   /** The object is to be deleted and created anew, as its field cannot be changed. */
   readonly onRecreate: () => void
+  readonly onUpdateStatus: () => void
 }
 
 /** What was typed against what was opened; after a dry run what the server would make of it. */
-export function EditDiff({ open, plan, isPatch, onRecreate }: EditDiffProps) {
+export function EditDiff({ open, plan, isPatch, onRecreate, onUpdateStatus }: EditDiffProps) {
   return (
     <section className={styles.side} aria-label="What changes">
       {plan !== null && (
-        <Planned key={plan.id} plan={plan} onRecreate={open.draft?.ref === null ? null : onRecreate} />
+        <Planned
+          key={plan.id}
+          plan={plan}
+          onRecreate={open.draft?.ref === null ? null : onRecreate}
+          onUpdateStatus={onUpdateStatus}
+        />
       )}
       {plan === null && !isPatch && <Typed open={open} />}
       {plan === null && isPatch && (
@@ -39,7 +45,12 @@ export function EditDiff({ open, plan, isPatch, onRecreate }: EditDiffProps) {
   )
 }
 
-function Planned({ plan, onRecreate }: { readonly plan: Plan; readonly onRecreate: (() => void) | null }) {
+interface PlannedProps extends Pick<EditDiffProps, 'onUpdateStatus'> {
+  readonly plan: Plan
+  readonly onRecreate: (() => void) | null
+}
+
+function Planned({ plan, onRecreate, onUpdateStatus }: PlannedProps) {
   const main = mainStepOf(plan.steps)
   const states = Map.groupBy(
     listedSteps(plan.steps).map(step => stepState(step)),
@@ -55,6 +66,9 @@ function Planned({ plan, onRecreate }: { readonly plan: Plan; readonly onRecreat
             {main === null ? `${text}: ${all.length}` : text}
           </Chip>
         ))}
+        {plan.steps.some(step => step.isStatusIgnored) && !plan.isProtected && (
+          <Button onPress={onUpdateStatus}>Update status…</Button>
+        )}
         {onRecreate !== null && (main?.immutable.length ?? 0) > 0 && !plan.isProtected && (
           <Button onPress={onRecreate}>Delete and recreate…</Button>
         )}

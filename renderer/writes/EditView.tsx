@@ -3,7 +3,7 @@ import type { Plan } from '../../shared/ipc/index.ts'
 import { type ContextId, parseApiVersion } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { shortcutKey } from '../keys/index.ts'
-import { useContextEntry, useIsViewActive } from '../live/index.ts'
+import { errorBody, useContextEntry, useIsViewActive } from '../live/index.ts'
 import { addressOf, goBack, historyReach, navigate } from '../routing/index.ts'
 import { announce, Button, EmptyState, SplitPane } from '../ui/index.ts'
 import { ManifestEditor, type ManifestEditorHandle } from '../yaml/index.ts'
@@ -63,6 +63,8 @@ function Editing({ context, open }: EditingProps) {
   const { review, conflicts } = useReviewing(planning, setReviewed)
   const recreation = useRecreation(plan, () => review('create'))
   const isSending = draft?.isSending === true
+  const updateStatus = (): void =>
+    void planning.planStatus().then(setReviewed, (error: unknown) => announce(errorBody(error).message))
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: shortcuts for the buttons within, not a control of its own
     <div
@@ -106,7 +108,15 @@ function Editing({ context, open }: EditingProps) {
             />
           </div>
         }
-        second={<EditDiff open={open} plan={plan} isPatch={form === 'patch'} onRecreate={recreation.start} />}
+        second={
+          <EditDiff
+            open={open}
+            plan={plan}
+            isPatch={form === 'patch'}
+            onRecreate={recreation.start}
+            onUpdateStatus={updateStatus}
+          />
+        }
       />
       <ConflictList
         ref={conflicts}
@@ -131,12 +141,16 @@ function useReviewing(planning: Planning, onReview: (plan: Plan) => void) {
     const { plan, isDecided } = asked
     if (!isDecided) requestAnimationFrame(() => conflicts.current?.focus())
     else if (plan.canSend || plan.isProtected) onReview(plan)
-    else
-      announce(
-        `Nothing to send: ${plan.steps.every(step => step.isUnchanged) ? 'nothing would change' : 'it is refused'}.`,
-      )
+    else announce(nothingToApply(plan))
   }
   return { review, conflicts }
+}
+
+function nothingToApply({ steps }: Plan): string {
+  if (!steps.every(step => step.isUnchanged)) return 'Cannot apply: the dry run failed.'
+  return steps.some(step => step.isStatusIgnored)
+    ? 'Only status changed. Use Update status to apply it.'
+    : 'No changes to apply.'
 }
 
 /** The plan whose object is to be deleted and created anew; it outlives its text. */

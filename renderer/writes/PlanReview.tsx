@@ -1,12 +1,11 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { Plan } from '../../shared/ipc/index.ts'
-import { counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody, useContextEntry } from '../live/index.ts'
 import { followRun } from '../panels/index.ts'
 import { Banner, Button, Consequences, ContextName, Dialog, TextField } from '../ui/index.ts'
 import { Steps } from './StepTable.tsx'
-import { mainStepOf, sendableOf, sentOf } from './sendable.ts'
+import { sendableOf, sentOf } from './sendable.ts'
 import styles from './Writes.module.css'
 
 export interface PlanReviewProps {
@@ -26,6 +25,8 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
     onSent?.(run)
     onClose()
   })
+  const name = entry?.name ?? plan.context
+  const isDeletion = plan.steps.every(({ method }) => method === 'DELETE')
   const isTyped = plan.typed === null || typed === plan.typed.text
   const isReady = plan.canSend && !plan.isProtected && isTyped && chosen.size > 0 && !isBusy
   const content = useRef<HTMLDivElement>(null)
@@ -58,16 +59,14 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
           </span>
           <Button onPress={onClose}>Cancel</Button>
           <Button look="primary" keys="Mod ↵" isDisabled={!isReady} onPress={() => void send()}>
-            {`${sendWord(plan, chosen.size)} ${entry?.name ?? plan.context}`}
+            {isDeletion ? `Delete from ${name}` : `Apply to ${name}`}
           </Button>
         </>
       }
     >
       <div ref={content} className={styles.review} tabIndex={-1}>
         {plan.isProtected && (
-          <Banner meaning="bad">
-            {`${entry?.name ?? plan.context} is protected: nothing is written to it. Settings say which contexts are.`}
-          </Banner>
+          <Banner meaning="bad">{`${name} is read-only. Allow writes in Settings to apply changes.`}</Banner>
         )}
         {error !== null && <Banner meaning="bad">{error}</Banner>}
         <Consequences consequences={plan.consequences} />
@@ -85,10 +84,6 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       )}
     </Dialog>
   )
-}
-
-function sendWord(plan: Plan, count: number): string {
-  return mainStepOf(plan.steps) === null ? `Send ${counted(count, 'request')} to` : 'Send to'
 }
 
 function useSend(plan: Plan, typed: string, chosen: ReadonlySet<number>, onRun: (run: string) => void) {

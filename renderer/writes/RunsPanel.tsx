@@ -29,6 +29,7 @@ export function RunsPanel() {
 
 /** Rows that are shown; those that need a look come first among them. */
 const mostSteps = 500
+const runPhases = { running: 'running', done: 'done', failed: 'incomplete', cancelled: 'canceled' } as const
 const urgent: ReadonlySet<string> = new Set(['failed', 'unknown', 'held'])
 
 function RunDetail({
@@ -52,7 +53,7 @@ function RunDetail({
         <strong>{visibleText(run.title)}</strong>
         <ContextName entry={entry} />
         <span role="status" className={styles.quiet}>
-          {`${run.phase === 'failed' ? 'ended' : run.phase}: ${run.counts.done + run.counts.unchanged} of ${run.steps.length}`}
+          {`${runPhases[run.phase]}: ${run.counts.done + run.counts.unchanged} of ${run.steps.length}`}
           {run.counts.failed > 0 && `, ${run.counts.failed} failed`}
         </span>
         {run.phase === 'running' && (
@@ -62,12 +63,12 @@ function RunDetail({
         <RunActions run={run} />
         {runs.length > 1 && (
           <Select
-            label="Run"
+            label="Recent changes"
             value={run.id}
             options={runs.map(({ id, title, phase }, at) => ({
               id,
-              label: `${at + 1} of ${runs.length}`,
-              detail: `${visibleText(title)}, ${phase}`,
+              label: at === runs.length - 1 ? 'Latest' : `#${at + 1}`,
+              detail: `${visibleText(title)} (${runPhases[phase]})`,
             }))}
             onChange={followRun}
           />

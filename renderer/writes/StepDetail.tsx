@@ -78,6 +78,12 @@ function StepNotes({ step, isBeside }: StepDetailProps) {
           <Chip meaning="bad">immutable</Chip>
         </div>
       ))}
+      {step.isStatusIgnored && (
+        <Banner meaning="warning">
+          This request does not change <code>status</code>, because status is a subresource. Use Update status
+          in the editor to change it. A controller may overwrite your values.
+        </Banner>
+      )}
       {warnings.map(warning => (
         <Banner key={warning} meaning="warning">
           {warning}
@@ -142,6 +148,7 @@ function StepDiff({ step, isBeside = false }: StepDetailProps) {
   // What is refused, or not known beforehand, has no result: that is no removal.
   const isRemoval = step.method === 'DELETE'
   if (rows === null || step.problem !== undefined || (step.result === null && !isRemoval)) return null
+  if (step.isStatusIgnored && step.changes.length === 0) return null
   // The answer of a subresource is no version of its object.
   if (step.live !== null && step.result !== null && step.live.kind !== step.result.kind) return null
   const Diff = isUnified ? UnifiedDiff : DiffView

@@ -53,10 +53,10 @@ export function useMerging(
       ({ field, theirs }) =>
         !decided.some(({ conflict }) => conflict.field === field && conflict.theirs === theirs),
     )
-    const came = found.taken.filter(one => !found.conflicts.some(({ field }) => one.endsWith(` ${field}`)))
+    const came = found.taken.filter(one => !found.conflicts.some(({ field }) => field === one.field))
     const undecided = asked.map(({ path }) => path)
     await open.merged(text, { resourceVersion: found.resourceVersion, undecided })
-    setTaken(old => [...new Set([...old, ...came])])
+    setTaken(old => [...new Set([...old, ...came.map(one => one.text)])])
     setConflicts(asked)
     setDecided(old => old.filter(one => !decided.includes(one)))
     setError(null)

@@ -81,6 +81,12 @@ export function usePlanning(context: ContextId, { draft, latest, typings, save }
         choices,
         contested.map(one => (those.includes(one) ? { ...one, decision } : one)),
       ),
+    /** Plans a write of the text's `status` to the status subresource. */
+    planStatus: (): Promise<Plan> => {
+      const { name, ...options } = choices
+      const params = { context, text: latest(), draft: draft?.id ?? null, method: methodOf(name), ...options }
+      return engine.call('writes.plan', { ...params, leave: [], subresource: 'status' })
+    },
     cancel: () => asking.current?.abort(),
     /** The plan was sent, and says nothing of what is live any more. */
     forget: () => setAsked(null),

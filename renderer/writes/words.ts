@@ -43,6 +43,7 @@ export function stepState(
   if (step.conflicts.length > 0) return { text: 'takes fields over', meaning: 'warning' }
   if (!step.isPreviewed && step.after.length > 0) return { text: 'after another', meaning: undefined }
   if (!step.isPreviewed) return { text: 'no dry run', meaning: 'unknown' }
+  if (step.isStatusIgnored) return { text: 'status ignored', meaning: 'warning' }
   if (step.isUnchanged) return { text: 'unchanged', meaning: undefined }
   if (step.warnings.length > 0) return { text: 'with warnings', meaning: 'warning' }
   return { text: 'accepted', meaning: 'good' }

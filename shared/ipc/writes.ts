@@ -96,6 +96,8 @@ export interface PlanStep {
   readonly isDryRunRejected?: boolean
   /** Changes `managedFields` and no value. */
   readonly isOwnershipOnly?: boolean
+  /** The text sets `status`, which only the status subresource can change. */
+  readonly isStatusIgnored?: boolean
   /** True when nothing would change. */
   readonly isUnchanged: boolean
   /** Index of steps that go first: a namespace, a CustomResourceDefinition. */
@@ -210,8 +212,8 @@ export interface Rebase {
   readonly edits: readonly { readonly from: number; readonly to: number; readonly insert: string }[]
   /** Fields that both changed: mine stays in the text until decided. */
   readonly conflicts: readonly FieldConflict[]
-  /** In words, what came in: `status writer changed spec.replicas`. */
-  readonly taken: readonly string[]
+  /** Changes that were merged in. `text` is for display: `kubectl changed spec.replicas`. */
+  readonly taken: readonly { readonly field: string; readonly text: string }[]
   readonly resourceVersion: string
 }
 
@@ -291,6 +293,8 @@ export const writes = {
       leave: fieldsOfObjects,
       /** Fields that the manager stops managing: they stay as they are, and are left out of what is applied. */
       release: fieldsOfObjects.optional(),
+      /** Write only the text's `status`, to the status subresource. The draft stays open. */
+      subresource: z.literal('status').optional(),
     }),
   ),
   /** Sends what was planned. `typed` must equal the plan's text where it has one. @throws AppError when the plan is gone, used or refused */

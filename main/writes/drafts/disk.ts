@@ -1,5 +1,6 @@
-import { mkdir, open, readdir, readFile, rename, rm, stat } from 'node:fs/promises'
+import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import writeFileAtomic from 'write-file-atomic'
 import type { DraftChoices } from '../../../shared/ipc/index.ts'
 import { type KubeObject, type ObjectRef, parseExact } from '../../../shared/kube/index.ts'
 import type { FileEncoding } from '../../../shared/manifest/index.ts'
@@ -37,22 +38,6 @@ export interface StoredDraft extends DraftHead {
   readonly changedAt: number
 }
 
-/**
- * Writes beside the file and renames over it once the disk has it: whatever ends the program, the old text is there or
- * the new one. Only the owner may read it.
- */
-async function writeDurably(file: string, text: string): Promise<void> {
-  const beside = `${file}.${process.pid}.tmp`
-  const handle = await open(beside, 'w', 0o600)
-  try {
-    await handle.writeFile(text)
-    await handle.sync()
-  } finally {
-    await handle.close()
-  }
-  await rename(beside, file)
-}
-
 const idLength = 36
 
 /** Drafts as two files each: the text, which is saved with every pause in typing, and all else. */
@@ -65,12 +50,12 @@ export class DraftDisk {
 
   async saveText(id: string, text: string): Promise<void> {
     await mkdir(this.#folder, { recursive: true, mode: 0o700 })
-    await writeDurably(join(this.#folder, `${id}.txt`), text)
+    await writeFileAtomic(join(this.#folder, `${id}.txt`), text, { mode: 0o600 })
   }
 
   async saveHead(head: DraftHead): Promise<void> {
     await mkdir(this.#folder, { recursive: true, mode: 0o700 })
-    await writeDurably(join(this.#folder, `${head.id}.json`), JSON.stringify(head))
+    await writeFileAtomic(join(this.#folder, `${head.id}.json`), JSON.stringify(head), { mode: 0o600 })
   }
 
   async remove(id: string): Promise<void> {

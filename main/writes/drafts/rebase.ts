@@ -56,8 +56,9 @@ export async function rebase(
       ...sides(shown(merged.mine), shown(live), path),
     })),
     taken: merged.taken.map(({ path, kind }) => {
-      const [who = 'somebody'] = managersAt(path)
-      return `${who} ${verbs[kind]} ${formatPath(path)}`
+      const [who = 'another client'] = managersAt(path)
+      const field = formatPath(path)
+      return { field, text: `${who} ${verbs[kind]} ${field}` }
     }),
     resourceVersion: live.metadata.resourceVersion ?? '',
   }

@@ -96,6 +96,7 @@ export async function planStep(
       ...(at === undefined ? {} : { at }),
       isPreviewed: seen.isPreviewed,
       isDryRunRejected: seen.isDryRunRejected === true,
+      isStatusIgnored: request.isStatusIgnored === true,
       isOwnershipOnly: request.isOwnershipOnly === true,
       isUnchanged: isUnchanged(request, seen, changes.length),
       after: request.after ?? [],

@@ -81,7 +81,7 @@ function notReady(why: string): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'NotReady',
-    message: `It was not sent: after a minute it still ${why.charAt(0).toLowerCase()}${why.slice(1)}`,
+    message: `Timed out after 1 minute. ${why}`,
   })
 }
 

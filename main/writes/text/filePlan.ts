@@ -14,11 +14,16 @@ interface FileFault extends FilePlace {
 type Asked = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
 export type FilesAsked = Pick<Asked, 'context' | 'namespace' | 'method' | 'fieldValidation'>
 
+export interface FileStep extends PlanStep, FilePlace {
+  /** The object's kind and name: `Deployment shop/web`. */
+  readonly subject: string
+}
+
 export interface FilesPlan {
   /** Of the files without a fault; null where they hold no object. */
   readonly plan: Plan | null
   /** One for each object, with both its sides however many there are. */
-  readonly steps: readonly (PlanStep & FilePlace)[]
+  readonly steps: readonly FileStep[]
   readonly faults: readonly FileFault[]
 }
 

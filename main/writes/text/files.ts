@@ -1,9 +1,9 @@
 import { basename } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { AppError } from '../../../shared/errors/index.ts'
-import type { Plan, PlanStep } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { countLineFeeds, LimitError, manifestLimits } from '../../../shared/manifest/index.ts'
+import type { KeptPlan } from '../plan/plans.ts'
 import type { Work } from '../work/index.ts'
 import { type FilePlace, type FilesPlan, faultText } from './filePlan.ts'
 import type { ManifestFile } from './folders.ts'
@@ -12,9 +12,7 @@ import type { ManifestFile } from './folders.ts'
 export async function planFiles(
   files: readonly ManifestFile[],
   work: Work,
-  planOf: (
-    text: string,
-  ) => Promise<{ readonly plan: Plan; readonly steps: readonly { readonly step: PlanStep }[] }>,
+  planOf: (text: string) => Promise<KeptPlan>,
 ): Promise<FilesPlan> {
   const read = await readEach(files, work)
   const faults = read.flatMap(each => each.faults)
@@ -22,9 +20,10 @@ export async function planFiles(
   if (sound.length === 0) return { plan: null, steps: [], faults }
   const { text, placeOf } = joined(sound)
   const { plan, steps } = await planOf(text)
-  // What only settles who manages an object goes before the step that says what changes.
-  const told = steps.filter(({ step }) => step.title.startsWith('apply ') || step.problem !== undefined)
-  return { plan, faults, steps: told.map(({ step }) => ({ ...step, ...placeOf(step.at) })) }
+  const listed = steps
+    .filter(({ step }) => !step.isOwnershipOnly || step.problem !== undefined)
+    .map(({ step, request }) => ({ ...step, ...placeOf(step.at), subject: request.subject ?? step.kind }))
+  return { plan, faults, steps: listed }
 }
 
 /** Files as one text to edit. One alone is as it is; of several none may reach into the next. @throws AppError */

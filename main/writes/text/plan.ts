@@ -3,11 +3,13 @@ import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../../s
 import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence, HandlersOf, Plan } from '../../../shared/ipc/index.ts'
 import { isMapping, type KubeObject, type ObjectRef, refKey } from '../../../shared/kube/index.ts'
+import { counted } from '../../../shared/words/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import type { DraftHead } from '../drafts/disk.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import { readIfAllowed } from '../plan/ask.ts'
 import { asNew } from '../plan/asNew.ts'
+import { isContained } from '../plan/changes.ts'
 import { nameOf, ownManager } from '../plan/place.ts'
 import type { Plans, Wanted } from '../plan/plans.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
@@ -18,6 +20,7 @@ import { type PlacedObject, refuseUnreadable } from './documents.ts'
 import { keyOf, lookedUpFor, type Ordered, stageOf } from './order.ts'
 import { requestsOf, type Sending } from './requests.ts'
 import { type ResolvedKind, resolveKinds } from './resolve.ts'
+import { hasStatusSubresource, patchesStatus, toStatus } from './status.ts'
 import type { Document } from './types.ts'
 
 type Asked = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
@@ -47,7 +50,9 @@ const readAtOnce = 8
 export async function planText(parts: Parts, asked: Asked, signal: AbortSignal): Promise<Plan> {
   const { context, draft } = asked
   const head = draft === null ? null : parts.drafts.find(draft).head
-  return parts.plans.make(context, await wantedOf(parts, asked, head, null, signal), signal, { draft })
+  // Writing only the status leaves the draft open, because it may contain other edits.
+  const source = { draft: asked.subresource === undefined ? draft : null }
+  return parts.plans.make(context, await wantedOf(parts, asked, head, null, signal), signal, source)
 }
 
 const originOf = ({ document, path }: PlacedObject): string => JSON.stringify([document, path])
@@ -67,8 +72,11 @@ async function wantedOf(
   refuseUnreadable(read)
   const name = sources.contextName(context)
   if (method.type === 'patch') {
-    const request = patchRequest(head, method.form, read.values, asked.fieldValidation)
-    return { title: `Patch ${request.title.slice(6)} in ${name}`, requests: [request], consequencesOf }
+    const patch = patchRequest(head, method.form, read.values, asked.fieldValidation)
+    const isStatusIgnored =
+      patch.ref !== null && patchesStatus(read.values[0]) && hasStatusSubresource(api, patch.ref.resource)
+    const request = asked.subresource === 'status' ? toStatus(patch) : { ...patch, isStatusIgnored }
+    return { title: `Patch ${patch.subject} in ${name}`, requests: [request], consequencesOf }
   }
   const fallback = asked.namespace || sources.namespaceOf(context) || 'default'
   const items = await itemsOf(
@@ -83,7 +91,8 @@ async function wantedOf(
     (field: string) =>
       work.run({ type: 'locate', text, document, path, field })
   const requests = sequence(planned, locate)
-  const title = `${verbs[method.type]} ${planned.length === 1 ? (requests.at(-1)?.title.split(' ').slice(1).join(' ') ?? '') : `${planned.length} objects`} ${method.type === 'apply' ? 'to' : 'in'} ${name}`
+  const subject = planned.length === 1 ? requests.at(-1)?.subject : undefined
+  const title = titles[asked.subresource ?? method.type](subject ?? counted(planned.length, 'object'), name)
   return {
     ...{ title, requests, consequencesOf },
     // The object that was opened may be among those that are done.
@@ -100,7 +109,12 @@ function ofRenaming(head: DraftHead | null, items: readonly Item[]): readonly Co
   return [{ severity: 'warning', text, refs: [], total: 0 }]
 }
 
-const verbs = { apply: 'Apply', create: 'Create', replace: 'Replace' } as const
+const titles = {
+  apply: (subject: string, context: string): string => `Apply ${subject} to ${context}`,
+  create: (subject: string, context: string): string => `Create ${subject} in ${context}`,
+  replace: (subject: string, context: string): string => `Replace ${subject} in ${context}`,
+  status: (subject: string, context: string): string => `Update status of ${subject} in ${context}`,
+}
 
 async function itemsOf(
   api: ApiClient,
@@ -163,7 +177,7 @@ async function plannedOf(item: Item, reading: Reading): Promise<PlannedDocument>
     return { item, requests: requestsOf(document, reading) }
   } catch (error) {
     if (!isAppError(error) || isCancelled(error) || error.body.kind === 'unreachable') throw error
-    return { item, requests: [refused(object, error.body)] }
+    return { item, requests: [refused(object, reading.method.type, error.body)] }
   }
 }
 
@@ -179,12 +193,16 @@ async function documentOf(
   const left = [...pathsOf(decided.leave), ...release]
   const live = resolved.definedBy === null ? await readIfAllowed(api, { ref }, signal) : null
   const schema = await schemaOf(object)
-  const document = { object, ref, resolved, namespace, live, left, release, shape: shapeFor(schema) }
+  const ignoresStatus = live !== null && object.status != null && hasStatusSubresource(api, resolved)
+  const isStatusIgnored = ignoresStatus && !isContained(live.status ?? {}, object.status)
+  const shape = shapeFor(schema)
+  const document = { object, ref, resolved, namespace, live, left, release, shape, isStatusIgnored }
   const base = isIt(head?.ref) ? (head?.base ?? null) : null
   if (base === null) return { ...document, edit: null }
   if (live === null || method.type === 'create') return { ...document, object: asNew(object), edit: null }
   const manager = method.type === 'apply' ? method.manager : ownManager
-  const editing = { base, edited: object, live: released(live, manager, release), manager, left }
+  const edited = ignoresStatus ? { ...object, status: undefined } : object
+  const editing = { base, edited, live: released(live, manager, release), manager, left }
   return { ...document, edit: await work.run({ type: 'edit', ...editing, schema }) }
 }
 
@@ -219,9 +237,10 @@ function sequence(
   return all
 }
 
-function refused({ kind, metadata }: KubeObject, problem: AppErrorBody): PlannedRequest {
-  const title = `write ${kind} ${metadata.name ?? ''}`.trim()
-  return { ref: null, kind, title, method: 'PATCH', path: '/', dryRun: 'none', problem }
+function refused({ kind, metadata }: KubeObject, verb: string, problem: AppErrorBody): PlannedRequest {
+  const subject = `${kind} ${metadata.name ?? ''}`.trim()
+  const title = `${verb} ${subject}`
+  return { ref: null, kind, subject, title, method: 'PATCH', path: '/', dryRun: 'none', problem }
 }
 
 const patchTypes = {
@@ -250,7 +269,14 @@ function patchRequest(
   const { ref, kind } = head
   const name = nameOf(kind, ref)
   return {
-    ...{ ref, kind, title: `patch ${name}`, method: 'PATCH', path: resourcePath(ref.resource, ref) },
+    ...{
+      ref,
+      kind,
+      subject: name,
+      title: `patch ${name}`,
+      method: 'PATCH',
+      path: resourcePath(ref.resource, ref),
+    },
     ...{
       query: { fieldManager: ownManager, fieldValidation },
       contentType: patchTypes[form],

@@ -11,6 +11,8 @@ export interface Document {
   readonly namespace: string
   readonly live: KubeObject | null
   readonly shape: Shape
+  /** The manifest changes `status`, and the kind has a status subresource. */
+  readonly isStatusIgnored: boolean
   /** Set for an existing object that was opened in the editor. Other objects are sent as written. */
   readonly edit: Edit | null
   /** Fields to leave unchanged. */
