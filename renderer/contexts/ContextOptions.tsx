@@ -2,6 +2,7 @@ import { useId } from 'react'
 import type { ContextEntry } from '../../shared/ipc/index.ts'
 import { matchesName, ownValue, visibleText } from '../../shared/kube/index.ts'
 import { useSession, useSettings, useStream } from '../live/index.ts'
+import { defaultNamespacesOf } from '../routing/index.ts'
 import { addressOf } from '../routing/index.ts'
 import { Button, Checkbox, Dialog, Icon, MultiSelect } from '../ui/index.ts'
 import styles from './ContextOptions.module.css'
@@ -119,7 +120,7 @@ function DefaultNamespaces({ entry }: { readonly entry: ContextEntry }) {
           label="Namespaces"
           noneText="all"
           options={known.map(id => ({ id, label: id }))}
-          selected={ownValue(settings?.defaultNamespaces, entry.id) ?? []}
+          selected={defaultNamespacesOf(entry.id)}
           onChange={namespaces => chooseNamespaces(entry.id, namespaces)}
           allowsOthers
           note={

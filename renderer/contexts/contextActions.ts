@@ -94,9 +94,9 @@ export function chooseColour(context: ContextId, colour: number | null): void {
   save({ colours: colour === null ? others : { ...others, [context]: colour } })
 }
 
+/** An empty list is stored too: it overrides the kubeconfig's namespace with all namespaces. */
 export function chooseNamespaces(context: ContextId, namespaces: readonly string[]): void {
-  const { [context]: _before, ...others } = currentSettings()?.defaultNamespaces ?? {}
-  save({ defaultNamespaces: namespaces.length === 0 ? others : { ...others, [context]: [...namespaces] } })
+  save({ defaultNamespaces: { ...currentSettings()?.defaultNamespaces, [context]: [...namespaces] } })
 }
 
 export function save(change: Partial<Settings>): void {

@@ -4,9 +4,9 @@ import {
   addressOf,
   formatAddress,
   parseAddress,
-  plainQuery,
   withoutSecrets,
 } from './address.ts'
+import { plainQuery } from './listQuery.ts'
 import { plainLogFilter, plainLogLooks, plainLogOptions } from './logPlace.ts'
 import { plainQuestion } from './question.ts'
 

@@ -1,12 +1,18 @@
 import { type ContextId, ownValue, type Resource } from '../../shared/kube/index.ts'
-import { currentSettings } from '../live/index.ts'
+import { currentContexts, currentSettings } from '../live/index.ts'
 import { addressOf } from './address.ts'
 
-/** The list of a kind as it opens first: with the default namespaces of its context. */
+/** The namespaces that lists open in: the user's choice, else the kubeconfig's namespace. Empty means all. */
+export function defaultNamespacesOf(context: ContextId): readonly string[] {
+  const entry = currentContexts().find(({ id }) => id === context)
+  const fromKubeconfig = entry?.origin === 'kubeconfig' && entry.namespace !== '' ? [entry.namespace] : []
+  return ownValue(currentSettings()?.defaultNamespaces, context) ?? fromKubeconfig
+}
+
+/** The address of a kind's list in the context's default namespaces. */
 export function firstListOf(
   context: ContextId,
   { namespaced = true, ...kind }: Resource & { readonly namespaced?: boolean },
 ): string {
-  const namespaces = namespaced ? (ownValue(currentSettings()?.defaultNamespaces, context) ?? []) : []
-  return addressOf.list(context, kind, { namespaces })
+  return addressOf.list(context, kind, { namespaces: namespaced ? defaultNamespacesOf(context) : [] })
 }

@@ -3,15 +3,17 @@ export {
   type Address,
   addressOf,
   formatAddress,
-  type ListQuery,
+  identityOf,
   parseAddress,
+  registerRoute,
   withoutSecrets,
 } from './address.ts'
 export type { AuditPlace, ScratchPlace } from './admissionPlaces.ts'
 export type { ComparedObject, ComparePlace } from './comparePlace.ts'
 export { copyLink } from './copyLink.ts'
 export type { ExplorerPlace } from './explorerPlace.ts'
-export { firstListOf } from './firstList.ts'
+export { defaultNamespacesOf, firstListOf } from './firstList.ts'
+export type { ListQuery } from './listQuery.ts'
 export {
   type LogLooks,
   type LogPlace,
@@ -26,3 +28,5 @@ export {
 export { currentAddress, goBack, historyReach, navigate, startNavigation, useAddress } from './navigation.ts'
 export { ContextOpener, useContextOpener } from './opener.ts'
 export { type AdmissionQuestion, plainQuestion } from './question.ts'
+export { contextRoute, type Route } from './route.ts'
+export { routes } from './routes.ts'

@@ -79,7 +79,7 @@ interface ContextLineProps {
 function ContextLine({ id, entry, settings }: ContextLineProps) {
   const { colours, defaultNamespaces, protectedIds, consents } = settings
   const colour = ownValue(colours, id)
-  const namespaces = ownValue(defaultNamespaces, id) ?? []
+  const namespaces = ownValue(defaultNamespaces, id)?.join(', ')
   const name = entry?.name ?? id
   const reset = () =>
     save({
@@ -113,7 +113,7 @@ function ContextLine({ id, entry, settings }: ContextLineProps) {
       {entry === undefined && <span className={styles.note}>not listed any more</span>}
       {colour !== undefined && <Chip>{`colour ${colour + 1}`}</Chip>}
       {protectedIds.includes(id) && <Chip>protected</Chip>}
-      {namespaces.length > 0 && <Chip title={namespaces.join(', ')}>{`lists ${namespaces.join(', ')}`}</Chip>}
+      {namespaces !== undefined && <Chip title={namespaces}>{`Namespaces: ${namespaces || 'all'}`}</Chip>}
       {consents.includes(id) && <Chip>consent given</Chip>}
     </Line>
   )

@@ -8,6 +8,7 @@ import { announce, Button, DefinitionList, Dialog, Select } from '../ui/index.ts
 import type { LinkOutcome } from './deepLinks.ts'
 import styles from './HostRequests.module.css'
 import { addKubeconfigs } from './openFiles.ts'
+import { viewOf } from './viewRegistry.ts'
 
 interface LinkDialogProps {
   readonly outcome: Extract<LinkOutcome, { readonly type: 'ask' }>
@@ -93,9 +94,9 @@ function placeWords(address: LinkDialogProps['outcome']['address']): string {
         : `${resource.resource} ${name} in ${namespace}`
     }
     case 'start':
-      return 'where it was left'
+      return 'Last open tab'
     default:
-      return address.view
+      return viewOf(address)?.title ?? address.view
   }
 }
 

@@ -115,5 +115,6 @@ const singular: Readonly<Record<PaletteItem['group'], string>> = {
   Kinds: 'kind',
   Objects: 'object',
   Contexts: 'context',
+  Views: 'view',
   Actions: 'action',
 }

@@ -17,6 +17,7 @@ import { OperationDialogs } from './OperationDialogs.tsx'
 import { Palette } from './Palette.tsx'
 import { ReviewDialog } from './ReviewDialog.tsx'
 import { useRailKeeping } from './rail.ts'
+import { SectionTabs } from './SectionTabs.tsx'
 import styles from './Shell.module.css'
 import { StatusLine } from './StatusLine.tsx'
 import { TabBar } from './TabBar.tsx'
@@ -25,6 +26,8 @@ import { useTabKeeping } from './tabStore.ts'
 import { useChosenKeys } from './useChosenKeys.ts'
 import { useShortcuts } from './useShortcuts.ts'
 import { ViewHost } from './ViewHost.tsx'
+import { viewOf } from './viewRegistry.ts'
+import './views.tsx'
 
 /** The frame: contexts on the left, the navigation of one, its tabs and views, the status line. */
 export function Shell() {
@@ -33,7 +36,7 @@ export function Shell() {
   const [overlay, setOverlay] = useState<'palette' | 'keys' | null>(null)
   const opening = useOpenContext()
   const openingHere = useOpenContext({ stays: true })
-  const isRestored = useTabKeeping(address)
+  const isRestored = useTabKeeping(address, viewOf(address)?.keepsTab ?? false)
   useRailKeeping()
   useAppearance()
   useSampleWithoutKubeconfig(opening.open)
@@ -60,6 +63,7 @@ export function Shell() {
               <div className={styles.column}>
                 <main className={styles.views} aria-label="View" hidden={isDockLarge}>
                   {context !== null && <TabBar context={context} />}
+                  {context !== null && <SectionTabs context={context} address={address} />}
                   {isRestored && <ViewHost address={address} />}
                 </main>
                 <DockPlace />

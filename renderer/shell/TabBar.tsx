@@ -1,15 +1,16 @@
 import { type DragEvent, type KeyboardEvent, type MouseEvent, useEffect, useRef, useState } from 'react'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
-import { navigate, parseAddress } from '../routing/index.ts'
+import { navigate } from '../routing/index.ts'
 import { announce, Button, Icon, Menu, type MenuEntry, PointMenu } from '../ui/index.ts'
 import styles from './TabBar.module.css'
-import { closeTabAt, closeTabsBeside, moveTabTo, reopenClosedTab, useTabs } from './tabStore.ts'
-import { identityOf } from './tabs.ts'
-import { type TabTitle, useTabTitles } from './tabTitles.ts'
+import { closeTabAt, closeTabsBeside, keepTabOpen, moveTabTo, reopenClosedTab, useTabs } from './tabStore.ts'
+import { tabIdentity } from './tabs.ts'
+import { useTabTitles } from './useTabTitles.ts'
+import type { TabTitle } from './viewRegistry.ts'
 
 /** The open views of a context. A middle click closes one; dragging or Alt+Shift with the arrows moves it. */
 export function TabBar({ context }: { readonly context: ContextId }) {
-  const { addresses, active } = useTabs(context)
+  const { addresses, active, preview } = useTabs(context)
   const titleOf = useTabTitles(context)
   const list = useRef<HTMLElement>(null)
   const hasTabs = addresses.length > 0
@@ -27,19 +28,20 @@ export function TabBar({ context }: { readonly context: ContextId }) {
     // Tabs grow when their titles come.
     for (const element of [bar, ...bar.children]) observer.observe(element)
     return () => observer.disconnect()
-  }, [active, context, hasTabs])
+  }, [active, context, hasTabs, addresses[active]])
   if (!hasTabs) return null
   return (
     <div className={styles.bar}>
       <nav className={styles.tabs} aria-label="Tabs" ref={list}>
         {addresses.map((address, index) => (
           <Tab
-            key={tabKey(address)}
+            key={tabIdentity(address)}
             context={context}
             address={address}
             index={index}
             count={addresses.length}
             isActive={index === active}
+            isPreview={index === preview}
             title={titleOf(address)}
           />
         ))}
@@ -49,25 +51,20 @@ export function TabBar({ context }: { readonly context: ContextId }) {
   )
 }
 
-/** A tab stays the same element while the filter of its list changes. */
-function tabKey(text: string): string {
-  const address = parseAddress(text)
-  return address === null ? text : identityOf(address)
-}
-
 interface TabProps {
   readonly context: ContextId
   readonly address: string
   readonly index: number
   readonly count: number
   readonly isActive: boolean
+  readonly isPreview: boolean
   readonly title: TabTitle
 }
 
 /** Carries the place of the tab that is dragged. */
 const dragType = 'application/x-gatehouse-tab'
 
-function Tab({ context, address, index, count, isActive, title: { title, detail } }: TabProps) {
+function Tab({ context, address, index, count, isActive, isPreview, title: { title, detail } }: TabProps) {
   const [menuAt, setMenuAt] = useState<{ readonly x: number; readonly y: number } | null>(null)
   const [isTarget, setIsTarget] = useState(false)
   const link = useRef<HTMLAnchorElement>(null)
@@ -114,18 +111,16 @@ function Tab({ context, address, index, count, isActive, title: { title, detail 
         ref={link}
         className={styles.link}
         href={address}
-        title={detail === '' ? title : `${title} · ${detail}`}
+        title={[title, detail, isPreview && 'Preview: double-click to keep open'].filter(Boolean).join(' · ')}
+        data-preview={isPreview ? '' : undefined}
         aria-current={isActive ? 'page' : undefined}
         draggable
         onClick={event => {
           event.preventDefault()
           navigate(address)
         }}
-        onAuxClick={event => {
-          if (event.button !== 1) return
-          event.preventDefault()
-          close()
-        }}
+        onAuxClick={onMiddleClick(close)}
+        onDoubleClick={() => keepTabOpen(context, index)}
         onContextMenu={onContextMenu}
         onKeyDown={onKeyDown}
         onDragStart={event => event.dataTransfer.setData(dragType, String(index))}
@@ -140,7 +135,7 @@ function Tab({ context, address, index, count, isActive, title: { title, detail 
         <PointMenu
           label={`Tab ${title}`}
           at={menuAt}
-          entries={tabEntries(context, index, count, move)}
+          entries={tabEntries({ context, index, count, isPreview }, move)}
           onClose={() => setMenuAt(null)}
         />
       )}
@@ -148,13 +143,20 @@ function Tab({ context, address, index, count, isActive, title: { title, detail 
   )
 }
 
+function onMiddleClick(run: () => void): (event: MouseEvent) => void {
+  return event => {
+    if (event.button !== 1) return
+    event.preventDefault()
+    run()
+  }
+}
+
 function tabEntries(
-  context: ContextId,
-  index: number,
-  count: number,
+  { context, index, count, isPreview }: Pick<TabProps, 'context' | 'index' | 'count' | 'isPreview'>,
   move: (to: number) => void,
 ): readonly MenuEntry[] {
   return [
+    { id: 'keep', label: 'Keep open', isDisabled: !isPreview, run: () => keepTabOpen(context, index) },
     { id: 'close', label: 'Close', keys: 'Delete', run: () => closeTabAt(context, index) },
     {
       id: 'others',
@@ -196,7 +198,7 @@ function AllTabs({ context, addresses, active, titleOf }: AllTabsProps) {
   const entries: readonly MenuEntry[] = addresses.map((address, index) => {
     const { title, detail } = titleOf(address)
     return {
-      id: tabKey(address),
+      id: tabIdentity(address),
       label: visibleText(detail === '' ? title : `${title} · ${detail}`),
       icon: <span className={styles.mark}>{index === active && <Icon name="check" />}</span>,
       run: () => navigate(address),

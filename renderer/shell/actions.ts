@@ -11,7 +11,8 @@ import { maximiseDock, toggleDock } from './dock/dockFocus.ts'
 import { showInDock } from './dock/useDockKeeping.ts'
 import type { PaletteItem } from './palette.ts'
 import { leaveRail } from './rail.ts'
-import { asLeft, closeActiveTab, closeOtherTabs, moveActiveTab, reopenClosedTab } from './tabStore.ts'
+import { closeActiveTab, closeOtherTabs, keepTabOpen, lastAddress, moveActiveTab, reopenClosedTab } from './tabStore.ts'
+import { defaultAddress, navViews, type View } from './viewRegistry.ts'
 
 /** Actions of the palette that hold for the frame, and those for the context in front. */
 export function actionItems(context: ContextId | null, showKeys: () => void): readonly PaletteItem[] {
@@ -42,44 +43,15 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
   ]
   if (context === null) return general
   return [
-    action('Overview', ['dashboard', 'health', 'summary'], () => navigate(addressOf.overview(context))),
-    action('Events', ['warnings', 'ev'], () => navigate(addressOf.events(context))),
-    action('Usage', ['top', 'metrics', 'cpu', 'memory', 'requests'], () =>
-      navigate(addressOf.usage(context)),
-    ),
-    action('API explorer', ['operations', 'openapi', 'curl', 'request'], () =>
-      navigate(asLeft(context, addressOf.explorer(context))),
-    ),
+    ...navViews().map(view => viewItem(view, context)),
     action('Apply YAML…', ['apply', 'kubectl apply', 'manifest'], () => write(context, 'Apply YAML')),
     action('New object…', ['create', 'new'], () => write(context, 'New object')),
-    action('Drafts', ['edit', 'unsaved'], () => navigate(addressOf.drafts(context))),
-    action('Journal', ['writes', 'undo', 'history of writes', 'audit'], () =>
-      navigate(addressOf.journal(context)),
-    ),
-    action('Compare objects, a kind or manifests', ['compare', 'diff', 'drift', 'difference'], () =>
-      navigate(comparedWithFront(context)),
-    ),
     action('Explain a kind', ['schema', 'fields', 'explain'], () =>
       navigate(addressOf.explorer(context, { tab: 'schema' })),
     ),
-    action('Pipeline', ['admission', 'stations'], () =>
-      navigate(asLeft(context, addressOf.pipeline(context))),
-    ),
-    action('Policies', ['policy', 'bindings'], () => navigate(addressOf.policies(context))),
-    action('Webhooks', ['webhook'], () => navigate(addressOf.webhooks(context))),
-    action('Findings', ['problems', 'risks', 'lint'], () => navigate(addressOf.findings(context))),
-    action('Audit policies', ['trial', 'draft', 'violations'], () =>
-      navigate(asLeft(context, addressOf.audit(context))),
-    ),
-    action('Scratchpad', ['cel', 'expression', 'evaluate'], () =>
-      navigate(asLeft(context, addressOf.scratchpad(context))),
-    ),
-    fleetItem(context),
-    action('What happens if', ['trace', 'admission', 'dry run', 'whatif'], () =>
-      navigate(asLeft(context, addressOf.whatIf(context))),
-    ),
     action('Pin or unpin this kind', ['pin'], togglePinOfView),
     ...rowActions(),
+    action('Keep tab open', ['pin tab', 'preview'], () => keepTabOpen(context)),
     action('Close this tab', [], () => closeActiveTab(context)),
     action('Close the other tabs', [], () => closeOtherTabs(context)),
     action('Reopen the tab that was closed last', ['undo'], () => reopenClosedTab(context)),
@@ -92,11 +64,15 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
   ]
 }
 
-/** The view about several contexts: it is offered where none of them is in front, too. */
-export function fleetItem(context: ContextId): PaletteItem {
-  return action('Compare the fleet', ['matrix', 'contexts', 'drift'], () =>
-    navigate(addressOf.fleet(context)),
-  )
+export function viewItem(view: View, context: ContextId): PaletteItem {
+  const { title, nav, route, keywords = [] } = view
+  const address = () =>
+    (route.view === 'compare' ? compareCurrent(context) : null) ?? lastAddress(context, defaultAddress(view, context))
+  return {
+    ...action(title, keywords, () => navigate(address())),
+    group: 'Views',
+    detail: nav === undefined || nav.title === title ? '' : nav.title,
+  }
 }
 
 function write(context: ContextId, title: string): void {
@@ -105,13 +81,12 @@ function write(context: ContextId, title: string): void {
   )
 }
 
-/** The object in front is one side of the comparison already. */
-function comparedWithFront(context: ContextId): string {
+/** Compare, with the current object or kind as one side. */
+function compareCurrent(context: ContextId): string | null {
   const address = currentAddress()
   if (address.view === 'object' && address.context === context)
     return addressOf.compare(context, { before: { context: '', ref: address.ref } })
-  if (address.view !== 'list' || address.context !== context)
-    return asLeft(context, addressOf.compare(context))
+  if (address.view !== 'list' || address.context !== context) return null
   const { group, version, resource } = address.resource
   return addressOf.compare(context, { tab: 'kind', kind: [group, version, resource].join('/') })
 }

@@ -1,6 +1,5 @@
 import { useRef } from 'react'
-import type { Address } from '../routing/index.ts'
-import { identityOf } from './tabs.ts'
+import { type Address, identityOf } from '../routing/index.ts'
 
 /** A view that stays in the document. */
 export interface KeptView {

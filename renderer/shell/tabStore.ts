@@ -1,26 +1,29 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
+import type { Settings } from '../../shared/ipc/index.ts'
 import { type ContextId, ownValue } from '../../shared/kube/index.ts'
-import { changeSettings, currentContexts, errorBody, useSettings } from '../live/index.ts'
+import { changeSettings, errorBody, useSettings } from '../live/index.ts'
 import {
   type Address,
   addressOf,
-  firstListOf,
   formatAddress,
   navigate,
   parseAddress,
   withoutSecrets,
 } from '../routing/index.ts'
 import { announce } from '../ui/index.ts'
-import { type ContextTabs, closeOthers, closeTab, identityOf, moveTab, noTabs, visit } from './tabs.ts'
+import { type ContextTabs, closeOthers, closeTab, keepTab, moveTab, noTabs, tabIdentity, visit } from './tabs.ts'
 import { callForView } from './useFocusAsLeft.ts'
 
 interface TabState {
   readonly contexts: Readonly<Record<ContextId, ContextTabs>>
+  /** Addresses that the preview tab showed earlier, oldest first. Returning to one restores its state. */
+  readonly replaced: readonly string[]
   readonly isRestored: boolean
 }
 
-const store = create<TabState>()(() => ({ contexts: {}, isRestored: false }))
+const store = create<TabState>()(() => ({ contexts: {}, replaced: [], isRestored: false }))
+const maxReplaced = 50
 
 /** Tabs are written down this long after a change, in milliseconds. */
 const saveDelay = 800
@@ -29,12 +32,10 @@ export function useTabs(context: ContextId | null): ContextTabs {
   return store(state => (context === null ? noTabs : tabsOf(state, context)))
 }
 
-/** Identities of all tabs of all contexts, one text. */
+/** Identities of the views that may stay mounted, one per line: open tabs and replaced previews. */
 export function useOpenIdentities(): string {
-  return store(state =>
-    Object.values(state.contexts)
-      .flatMap(tabs => tabs.addresses.map(identityOfText))
-      .join('\n'),
+  return store(({ contexts, replaced }) =>
+    [...Object.values(contexts).flatMap(tabs => tabs.addresses), ...replaced].map(tabIdentity).join('\n'),
   )
 }
 
@@ -48,23 +49,37 @@ function setTabs(context: ContextId, tabs: ContextTabs): void {
   )
 }
 
-/** The address of a context as it was left; its pods when it was never visited. */
-export function addressOfContext(context: ContextId): string {
-  const { addresses, active } = tabsOf(store.getState(), context)
-  const front = addresses[active]
-  if (front !== undefined) return front
-  // A dump may well hold no Pods; its overview tells what it holds.
-  const isDump = currentContexts().find(({ id }) => id === context)?.origin === 'snapshot'
-  if (isDump) return addressOf.overview(context)
-  return firstListOf(context, { group: '', version: 'v1', resource: 'pods' })
+function visitTab(context: ContextId, address: string, keep: boolean): void {
+  const state = store.getState()
+  const before = tabsOf(state, context)
+  const tabs = visit(before, address, keep)
+  if (tabs === before) return
+  const replaced = [...state.replaced, ...before.addresses.filter(other => !tabs.addresses.includes(other))]
+  const identity = tabIdentity(address)
+  store.setState({
+    contexts: { ...state.contexts, [context]: tabs },
+    replaced: replaced.filter(other => tabIdentity(other) !== identity).slice(-maxReplaced),
+  })
 }
 
-/** The address at which a tab of the same view stands already, as it was left; else the address itself. */
-export function asLeft(context: ContextId, address: string): string {
-  const identity = identityOfText(address)
-  return (
-    tabsOf(store.getState(), context).addresses.find(other => identityOfText(other) === identity) ?? address
-  )
+/** Makes the tab at `index` permanent; by default the active one. */
+export function keepTabOpen(context: ContextId, index?: number): void {
+  const tabs = tabsOf(store.getState(), context)
+  setTabs(context, keepTab(tabs, index ?? tabs.active))
+}
+
+/** The context's active tab, or Overview if it has none. */
+export function addressOfContext(context: ContextId): string {
+  const { addresses, active } = tabsOf(store.getState(), context)
+  return addresses[active] ?? addressOf.overview(context)
+}
+
+/** The address that the same view had when the user left it, with its filters. Otherwise `address`. */
+export function lastAddress(context: ContextId, address: string): string {
+  const state = store.getState()
+  const identity = tabIdentity(address)
+  const known = [...tabsOf(state, context).addresses, ...state.replaced]
+  return known.find(other => tabIdentity(other) === identity) ?? address
 }
 
 /** Closed tabs of each context, the latest last. They end with the page. */
@@ -79,8 +94,11 @@ function noteClosed(context: ContextId, before: ContextTabs, after: ContextTabs)
 /** Brings the tab that was closed last back to the front. */
 export function reopenClosedTab(context: ContextId): void {
   const address = closed.get(context)?.pop()
-  if (address === undefined) announce('No tab of this context was closed')
-  else navigate(address)
+  if (address === undefined) announce('No closed tab to reopen')
+  else {
+    visitTab(context, address, true)
+    navigate(address)
+  }
 }
 
 /** Moves a tab to another place among those of its context. */
@@ -143,7 +161,7 @@ export function stepTab(context: ContextId, step: 1 | -1): void {
 }
 
 /** Restores the tabs of the last run, keeps them in step with where the app is, and writes them down. */
-export function useTabKeeping(address: Address): boolean {
+export function useTabKeeping(address: Address, keep: boolean): boolean {
   const settings = useSettings()
   const isRestored = store(state => state.isRestored)
   useEffect(() => {
@@ -155,11 +173,8 @@ export function useTabKeeping(address: Address): boolean {
   useEffect(() => {
     if (!isRestored || !('context' in address)) return
     if (address.view === 'start') navigate(addressOfContext(address.context), { replace: true })
-    else {
-      const tabs = tabsOf(store.getState(), address.context)
-      setTabs(address.context, visit(tabs, formatAddress(address), identityOfText))
-    }
-  }, [isRestored, address])
+    else visitTab(address.context, formatAddress(address), keep)
+  }, [isRestored, address, keep])
   useEffect(() => {
     if (!isRestored) return
     let timer: ReturnType<typeof setTimeout> | undefined
@@ -201,16 +216,11 @@ function scrubbed(contexts: TabState['contexts']): TabState['contexts'] {
   )
 }
 
-function writable(contexts: TabState['contexts']): Record<string, { addresses: string[]; active: number }> {
+function writable(contexts: TabState['contexts']): Settings['tabs'] {
   return Object.fromEntries(
-    Object.entries(contexts).map(([context, { addresses, active }]) => [
+    Object.entries(contexts).map(([context, tabs]) => [
       context,
-      { addresses: [...addresses], active },
+      { ...tabs, addresses: [...tabs.addresses] },
     ]),
   )
-}
-
-function identityOfText(text: string): string {
-  const address = parseAddress(text)
-  return address === null ? text : identityOf(address)
 }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
+import type { ResourceInfo } from '../../shared/kube/index.ts'
 import { plainQuestion } from '../routing/index.ts'
-import { askedOf, listDetail } from './tabTitles.ts'
+import { ambiguousGroup, askedOf, listDetail } from './tabTitles.ts'
 
 it.each([
   [[], [], ''],
@@ -21,4 +22,14 @@ it.each([
   [{ resource: pods, name: 'web-0' }, 'web-0'],
 ])('a question of admission %j is told by “%s”', (part, detail) => {
   expect(askedOf({ ...plainQuestion, ...part })).toBe(detail)
+})
+
+it('shows the API group only for kinds that share a name', () => {
+  const kinds = [
+    { kind: 'Cluster', group: 'cluster.x-k8s.io' },
+    { kind: 'Cluster', group: 'postgresql.cnpg.io' },
+    { kind: 'Job', group: 'batch', version: 'v1' },
+    { kind: 'Job', group: 'batch', version: 'v2' },
+  ] as ResourceInfo[]
+  expect(kinds.map(kind => ambiguousGroup(kinds, kind))).toEqual(['cluster.x-k8s.io', 'postgresql.cnpg.io', '', ''])
 })

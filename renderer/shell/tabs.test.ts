@@ -1,40 +1,57 @@
 import { describe, expect, it } from 'vitest'
-import { parseAddress } from '../routing/index.ts'
-import { closeOthers, closeTab, identityOf, moveTab, noTabs, visit } from './tabs.ts'
+import { closeOthers, closeTab, keepTab, moveTab, noTabs, tabIdentity, visit } from './tabs.ts'
 
-const identities = (address: string) => identityOf(parseAddress(address) ?? { view: 'contexts' })
 const pods = '#/c/dev/l/core/v1/pods'
 const shopPods = '#/c/dev/l/core/v1/pods?ns=shop'
 const web = '#/c/dev/o/core/v1/pods/shop/web/summary'
 const policies = '#/c/dev/policies'
 
 describe('tabs of a context', () => {
-  it('open beside the one in front', () => {
-    const tabs = [pods, policies].reduce((all, address) => visit(all, address, identities), noTabs)
-    const back = visit(tabs, pods, identities)
-    expect(visit(back, web, identities)).toEqual({ addresses: [pods, web, policies], active: 1 })
+  it('opens a permanent tab next to the active one', () => {
+    const tabs = [pods, policies].reduce((all, address) => visit(all, address, true), noTabs)
+    expect(visit(visit(tabs, pods), web, true)).toEqual({ addresses: [pods, web, policies], active: 1 })
+  })
+
+  it('reuses the preview tab, even when another tab is active', () => {
+    expect(visit(visit(noTabs, pods), web)).toEqual({ addresses: [web], active: 0, preview: 0 })
+    const tabs = { addresses: [pods, policies], active: 1, preview: 0 }
+    expect(visit(tabs, web)).toEqual({ addresses: [web, policies], active: 0, preview: 0 })
+  })
+
+  it('does not reuse a tab that was kept, moved or edited from', () => {
+    const preview = visit(noTabs, pods)
+    expect(visit(keepTab(preview, 0), web)).toEqual({ addresses: [pods, web], active: 1, preview: 1 })
+    expect(visit(preview, web, true)).toEqual({ addresses: [pods, web], active: 1 })
+    expect(moveTab({ addresses: [pods, web], active: 0, preview: 0 }, 0, 1).preview).toBeUndefined()
+  })
+
+  it('tracks the preview tab when other tabs close or move', () => {
+    const tabs = { addresses: [pods, web, policies], active: 0, preview: 2 }
+    expect(closeTab(tabs, 0).preview).toBe(1)
+    expect(moveTab(tabs, 0, 2).preview).toBe(1)
+    expect(closeTab(tabs, 2).preview).toBeUndefined()
   })
 
   it('follow a list whose filter changes', () => {
-    const tabs = visit(noTabs, pods, identities)
-    expect(visit(tabs, shopPods, identities)).toEqual({ addresses: [shopPods], active: 0 })
+    const tabs = visit(noTabs, pods)
+    expect(visit(tabs, shopPods)).toEqual({ addresses: [shopPods], active: 0, preview: 0 })
   })
 
   it('follow a question of admission that changes', () => {
-    const asked = visit(noTabs, '#/c/dev/whatif', identities)
+    const asked = visit(noTabs, '#/c/dev/whatif', true)
     const next = '#/c/dev/whatif?op=delete&ns=shop'
-    expect(visit(asked, next, identities)).toEqual({ addresses: [next], active: 0 })
-    expect(visit(asked, '#/c/dev/pipeline', identities).addresses).toHaveLength(2)
+    expect(visit(asked, next)).toEqual({ addresses: [next], active: 0 })
+    expect(visit(asked, '#/c/dev/pipeline').addresses).toHaveLength(2)
   })
 
   it('follow an object whose tab changes', () => {
-    const tabs = visit(noTabs, web, identities)
-    expect(visit(tabs, web.replace('summary', 'yaml'), identities).addresses).toHaveLength(1)
+    const tabs = visit(noTabs, web, true)
+    expect(visit(tabs, web.replace('summary', 'yaml')).addresses).toHaveLength(1)
   })
 
   it('stay the same object when nothing changes', () => {
-    const tabs = visit(noTabs, pods, identities)
-    expect(visit(tabs, pods, identities)).toBe(tabs)
+    const tabs = visit(noTabs, pods)
+    expect(visit(tabs, pods)).toBe(tabs)
   })
 
   it.each([
@@ -74,5 +91,5 @@ describe('tabs that are moved or closed together', () => {
 })
 
 it('a list of several contexts is the same tab as the list of its own context', () => {
-  expect(identities(`${pods}?with=prod&with=stage`)).toBe(identities(pods))
+  expect(tabIdentity(`${pods}?with=prod&with=stage`)).toBe(tabIdentity(pods))
 })

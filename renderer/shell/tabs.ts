@@ -1,90 +1,70 @@
-import { assertNever } from '../../shared/errors/index.ts'
-import { refKey, resourceKey } from '../../shared/kube/index.ts'
-import { type Address, logTargetKey } from '../routing/index.ts'
+import { identityOf, parseAddress } from '../routing/index.ts'
 import { moved } from './order.ts'
 
-/** Tabs of one context as addresses, and which of them is in front. */
+/** The tabs of one context. */
 export interface ContextTabs {
   readonly addresses: readonly string[]
   readonly active: number
+  /** Index of the preview tab, which the next navigation reuses. */
+  readonly preview?: number | undefined
 }
 
 export const noTabs: ContextTabs = { addresses: [], active: -1 }
 
-/** Addresses of an equal identity share a tab: a list keeps its tab when its filter changes. */
-export function identityOf(address: Address): string {
-  switch (address.view) {
-    case 'contexts':
-    case 'settings':
-    case 'diagnostics':
-      return address.view
-    case 'start':
-    case 'overview':
-    case 'policies':
-    case 'webhooks':
-    case 'events':
-    case 'compare':
-    case 'drafts':
-    case 'journal':
-    case 'explorer':
-    case 'usage':
-    case 'findings':
-    case 'audit':
-    case 'scratchpad':
-    case 'fleet':
-    case 'pipeline':
-    case 'whatif':
-      return `${address.context} ${address.view}`
-    case 'edit':
-      return `${address.context} edit ${address.draft}`
-    case 'logs':
-      return `${address.context} logs ${logTargetKey(address.place.target)}`
-    case 'list':
-      return `${address.context} list ${resourceKey(address.resource)}`
-    case 'object':
-      return `${address.context} object ${refKey(address.ref)}`
-    default:
-      return assertNever(address)
-  }
+export function tabIdentity(text: string): string {
+  const address = parseAddress(text)
+  return address === null ? text : identityOf(address)
 }
 
-/** The tabs after a visit: the tab of that identity comes to the front, or a new one after the present. */
-export function visit(
-  tabs: ContextTabs,
-  address: string,
-  identities: (address: string) => string,
-): ContextTabs {
-  const identity = identities(address)
-  const place = tabs.addresses.findIndex(other => identities(other) === identity)
-  if (place >= 0) {
-    if (place === tabs.active && tabs.addresses[place] === address) return tabs
-    return { addresses: tabs.addresses.with(place, address), active: place }
+/**
+ * Activates the tab that shows the address. If there is none, the address opens in the preview tab.
+ * With `keep`, it opens in a permanent tab, and the tab it was opened from becomes permanent too.
+ */
+export function visit(tabs: ContextTabs, address: string, keep = false): ContextTabs {
+  const { addresses, active, preview } = tabs
+  const identity = tabIdentity(address)
+  const index = addresses.findIndex(other => tabIdentity(other) === identity)
+  if (index >= 0) {
+    if (index === active && addresses[index] === address) return tabs
+    return { ...tabs, addresses: addresses.with(index, address), active: index }
   }
-  const at = tabs.active + 1
-  return { addresses: tabs.addresses.toSpliced(at, 0, address), active: at }
+  const inserted = addresses.toSpliced(active + 1, 0, address)
+  if (keep) return rearrange(keepTab(tabs, active), inserted, active + 1)
+  if (preview === undefined || addresses[preview] === undefined)
+    return { addresses: inserted, active: active + 1, preview: active + 1 }
+  return { addresses: addresses.with(preview, address), active: preview, preview }
 }
 
-/** The tabs without one; its right neighbour comes to the front, or else its left. */
+/** Makes a tab permanent. */
+export function keepTab(tabs: ContextTabs, index: number): ContextTabs {
+  return index === tabs.preview ? { ...tabs, preview: undefined } : tabs
+}
+
+/** Closes a tab. If it was active, the tab on its right becomes active, or else the one on its left. */
 export function closeTab(tabs: ContextTabs, index: number): ContextTabs {
   const addresses = tabs.addresses.toSpliced(index, 1)
   const active = index < tabs.active ? tabs.active - 1 : Math.min(tabs.active, addresses.length - 1)
-  return { addresses, active }
+  return rearrange(tabs, addresses, active)
 }
 
-/** The tabs with one at another place; the same one stays in front. */
+/** Moves a tab, which makes it permanent. The active tab stays active. */
 export function moveTab(tabs: ContextTabs, from: number, to: number): ContextTabs {
   const addresses = moved(tabs.addresses, from, to)
   if (addresses === tabs.addresses) return tabs
-  const front = tabs.addresses[tabs.active]
-  return { addresses, active: front === undefined ? tabs.active : addresses.indexOf(front) }
+  return rearrange(keepTab(tabs, from), addresses, newIndex(tabs, addresses, tabs.active) ?? tabs.active)
 }
 
-/** One tab alone, or it with those to its left. It comes to the front where the one in front goes. */
+/** Closes all other tabs, or those on the right. */
 export function closeOthers(tabs: ContextTabs, index: number, which: 'others' | 'right'): ContextTabs {
-  const addresses = tabs.addresses.filter(
-    (_, place) => place === index || (which === 'right' && place < index),
-  )
-  const front = tabs.addresses[tabs.active]
-  const kept = front === undefined ? -1 : addresses.indexOf(front)
-  return { addresses, active: kept >= 0 ? kept : addresses.length - 1 }
+  const addresses = tabs.addresses.filter((_, at) => at === index || (which === 'right' && at < index))
+  return rearrange(tabs, addresses, newIndex(tabs, addresses, tabs.active) ?? addresses.length - 1)
+}
+
+function rearrange(tabs: ContextTabs, addresses: readonly string[], active: number): ContextTabs {
+  return { addresses, active, preview: newIndex(tabs, addresses, tabs.preview ?? -1) }
+}
+
+function newIndex(tabs: ContextTabs, addresses: readonly string[], index: number): number | undefined {
+  const found = addresses.indexOf(tabs.addresses[index] ?? '')
+  return found < 0 ? undefined : found
 }

@@ -5,9 +5,11 @@ import { engine } from '../bridge/index.ts'
 import { useContextList, useDiscovery, useSessions } from '../live/index.ts'
 import { kindKey, pluralTitle, preferredKinds } from '../resources/index.ts'
 import { addressOf, firstListOf, navigate } from '../routing/index.ts'
-import { actionItems, fleetItem } from './actions.ts'
+import { actionItems, viewItem } from './actions.ts'
 import type { PaletteItem } from './palette.ts'
-import { addressOfContext, asLeft } from './tabStore.ts'
+import { addressOfContext, lastAddress } from './tabStore.ts'
+import { ambiguousGroup, joinParts } from './tabTitles.ts'
+import { viewOf } from './viewRegistry.ts'
 
 /** Typing settles for this long before objects are searched, in milliseconds. */
 const settle = 60
@@ -37,11 +39,13 @@ export function usePaletteItems(
     const kinds =
       context === null ? [] : preferredKinds(discovery?.resources ?? []).map(kind => kindItem(context, kind))
     const ready = sessions?.find(({ phase }) => phase === 'ready')
-    const fleet = context === null && ready !== undefined ? [fleetItem(ready.context)] : []
+    // Clusters covers several contexts, so it is offered outside a context too.
+    const fleetView = viewOf({ view: 'fleet' })
+    const fleet = context === null && ready && fleetView ? [viewItem(fleetView, ready.context)] : []
     return [...kinds, ...contexts, ...fleet, ...actionItems(context, showKeys)]
   }, [list, sessions, discovery, context, open, showKeys])
   return useMemo(() => {
-    const objects = context === null ? [] : hits.map(hit => objectItem(context, hit))
+    const objects = context === null ? [] : hits.map(hit => objectItem(context, hit, discovery?.resources ?? []))
     const scoped = context === null ? null : kindInNamespace(context, discovery?.resources ?? [], text)
     return [...(scoped === null ? [] : [scoped]), ...fixed, ...objects]
   }, [fixed, hits, context, discovery, text])
@@ -75,7 +79,7 @@ function contextItem(entry: ContextEntry, run: () => void): PaletteItem {
     id: `context ${entry.id}`,
     group: 'Contexts',
     title: entry.name,
-    detail: [entry.user, entry.server, entry.source].filter(part => part !== '').join(' · '),
+    detail: joinParts(entry.user, entry.server, entry.source),
     aliases: [],
     isFoundByDetail: true,
     run,
@@ -89,17 +93,17 @@ function kindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
     title: pluralTitle(kind),
     detail: kind.group === '' ? kind.version : `${kind.group}/${kind.version}`,
     aliases: [kind.resource, kind.singular, kind.kind.toLowerCase(), ...kind.shortNames],
-    run: () => navigate(asLeft(context, firstListOf(context, kind))),
+    run: () => navigate(lastAddress(context, firstListOf(context, kind))),
   }
 }
 
-function objectItem(context: ContextId, hit: SearchHit): PaletteItem {
+function objectItem(context: ContextId, hit: SearchHit, kinds: readonly ResourceInfo[]): PaletteItem {
   const ref = { resource: hit.resource, namespace: hit.namespace, name: hit.name }
   return {
     id: `object ${refKey(ref)}`,
     group: 'Objects',
     title: hit.name,
-    detail: hit.namespace === '' ? hit.kind : `${hit.kind} · ${hit.namespace}`,
+    detail: joinParts(hit.kind, ambiguousGroup(kinds, { group: hit.resource.group, kind: hit.kind }), hit.namespace),
     aliases: [],
     run: () => navigate(addressOf.object(context, ref)),
   }
@@ -124,7 +128,7 @@ function kindInNamespace(
     id: `scoped ${kindKey(kind)} ${namespace}`,
     group: 'Kinds',
     title: `${pluralTitle(kind)} in namespace ${namespace}`,
-    detail: '',
+    detail: ambiguousGroup(resources, kind),
     aliases: [text.trim().toLowerCase()],
     run: () => navigate(addressOf.list(context, kind, { namespaces: [namespace] })),
   }

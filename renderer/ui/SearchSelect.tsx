@@ -3,6 +3,7 @@ import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import { focusFirstOption } from './MultiSelect.tsx'
+import { matchScore } from './match.ts'
 import styles from './Overlay.module.css'
 import { overlayPlace } from './overlayPlace.ts'
 import { TextField } from './TextField.tsx'
@@ -128,21 +129,10 @@ function noneOf(text: string, canTake: boolean): string {
   return canTake ? `Enter takes “${text.trim()}”.` : `Nothing matches “${text}”.`
 }
 
-/** Those that hold every word; what begins with the text, or is called exactly so, comes first. */
 function matching(options: readonly SearchOption[], text: string): readonly SearchOption[] {
-  const wanted = text.trim().toLowerCase()
-  if (wanted === '') return options
-  const parts = wanted.split(/\s+/)
-  const rank = ({ label, words = [] }: SearchOption): number => {
-    if (words.includes(wanted) || label.toLowerCase() === wanted) return 0
-    return label.toLowerCase().startsWith(wanted) ? 1 : 2
-  }
   return options
-    .filter(({ label, detail = '', words = [] }) => {
-      const all = `${label} ${detail} ${words.join(' ')}`.toLowerCase()
-      return parts.every(part => all.includes(part))
-    })
-    .map(option => ({ option, order: rank(option) }))
-    .sort((a, b) => a.order - b.order)
+    .map(option => ({ option, score: matchScore({ title: option.label, aliases: option.words, detail: option.detail }, text) }))
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score)
     .map(({ option }) => option)
 }

@@ -18,7 +18,7 @@ export const defaultSettings: Settings = {
   tabs: {},
   rail: [],
   lists: {},
-  pinned: [],
+  pinned: ['/pods', 'apps/deployments'],
   snapshots: [],
   forwards: [],
   prometheus: {},

@@ -25,7 +25,7 @@ export const settingsSchema = z.strictObject({
    * `mostUsedNamespaces`: candidates where the namespaces may not be listed.
    */
   usedNamespaces: z.record(z.string(), z.array(z.string())),
-  /** Namespaces that lists begin with, by context id; none: all. */
+  /** Namespaces that lists open in, by context id. Empty: all. No entry: the kubeconfig's namespace. */
   defaultNamespaces: z.record(z.string(), z.array(z.string())),
   /** Patterns (`*` and `?`) of context names that are protected. */
   protectedContexts: z.array(z.string()),
@@ -40,7 +40,7 @@ export const settingsSchema = z.strictObject({
   /** Milliseconds since the epoch of the last opening, by context id. */
   lastOpened: z.record(z.string(), z.number()),
   /** Open tabs by context id, as addresses, restored after a restart. */
-  tabs: z.record(z.string(), z.strictObject({ addresses: z.array(z.string()), active: z.int() })),
+  tabs: z.record(z.string(), z.strictObject({ addresses: z.array(z.string()), active: z.int(), preview: z.int().optional() })),
   /** Contexts of the rail in their order, open or left open when Gatehouse ended. */
   rail: z.array(z.string()),
   /** How lists of a kind stand, by `apps/deployments`: columns that are shown, and widths in pixels. */

@@ -1,0 +1,67 @@
+import type { ContextId } from '../../shared/kube/index.ts'
+
+/** The options of a list. */
+export interface ListQuery {
+  /** Empty: all. */
+  readonly namespaces: readonly string[]
+  readonly filter: string
+  readonly labelSelector: string
+  readonly fieldSelector: string
+  readonly sort: { readonly column: string; readonly descending: boolean } | null
+  /** Also the columns that the server marks as less important. */
+  readonly isWide: boolean
+  /** Names of columns that are left out. */
+  readonly hidden: readonly string[]
+  /** Further contexts in the same list. */
+  readonly merged: readonly ContextId[]
+  /** The first row in sight, counted from 0. */
+  readonly row: number
+}
+
+export const plainQuery: ListQuery = {
+  namespaces: [],
+  filter: '',
+  labelSelector: '',
+  fieldSelector: '',
+  sort: null,
+  isWide: false,
+  hidden: [],
+  merged: [],
+  row: 0,
+}
+
+export function queryText(query: ListQuery): string {
+  const params = new URLSearchParams()
+  for (const namespace of query.namespaces) params.append('ns', namespace)
+  if (query.filter !== '') params.set('q', query.filter)
+  if (query.labelSelector !== '') params.set('label', query.labelSelector)
+  if (query.fieldSelector !== '') params.set('field', query.fieldSelector)
+  if (query.sort !== null) params.set(query.sort.descending ? 'desc' : 'asc', query.sort.column)
+  if (query.isWide) params.set('wide', '1')
+  for (const column of query.hidden) params.append('hide', column)
+  for (const context of query.merged) params.append('with', context)
+  if (query.row > 0) params.set('row', String(query.row))
+  const text = params.toString()
+  return text === '' ? '' : `?${text}`
+}
+
+export function parseQuery(params: URLSearchParams): ListQuery {
+  const descending = params.get('desc')
+  const column = descending ?? params.get('asc')
+  return {
+    namespaces: params.getAll('ns').filter(namespace => namespace !== ''),
+    filter: params.get('q') ?? '',
+    labelSelector: params.get('label') ?? '',
+    fieldSelector: params.get('field') ?? '',
+    sort: column === null ? null : { column, descending: descending !== null },
+    isWide: params.get('wide') === '1',
+    hidden: params.getAll('hide'),
+    merged: params.getAll('with').filter(context => context !== ''),
+    row: rowNumber(params.get('row')),
+  }
+}
+
+function rowNumber(text: string | null): number {
+  return text !== null && /^\d{1,7}$/.test(text) ? Number(text) : 0
+}
+

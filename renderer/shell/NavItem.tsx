@@ -1,0 +1,76 @@
+import type { LucideIcon } from 'lucide-react'
+import type { ComponentProps, ReactNode } from 'react'
+import type { ContextId } from '../../shared/kube/index.ts'
+import { useStream } from '../live/index.ts'
+import { navigate } from '../routing/index.ts'
+import { MeaningMark } from '../ui/index.ts'
+import styles from './ClusterNav.module.css'
+import { keepTabOpen, lastAddress } from './tabStore.ts'
+import { useFindingBadge } from './useFindingBadge.ts'
+import type { BadgeProps } from './viewRegistry.ts'
+
+interface ViewLinkProps extends ComponentProps<'a'> {
+  readonly context: ContextId
+  readonly href: string
+  readonly isCurrent: boolean
+}
+
+/** Opens a view with the filters it last had. A double click keeps its tab. */
+export function ViewLink({ context, href, isCurrent, ...props }: ViewLinkProps) {
+  return (
+    <a
+      {...props}
+      href={href}
+      aria-current={isCurrent ? 'page' : undefined}
+      onClick={event => {
+        if (event.ctrlKey || event.metaKey || event.shiftKey) return
+        event.preventDefault()
+        navigate(lastAddress(context, href))
+      }}
+      onDoubleClick={() => keepTabOpen(context)}
+    />
+  )
+}
+
+interface NavItemProps extends Pick<ViewLinkProps, 'context' | 'href' | 'isCurrent'> {
+  readonly title: string
+  readonly icon?: LucideIcon | undefined
+  /** The snapshot does not contain this kind. */
+  readonly isMissing?: boolean
+  readonly badge?: ReactNode
+  readonly children?: ReactNode
+}
+
+export function NavItem({ title, icon: ItemIcon, isMissing, badge, children, ...link }: NavItemProps) {
+  return (
+    <li className={`${styles.item} ${link.isCurrent ? styles.current : ''} ${isMissing ? styles.missing : ''}`}>
+      <ViewLink {...link} className={styles.link} title={isMissing ? `${title}: not in the snapshot` : title}>
+        {ItemIcon && <ItemIcon aria-hidden="true" />}
+        <span className={styles.text}>{title}</span>
+        {badge}
+      </ViewLink>
+      {children}
+    </li>
+  )
+}
+
+export function Count({ value }: { readonly value: number }) {
+  return <span className={styles.count}>{value.toLocaleString()}</span>
+}
+
+export function DraftsBadge({ context }: BadgeProps) {
+  const count = useStream('writes.drafts', {}).value?.filter(draft => draft.context === context).length
+  return count ? <Count value={count} /> : null
+}
+
+export function FindingsBadge({ context, isCurrent }: BadgeProps) {
+  const badge = useFindingBadge(context, isCurrent)
+  if (badge === null) return null
+  return (
+    <span className={styles.badge} title={badge.text}>
+      {badge.meaning !== undefined && <MeaningMark meaning={badge.meaning} />}
+      <span aria-hidden="true">{badge.count}</span>
+      <span className="visually-hidden">{badge.text}</span>
+    </span>
+  )
+}

@@ -1,0 +1,39 @@
+import type { ContextId, ObjectRef, Resource, ResourceInfo } from '../../shared/kube/index.ts'
+import { useDiscovery, useIsViewActive, useSessions } from '../live/index.ts'
+import { ResourceListView } from '../resources/index.ts'
+import type { Address } from '../routing/index.ts'
+import { lazyView } from './viewRegistry.ts'
+
+const LogsPanel = lazyView(async () => (await import('../logs/index.ts')).LogsPanel)
+const AdmissionTab = lazyView(async () => (await import('../admission/index.ts')).AdmissionTab)
+const ObjectView = lazyView(async () => (await import('../resources/object/index.ts')).ObjectView)
+
+export function ObjectPage({ context, ref, tab }: Extract<Address, { readonly view: 'object' }>) {
+  return <ObjectView context={context} objectRef={ref} tab={tab} admission={AdmissionTab} logs={LogsTab} />
+}
+
+function LogsTab({ context, objectRef }: { readonly context: ContextId; readonly objectRef: ObjectRef }) {
+  const isActive = useIsViewActive()
+  return <LogsPanel context={context} target={{ type: 'object', ref: objectRef }} isActive={isActive} />
+}
+
+export function ListOfKind({ context, resource, query }: Extract<Address, { readonly view: 'list' }>) {
+  const kind = useKindInAny([context, ...query.merged], resource)
+  return <ResourceListView context={context} resource={resource} kind={kind ?? null} query={query} />
+}
+
+/** The kind as the first of the open contexts has it: the list's own one may not be connected. */
+function useKindInAny(contexts: readonly ContextId[], resource: Resource): ResourceInfo | null {
+  const sessions = useSessions()
+  const ready = contexts.find(context =>
+    sessions?.some(session => session.context === context && session.phase === 'ready'),
+  )
+  const discovery = useDiscovery(ready ?? contexts[0] ?? null)
+  const same = discovery?.resources.filter(
+    one => one.group === resource.group && one.resource === resource.resource,
+  )
+  return (
+    same?.find(one => one.version === resource.version) ?? (contexts.length > 1 ? same?.[0] : null) ?? null
+  )
+}
+
