@@ -1,11 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import {
-  type Address,
-  addressOf,
-  formatAddress,
-  parseAddress,
-  withoutSecrets,
-} from './address.ts'
+import { type Address, addressOf, formatAddress, parseAddress, withoutSecrets } from './address.ts'
 import { plainQuery } from './listQuery.ts'
 import { plainLogFilter, plainLogLooks, plainLogOptions } from './logPlace.ts'
 import { plainQuestion } from './question.ts'

@@ -56,7 +56,8 @@ export const addressOf = {
       context,
       place: { options: plainLogOptions, filter: plainLogFilter, looks: plainLogLooks, ...place, target },
     }),
-  findings: (context: ContextId, finding = ''): string => formatAddress({ view: 'findings', context, finding }),
+  findings: (context: ContextId, finding = ''): string =>
+    formatAddress({ view: 'findings', context, finding }),
   audit: (context: ContextId, audit: Partial<AuditPlace> = {}): string =>
     formatAddress({ view: 'audit', context, audit: { ...plainAudit, ...audit } }),
   scratchpad: (

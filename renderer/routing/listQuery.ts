@@ -64,4 +64,3 @@ export function parseQuery(params: URLSearchParams): ListQuery {
 function rowNumber(text: string | null): number {
   return text !== null && /^\d{1,7}$/.test(text) ? Number(text) : 0
 }
-

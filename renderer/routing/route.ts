@@ -2,7 +2,7 @@ import type { ContextId } from '../../shared/kube/index.ts'
 
 /** Converts between the addresses of one view and URL fragments. */
 export interface Route<A extends { readonly view: string }> {
-  readonly view: A['view']
+  readonly view: string
   /** The path segment that selects the view. */
   readonly path: string
   /** Null if the path belongs to another view or is malformed. */

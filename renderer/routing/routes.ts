@@ -31,7 +31,9 @@ const diagnostics: Route<{ readonly view: 'diagnostics'; readonly tab: string }>
   view: 'diagnostics',
   path: 'diagnostics',
   parse: ([prefix, tab, ...rest]) =>
-    prefix === 'diagnostics' && rest.length === 0 ? { view: prefix, tab: tab || defaultDiagnosticsTab } : null,
+    prefix === 'diagnostics' && rest.length === 0
+      ? { view: prefix, tab: tab || defaultDiagnosticsTab }
+      : null,
   format: ({ tab }) => `#/diagnostics/${encode(tab)}`,
   identity: () => 'diagnostics',
 }

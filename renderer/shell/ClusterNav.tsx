@@ -1,4 +1,15 @@
-import { Box, Cable, FileCog, HardDrive, KeyRound, Layers, type LucideIcon, Network, Server, Shapes } from 'lucide-react'
+import {
+  Box,
+  Cable,
+  FileCog,
+  HardDrive,
+  KeyRound,
+  Layers,
+  type LucideIcon,
+  Network,
+  Server,
+  Shapes,
+} from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { Discovery } from '../../shared/ipc/index.ts'
 import { kindInfo, type NavGroup, navGroups } from '../../shared/kinds/index.ts'
@@ -112,7 +123,8 @@ function Resources(props: ResourcesProps) {
         <FilterField label="Filter kinds" value={filter} onChange={setFilter} takesSlash={false} />
       </div>
       <ul>
-        {!isFiltered && pinned.map(kind => <KindItem key={kindKey(kind)} {...props} kind={kind} icon={iconOf(kind)} />)}
+        {!isFiltered &&
+          pinned.map(kind => <KindItem key={kindKey(kind)} {...props} kind={kind} icon={iconOf(kind)} />)}
         {groups.filter(group => !custom.includes(group) && group.title !== 'More').map(renderGroup)}
         {custom.length > 0 && (
           <Group title="Custom resources" hasCurrent={custom.some(hasCurrent)} isForcedOpen={isFiltered}>
@@ -147,7 +159,13 @@ function Group({ title, hasCurrent, isForcedOpen = false, children }: GroupProps
   const isOpen = isForcedOpen || (toggled ?? hasCurrent)
   return (
     <li>
-      <button type="button" className={styles.group} aria-expanded={isOpen} onClick={() => setToggled(!isOpen)} title={title}>
+      <button
+        type="button"
+        className={styles.group}
+        aria-expanded={isOpen}
+        onClick={() => setToggled(!isOpen)}
+        title={title}
+      >
         <Icon name={isOpen ? 'chevronDown' : 'chevronRight'} />
         <span className={styles.text}>{title}</span>
       </button>
@@ -180,7 +198,12 @@ function KindItem({ kind, icon, context, address, discovery }: KindItemProps) {
       badge={hasCount && <Count value={facts.total} />}
     >
       {isCurrent && (
-        <Button look="quiet" label={isPinned ? `Unpin ${title}` : `Pin ${title}`} isPressed={isPinned} onPress={() => togglePin(key)}>
+        <Button
+          look="quiet"
+          label={isPinned ? `Unpin ${title}` : `Pin ${title}`}
+          isPressed={isPinned}
+          onPress={() => togglePin(key)}
+        >
           <Icon name="pin" />
         </Button>
       )}

@@ -43,7 +43,9 @@ interface NavItemProps extends Pick<ViewLinkProps, 'context' | 'href' | 'isCurre
 
 export function NavItem({ title, icon: ItemIcon, isMissing, badge, children, ...link }: NavItemProps) {
   return (
-    <li className={`${styles.item} ${link.isCurrent ? styles.current : ''} ${isMissing ? styles.missing : ''}`}>
+    <li
+      className={`${styles.item} ${link.isCurrent ? styles.current : ''} ${isMissing ? styles.missing : ''}`}
+    >
       <ViewLink {...link} className={styles.link} title={isMissing ? `${title}: not in the snapshot` : title}>
         {ItemIcon && <ItemIcon aria-hidden="true" />}
         <span className={styles.text}>{title}</span>

@@ -5,14 +5,25 @@ import styles from './TabBar.module.css'
 import { defaultAddress, navViews, viewOf } from './viewRegistry.ts'
 
 /** Links between the views that share a sidebar entry, such as Overview, Events and Usage. */
-export function SectionTabs({ context, address }: { readonly context: ContextId; readonly address: Address }) {
+export function SectionTabs({
+  context,
+  address,
+}: {
+  readonly context: ContextId
+  readonly address: Address
+}) {
   const current = viewOf(address)
   const views = current?.nav === undefined ? [] : navViews(current.nav)
   if (views.length < 2) return null
   return (
     <nav className={styles.section} aria-label="Section">
       {views.map(view => (
-        <ViewLink key={view.route.view} context={context} href={defaultAddress(view, context)} isCurrent={view === current}>
+        <ViewLink
+          key={view.route.view}
+          context={context}
+          href={defaultAddress(view, context)}
+          isCurrent={view === current}
+        >
           {view.title}
         </ViewLink>
       ))}

@@ -1,4 +1,4 @@
-import { memo, type SyntheticEvent, Suspense, useMemo, useRef } from 'react'
+import { memo, Suspense, type SyntheticEvent, useMemo, useRef } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { ConnectionBanner, ConnectionView } from '../contexts/index.ts'
 import { useContextEntry, useContextList, useSession, ViewActiveContext } from '../live/index.ts'
@@ -52,7 +52,11 @@ const KeptPlace = memo(function KeptPlace({ address, isActive }: KeptPlaceProps)
       <ViewActiveContext value={isActive}>
         <Fault>
           <Suspense fallback={<Loading />}>
-            {'context' in address && address.view !== 'start' ? <InContext address={address} /> : <View address={address} />}
+            {'context' in address && address.view !== 'start' ? (
+              <InContext address={address} />
+            ) : (
+              <View address={address} />
+            )}
           </Suspense>
         </Fault>
       </ViewActiveContext>

@@ -11,7 +11,14 @@ import { maximiseDock, toggleDock } from './dock/dockFocus.ts'
 import { showInDock } from './dock/useDockKeeping.ts'
 import type { PaletteItem } from './palette.ts'
 import { leaveRail } from './rail.ts'
-import { closeActiveTab, closeOtherTabs, keepTabOpen, lastAddress, moveActiveTab, reopenClosedTab } from './tabStore.ts'
+import {
+  closeActiveTab,
+  closeOtherTabs,
+  keepTabOpen,
+  lastAddress,
+  moveActiveTab,
+  reopenClosedTab,
+} from './tabStore.ts'
 import { defaultAddress, navViews, type View } from './viewRegistry.ts'
 
 /** Actions of the palette that hold for the frame, and those for the context in front. */
@@ -67,7 +74,8 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
 export function viewItem(view: View, context: ContextId): PaletteItem {
   const { title, nav, route, keywords = [] } = view
   const address = () =>
-    (route.view === 'compare' ? compareCurrent(context) : null) ?? lastAddress(context, defaultAddress(view, context))
+    (route.view === 'compare' ? compareCurrent(context) : null) ??
+    lastAddress(context, defaultAddress(view, context))
   return {
     ...action(title, keywords, () => navigate(address())),
     group: 'Views',

@@ -36,4 +36,3 @@ function useKindInAny(contexts: readonly ContextId[], resource: Resource): Resou
     same?.find(one => one.version === resource.version) ?? (contexts.length > 1 ? same?.[0] : null) ?? null
   )
 }
-

@@ -3,16 +3,18 @@ import { create } from 'zustand'
 import type { Settings } from '../../shared/ipc/index.ts'
 import { type ContextId, ownValue } from '../../shared/kube/index.ts'
 import { changeSettings, errorBody, useSettings } from '../live/index.ts'
-import {
-  type Address,
-  addressOf,
-  formatAddress,
-  navigate,
-  parseAddress,
-  withoutSecrets,
-} from '../routing/index.ts'
+import { type Address, addressOf, formatAddress, navigate, withoutSecrets } from '../routing/index.ts'
 import { announce } from '../ui/index.ts'
-import { type ContextTabs, closeOthers, closeTab, keepTab, moveTab, noTabs, tabIdentity, visit } from './tabs.ts'
+import {
+  type ContextTabs,
+  closeOthers,
+  closeTab,
+  keepTab,
+  moveTab,
+  noTabs,
+  tabIdentity,
+  visit,
+} from './tabs.ts'
 import { callForView } from './useFocusAsLeft.ts'
 
 interface TabState {
@@ -218,9 +220,6 @@ function scrubbed(contexts: TabState['contexts']): TabState['contexts'] {
 
 function writable(contexts: TabState['contexts']): Settings['tabs'] {
   return Object.fromEntries(
-    Object.entries(contexts).map(([context, tabs]) => [
-      context,
-      { ...tabs, addresses: [...tabs.addresses] },
-    ]),
+    Object.entries(contexts).map(([context, tabs]) => [context, { ...tabs, addresses: [...tabs.addresses] }]),
   )
 }

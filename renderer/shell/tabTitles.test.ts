@@ -31,5 +31,10 @@ it('shows the API group only for kinds that share a name', () => {
     { kind: 'Job', group: 'batch', version: 'v1' },
     { kind: 'Job', group: 'batch', version: 'v2' },
   ] as ResourceInfo[]
-  expect(kinds.map(kind => ambiguousGroup(kinds, kind))).toEqual(['cluster.x-k8s.io', 'postgresql.cnpg.io', '', ''])
+  expect(kinds.map(kind => ambiguousGroup(kinds, kind))).toEqual([
+    'cluster.x-k8s.io',
+    'postgresql.cnpg.io',
+    '',
+    '',
+  ])
 })

@@ -45,7 +45,8 @@ export function usePaletteItems(
     return [...kinds, ...contexts, ...fleet, ...actionItems(context, showKeys)]
   }, [list, sessions, discovery, context, open, showKeys])
   return useMemo(() => {
-    const objects = context === null ? [] : hits.map(hit => objectItem(context, hit, discovery?.resources ?? []))
+    const objects =
+      context === null ? [] : hits.map(hit => objectItem(context, hit, discovery?.resources ?? []))
     const scoped = context === null ? null : kindInNamespace(context, discovery?.resources ?? [], text)
     return [...(scoped === null ? [] : [scoped]), ...fixed, ...objects]
   }, [fixed, hits, context, discovery, text])
@@ -103,7 +104,11 @@ function objectItem(context: ContextId, hit: SearchHit, kinds: readonly Resource
     id: `object ${refKey(ref)}`,
     group: 'Objects',
     title: hit.name,
-    detail: joinParts(hit.kind, ambiguousGroup(kinds, { group: hit.resource.group, kind: hit.kind }), hit.namespace),
+    detail: joinParts(
+      hit.kind,
+      ambiguousGroup(kinds, { group: hit.resource.group, kind: hit.kind }),
+      hit.namespace,
+    ),
     aliases: [],
     run: () => navigate(addressOf.object(context, ref)),
   }

@@ -1,5 +1,5 @@
 import type { LucideIcon } from 'lucide-react'
-import { type ComponentType, lazy } from 'react'
+import { type FunctionComponent, lazy } from 'react'
 import type { ContextId, ResourceInfo } from '../../shared/kube/index.ts'
 import { addressOf, type Route, registerRoute } from '../routing/index.ts'
 
@@ -24,7 +24,7 @@ export interface NavEntry {
   readonly group: 'top' | 'Policy' | 'Tools'
   readonly title: string
   readonly icon: LucideIcon
-  readonly badge?: ComponentType<BadgeProps>
+  readonly badge?: FunctionComponent<BadgeProps>
 }
 
 interface AnyAddress {
@@ -34,7 +34,7 @@ interface AnyAddress {
 interface ViewOptions<A> {
   readonly title: string
   /** Receives the fields of the address as props. */
-  readonly component: ComponentType<A>
+  readonly component: FunctionComponent<A>
   /** Adds the view to the sidebar and the palette. */
   readonly nav?: NavEntry
   /** Other words that find the view in the palette. */
@@ -56,8 +56,8 @@ export function registerView<A extends AnyAddress>(route: Route<A>, options: Vie
 }
 
 /** Loads a component's code when it is first rendered. */
-export function lazyView<Props>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> {
-  return lazy(async () => ({ default: await load() })) as ComponentType<Props>
+export function lazyView<Props>(load: () => Promise<FunctionComponent<Props>>): FunctionComponent<Props> {
+  return lazy(async () => ({ default: await load() })) as FunctionComponent<Props>
 }
 
 export function viewOf(address: AnyAddress): View | undefined {

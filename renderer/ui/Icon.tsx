@@ -1,4 +1,27 @@
-import { ArrowDown, ArrowLeft, ArrowRight, ArrowUp, ArrowUpDown, Cable, Check, ChevronDown, ChevronRight, ChevronUp, Contrast, Copy, House, Link, Lock, Logs, Pin, Plus, Search, Settings, Terminal, X } from 'lucide-react'
+import {
+  ArrowDown,
+  ArrowLeft,
+  ArrowRight,
+  ArrowUp,
+  ArrowUpDown,
+  Cable,
+  Check,
+  ChevronDown,
+  ChevronRight,
+  ChevronUp,
+  Contrast,
+  Copy,
+  House,
+  Link,
+  Lock,
+  Logs,
+  Pin,
+  Plus,
+  Search,
+  Settings,
+  Terminal,
+  X,
+} from 'lucide-react'
 import styles from './Icon.module.css'
 
 const icons = {

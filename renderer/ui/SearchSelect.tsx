@@ -131,7 +131,10 @@ function noneOf(text: string, canTake: boolean): string {
 
 function matching(options: readonly SearchOption[], text: string): readonly SearchOption[] {
   return options
-    .map(option => ({ option, score: matchScore({ title: option.label, aliases: option.words, detail: option.detail }, text) }))
+    .map(option => ({
+      option,
+      score: matchScore({ title: option.label, aliases: option.words, detail: option.detail }, text),
+    }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)
     .map(({ option }) => option)

@@ -44,4 +44,3 @@ function isAbbreviation(wanted: string, title: string): boolean {
   }
   return ends.size > 0
 }
-

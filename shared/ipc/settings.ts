@@ -40,7 +40,10 @@ export const settingsSchema = z.strictObject({
   /** Milliseconds since the epoch of the last opening, by context id. */
   lastOpened: z.record(z.string(), z.number()),
   /** Open tabs by context id, as addresses, restored after a restart. */
-  tabs: z.record(z.string(), z.strictObject({ addresses: z.array(z.string()), active: z.int(), preview: z.int().optional() })),
+  tabs: z.record(
+    z.string(),
+    z.strictObject({ addresses: z.array(z.string()), active: z.int(), preview: z.int().optional() }),
+  ),
   /** Contexts of the rail in their order, open or left open when Gatehouse ended. */
   rail: z.array(z.string()),
   /** How lists of a kind stand, by `apps/deployments`: columns that are shown, and widths in pixels. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { plainQuery } from '../../routing/address.ts'
+import { plainQuery } from '../../routing/listQuery.ts'
 import { viewParams } from './params.ts'
 
 const resource = (group: string, name: string) => ({ group, version: 'v1', resource: name })

@@ -1,0 +1,43 @@
+import { expect, type Locator, type Page } from '@playwright/test'
+
+export const sidebar = (page: Page): Locator => page.getByRole('navigation', { name: 'Cluster', exact: true })
+export const sectionTabs = (page: Page): Locator => page.getByRole('navigation', { name: 'Section' })
+export const openTabs = (page: Page): Locator => page.getByRole('navigation', { name: 'Tabs' })
+
+/** Waits until a context is open, then goes to a path in it, such as `l/core/v1/pods` or `audit`. */
+export async function goTo(page: Page, path: string): Promise<void> {
+  await expect(page).toHaveURL(/#\/c\/[^/]+\/./)
+  await page.evaluate(to => {
+    location.hash = location.hash.replace(/^(#\/c\/[^/]+).*/, (_, context) => `${context}/${to}`)
+  }, path)
+}
+
+/** Opens the list of Pods in all namespaces. */
+export async function openPods(page: Page): Promise<void> {
+  await goTo(page, 'l/core/v1/pods')
+  await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toBeVisible()
+}
+
+/** Clicks through the sidebar: `openInSidebar(page, 'Tools', 'Changes')`. Open groups stay open. */
+export async function openInSidebar(page: Page, ...path: readonly string[]): Promise<void> {
+  for (const name of path.slice(0, -1)) {
+    const group = sidebar(page).getByRole('button', { name, exact: true })
+    if ((await group.getAttribute('aria-expanded')) === 'false') await group.click()
+  }
+  await sidebar(page)
+    .getByText(path.at(-1) ?? '', { exact: true })
+    .first()
+    .click()
+}
+
+/** Clicks a tab of the current sidebar entry, such as Violations or Pipeline. */
+export async function openSection(page: Page, name: string): Promise<void> {
+  await sectionTabs(page).getByRole('link', { name, exact: true }).click()
+}
+
+/** Makes the active preview tab permanent. Moves the focus to the tab. */
+export async function keepTab(page: Page): Promise<void> {
+  const tab = openTabs(page).locator('[aria-current]')
+  await tab.dblclick()
+  await expect(tab).not.toHaveAttribute('data-preview')
+}
