@@ -11,7 +11,7 @@ const inMain = (folder, ...lower) =>
   only(
     `main-${folder.replace(/\W/g, '-')}`,
     `^main/${folder}/`,
-    `^(shared/|main/(settings|diagnostics|${[folder, ...lower].join('|')})/)`,
+    `^(shared/|main/(settings|diagnostics|workers|${[folder, ...lower].join('|')})/)`,
     'arrows in main point down only; siblings meet in engine.ts',
   )
 const inShared = (folder, ...lower) =>
@@ -99,10 +99,15 @@ export default {
     only(
       'main-snapshot',
       '^main/snapshot/',
-      '^(shared|main/(snapshot|sample|simulator))/',
+      '^(shared|main/(snapshot|sample|simulator|workers))/',
       'reached over HTTP only',
     ),
-    only('main-leaves', '^main/(settings|diagnostics)/', '^(shared|main/(settings|diagnostics))/', 'leaves'),
+    only(
+      'main-leaves',
+      '^main/(settings|diagnostics|workers)/',
+      '^(shared|main/(settings|diagnostics|workers))/',
+      'leaves',
+    ),
     never(
       'engine-knows-no-host',
       { path: '^main/(engine\\.ts|ipc/)' },

@@ -90,7 +90,7 @@ it('runs bundled, its worker and its schemas beside the bundle', async () => {
       js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
     },
   })
-  await cp(join(here, 'schemas'), join(folder, 'out/schemas'), { recursive: true })
+  await cp(join(here, '../simulator/schemas'), join(folder, 'out/schemas'), { recursive: true })
   for (const how of ['stop', 'just end']) {
     const { stdout } = await promisify(execFile)(process.execPath, [join(folder, 'out/entry.js'), how])
     expect(stdout.trim()).toMatch(/api\.sock$/)

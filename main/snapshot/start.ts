@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os'
-import { Worker } from 'node:worker_threads'
+import { spawnWorker } from '../workers/index.ts'
 import { privateAddress } from './address.ts'
 import { defaultWorkerUrl, type FromWorker, type WorkerStart } from './threads.ts'
 
@@ -35,36 +35,32 @@ export async function startSample(options: SampleOptions = {}): Promise<Sample> 
     still: options.still ?? false,
     seed: options.seed ?? 1,
   }
-  const worker = new Worker(options.workerUrl ?? defaultWorkerUrl(), { workerData: start })
-  const exited = new Promise<void>(resolve => worker.once('exit', () => resolve()))
+  const ready = Promise.withResolvers<void>()
+  let isStopped = false
+  const worker = spawnWorker({
+    url: options.workerUrl ?? defaultWorkerUrl,
+    memoryMb: 2048,
+    data: start,
+    onExit: error => {
+      ready.reject(error)
+      if (!isStopped) options.log?.(`The sample cluster stopped: ${String(error)}`)
+    },
+  })
+  worker.on('message', (message: FromWorker) => {
+    if (message.kind === 'ready') ready.resolve()
+    else if (message.kind === 'log') options.log?.(message.text)
+  })
   const stop = async (): Promise<void> => {
-    worker.postMessage('stop')
-    // A thread that does not answer must not keep the program from ending.
-    const force = setTimeout(() => void worker.terminate(), 2000)
-    await exited
-    clearTimeout(force)
+    isStopped = true
+    await worker.terminate()
     await address.remove()
   }
   try {
-    await ready(worker, options.log ?? (() => undefined))
+    await ready.promise
   } catch (error) {
-    await worker.terminate()
-    await address.remove()
+    await stop()
     throw error
   }
-  // The sample must not keep a program alive that has nothing else to do.
   worker.unref()
   return { socketPath: address.socketPath, stop }
-}
-
-function ready(worker: Worker, log: (message: string) => void): Promise<void> {
-  return new Promise((resolve, reject) => {
-    worker.once('error', reject)
-    worker.once('exit', code => reject(new Error(`the sample cluster ended at its start with code ${code}`)))
-    worker.on('error', error => log(error instanceof Error ? (error.stack ?? error.message) : String(error)))
-    worker.on('message', (message: FromWorker) => {
-      if (message.kind === 'ready') resolve()
-      else if (message.kind === 'log') log(message.text)
-    })
-  })
 }

@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { SnapshotProblem } from '../../shared/ipc/index.ts'
+import { workerUrl } from '../workers/index.ts'
 
 /** What a thread is started with. */
 export type WorkerStart =
@@ -33,7 +33,6 @@ export interface DumpReport {
 
 export type FromWorker =
   | { readonly kind: 'ready' }
-  | { readonly kind: 'stopped' }
   | { readonly kind: 'log'; readonly text: string }
   | { readonly kind: 'progress'; readonly progress: DumpProgress }
   | {
@@ -47,9 +46,4 @@ export type FromWorker =
     }
   | { readonly kind: 'failed'; readonly error: AppErrorBody; readonly report: DumpReport }
 
-/** The thread's file: beside this one as source; in a bundle, an entry of its own beside the bundled file. */
-export function defaultWorkerUrl(): URL {
-  const source = new URL('./worker.ts', import.meta.url)
-  if (import.meta.url.endsWith('.ts') && existsSync(source)) return source
-  return new URL('./snapshot-worker.js', import.meta.url)
-}
+export const defaultWorkerUrl: URL = workerUrl(import.meta.url, 'snapshot-worker')

@@ -3,10 +3,7 @@ import { assertNever } from '../../shared/errors/index.ts'
 import { systemClock } from '../../shared/flow/index.ts'
 import type { FromWorker, WorkerStart } from './threads.ts'
 
-/**
- * Thread of the sample cluster, or of one dump: builds what it serves, and serves it until told
- * to stop. A bundle has this file as an entry of its own.
- */
+// Serves the sample cluster or one snapshot until the worker is terminated.
 const port = parentPort
 if (port === null) throw new Error('the in-memory server runs in a worker thread')
 const tell = (message: FromWorker): void => port.postMessage(message)
@@ -46,14 +43,7 @@ async function serveSample({
     logs: samplePodLogs(systemClock),
     log: text => tell({ kind: 'log', text }),
   })
-  const life = still ? null : startSampleLife(store, systemClock, { seed, isTended: server.isTended })
-  port?.on('message', () => {
-    life?.stop()
-    void server.close().then(() => {
-      tell({ kind: 'stopped' })
-      port?.close()
-    })
-  })
+  if (!still) startSampleLife(store, systemClock, { seed, isTended: server.isTended })
   await server.listen(socketPath)
   tell({ kind: 'ready' })
 }

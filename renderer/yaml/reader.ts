@@ -1,6 +1,7 @@
+import { createBirpc } from 'birpc'
 import type { KindSchemaLike } from '../../shared/manifest/index.ts'
 import { type Reading, schemaKey, type TextForm } from './reading.ts'
-import type { ReadingAnswer, ReadingQuestion } from './reading.worker.ts'
+import type { ReaderApi } from './reading.worker.ts'
 
 export type SchemaOf = (apiVersion: string, kind: string) => Promise<KindSchemaLike | null>
 
@@ -10,6 +11,14 @@ export type SchemaOf = (apiVersion: string, kind: string) => Promise<KindSchemaL
  */
 export class ManifestReader {
   readonly #thread = new Worker(new URL('./reading.worker.ts', import.meta.url), { type: 'module' })
+  readonly #rpc = createBirpc<ReaderApi>(
+    {},
+    {
+      post: data => this.#thread.postMessage(data),
+      on: listener => this.#thread.addEventListener('message', ({ data }) => listener(data)),
+      timeout: -1,
+    },
+  )
   readonly #schemas = new Map<string, KindSchemaLike | null>()
   readonly #schemaOf: SchemaOf
   readonly #told: (reading: Reading, number: number) => void
@@ -24,7 +33,6 @@ export class ManifestReader {
   constructor(schemaOf: SchemaOf, told: (reading: Reading, number: number) => void) {
     this.#schemaOf = schemaOf
     this.#told = told
-    this.#thread.onmessage = ({ data }: MessageEvent<ReadingAnswer>) => this.#answered(data)
   }
 
   /** The schema of a kind as far as it is here; asks for it otherwise. */
@@ -39,7 +47,7 @@ export class ManifestReader {
     this.#latest = text
     this.#number += 1
     if (this.#isBusy) this.#waiting = text
-    else this.#send(text)
+    else void this.#send(text)
     return this.#number
   }
 
@@ -53,16 +61,14 @@ export class ManifestReader {
     this.#thread.terminate()
   }
 
-  #send(text: string): void {
+  async #send(text: string): Promise<void> {
+    const number = this.#number
     this.#isBusy = true
     this.#waiting = null
-    const question = { type: 'text', number: this.#number, text, form: this.#form } as const
-    this.#thread.postMessage(question satisfies ReadingQuestion)
-  }
-
-  #answered({ number, reading }: ReadingAnswer): void {
-    this.#isBusy = false
-    if (this.#waiting !== null) this.#send(this.#waiting)
+    const reading = await this.#rpc.read(text, this.#form).finally(() => {
+      this.#isBusy = false
+    })
+    if (this.#waiting !== null) void this.#send(this.#waiting)
     else this.#told(reading, number)
     for (const { apiVersion, kind } of reading.kinds) this.known(apiVersion, kind)
   }
@@ -74,7 +80,7 @@ export class ManifestReader {
     const schema = await this.#schemaOf(apiVersion, kind).catch(() => null)
     if (schema === null || this.#isClosed) return
     this.#schemas.set(key, schema)
-    this.#thread.postMessage({ type: 'schema', key, schema } satisfies ReadingQuestion)
+    void this.#rpc.setSchema(key, schema)
     this.read(this.#latest)
   }
 }

@@ -106,19 +106,3 @@ export interface Answers extends FindingAnswers {
   readonly audit: AuditProgress
   readonly exportAudit: AuditFile
 }
-
-export type ToWorker =
-  | { readonly type: 'facts'; readonly world: string; readonly facts: readonly Fact[] }
-  | { readonly type: 'forget'; readonly world: string }
-  | { readonly type: 'job'; readonly id: number; readonly world: string; readonly job: Job }
-
-export type FromWorker =
-  | { readonly type: 'ready' }
-  | { readonly type: 'answer'; readonly id: number; readonly value: unknown }
-  /** A fault of the code, or nesting that no stack holds. */
-  | {
-      readonly type: 'failed'
-      readonly id: number
-      readonly message: string
-      readonly isOutOfStack: boolean
-    }

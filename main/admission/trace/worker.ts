@@ -1,53 +1,30 @@
-import { parentPort, workerData } from 'node:worker_threads'
+import { LRUCache } from 'lru-cache'
 import { CompiledPolicies, traceRequest, type Wish } from '../../../shared/admission/trace/index.ts'
 import { assertNever } from '../../../shared/errors/index.ts'
+import { serveJobs } from '../../workers/index.ts'
 import { AuditRun } from '../audit/run.ts'
 import { answerFinding } from '../findings/trying.ts'
 import { FactWorld } from './factWorld.ts'
 import { contextOf } from './keys.ts'
 import { type Manifest, readManifest } from './manifest.ts'
-import type { Answers, AskedFor, FromWorker, Job, ToWorker } from './messages.ts'
+import type { Answers, AskedFor, Job } from './messages.ts'
 import { asText, completed, outlineOf } from './outline.ts'
 import { evaluateScratch } from './scratch.ts'
+import type { WorkerRequest } from './thread.ts'
 
-/**
- * Thread that computes for admission: traces, evaluations and audits, from the facts that it was told.
- * A bundle has this file as an entry of its own.
- */
-const port = parentPort
-if (port === null) throw new Error('admission is computed in a worker thread')
-const tell = (message: FromWorker): void => port.postMessage(message)
 const worlds = new Map<string, FactWorld>()
 /** What is compiled of each context's policies and webhooks. */
 const compiled = new Map<string, CompiledPolicies>()
-/** An object, the one before it, and as much again while a person types. */
-const mostManifests = 4
-const manifests = new Map<string, Manifest>()
+/** Large manifests are traced repeatedly while the user types. */
+const manifests = new LRUCache<string, Manifest>({ max: 4, memoMethod: text => readManifest(text) })
+const readLarge = (text: string): Manifest => manifests.memo(text)
 let audit: AuditRun | null = null
-/** Holds the id of a job that nobody waits for any more. */
-const { cancelled } = workerData as { readonly cancelled: Int32Array }
-let job = 0
-const isCancelled = (): boolean => Atomics.load(cancelled, 0) === job
 
-port.on('message', (message: ToWorker) => {
-  switch (message.type) {
-    case 'facts': {
-      const world = worldOf(message.world)
-      for (const fact of message.facts) world.apply(fact)
-      return
-    }
-    case 'forget':
-      worlds.delete(message.world)
-      return
-    case 'job':
-      job = message.id
-      answer(message.id, message.world, message.job)
-      return
-    default:
-      assertNever(message)
-  }
+serveJobs(({ job, world, facts, forgotten }: WorkerRequest, isCancelled) => {
+  for (const name of forgotten) worlds.delete(name)
+  for (const fact of facts) worldOf(world).apply(fact)
+  return answerTo(job, world, isCancelled)
 })
-tell({ type: 'ready' })
 
 function worldOf(name: string): FactWorld {
   const world = worlds.get(name) ?? new FactWorld()
@@ -55,21 +32,12 @@ function worldOf(name: string): FactWorld {
   return world
 }
 
-function answer(id: number, world: string, job: Job): void {
-  try {
-    tell({ type: 'answer', id, value: answerTo(job, world) })
-  } catch (error) {
-    const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
-    tell({ type: 'failed', id, message: text, isOutOfStack: error instanceof RangeError })
-  }
-}
-
-function answerTo(job: Job, name: string): Answers[Job['type']] {
+function answerTo(job: Job, name: string, isCancelled: () => boolean): Answers[Job['type']] {
   switch (job.type) {
     case 'parse':
       return job.isOutline === true ? outlineOf(readLarge(job.text)) : readManifest(job.text)
     case 'trace':
-      return tracedBy(job, name)
+      return tracedBy(job, name, isCancelled)
     case 'evaluate': {
       const facts = worldOf(name)
       const { world, asked } = facts.world({ ...job, assumeWebhooks: 'unknown' })
@@ -93,7 +61,11 @@ function answerTo(job: Job, name: string): Answers[Job['type']] {
   }
 }
 
-function tracedBy(job: Extract<Job, { type: 'trace' }>, name: string): Answers['trace'] {
+function tracedBy(
+  job: Extract<Job, { type: 'trace' }>,
+  name: string,
+  isCancelled: () => boolean,
+): Answers['trace'] {
   const began = performance.now()
   const facts = worldOf(name)
   const { world, asked } = facts.world(job)
@@ -104,16 +76,6 @@ function tracedBy(job: Extract<Job, { type: 'trace' }>, name: string): Answers['
   return objectsText === undefined
     ? { trace, ...about }
     : { trace: { ...trace, objects: [] }, objectsText, ...about }
-}
-
-/** Large texts are asked about again and again: what the last ones hold stays read. */
-function readLarge(text: string): Manifest {
-  const known = manifests.get(text)
-  if (known !== undefined) return known
-  const manifest = readManifest(text)
-  if (manifests.size >= mostManifests) manifests.clear()
-  manifests.set(text, manifest)
-  return manifest
 }
 
 function compiledOf(context: string): CompiledPolicies {
@@ -127,6 +89,6 @@ function askedFor(facts: FactWorld, asked: readonly Wish[]): AskedFor {
 }
 
 function begun(run: AuditRun | null): AuditRun {
-  if (run === null) throw new Error('an audit goes on that was not begun')
+  if (run === null) throw new Error('the audit was not started')
   return run
 }

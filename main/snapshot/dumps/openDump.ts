@@ -1,9 +1,10 @@
 import { rm } from 'node:fs/promises'
 import { freemem, tmpdir, totalmem } from 'node:os'
-import { Worker } from 'node:worker_threads'
+import type { Worker } from 'node:worker_threads'
 import { AppError, type AppErrorBody } from '../../../shared/errors/index.ts'
 import type { Snapshot } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
+import { isOutOfMemory, spawnWorker } from '../../workers/index.ts'
 import { type Address, privateAddress } from '../address.ts'
 import { defaultWorkerUrl, type FromWorker, type WorkerStart } from '../threads.ts'
 
@@ -86,15 +87,16 @@ export class OpenDump {
     if (process.platform !== 'win32') await rm(socketPath, { force: true })
     if (this.#isEnded) return
     const start: WorkerStart = { serves: 'dump', socketPath, paths, name }
-    const worker = new Worker(workerUrl ?? defaultWorkerUrl(), {
-      workerData: start,
-      resourceLimits: { maxOldGenerationSizeMb: heapMegabytes },
+    const worker = spawnWorker({
+      url: workerUrl ?? defaultWorkerUrl,
+      memoryMb: heapMegabytes,
+      data: start,
+      onExit: error => {
+        if (this.#worker === worker)
+          this.#fail(isOutOfMemory(error) ? tooLarge(name) : unexpected(error, name))
+      },
     })
     this.#worker = worker
-    worker.on('error', error => this.#fail(threadFailure(error, name)))
-    worker.on('exit', code => {
-      if (this.#worker === worker) this.#fail(endedFailure(code, name))
-    })
     worker.on('message', (message: FromWorker) => {
       if (this.#isEnded || this.#worker !== worker) return
       if (message.kind === 'log') log(message.text)
@@ -119,7 +121,6 @@ export class OpenDump {
         this.#fail({ ...message.error }, message.report)
         return
       case 'ready':
-      case 'stopped':
         return
     }
   }
@@ -159,22 +160,10 @@ function heapBound(): number {
   )
 }
 
-function threadFailure(error: unknown, name: string): AppErrorBody {
-  const isTooLarge = error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY'
-  return isTooLarge ? tooLarge(name) : unexpected(error, name)
-}
-
 function tooLarge(name: string): AppErrorBody {
   return {
     kind: 'badConfig',
     message: `The dump ${name} needs more memory than this machine has to spare. Open a part of it: one folder, or fewer files.`,
-  }
-}
-
-function endedFailure(code: number, name: string): AppErrorBody {
-  return {
-    kind: 'internal',
-    message: `The thread that serves the dump ${name} ended by itself (code ${code}). Open the dump again; the log may say more.`,
   }
 }
 

@@ -1,87 +1,26 @@
-import { existsSync } from 'node:fs'
-import { Worker } from 'node:worker_threads'
-import { AppError, type AppErrorBody } from '../../../shared/errors/index.ts'
-import type { Answers, Job } from './jobs.ts'
-import { answerTo } from './jobs.ts'
+import { JobWorker, workerUrl } from '../../workers/index.ts'
+import { type Answers, answerTo, type Job } from './jobs.ts'
 
-export type FromWorker =
-  | { readonly id: number; readonly value: unknown }
-  | { readonly id: number; readonly refused: AppErrorBody }
-  | { readonly id: number; readonly fault: string }
-
-/** Parts of a value or characters of a text, from which on it is worked on in a thread: this many take some 10 ms. */
+/** Values or texts above these sizes take about 10 ms, so they go to the worker. */
 const manyParts = 4000
 const manyCharacters = 60_000
-/** A thread without work ends after so many milliseconds; it starts again when it is asked. */
-const idleMillis = 30_000
 
-interface Waiting {
-  readonly resolve: (value: unknown) => void
-  readonly reject: (error: unknown) => void
-}
-
-/** Does jobs at once where they are small, and in a thread where windows and clusters would have to wait for them. */
+/** Parses, compares and merges manifests: small ones inline, large ones in a worker. */
 export class Work {
-  #worker: Worker | null = null
-  #idle: NodeJS.Timeout | null = null
-  #id = 0
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #worker = new JobWorker<Job>({
+    url: workerUrl(import.meta.url, 'writes-worker'),
+    memoryMb: 3072,
+    timeoutMs: 120_000,
+  })
 
   /** @throws AppError */
-  async run<J extends Job>(job: J): Promise<Answers[J['type']]> {
-    return isLarge(job) ? this.#inThread(job) : answerTo(job)
+  async run<J extends Job>(job: J, signal?: AbortSignal): Promise<Answers[J['type']]> {
+    if (!isLarge(job)) return answerTo(job)
+    return (await this.#worker.run(() => job, { signal })) as Answers[J['type']]
   }
 
   close(): void {
-    const cancelled = new AppError({ kind: 'cancelled', message: 'Gatehouse is ending.' })
-    for (const { reject } of this.#waiting.values()) reject(cancelled)
-    this.#end()
-  }
-
-  #inThread<J extends Job>(job: J): Promise<Answers[J['type']]> {
-    const worker = this.#started()
-    const id = ++this.#id
-    const { promise, resolve, reject } = Promise.withResolvers<unknown>()
-    this.#waiting.set(id, { resolve, reject })
-    worker.ref()
-    worker.postMessage({ id, job })
-    return promise as Promise<Answers[J['type']]>
-  }
-
-  #started(): Worker {
-    if (this.#idle !== null) clearTimeout(this.#idle)
-    this.#idle = null
-    if (this.#worker !== null) return this.#worker
-    const worker = new Worker(workerUrl())
-    this.#worker = worker
-    worker.on('message', (message: FromWorker) => this.#take(message))
-    worker.on('error', error => {
-      if (worker !== this.#worker) return
-      for (const { reject } of this.#waiting.values()) reject(error)
-      this.#end()
-    })
-    return worker
-  }
-
-  #take(message: FromWorker): void {
-    const waiting = this.#waiting.get(message.id)
-    this.#waiting.delete(message.id)
-    if ('value' in message) waiting?.resolve(message.value)
-    else if ('refused' in message) waiting?.reject(new AppError(message.refused))
-    else waiting?.reject(new Error(message.fault))
-    if (this.#waiting.size > 0) return
-    // Without work the thread must not keep a program alive.
-    this.#worker?.unref()
-    this.#idle = setTimeout(() => this.#end(), idleMillis).unref()
-  }
-
-  #end(): void {
-    if (this.#idle !== null) clearTimeout(this.#idle)
-    this.#idle = null
-    this.#waiting.clear()
-    const worker = this.#worker
-    this.#worker = null
-    void worker?.terminate()
+    this.#worker.close()
   }
 }
 
@@ -103,11 +42,4 @@ export function isLargeValue(value: unknown): boolean {
     else if (typeof present === 'string') left -= present.length / 64
   }
   return left <= 0
-}
-
-/** The thread's file: beside this one as source; in a bundle, an entry of its own beside the bundled file. */
-function workerUrl(): URL {
-  const source = new URL('./worker.ts', import.meta.url)
-  if (import.meta.url.endsWith('.ts') && existsSync(source)) return source
-  return new URL('./writes-worker.js', import.meta.url)
 }
