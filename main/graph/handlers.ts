@@ -3,11 +3,12 @@ import type { Clock, Timer } from '../../shared/flow/index.ts'
 import type { HandlersOf, Tree, TreeFrame } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef, ResourceInfo } from '../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
+import { WatchSet } from '../live/index.ts'
 import type { Watches } from '../watch/index.ts'
 import { buildTree, type TreeReader } from './build.ts'
 import { FrameWriter } from './frames.ts'
 import { OwnershipScan } from './scan.ts'
-import { TreeSources } from './sources.ts'
+import { TreeQueries } from './sources.ts'
 
 export interface GraphSources {
   readonly contexts: OpenContexts
@@ -36,7 +37,7 @@ class OpenTree {
   readonly #notify: () => void
   readonly #frames = new FrameWriter()
   readonly #scans = new Map<string, OwnershipScan>()
-  #objects: TreeSources | null = null
+  #watches: WatchSet | null = null
   #api: ApiClient | null = null
   #isChanged = true
   #isClosed = false
@@ -70,7 +71,7 @@ class OpenTree {
     this.#isClosed = true
     this.#retry?.cancel()
     this.#unsubscribe?.()
-    this.#objects?.close()
+    this.#watches?.close()
     for (const scan of this.#scans.values()) scan.close()
   }
 
@@ -89,28 +90,27 @@ class OpenTree {
         ? nothing([])
         : nothing([notServed(this.#context, this.#ref)], true)
     }
-    const objects = this.#objects ?? new TreeSources(api, this.#sources.watches, this.#changed)
-    this.#objects = objects
-    objects.beginBuild()
+    this.#watches ??= new WatchSet(api, this.#sources.watches, this.#changed)
+    const objects = new TreeQueries(this.#watches)
     const { nodes, omitted } = buildTree(this.#ref, info, this.#reader(api, objects))
-    objects.endBuild()
+    this.#watches.settle()
     const isScanned = [...this.#scans.values()].every(scan => scan.isComplete)
-    return { nodes, omitted, unreadable: objects.unreadable, complete: isScanned && !objects.isLoading }
+    return { nodes, omitted, unreadable: objects.errors, complete: isScanned && !objects.isLoading }
   }
 
   #connect(): ApiClient {
     const api = this.#sources.contexts.get(this.#context)
     if (api !== this.#api) {
       this.#unsubscribe?.()
-      this.#objects?.close()
-      this.#objects = null
+      this.#watches?.close()
+      this.#watches = null
       this.#api = api
       this.#unsubscribe = api.discovery.subscribe(this.#changed)
     }
     return api
   }
 
-  #reader(api: ApiClient, objects: TreeSources): TreeReader {
+  #reader(api: ApiClient, objects: TreeQueries): TreeReader {
     return {
       findKind: ({ group, kind }) => api.findKind(group, kind),
       byName: (info, namespace, name) => objects.byName(info, namespace, name),

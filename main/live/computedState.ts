@@ -1,65 +1,82 @@
 import type { Clock, Timer } from '../../shared/flow/index.ts'
 import type { OpenState } from '../../shared/ipc/index.ts'
 
-/**
- * A state that is made when it is taken, at most once in a while, and goes out only when it is another
- * one than before.
- */
-export class MadeState<Value> implements OpenState<unknown, Value> {
-  readonly #clock: Clock
-  readonly #notify: () => void
-  readonly #make: () => Value
-  readonly #release: () => void
-  readonly #pause: number
+interface Options<Value> {
+  readonly clock: Clock
+  readonly notify: () => void
+  readonly make: () => Value
+  readonly release: () => void
+  /** Debounce in milliseconds. */
+  readonly pause: number
+  /** Compute after every change instead of on `take`. Needed when `make` starts watches. */
+  readonly isEager?: boolean
+}
+
+const firstPauseMs = 60
+
+/** A stream whose value is recomputed after changes and sent only when it differs. */
+export class ComputedState<Value> implements OpenState<unknown, Value> {
+  readonly #options: Options<Value>
   #timer: Timer | null = null
   #isDue = false
   #isFirst = true
-  #sent = ''
   #isClosed = false
+  #sent = ''
+  #next: Value | undefined
+  #failure: unknown
 
-  /** @param pause milliseconds in which changes are gathered */
-  constructor(options: {
-    readonly clock: Clock
-    readonly notify: () => void
-    readonly make: () => Value
-    readonly release: () => void
-    readonly pause: number
-  }) {
-    this.#clock = options.clock
-    this.#notify = options.notify
-    this.#make = options.make
-    this.#release = options.release
-    this.#pause = options.pause
+  constructor(options: Options<Value>) {
+    this.#options = options
   }
 
-  /** What it is made of changed. */
+  /** Schedules a recomputation. */
   changed(): void {
     if (this.#isClosed) return
-    this.#timer ??= this.#clock.after(this.#isFirst ? 60 : this.#pause, () => {
-      this.#timer = null
-      this.#isFirst = false
-      this.#isDue = true
-      this.#notify()
-    })
+    const { clock, pause } = this.#options
+    this.#timer ??= clock.after(this.#isFirst ? firstPauseMs : pause, () => this.flush())
+  }
+
+  /** Skips the debounce. */
+  flush(): void {
+    this.#timer?.cancel()
+    this.#timer = null
+    this.#isFirst = false
+    this.#isDue = true
+    if (!this.#options.isEager || this.#compute()) this.#options.notify()
   }
 
   take(): Value | undefined {
-    if (!this.#isDue) return undefined
-    this.#isDue = false
-    const value = this.#make()
-    const text = JSON.stringify(value)
-    if (text === this.#sent) return undefined
-    this.#sent = text
+    if (this.#isDue) this.#compute()
+    if (this.#failure !== undefined) throw this.#failure
+    const value = this.#next
+    this.#next = undefined
     return value
   }
 
   update(): void {
-    // It has no parameters to change.
+    // The stream has no parameters.
   }
 
   close(): void {
     this.#isClosed = true
     this.#timer?.cancel()
-    this.#release()
+    this.#options.release()
+  }
+
+  /** Returns whether there is anything new to take. */
+  #compute(): boolean {
+    this.#isDue = false
+    if (this.#isClosed) return false
+    try {
+      const value = this.#options.make()
+      const text = JSON.stringify(value)
+      if (text === this.#sent) return false
+      this.#sent = text
+      this.#next = value
+    } catch (error) {
+      // Rethrown by take(), where the router reports it.
+      this.#failure = error
+    }
+    return true
   }
 }

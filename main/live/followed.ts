@@ -1,10 +1,10 @@
 import { type AppErrorBody, isNotInDump } from '../../shared/errors/index.ts'
-import type { Unsubscribe } from '../../shared/flow/index.ts'
 import type { OverviewSource, SourcePhase } from '../../shared/ipc/index.ts'
 import { parseApiVersion, type ResourceInfo, resourceKey } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { SharedWatch, StoreKind, Watches } from '../watch/index.ts'
 import type { FactStore } from './factStore.ts'
+import { NamespaceFallback } from './namespaceFallback.ts'
 
 /** A kind that a view needs. */
 export interface WantedKind<Fact> {
@@ -27,19 +27,16 @@ export interface FollowSetup {
 interface Share<Fact> {
   readonly namespace: string
   readonly shared: SharedWatch<FactStore<Fact>>
-  readonly subscriptions: readonly Unsubscribe[]
+  release(): void
 }
 
-/** Of the namespaces that may be read where all of them may not, so many are watched. */
-const mostNamespaces = 20
-
-/** One kind, followed: opened when discovery knows it, by namespaces where all of them are denied. */
+/** Watches one kind once discovery serves it, by namespace if the cluster-wide list is forbidden. */
 export class FollowedKind<Fact> {
   readonly #setup: FollowSetup
   readonly #wanted: WantedKind<Fact>
   #info: ResourceInfo | null = null
   #main: Share<Fact> | null = null
-  #fallbacks: Share<Fact>[] = []
+  #fallback: NamespaceFallback<Share<Fact>> | null = null
 
   constructor(setup: FollowSetup, wanted: WantedKind<Fact>) {
     this.#setup = setup
@@ -52,11 +49,13 @@ export class FollowedKind<Fact> {
     const { api } = this.#setup
     const info = api.findKind(this.#wanted.group, this.#wanted.kind)
     if ((info && resourceKey(info)) === (this.#info && resourceKey(this.#info))) return
-    this.#leave()
+    this.close()
     this.#info = info
     if (info === null) return
+    if (info.namespaced && this.#wanted.namespace === undefined)
+      this.#fallback = new NamespaceFallback(namespace => this.#take(info, namespace))
     this.#main = this.#take(info, this.#wanted.namespace ?? '')
-    this.#denied(this.#main.shared.phase.get())
+    this.#fallback?.update(this.#main.shared.phase.get())
   }
 
   /** The stores that hold something: one, or those of the namespaces that may be read. */
@@ -98,7 +97,14 @@ export class FollowedKind<Fact> {
   }
 
   close(): void {
-    this.#leave()
+    this.#fallback?.release()
+    this.#main?.release()
+    this.#fallback = null
+    this.#main = null
+  }
+
+  get #fallbacks(): readonly Share<Fact>[] {
+    return this.#fallback?.watches ?? []
   }
 
   #absence(): Pick<OverviewSource, 'state'> & Partial<OverviewSource> {
@@ -116,37 +122,16 @@ export class FollowedKind<Fact> {
     const subscriptions = [
       shared.store.subscribe(changed),
       shared.phase.subscribe(phase => {
-        if (namespace === (this.#wanted.namespace ?? '')) this.#denied(phase)
+        if (namespace === '') this.#fallback?.update(phase)
         changed()
       }),
     ]
-    return { namespace, shared, subscriptions }
-  }
-
-  #denied(phase: SourcePhase): void {
-    const info = this.#info
-    if (info === null || !info.namespaced || this.#wanted.namespace !== undefined) return
-    if (phase.phase === 'live') {
-      for (const share of this.#fallbacks) release(share)
-      this.#fallbacks = []
+    const release = (): void => {
+      for (const unsubscribe of subscriptions) unsubscribe()
+      shared.release()
     }
-    if (phase.phase !== 'denied') return
-    for (const namespace of phase.readableNamespaces.slice(0, mostNamespaces)) {
-      if (!this.#fallbacks.some(share => share.namespace === namespace))
-        this.#fallbacks.push(this.#take(info, namespace))
-    }
+    return { namespace, shared, release }
   }
-
-  #leave(): void {
-    for (const share of [...this.#fallbacks, ...(this.#main === null ? [] : [this.#main])]) release(share)
-    this.#fallbacks = []
-    this.#main = null
-  }
-}
-
-function release({ shared, subscriptions }: Share<unknown>): void {
-  for (const unsubscribe of subscriptions) unsubscribe()
-  shared.release()
 }
 
 type Standing = Pick<OverviewSource, 'state'> & Partial<OverviewSource>

@@ -1,10 +1,12 @@
 /**
- * Kinds followed as one small fact for each object, where the objects themselves are not needed: a
- * hundred thousand pods as a hundred thousand words or sums. A kind is opened when discovery knows
- * it, and read by namespaces where all of them may not be read.
+ * Live queries for any domain. `liveView` watches whatever a function reads and publishes its result.
+ * For large kinds, `FollowedKind` keeps one small fact per object instead of the object. Both can fall
+ * back to the readable namespaces when a cluster-wide list is forbidden.
  */
+export { ComputedState as MadeState } from './computedState.ts'
 export { type CellsOf, type FactStore, factStores } from './factStore.ts'
 export { FollowedKind, type FollowSetup } from './followed.ts'
-export * from './liveView.ts'
-export { MadeState } from './madeState.ts'
-export * from './watchSet.ts'
+export { type ListedObjects, sourceOf } from './listedObjects.ts'
+export { liveView, type Sources, sourcesOf } from './liveView.ts'
+export { NamespaceFallback } from './namespaceFallback.ts'
+export { type Wanted, WatchSet } from './watchSet.ts'

@@ -1,4 +1,3 @@
-import { typed } from '../../shared/admission/index.ts'
 import { apiVersionOf, type Known, type KubeObject, type ResourceInfo } from '../../shared/kube/index.ts'
 import type { ObjectWatch } from '../watch/index.ts'
 
@@ -76,7 +75,7 @@ export class ListedObjects {
 
   #complete(object: KubeObject): KubeObject {
     if (object.kind === this.#kind && object.apiVersion === this.#apiVersion) return object
-    const completed = this.#typed.get(object) ?? typed(object, this.#kind, this.#apiVersion)
+    const completed = this.#typed.get(object) ?? { ...object, kind: this.#kind, apiVersion: this.#apiVersion }
     this.#typed.set(object, completed)
     return completed
   }

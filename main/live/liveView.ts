@@ -1,10 +1,11 @@
 import type { Served } from '../../shared/admission/index.ts'
-import type { Clock, Timer } from '../../shared/flow/index.ts'
+import type { Clock } from '../../shared/flow/index.ts'
 import type { OpenState } from '../../shared/ipc/index.ts'
 import type { Known } from '../../shared/kube/index.ts'
 import { parseApiVersion, type ResourceInfo } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { Watches } from '../watch/index.ts'
+import { ComputedState } from './computedState.ts'
 import { type Wanted, WatchSet } from './watchSet.ts'
 
 /** What a view reads from: discovery and the watches it asks for. */
@@ -16,80 +17,54 @@ export interface Sources {
   readonly now: number
 }
 
-/** Milliseconds that changes are gathered before a view is computed anew. */
-const gatherFor = 50
-/** Certificates run out without any event: milliseconds between two looks at the clock. */
-const lookAgainAfter = 60_000
+const defaultDebounceMs = 50
+/** Certificates expire without a watch event, so views are also recomputed periodically. */
+const refreshMs = 60_000
 
 export interface LiveViewSetup<Value> {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   readonly notify: () => void
-  /** Computes the view; whatever it reads is watched, the rest is released. */
+  /** Everything that this function reads is watched. */
   readonly compute: (sources: Sources) => Value
-  /** Milliseconds that changes are gathered, where it takes long to compute. */
+  /** Debounce in milliseconds. */
   readonly gather?: number
-  /** Told once what computes the view anew, for what it reads beside the watches; ends with the view. */
+  /** Subscribes to inputs other than watches. Returns the unsubscribe function. */
   readonly attach?: (changed: () => void) => () => void
 }
 
 /** A value computed from watched objects, recomputed when they change, sent when it differs. */
 export function liveView<Value>(setup: LiveViewSetup<Value>): OpenState<unknown, Value> {
   const { api, clock, notify } = setup
-  const set = new WatchSet(api, setup.watches, schedule)
-  const unsubscribe = api.discovery.subscribe(schedule)
-  let pending: Timer | null = null
-  let sent = ''
-  let next: Value | undefined
-  let failure: unknown = null
-  let isClosed = false
-  let ageing = clock.after(lookAgainAfter, lookAgain)
-  const detach = setup.attach?.(schedule)
-  recompute()
-
-  function schedule(): void {
-    if (pending === null && !isClosed) pending = clock.after(setup.gather ?? gatherFor, recompute)
-  }
-
-  function lookAgain(): void {
-    ageing = clock.after(lookAgainAfter, lookAgain)
-    schedule()
-  }
-
-  function recompute(): void {
-    pending = null
-    try {
+  const changed = (): void => state.changed()
+  const set = new WatchSet(api, setup.watches, changed)
+  const state = new ComputedState<Value>({
+    clock,
+    notify,
+    pause: setup.gather ?? defaultDebounceMs,
+    isEager: true,
+    make() {
       const value = setup.compute(sourcesOf(api, set, clock.now()))
       set.settle()
-      const text = JSON.stringify(value)
-      if (text === sent) return
-      sent = text
-      next = value
-    } catch (error) {
-      failure = error // a bug: thrown where the router reports it, not in a timer
-    }
-    notify()
-  }
-
-  return {
-    take() {
-      if (failure !== null) throw failure
-      const value = next
-      next = undefined
       return value
     },
-    // The views have no parameters to change.
-    update: () => undefined,
-    close() {
-      isClosed = true
-      pending?.cancel()
-      ageing.cancel()
+    release() {
+      timer.cancel()
       unsubscribe()
       detach?.()
       set.close()
     },
+  })
+  const refresh = (): void => {
+    timer = clock.after(refreshMs, refresh)
+    changed()
   }
+  let timer = clock.after(refreshMs, refresh)
+  const unsubscribe = api.discovery.subscribe(changed)
+  const detach = setup.attach?.(changed)
+  state.flush()
+  return state
 }
 
 /** What can be read now; whatever is read is watched by the set. */

@@ -1,36 +1,36 @@
 import { type AppErrorBody, isNotInDump } from '../../shared/errors/index.ts'
-import type { Known } from '../../shared/kube/index.ts'
-import { type ResourceInfo, resourceKey } from '../../shared/kube/index.ts'
+import { itemsOf, type Known, type ResourceInfo, resourceKey } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { ObjectWatch, Watches } from '../watch/index.ts'
 import { ListedObjects } from './listedObjects.ts'
+import { NamespaceFallback } from './namespaceFallback.ts'
 
-/** What one reading of a view wants to see. */
+/** A live query. */
 export interface Wanted {
   readonly info: ResourceInfo
-  /** Empty: all namespaces, or a cluster-scoped kind. */
+  /** Empty for all namespaces or a cluster-scoped kind. */
   readonly namespace?: string
   readonly labelSelector?: string
   readonly fieldSelector?: string
   readonly form?: 'objects' | 'metadata'
+  /** If the cluster-wide list is forbidden, return the readable namespaces and set `partial`. */
+  readonly allowPartial?: boolean
 }
 
-interface Held {
+interface Entry {
   readonly watch: ObjectWatch
-  readonly unsubscribe: () => void
   readonly listed: ListedObjects
+  readonly fallback: NamespaceFallback<Entry>
+  release(): void
 }
 
-/**
- * The watches of one open view. Which objects it needs depends on what it has read: each round
- * asks for what it wants by `read`, and `settle` gives up what the round did not ask for.
- */
+/** The watches of one view. Each computation calls `read`, then `settle` releases the unused watches. */
 export class WatchSet {
   readonly #api: ApiClient
   readonly #watches: Pick<Watches, 'objects'>
   readonly #onChange: () => void
-  readonly #held = new Map<string, Held>()
-  #asked = new Set<string>()
+  readonly #entries = new Map<string, Entry>()
+  readonly #used = new Set<string>()
 
   constructor(api: ApiClient, watches: Pick<Watches, 'objects'>, onChange: () => void) {
     this.#api = api
@@ -38,49 +38,60 @@ export class WatchSet {
     this.#onChange = onChange
   }
 
-  /** Number of watches held now. */
-  get size(): number {
-    return this.#held.size
+  /** Why a watch is stale, if any is. */
+  get staleReason(): AppErrorBody | undefined {
+    return [...this.#entries.values()]
+      .map(({ watch }) => watch.phase.get())
+      .find(phase => phase.phase === 'stale')?.reason
   }
 
-  /** What is known of it; starts watching when nobody asked before. */
+  /** Returns the current result, and starts a watch on first use. */
   read(wanted: Wanted): Known {
     const { info, namespace = '', labelSelector = '', fieldSelector = '', form = 'objects' } = wanted
     const key = [resourceKey(info), namespace, labelSelector, fieldSelector, form].join('|')
-    this.#asked.add(key)
-    const held = this.#held.get(key)
-    if (held !== undefined) return knownOf(held)
-    const { group, version, resource } = info
-    const target = { resource: { group, version, resource }, namespace, labelSelector, fieldSelector }
-    const watch = this.#watches.objects(this.#api, target, form)
-    const listed = new ListedObjects(watch, info)
-    const made = { watch, listed, unsubscribe: watch.subscribe(this.#onChange) }
-    this.#held.set(key, made)
-    return knownOf(made)
+    const entry = this.#entries.get(key) ?? this.#open(wanted)
+    this.#entries.set(key, entry)
+    this.#used.add(key)
+    const known = knownOf(entry)
+    if (!wanted.allowPartial || !info.namespaced || namespace !== '') return known
+    entry.fallback.update(entry.watch.phase.get())
+    const parts = entry.fallback.watches.map(knownOf).filter(part => part.state === 'known')
+    if (known.state !== 'unreadable' || parts.length === 0) return known
+    const staleSince = parts.find(part => part.staleSince !== null)?.staleSince ?? null
+    return { state: 'known', items: parts.flatMap(itemsOf), staleSince, partial: known.error }
   }
 
-  /** Ends a round: releases what it did not ask for. */
   settle(): void {
-    for (const [key, held] of this.#held) {
-      if (this.#asked.has(key)) continue
-      this.#held.delete(key)
-      release(held)
+    for (const [key, entry] of this.#entries) {
+      if (this.#used.has(key)) continue
+      this.#entries.delete(key)
+      entry.release()
     }
-    this.#asked = new Set()
+    this.#used.clear()
   }
 
   close(): void {
-    for (const held of this.#held.values()) release(held)
-    this.#held.clear()
+    this.#used.clear()
+    this.settle()
+  }
+
+  #open(wanted: Wanted): Entry {
+    const { info, namespace = '', labelSelector = '', fieldSelector = '', form = 'objects' } = wanted
+    const { group, version, resource } = info
+    const target = { resource: { group, version, resource }, namespace, labelSelector, fieldSelector }
+    const watch = this.#watches.objects(this.#api, target, form)
+    const unsubscribe = watch.subscribe(this.#onChange)
+    const fallback = new NamespaceFallback(namespace => this.#open({ ...wanted, namespace }))
+    const release = (): void => {
+      fallback.release()
+      unsubscribe()
+      watch.release()
+    }
+    return { watch, listed: new ListedObjects(watch, info), fallback, release }
   }
 }
 
-function release({ watch, unsubscribe }: Held): void {
-  unsubscribe()
-  watch.release()
-}
-
-function knownOf({ watch, listed }: Held): Known {
+function knownOf({ watch, listed }: Entry): Known {
   const phase = watch.phase.get()
   switch (phase.phase) {
     case 'denied':

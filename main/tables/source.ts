@@ -3,6 +3,7 @@ import type { Clock, Timer, Unsubscribe } from '../../shared/flow/index.ts'
 import type { SourcePhase, SourceStatus } from '../../shared/ipc/index.ts'
 import { type ContextId, type Resource, resourceKey } from '../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
+import { NamespaceFallback } from '../live/index.ts'
 import type { SharedWatch, StoreKind, Watches, WatchTarget } from '../watch/index.ts'
 import type { RowListener, RowStore } from './rowStore.ts'
 
@@ -26,7 +27,7 @@ export interface SourceListener extends RowListener {
 interface Share {
   readonly shared: SharedWatch<RowStore>
   readonly namespace: string
-  readonly subscriptions: readonly Unsubscribe[]
+  release(): void
 }
 
 /** A context that is not open may be opened any time, and nothing tells. */
@@ -42,12 +43,11 @@ export class ViewSource {
   readonly #context: ContextId
   readonly #target: WatchTarget
   readonly #listener: SourceListener
-  #api: ApiClient | null = null
   #unfollow: readonly Unsubscribe[] = []
   /** What is read: the target in a version that is served. */
   #served: WatchTarget
   #share: Share | null = null
-  #fallbacks: Share[] = []
+  #fallback: NamespaceFallback<Share> | null = null
   #timer: Timer | null = null
 
   constructor(
@@ -93,7 +93,7 @@ export class ViewSource {
   }
 
   get #shares(): readonly Share[] {
-    return this.#share === null ? [] : [this.#share, ...this.#fallbacks]
+    return this.#share === null ? [] : [this.#share, ...(this.#fallback?.watches ?? [])]
   }
 
   #status(namespace: string, status: SourcePhase): SourceStatus {
@@ -103,7 +103,6 @@ export class ViewSource {
   }
 
   #follow(api: ApiClient): void {
-    this.#api = api
     this.#unfollow = [
       api.session.state.subscribe(({ phase }) => phase === 'closed' && this.#begin()),
       // Servers are upgraded, and discovery may come after the first request.
@@ -113,8 +112,12 @@ export class ViewSource {
       }),
     ]
     this.#served = { ...this.#target, resource: servedAs(api, this.#target.resource) }
+    this.#fallback = new NamespaceFallback(
+      namespace => this.#take(api, { ...this.#served, namespace }),
+      Number.POSITIVE_INFINITY,
+    )
     this.#share = this.#take(api, this.#served)
-    this.#denied(this.#share.shared.phase.get())
+    this.#fallback.update(this.#share.shared.phase.get())
   }
 
   #begin(): void {
@@ -126,10 +129,9 @@ export class ViewSource {
   #leave(): void {
     for (const unfollow of this.#unfollow) unfollow()
     this.#unfollow = []
-    for (const share of this.#shares) this.#release(share)
+    for (const share of this.#shares) share.release()
     this.#share = null
-    this.#fallbacks = []
-    this.#api = null
+    this.#fallback = null
   }
 
   #take(api: ApiClient, target: WatchTarget): Share {
@@ -141,36 +143,20 @@ export class ViewSource {
     const subscriptions = [
       store.subscribe(this.#listener),
       shared.phase.subscribe(phase => {
-        if (isMain) this.#denied(phase)
+        if (isMain) this.#fallback?.update(phase)
         this.#listener.statusChanged()
       }),
     ]
     this.#listener.opened(store)
-    return { shared, namespace: target.namespace, subscriptions }
-  }
-
-  #release({ shared, subscriptions }: Share): void {
-    const { inUse } = this.#environment
-    const users = (inUse.get(shared.store) ?? 0) - 1
-    if (users > 0) inUse.set(shared.store, users)
-    else inUse.delete(shared.store)
-    for (const unsubscribe of subscriptions) unsubscribe()
-    this.#listener.closed(shared.store)
-    shared.release()
-  }
-
-  /** Opens the readable namespaces of a denial, and gives them up when it is over. */
-  #denied(phase: SourcePhase): void {
-    const api = this.#api
-    if (api === null) return
-    const wanted = phase.phase === 'denied' ? phase.readableNamespaces : []
-    const isOver = phase.phase === 'live'
-    const keeps = (share: Share) => !isOver || wanted.includes(share.namespace)
-    for (const share of this.#fallbacks) if (!keeps(share)) this.#release(share)
-    this.#fallbacks = this.#fallbacks.filter(keeps)
-    for (const namespace of wanted)
-      if (!this.#fallbacks.some(share => share.namespace === namespace))
-        this.#fallbacks.push(this.#take(api, { ...this.#served, namespace }))
+    const release = (): void => {
+      const users = (inUse.get(store) ?? 0) - 1
+      if (users > 0) inUse.set(store, users)
+      else inUse.delete(store)
+      for (const unsubscribe of subscriptions) unsubscribe()
+      this.#listener.closed(store)
+      shared.release()
+    }
+    return { shared, namespace: target.namespace, release }
   }
 }
 
