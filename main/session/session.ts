@@ -122,8 +122,17 @@ class Session implements OpenedSession {
     const response = await this.#whileOpen(request, () => this.#send(request))
     this.lastResponseAt = this.#options.clock.elapsed()
     this.#takeHint()
+    this.#measureClockSkew(response)
     this.#options.answered?.(request)
     return response
+  }
+
+  #measureClockSkew({ headers }: ApiResponse): void {
+    const { clockSkew = 0, ...state } = this.state.get()
+    const skew = Date.parse(headers.date ?? '') - this.#options.clock.now()
+    if (state.phase !== 'ready' || !(Math.abs(skew - clockSkew) >= 30_000)) return
+    if (Math.abs(skew) >= 60_000) this.state.set({ ...state, clockSkew: skew })
+    else if (clockSkew !== 0) this.state.set(state)
   }
 
   connect(request: ChannelRequest): Promise<ChannelSocket> {

@@ -442,7 +442,9 @@ export class CollectionReader implements Pulsing, ProbeSource {
   }
 
   #parts(signal: AbortSignal) {
-    return { target: this.#target, form: this.#kind.form, isNamespaced: this.#isNamespaced(), signal }
+    const { form, needsRowObjects } = this.#kind
+    const hasRowObjects = needsRowObjects?.(this.#target.resource) === true
+    return { target: this.#target, form, hasRowObjects, isNamespaced: this.#isNamespaced(), signal }
   }
 
   /** 30 to 60 minutes, like the server's own default, so that renewals are rare and spread out. */
@@ -455,7 +457,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
       this.#kind.form,
       this.#target,
       this.#api.find(this.#target.resource)?.kind ?? '',
-      this.#kind,
+      this.#kind.needsRowObjects?.(this.#target.resource) ? { keepsRowObjects: true } : this.#kind,
     )
   }
 

@@ -107,7 +107,8 @@ export class Decoder {
 
   #parse(line: Buffer): unknown {
     try {
-      return this.#form === 'objects' ? this.parseJson(line.toString('utf8')) : withoutManagedFields(line)
+      const isFull = this.#form === 'objects' || this.#keepsRowObjects
+      return isFull ? this.parseJson(line.toString('utf8')) : withoutManagedFields(line)
     } catch {
       return null
     }

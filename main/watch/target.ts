@@ -31,6 +31,7 @@ export function acceptOf(form: Form, verb: 'list' | 'watch'): string {
 interface RequestParts {
   readonly target: WatchTarget
   readonly form: Form
+  readonly hasRowObjects?: boolean
   readonly isNamespaced: boolean
   readonly signal: AbortSignal
 }
@@ -140,10 +141,10 @@ function common(parts: RequestParts, verb: 'list' | 'watch') {
   } as const
 }
 
-function selection({ target, form }: RequestParts) {
+function selection({ target, form, hasRowObjects }: RequestParts) {
   return {
     labelSelector: target.labelSelector === '' ? undefined : target.labelSelector,
     fieldSelector: target.fieldSelector === '' ? undefined : target.fieldSelector,
-    includeObject: form === 'table' ? 'Metadata' : undefined,
+    includeObject: form !== 'table' ? undefined : hasRowObjects ? 'Object' : 'Metadata',
   }
 }

@@ -102,6 +102,8 @@ export interface StoreKind<S extends WatchStore> extends DecodeOptions {
   readonly form: Form
   /** No view shows the objects, so they are checked and polled less often. */
   readonly isBackground?: boolean
+  /** Whether the Table rows of this resource should come with their full objects. */
+  readonly needsRowObjects?: (resource: Resource) => boolean
   create(api: ApiClient, target: WatchTarget): S
 }
 

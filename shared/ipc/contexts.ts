@@ -111,6 +111,8 @@ export interface SessionState {
   readonly trouble?: SessionTrouble
   /** Absent while the entry is as it was when the context was opened. */
   readonly entryChange?: EntryChange
+  /** Milliseconds by which the API server's clock is ahead (negative: behind). Absent below a minute. */
+  readonly clockSkew?: number
 }
 
 export const contexts = {
