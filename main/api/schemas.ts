@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache'
 import { AppError } from '../../shared/errors/index.ts'
 import type { KindSchema } from '../../shared/ipc/index.ts'
 import { apiVersionOf, fieldsOf, listOf, stringOf } from '../../shared/kube/index.ts'
@@ -18,7 +19,7 @@ const coreDocument = 'api/v1'
 export class OpenApiSchemas {
   readonly #session: ClusterSession
   /** By the URL that holds the document's hash, so that a changed document is another one. */
-  readonly #documents = new Map<string, Promise<Schemas>>()
+  readonly #documents = new LRUCache<string, Promise<Schemas>>({ max: keptDocuments })
 
   constructor(session: ClusterSession) {
     this.#session = session
@@ -46,8 +47,6 @@ export class OpenApiSchemas {
     )
     this.#documents.set(url, reading)
     reading.catch(() => this.#documents.delete(url))
-    const [oldest] = this.#documents.keys()
-    if (this.#documents.size > keptDocuments && oldest !== undefined) this.#documents.delete(oldest)
     return reading
   }
 

@@ -72,7 +72,7 @@ async function filesOfFolder(
   disk: PatientDisk,
 ): Promise<readonly Candidate[]> {
   const names = (await disk.entries(folder)).filter(
-    name => !name.startsWith('.') && !/\.(lock|tmp|swp|bak)$|~$/.test(name),
+    name => !name.startsWith('.') && !/\.(lock|tmp|swp|bak)$|^[0-9a-f]{12}\.yaml\.\d+$|~$/.test(name),
   )
   const files: Candidate[] = []
   for (const name of names.sort()) {

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import path from 'node:path'
+import writeFileAtomic from 'write-file-atomic'
 import { AppError } from '../../shared/errors/index.ts'
 import { parseKubeconfig } from './parse.ts'
 
@@ -18,10 +19,7 @@ export function keepPasted(text: string, folder: string): void {
   const file = path.join(folder, `${createHash('sha256').update(text).digest('hex').slice(0, 12)}.yaml`)
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
-    // A name that the list passes over, until the file is whole.
-    const draft = `${file}.tmp`
-    writeFileSync(draft, text, { mode: 0o600, flush: true })
-    renameSync(draft, file)
+    writeFileAtomic.sync(file, text, { mode: 0o600 })
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
     throw new AppError({ kind: 'badConfig', message: `The pasted text could not be kept: ${reason}.` })

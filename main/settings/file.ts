@@ -1,5 +1,6 @@
-import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, readFileSync, renameSync } from 'node:fs'
 import path from 'node:path'
+import writeFileAtomic from 'write-file-atomic'
 
 /** Text of a file, or null when there is none. Throws for every other failure. */
 export function readText(file: string): string | null {
@@ -11,20 +12,10 @@ export function readText(file: string): string | null {
   }
 }
 
-/**
- * Writes beside the file and renames over it: a reader, or a crash, sees the old text or the new
- * one, never a part. Only the owner may read it.
- */
+/** Readers and crashes see the old or the new text, never a part. Only the owner can read the file. */
 export function writeAtomically(file: string, text: string): void {
   mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
-  const draft = `${file}.${process.pid}.tmp`
-  try {
-    writeFileSync(draft, text, { mode: 0o600, flush: true })
-    renameSync(draft, file)
-  } catch (error) {
-    rmSync(draft, { force: true })
-    throw error
-  }
+  writeFileAtomic.sync(file, text, { mode: 0o600 })
 }
 
 /** Moves a file that cannot be used to a name of its own and returns that name. */
