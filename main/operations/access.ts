@@ -39,5 +39,5 @@ export async function denialOf(
   if (first === undefined) return null
   const { verb, resource, subresource } = first
   const places = [...new Set(rights.map(({ namespace }) => namespace))].join(', ')
-  return `You may not ${verb} ${resource}${subresource ? `/${subresource}` : ''} ${places ? `in namespace ${places}` : 'in this cluster'}: the server will refuse this. Ask for a role that allows it.`
+  return `No permission to ${verb} ${resource}${subresource ? `/${subresource}` : ''} ${places ? `in namespace ${places}` : 'in this cluster'}. Ask a cluster administrator for access.`
 }

@@ -1,7 +1,7 @@
 import type { Consequence, Operation } from '../../shared/ipc/index.ts'
 import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import { nameOf } from '../writes/index.ts'
-import { needsKind } from './kinds.ts'
+import { requireOperation } from './kinds.ts'
 import { consequence, forEachTarget, type PlannedOperation, putOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
@@ -11,9 +11,9 @@ type Review = Extract<Operation, { readonly type: 'approve' | 'deny' }>
 /** Adds the condition that lets a signer sign, or never. */
 export async function planReview(setup: Setup, targets: Targets, review: Review): Promise<PlannedOperation> {
   const approves = review.type === 'approve'
-  needsKind(
+  requireOperation(
     setup,
-    ['certificates.k8s.io/CertificateSigningRequest'],
+    review.type,
     `Only CertificateSigningRequests can be ${approves ? 'approved' : 'denied'}.`,
   )
   const now = new Date(setup.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
@@ -26,7 +26,7 @@ export async function planReview(setup: Setup, targets: Targets, review: Review)
     if (decided !== undefined)
       throw refusal(
         'Decided',
-        `${name} is ${textAt(decided, 'type').toLowerCase()} already (${textAt(decided, 'reason')}); that cannot be changed.`,
+        `${name} is already ${textAt(decided, 'type').toLowerCase()} (${textAt(decided, 'reason')}). The decision cannot be changed.`,
       )
     const condition = {
       ...{ type, status: 'True', lastUpdateTime: now },
@@ -40,7 +40,7 @@ export async function planReview(setup: Setup, targets: Targets, review: Review)
       { ...target, object },
       `${review.type} ${name}`,
       'approval',
-      'A decision about a certificate signing request stays.',
+      'The approval or denial of a CertificateSigningRequest cannot be undone.',
     )
   })
   return {
@@ -56,8 +56,8 @@ async function approvalWarning(target: Target): Promise<Consequence> {
   const groups = listAt(object, 'spec', 'groups').join(', ')
   const usages = listAt(object, 'spec', 'usages').join(', ')
   const identity = requestedIdentity(textAt(object, 'spec', 'request'))
-  const names = identity.join(', ') || 'a name that cannot be read'
+  const names = identity.join(', ') || 'unknown (the CSR cannot be parsed)'
   const isMaster = identity.includes('O=system:masters')
-  const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} asked ${textAt(object, 'spec', 'signerName')} for a certificate for ${usages} as ${names}.${isMaster ? ' The group system:masters may do everything, whatever roles say.' : ''} It cannot be revoked before it ends.`
+  const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} requests a certificate from ${textAt(object, 'spec', 'signerName')} for ${usages}. Identity: ${names}.${isMaster ? ' The group system:masters has full access and bypasses RBAC.' : ''} The certificate cannot be revoked before it expires.`
   return consequence(isMaster ? 'danger' : 'warning', text, [target])
 }

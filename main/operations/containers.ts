@@ -1,8 +1,8 @@
 import type { Operation } from '../../shared/ipc/index.ts'
-import { podSpecOf } from '../../shared/kinds/index.ts'
+import { kindInfo, podSpecOf } from '../../shared/kinds/index.ts'
 import { listAt, ownValue, quantityNumber, textAt } from '../../shared/kube/index.ts'
 import { nameOf } from '../writes/index.ts'
-import { kindKey, needsKind } from './kinds.ts'
+import { requireOperation } from './kinds.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { refsOf, restartConsequences } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
@@ -12,48 +12,35 @@ type Resize = Extract<Operation, { readonly type: 'resize' }>
 type Container = Containers['containers'][string]
 type Quantities = Readonly<Record<string, string>>
 
-/** Where kinds keep their pod template. */
-const templates: Readonly<Record<string, readonly string[]>> = {
-  '/Pod': [],
-  '/ReplicationController': ['spec', 'template'],
-  'apps/Deployment': ['spec', 'template'],
-  'apps/StatefulSet': ['spec', 'template'],
-  'apps/DaemonSet': ['spec', 'template'],
-  'apps/ReplicaSet': ['spec', 'template'],
-  'batch/CronJob': ['spec', 'jobTemplate', 'spec', 'template'],
-}
-
 /** Image, environment and resources of single containers, all else as it is. */
 export async function planContainers(
   setup: Setup,
   targets: Targets,
   { containers }: Containers,
 ): Promise<PlannedOperation> {
-  needsKind(
-    setup,
-    Object.keys(templates),
-    'Containers can be changed of Pods (image only), Deployments, StatefulSets, DaemonSets, ReplicaSets, ReplicationControllers and CronJobs.',
-  )
+  const { podTemplate } = kindInfo(setup.info)
+  if (podTemplate === undefined || ['Job', 'PodTemplate'].includes(setup.info.kind))
+    throw refusal(
+      'WrongKind',
+      `Cannot edit containers: kind ${setup.info.kind} has no editable Pod template.`,
+    )
   const changed = Object.entries(containers).filter(([, change]) => Object.keys(change).length > 0)
-  if (changed.length === 0) throw refusal('NothingToDo', 'Say what to change of which container.')
+  if (changed.length === 0) throw refusal('NothingToDo', 'Specify at least one container change.')
   const isPod = setup.info.kind === 'Pod'
   if (isPod && changed.some(([, { env, requests, limits }]) => env ?? requests ?? limits))
     throw refusal(
       'Immutable',
-      'Of the containers of a running pod only the image can be changed this way. Change resources by resizing, and the environment in the workload that made the pod.',
+      'Only the container image can be edited on a running Pod. Use Resize to change resources, or edit the owning workload to change environment variables.',
     )
   for (const [name, { requests, limits }] of changed) checkQuantities(name, requests, limits)
-  const requests = forEachTarget(setup, targets, 'change containers of', target => {
+  const requests = forEachTarget(setup, targets, 'edit containers of', target => {
     const spec = specPatch(target, Object.fromEntries(changed))
-    const patch = (templates[kindKey(setup.info)] ?? []).reduceRight<unknown>(
-      (inner, field) => ({ [field]: inner }),
-      { spec },
-    )
-    const title = `change ${changed.map(([name]) => name).join(', ')} of ${nameOf(target.kind, target.ref)}`
+    const patch = podTemplate.reduceRight<unknown>((inner, field) => ({ [field]: inner }), { spec })
+    const title = `edit container ${changed.map(([name]) => name).join(', ')} of ${nameOf(target.kind, target.ref)}`
     return patchOf(target, title, 'strategic', patch)
   })
   return {
-    title: titleOf('Change containers of', setup, refsOf(targets)),
+    title: titleOf('Edit containers of', setup, refsOf(targets)),
     requests,
     consequences: reaching(setup, targets),
   }
@@ -65,17 +52,17 @@ function reaching({ info }: Setup, { found }: Targets) {
       return [
         consequence(
           'warning',
-          'The containers are started anew with the new image. What made the pod knows nothing of it: its next pods have the image of the template.',
+          "The containers will restart with the new image. The Pod template does not change, so replacement Pods will use the template's image.",
         ),
       ]
     case 'CronJob':
-      return [consequence('info', 'Jobs that are there stay as they are; the next ones have it.')]
+      return [consequence('info', 'The change applies to new Jobs only.')]
     case 'ReplicaSet':
     case 'ReplicationController':
       return [
         consequence(
           'info',
-          'Pods that are there stay as they are; new ones have it. A ReplicaSet of a Deployment is replaced by it with another.',
+          'The change applies to new Pods only. If a Deployment owns this ReplicaSet, the Deployment will replace it.',
         ),
       ]
     default:
@@ -93,7 +80,7 @@ function specPatch(target: Target, changes: Readonly<Record<string, Container>>)
   if (unknown.length > 0)
     throw refusal(
       'NoContainer',
-      `${nameOf(target.kind, target.ref)} has no container ${unknown.join(', ')}; it has ${lists.flatMap(namesOf).join(', ')}.`,
+      `${nameOf(target.kind, target.ref)} has no container ${unknown.join(', ')}. Available containers: ${lists.flatMap(namesOf).join(', ')}.`,
     )
   for (const list of lists) {
     const changed = listAt(podSpecOf(target.object), list).flatMap(container => {
@@ -127,7 +114,7 @@ function environmentPatch(container: unknown, env: NonNullable<Container['env']>
   if (twice !== undefined)
     throw refusal(
       'Ambiguous',
-      `Container ${textAt(container, 'name')} has ${twice} more than once, which a patch cannot tell apart. Remove it, or edit the YAML.`,
+      `Container ${textAt(container, 'name')} defines the variable ${twice} more than once. Remove the variable or edit the YAML.`,
     )
   const order = [...new Set([...present, ...Object.keys(env)])].filter(name => ownValue(env, name) !== null)
   return {
@@ -143,7 +130,7 @@ function environmentPatch(container: unknown, env: NonNullable<Container['env']>
 
 function checkedImage(container: string, image: string): string {
   if (image === '' || /\s/.test(image))
-    throw refusal('Invalid', `The image of container ${container} must be a name without spaces.`)
+    throw refusal('Invalid', `The image of container ${container} must not be empty or contain spaces.`)
   return image
 }
 
@@ -168,7 +155,7 @@ function checkQuantities(container: string, requests: Quantities = {}, limits: Q
     if (value === null || value < 0)
       throw refusal(
         'Invalid',
-        `${JSON.stringify(text)} is no amount of ${name} for container ${container}. Amounts look like 250m, 2, 64Mi or 1Gi.`,
+        `${JSON.stringify(text)} is not a valid ${name} quantity for container ${container}. Examples: 250m, 2, 64Mi, 1Gi.`,
       )
   }
 }
@@ -179,21 +166,21 @@ export async function planResize(
   targets: Targets,
   { containers }: Resize,
 ): Promise<PlannedOperation> {
-  needsKind(setup, ['/Pod'], 'Only Pods can be resized.')
+  requireOperation(setup, 'resize', 'Only Pods can be resized.')
   if (!setup.info.subresources.some(({ name }) => name === 'resize'))
     throw refusal(
       'NoResize',
-      'This server cannot resize pods: it has no subresource “resize” (Kubernetes 1.33 and newer have it). Change the template of the workload.',
+      "Cannot resize Pods: this cluster has no resize subresource (Kubernetes 1.33 or later). Edit the workload's Pod template instead.",
     )
   const names = Object.keys(containers)
-  if (names.length === 0) throw refusal('NothingToDo', 'Say which container to resize.')
+  if (names.length === 0) throw refusal('NothingToDo', 'Specify a container to resize.')
   for (const [name, { requests, limits }] of Object.entries(containers))
     checkQuantities(name, requests, limits)
   const requests = forEachTarget(setup, targets, 'resize', target => {
     const name = nameOf(target.kind, target.ref)
     const phase = textAt(target.object, 'status', 'phase')
     if (phase === 'Succeeded' || phase === 'Failed')
-      throw refusal('Finished', `${name} is finished: nothing of it runs.`)
+      throw refusal('Finished', `Cannot resize ${name} because it has terminated.`)
     const patch = { metadata: { uid: target.object.metadata.uid }, spec: specPatch(target, containers) }
     return patchOf(target, `resize ${name}`, 'strategic', patch, { subresource: 'resize' })
   })
@@ -206,14 +193,14 @@ export async function planResize(
     consequences: [
       consequence(
         'info',
-        'The kubelet carries it out when its node has room; until then it is pending. The workload that made the pod keeps its template.',
+        "The resize stays pending until the node has enough capacity. The workload's Pod template does not change.",
       ),
       ...(restarted.length === 0
         ? []
         : [
             consequence(
               'warning',
-              'Containers whose resize policy says RestartContainer are started anew.',
+              'Containers with the resize policy RestartContainer will restart.',
               restarted,
             ),
           ]),

@@ -19,7 +19,7 @@ export const sendIndependently: Executor = async (run, steps, signal, indices) =
       if (holding.length > 0)
         run.set(index, {
           phase: 'done',
-          note: `Marked for deletion. It stays until its finalizers are cleared: ${holding.join(', ')}.`,
+          note: `Marked for deletion. Waiting for finalizers: ${holding.join(', ')}.`,
         })
     } catch (error) {
       if (!isAppError(error)) throw error
@@ -47,6 +47,6 @@ function isTestFailed(
 
 function changedMeanwhile(error: AppErrorBody): AppErrorBody {
   const message =
-    'Somebody else changed the same field since this was planned, so that nothing was written. Plan it again to see what is there now.'
+    'Not applied: another client changed the same field after your review. Review the change again.'
   return { ...error, kind: 'conflict', reason: 'ChangedMeanwhile', message }
 }

@@ -96,7 +96,7 @@ function isSame(a: Resource, b: Resource): boolean {
 function resourceOf(context: ContextId, [first, ...others]: readonly ObjectRef[]): Resource {
   if (first !== undefined && others.every(({ resource }) => isSame(resource, first.resource)))
     return first.resource
-  const message = 'An operation is planned for objects of one kind. Choose objects of one kind.'
+  const message = 'Select objects of a single kind for this operation.'
   throw new AppError({ kind: 'invalid', reason: 'MixedKinds', context, message })
 }
 
@@ -106,6 +106,6 @@ function notServed(context: ContextId, { group, version, resource }: Resource): 
     kind: 'gone',
     context,
     resource: kind,
-    message: `The server does not offer ${kind} in version ${version}.`,
+    message: `The API server does not serve ${kind} in version ${version}.`,
   })
 }

@@ -1,10 +1,11 @@
 import type { V1ObjectMeta } from '@kubernetes/client-node'
+import { kindInfo } from '../../shared/kinds/index.ts'
 import { at, isMapping, listAt, numberAt, subdomainFaults, textAt, textsAt } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
 import type { PlannedRequest } from '../writes/index.ts'
 import { nameOf } from '../writes/index.ts'
-import { kindKey, needsKind } from './kinds.ts'
+import { kindKey, requireOperation } from './kinds.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, postOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
@@ -15,28 +16,28 @@ export async function planSuspend(
   targets: Targets,
   suspends: boolean,
 ): Promise<PlannedOperation> {
-  const requests = forEachTarget(setup, targets, suspends ? 'suspend' : 'unsuspend', target => {
+  const requests = forEachTarget(setup, targets, suspends ? 'suspend' : 'resume', target => {
     const name = nameOf(target.kind, target.ref)
     const present = at(target.object, 'spec', 'suspend')
     if (!canSuspend(setup, present))
-      throw refusal('WrongKind', `${name} cannot be suspended: it has no spec.suspend.`)
+      throw refusal('WrongKind', `${name} cannot be suspended because it has no spec.suspend field.`)
     if ((present === true) === suspends)
-      throw refusal('NothingToDo', `${name} is ${suspends ? 'suspended already' : 'not suspended'}.`)
-    if (target.kind === 'Job' && isFinished(target)) throw refusal('Finished', `${name} is finished.`)
-    return patchOf(target, `${suspends ? 'suspend' : 'unsuspend'} ${name}`, 'merge', {
+      throw refusal('NothingToDo', `${name} is ${suspends ? 'already suspended' : 'not suspended'}.`)
+    if (target.kind === 'Job' && isFinished(target))
+      throw refusal('Finished', `${name} has already finished.`)
+    return patchOf(target, `${suspends ? 'suspend' : 'resume'} ${name}`, 'merge', {
       spec: { suspend: suspends },
     })
   })
   return {
-    title: titleOf(suspends ? 'Suspend' : 'Unsuspend', setup, refsOf(targets)),
+    title: titleOf(suspends ? 'Suspend' : 'Resume', setup, refsOf(targets)),
     requests,
     consequences: suspendConsequences(setup, targets.found, suspends),
   }
 }
 
 function canSuspend({ info }: Setup, present: unknown): boolean {
-  const known =
-    ['batch/CronJob', 'batch/Job'].includes(kindKey(info)) || info.group.endsWith('.toolkit.fluxcd.io')
+  const known = kindInfo(info).operations?.includes('suspend') || info.group.endsWith('.toolkit.fluxcd.io')
   return known || typeof present === 'boolean'
 }
 
@@ -56,18 +57,18 @@ function suspendConsequences({ info }: Setup, targets: readonly Target[], suspen
       return [
         consequence(
           'danger',
-          `${counted(pods, 'running pod')} ${pods === 1 ? 'is' : 'are'} deleted; what they have not finished is done again when the Job goes on.`,
+          `${counted(pods, 'running Pod')} will be deleted. Unfinished work restarts when the Job is resumed.`,
           active,
         ),
       ]
     }
     case 'batch/CronJob':
       return suspends
-        ? [consequence('info', 'No new Job starts. Those that run go on.')]
+        ? [consequence('info', 'No new Jobs will start. Running Jobs continue.')]
         : [
             consequence(
               'warning',
-              'Times that were missed meanwhile count: where startingDeadlineSeconds is not set, or not over, a Job starts at once.',
+              'If a schedule was missed while suspended, a Job starts immediately unless startingDeadlineSeconds has passed.',
             ),
           ]
     default:
@@ -84,19 +85,19 @@ export async function planTrigger(
   targets: Targets,
   jobName: string,
 ): Promise<PlannedOperation> {
-  needsKind(setup, ['batch/CronJob'], 'Only a CronJob can be triggered.')
+  requireOperation(setup, 'trigger', 'Only CronJobs can be run manually.')
   if (jobName !== '' && refsOf(targets).length > 1)
-    throw refusal('ManyTargets', 'Several Jobs cannot have one name. Leave the name empty.')
+    throw refusal('ManyTargets', 'Leave the Job name empty when running multiple CronJobs.')
   const jobs = setup.api.findKind('batch', 'Job')
-  if (jobs === null) throw refusal('NoJobs', 'The server offers no Jobs.')
+  if (jobs === null) throw refusal('NoJobs', 'The API server does not serve Jobs.')
   if (jobName !== '') checkJobName(jobName)
-  const requests = forEachTarget(setup, targets, 'trigger', target => {
+  const requests = forEachTarget(setup, targets, 'run', target => {
     const name = jobName || jobNameFor(target.ref.name, setup.clock.now())
     return jobOf(target, { resource: jobs, namespace: target.ref.namespace, name })
   })
   const busy = targets.found.filter(({ object }) => listAt(object, 'status', 'active').length > 0)
   return {
-    title: titleOf('Trigger', setup, refsOf(targets)),
+    title: titleOf('Run', setup, refsOf(targets)),
     requests,
     consequences: [
       ...(busy.length === 0
@@ -104,11 +105,11 @@ export async function planTrigger(
         : [
             consequence(
               'warning',
-              `${counted(busy.length, 'CronJob')} ${busy.length === 1 ? 'has' : 'have'} a Job that runs now. One that is made by hand starts beside it, whatever the concurrency policy.`,
+              `${counted(busy.length, 'CronJob')} already ${busy.length === 1 ? 'has' : 'have'} a running Job. A manual Job ignores concurrencyPolicy and runs in parallel.`,
               busy,
             ),
           ]),
-      consequence('info', 'The Job belongs to the CronJob: its history limits count it.'),
+      consequence('info', 'The CronJob owns the new Job, which counts toward its history limits.'),
     ],
   }
 }
@@ -117,7 +118,7 @@ export async function planTrigger(
 function checkJobName(name: string): void {
   const faults = [...subdomainFaults(name), ...(name.length > 63 ? ['must be no more than 63 bytes'] : [])]
   if (faults.length > 0)
-    throw refusal('Invalid', `${JSON.stringify(name)} is no name of a Job: ${faults.join('; ')}.`)
+    throw refusal('Invalid', `${JSON.stringify(name)} is not a valid Job name: ${faults.join('; ')}.`)
 }
 
 function jobOf({ ref, object }: Target, job: NonNullable<PlannedRequest['ref']>): PlannedRequest {

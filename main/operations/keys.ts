@@ -6,7 +6,7 @@ import { podSpecOf } from '../../shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { nameOf } from '../writes/index.ts'
-import { needsKind } from './kinds.ts'
+import { requireOperation } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
 import { checkKeys } from './metadata.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
@@ -38,13 +38,13 @@ export function valueOfKey(target: Target, key: string): Uint8Array {
   throw new AppError({
     kind: 'gone',
     resource: nameOf(target.kind, target.ref),
-    message: `There is no key ${JSON.stringify(key)} in ${nameOf(target.kind, target.ref)}.`,
+    message: `Key ${JSON.stringify(key)} not found in ${nameOf(target.kind, target.ref)}.`,
   })
 }
 
 function valuesOf({ kind, ref, object }: Target): ReadonlyMap<string, Uint8Array> {
   if (ref.resource.group !== '' || (kind !== 'ConfigMap' && kind !== 'Secret'))
-    throw refusal('WrongKind', `Only ConfigMaps and Secrets have keys. ${kind} is none of these.`)
+    throw refusal('WrongKind', 'Only ConfigMaps and Secrets have keys.')
   const values = new Map<string, Uint8Array>()
   const read = (field: 'data' | 'binaryData', encoding: 'utf8' | 'base64'): void => {
     const entries = object[field]
@@ -72,11 +72,11 @@ export async function planKeys(
   targets: Targets,
   { set, shown = {} }: Extract<Operation, { readonly type: 'keys' }>,
 ): Promise<PlannedOperation> {
-  needsKind(setup, ['/ConfigMap', '/Secret'], 'Only ConfigMaps and Secrets have keys.')
+  requireOperation(setup, 'keys', 'Only ConfigMaps and Secrets have keys.')
   const keys = Object.keys(set)
-  if (keys.length === 0) throw refusal('NothingToDo', 'Say which keys to set or to remove.')
+  if (keys.length === 0) throw refusal('NothingToDo', 'Specify at least one key to set or remove.')
   checkKeys(keys)
-  const requests = forEachTarget(setup, targets, 'change keys of', target => {
+  const requests = forEachTarget(setup, targets, 'edit keys of', target => {
     checkChange(target, set)
     const title = `${verbFor(keys, set)} of ${nameOf(target.kind, target.ref)}`
     const values = valuesOf(target)
@@ -88,7 +88,7 @@ export async function planKeys(
     if (stale !== undefined)
       throw refusal(
         'ChangedMeanwhile',
-        `Somebody else changed ${stale} since it was shown. Copy your value, take the change back and show the key again.`,
+        `Another client changed ${stale} after you opened it. Copy your value, revert your edit and open the key again.`,
       )
     const change = target.kind === 'Secret' ? secretPatch(set) : configPatch(target, set)
     const patchFor = ({ metadata: { resourceVersion } }: KubeObject) => ({
@@ -108,7 +108,7 @@ export async function planKeys(
     })
   })
   return {
-    title: titleOf('Change keys of', setup, refsOf(targets)),
+    title: titleOf('Edit keys of', setup, refsOf(targets)),
     requests,
     consequences: await users(setup, targets.found),
   }
@@ -123,17 +123,14 @@ function verbFor(keys: readonly string[], set: Changes): string {
 function checkChange(target: Target, set: Changes): void {
   const name = nameOf(target.kind, target.ref)
   if (target.object.immutable === true)
-    throw refusal('Immutable', `${name} is immutable: it can only be deleted and created anew.`)
+    throw refusal('Immutable', `${name} is immutable. To change it, delete and recreate it.`)
   const values = new Map(valuesOf(target))
   const absent = Object.keys(set).filter(key => set[key] === null && !values.has(key))
   if (absent.length > 0) throw refusal('NoKey', `${name} has no key ${absent.join(', ')}.`)
   for (const [key, bytes] of Object.entries(set)) values.set(key, bytes ?? new Uint8Array())
   const bytes = [...values.values()].reduce((sum, value) => sum + value.byteLength, 0)
   if (bytes > mostBytes)
-    throw refusal(
-      'TooLong',
-      `All values of ${name} would have ${bytes} bytes; the server takes ${mostBytes}.`,
-    )
+    throw refusal('TooLong', `The data in ${name} would be ${bytes} bytes. The limit is ${mostBytes}.`)
 }
 
 function secretPatch(set: Changes) {
@@ -186,14 +183,13 @@ export async function podsReading(
 /** When those who read it see the change. */
 async function users(setup: Setup, targets: readonly Target[]) {
   const { atStart, mounted } = await podsReading(setup, targets)
-  const isOne = { atStart: atStart.length === 1, mounted: mounted.length === 1 }
   return [
     ...(atStart.length === 0
       ? []
       : [
           consequence(
             'warning',
-            `${counted(atStart.length, 'pod')} ${isOne.atStart ? 'reads' : 'read'} it in the environment or by subPath, and ${isOne.atStart ? 'sees' : 'see'} the change only when made anew.`,
+            `${counted(atStart.length, 'Pod')} must be restarted to get the change, because environment variables and subPath mounts do not update.`,
             atStart,
           ),
         ]),
@@ -202,7 +198,7 @@ async function users(setup: Setup, targets: readonly Target[]) {
       : [
           consequence(
             'info',
-            `${counted(mounted.length, 'pod')} ${isOne.mounted ? 'mounts' : 'mount'} it and ${isOne.mounted ? 'sees' : 'see'} the change within about a minute.`,
+            `Mounted volumes in ${counted(mounted.length, 'Pod')} will update within about a minute.`,
             mounted,
           ),
         ]),

@@ -1,3 +1,4 @@
+import { type KindOperation, kindInfo } from '../../shared/kinds/index.ts'
 import type { ResourceInfo } from '../../shared/kube/index.ts'
 import { refusal, type Setup } from './targets.ts'
 
@@ -6,7 +7,7 @@ export function kindKey({ group, kind }: Pick<ResourceInfo, 'group' | 'kind'>): 
   return `${group}/${kind}`
 }
 
-/** @throws AppError where the kind is none of these; `what` in words: `Only … can be …` */
-export function needsKind({ info }: Setup, keys: readonly string[], what: string): void {
-  if (!keys.includes(kindKey(info))) throw refusal('WrongKind', `${what} ${info.kind} is none of these.`)
+/** @throws AppError if the kind registry does not list the operation for this kind */
+export function requireOperation({ info }: Setup, type: KindOperation, message: string): void {
+  if (!kindInfo(info).operations?.includes(type)) throw refusal('WrongKind', message)
 }

@@ -30,14 +30,14 @@ export async function planMetadata(
   { type, changes }: Metadata,
 ): Promise<PlannedOperation> {
   const names = Object.keys(changes)
-  if (names.length === 0) throw refusal('NothingToDo', `Say which ${type} to set or to remove.`)
+  if (names.length === 0) throw refusal('NothingToDo', `Specify the ${type} to set or remove.`)
   checkPairs(type, changes)
   const words = names.map(name => wordsOf(name, changes[name] ?? null)).join(', ')
   const requests = forEachTarget(setup, targets, type === 'labels' ? 'label' : 'annotate', target => {
     const name = nameOf(target.kind, target.ref)
     const present = textsAt(target.object, 'metadata', type) ?? {}
     if (names.every(key => (Object.hasOwn(present, key) ? present[key] : null) === changes[key]))
-      throw refusal('NothingToDo', `${name} has these ${type} already.`)
+      throw refusal('NothingToDo', `${name} already has these ${type}.`)
     if (type === 'annotations') checkSize(name, { ...present, ...changes })
     return patchOf(target, `${type === 'labels' ? 'label' : 'annotate'} ${name}: ${words}`, 'merge', {
       metadata: { [type]: changes },
@@ -61,19 +61,19 @@ export function checkPairs(type: Metadata['type'], changes: Changes): void {
   const faults = Object.entries(changes).flatMap(([name, value]) => [
     // Annotations may have upper case in their names' prefix, which is compared in lower case.
     ...qualifiedNameFaults(type === 'annotations' ? name.toLowerCase() : name).map(
-      fault => `Name ${JSON.stringify(name)}: ${fault}`,
+      fault => `Key ${JSON.stringify(name)}: ${fault}`,
     ),
     ...(type === 'labels' && value !== null
       ? labelValueFaults(value).map(fault => `Value ${JSON.stringify(value)} of ${name}: ${fault}`)
       : []),
   ])
-  if (faults.length > 0) throw refusedPairs(`The server takes no such ${type}.`, faults)
+  if (faults.length > 0) throw refusedPairs(`Invalid ${type}.`, faults)
 }
 
 /** @throws AppError with the keys that a ConfigMap or Secret cannot have */
 export function checkKeys(keys: readonly string[]): void {
   const faults = keys.flatMap(key => fileNameFaults(key).map(fault => `Key ${JSON.stringify(key)}: ${fault}`))
-  if (faults.length > 0) throw refusedPairs('The server takes no such keys.', faults)
+  if (faults.length > 0) throw refusedPairs('Invalid keys.', faults)
 }
 
 function refusedPairs(message: string, causes: readonly string[]): AppError {
@@ -93,7 +93,7 @@ function checkSize(name: string, annotations: Changes): void {
   if (bytes > mostAnnotationBytes)
     throw refusal(
       'TooLong',
-      `All annotations of ${name} would have ${bytes} bytes; the server takes ${mostAnnotationBytes}.`,
+      `The annotations of ${name} would total ${bytes} bytes. The limit is ${mostAnnotationBytes}.`,
     )
 }
 
@@ -111,7 +111,7 @@ async function leavers(
   })
   const found = leaving.flat()
   if (found.length === 0) return []
-  const text = `${counted(found.length, 'object')} no longer ${found.length === 1 ? 'matches' : 'match'} the selector of its controller, which lets go of it and makes another in its place.`
+  const text = `${counted(found.length, 'object')} will no longer match the controller's selector. The controller will orphan and replace ${found.length === 1 ? 'it' : 'them'}.`
   return [consequence('danger', text, found)]
 }
 

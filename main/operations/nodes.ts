@@ -3,7 +3,7 @@ import type { Consequence, Operation } from '../../shared/ipc/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { nameOf } from '../writes/index.ts'
-import { needsKind } from './kinds.ts'
+import { requireOperation } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
 import { checkPairs } from './metadata.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
@@ -17,18 +17,18 @@ export async function planCordon(
   cordons: boolean,
 ): Promise<PlannedOperation> {
   const verb = cordons ? 'cordon' : 'uncordon'
-  needsKind(setup, ['/Node'], `Only Nodes can be ${verb}ed.`)
+  requireOperation(setup, verb, `Only Nodes can be ${verb}ed.`)
   const requests = forEachTarget(setup, targets, verb, target => {
     if (isCordoned(target) === cordons)
       throw refusal(
         'NothingToDo',
-        `${nameOf('Node', target.ref)} is ${cordons ? 'cordoned already' : 'not cordoned'}.`,
+        `${nameOf('Node', target.ref)} is ${cordons ? 'already cordoned' : 'not cordoned'}.`,
       )
     return cordonRequest(target, cordons)
   })
   const text = cordons
-    ? 'No new pod is scheduled there, except those that tolerate it, such as pods of DaemonSets. What runs there goes on.'
-    : 'New pods may be scheduled there again. What was evicted does not come back by itself.'
+    ? 'No new Pods will be scheduled on the node, except Pods that tolerate cordoning, such as DaemonSet Pods. Existing Pods keep running.'
+    : 'New Pods can be scheduled on the node again. Evicted Pods do not move back automatically.'
   return {
     title: titleOf(cordons ? 'Cordon' : 'Uncordon', setup, refsOf(targets)),
     requests,
@@ -56,9 +56,9 @@ export async function planTaints(
   targets: Targets,
   operation: Taints,
 ): Promise<PlannedOperation> {
-  needsKind(setup, ['/Node'], 'Only Nodes have taints.')
+  requireOperation(setup, 'taints', 'Only Nodes have taints.')
   if (operation.set.length + operation.remove.length === 0)
-    throw refusal('NothingToDo', 'Say which taints to set or to remove.')
+    throw refusal('NothingToDo', 'Specify at least one taint to set or remove.')
   checkPairs('labels', Object.fromEntries(operation.set.map(({ key, value }) => [key, value])))
   const words = [
     ...operation.set.map(formOf),
@@ -68,7 +68,7 @@ export async function planTaints(
     const before = listAt(target.object, 'spec', 'taints')
     const after = changedTaints(before, operation)
     if (JSON.stringify(after) === JSON.stringify(before))
-      throw refusal('NothingToDo', `${nameOf('Node', target.ref)} has these taints already.`)
+      throw refusal('NothingToDo', `${nameOf('Node', target.ref)} already has these taints.`)
     // The list is written whole, and controllers put taints of their own into it at any time.
     const patchFor = (node: KubeObject) => {
       const taints = changedTaints(listAt(node, 'spec', 'taints'), operation)
@@ -131,11 +131,11 @@ async function driven(
     .filter(({ object }) => !taints.every(taint => tolerates(object, taint)))
   const words = taints.map(formOf).join(', ')
   const unread = pods.some(({ isComplete }) => !isComplete) || nodes.length > 50
-  const more = unread ? ' Not all pods could be read.' : ''
+  const more = unread ? ' Some Pods could not be checked.' : ''
   const text =
     going.length === 0
-      ? `No pod there now is driven away by ${words}.${more}`
-      : `${counted(going.length, 'pod')} ${going.length === 1 ? 'is' : 'are'} driven away by ${words} without regard to budgets: at once, or when a toleration's seconds are over.${more}`
+      ? `The taint ${words} evicts no current Pods.${more}`
+      : `The taint ${words} will evict ${counted(going.length, 'Pod')}, immediately or after tolerationSeconds. PodDisruptionBudgets are ignored.${more}`
   return [consequence(going.length === 0 && !unread ? 'info' : 'danger', text, going)]
 }
 

@@ -7,7 +7,7 @@ import { resourcePath } from '../api/index.ts'
 import type { PlannedRequest } from '../writes/index.ts'
 import { nameOf } from '../writes/index.ts'
 import { budgetsOf, type Judgement, judge } from './drain/budgets.ts'
-import { needsKind } from './kinds.ts'
+import { requireOperation } from './kinds.ts'
 import { consequence, forEachTarget, type PlannedOperation, postOf, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
@@ -16,7 +16,7 @@ type Evict = Extract<Operation, { readonly type: 'evict' }>
 
 /** Asks for the end of pods as their budgets allow it. */
 export async function planEvict(setup: Setup, targets: Targets, { grace }: Evict): Promise<PlannedOperation> {
-  needsKind(setup, ['/Pod'], 'Only Pods can be evicted.')
+  requireOperation(setup, 'evict', 'Only Pods can be evicted.')
   const requests = forEachTarget(setup, targets, 'evict', target => evictionOf(target, grace))
   const budgets = await budgetsOf(setup, targets.found)
   const judged = targets.found.map(target => ({ target, judgement: judge(target, budgets) }))
@@ -42,7 +42,7 @@ function heldBy(target: Target, judgement: Judgement) {
 export function noGrace() {
   return consequence(
     'danger',
-    'A grace of 0 takes the pod out of the API at once: its processes may still run on the node, without being told to end. A pod of a StatefulSet may then run twice.',
+    'A grace period of 0 deletes the Pod object immediately, but its containers may keep running on the node. A StatefulSet Pod could then run twice.',
   )
 }
 
@@ -50,7 +50,7 @@ export function noGrace() {
 export function lonely(pods: readonly Target[]) {
   const alone = pods.filter(({ object }) => mainOwner(object)?.isController !== true)
   if (alone.length === 0) return []
-  const text = `Nothing makes ${counted(alone.length, 'pod')} anew: ${alone.length === 1 ? 'it has' : 'they have'} no controller.`
+  const text = `${counted(alone.length, 'Pod')} without a controller will not be recreated.`
   return [consequence('danger', text, alone)]
 }
 
@@ -76,7 +76,7 @@ export function evictionOf({ ref, kind, object }: Target, grace: number): Planne
     } satisfies V1Eviction,
     {
       undo: 'none',
-      noUndo: 'A pod that ended does not come back; what made it makes another.',
+      noUndo: 'An eviction cannot be undone.',
       isAlwaysSent: true,
     },
   )
@@ -84,21 +84,18 @@ export function evictionOf({ ref, kind, object }: Target, grace: number): Planne
 
 /** Puts a pod that waits on a node, past the scheduler. */
 export async function planBind(setup: Setup, targets: Targets, node: string): Promise<PlannedOperation> {
-  needsKind(setup, ['/Pod'], 'Only Pods can be bound to a node.')
+  requireOperation(setup, 'bind', 'Only Pods can be bound to a node.')
   const nodes = setup.api.findKind('', 'Node')
-  if (node === '' || nodes === null) throw refusal('NoNode', 'Say which node to bind it to.')
+  if (node === '' || nodes === null) throw refusal('NoNode', 'Specify a node to bind the Pod to.')
   const found = await setup.api.get({ resource: nodes, namespace: '', name: node }, setup.signal)
   const requests = forEachTarget(setup, targets, 'bind', target => {
     const name = nameOf(target.kind, target.ref)
     const present = textAt(target.object, 'spec', 'nodeName')
     if (present !== '')
-      throw refusal('Bound', `${name} is on node ${present} already, and a pod never moves.`)
+      throw refusal('Bound', `${name} is already bound to node ${present} and cannot be moved.`)
     const gates = listAt(target.object, 'spec', 'schedulingGates').map(gate => textAt(gate, 'name'))
     if (gates.length > 0)
-      throw refusal(
-        'Gated',
-        `${name} is held back by scheduling gates (${gates.join(', ')}), and the server binds no such pod.`,
-      )
+      throw refusal('Gated', `Cannot bind ${name} because it has scheduling gates: ${gates.join(', ')}.`)
     return bindingOf(target, node)
   })
   const taints = listAt(found, 'spec', 'taints').filter(isMapping)
@@ -108,7 +105,7 @@ export async function planBind(setup: Setup, targets: Targets, node: string): Pr
     consequences: [
       consequence(
         'warning',
-        'The scheduler is passed over: nobody looks whether the node has room, suits the pod, or is wanted. Where it has no room the kubelet refuses the pod, which then fails.',
+        "Binding bypasses the scheduler's capacity, affinity and taint checks. If the Pod does not fit, the kubelet rejects it and the Pod fails.",
       ),
       ...(at(found, 'spec', 'unschedulable') === true
         ? [consequence('warning', `Node ${node} is cordoned.`)]
@@ -140,6 +137,6 @@ function bindingOf({ ref, kind, object }: Target, node: string): PlannedRequest 
       metadata: { name, namespace, uid: object.metadata.uid ?? '' },
       target: { apiVersion: 'v1', kind: 'Node', name: node },
     } satisfies V1Binding,
-    { undo: 'none', noUndo: 'A pod stays on its node as long as it is there.', isAlwaysSent: true },
+    { undo: 'none', noUndo: 'Binding a Pod to a node cannot be undone.', isAlwaysSent: true },
   )
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } from '../../shared/kube/index.ts'
-import { needsKind } from './kinds.ts'
+import { requireOperation } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
 import { printedSelector } from './reading.ts'
 import { refusal, type Setup, type Target } from './targets.ts'
@@ -27,11 +27,7 @@ const deploymentRevision = 'deployment.kubernetes.io/revision'
  * @throws AppError for other kinds, and where they cannot be read
  */
 export async function listRevisions(setup: Setup, target: Target): Promise<readonly KnownRevision[]> {
-  needsKind(
-    setup,
-    ['apps/Deployment', 'apps/StatefulSet', 'apps/DaemonSet'],
-    'Only Deployments, StatefulSets and DaemonSets have revisions.',
-  )
+  requireOperation(setup, 'rollBack', 'Only Deployments, StatefulSets and DaemonSets have revisions.')
   const isDeployment = target.kind === 'Deployment'
   const kind = isDeployment ? 'ReplicaSet' : 'ControllerRevision'
   const { found, unreadable } = await listIfReadable(
@@ -39,7 +35,7 @@ export async function listRevisions(setup: Setup, target: Target): Promise<reado
     { group: 'apps', kind },
     { namespace: target.ref.namespace, labelSelector: printedSelector(target.object) },
   )
-  if (unreadable !== null) throw refusal('Unreadable', `Its revisions cannot be read. ${unreadable}`)
+  if (unreadable !== null) throw refusal('Unreadable', `Cannot list revisions. ${unreadable}`)
   const present = at(target.object, 'spec', 'template')
   const own = found.filter(({ object }) => isOwnedBy(object, target.object))
   const revisions = own.flatMap(({ object }) => revisionOf(object, present))

@@ -1,6 +1,5 @@
 import { mapAtOnce } from '../../shared/flow/index.ts'
 import { at, textsAt } from '../../shared/kube/index.ts'
-import { counted } from '../../shared/words/index.ts'
 import type { PlannedRequest } from '../writes/index.ts'
 import { nameOf } from '../writes/index.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
@@ -16,10 +15,7 @@ export async function planRollBack(
   revision: number,
 ): Promise<PlannedOperation> {
   if (revision > 0 && refsOf(targets).length > 1)
-    throw refusal(
-      'ManyTargets',
-      'Revisions count for each workload apart: go back to one by its number in one workload at a time.',
-    )
+    throw refusal('ManyTargets', 'To roll back to a specific revision, select a single workload.')
   const revisions = new Map(
     await mapAtOnce(targets.found, 4, async target => [target, await listRevisions(setup, target)] as const),
   )
@@ -33,7 +29,7 @@ export async function planRollBack(
     consequences: [
       consequence(
         'info',
-        'Only the pod template goes back: replicas, strategy and everything else stay as they are.',
+        'Only the Pod template is rolled back. Replicas, strategy and other fields do not change.',
       ),
       ...restartConsequences(targets.found),
     ],
@@ -44,19 +40,16 @@ export async function planRollBack(
 function wanted(target: Target, revisions: readonly KnownRevision[], revision: number): KnownRevision {
   const name = nameOf(target.kind, target.ref)
   if (at(target.object, 'spec', 'paused') === true)
-    throw refusal('Paused', `${name} is paused: its pods would stay as they are. Resume it first.`)
+    throw refusal('Paused', `Cannot roll back ${name} because its rollout is paused. Resume it first.`)
   const found = revision > 0 ? revisions.find(one => one.revision === revision) : before(revisions)
   if (found === undefined) {
     const kept = revisions.map(one => one.revision).join(', ')
     const why =
-      revision > 0 ? `Revision ${revision} of ${name} is not kept any more` : `${name} has no revision before`
-    throw refusal(
-      'NoRevision',
-      `${why}; there ${revisions.length === 1 ? 'is' : 'are'} ${counted(revisions.length, 'revision')}${kept === '' ? '' : ` (${kept})`}.`,
-    )
+      revision > 0 ? `Revision ${revision} of ${name} was not found` : `${name} has no previous revision`
+    throw refusal('NoRevision', `${why}. Available revisions: ${kept || 'none'}.`)
   }
   if (found.isCurrent)
-    throw refusal('NothingToDo', `The template of ${name} is that of revision ${found.revision} already.`)
+    throw refusal('NothingToDo', `${name} already uses the Pod template of revision ${found.revision}.`)
   return found
 }
 

@@ -1,7 +1,7 @@
 import type { Consequence } from '../../shared/ipc/index.ts'
 import { at, numberAt, textAt } from '../../shared/kube/index.ts'
 import { nameOf } from '../writes/index.ts'
-import { needsKind } from './kinds.ts'
+import { requireOperation } from './kinds.ts'
 import {
   concerning,
   consequence,
@@ -13,7 +13,6 @@ import {
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
 
 const restartedAt = 'kubectl.kubernetes.io/restartedAt'
-const withTemplate = ['apps/Deployment', 'apps/StatefulSet', 'apps/DaemonSet']
 
 /** References of all that was asked for, also of what is not there. */
 export function refsOf({ found, missing }: Targets) {
@@ -22,13 +21,13 @@ export function refsOf({ found, missing }: Targets) {
 
 /** Makes all pods anew, as `kubectl rollout restart` does: by an annotation of the template. */
 export async function planRestart(setup: Setup, targets: Targets): Promise<PlannedOperation> {
-  needsKind(setup, withTemplate, 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
+  requireOperation(setup, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
   const now = new Date(setup.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
   const patch = { spec: { template: { metadata: { annotations: { [restartedAt]: now } } } } }
   const requests = forEachTarget(setup, targets, 'restart', target => {
     const name = nameOf(target.kind, target.ref)
     if (isOnHold(target))
-      throw refusal('Paused', `${name} is paused: no pod would be made anew. Resume it first.`)
+      throw refusal('Paused', `Cannot restart ${name} because its rollout is paused. Resume it first.`)
     return patchOf(target, `restart ${name}`, 'merge', patch, { isAlwaysSent: true })
   })
   return {
@@ -41,21 +40,21 @@ export async function planRestart(setup: Setup, targets: Targets): Promise<Plann
 /** What a change of the template means for the pods that run. */
 export function restartConsequences(targets: readonly Target[]): readonly Consequence[] {
   const said = [
-    [isOnHold, 'warning', 'While the rollout is paused no pod is made anew.'],
-    [isWaiting, 'info', 'With update strategy OnDelete no pod is made anew before somebody deletes it.'],
-    [isStopped, 'info', 'With 0 replicas there is no pod to make anew.'],
+    [isOnHold, 'warning', 'Pods will not be replaced while the rollout is paused.'],
+    [isWaiting, 'info', 'With the OnDelete update strategy, Pods are replaced only when you delete them.'],
+    [isStopped, 'info', 'The workload has 0 replicas, so there are no Pods to replace.'],
     [
       isPartitioned,
       'warning',
-      'Pods whose number is below the partition of the update strategy stay as they are.',
+      'Pods with an ordinal below the rolling update partition will not be replaced.',
     ],
     [
       isRecreated,
       'warning',
-      'With strategy Recreate all pods end before the first new one starts: there is an interruption.',
+      'The Recreate strategy terminates all Pods before starting new ones, which causes downtime.',
     ],
-    [isSingle, 'warning', 'With a single replica there may be an interruption while its pod is made anew.'],
-    [() => true, 'info', 'The pods are made anew, as the update strategy has it.'],
+    [isSingle, 'warning', 'Replacing the only replica may cause downtime.'],
+    [() => true, 'info', 'Pods will be replaced according to the update strategy.'],
   ] as const
   let rest = targets
   return said.flatMap(([is, severity, text]) => {
@@ -81,16 +80,16 @@ const isSingle = ({ object, kind }: Target): boolean =>
 /** Holds back, or lets go on, what a Deployment does about a changed template. */
 export async function planPause(setup: Setup, targets: Targets, pauses: boolean): Promise<PlannedOperation> {
   const verb = pauses ? 'pause' : 'resume'
-  needsKind(setup, ['apps/Deployment'], `Only Deployments can be ${verb}d.`)
+  requireOperation(setup, verb, `Only Deployments can be ${verb}d.`)
   const requests = forEachTarget(setup, targets, verb, target => {
     const name = nameOf(target.kind, target.ref)
     if (isOnHold(target) === pauses)
-      throw refusal('NothingToDo', `${name} is ${pauses ? 'paused already' : 'not paused'}.`)
+      throw refusal('NothingToDo', `${name} is ${pauses ? 'already paused' : 'not paused'}.`)
     return patchOf(target, `${verb} ${name}`, 'merge', { spec: { paused: pauses ? true : null } })
   })
   const text = pauses
-    ? 'Changes of the template reach no pod until it is resumed. Scaling still works; a rollout that is under way stops where it is.'
-    : 'What changed in the template while it was paused reaches the pods now.'
+    ? 'Pod template changes will not roll out until you resume. A rollout in progress stops. Scaling still works.'
+    : 'Pod template changes made while paused will roll out now.'
   return {
     title: titleOf(pauses ? 'Pause' : 'Resume', setup, refsOf(targets)),
     requests,

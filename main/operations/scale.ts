@@ -31,10 +31,10 @@ type Scale = Extract<Operation, { readonly type: 'scale' }>
 
 /** Kinds without the subresource whose number of pods people look for, and where it is. */
 const elsewhere: Readonly<Record<string, string>> = {
-  'apps/DaemonSet': 'A DaemonSet has a pod on each node that its node selector and tolerations allow.',
-  'batch/Job': 'The number of pods of a Job is spec.parallelism.',
-  'batch/CronJob': 'A CronJob makes a Job at each time of its schedule; suspend it to have none.',
-  '/Pod': 'A pod is one. Scale what made it.',
+  'apps/DaemonSet': 'A DaemonSet runs one Pod on each eligible node.',
+  'batch/Job': 'Set spec.parallelism to change the number of Pods in a Job.',
+  'batch/CronJob': 'Suspend the CronJob to stop it from creating Jobs.',
+  '/Pod': 'Scale the workload that owns the Pod instead.',
 }
 
 /** Sets the number of replicas of anything that has the subresource `scale`, custom resources too. */
@@ -45,7 +45,7 @@ export async function planScale(
 ): Promise<PlannedOperation> {
   const { info, signal, api } = setup
   if (!info.subresources.some(({ name }) => name === 'scale')) {
-    const why = ownValue(elsewhere, kindKey(info)) ?? 'Its API has no subresource “scale”.'
+    const why = ownValue(elsewhere, kindKey(info)) ?? 'This kind has no scale subresource.'
     throw refusal('NoScale', `${info.kind} cannot be scaled. ${why}`)
   }
   const scales = new Map(
@@ -56,7 +56,7 @@ export async function planScale(
           method: 'GET',
           path: resourcePath(resource, { namespace, name, subresource: 'scale' }),
           accept: 'application/json',
-          purpose: `read the scale of ${nameOf(target.kind, target.ref)}`,
+          purpose: `get the scale of ${nameOf(target.kind, target.ref)}`,
           signal,
         })
         .catch((error: unknown) => {
@@ -112,7 +112,7 @@ function toNothing(
   return concerning(
     stopped,
     'warning',
-    `${counted(pods, 'replica ends', 'replicas end')}: nothing is left that serves.`,
+    `${counted(pods, 'replica')} will be terminated, leaving no Pods to serve traffic.`,
   )
 }
 
@@ -129,12 +129,12 @@ export function sideEffects(targets: readonly Target[], replicas: number): reado
     ...concerning(
       losing,
       'danger',
-      'The claims of the pods that end are deleted, as the retention policy says. Scaling up again does not bring their data back.',
+      'The PVC retention policy will delete the PVCs of the removed Pods. Scaling up again does not restore their data.',
     ),
     ...concerning(
       owned,
       'warning',
-      'It belongs to a controller, which may set the number back. Scale its owner.',
+      'The controller that owns this object may revert the replica count. Scale the owner instead.',
     ),
   ]
 }
@@ -173,13 +173,10 @@ function autoscalerText({ object }: Target, replicas: number): readonly ['info' 
   const least = numberAt(object, 'spec', 'minReplicas') ?? 1
   const most = numberAt(object, 'spec', 'maxReplicas') ?? least
   const owner = listAt(object, 'metadata', 'ownerReferences')[0]
-  const who = `The HorizontalPodAutoscaler ${object.metadata.name}${owner === undefined ? '' : ` (made by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
+  const who = `HorizontalPodAutoscaler ${object.metadata.name}${owner === undefined ? '' : ` (owned by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
   if (replicas === 0 && least > 0)
-    return ['warning', `${who} does nothing while there are 0 replicas, until somebody scales up again.`]
-  if (replicas < least) return ['warning', `${who} will set it back to at least ${least}.`]
-  if (replicas > most) return ['warning', `${who} will set it back to at most ${most}.`]
-  return [
-    'warning',
-    `${who} decides by its metrics between ${least} and ${most} and will change this number again.`,
-  ]
+    return ['warning', `${who} is inactive at 0 replicas until you scale up again.`]
+  if (replicas < least) return ['warning', `${who} will scale back up to at least ${least}.`]
+  if (replicas > most) return ['warning', `${who} will scale back down to at most ${most}.`]
+  return ['warning', `${who} will override this replica count with a value from ${least} to ${most}.`]
 }

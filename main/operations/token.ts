@@ -3,7 +3,7 @@ import type { Operation } from '../../shared/ipc/index.ts'
 import { textAt } from '../../shared/kube/index.ts'
 import { tokenRequest } from '../session/index.ts'
 import { nameOf } from '../writes/index.ts'
-import { needsKind } from './kinds.ts'
+import { requireOperation } from './kinds.ts'
 import { consequence, forEachTarget, type PlannedOperation, titleOf } from './requests.ts'
 import { refsOf } from './rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from './targets.ts'
@@ -16,15 +16,15 @@ const mostSeconds = 2 ** 32
 
 /** A token for a service account. Servers issue one whatever they are asked, so that nothing is tried beforehand. */
 export async function planToken(setup: Setup, targets: Targets, token: Token): Promise<PlannedOperation> {
-  needsKind(setup, ['/ServiceAccount'], 'Tokens are issued for ServiceAccounts.')
+  requireOperation(setup, 'token', 'Tokens can be created only for ServiceAccounts.')
   const { seconds, boundPod, audiences } = token
   if (seconds > 0 && (seconds < leastSeconds || seconds > mostSeconds))
     throw refusal(
       'Invalid',
-      `A token is good for at least ${leastSeconds} seconds (10 minutes) and at most ${mostSeconds}.`,
+      `The token duration must be between ${leastSeconds} seconds (10 minutes) and ${mostSeconds} seconds.`,
     )
   if (boundPod !== '' && refsOf(targets).length > 1)
-    throw refusal('ManyTargets', 'A token that is bound to a pod is issued for one service account.')
+    throw refusal('ManyTargets', 'To bind a token to a Pod, select a single ServiceAccount.')
   const pod = boundPod === '' ? null : await readPod(setup, targets.found[0], boundPod)
   const spec = {
     audiences: audiences.filter(audience => audience !== ''),
@@ -37,12 +37,12 @@ export async function planToken(setup: Setup, targets: Targets, token: Token): P
   const requests = forEachTarget(
     setup,
     { ...targets, found },
-    'issue a token for',
+    'create token for',
     ({ ref, kind, request }) => ({
       ...request,
       ref,
       kind,
-      title: `issue a token for ${nameOf(kind, ref)}`,
+      title: `create token for ${nameOf(kind, ref)}`,
       dryRun: 'none',
       keepsAnswer: true,
       isAlwaysSent: true,
@@ -51,14 +51,16 @@ export async function planToken(setup: Setup, targets: Targets, token: Token): P
     }),
   )
   const end =
-    boundPod === '' ? 'Deleting the service account ends it before.' : `It ends with pod ${boundPod} too.`
+    boundPod === ''
+      ? 'To revoke it, delete the ServiceAccount.'
+      : `To revoke it, delete Pod ${boundPod} or the ServiceAccount.`
   return {
-    title: titleOf('Issue a token for', setup, refsOf(targets)),
+    title: titleOf('Create token for', setup, refsOf(targets)),
     requests,
     consequences: [
       consequence(
         'warning',
-        `Who has the token may do what the service account may, until it ends; it cannot be taken back. ${end} It is shown once and written nowhere.`,
+        `The token grants all permissions of the ServiceAccount until it expires. ${end} The token is shown once and is not saved.`,
         targets.found,
       ),
     ],
@@ -72,13 +74,13 @@ async function readPod(
   name: string,
 ): Promise<V1BoundObjectReference> {
   const pods = api.findKind('', 'Pod')
-  if (pods === null || account === undefined) throw refusal('NoPod', 'The server offers no pods.')
+  if (pods === null || account === undefined) throw refusal('NoPod', 'The API server does not serve Pods.')
   const pod = await api.get({ resource: pods, namespace: account.ref.namespace, name }, signal)
   const runsAs = textAt(pod, 'spec', 'serviceAccountName') || 'default'
   if (runsAs !== account.ref.name)
     throw refusal(
       'OtherAccount',
-      `Pod ${name} runs as service account ${runsAs}, so that no token of ${account.ref.name} can be bound to it.`,
+      `Cannot bind a token for ${account.ref.name} to Pod ${name}, which uses ServiceAccount ${runsAs}.`,
     )
   return { kind: 'Pod', apiVersion: 'v1', name, uid: pod.metadata.uid ?? '' }
 }

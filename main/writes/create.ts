@@ -152,14 +152,13 @@ function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>,
           kind: 'invalid',
           reason: 'ProtectedContext',
           context: plan.context,
-          message:
-            'This context is protected: nothing is written to it. The protection is lifted in the settings.',
+          message: 'This context is read-only. Allow writes in Settings to apply changes.',
         })
       if (plan.typed !== null && plan.typed.text !== typed)
         throw new AppError({
           kind: 'invalid',
           reason: 'NotTyped',
-          message: `To confirm, type “${plan.typed.text}” as it stands.`,
+          message: `To confirm, type “${plan.typed.text}” exactly.`,
         })
       const kept = { ...(draft === null ? {} : { draftText: drafts.find(draft).text }), ...plans.take(id) }
       if (retries !== undefined) runs.find(retries.id).handOver(retries)

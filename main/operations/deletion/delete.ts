@@ -24,14 +24,14 @@ export async function planDelete(
   if (!setup.info.verbs.includes('delete'))
     throw refusal(
       'NoDelete',
-      `Objects of ${setup.info.kind} cannot be deleted one by one: the server offers no such operation.`,
+      `The API server does not support deleting individual ${setup.info.kind} objects.`,
     )
   const requests = forEachTarget(setup, targets, 'delete', target => {
     const { ref, kind, object } = target
     const name = nameOf(kind, ref)
     // A grace that is running can be shortened.
     if (object.metadata.deletionTimestamp !== undefined && grace < 0)
-      throw refusal('Deleting', `${name} is being deleted already.`)
+      throw refusal('Deleting', `${name} is already being deleted.`)
     return {
       ref,
       kind,
@@ -64,14 +64,14 @@ function typedFor(
   if (targets.length >= manyTargets || ((takesMore || isForced) && targets.length > 1))
     return {
       text: String(targets.length),
-      why: `Type the number of objects: ${counted(targets.length, info.kind, pluralOf(info.kind))} are deleted.`,
+      why: `This deletes ${counted(targets.length, info.kind, pluralOf(info.kind))}.`,
     }
   if (takesMore)
-    return { text: first.ref.name, why: `Type the name of the ${info.kind}: more goes with it than itself.` }
+    return { text: first.ref.name, why: `Deleting this ${info.kind} also affects other objects or data.` }
   if (isForced)
     return {
       text: first.ref.name,
-      why: 'Type the name of the pod: with a grace of 0 it may still run on its node.',
+      why: 'With a grace period of 0, the Pod may keep running on its node.',
     }
   return null
 }

@@ -25,26 +25,26 @@ export async function planDeleteCollection(setup: Setup, wish: DeleteCollection)
     fieldSelector,
     most: mostPreviewed,
   })
-  if (unreadable !== null) throw refusal('Unreadable', `What would be deleted cannot be read. ${unreadable}`)
-  if (total === 0) throw refusal('NothingToDo', `No ${info.kind} matches.`)
+  if (unreadable !== null) throw refusal('Unreadable', `Cannot list the objects to delete. ${unreadable}`)
+  if (total === 0) throw refusal('NothingToDo', `No ${pluralOf(info.kind)} match the selectors.`)
   const what = `${counted(total, info.kind, pluralOf(info.kind))}${namespace === '' ? '' : ` in namespace ${namespace}`}`
   const { consequences } = await previewDeletion(setup, found, wish)
   return {
     title: `Delete ${what}`,
-    requests: [requestOf(setup, wish, `all that match (${what} at the review)`)],
+    requests: [requestOf(setup, wish, `all matching objects (${what} at review time)`)],
     consequences: [
       consequence(
         'danger',
-        `${what} ${total === 1 ? 'matches' : 'match'} now. Whatever matches when the server carries it out is deleted, also what was made in between. It cannot be undone.`,
+        `${what} currently ${total === 1 ? 'matches' : 'match'}. Matching objects created after this review will also be deleted. This cannot be undone.`,
         found,
         total,
       ),
       ...consequences,
       ...(isComplete
         ? []
-        : [consequence('warning', `What goes with them was looked at for ${found.length} of them.`)]),
+        : [consequence('warning', `Dependents were checked for only the first ${found.length} objects.`)]),
     ],
-    typed: { text: String(total), why: `Type the number of objects that match now.` },
+    typed: { text: String(total), why: 'This is the number of objects that currently match.' },
   }
 }
 
@@ -52,16 +52,17 @@ function check({ info }: Setup, { namespace, labelSelector, fieldSelector }: Del
   if (!info.verbs.includes('deletecollection'))
     throw refusal(
       'NoDeleteCollection',
-      `The server cannot delete all of ${info.resource} at once. Choose the objects.`,
+      `The API server does not support deletecollection for ${info.resource}. Select the objects to delete instead.`,
     )
   if (info.namespaced && namespace === '')
     throw refusal(
       'NoNamespace',
-      `Choose a namespace: the server deletes ${info.resource} of one namespace at a time.`,
+      `Select a namespace. The API server deletes ${info.resource} in one namespace at a time.`,
     )
-  if (!info.namespaced && namespace !== '') throw refusal('NoNamespace', `${info.kind} is in no namespace.`)
+  if (!info.namespaced && namespace !== '')
+    throw refusal('NoNamespace', `${info.kind} is cluster-scoped. Do not specify a namespace.`)
   for (const parsed of [parseLabelSelector(labelSelector), parseFieldSelector(fieldSelector)])
-    if (!parsed.ok) throw refusal('Invalid', `The selector cannot be read: ${parsed.problem.message}.`)
+    if (!parsed.ok) throw refusal('Invalid', `Invalid selector: ${parsed.problem.message}.`)
 }
 
 function requestOf({ info }: Setup, wish: DeleteCollection, what: string): PlannedRequest {
@@ -80,6 +81,6 @@ function requestOf({ info }: Setup, wish: DeleteCollection, what: string): Plann
     body: deleteOptions(wish),
     dryRun: 'query',
     undo: 'none',
-    noUndo: 'Several objects were deleted by one request.',
+    noUndo: 'Deleting by selector cannot be undone.',
   }
 }

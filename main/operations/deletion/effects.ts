@@ -34,7 +34,7 @@ const effectsByKind: ReadonlyMap<string, Effect> = new Map<string, Effect>([
   ['apiregistration.k8s.io/APIService', groupsLost],
   [
     'policy/PodDisruptionBudget',
-    says('warning', 'Evictions of the pods that it selects are no longer held back.'),
+    says('warning', 'The selected Pods will no longer be protected from eviction.'),
   ],
   ...['ValidatingWebhookConfiguration', 'ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding'].map(
     kind =>
@@ -42,7 +42,7 @@ const effectsByKind: ReadonlyMap<string, Effect> = new Map<string, Effect>([
         `admissionregistration.k8s.io/${kind}`,
         says(
           'danger',
-          'Requests that it refuses now are let through from then on. What was let in meanwhile stays.',
+          'Requests that this configuration denies will be allowed. Restoring it later does not remove objects admitted in the meantime.',
         ),
       ] as const,
   ),
@@ -50,7 +50,7 @@ const effectsByKind: ReadonlyMap<string, Effect> = new Map<string, Effect>([
     kind =>
       [
         `admissionregistration.k8s.io/${kind}`,
-        says('warning', 'Objects that it changes now are written as they are sent from then on.'),
+        says('warning', 'Requests will no longer be mutated by this configuration.'),
       ] as const,
   ),
 ])
@@ -92,7 +92,13 @@ export async function effectsOfDependents(
     return [
       ...(await effectsOf({ ...setup, info }, whole)).said,
       ...(whole.length < some.length
-        ? [consequence('danger', 'What goes with it cannot be told.', some)]
+        ? [
+            consequence(
+              'danger',
+              'Could not read these objects, so the effect of deleting them is unknown.',
+              some,
+            ),
+          ]
         : []),
     ].map(each => ({ ...each, text: `Dependent ${kind}: ${each.text}` }))
   })
@@ -102,7 +108,7 @@ export async function effectsOfDependents(
 /** What cannot be read is not the same as nothing. */
 function unlessRead(lists: readonly Listing[], text: string): readonly Consequence[] {
   const why = lists.find(({ unreadable }) => unreadable !== null)?.unreadable
-  return why ? [consequence('danger', `${text} They cannot be read: ${why}`)] : []
+  return why ? [consequence('danger', `${text} Could not list them: ${why}`)] : []
 }
 
 function says(severity: Consequence['severity'], text: string): Effect {
@@ -138,7 +144,7 @@ async function namespaceContents(setup: Setup, targets: readonly Target[]): Prom
   const unseen = concerning(
     targets.slice(mostNamespaces),
     'danger',
-    'Everything in these namespaces goes too; it was not counted.',
+    'All objects in these namespaces will also be deleted. They were not counted.',
   )
   return { said: [...read.flatMap(({ said }) => said), ...unseen], taken: read.flatMap(({ taken }) => taken) }
 }
@@ -153,8 +159,11 @@ function contentText(
   const text =
     words === '' && unread.length === 0
       ? `Namespace ${namespace} is empty.`
-      : `Everything in namespace ${namespace} goes${words && `: ${words}`}.`
-  const gap = unread.length === 0 ? '' : ` Not to be read, and gone as well: ${unread.join(', ')}.`
+      : `All objects in namespace ${namespace} will be deleted${words && `: ${words}`}.`
+  const gap =
+    unread.length === 0
+      ? ''
+      : ` These resources could not be listed but will also be deleted: ${unread.join(', ')}.`
   const objects = there.flatMap(({ found }) => found)
   const total = there.reduce((sum, each) => sum + each.total, 0)
   return consequence(words === '' && gap === '' ? 'info' : 'danger', text + gap, objects, total)
@@ -164,7 +173,7 @@ async function claimsIn(setup: Setup, namespace: string): Promise<readonly Conse
   const claims = await listIfReadable(setup, { group: '', kind: 'PersistentVolumeClaim' }, { namespace })
   return [
     ...(await lostData(setup, claims.found)),
-    ...unlessRead([claims], 'The data of its claims may be lost.'),
+    ...unlessRead([claims], "Data in the namespace's PVCs may be lost."),
   ]
 }
 
@@ -188,7 +197,7 @@ async function lostData(setup: Setup, claims: readonly Target[]): Promise<readon
       : [
           consequence(
             'danger',
-            `The data of ${counted(lost.length, 'claim')} is lost: the reclaim policy of ${lost.length === 1 ? 'its volume' : 'their volumes'} is Delete.`,
+            `The data in ${counted(lost.length, 'PVC')} will be lost because the reclaim policy is Delete.`,
             lost,
           ),
         ]),
@@ -197,7 +206,7 @@ async function lostData(setup: Setup, claims: readonly Target[]): Promise<readon
       : [
           consequence(
             'info',
-            `The data of ${counted(kept.length, 'claim')} stays: the reclaim policy is Retain. A new claim does not get ${kept.length === 1 ? 'the volume' : 'the volumes'} by itself.`,
+            `The data in ${counted(kept.length, 'PVC')} is kept because the reclaim policy is Retain. New PVCs do not bind to retained volumes automatically.`,
             kept,
           ),
         ]),
@@ -206,7 +215,7 @@ async function lostData(setup: Setup, claims: readonly Target[]): Promise<readon
       : [
           consequence(
             'warning',
-            `What becomes of the data of ${counted(untold, 'claim')} cannot be told${unreadable === null ? '' : `: ${unreadable}`}.`,
+            `The reclaim policy for ${counted(untold, 'PVC')} is unknown, so data may be lost.${unreadable === null ? '' : ` ${unreadable}`}`,
           ),
         ]),
   ]
@@ -234,7 +243,7 @@ async function claimsLost(setup: Setup, targets: readonly Target[]): Promise<rea
       : [
           consequence(
             'warning',
-            `${counted(using.length, 'pod')} ${using.length === 1 ? 'uses' : 'use'} it: the claim stays in deletion until ${using.length === 1 ? 'it is' : 'they are'} gone, and no new pod can use it.`,
+            `The PVC is used by ${counted(using.length, 'Pod')}. It will stay Terminating while in use, and new Pods cannot mount it.`,
             using,
           ),
         ]),
@@ -244,12 +253,12 @@ async function claimsLost(setup: Setup, targets: readonly Target[]): Promise<rea
 async function volumesLost(_setup: Setup, targets: readonly Target[]): Promise<readonly Consequence[]> {
   const bound = targets.filter(({ object }) => textAt(object, 'status', 'phase') === 'Bound')
   const text = (one: Target): string =>
-    `Volume ${one.ref.name} is bound to claim ${textAt(one.object, 'spec', 'claimRef', 'namespace')}/${textAt(one.object, 'spec', 'claimRef', 'name')}: it stays in deletion until the claim is gone. Its reclaim policy is ${textAt(one.object, 'spec', 'persistentVolumeReclaimPolicy')}.`
+    `PersistentVolume ${one.ref.name} will stay Terminating until PVC ${textAt(one.object, 'spec', 'claimRef', 'namespace')}/${textAt(one.object, 'spec', 'claimRef', 'name')} is deleted. Its reclaim policy is ${textAt(one.object, 'spec', 'persistentVolumeReclaimPolicy')}.`
   const lost = targets.filter(
     ({ object }) => textAt(object, 'spec', 'persistentVolumeReclaimPolicy') === 'Delete',
   )
   return [
-    ...concerning(lost, 'danger', 'The reclaim policy is Delete: the data may go with the volume.'),
+    ...concerning(lost, 'danger', "The volume's data may be lost because the reclaim policy is Delete."),
     ...bound.slice(0, 20).map(one => consequence('warning', text(one), [one])),
   ]
 }
@@ -266,16 +275,16 @@ async function podsOfNodes(setup: Setup, targets: readonly Target[]): Promise<re
   return [
     consequence(
       'warning',
-      'Only the object goes: the machine runs on, and its kubelet may register the node again.',
+      'Only the Node object is deleted. The machine keeps running, and its kubelet may register it again.',
       targets,
     ),
-    ...unlessRead(lists, 'Pods on it are deleted soon after, without regard to budgets.'),
+    ...unlessRead(lists, 'Pods on the node will be deleted, ignoring PodDisruptionBudgets.'),
     ...(pods.length === 0
       ? []
       : [
           consequence(
             'danger',
-            `${counted(pods.length, 'pod')} on it ${pods.length === 1 ? 'is' : 'are'} deleted soon after, without regard to budgets. Drain the node first.`,
+            `${counted(pods.length, 'Pod')} on the node will be deleted, ignoring PodDisruptionBudgets. Drain the node first.`,
             pods,
           ),
         ]),
@@ -291,9 +300,9 @@ async function balancers(_setup: Setup, targets: readonly Target[]): Promise<rea
     ...concerning(
       addressed,
       'warning',
-      'Its cluster address is given back: a new Service of the same name gets another one.',
+      'The cluster IP will be released. A new Service with the same name gets a different IP.',
     ),
-    ...concerning(balanced, 'danger', 'The load balancer and its public address are given back.'),
+    ...concerning(balanced, 'danger', 'The load balancer and its external address will be released.'),
   ]
 }
 
@@ -315,7 +324,7 @@ async function accountPods(setup: Setup, targets: readonly Target[]): Promise<re
   return [
     consequence(
       'danger',
-      `${counted(running.length, 'pod')} ${running.length === 1 ? 'runs' : 'run'} as it: their tokens are refused from then on, and no new pod can run as it until it is there again.`,
+      `This ServiceAccount is used by ${counted(running.length, 'Pod')}. Its tokens will be rejected, and new Pods cannot use it until it is recreated.`,
       running,
     ),
   ]
@@ -330,8 +339,16 @@ async function claimsLeft(_setup: Setup, targets: readonly Target[]): Promise<re
   return [
     ...(lost.length === 0
       ? []
-      : [consequence('danger', 'Its claims are deleted as well: their retention policy says so.', lost)]),
-    ...(kept.length === 0 ? [] : [consequence('info', 'Its claims stay, with their data.', kept)]),
+      : [
+          consequence(
+            'danger',
+            "The StatefulSet's PVCs will also be deleted because of its PVC retention policy.",
+            lost,
+          ),
+        ]),
+    ...(kept.length === 0
+      ? []
+      : [consequence('info', "The StatefulSet's PVCs and their data are kept.", kept)]),
   ]
 }
 
@@ -340,21 +357,21 @@ async function customObjects(setup: Setup, targets: readonly Target[]): Promise<
     const kind = textAt(target.object, 'spec', 'names', 'kind')
     const named = { group: textAt(target.object, 'spec', 'group'), kind }
     if (setup.api.findKind(named.group, kind) === null)
-      return { target, kind, found: [], total: 0, unreadable: 'no version of it is served.' }
+      return { target, kind, found: [], total: 0, unreadable: 'the CRD has no served version.' }
     return { target, kind, ...(await listIfReadable(setup, named, { isMetadata: true, most: mostOfKind })) }
   })
   const said = read.map(({ target, kind, found, total, unreadable }) => {
     if (unreadable !== null)
       return consequence(
         'danger',
-        `All objects of ${kind} go. How many there are cannot be told: ${unreadable}`,
+        `All ${kind} objects will be deleted. Could not count them: ${unreadable}`,
         [target],
       )
     return total === 0
-      ? consequence('info', `There is no object of ${kind}.`, [target])
+      ? consequence('info', `No ${kind} objects exist.`, [target])
       : consequence(
           'danger',
-          `All ${counted(total, kind, pluralOf(kind))} go, in all namespaces.${total > found.length ? ` What they own was looked up for ${found.length} only.` : ''}`,
+          `${counted(total, kind, pluralOf(kind))} will be deleted across all namespaces.${total > found.length ? ` Dependents were checked for only the first ${found.length}.` : ''}`,
           found,
           total,
         )
@@ -370,7 +387,7 @@ async function pastBudgets(setup: Setup, targets: readonly Target[]): Promise<re
   return [
     consequence(
       'warning',
-      `A budget would hold ${counted(held.length, 'pod')} now; a deletion goes past it. Evict instead to respect it.`,
+      `Deleting bypasses the PodDisruptionBudget that protects ${counted(held.length, 'Pod')}. Use Evict to respect it.`,
       held,
     ),
   ]
@@ -383,7 +400,7 @@ async function podsUsing(setup: Setup, targets: readonly Target[]): Promise<read
   return [
     consequence(
       'danger',
-      `${counted(pods.length, 'pod')} ${pods.length === 1 ? 'uses' : 'use'} it: what runs goes on, but no container of ${pods.length === 1 ? 'it' : 'them'} starts again without it, unless it is optional.`,
+      `This object is used by ${counted(pods.length, 'Pod')}. Running containers continue, but cannot restart unless the reference is optional.`,
       pods,
     ),
   ]
@@ -400,8 +417,8 @@ async function groupsLost({ api }: Setup, targets: readonly Target[]): Promise<r
     const isOwn =
       at(target.object, 'spec', 'service') === undefined || at(target.object, 'spec', 'service') === null
     const text = isOwn
-      ? `${group || 'core'}/${version} is served by the API server itself, which makes the APIService again.`
-      : `${group}/${version} is no longer served (${kinds.join(', ') || 'no kinds'}); what its server keeps stays there. Clients that need it fail, and namespaces can go again if it was broken.`
+      ? `The API server serves ${group || 'core'}/${version} itself and will recreate this APIService.`
+      : `${group}/${version} will no longer be served (${kinds.join(', ') || 'no kinds'}), and clients that use it will fail. The extension API server keeps its data. If the API was unavailable, this unblocks namespace deletion.`
     return consequence(isOwn ? 'info' : 'danger', text, [target])
   })
 }

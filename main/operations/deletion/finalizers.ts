@@ -34,13 +34,13 @@ export class FinalizerOwners {
     const known = knownFinalizer(name)
     if (known !== null) return { name, ...known, ...(await this.#liveness(known.runsIn)) }
     const writers = this.#writersOf(name, target)
-    const setBy =
-      writers.length === 0 ? '' : `; it was put there by ${writers.map(one => `“${one}”`).join(', ')}`
+    const setBy = writers.length === 0 ? '' : `; field manager: ${writers.join(', ')}`
     return {
       name,
-      owner: `a controller that Gatehouse does not know${setBy}`,
-      waitsFor: 'What it waits for is known to that controller alone.',
-      leftBehind: 'What that controller would have cleaned up stays, inside of the cluster or outside of it.',
+      owner: `an unknown controller${setBy}`,
+      waitsFor: 'Gatehouse has no information about this finalizer.',
+      leftBehind:
+        'Resources that the controller would clean up may be left behind, inside or outside the cluster.',
       ...(await this.#guess([...writers, ...wordsOf(name)])),
     }
   }
@@ -56,7 +56,7 @@ export class FinalizerOwners {
   #liveness(runner: Runner): Promise<Liveness> {
     switch (runner.type) {
       case 'server':
-        return Promise.resolve({ state: 'it answers', isAlive: true })
+        return Promise.resolve({ state: 'responding', isAlive: true })
       case 'lease': {
         const asked = this.#leases.get(runner.name) ?? this.#readLease(runner.name)
         this.#leases.set(runner.name, asked)
@@ -76,8 +76,8 @@ export class FinalizerOwners {
       const age = clock.now() - Date.parse(textAt(lease, 'spec', 'renewTime'))
       if (Number.isNaN(age)) return untold
       return age < deadLeaseMillis
-        ? { state: `it runs: its lease was renewed ${formatAge(age)} ago`, isAlive: true }
-        : { state: `it does not seem to run: its lease was renewed ${formatAge(age)} ago`, isAlive: false }
+        ? { state: `running, Lease renewed ${formatAge(age)} ago`, isAlive: true }
+        : { state: `probably not running, Lease last renewed ${formatAge(age)} ago`, isAlive: false }
     } catch (error) {
       if (!isAppError(error) || signal.aborted) throw error
       return untold
@@ -89,12 +89,11 @@ export class FinalizerOwners {
     this.#workloads ??= this.#readWorkloads()
     const workloads = await this.#workloads
     const found = workloads.filter(({ ref }) => words.some(word => ref.name.includes(word)))
-    if (found.length === 0)
-      return { state: 'no workload is found whose name says that it is its own', isAlive: null }
+    if (found.length === 0) return { state: 'controller not found', isAlive: null }
     const isReady = found.some(isRunning)
     const said = found.slice(0, 3).map(one => `${nameOf(one.kind, one.ref)} (${readinessOf(one)})`)
     const more = found.length > 3 ? ` and ${found.length - 3} more` : ''
-    return { state: `perhaps ${said.join(', ')}${more}`, isAlive: isReady }
+    return { state: `possibly ${said.join(', ')}${more}`, isAlive: isReady }
   }
 
   async #readWorkloads(): Promise<readonly Target[]> {
@@ -107,7 +106,7 @@ export class FinalizerOwners {
 }
 
 type Liveness = Pick<HoldingFinalizer, 'state' | 'isAlive'>
-const untold: Liveness = { state: 'nothing tells whether it runs', isAlive: null }
+const untold: Liveness = { state: 'controller status unknown', isAlive: null }
 
 const wantedOf = ({ object }: Target): number =>
   numberAt(object, 'status', 'desiredNumberScheduled') ?? numberAt(object, 'spec', 'replicas') ?? 1

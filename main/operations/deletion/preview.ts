@@ -51,15 +51,14 @@ function goingConsequences(
   const blocking = going.filter(({ isBlocking }) => isBlocking)
   const how =
     propagation === 'Foreground'
-      ? ` The object itself stays until those that block it are gone (${blocking.length}).`
-      : ' The object goes first, they follow.'
-  const isOne = going.length === 1
-  return [consequence('warning', `${kindsIn(going)} ${isOne ? 'goes' : 'go'} with it.${how}`, going)]
+      ? ` The owner remains until its ${counted(blocking.length, 'blocking dependent')} ${blocking.length === 1 ? 'is' : 'are'} deleted.`
+      : ' Dependents are deleted in the background.'
+  return [consequence('warning', `${kindsIn(going)} will also be deleted.${how}`, going)]
 }
 
 function stayingConsequences(staying: readonly Target[]): readonly Consequence[] {
   if (staying.length === 0) return []
-  const text = `${kindsIn(staying)} ${staying.length === 1 ? 'stays, because it has' : 'stay, because they have'} another owner.`
+  const text = `${kindsIn(staying)} with another owner will be kept.`
   return [consequence('info', text, staying)]
 }
 
@@ -71,15 +70,8 @@ function orphanConsequences(
   const left = [...going.filter(({ depth }) => depth === 1), ...staying]
   if (left.length === 0) return []
   const kind = targets[0]?.kind ?? ''
-  const why =
-    propagation === null ? ` Where no propagation is given the server leaves behind what a ${kind} made.` : ''
-  return [
-    consequence(
-      'warning',
-      `${kindsIn(left)} ${left.length === 1 ? 'stays' : 'stay'} behind without an owner.${why}`,
-      left,
-    ),
-  ]
+  const why = propagation === null ? ` The default propagation policy for a ${kind} is Orphan.` : ''
+  return [consequence('warning', `${kindsIn(left)} will be orphaned.${why}`, left)]
 }
 
 /** `3 Pods and 1 ReplicaSet`, the most first. */
@@ -98,8 +90,8 @@ function remade(targets: readonly Target[]): readonly Consequence[] {
   const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true)
   if (owned.length === 0) return []
   const owner = owned[0] && mainOwner(owned[0].object)
-  const who = owned.length === 1 && owner ? `${owner.kind.kind} ${owner.name}` : 'their controllers'
-  const text = `${owned.length === 1 ? 'It belongs' : `${owned.length} belong`} to ${who}, which may make ${owned.length === 1 ? 'another' : 'others'} at once.`
+  const who = owned.length === 1 && owner ? `${owner.kind.kind} ${owner.name}` : 'Controllers'
+  const text = `${who} may immediately create ${owned.length === 1 ? 'a replacement' : `replacements for ${owned.length} objects`}.`
   return [consequence('info', text, owned)]
 }
 
@@ -131,7 +123,7 @@ async function held(
 function holdText(finalizer: HoldingFinalizer, objects: readonly Target[]): Consequence {
   const { name, owner, state, waitsFor, isAlive } = finalizer
   const severity = isAlive === true ? 'info' : isAlive === null ? 'warning' : 'danger'
-  const text = `Finalizer ${name} keeps ${kindsIn(objects)} until it is cleared by ${owner} (${state}). ${waitsFor}`
+  const text = `Finalizer ${name} blocks deletion of ${kindsIn(objects)} until it is removed by ${owner} (${state}). ${waitsFor}`
   return consequence(severity, text, objects)
 }
 
@@ -145,7 +137,7 @@ function gaps({
       : [
           consequence(
             'warning',
-            `These kinds could not be read, so that more may go than is said here: ${[...new Set(unreadable)].join(', ')}.`,
+            `More dependents may be deleted than shown, because these resources could not be listed: ${[...new Set(unreadable)].join(', ')}.`,
           ),
         ]),
     ...(unfinished.length === 0
@@ -153,7 +145,7 @@ function gaps({
       : [
           consequence(
             'warning',
-            `Not all objects of these kinds were looked at, so that more may go than is said here: ${[...new Set(unfinished)].join(', ')}.`,
+            `More dependents may be deleted than shown, because these resources have too many objects to check: ${[...new Set(unfinished)].join(', ')}.`,
           ),
         ]),
   ]

@@ -10,7 +10,7 @@ import { refsOf } from '../rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from '../targets.ts'
 import { FinalizerOwners } from './finalizers.ts'
 
-const noUndo = 'What the finalizer waited for is skipped once the object is gone.'
+const noUndo = 'Removing a finalizer cannot be undone.'
 
 /** Takes finalizers away that nobody clears, behind what is left undone. */
 export async function planRemoveFinalizers(
@@ -18,8 +18,8 @@ export async function planRemoveFinalizers(
   targets: Targets,
   names: readonly string[],
 ): Promise<PlannedOperation> {
-  if (names.length === 0) throw refusal('NothingToDo', 'Say which finalizers to remove.')
-  const requests = forEachTarget(setup, targets, 'remove finalizers of', target => {
+  if (names.length === 0) throw refusal('NothingToDo', 'Select at least one finalizer to remove.')
+  const requests = forEachTarget(setup, targets, 'remove finalizers from', target => {
     const missing = names.filter(name => !finalizersOf(target.object).includes(name))
     if (missing.length === names.length)
       throw refusal(
@@ -29,26 +29,26 @@ export async function planRemoveFinalizers(
     return requestOf(target, names)
   })
   return {
-    title: titleOf('Remove finalizers of', setup, refsOf(targets)),
+    title: titleOf('Remove finalizers from', setup, refsOf(targets)),
     requests,
     consequences: await undone(setup, targets.found, names),
-    typed: typedFor(setup, targets),
+    typed: typedFor(targets),
   }
 }
 
-function typedFor({ info }: Setup, targets: Targets): Plan['typed'] {
+function typedFor(targets: Targets): Plan['typed'] {
   const refs = refsOf(targets)
   const [first] = refs
-  const why = 'what its controller would have cleaned up stays, and nobody is told of it.'
+  const why = 'Removing a finalizer skips cleanup and can leave resources behind.'
   return first !== undefined && refs.length === 1
-    ? { text: first.name, why: `Type the name of the ${info.kind}: ${why}` }
-    : { text: String(refs.length), why: `Type the number of objects: ${why}` }
+    ? { text: first.name, why }
+    : { text: String(refs.length), why }
 }
 
 /** Namespaces keep those of the namespace controller apart, behind a subresource of their own. */
 function requestOf(target: Target, names: readonly string[]): PlannedRequest {
   const { ref, kind, object } = target
-  const title = `remove ${names.join(', ')} of ${nameOf(kind, ref)}`
+  const title = `remove ${names.join(', ')} from ${nameOf(kind, ref)}`
   const left = (object.metadata.finalizers ?? []).filter(name => !names.includes(name))
   const own = listAt(object, 'spec', 'finalizers')
   if (kind === 'Namespace' && own.some(name => names.includes(String(name)))) {
@@ -78,7 +78,7 @@ async function undone(
     consequences.push(
       consequence(
         'danger',
-        `${name} is cleared by ${owner} (${state}). ${waitsFor} Without it: ${leftBehind}`,
+        `Finalizer ${name} is normally removed by ${owner} (${state}). ${waitsFor} If you remove it: ${leftBehind}`,
         holding,
       ),
     )
@@ -93,7 +93,7 @@ async function undone(
     consequences.push(
       consequence(
         'danger',
-        `${counted(going.length, 'object')} ${going.length === 1 ? 'is' : 'are'} gone at once: no other finalizer is left.`,
+        `${counted(going.length, 'object')} will be deleted immediately because no other finalizers remain.`,
         going,
       ),
     )
@@ -101,7 +101,7 @@ async function undone(
     consequences.push(
       consequence(
         'warning',
-        'It is not being deleted. Its controller may put the finalizer back, or skip its clean-up when it is deleted later.',
+        'The object is not being deleted. Its controller may add the finalizer again, or skip cleanup when the object is deleted later.',
         living,
       ),
     )

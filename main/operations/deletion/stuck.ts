@@ -51,19 +51,22 @@ async function blockers(setup: Setup, target: Target): Promise<readonly Conseque
   const { going } = await findDependents(setup, [target])
   const blocking = going.filter(({ isBlocking }) => isBlocking)
   if (blocking.length === 0) return []
-  return [consequence('warning', `It waits for ${kindsIn(blocking)}, which block its deletion.`, blocking)]
+  return [consequence('warning', `Deletion is blocked by ${kindsIn(blocking)}.`, blocking)]
 }
 
 /** What conditions of a namespace mean. Source: kubernetes, pkg/controller/namespace/deletion/status_condition_utils.go. */
 const conditionWords: Readonly<Record<string, readonly [Consequence['severity'], string]>> = {
   NamespaceDeletionDiscoveryFailure: [
     'danger',
-    'The server could not find out which kinds there are, so that it deletes nothing that may be of one it does not know. An API that does not answer is the reason: repair it, or delete its APIService.',
+    'API discovery failed, so the namespace cannot be fully deleted. Fix the unavailable API or delete its APIService.',
   ],
-  NamespaceDeletionGroupVersionParsingFailure: ['danger', 'The server could not read the version of a kind.'],
-  NamespaceDeletionContentFailure: ['danger', 'The server could not delete all that is in it.'],
-  NamespaceContentRemaining: ['warning', 'Some objects are still there.'],
-  NamespaceFinalizersRemaining: ['warning', 'Objects in it have finalizers that nobody has cleared.'],
+  NamespaceDeletionGroupVersionParsingFailure: [
+    'danger',
+    'The namespace controller could not parse an API group version.',
+  ],
+  NamespaceDeletionContentFailure: ['danger', 'The namespace controller could not delete some objects.'],
+  NamespaceContentRemaining: ['warning', 'The namespace still contains objects.'],
+  NamespaceFinalizersRemaining: ['warning', 'Objects in the namespace still have finalizers.'],
 }
 
 async function namespaceCauses(setup: Setup, target: Target): Promise<readonly Consequence[]> {
@@ -83,7 +86,7 @@ async function namespaceCauses(setup: Setup, target: Target): Promise<readonly C
       type === 'NamespaceFinalizersRemaining'
         ? objects.filter(one => finalizersOf(one.object).length > 0)
         : objects
-    return [consequence(known[0], `${known[1]} The server says: ${textAt(condition, 'message')}`, shown)]
+    return [consequence(known[0], `${known[1]} Condition message: ${textAt(condition, 'message')}`, shown)]
   })
 }
 
@@ -119,7 +122,7 @@ async function podCauses(setup: Setup, { object, ref }: Target): Promise<readonl
     return [
       consequence(
         'info',
-        `Its processes were told to end and have ${formatAge(left)} left of ${grace} seconds.`,
+        `The Pod is terminating, with ${formatAge(left)} left of its ${grace}-second grace period.`,
       ),
     ]
   }
@@ -131,13 +134,13 @@ async function podCauses(setup: Setup, { object, ref }: Target): Promise<readonl
       condition => textAt(condition, 'type') === 'Ready',
     )
     if (textAt(ready, 'status') === 'True') {
-      const text = `The grace is over since ${formatAge(-left)}, and node ${node} is ready: its kubelet has not ended the pod yet. Its log says why.`
+      const text = `The grace period expired ${formatAge(-left)} ago. Node ${node} is Ready, but its kubelet has not terminated the Pod. Check the kubelet log.`
       return finalizersOf(object).length > 0 ? [] : [consequence('warning', text, [plain(nodeTarget)])]
     }
     return [
       consequence(
         'danger',
-        `Node ${node} is not ready (${textAt(ready, 'reason') || 'no word of it'}): only its kubelet can say that the pod has ended. Bring it back; where the machine is gone for certain, delete the Node or taint it node.kubernetes.io/out-of-service.`,
+        `Node ${node} is not ready (${textAt(ready, 'reason') || 'reason unknown'}), so its kubelet cannot confirm that the Pod terminated. Recover the node. If the machine is permanently down, delete the Node or add the taint node.kubernetes.io/out-of-service.`,
         [plain(nodeTarget)],
       ),
     ]
@@ -147,7 +150,7 @@ async function podCauses(setup: Setup, { object, ref }: Target): Promise<readonl
     return [
       consequence(
         'warning',
-        `Node ${node} is not there any more. The garbage collection of pods removes ${ref.name} within a minute.`,
+        `Node ${node} no longer exists. The Pod garbage collector will delete ${ref.name} within a minute.`,
       ),
     ]
   }
@@ -169,7 +172,7 @@ async function claimCauses(setup: Setup, { ref }: Target): Promise<readonly Cons
   return [
     consequence(
       'warning',
-      `${counted(using.length, 'pod')} ${using.length === 1 ? 'uses' : 'use'} it. It goes when ${using.length === 1 ? 'it is' : 'they are'} gone.`,
+      `The PVC is still used by ${counted(using.length, 'Pod')}. It will be deleted when no Pod uses it.`,
       using,
     ),
   ]
@@ -178,7 +181,7 @@ async function claimCauses(setup: Setup, { ref }: Target): Promise<readonly Cons
 async function volumeCauses({ object }: Target): Promise<readonly Consequence[]> {
   if (textAt(object, 'status', 'phase') !== 'Bound') return []
   const claim = `${textAt(object, 'spec', 'claimRef', 'namespace')}/${textAt(object, 'spec', 'claimRef', 'name')}`
-  return [consequence('warning', `It is bound to claim ${claim}, and goes when that is gone.`)]
+  return [consequence('warning', `The volume will be deleted after its bound PVC ${claim} is deleted.`)]
 }
 
 async function definitionCauses(setup: Setup, { object }: Target): Promise<readonly Consequence[]> {
@@ -190,11 +193,11 @@ async function definitionCauses(setup: Setup, { object }: Target): Promise<reado
   )
   if (total === 0) return []
   const holding = found.filter(one => finalizersOf(one.object).length > 0)
-  const why = holding.length === 0 ? '' : ' Those named have finalizers that nobody has cleared.'
+  const why = holding.length === 0 ? '' : ' The listed objects still have finalizers.'
   return [
     consequence(
       'warning',
-      `${counted(total, 'object')} of ${kind} ${total === 1 ? 'is' : 'are'} still there.${why}`,
+      `The CRD still has ${counted(total, `${kind} object`)}.${why}`,
       holding.length === 0 ? found : holding,
       total,
     ),

@@ -67,7 +67,7 @@ export function judge(pod: Target, budgets: Budgets): Judgement {
   if (isUnguarded || budget === undefined) return { type: 'free', budget: null }
   if (found.length > 1) {
     const names = found.map(({ ref }) => ref.name).join(' and ')
-    const text = `Budgets ${names} both select it, and the server evicts no pod that more than one selects. Change the selector of one of them.`
+    const text = `The Pod cannot be evicted because it matches multiple PodDisruptionBudgets: ${names}. Change their selectors so that only one matches.`
     return { type: 'never', text, budgets: found }
   }
   if (!isReady(pod)) {
@@ -105,23 +105,29 @@ function judgeBudget(budget: Target, isPodReady: boolean, pending: readonly Targ
   const budgets = [budget]
   const generation = object.metadata.generation ?? 0
   if ((numberAt(object, 'status', 'observedGeneration') ?? 0) < generation)
-    return { type: 'waits', text: `Budget ${ref.name} was changed and is not worked out yet.`, budgets }
+    return {
+      type: 'waits',
+      text: `Waiting for PodDisruptionBudget ${ref.name} to update its status.`,
+      budgets,
+    }
   const failure = listAt(object, 'status', 'conditions').find(
     condition => textAt(condition, 'reason') === 'SyncFailed',
   )
   if (failure !== undefined && allowed === 0) {
-    const text = `Budget ${ref.name} cannot be worked out, so that it allows nothing: ${textAt(failure, 'message')}. Repair or delete the budget.`
+    const text = `PodDisruptionBudget ${ref.name} failed to sync and blocks all evictions: ${textAt(failure, 'message')}. Fix or delete it.`
     return { type: 'never', text, budgets }
   }
   if (allowed > 0) return { type: 'free', budget }
   if (expected > 0 && desired >= expected) {
-    const text = `Budget ${ref.name} (${ruleOf(budget)}) wants ${expected === 1 ? 'its only pod' : `all ${expected} of its pods`} healthy, so that none can ever be evicted. Change the budget${/100%|maxUnavailable/.test(ruleOf(budget)) ? '' : ', or run more replicas'}.`
+    const scalingHelps =
+      at(object, 'spec', 'maxUnavailable') == null && at(object, 'spec', 'minAvailable') !== '100%'
+    const text = `PodDisruptionBudget ${ref.name} (${ruleOf(budget)}) never allows eviction because it requires ${expected === 1 ? 'its only Pod' : `all ${expected} Pods`} to be healthy. Change the PodDisruptionBudget${scalingHelps ? ' or add replicas' : ''}.`
     return { type: 'never', text, budgets }
   }
   const own = isPodReady
     ? ''
-    : ' This pod is not ready itself; unhealthyPodEvictionPolicy AlwaysAllow would let it go.'
-  const text = `Budget ${ref.name} (${ruleOf(budget)}) needs ${counted(desired, 'healthy pod')} and has ${healthy} of ${expected}.${own}${whyLacking(budget, pending)}`
+    : ' This Pod is not ready. Set unhealthyPodEvictionPolicy to AlwaysAllow to allow its eviction.'
+  const text = `PodDisruptionBudget ${ref.name} (${ruleOf(budget)}) requires ${counted(desired, 'healthy Pod')} and has ${healthy} of ${expected}.${own}${whyLacking(budget, pending)}`
   return { type: 'waits', text, budgets }
 }
 
@@ -134,7 +140,7 @@ function whyLacking(budget: Target, pending: readonly Target[]): string {
       each => textAt(each, 'type') === 'PodScheduled',
     )
     const why = textAt(scheduled, 'message')
-    return ` Pod ${unplaced.ref.name} has no node${why === '' ? '' : ` (${why})`}. If none comes to fit it, add or uncordon one, or change the budget.`
+    return ` Pod ${unplaced.ref.name} is not scheduled${why === '' ? '' : ` (${why})`}. If it stays Pending, add or uncordon a node, or change the PodDisruptionBudget.`
   }
   const [first] = awaited
   if (first === undefined) return ''

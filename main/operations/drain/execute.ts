@@ -82,7 +82,7 @@ async function closeNode(
   try {
     if (cordon !== undefined) await run.send(cordon)
     else if (!isCordoned(await readTarget(setup, node.ref))) {
-      const text = `Not evicted: node ${node.ref.name} is not cordoned, so that new pods would come back to it.`
+      const text = `The Pod was not evicted because node ${node.ref.name} is not cordoned.`
       return refusal('NotCordoned', text).body
     }
     const planned = new Set(drain.pods.map(({ object }) => object.metadata.uid))
@@ -90,7 +90,7 @@ async function closeNode(
       ({ object }) => !planned.has(object.metadata.uid),
     )
     if (late.length === 0) return null
-    const text = `The node is cordoned, but ${counted(late.length, 'pod')} came after the review and will not be evicted: ${late.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain it again.`
+    const text = `The node is cordoned, but ${counted(late.length, 'Pod')} scheduled after the review will not be evicted: ${late.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain the node again.`
     const error = refusal('CameLater', text).body
     if (cordon === undefined) return error
     run.set(cordon, { phase: 'failed', error })
@@ -141,7 +141,7 @@ class Draining {
     for (;;) {
       if (this.#setup.signal.aborted) return false
       if (this.#watch.isGone(pod)) {
-        this.#run.set(index, { phase: 'done', note: 'It was gone already.' })
+        this.#run.set(index, { phase: 'done', note: 'The Pod was already deleted.' })
         return false
       }
       const answer = await this.#answer(index, this.#watch.latest(pod))
@@ -184,7 +184,7 @@ class Draining {
   /** A pod that is gone, or was made anew under its name, needs no eviction; all else is a failure, said already. */
   #settle(index: number, pod: Target, { kind }: AppErrorBody): false {
     const isGone = kind === 'gone' || (kind === 'conflict' && this.#watch.isGone(pod))
-    if (isGone) this.#run.set(index, { phase: 'done', note: 'It was gone already.' })
+    if (isGone) this.#run.set(index, { phase: 'done', note: 'The Pod was already deleted.' })
     return false
   }
 
@@ -193,14 +193,14 @@ class Draining {
     const grace = this.#drain.grace < 0 ? graceOf(this.#watch.latest(pod)) : this.#drain.grace
     this.#run.set(index, {
       phase: 'sending',
-      note: `Evicted; its processes have ${counted(grace, 'second')} to end.`,
+      note: `Evicted. Waiting up to ${counted(grace, 'second')} for the Pod to terminate.`,
     })
     const overdue = this.#setup.clock.elapsed() + grace * 1000 + slackMillis
     const isInTime = await this.#watch.gone(pod, Math.min(overdue, this.#deadline))
-    const note = `It was evicted, and has not ended yet.${isInTime ? '' : await this.#whyThere(pod)}`
+    const note = `The Pod was evicted but is still terminating.${isInTime ? '' : await this.#whyThere(pod)}`
     if (!isInTime) this.#run.set(index, { phase: 'held', note })
     const isGone = await this.#watch.gone(pod, this.#deadline)
-    if (isGone) this.#run.set(index, { phase: 'done', note: 'Evicted, and gone.' })
+    if (isGone) this.#run.set(index, { phase: 'done', note: 'Evicted and terminated.' })
     else if (!this.#setup.signal.aborted) this.#late(index, note)
   }
 
@@ -209,7 +209,9 @@ class Draining {
     if (info === null || this.#setup.signal.aborted) return ''
     const stuck = await explainStuck({ ...this.#setup, info }, this.#watch.latest(pod))
     return [
-      ...(stuck?.finalizers ?? []).map(({ name, owner }) => ` Finalizer ${name} is cleared by ${owner}.`),
+      ...(stuck?.finalizers ?? []).map(
+        ({ name, owner }) => ` Waiting for finalizer ${name} to be removed by ${owner}.`,
+      ),
       ...(stuck?.causes ?? []).map(({ text }) => ` ${text}`),
     ].join('')
   }
@@ -223,7 +225,7 @@ class Draining {
   }
 
   #late(index: number, text: string): void {
-    const message = `Not gone within ${counted(this.#drain.timeout, 'second')}. ${text}`
+    const message = `Timed out after ${counted(this.#drain.timeout, 'second')}. ${text}`
     const pod = this.#drain.pods[index - this.#drain.cordons]
     const resource = pod === undefined ? 'drain' : `evict ${nameOf('Pod', pod.ref)}`
     this.#run.set(index, {

@@ -4,7 +4,7 @@ import { at, listAt, parseLabelSelector, textAt } from '../../../shared/kube/ind
 import { counted } from '../../../shared/words/index.ts'
 import type { PlannedRequest } from '../../writes/index.ts'
 import { nameOf } from '../../writes/index.ts'
-import { needsKind } from '../kinds.ts'
+import { requireOperation } from '../kinds.ts'
 import { listIfReadable } from '../listing.ts'
 import { cordonRequest, isCordoned } from '../nodes.ts'
 import { evictionOf, lonely } from '../pods.ts'
@@ -26,15 +26,14 @@ interface Sorted {
 
 /** Nodes without their pods: cordoned, then emptied by evictions that budgets may hold. */
 export async function planDrain(setup: Setup, targets: Targets, drain: Drain): Promise<PlannedOperation> {
-  needsKind(setup, ['/Node'], 'Only Nodes can be drained.')
+  requireOperation(setup, 'drain', 'Only Nodes can be drained.')
   if (drain.grace === 0)
     throw refusal(
       'NoGrace',
-      'A drain never forces pods out with a grace of 0: their processes might still run. Choose at least 1 second.',
+      'The grace period for a drain must be at least 1 second. With 0, containers might keep running.',
     )
   const selector = parseLabelSelector(drain.podSelector)
-  if (!selector.ok)
-    throw refusal('Invalid', `The selector of pods cannot be read: ${selector.problem.message}.`)
+  if (!selector.ok) throw refusal('Invalid', `Invalid Pod selector: ${selector.problem.message}.`)
   if (targets.missing[0] !== undefined && targets.found.length === 0)
     throw refusal('NoNode', targets.missing[0].error.message)
   const sorted = await sortPods(setup, targets.found, drain)
@@ -71,7 +70,7 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
       ...lonely(going.map(({ pod }) => pod)),
       ...lostData(going),
       ...targets.missing.map(({ ref, error }) =>
-        consequence('warning', `${nameOf('Node', ref)} is left out: ${error.message}`),
+        consequence('warning', `${nameOf('Node', ref)} is skipped: ${error.message}`),
       ),
     ],
     execute: drainExecutor(setup, {
@@ -89,7 +88,8 @@ export async function planDrain(setup: Setup, targets: Targets, drain: Drain): P
 }
 
 function obstacleOf({ stays, judgement }: Sorted): Pick<PlannedRequest, 'problem'> {
-  if (stays !== null) return { problem: refusal('Stays', `It will not move: ${stayWords[stays][1]}.`).body }
+  if (stays !== null)
+    return { problem: refusal('Stays', `The Pod will not be evicted. ${skipReasons[stays][1]}`).body }
   return judgement.type === 'never'
     ? { problem: refusal('NeverMet', `${judgement.text} Then drain again.`).body }
     : {}
@@ -109,7 +109,7 @@ async function sortPods(
     if (list.unreadable !== null)
       throw refusal(
         'Unreadable',
-        `The pods of node ${ref.name} cannot be read, so that it cannot be drained. ${list.unreadable}`,
+        `Cannot drain node ${ref.name} because its Pods cannot be listed. ${list.unreadable}`,
       )
     return list.found
   })
@@ -122,11 +122,11 @@ function nothingToDo(judged: readonly Sorted[]) {
   if (stuck === undefined || problem === undefined)
     return refusal(
       'NothingToDo',
-      'There is nothing to evict: the nodes are cordoned, and what runs there stays.',
+      'Nothing to drain: the nodes are already cordoned and have no Pods to evict.',
     )
   return refusal(
     problem.reason ?? '',
-    `Nothing can be evicted. ${nameOf('Pod', stuck.pod.ref)}: ${problem.message}`,
+    `No Pods can be evicted. ${nameOf('Pod', stuck.pod.ref)}: ${problem.message}`,
   )
 }
 
@@ -135,50 +135,34 @@ function goingText(going: readonly Sorted[], cordons: readonly Target[]): readon
   const cordon =
     cordons.length === 0
       ? ''
-      : ` ${cordons.map(({ ref }) => ref.name).join(', ')} ${cordons.length === 1 ? 'is' : 'are'} cordoned first and ${cordons.length === 1 ? 'stays' : 'stay'} so.`
+      : ` ${cordons.map(({ ref }) => ref.name).join(', ')} will be cordoned first and stay cordoned.`
   const finished = pods.filter(({ object }) =>
     ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase')),
   ).length
   const more =
     finished === 0
       ? ''
-      : ` ${finished} of them ${finished === 1 ? 'is' : 'are'} finished: only ${finished === 1 ? 'its' : 'their'} logs are lost.`
-  return [
-    consequence(
-      'warning',
-      `${counted(pods.length, 'pod')} ${pods.length === 1 ? 'is' : 'are'} evicted.${more}${cordon}`,
-      pods,
-    ),
-  ]
+      : ` This includes ${counted(finished, 'terminated Pod')}, for which only logs are lost.`
+  return [consequence('warning', `${counted(pods.length, 'Pod')} will be evicted.${more}${cordon}`, pods)]
 }
 
-const stayWords: Readonly<Record<StayReason, readonly [Consequence['severity'], string, string]>> = {
-  daemonSet: [
-    'info',
-    'it belongs to a DaemonSet, which would put it back at once',
-    'they belong to DaemonSets, which would put them back at once',
-  ],
-  mirror: [
-    'info',
-    'it is the mirror of a static pod: the kubelet runs it from a file of the node',
-    'they are mirrors of static pods: the kubelet runs them from files of the node',
-  ],
+const skipReasons: Readonly<Record<StayReason, readonly [Consequence['severity'], string]>> = {
+  daemonSet: ['info', 'DaemonSet Pods would be recreated on the same node.'],
+  mirror: ['info', 'Static Pods are managed by the kubelet.'],
   unmanaged: [
     'danger',
-    'it has no controller that makes it anew; it is left, unless you say that it may be deleted',
-    'they have no controller that makes them anew; they are left, unless you say that they may be deleted',
+    'Pods without a controller are not recreated. Enable “Evict Pods without a controller” to include them.',
   ],
   emptyDir: [
     'danger',
-    'it has emptyDir volumes, whose contents would be lost; it is left, unless you say that they may be deleted',
-    'they have emptyDir volumes, whose contents would be lost; they are left, unless you say that these may be deleted',
+    'Data in emptyDir volumes would be lost. Enable “Delete emptyDir data” to include these Pods.',
   ],
 }
 
 function stayTexts(judged: readonly Sorted[]): readonly Consequence[] {
-  return Object.entries(stayWords).flatMap(([reason, [severity, one, several]]) => {
+  return Object.entries(skipReasons).flatMap(([reason, [severity, explanation]]) => {
     const pods = judged.filter(({ stays }) => stays === reason).map(({ pod }) => pod)
-    const text = `${counted(pods.length, 'pod')} will not move: ${pods.length === 1 ? one : several}.`
+    const text = `${counted(pods.length, 'Pod')} will not be evicted. ${explanation}`
     return pods.length === 0 ? [] : [consequence(severity, text, pods)]
   })
 }
@@ -196,7 +180,7 @@ function budgetTexts(judged: readonly Sorted[], { unreadable }: Budgets): readon
   return [
     ...[...byText].map(([text, { judgement, pods }]) => {
       const isNever = judgement.type === 'never'
-      const head = `${counted(pods.length, 'pod')} ${isNever ? 'will not move' : pods.length === 1 ? 'has to wait' : 'have to wait'}.`
+      const head = `${counted(pods.length, 'pod')} ${isNever ? 'cannot be evicted' : 'must wait for eviction'}.`
       return consequence(isNever ? 'danger' : 'warning', `${head} ${text}`, pods)
     }),
     ...paced(moving),
@@ -205,7 +189,7 @@ function budgetTexts(judged: readonly Sorted[], { unreadable }: Budgets): readon
       : [
           consequence(
             'warning',
-            `Budgets could not be read; the server will say what they hold. ${unreadable}`,
+            `Could not list PodDisruptionBudgets. The API server still enforces them. ${unreadable}`,
           ),
         ]),
   ]
@@ -222,7 +206,7 @@ function paced(moving: readonly Sorted[]): readonly Consequence[] {
     .map(([budget, held]) =>
       consequence(
         'info',
-        `Budget ${budget.ref.name} (${ruleOf(budget)}) lets ${allowedBy(budget)} of ${held.length} pods go at a time; the others wait until new ones are ready.`,
+        `PodDisruptionBudget ${budget.ref.name} (${ruleOf(budget)}) allows evicting ${allowedBy(budget)} of ${held.length} Pods at a time. The rest wait until replacements are ready.`,
         held,
       ),
     )
@@ -235,11 +219,5 @@ function lostData(going: readonly Sorted[]): readonly Consequence[] {
       listAt(object, 'spec', 'volumes').some(volume => at(volume, 'emptyDir') !== undefined),
     )
   if (pods.length === 0) return []
-  return [
-    consequence(
-      'danger',
-      `What ${counted(pods.length, 'pod')} ${pods.length === 1 ? 'keeps' : 'keep'} in emptyDir volumes is lost.`,
-      pods,
-    ),
-  ]
+  return [consequence('danger', `The emptyDir data of ${counted(pods.length, 'Pod')} will be lost.`, pods)]
 }

@@ -65,7 +65,7 @@ export class Drafts {
     throw new AppError({
       kind: 'gone',
       reason: 'NoDraft',
-      message: 'This draft is not there any more: it was written or discarded.',
+      message: 'This draft was applied or discarded.',
     })
   }
 
@@ -190,7 +190,7 @@ export class Drafts {
     if (this.#drafts.size >= mostDrafts)
       throw new AppError({
         kind: 'invalid',
-        message: `There are ${mostDrafts} drafts. Write or discard some first.`,
+        message: `You have reached the limit of ${mostDrafts} drafts. Apply or discard a draft first.`,
       })
     const { watched, contexts } = this.#sources
     const object =
@@ -201,7 +201,7 @@ export class Drafts {
       throw new AppError({
         kind: 'gone',
         context,
-        message: `There is no ${ref.resource.resource} ${ref.name} any more.`,
+        message: `${ref.resource.resource} “${ref.name}” not found. The object may have been deleted.`,
       })
     const opened = object === null ? '' : textOf(object)
     const kind = object?.kind ?? ''
@@ -282,7 +282,7 @@ export class Drafts {
       throw new AppError({
         kind: 'badConfig',
         reason: 'DraftNotSaved',
-        message: `The draft could not be written to disk (${code}). It is in memory; save it elsewhere before Gatehouse ends.`,
+        message: `Could not save the draft to disk (${code}). Copy the text before you quit Gatehouse.`,
       })
     }
   }

@@ -32,7 +32,7 @@ export async function rebase(
     throw new AppError({
       kind: 'gone',
       context,
-      message: 'There is nothing in the cluster to merge into this text.',
+      message: 'Cannot merge live changes because the object does not exist in the cluster.',
     })
   const [before, theirs] = [withoutServerFields(base), withoutServerFields(live)]
   const schema = await schemasOf(api)(live)
@@ -41,7 +41,7 @@ export async function rebase(
     throw new AppError({
       kind: 'invalid',
       reason: 'UnreadableText',
-      message: 'Changes are merged once the text can be read and holds the object.',
+      message: 'Live changes can be merged only when the draft is valid YAML and contains the object.',
     })
   draft.told = live
   const isSecret = sources.isSecret(ref)
@@ -74,7 +74,7 @@ export async function takeRebase(
   const draft = drafts.find(id)
   const { told, head } = draft
   if (told === null || told.metadata.resourceVersion !== resourceVersion)
-    throw new AppError({ kind: 'conflict', message: 'The object changed again meanwhile. Merge once more.' })
+    throw new AppError({ kind: 'conflict', message: 'The object changed again during the merge. Retry.' })
   draft.told = null
   // What is not decided keeps its old base, so that it is asked about again: such a base is no version of the server's.
   const base = undecided.reduce<unknown>(

@@ -55,7 +55,7 @@ function outcomeText(run: LiveRun): Pick<DraftHead, 'outcome'> {
     return step?.error === undefined ? {} : { outcome: step.error.message }
   }
   return {
-    outcome: `${done + unchanged} of ${steps.length} requests are done${counts.failed > 0 ? `, ${counts.failed} failed` : ''}. The draft stays until all of it is written.`,
+    outcome: `${done + unchanged} of ${steps.length} requests succeeded${counts.failed > 0 ? `, ${counts.failed} failed` : ''}. The draft is kept until it is fully applied.`,
   }
 }
 
@@ -75,7 +75,7 @@ export async function tellOutcomes(drafts: Drafts, sources: WritesSources): Prom
         const now = canBeFoundOut(request) ? await readLive(api, request) : undefined
         const text =
           now === undefined
-            ? 'It is not known whether it was written.'
+            ? 'The change may or may not have been applied.'
             : outcomeOf(request, before, now, marks).text
         texts.push(drafts.find(id).head.pending.length === 1 ? text : `${request.title}: ${text}`)
       }

@@ -47,7 +47,9 @@ export function entryOf(
 
 /** Servers repeat in their messages what was sent. */
 function messageOf({ message, status, reason }: AppErrorBody, isSecret: boolean): string {
-  return isSecret && status !== undefined ? `The server refused it: ${reason ?? ''} ${status}` : message
+  return isSecret && status !== undefined
+    ? `The API server rejected the request: ${reason ?? ''} ${status}`
+    : message
 }
 
 function beforeOf(
@@ -75,16 +77,20 @@ function createdBy(request: PlannedRequest, before: Before | null): ObjectRef | 
 const reversible = new Set(['', 'scale', 'status'])
 
 function whyNoUndo(request: PlannedRequest, result: Result, before: Before | null): string | null {
-  if (result.outcome === 'failed') return 'It was not carried out.'
-  if (result.outcome !== 'done' || before === null) return 'Nobody knows whether it was carried out.'
-  if (request.undo === 'none') return request.noUndo ?? 'It cannot be made undone.'
-  if (request.ref === null) return 'It was of no single object.'
-  if (!reversible.has(placeOfRequest(request)?.subresource ?? '')) return 'It cannot be made undone.'
+  if (result.outcome === 'failed') return 'The change was not applied.'
+  if (result.outcome !== 'done' || before === null)
+    return 'Undo is unavailable because the result of the change is unknown.'
+  if (request.undo === 'none') return request.noUndo ?? 'This change cannot be undone.'
+  if (request.ref === null) return 'Undo is available only for changes to a single object.'
+  if (!reversible.has(placeOfRequest(request)?.subresource ?? '')) return 'This change cannot be undone.'
   const { object, after, uid } = before
-  if (object === null && !result.sent.isCreated) return 'What was there before could not be read.'
-  if (object === null && uid === '') return 'The server did not tell which object it made.'
+  if (object === null && !result.sent.isCreated)
+    return 'Undo is unavailable because the previous state could not be read.'
+  if (object === null && uid === '')
+    return 'Undo is unavailable because the response did not identify the created object.'
   if (request.method !== 'DELETE' && object !== null && after === null)
-    return 'The answer was lost, so that it is not known what the write left.'
-  if (JSON.stringify(before).length > mostBeforeBytes) return 'The object is too large to be kept.'
+    return 'Undo is unavailable because the response was lost.'
+  if (JSON.stringify(before).length > mostBeforeBytes)
+    return 'Undo is unavailable because the object is too large to store.'
   return null
 }

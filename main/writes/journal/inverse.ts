@@ -78,7 +78,7 @@ export async function inverseOf(
   const byKind = [...Map.groupBy(deleted, ({ resource }) => resourceKey(resource)).values()]
   const deletions = await mapAtOnce(byKind, 1, refs => sources.deletionOf(api.context, refs, signal))
   return {
-    title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} writes`,
+    title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} changes`,
     requests,
     consequences: [...warnings, ...deletions.flatMap(({ consequences }) => consequences)],
     consequencesOf: steps => consequencesOf(steps.filter(({ request }) => request.method !== 'DELETE')),
@@ -122,7 +122,7 @@ async function ownershipUndo(
 }
 
 function undoableIn(api: ApiClient, entry: StoredEntry): Undoable {
-  const { ref, before, context, noUndo = 'It cannot be undone.' } = entry
+  const { ref, before, context, noUndo = 'This change cannot be undone.' } = entry
   if (before !== undefined && ref !== null && context === api.context) return { ...entry, ref, before }
   throw new AppError({ kind: 'invalid', reason: 'NoUndo', message: noUndo })
 }
@@ -138,7 +138,7 @@ async function undo(
   if (entry.method === 'DELETE' && object !== null) return remaking(ref, object)
   const live = await readLive(api, { ref, path }, signal)
   if (live === null || after === null || live.metadata.uid !== uid) {
-    const message = `It was deleted since${live === null ? '' : ', and another one has its name'}: there is nothing to take back.`
+    const message = `Cannot undo: the object has been deleted${live === null ? '' : ' and recreated'} since this change.`
     return { verb: 'restore', method: 'PUT', path, problem: { kind: 'gone', reason: 'NoUndo', message } }
   }
   if (object === null) {
@@ -159,9 +159,7 @@ async function undo(
     ...{ verb: 'restore', method: 'PUT', path, query },
     ...updateTo(merged as KubeObject, live, shape),
     change: { live, updated: merged as KubeObject },
-    warning:
-      fields &&
-      `Changed since by others, and put back to what it was before the write all the same: ${fields}.`,
+    warning: fields && `Undo will overwrite later changes to these fields: ${fields}.`,
   }
 }
 
@@ -186,6 +184,6 @@ function remaking(ref: ObjectRef, object: KubeObject): Undone {
     body: JSON.stringify(updated),
     change: { live: null, updated },
     warning:
-      'It is made anew with another UID. What was deleted with it does not come back, nor does its status.',
+      'The object will be recreated with a new UID. Its status and deleted dependents are not restored.',
   }
 }

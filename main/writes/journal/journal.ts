@@ -33,7 +33,7 @@ export const mostBeforeBytes = 2 * 1024 * 1024
 const forgotten = {
   before: undefined,
   canUndo: false,
-  noUndo: 'Values of Secrets are never written to disk: the way back ended with the program.',
+  noUndo: 'Undo is unavailable after a restart because Secret values are not saved to disk.',
 }
 
 /** Entries that are read before others get a turn. */
@@ -95,7 +95,7 @@ export class Journal {
   async find(id: string): Promise<StoredEntry> {
     const found = this.#added.get(id) ?? (await this.#all()).find(entry => entry.id === id)
     if (found !== undefined) return found
-    throw new AppError({ kind: 'gone', message: 'This entry of the journal is not kept any more.' })
+    throw new AppError({ kind: 'gone', message: 'This entry is no longer in the change history.' })
   }
 
   /** The latest entries; those before lie beside it, as `.1`. */

@@ -20,7 +20,7 @@ export async function askDryRun(
 ): Promise<Asked> {
   const { method, path, query, contentType, body } = request
   const place = placeOfRequest({ path })
-  if (place === null) throw notAsked('This path is no resource.')
+  if (place === null) throw notAsked('Dry run is unavailable because the path is not an API resource.')
   await refuseUnlessTaken(api, method, place, signal)
   const isDeletion = method === 'DELETE'
   const answer = await api.session.request({
@@ -31,7 +31,7 @@ export async function askDryRun(
     ...(isDeletion
       ? { body: dryRunDeletion(optionsOf(body)) }
       : { ...(body === undefined ? {} : { body }), ...(contentType === undefined ? {} : { contentType }) }),
-    purpose: `ask what would come of it to ${request.title}`,
+    purpose: `${request.title} (dry run)`,
     signal,
   })
   const value = await answer.json(parseExact)
@@ -88,7 +88,7 @@ export async function readLive(
 
 async function readScale(api: ApiClient, path: string, signal?: AbortSignal): Promise<KubeObject | null> {
   const answer = await api.session.request({
-    ...{ method: 'GET', path, accept: 'application/json', purpose: 'read the scale of an object' },
+    ...{ method: 'GET', path, accept: 'application/json', purpose: 'get the scale subresource' },
     ...(signal === undefined ? {} : { signal }),
   })
   const value = await answer.json()

@@ -105,7 +105,7 @@ function causeOf(
   owners: (path: FieldPath) => readonly string[],
 ): ChangeCause {
   const field = formatPath(change.path)
-  const mine = { by: 'mine', text: 'asked for' } as const
+  const mine = { by: 'mine', text: 'your change' } as const
   const asked = valueAt(intent, change.path)
   const isGone =
     asked === null || (isWhole && asked === undefined) || dropped.some(each => isWithin(field, each))
@@ -118,11 +118,11 @@ function causeOf(
   if (names.length > 0) return { by: 'admission', text: after(names.join(', then ')) }
   // What is owned as a whole has the server's defaults within it.
   if (change.kind === 'removed' ? asked === undefined : isContained(change.after, asked)) return mine
-  if (asked !== undefined) return { by: 'unknown', text: after('the server') }
+  if (asked !== undefined) return { by: 'unknown', text: after('API server') }
   const others = owners(change.path).filter(owner => owner !== manager)
   if (others.length > 0) return { by: 'other', text: [...new Set(others)].join(', ') }
-  if (change.path[0] === 'status') return { by: 'defaulting', text: 'set by the server' }
-  if (admission === null || acting.length > 0) return { by: 'unknown', text: 'a default or admission' }
+  if (change.path[0] === 'status') return { by: 'defaulting', text: 'set by API server' }
+  if (admission === null || acting.length > 0) return { by: 'unknown', text: 'default or admission' }
   return { by: 'defaulting', text: 'default' }
 }
 

@@ -90,7 +90,7 @@ export class Plans {
     this.#forgetOld()
     const found = this.#kept.get(id)
     if (found !== undefined) return found.plan
-    const message = 'This plan was used already or is too old. Plan again.'
+    const message = 'This review has expired or was already applied. Review the change again.'
     throw new AppError({ kind: 'gone', reason: 'NoPlan', message })
   }
 
@@ -127,11 +127,11 @@ export class Plans {
     if (own !== null)
       return {
         text: `${name}/${own.text}`,
-        why: `${own.why} The settings ask for the name of the context before it.`,
+        why: `${own.why} Your settings also require the context name as a prefix.`,
       }
     return {
       text: name,
-      why: 'The settings ask that the name of this context is typed before anything is written to it.',
+      why: 'Your settings require typed confirmation for changes to this context.',
     }
   }
 
@@ -150,7 +150,7 @@ export class Plans {
 /** A write that could not be previewed needs a typed confirmation. */
 function confirmationOf(steps: readonly PlannedStep[], typed: Plan['typed']): Plan['typed'] {
   if (!steps.some(({ step }) => step.isDryRunRejected)) return typed
-  const why = 'A webhook rejected the dry run, so the result of this write is unknown.'
+  const why = 'A webhook rejected the dry run, so the result of this change is unknown.'
   return typed === null ? { text: 'no preview', why } : { ...typed, why: `${typed.why} ${why}` }
 }
 
@@ -167,13 +167,13 @@ function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedS
     })
   if (problem === undefined || awaited === undefined) return planned
   if (request.problem !== undefined || step.conflicts.length + step.immutable.length > 0) return planned
-  const warning = `It is sent after “${awaited.title}”. Until then the server refuses it: ${problem.message}`
+  const warning = `This request depends on “${awaited.title}”, which runs first. Without it, the dry run fails: ${problem.message}`
   return { ...planned, step: { ...step, isPreviewed: false, warnings: [...step.warnings, warning] } }
 }
 
 const protection: Consequence = {
   severity: 'info',
-  text: 'This context is protected, so that nothing can be sent. The protection is lifted in the settings.',
+  text: 'This context is read-only. Allow writes in Settings to apply changes.',
   refs: [],
   total: 0,
 }

@@ -206,7 +206,11 @@ async function look(request: PlannedRequest, asking: StepSources): Promise<Seen>
     if (body.reason === 'NoDryRun') return { ...none, live, warnings: [body.message] }
     // What it needs is written by an earlier step.
     if (body.kind === 'gone' && (request.after ?? []).length > 0)
-      return { ...none, live, warnings: ['The server is asked about it once the steps before it are done.'] }
+      return {
+        ...none,
+        live,
+        warnings: ['No dry run is possible because this request depends on earlier requests.'],
+      }
     return { ...none, live, warnings: body.warnings ?? [], isPreviewed: true, problem: body }
   }
 }
@@ -370,7 +374,7 @@ function worded(
     const fields = conflicts.length === 1 ? `${conflicts[0]?.field} is` : `${conflicts.length} fields are`
     return {
       ...problem,
-      message: `${fields} managed by ${managers}. Take them, leave them, or stop managing them.`,
+      message: `${fields} managed by ${managers}. Take ownership, keep the live values, or release ownership.`,
     }
   }
   if (immutable.length > 0) {
@@ -381,7 +385,7 @@ function worded(
     return {
       ...problem,
       causes,
-      message: `${fields} cannot be changed on an object that is there. Delete it and create it anew, or leave it as it is. The server says: ${causes.join('; ')}`,
+      message: `Cannot change immutable fields: ${fields}. Revert the change, or delete and recreate the object. API server response: ${causes.join('; ')}`,
     }
   }
   return problem

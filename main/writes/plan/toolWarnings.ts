@@ -21,7 +21,7 @@ export function toolWarnings(planned: PlannedStep): readonly string[] {
     ...(owner === null ? conflicts : ownerWarnings(owner, request.method === 'DELETE', conflicts)),
     ...(losesAnnotation
       ? [
-          'This write removes the last-applied annotation. The next kubectl apply will not remove fields that are missing from its manifest.',
+          'This change removes the last-applied annotation. The next kubectl apply will not remove fields that are missing from its manifest.',
         ]
       : []),
   ]

@@ -36,6 +36,6 @@ export function changedSince(paths: readonly FieldPath[]): AppError {
   return new AppError({
     kind: 'conflict',
     reason: 'ChangedSince',
-    message: `Somebody else ${what} meanwhile. Nothing was written: ask for a new review, which shows what is there now.`,
+    message: `Not applied: another client ${what} in the meantime. Review the change again.`,
   })
 }

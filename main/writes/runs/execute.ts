@@ -76,6 +76,6 @@ function notDone(needed: PlannedRequest | undefined): AppErrorBody {
   return {
     kind: 'invalid',
     reason: 'NeedsAnother',
-    message: `It was not sent, because a step that it needs was not done: ${needed?.title ?? 'an earlier one'}.`,
+    message: `Skipped because a required request did not succeed: ${needed?.title ?? 'an earlier request'}.`,
   }
 }

@@ -65,10 +65,10 @@ export class LiveRun {
       throw new AppError({
         kind: 'conflict',
         reason: 'RunWentOn',
-        message: 'The run went on since this was planned. Look at its results again.',
+        message: 'The results changed after this review was opened. Check them and retry.',
       })
     for (const step of leftOf(seen))
-      this.#set(step.index, { ...step, phase: 'skipped', note: 'Tried again in a later run.' })
+      this.#set(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })
     this.#tell({ canResume: false })
   }
 
@@ -86,7 +86,7 @@ export class LiveRun {
   answer(index: number): unknown {
     const step = this.#steps[index]
     if (step === undefined || !this.#answers.has(index))
-      throw new AppError({ kind: 'gone', message: 'The answer of this step is not kept.' })
+      throw new AppError({ kind: 'gone', message: 'The response is no longer available.' })
     const answer = this.#answers.get(index)
     this.#answers.delete(index)
     this.#steps[index] = { ...step, hasAnswer: false }
@@ -134,8 +134,8 @@ export class LiveRun {
     signal: AbortSignal,
   ): Promise<{ readonly answer: unknown; readonly warnings: readonly string[] }> {
     const planned = this.plan.steps[index]
-    if (planned === undefined) throw new Error(`there is no step ${index}`)
-    if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The run was cancelled.' })
+    if (planned === undefined) throw new Error(`step ${index} does not exist`)
+    if (signal.aborted) throw new AppError({ kind: 'cancelled', message: 'The operation was canceled.' })
     this.#set(index, { phase: 'sending' })
     try {
       const { answer, warnings, outcome, entry, receipt = '' } = await this.#sources.send(planned, signal)
@@ -146,7 +146,7 @@ export class LiveRun {
           ? isKept
             ? receipt
             : ''
-          : `The connection was lost before the answer came. ${outcome.text}`
+          : `The connection was lost before the response arrived. ${outcome.text}`
       this.#set(
         index,
         { phase: 'done', ...(note === '' ? {} : { note }) },

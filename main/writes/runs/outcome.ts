@@ -74,31 +74,31 @@ export function outcomeOf(
   if (before !== null && before.metadata.uid !== now.metadata.uid)
     return {
       state: 'unknown',
-      text: 'The object was made anew meanwhile, so that it does not tell what became of the write.',
+      text: 'The result is unknown because the object was recreated in the meantime.',
     }
   if (before !== null && before.metadata.resourceVersion === now.metadata.resourceVersion)
-    return { state: 'notDone', text: 'The object is as it was before: the write was not carried out.' }
+    return { state: 'notDone', text: 'The change was not applied: the object is unchanged.' }
   if (subresource === 'binding') return ofBinding(request, now)
   return ofFields(request, before, now, marks)
 }
 
 function ofDeletion(before: KubeObject | null, now: KubeObject | null): Outcome {
-  if (now === null) return { state: 'done', text: 'The object is gone.' }
+  if (now === null) return { state: 'done', text: 'The object was deleted.' }
   if (before !== null && before.metadata.uid !== now.metadata.uid)
-    return { state: 'done', text: 'The object is gone; another one of this name was made.' }
+    return { state: 'done', text: 'The object was deleted, and a new object with the same name exists.' }
   if (now.metadata.deletionTimestamp === undefined)
-    return { state: 'notDone', text: 'The object is there and not being deleted.' }
+    return { state: 'notDone', text: 'The object still exists and is not being deleted.' }
   return before?.metadata.deletionTimestamp === undefined
     ? { state: 'done', text: 'The object is being deleted.' }
-    : { state: 'unknown', text: 'The object was being deleted before.' }
+    : { state: 'unknown', text: 'The object was already being deleted before the request.' }
 }
 
 function ofAbsent(before: KubeObject | null): Outcome {
   return before === null
-    ? { state: 'notDone', text: 'There is no such object: the write was not carried out.' }
+    ? { state: 'notDone', text: 'The change was not applied: the object does not exist.' }
     : {
         state: 'unknown',
-        text: 'The object was deleted meanwhile, so that it does not tell what became of the write.',
+        text: 'The result is unknown because the object was deleted in the meantime.',
       }
 }
 
@@ -106,8 +106,8 @@ function ofBinding(request: PlannedRequest, now: KubeObject): Outcome {
   const target = bodyOf(request)?.target
   const node = isMapping(target) ? target.name : undefined
   const bound = isMapping(now.spec) ? now.spec.nodeName : undefined
-  if (bound === node) return { state: 'done', text: `The pod is bound to node ${String(node)}.` }
-  return { state: 'notDone', text: 'The pod is not bound to that node.' }
+  if (bound === node) return { state: 'done', text: `The Pod is bound to node ${String(node)}.` }
+  return { state: 'notDone', text: 'The Pod is not bound to the requested node.' }
 }
 
 function ofFields(
@@ -120,18 +120,22 @@ function ofFields(
   const isAs = (side: 'before' | 'after'): boolean =>
     marks.length > 0 && marks.every(mark => digestAt(now, mark.path) === mark[side])
   if (!isAs('before') && lastWrite(now, manager) > lastWrite(before, manager))
-    return { state: 'done', text: `The object says that ${manager} wrote it: the write was carried out.` }
+    return { state: 'done', text: `The change was applied: managedFields shows an update by ${manager}.` }
   if (before === null && manager !== '' && (now.metadata.managedFields ?? []).length > 0)
     return {
       state: 'notDone',
-      text: 'Somebody else made an object of this name: the write was not carried out.',
+      text: 'The change was not applied: another client created an object with this name.',
     }
-  if (isAs('after')) return { state: 'done', text: 'The object is as this write makes it.' }
+  if (isAs('after'))
+    return { state: 'done', text: 'The change was applied: the object has the requested values.' }
   if (isAs('before'))
-    return { state: 'notDone', text: 'Its fields are as they were before: the write was not carried out.' }
+    return {
+      state: 'notDone',
+      text: 'The change was not applied: the fields still have their previous values.',
+    }
   return {
     state: 'unknown',
-    text: 'Others changed the object meanwhile, so that it does not tell what became of the write.',
+    text: 'The result is unknown because another client changed the object in the meantime.',
   }
 }
 

@@ -15,13 +15,11 @@ export async function planRetry(
   signal: AbortSignal,
 ): Promise<Plan> {
   const retries = run.state.get()
-  if (!retries.canResume)
-    throw new AppError({ kind: 'invalid', message: 'This run has nothing to try again now.' })
+  if (!retries.canResume) throw new AppError({ kind: 'invalid', message: 'There are no requests to retry.' })
   const { wanted, draft, draftText } = run.plan
   const isOpen = draft !== null && drafts.summaries.get().some(({ id }) => id === draft)
   if (isOpen && drafts.find(draft).text !== draftText) {
-    const message =
-      'The draft was changed since it was sent. Review it from its editor, to send it as it is now.'
+    const message = 'Cannot retry because the draft has been edited. Review and apply it from the editor.'
     throw new AppError({ kind: 'conflict', reason: 'DraftChanged', message })
   }
   const origins = new Set(leftOf(retries).flatMap(({ index }) => wanted.requests[index]?.origin ?? []))

@@ -19,7 +19,7 @@ const mostEnded = 50
 
 const unanswered = {
   outcome: 'unknown',
-  error: { kind: 'unreachable', message: 'Sent, and no answer was seen.' },
+  error: { kind: 'unreachable', message: 'The request was sent, but no response was received.' },
 } as const
 
 export interface RunsSources extends WritesSources {
@@ -62,7 +62,7 @@ export class Runs {
     if (run !== undefined) return run
     throw new AppError({
       kind: 'gone',
-      message: 'This run is not remembered any more. The journal has what it sent.',
+      message: 'These results are no longer available. See the change history.',
     })
   }
 

@@ -119,7 +119,7 @@ async function send(
       answer: parsed(text) ?? text,
       warnings: answer.warnings,
       before,
-      receipt: `Status ${answer.status} after ${Math.round(clock.elapsed() - began)} ms, audit id ${answer.headers['audit-id'] ?? 'none'}`,
+      receipt: `Status ${answer.status} in ${Math.round(clock.elapsed() - began)} ms, audit ID ${answer.headers['audit-id'] ?? 'none'}`,
       isCreated: answer.status === 201,
     }
   } catch (error) {
@@ -155,11 +155,11 @@ async function findOut(
 ): Promise<Outcome> {
   const { request } = step
   if (!canBeFoundOut(request))
-    return { state: 'unknown', text: 'It cannot be found out whether it was carried out.' }
+    return { state: 'unknown', text: 'The result of this request cannot be verified.' }
   let untouched = 0
   let last: Outcome = {
     state: 'unknown',
-    text: 'The server could not be asked since whether it was carried out.',
+    text: 'The result is unknown because the object could not be read from the API server.',
   }
   for (const wait of lookAgain) {
     await pause(clock, wait, signal).catch(() => undefined)

@@ -42,7 +42,7 @@ function whyNotActive({ status, metadata }: KubeObject): string | null {
   const phase = isMapping(status) ? status.phase : undefined
   return phase === undefined || phase === 'Active'
     ? null
-    : `Waits until namespace ${metadata.name} is active; it is ${String(phase)}.`
+    : `Waiting for namespace ${metadata.name} to become Active (currently ${String(phase)}).`
 }
 
 async function whyNotServed(
@@ -56,7 +56,7 @@ async function whyNotServed(
     isMapping(status) && Array.isArray(status.conditions) ? (status.conditions as unknown[]) : []
   const established = conditions.find(each => isMapping(each) && each.type === 'Established')
   if (!isMapping(established) || established.status !== 'True')
-    return `Waits until ${metadata.name} is established.`
+    return `Waiting for CRD ${metadata.name} to be established.`
   const group = groupOf(request)
   if (
     group === null ||
@@ -68,7 +68,7 @@ async function whyNotServed(
     .get()
     .resources.some(info => info.group === group.group && info.resource === group.plural)
     ? null
-    : `Waits until the server serves ${metadata.name}.`
+    : `Waiting for the API server to serve ${metadata.name}.`
 }
 
 function groupOf(request: PlannedRequest): { readonly group: string; readonly plural: string } | null {
@@ -92,7 +92,7 @@ export async function pause(clock: Clock, millis: number, signal: AbortSignal): 
   try {
     await orAborted(promise, signal)
   } catch {
-    throw new AppError({ kind: 'cancelled', message: 'The run was cancelled.' })
+    throw new AppError({ kind: 'cancelled', message: 'The operation was canceled.' })
   } finally {
     timer.cancel()
   }

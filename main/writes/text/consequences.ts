@@ -1,4 +1,5 @@
 import type { Consequence } from '../../../shared/ipc/index.ts'
+import { kindInfo, kindOf } from '../../../shared/kinds/index.ts'
 import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import { isSame } from '../plan/changes.ts'
 import { type Effect, groupEffects } from '../plan/consequences.ts'
@@ -15,31 +16,30 @@ export function consequencesOf(steps: readonly PlannedStep[]): readonly Conseque
   })
 }
 
-const templated = ['Deployment', 'StatefulSet', 'DaemonSet']
-
 function ofChange(live: KubeObject | null, object: KubeObject): readonly Effect[] {
   const found: Effect[] = []
   if (live?.metadata.deletionTimestamp !== undefined)
     found.push({ severity: 'warning', text: 'The object is being deleted.' })
   const [before, after] = [live, object].map(each => valueAt(each, ['spec', 'template']))
-  if (live !== null && templated.includes(object.kind) && after !== undefined && !isSame(before, after))
-    found.push({ severity: 'warning', text: 'The pod template changes: its pods are replaced.' })
+  const rollsOut = kindInfo(kindOf(object)).operations?.includes('restart') === true
+  if (live !== null && rollsOut && after !== undefined && !isSame(before, after))
+    found.push({ severity: 'warning', text: 'Changing the Pod template triggers a rollout.' })
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)
-    found.push({ severity: 'danger', text: 'It is scaled to 0: no pod of it is left.' })
+    found.push({ severity: 'danger', text: 'Scaling to 0 terminates all Pods of the workload.' })
   if (object.kind === 'CustomResourceDefinition' && live !== null && lostVersions(live, object).length > 0)
     found.push({
       severity: 'danger',
-      text: `Versions are served no more: ${lostVersions(live, object).join(', ')}. Whoever uses them is refused.`,
+      text: `These CRD versions will no longer be served: ${lostVersions(live, object).join(', ')}. Clients that use them will fail.`,
     })
   if (/WebhookConfiguration$/.test(object.kind) && failsClosed(object))
     found.push({
       severity: 'warning',
-      text: 'A webhook refuses requests while it cannot be called (failurePolicy Fail).',
+      text: 'With failurePolicy: Fail, matching requests are rejected whenever the webhook is unavailable.',
     })
   const role = valueAt(object, ['roleRef', 'name'])
   if (role === 'cluster-admin' && !isSame(valueAt(live, ['subjects']), valueAt(object, ['subjects'])))
-    found.push({ severity: 'danger', text: 'It gives all rights in the cluster (cluster-admin).' })
+    found.push({ severity: 'danger', text: 'This binding grants full access (cluster-admin).' })
   return found
 }
 

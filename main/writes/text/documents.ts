@@ -50,11 +50,11 @@ export function refuseUnreadable({ problems, objects, values }: ReadDocuments): 
   const [first] = errors
   if (first !== undefined) throw new AppError(unreadable(first, errors.length))
   if (objects.length === 0 && values.length === 0)
-    throw new AppError({ kind: 'invalid', reason: 'NoObjects', message: 'The text holds no object.' })
+    throw new AppError({ kind: 'invalid', reason: 'NoObjects', message: 'The manifest contains no objects.' })
 }
 
 function unreadable({ line, column, message }: ManifestProblem, count: number): AppErrorBody {
-  const more = count > 1 ? ` There are ${count - 1} more.` : ''
+  const more = count > 1 ? ` (${count - 1} more ${count === 2 ? 'error' : 'errors'})` : ''
   return {
     kind: 'invalid',
     reason: 'UnreadableText',

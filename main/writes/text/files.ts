@@ -30,7 +30,7 @@ export async function planFiles(
 export async function joinedText(files: readonly ManifestFile[], work: Work): Promise<string> {
   const refusal = (reason: string, message: string) => new AppError({ kind: 'invalid', reason, message })
   if (files.some(({ text }) => text.includes('\u0000')))
-    throw refusal('NoText', 'This is an archive or another binary file, which can only be opened as a dump.')
+    throw refusal('NoText', 'Cannot edit an archive or binary file. Open archives as snapshots instead.')
   const [first] = files
   if (files.length === 1 && first !== undefined && first.unread === undefined) return first.text
   const [fault] = (await readEach(files, work)).flatMap(({ faults, isBroken }) => (isBroken ? faults : []))

@@ -80,7 +80,7 @@ async function readOne(file: string, allowsPipe: boolean, budget: { bytes: numbe
     return {
       file,
       text: '',
-      unread: 'This is not a regular file, but a device, a pipe or a link to a folder.',
+      unread: 'Not a regular file. Devices, pipes and links to folders are not supported.',
     }
   } catch (error) {
     return { file, text: '', unread: fileErrorMessage(error) }
@@ -121,7 +121,7 @@ function fileErrorMessage(error: unknown): string {
   switch (code) {
     case 'ENOENT':
     case 'ENOTDIR':
-      return 'There is no such file or folder. Check the path.'
+      return 'No such file or folder. Check the path.'
     case 'EACCES':
     case 'EPERM':
       return 'Permission denied. Check the file permissions.'

@@ -105,7 +105,7 @@ async function wantedOf(
 function ofRenaming(head: DraftHead | null, items: readonly Item[]): readonly Consequence[] {
   const opened = head?.ref ?? null
   if (opened === null || items.some(({ ref }) => ref === null || refKey(ref) === refKey(opened))) return []
-  const text = `The text names another object than the one that was opened. ${head?.title} is not renamed, and stays as it is.`
+  const text = `Objects cannot be renamed. This manifest applies to a different object, and ${head?.title} will not change.`
   return [{ severity: 'warning', text, refs: [], total: 0 }]
 }
 
@@ -163,8 +163,7 @@ interface Reading extends Sending, Pick<Asked, 'leave' | 'release'> {
 const unnamed: AppErrorBody = {
   kind: 'invalid',
   reason: 'NoName',
-  message:
-    'It has no metadata.name. Only what is created can have its name made by the server (generateName).',
+  message: 'metadata.name is required. generateName works only with the create method.',
 }
 
 /** What is wrong with one document stands in its step, and keeps no other from being asked about. */
@@ -257,14 +256,17 @@ function patchRequest(
 ): PlannedRequest {
   const [patch] = values
   if (head === null || head.ref === null)
-    throw new AppError({ kind: 'invalid', message: 'A patch is of one object: open that for editing first.' })
+    throw new AppError({
+      kind: 'invalid',
+      message: 'A patch needs a target object. Open the object in the editor first.',
+    })
   if (values.length !== 1 || (form === 'json' ? !Array.isArray(patch) : !isMapping(patch)))
     throw new AppError({
       kind: 'invalid',
       message:
         form === 'json'
-          ? 'A JSON patch is one list of operations.'
-          : 'A merge patch is one mapping of fields.',
+          ? 'A JSON patch must be a single list of operations.'
+          : 'A merge patch must be a single map of fields.',
     })
   const { ref, kind } = head
   const name = nameOf(kind, ref)

@@ -65,11 +65,11 @@ function notServed(api: ApiClient, { apiVersion, kind }: KubeObject): AppErrorBo
     .get()
     .resources.filter(info => info.kind === kind)
     .map(apiVersionOf)
-  const others = versions.length === 0 ? '' : ` It serves ${kind} as ${[...new Set(versions)].join(', ')}.`
+  const others = versions.length === 0 ? '' : ` Available versions: ${[...new Set(versions)].join(', ')}.`
   return {
     kind: 'gone',
     context: api.context,
     reason: 'KindNotServed',
-    message: `The server has no kind ${kind} of ${apiVersion}.${others} ${others === '' ? 'Its CustomResourceDefinition may be missing, or be named in another text.' : 'Change apiVersion.'}`,
+    message: `The API server does not serve kind ${kind} in ${apiVersion}.${others} ${others === '' ? 'Check that its CRD is installed.' : 'Change apiVersion.'}`,
   }
 }
