@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import { type Command, Option } from 'commander'
 import type { Consequence, Plan, PlanStep, Run } from '../../shared/ipc/index.ts'
+import { counted } from '../../shared/words/index.ts'
 import { nameOf } from '../writes/index.ts'
 import { diffOf } from './diff.ts'
 import { EndWith, WrongCommand } from './ending.ts'
@@ -16,7 +17,7 @@ export function addApply(program: Command, version: string, source: (command: Co
   withManifestOptions(source(program.command('apply')))
     .description('preview manifests, ask for confirmation, and apply them')
     .addOption(
-      new Option('--dry-run <mode>', 'with server, preview without writing')
+      new Option('--dry-run <mode>', 'set to server to preview without applying')
         .choices(['server', 'none'])
         .default('none'),
     )
@@ -41,14 +42,13 @@ async function apply(options: ApplyOptions, version: string): Promise<void> {
     plan.consequences.forEach(printConsequence)
     for (const step of steps) if (step.problem === undefined) console.log(forecastOf(step))
     const isRefused = steps.some(({ problem }) => problem !== undefined)
-    if (isRefused && !isDry) console.error('Nothing was written.')
+    if (isRefused && !isDry) console.error('No changes were applied.')
     if (isRefused) return false
     if (isDry) return !steps.some(step => step.isDryRunRejected)
-    if (plan.isProtected)
-      throw new WrongCommand(`${opened.entry.name} is protected: nothing is written to it.`)
+    if (plan.isProtected) throw new WrongCommand(`Cannot apply: context ${opened.entry.name} is read-only.`)
     if (!plan.canSend) return true
     const typed = await confirmation(plan, options.yes)
-    if (typed === null) console.error('Canceled. Nothing was written.')
+    if (typed === null) console.error('Canceled. No changes were applied.')
     return typed !== null && carryOut(opened, plan, typed)
   })
   if (!isDone) throw new EndWith(1)
@@ -62,7 +62,11 @@ function printConsequence({ severity, text, refs, total }: Consequence): void {
 
 function forecastOf({ title, isUnchanged, isPreviewed, live, changes }: PlanStep): string {
   if (!isPreviewed) return `${title}: no dry run`
-  const what = isUnchanged ? 'unchanged' : live === null ? 'created' : `${changes.length} changed`
+  const what = isUnchanged
+    ? 'unchanged'
+    : live === null
+      ? 'created'
+      : `${counted(changes.length, 'field')} changed`
   return `${title}: ${what} (server dry run)`
 }
 

@@ -44,7 +44,7 @@ export function diffOf({
 }: FileStep): readonly string[] {
   if (problem !== undefined || isDryRunRejected) return []
   // Its namespace or its kind comes with the same manifests.
-  const [after, how] = isPreviewed ? [textOf(result), 'applied'] : [body, 'as written']
+  const [after, how] = isPreviewed ? [textOf(result), 'applied'] : [body, 'manifest']
   return unifiedDiff(textOf(live), after, [`${subject} (live)`, `${subject} (${how})`])
 }
 

@@ -67,7 +67,7 @@ function kindAndPath(
       .get()
       .resources.find(one => one.group === gv.group && one.version === gv.version && one.kind === found.kind)
     if (served !== undefined) return served
-    throw new WrongCommand(`The server does not serve ${found.kind} in ${apiVersion}.`)
+    throw new WrongCommand(`The API server does not serve ${found.kind} in ${apiVersion}.`)
   }
 }
 

@@ -44,9 +44,9 @@ function* factsOf(field: SchemaField): Generator<string> {
   if (field.choices.length > 0)
     yield `one of ${field.choices.map(choice => JSON.stringify(choice)).join(', ')}`
   for (const constraint of field.constraints) yield constraint
-  if (field.listKeys.length > 0) yield `items told apart by ${field.listKeys.join(', ')}`
+  if (field.listKeys.length > 0) yield `list keys ${field.listKeys.join(', ')}`
   else if (field.listType !== '') yield `list type ${field.listType}`
-  if (field.isRecursive) yield 'holds itself'
+  if (field.isRecursive) yield 'recursive'
 }
 
 function rulesText({ rules }: SchemaField): string {
@@ -67,7 +67,7 @@ function fieldsText(fields: readonly SchemaField[]): readonly string[] {
 }
 
 function lineOf({ depth, field }: { readonly depth: number; readonly field: SchemaField }): string {
-  const marks = [field.isRequired ? 'required' : '', field.isRecursive ? 'holds itself' : '']
+  const marks = [field.isRequired ? 'required' : '', field.isRecursive ? 'recursive' : '']
   const more = marks.filter(mark => mark !== '').map(mark => `, ${mark}`)
   return `${'  '.repeat(depth + 1)}${field.name} (${field.type}${more.join('')})`
 }

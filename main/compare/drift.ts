@@ -60,7 +60,10 @@ export class DriftRun {
       if (signal.aborted) return
       const body = isAppError(error)
         ? error.body
-        : { kind: 'serverFault' as const, message: 'The comparison failed.' }
+        : {
+            kind: 'serverFault' as const,
+            message: 'The comparison failed because of an internal error. See the log in Diagnostics.',
+          }
       this.#set({ phase: 'failed', error: body })
       if (!isAppError(error)) throw error
     }

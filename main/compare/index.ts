@@ -36,7 +36,7 @@ export function createCompare({
   const driftOf = (id: string): DriftRun => {
     const run = drifts.get(id)
     if (run === undefined)
-      throw new AppError({ kind: 'gone', message: 'This comparison is not open any more.' })
+      throw new AppError({ kind: 'gone', message: 'This comparison is no longer available. Run it again.' })
     return run
   }
   const told = (error: unknown): void => {

@@ -59,7 +59,10 @@ export class KindRun {
       this.#ended.abort()
       const body = isAppError(error)
         ? error.body
-        : { kind: 'serverFault' as const, message: 'The comparison failed.' }
+        : {
+            kind: 'serverFault' as const,
+            message: 'The comparison failed because of an internal error. See the log in Diagnostics.',
+          }
       this.#set({ phase: 'failed', error: body })
       if (!isAppError(error)) throw error
     }
@@ -164,6 +167,6 @@ function tooMany(): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'TooMany',
-    message: `There are more than ${mostObjects.toLocaleString('en')} objects or ${mostBytes / 1e6} MB. Choose namespaces to compare fewer.`,
+    message: `Too much to compare: the limit is ${mostObjects.toLocaleString('en')} objects or ${mostBytes / 1e6} MB. Select fewer namespaces.`,
   })
 }

@@ -91,20 +91,20 @@ function operation(
 
 /** Paths that servers answer and that no document of theirs names. */
 const plainPaths: Readonly<Record<string, string>> = {
-  '/': 'Lists the paths that the server answers.',
-  '/api': 'Versions of the core group.',
-  '/apis': 'Groups and their versions.',
-  '/healthz': 'Whether the server is well. Older form of /livez and /readyz.',
-  '/livez': 'Whether the server lives; with verbose, by check.',
-  '/readyz': 'Whether the server takes requests; with verbose, by check.',
-  '/metrics': 'Figures of the server in the text format of Prometheus.',
-  '/version': 'Version of the server.',
-  '/openapi/v2': 'Every operation and kind in one document (Swagger 2).',
-  '/openapi/v3': 'Addresses of the OpenAPI v3 documents, one a group-version.',
-  '/.well-known/openid-configuration': 'Issuer of the tokens of service accounts, and where its keys are.',
-  '/openid/v1/jwks': 'Keys by which the tokens of service accounts are checked.',
-  '/logs/': 'Log files of the machine of the server, where it serves them.',
-  '/logs/{logpath}': 'One log file of the machine of the server, where it serves them.',
+  '/': 'Lists the paths that the API server serves.',
+  '/api': 'Lists the versions of the core API group.',
+  '/apis': 'Lists API groups and their versions.',
+  '/healthz': 'API server health check. Deprecated: use /livez or /readyz.',
+  '/livez': 'API server liveness check. Set verbose to list each check.',
+  '/readyz': 'API server readiness check. Set verbose to list each check.',
+  '/metrics': 'API server metrics in Prometheus text format.',
+  '/version': 'API server version.',
+  '/openapi/v2': 'OpenAPI v2 document for the whole API.',
+  '/openapi/v3': 'Index of OpenAPI v3 documents, one per group version.',
+  '/.well-known/openid-configuration': 'OIDC discovery document for the ServiceAccount token issuer.',
+  '/openid/v1/jwks': 'Public keys for verifying ServiceAccount tokens.',
+  '/logs/': 'Lists log files on the API server host, if enabled.',
+  '/logs/{logpath}': 'Returns a log file from the API server host, if enabled.',
 }
 
 const checks = /^\/(?:healthz|livez|readyz)(?:\/|$)/
@@ -142,11 +142,11 @@ const checkParameters: ApiOperation['parameters'] = [
       isRepeated: false,
       choices: ['true'],
     },
-    documentation: 'Says of each check how it stands.',
+    documentation: 'Show the result of each check.',
   },
   {
     ...{ name: 'exclude', in: 'query', type: 'string', isRequired: false, isRepeated: true, choices: [] },
-    documentation: 'Name of a check that is left out.',
+    documentation: 'Name of a check to skip.',
   },
 ]
 

@@ -46,7 +46,7 @@ export class ApiDocuments {
       kind: 'gone',
       context: this.#api.context,
       resource: id,
-      message: `The server does not offer the operation ${id}.`,
+      message: `The API server does not support the operation ${id}.`,
     })
   }
 
@@ -122,7 +122,7 @@ export class ApiDocuments {
       path,
       query: Object.fromEntries(new URLSearchParams(search)),
       accept: 'application/json',
-      purpose: 'read the operations of the API (OpenAPI)',
+      purpose: 'load the OpenAPI documents',
       signal: this.#ended.signal,
     })
     return response.json()

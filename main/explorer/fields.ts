@@ -31,7 +31,7 @@ function noField(set: KindSchema, path: readonly string[]): AppError {
   return new AppError({
     kind: 'gone',
     reason: 'NoField',
-    message: `There is no field ${path.join('.')}. ${names.length === 0 ? `${path.slice(0, known).join('.')} has no fields.` : `${known === 0 ? 'The kind' : path.slice(0, known).join('.')} has: ${names.join(', ')}.`}`,
+    message: `Field ${path.join('.')} not found. ${names.length === 0 ? `${path.slice(0, known).join('.')} has no fields.` : `${known === 0 ? 'Top-level fields' : `Fields of ${path.slice(0, known).join('.')}`}: ${names.join(', ')}.`}`,
   })
 }
 
@@ -122,7 +122,7 @@ function detailOf(a: SchemaField, b: SchemaField): string {
     ...(a.isRequired === b.isRequired ? [] : [b.isRequired ? 'now required' : 'no longer required']),
     ...said(a.defaultValue, b.defaultValue, text => `default ${text}`),
     ...said(a.choices.join(', '), b.choices.join(', '), text => `values ${text}`),
-    ...said(a.constraints.join(', '), b.constraints.join(', '), text => `limits ${text}`),
+    ...said(a.constraints.join(', '), b.constraints.join(', '), text => `constraints ${text}`),
     ...said(a.listType, b.listType, text => `list type ${text}`),
   ].join('; ')
 }

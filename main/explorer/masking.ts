@@ -16,7 +16,7 @@ const deepest = 64
  * @param isSecret that an object is one though it does not name its kind: items of a list do not
  */
 export function maskedValue(value: unknown, mask: Mask, isSecret: boolean, depth = 0): unknown {
-  if (depth > deepest) return '(too deep to be shown)'
+  if (depth > deepest) return '(nested too deeply to show)'
   if (Array.isArray(value)) return value.map(item => maskedValue(item, mask, isSecret, depth + 1))
   if (!isMapping(value)) return value
   const isOne = isMaskedHere(value, isSecret)

@@ -9,56 +9,53 @@ type Type = ApiParameter['type']
  * 1.36, apimachinery, pkg/apis/meta/v1/types.go.
  */
 const known: Readonly<Record<string, readonly [Type, string]>> = {
-  pretty: ['string', 'true: the answer is indented for reading. The default is true for browsers and curl.'],
-  dryRun: ['string', 'All: every stage of the request is run, and nothing is kept.'],
+  pretty: ['string', 'Pretty-print the response. Defaults to true for browsers and curl.'],
+  dryRun: ['string', 'Set to All to process the request without persisting it.'],
   fieldManager: [
     'string',
-    'Name of who makes the change, at most 128 printable characters. Apply needs one.',
+    'Name of the field manager, up to 128 printable characters. Required for server-side apply.',
   ],
   fieldValidation: [
     'string',
-    'What is done about unknown and duplicate fields: Ignore drops them, Warn drops them and says so (the default), Strict refuses the request.',
+    'How to handle unknown or duplicate fields: Ignore drops them, Warn (default) drops them with a warning, and Strict rejects the request.',
   ],
-  force: [
-    'boolean',
-    'Takes fields that other managers own, for apply requests. Must be left out of other patches.',
-  ],
+  force: ['boolean', 'Take ownership of conflicting fields. Only valid for server-side apply.'],
   gracePeriodSeconds: [
     'integer',
-    'Seconds before the object is deleted. 0 deletes at once. Default: that of the kind.',
+    'Seconds to wait before deleting the object. 0 deletes immediately. The default depends on the kind.',
   ],
   propagationPolicy: [
     'string',
-    'What becomes of dependents: Orphan leaves them, Background deletes them afterwards, Foreground deletes them first.',
+    'How to handle dependents: Orphan keeps them, Background deletes them after the owner, and Foreground deletes them first.',
   ],
-  orphanDependents: [
-    'boolean',
-    'Deprecated in favour of propagationPolicy. Whether dependents are left without their owner.',
-  ],
+  orphanDependents: ['boolean', 'Orphan the dependents. Deprecated: use propagationPolicy.'],
   ignoreStoreReadErrorWithClusterBreakingPotential: [
     'boolean',
-    'Deletes an object that cannot be read from storage any more, without finalizers and preconditions. May break the cluster.',
+    'Force-delete a corrupt object, ignoring finalizers and preconditions. This can break the cluster.',
   ],
-  limit: ['integer', 'Most objects of one answer. The answer has a token for those that follow.'],
-  continue: ['string', 'Token of an earlier answer with a limit: goes on where that ended.'],
-  labelSelector: ['string', 'Only objects with these labels, e.g. app=web,tier!=cache.'],
-  fieldSelector: ['string', 'Only objects with these fields, e.g. status.phase=Running.'],
+  limit: [
+    'integer',
+    'Maximum number of objects to return. The response includes a continue token for the next page.',
+  ],
+  continue: ['string', 'Continue token from a previous response, used to get the next page.'],
+  labelSelector: ['string', 'Filter by labels, such as app=web,tier!=cache.'],
+  fieldSelector: ['string', 'Filter by fields, such as status.phase=Running.'],
   shardSelector: [
     'string',
-    "Only objects of one shard, as an expression: shardRange(object.metadata.uid, '0x0', '0x8000000000000000'). Alpha.",
+    "Filter by shard, such as shardRange(object.metadata.uid, '0x0', '0x8000000000000000'). Alpha.",
   ],
   resourceVersion: [
     'string',
-    'State to read or to begin from. Empty: the newest; 0: whatever the server has at hand.',
+    'Resource version to read or to start watching from. Empty means the most recent, and 0 means any.',
   ],
-  resourceVersionMatch: ['string', 'How resourceVersion is meant in a list: Exact, or NotOlderThan.'],
+  resourceVersionMatch: ['string', 'How a list request matches resourceVersion: Exact or NotOlderThan.'],
   sendInitialEvents: [
     'boolean',
-    'A watch begins with what there is, and says by a bookmark where that ends. Needs resourceVersionMatch=NotOlderThan.',
+    'Start the watch with events for existing objects, followed by a bookmark. Requires resourceVersionMatch=NotOlderThan.',
   ],
-  allowWatchBookmarks: ['boolean', 'A watch tells now and then how far it is, by events of type BOOKMARK.'],
-  timeoutSeconds: ['integer', 'Ends the request after this time, whatever happens.'],
-  watch: ['boolean', 'Stays open and tells of each change, instead of one answer.'],
+  allowWatchBookmarks: ['boolean', 'Request periodic BOOKMARK events with the current resource version.'],
+  timeoutSeconds: ['integer', 'Timeout for the request, regardless of activity.'],
+  watch: ['boolean', 'Stream changes instead of returning a single response.'],
 }
 
 const choices: Readonly<Record<string, readonly string[]>> = {
@@ -112,7 +109,7 @@ export function pathParameters(path: string): readonly ApiParameter[] {
 
 function segmentText(name: string): string {
   if (name === 'namespace') return 'Namespace of the object.'
-  return name === 'name' ? 'Name of the object.' : 'What follows in the path.'
+  return name === 'name' ? 'Name of the object.' : 'Remainder of the URL path.'
 }
 
 /** Of parameters with one name the first counts: an operation's own come before those of its path. */

@@ -25,14 +25,19 @@ export function planOf(request: BuiltRequest, api: ApiClient): PlanRequest {
     keepsAnswer: true,
     isAlwaysSent: true,
     undo: target.ref === null ? 'none' : 'default',
-    ...(target.ref === null ? { noUndo: 'The request is of no single object.' } : {}),
+    ...(target.ref === null ? { noUndo: 'Undo is available only for changes to a single object.' } : {}),
   }
   return {
     title: `${title}${queryText(query)}`.slice(0, 200),
     requests: [planned],
     consequences: consequencesOf(request),
     ...(isSweeping(request)
-      ? { typed: { text: target.ref?.name ?? operation.resource, why: 'This deletes many objects at once.' } }
+      ? {
+          typed: {
+            text: target.ref?.name ?? operation.resource,
+            why: 'This request can delete many objects.',
+          },
+        }
       : {}),
   }
 }
@@ -91,14 +96,14 @@ function consequencesOf(request: BuiltRequest): readonly Consequence[] {
   if (operation.action === 'connect')
     return say(
       'warning',
-      `The request goes through the API server to what stands behind ${operation.resource}/${operation.subresource}. What it does there nobody can tell beforehand.`,
+      `The API server forwards this request to the target of ${operation.resource}/${operation.subresource}. Its effect cannot be previewed.`,
     )
   if (operation.action === 'deletecollection')
     return say(
       'danger',
-      `Every ${operation.kind || operation.resource} that the selectors match is deleted; without selectors, every one there is.`,
+      `Every ${operation.kind || operation.resource} that matches the selectors will be deleted. Without selectors, all will be deleted.`,
     )
   return isSweeping(request)
-    ? say('danger', `Every object of this ${operation.kind} is deleted with it.`)
+    ? say('danger', `Deleting this ${operation.kind} also deletes all of its objects.`)
     : []
 }

@@ -71,10 +71,11 @@ export function buildRequest(operation: ApiOperation, call: Values): BuiltReques
     operation.body === null ? { body: null, problem: '' } : bodyOf(operation, call.body, contentType)
   if (body.problem !== '') problems.push({ parameter: 'body', message: body.problem })
   const accept = call.accept || (operation.accepts[0] ?? '*/*')
-  if (/[\r\n]/.test(accept)) problems.push({ parameter: 'accept', message: 'An Accept header is one line.' })
+  if (/[\r\n]/.test(accept))
+    problems.push({ parameter: 'accept', message: 'The Accept header must be a single line.' })
   const route = routeOf(operation, given)
   if (route === 'stream' && !/json|\*/.test(accept))
-    problems.push({ parameter: 'accept', message: 'A stream is shown as JSON: choose a form of JSON.' })
+    problems.push({ parameter: 'accept', message: 'Select a JSON response format for streaming requests.' })
   const request = {
     ...{ operation, path, query, accept, route, problems },
     contentType: body.body === null ? '' : contentType,
@@ -94,7 +95,7 @@ function withOptionsInBody(request: BuiltRequest): BuiltRequest {
   const written =
     body === null ? {} : typeof body === 'string' ? parseManifest(body).documents[0]?.value : null
   if (!isMapping(written)) {
-    const message = 'The options of a deletion are a mapping, in JSON or YAML.'
+    const message = 'The body of a DELETE request must be a DeleteOptions object in JSON or YAML.'
     return { ...request, problems: [...request.problems, { parameter: 'body', message }] }
   }
   const options = { ...written }
@@ -149,18 +150,18 @@ function encoded(parameter: ApiParameter, value: string): string {
 
 function pathProblem(parameter: ApiParameter, value: string): string {
   const { name } = parameter
-  if (value === '') return `${name} is part of the path, so it is required.`
+  if (value === '') return `The path parameter ${name} is required.`
   const segments = isRest(parameter) ? value.split('/') : [value]
-  if (segments.some(segment => segment === '.' || segment === '..'))
-    return `${name} cannot be “.” or “..”: that leads elsewhere.`
-  if (!isRest(parameter) && value.includes('/')) return `${name} is one segment of the path and holds no “/”.`
-  if (/[%\\\u0000-\u001f\u007f]/.test(value)) return `${name} holds a character that no path takes.`
+  if (segments.some(segment => segment === '.' || segment === '..')) return `${name} must not be “.” or “..”.`
+  if (!isRest(parameter) && value.includes('/')) return `${name} must not contain “/”.`
+  if (/[%\\\u0000-\u001f\u007f]/.test(value))
+    return `${name} contains a character that is not allowed in a path.`
   return ''
 }
 
 function queryProblem({ name, type }: ApiParameter, value: string): string {
-  if (type === 'integer' && !/^-?\d{1,19}$/.test(value)) return `${name} is a whole number.`
-  if (type === 'boolean' && !/^(?:true|false|0|1|t|f)$/i.test(value)) return `${name} is true or false.`
+  if (type === 'integer' && !/^-?\d{1,19}$/.test(value)) return `${name} must be an integer.`
+  if (type === 'boolean' && !/^(?:true|false|0|1|t|f)$/i.test(value)) return `${name} must be true or false.`
   return ''
 }
 
@@ -171,17 +172,16 @@ interface Body {
 
 function bodyOf({ body, method }: ApiOperation, text: string, contentType: string): Body {
   if (text.trim() === '') {
-    const problem = body?.isRequired
-      ? `A ${method} needs a body: the object${method === 'PATCH' ? ' or patch' : ''} to send.`
-      : ''
+    const problem = body?.isRequired ? `This ${method} request requires a body.` : ''
     return { body: null, problem }
   }
-  if (/[\r\n]/.test(contentType)) return { body: null, problem: 'A content type is one line.' }
+  if (/[\r\n]/.test(contentType))
+    return { body: null, problem: 'The Content-Type header must be a single line.' }
   if (!isBinaryForm(contentType)) return { body: text, problem: textProblem(text, contentType) }
   const packed = text.replace(/\s/g, '')
   return /^[A-Za-z0-9+/]+={0,2}$/.test(packed)
     ? { body: Buffer.from(packed, 'base64'), problem: '' }
-    : { body: null, problem: `A body of ${contentType} is written as base64.` }
+    : { body: null, problem: `Enter the ${contentType} body as base64.` }
 }
 
 function textProblem(text: string, contentType: string): string {
@@ -190,7 +190,7 @@ function textProblem(text: string, contentType: string): string {
     JSON.parse(text)
     return ''
   } catch (error) {
-    return `The body is no JSON: ${error instanceof Error ? error.message : String(error)}.`
+    return `The body is not valid JSON: ${error instanceof Error ? error.message : String(error)}.`
   }
 }
 

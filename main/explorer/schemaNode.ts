@@ -188,10 +188,10 @@ function constraintsOf(schema: Fields): readonly string[] {
   })
   return [
     ...found,
-    ...(schema.uniqueItems === true && schema.type === 'array' ? ['no item twice'] : []),
-    ...(schema['x-kubernetes-preserve-unknown-fields'] === true ? ['further fields are kept'] : []),
+    ...(schema.uniqueItems === true && schema.type === 'array' ? ['unique items'] : []),
+    ...(schema['x-kubernetes-preserve-unknown-fields'] === true ? ['preserves unknown fields'] : []),
     ...(schema['x-kubernetes-embedded-resource'] === true
-      ? ['a whole object, with apiVersion and kind']
+      ? ['embedded resource with apiVersion and kind']
       : []),
   ]
 }

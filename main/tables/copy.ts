@@ -23,9 +23,9 @@ export async function copyRows(
   const check = () => {
     if (view?.isAtHand === true) resolve()
   }
-  const giveUp = () => reject(new AppError({ kind: 'cancelled', message: 'Copying was given up.' }))
+  const giveUp = () => reject(new AppError({ kind: 'cancelled', message: 'Copying was canceled.' }))
   const timer = options.environment.clock.after(longest, () =>
-    reject(new AppError({ kind: 'unreachable', message: 'The rows to copy did not come in time.' })),
+    reject(new AppError({ kind: 'unreachable', message: 'Timed out loading the rows to copy.' })),
   )
   signal.addEventListener('abort', giveUp, { once: true })
   let view: View | null = null

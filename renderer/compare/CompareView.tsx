@@ -8,8 +8,8 @@ import type { CompareTabProps } from './tab.ts'
 
 const tabs = [
   { id: 'objects', title: 'Objects' },
-  { id: 'kind', title: 'A kind in two contexts' },
-  { id: 'manifests', title: 'Manifests and the cluster' },
+  { id: 'kind', title: 'Contexts' },
+  { id: 'manifests', title: 'Manifests' },
 ] as const
 
 export function CompareView({ context, place }: Omit<CompareTabProps, 'onChange'>) {
@@ -19,7 +19,7 @@ export function CompareView({ context, place }: Omit<CompareTabProps, 'onChange'
   return (
     <div className={styles.view}>
       <Tabs
-        label="What is compared"
+        label="Comparison type"
         items={tabs}
         selected={place.tab}
         onSelect={id => onChange({ tab: tabs.find(tab => tab.id === id)?.id ?? 'objects' })}

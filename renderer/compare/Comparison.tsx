@@ -38,9 +38,9 @@ export interface ComparisonProps {
 }
 
 const forms = [
-  { id: 'sides', label: 'side by side' },
-  { id: 'unified', label: 'unified' },
-  { id: 'paths', label: 'by path' },
+  { id: 'sides', label: 'Side by side' },
+  { id: 'unified', label: 'Unified' },
+  { id: 'paths', label: 'By path' },
 ]
 /** The form that was chosen last holds for the next comparison too. */
 const useForm = create(() => ({ form: 'sides' }))
@@ -68,12 +68,12 @@ export function Comparison({
     <section className={styles.filled} aria-label="Comparison">
       <div className={styles.toolbar}>
         <span className={styles.quiet}>
-          {changes.length === 0 ? 'Equal in what is compared' : counted(changes.length, 'difference')}
+          {changes.length === 0 ? 'No differences' : counted(changes.length, 'difference')}
         </span>
         {changes.length > 0 && (
           <>
             <Select
-              label="Shown"
+              label="View"
               options={forms}
               value={form}
               onChange={id => useForm.setState({ form: id })}
@@ -86,8 +86,8 @@ export function Comparison({
               Copy as patch
             </Button>
             <Menu
-              label="Leave a field out of this comparison and later ones"
-              trigger={<Button>Leave out a field</Button>}
+              label="Ignore a field in all comparisons"
+              trigger={<Button>Ignore field</Button>}
               entries={changes
                 .slice(0, mostFields)
                 .map(({ path }) => formatPath(path))
@@ -110,7 +110,7 @@ export function Comparison({
           rows={rows}
           beforeLabel={beforeLabel}
           afterLabel={afterLabel}
-          sameDetail="Both are equal in what is compared. Fields that are hidden or left out may differ: the switches above bring them in."
+          sameDetail="The compared fields are equal. Hidden or ignored fields may differ."
         />
       )}
     </section>

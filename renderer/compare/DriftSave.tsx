@@ -5,9 +5,9 @@ import { savingInFolder } from '../panels/index.ts'
 import { announce, Button, copyText, Icon, Menu, SaveInFolder } from '../ui/index.ts'
 
 const formats = [
-  { id: 'csv', label: 'CSV: a line a document, for spreadsheets…' },
-  { id: 'json', label: 'JSON: all of it, for scripts…' },
-  { id: 'patch', label: 'The differences as text, as kubectl diff prints them…' },
+  { id: 'csv', label: 'CSV…' },
+  { id: 'json', label: 'JSON…' },
+  { id: 'patch', label: 'Unified diff…' },
 ] as const
 type Format = (typeof formats)[number]['id']
 
@@ -17,7 +17,7 @@ export function DriftSave({ id }: { readonly id: string }) {
   const copy = async () => {
     try {
       const { text } = await engine.call('compare.exportDrift', { id, format: 'patch' })
-      await copyText(text, 'the differences')
+      await copyText(text, 'the diff')
     } catch (error) {
       announce(errorBody(error).message)
     }
@@ -25,7 +25,7 @@ export function DriftSave({ id }: { readonly id: string }) {
   return (
     <>
       <Menu
-        label="Save the comparison"
+        label="Save comparison"
         trigger={
           <Button>
             Save
@@ -34,12 +34,12 @@ export function DriftSave({ id }: { readonly id: string }) {
         }
         entries={[
           ...formats.map(format => ({ ...format, run: () => setSaving(format.id) })),
-          { id: 'copy', label: 'Copy the differences', icon: <Icon name="copy" />, run: () => void copy() },
+          { id: 'copy', label: 'Copy diff', icon: <Icon name="copy" />, run: () => void copy() },
         ]}
       />
       {saving !== null && (
         <SaveInFolder
-          title="Save the comparison"
+          title="Save comparison"
           {...savingInFolder(folder => engine.call('compare.saveDrift', { id, format: saving, folder }))}
           onClose={() => setSaving(null)}
         />

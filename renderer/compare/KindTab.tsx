@@ -32,7 +32,7 @@ export function KindTab({ context, place, onChange }: CompareTabProps) {
           value={resource}
           onChange={chosen => onChange({ kind: resourceId(chosen) })}
         />
-        <ContextChoice label="With" value={place.other} onChange={other => onChange({ other })} />
+        <ContextChoice label="Compare with" value={place.other} onChange={other => onChange({ other })} />
         {isNamespaced && (
           <MultiSelect
             label="Namespaces"
@@ -43,7 +43,7 @@ export function KindTab({ context, place, onChange }: CompareTabProps) {
             allowsOthers
           />
         )}
-        {isReady && <Button onPress={() => setRound(round + 1)}>Read again</Button>}
+        {isReady && <Button onPress={() => setRound(round + 1)}>Refresh</Button>}
         <span className={styles.gap} />
         <OverlookedBar kind={resource === null ? '' : kindKey(resource)} />
       </div>
@@ -57,8 +57,8 @@ export function KindTab({ context, place, onChange }: CompareTabProps) {
         />
       ) : (
         <EmptyState
-          title="Choose a kind and another context"
-          detail="Both are read once. What only one of them has, and where the others differ, is listed."
+          title="Select a kind and a second context"
+          detail="Lists objects that differ between the two contexts or exist in only one."
         />
       )}
     </div>
@@ -92,19 +92,18 @@ function Result({
   }
   const { value, error } = useStream('compare.kind', asked)
   const isPatient = useLater(200)
-  if (error !== null)
-    return <EmptyState meaning="bad" title="They could not be compared" detail={error.message} />
+  if (error !== null) return <EmptyState meaning="bad" title="Comparison failed" detail={error.message} />
   if (value === null || value.phase === 'reading')
-    return isPatient ? <EmptyState title="Reading both…" detail={readSoFar(value)} /> : null
+    return isPatient ? <EmptyState title="Loading…" detail={readSoFar(value)} /> : null
   if (value.phase === 'failed')
-    return <EmptyState meaning="bad" title="They could not be compared" detail={value.error?.message ?? ''} />
+    return <EmptyState meaning="bad" title="Comparison failed" detail={value.error?.message ?? ''} />
   return <Differences comparison={value} before={before} after={after} resource={resource} />
 }
 
 function readSoFar(value: KindComparison | null): string {
   return value === null
     ? ''
-    : `${value.read.before.toLocaleString('en')} and ${value.read.after.toLocaleString('en')} so far`
+    : `Loaded ${value.read.before.toLocaleString('en')} and ${value.read.after.toLocaleString('en')} objects`
 }
 
 const columns = [
@@ -112,7 +111,7 @@ const columns = [
   column('Name'),
   column('State'),
   column('Differences', 'integer'),
-  column('Where'),
+  column('Fields'),
 ]
 
 interface DifferencesProps extends ResultProps {
@@ -131,22 +130,22 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
   if (total === 0)
     return (
       <EmptyState
-        title="No difference"
-        detail={`${counted(counts.same, 'object')}, all equal in what is compared.`}
+        title="No differences"
+        detail={`Compared ${counted(counts.same, 'object')}. Hidden or ignored fields may differ.`}
       />
     )
   return (
     <>
       <div className={styles.toolbar}>
         <div className={styles.filter}>
-          <FilterField label="Filter the differences" value={filter} onChange={setFilter} />
+          <FilterField label="Filter differences" value={filter} onChange={setFilter} />
         </div>
         <span className={styles.quiet}>
           {`${counts.different} different · ${counts.onlyBefore} only in ${names[0]} · ${counts.onlyAfter} only in ${names[1]} · ${counts.same} equal`}
         </span>
       </div>
       {total > rows.length && (
-        <Banner meaning="unknown">{`The first ${counted(rows.length, 'difference')} of ${total.toLocaleString('en')} are listed.`}</Banner>
+        <Banner meaning="unknown">{`Showing ${rows.length.toLocaleString('en')} of ${counted(total, 'difference')}.`}</Banner>
       )}
       <RowsAndDetail
         label="Differences"
@@ -157,7 +156,7 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
         detail={chosen => {
           const shown = comparison.rows.find(row => keyOf(row) === chosen)
           if (shown === undefined)
-            return <EmptyState title="Choose a row" detail="Both objects stand here side by side." />
+            return <EmptyState title="Select a row" detail="The two objects are shown side by side." />
           const { namespace, name, state } = shown
           return (
             <RowComparison

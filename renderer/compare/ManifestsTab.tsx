@@ -47,7 +47,7 @@ export function ManifestsTab({ context, place, onChange }: CompareTabProps) {
             onSubmit={go}
           />
         </div>
-        {isDesktop() && <Button onPress={() => void choose()}>Choose…</Button>}
+        {isDesktop() && <Button onPress={() => void choose()}>Browse…</Button>}
         <Button look="primary" isDisabled={typed.trim() === ''} onPress={go}>
           Compare
         </Button>
@@ -56,8 +56,8 @@ export function ManifestsTab({ context, place, onChange }: CompareTabProps) {
       </div>
       {place.path === '' ? (
         <EmptyState
-          title="Choose manifests"
-          detail="Every YAML and JSON file of a folder, and of the folders below it, is held against the cluster: the server says by a dry run what applying it would change. Nothing is written."
+          title="Select a file or folder"
+          detail="Compares YAML and JSON manifests, including subfolders, with the cluster. Uses a server-side dry run and changes nothing."
         />
       ) : (
         <Result key={`${place.path} ${round}`} context={context} path={place.path} />
@@ -71,28 +71,28 @@ function Result({ context, path }: { readonly context: ContextId; readonly path:
   const isPatient = useLater(200)
   const failure = error ?? value?.error
   if (failure !== undefined)
-    return <EmptyState meaning="bad" title="They could not be compared" detail={failure.message} />
+    return <EmptyState meaning="bad" title="Comparison failed" detail={failure.message} />
   if (value === null || value.phase !== 'done')
     return isPatient ? (
       <EmptyState
-        title={value?.phase === 'asking' ? 'Asking the server…' : 'Reading the manifests…'}
+        title={value?.phase === 'asking' ? 'Running dry run…' : 'Loading manifests…'}
         detail={value === null || value.files === 0 ? '' : counted(value.files, 'file')}
       />
     ) : null
   if (value.rows.length === 0)
-    return <EmptyState title="No manifests there" detail="Files named .yaml, .yml and .json are read." />
+    return <EmptyState title="No manifests found" detail="Only .yaml, .yml and .json files are compared." />
   return <Rows context={context} drift={value} />
 }
 
 const columns = [
   ...[column('Name'), column('Kind'), column('Namespace'), column('State')],
-  ...[column('Differences', 'integer'), column('File'), column('Where')],
+  ...[column('Differences', 'integer'), column('File'), column('Details')],
 ]
 const words = {
   same: 'equal',
   different: 'different',
-  missing: 'not in the cluster',
-  refused: 'refused',
+  missing: 'not in cluster',
+  refused: 'rejected',
   unread: 'unreadable',
 } as const
 
@@ -109,11 +109,11 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
     <>
       <div className={styles.toolbar}>
         <div className={styles.filter}>
-          <FilterField label="Filter the documents" value={filter} onChange={setFilter} />
+          <FilterField label="Filter manifests" value={filter} onChange={setFilter} />
         </div>
         {!isEqual && counts.same > 0 && (
           <Button isPressed={onlyDrifted} onPress={() => setOnlyDrifted(!onlyDrifted)}>
-            Hide what is equal
+            Hide unchanged
           </Button>
         )}
         <span className={styles.quiet}>
@@ -126,7 +126,7 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
         <DriftSave id={drift.id} />
       </div>
       <RowsAndDetail
-        label="Documents"
+        label="Manifests"
         context={context}
         columns={columns}
         rows={rows}
@@ -135,8 +135,8 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
           const shown = drift.rows.find(({ index }) => String(index) === chosen)
           return shown === undefined ? (
             <EmptyState
-              title="Choose a document"
-              detail="What the cluster has and what applying it would make stand here side by side."
+              title="Select a manifest"
+              detail="The live object and the dry run result are shown side by side."
             />
           ) : (
             <Document key={chosen} context={context} id={drift.id} row={shown} />
@@ -172,20 +172,19 @@ function Document({ context, id, row }: DocumentProps) {
   const { value, error } = useCall('compare.driftRow', { id, index: row.index })
   const name = useContextEntry(context)?.name ?? context
   const isPatient = useLater(300)
-  if (error !== null) return <EmptyState meaning="bad" title="It cannot be shown" detail={error.message} />
+  if (error !== null)
+    return <EmptyState meaning="bad" title="Could not load the comparison" detail={error.message} />
   if (row.state === 'refused' || row.state === 'unread')
     return (
       <EmptyState
         meaning="bad"
-        title={row.state === 'unread' ? 'Nothing of this file was compared' : 'The server would not take it'}
+        title={row.state === 'unread' ? 'Could not read this file' : 'Dry run failed'}
         detail={`${row.file}, line ${row.line}, column ${row.column}: ${row.message}`}
       />
     )
-  if (value === null) return isPatient ? <EmptyState title="Reading…" /> : null
+  if (value === null) return isPatient ? <EmptyState title="Loading…" /> : null
   if (value.live === null || value.result === null)
-    return (
-      <EmptyState title="The cluster has no such object" detail={`Applying ${row.file} would create it.`} />
-    )
+    return <EmptyState title="Not found in the cluster" detail={`Applying ${row.file} would create it.`} />
   return (
     <Comparison
       context={context}

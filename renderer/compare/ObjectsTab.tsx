@@ -26,7 +26,7 @@ export function ObjectsTab({ context, place, onChange }: CompareTabProps) {
           other={place.after}
           onChange={side => onChange({ before: side })}
         />
-        <Button look="quiet" label="Swap the sides" onPress={swap}>
+        <Button look="quiet" label="Swap sides" onPress={swap}>
           ⇄
         </Button>
         <SideChoice
@@ -55,7 +55,7 @@ function Sides({ context, before, after }: SidesProps) {
       return (
         <EmptyState
           meaning="bad"
-          title={`The side “${side === before ? 'Before' : 'After'}” cannot be read`}
+          title={`Could not load the “${side === before ? 'Before' : 'After'}” object`}
           detail={side.problem}
         />
       )
@@ -63,12 +63,12 @@ function Sides({ context, before, after }: SidesProps) {
   if (before.isMissing || after.isMissing)
     return (
       <EmptyState
-        title="Choose what is compared"
-        detail="Each side is an object of an open context, one of its revisions, a file, or a text that you paste."
+        title="Select two objects to compare"
+        detail="Each side can be a live object, an earlier revision, a file or pasted YAML."
       />
     )
   if (before.object === null || after.object === null)
-    return isPatient ? <EmptyState title="Reading both sides…" /> : null
+    return isPatient ? <EmptyState title="Loading…" /> : null
   const ref = after.ref ?? before.ref
   const kind = ref === null || (before.text !== null && after.text !== null) ? '' : kindKey(ref.resource)
   return (

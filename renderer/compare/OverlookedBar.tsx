@@ -13,13 +13,13 @@ export function OverlookedBar({ kind }: { readonly kind: string }) {
   return (
     <div className={styles.choices}>
       <Button isPressed={serverFields} onPress={() => save(choose({ serverFields: !serverFields }))}>
-        Hide status and server fields
+        Hide server fields
       </Button>
       <Button isPressed={defaults} onPress={() => save(choose({ defaults: !defaults }))}>
         Hide defaults
       </Button>
       <Button onPress={() => setIsOpen(true)}>
-        {paths.length === 0 ? 'Rules…' : `${paths.length} left out…`}
+        {paths.length === 0 ? 'Ignored fields…' : `Ignored fields (${paths.length})…`}
       </Button>
       {isOpen && <PathsDialog kind={kind} onClose={() => setIsOpen(false)} />}
     </div>
@@ -39,7 +39,7 @@ function PathsDialog({ kind, onClose }: PathsDialogProps) {
   const { paths } = useRules()
   return (
     <Dialog
-      title="Left out of comparisons"
+      title="Ignored fields"
       isOpen
       onClose={onClose}
       actions={
@@ -49,14 +49,14 @@ function PathsDialog({ kind, onClose }: PathsDialogProps) {
       }
     >
       <p className={styles.quiet}>
-        Paths as they are shown: spec.replicas, metadata.annotations["a/b"], spec.containers[*].image. They
-        are kept for later comparisons.
+        These fields are ignored in all comparisons. Examples: spec.replicas, metadata.annotations["a/b"],
+        spec.containers[*].image.
       </p>
       {(kind === '' ? [...new Set(['', ...Object.keys(paths)])] : [kind, '']).map(each => (
         <Paths
           key={each}
           kind={each}
-          title={`Of ${each || 'all kinds'}`}
+          title={`Ignore for ${each || 'all kinds'}`}
           paths={ownValue(paths, each) ?? []}
           autoFocus={each === kind}
         />
@@ -91,7 +91,7 @@ function Paths({ kind, title, paths, autoFocus }: PathsProps) {
         error={
           text === '' || isPath
             ? undefined
-            : 'This is no path: names are joined by dots, items stand in brackets.'
+            : 'Invalid field path. Use dots between field names and brackets for list items.'
         }
         isMono
         autoFocus={autoFocus}
@@ -108,7 +108,7 @@ function Paths({ kind, title, paths, autoFocus }: PathsProps) {
               <code>{path}</code>
               <Button
                 look="quiet"
-                label={`Compare ${path} again`}
+                label={`Stop ignoring ${path}`}
                 onPress={() =>
                   save(
                     setPaths(

@@ -23,20 +23,20 @@ export function RowComparison({ before, after, objectRef, state }: RowComparison
     const [has, lacks] = state === 'onlyBefore' ? names : [names[1], names[0]]
     return (
       <EmptyState
-        title={`Only ${has} has it`}
-        detail={`${lacks} has no ${objectRef.resource.resource} of this name.`}
+        title={`Exists only in ${has}`}
+        detail={`${objectRef.resource.resource} “${objectRef.name}” was not found in ${lacks}.`}
         actions={
           <Button
             onPress={() => navigate(addressOf.object(state === 'onlyBefore' ? before : after, objectRef))}
           >
-            Open it
+            Open
           </Button>
         }
       />
     )
   }
   const problem = problemOf(left) || problemOf(right)
-  if (problem !== '') return <EmptyState meaning="bad" title="It cannot be read" detail={problem} />
+  if (problem !== '') return <EmptyState meaning="bad" title="Could not load the object" detail={problem} />
   const [old, now] = [left.value?.object ?? null, right.value?.object ?? null]
   if (old === null || now === null) return null
   return (

@@ -28,7 +28,7 @@ export function RowsAndDetail(props: RowsAndDetailProps) {
   return (
     <SplitPane
       direction="rows"
-      label="Size of the comparison"
+      label="Resize comparison"
       share={60}
       first={
         <LocalTable

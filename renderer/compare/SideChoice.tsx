@@ -19,8 +19,8 @@ export interface SideChoiceProps {
 }
 
 const sources = [
-  { id: 'object', label: 'an object' },
-  { id: 'text', label: 'a text or file' },
+  { id: 'object', label: 'Live object' },
+  { id: 'text', label: 'YAML or file' },
 ] as const
 
 /** What one side is: an object of an open context with its revisions, or a text. */
@@ -44,7 +44,7 @@ export function SideChoice(props: SideChoiceProps) {
         {side.text !== null && <FileButton onText={side.setText} />}
         {side.choices.length > 1 && (
           <Select
-            label={side.text === null ? 'As of' : 'Object'}
+            label={side.text === null ? 'Revision' : 'Object'}
             options={side.choices}
             value={side.choices.some(({ id }) => id === side.chosen) ? side.chosen : ''}
             onChange={side.choose}
@@ -54,7 +54,7 @@ export function SideChoice(props: SideChoiceProps) {
       {side.text !== null && (
         <div className={styles.text}>
           <YamlEditor
-            label={`${label}: text`}
+            label={`${label} YAML`}
             text={side.text}
             onChange={side.setText}
             placeholder="Paste YAML or JSON"
@@ -112,8 +112,8 @@ export function ContextChoice({ label = 'Context', value, onChange }: ContextCho
       options={options}
       value={value}
       onChange={onChange}
-      noneText="choose"
-      note="Only open contexts are asked. Others are opened from the list of contexts."
+      noneText="select"
+      note="Only open contexts are listed. Open another context to compare with it."
     />
   )
 }
@@ -136,7 +136,7 @@ export function KindChoice({ context, value, onChange }: KindChoiceProps) {
         words: [info.resource, ...info.shortNames],
       }))}
       value={value === null ? '' : resourceId(value)}
-      noneText="choose"
+      noneText="select"
       onChange={id => {
         const found = kinds.find(info => resourceId(info) === id)
         if (found !== undefined)
@@ -184,7 +184,7 @@ function NameChoice({ context, resource, value, onChange }: NameChoiceProps) {
         words: [text],
       }))}
       value={value}
-      noneText={resource === null ? 'choose a kind first' : 'choose'}
+      noneText={resource === null ? 'select a kind first' : 'select'}
       onText={setText}
       onChange={id => {
         const [namespace = '', ...name] = id.split('|')
@@ -208,5 +208,5 @@ function FileButton({ onText }: { readonly onText: (text: string) => void }) {
     }
     input.click()
   }
-  return <Button onPress={choose}>Read a file…</Button>
+  return <Button onPress={choose}>Open file…</Button>
 }

@@ -13,7 +13,7 @@ export function changeRows(
       'before' in change ? change.before : undefined,
       'after' in change ? change.after : undefined,
     ]
-    const texts = kind === 'moved' ? ['', 'in another order'] : values.map(textOf)
+    const texts = kind === 'moved' ? ['', 'reordered'] : values.map(textOf)
     const managers = new Set(owners.filter(({ owns }) => owns(path)).map(({ manager }) => manager))
     return [formatPath(path), ...texts, [...managers].join(', ')]
   })

@@ -61,7 +61,7 @@ export function useSide(view: ContextId, compared: ComparedObject, name: 'before
           label: shown === undefined ? called : `${called} · ${shown.label}`,
           problem: problemOf({ value, error: error ?? asked.error }),
           choices: [
-            { id: '', label: 'now' },
+            { id: '', label: 'Current' },
             ...(value?.revisions ?? []).slice(1).map(({ id, label }) => ({ id, label })),
           ],
         }),
@@ -84,7 +84,7 @@ export function problemOf({
   readonly error: AppErrorBody | null
 }): string {
   if (value?.status.phase === 'failed') return value.status.error.message
-  return error?.message ?? (value?.status.phase === 'deleted' ? 'The object is not there any more.' : '')
+  return error?.message ?? (value?.status.phase === 'deleted' ? 'The object was deleted.' : '')
 }
 
 /** The objects of a text, and the chosen one as it is compared. */
@@ -95,7 +95,7 @@ function useWritten(text: string, chosen: string) {
   const masked = useCall('compare.maskSecret', isSecret ? { secret: object } : null)
   return {
     object: isSecret ? masked.value : object,
-    label: object === null ? '' : `${titleOf(object)} in the text`,
+    label: object === null ? '' : `${titleOf(object)} (YAML)`,
     problem: masked.error?.message ?? problem,
     choices: objects.map((each, index) => ({ id: index === 0 ? '' : String(index), label: titleOf(each) })),
   }
@@ -112,6 +112,6 @@ function objectsOf(text: string): { readonly objects: readonly KubeObject[]; rea
   const objects = expandLists(documents).map(({ object }) => object)
   return {
     objects,
-    problem: objects.length > 0 || text.trim() === '' ? '' : 'The text holds no Kubernetes object.',
+    problem: objects.length > 0 || text.trim() === '' ? '' : 'No Kubernetes object found in the YAML.',
   }
 }

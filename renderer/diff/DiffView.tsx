@@ -31,7 +31,7 @@ export function DiffView({ rows, beforeLabel, afterLabel, sameDetail }: DiffView
     () => changeStarts(lines.map(line => line.type === 'row' && line.row.kind !== 'same')),
     [lines],
   )
-  if (rows.every(row => row.kind === 'same')) return <EmptyState title="No difference" detail={sameDetail} />
+  if (rows.every(row => row.kind === 'same')) return <EmptyState title="No differences" detail={sameDetail} />
   return (
     <LineTable
       label="Differences"

@@ -30,7 +30,7 @@ export function UnifiedDiff({ rows, sameDetail }: DiffViewProps) {
     () => changeStarts(lines.map(({ kind }) => kind === 'removed' || kind === 'added')),
     [lines],
   )
-  if (rows.every(row => row.kind === 'same')) return <EmptyState title="No difference" detail={sameDetail} />
+  if (rows.every(row => row.kind === 'same')) return <EmptyState title="No differences" detail={sameDetail} />
   return (
     <LineTable label="Differences" count={lines.length} changes={changes}>
       {index => {

@@ -40,24 +40,17 @@ function Content({ operation, sending }: { readonly operation: ApiOperation; rea
   switch (received.type) {
     case 'nothing':
       return (
-        <EmptyState
-          title="Nothing was sent yet"
-          detail="The answer stands here: its status, how long it took, its audit id, warnings, headers and body."
-        />
+        <EmptyState title="No response yet" detail="Send the request to see its status, headers and body." />
       )
     case 'waiting':
-      return (
-        <EmptyState
-          title={received.route === 'plan' ? 'Asking what it would do' : 'Waiting for the server'}
-        />
-      )
+      return <EmptyState title={received.route === 'plan' ? 'Preparing review…' : 'Waiting for response…'} />
     case 'failed':
       return <Refused error={received.error} />
     case 'planned':
       return (
         <EmptyState
-          title="Handed to the review"
-          detail="Nothing is sent until you confirm it. Its run then has the answer, with status, time, audit id and warnings."
+          title="Opened for review"
+          detail="The request is sent after you confirm it. The response appears in the Changes panel."
         />
       )
     case 'answer':
@@ -74,11 +67,11 @@ function Content({ operation, sending }: { readonly operation: ApiOperation; rea
 function ReadAnswer({ answer }: { readonly answer: ApiAnswer }) {
   return (
     <Section
-      title="Answer"
+      title="Response"
       aside={<StatusChip status={answer.status} reason={answer.error?.reason} />}
       actions={
         answer.body === '' ? undefined : (
-          <Button look="quiet" onPress={() => void copyText(answer.body, 'the body')}>
+          <Button look="quiet" onPress={() => void copyText(answer.body, 'the response body')}>
             Copy body
           </Button>
         )
@@ -104,7 +97,7 @@ function Facts({ answer }: { readonly answer: ApiAnswer }) {
         items={[
           {
             term: 'Time',
-            description: `${Math.round(millis)} ms, the head after ${Math.round(headMillis)} ms`,
+            description: `${Math.round(millis)} ms (headers in ${Math.round(headMillis)} ms)`,
           },
           ...(answer.error === undefined
             ? [
@@ -115,8 +108,8 @@ function Facts({ answer }: { readonly answer: ApiAnswer }) {
               ]
             : []),
           {
-            term: 'Audit id',
-            description: auditId === '' ? 'The server gave none.' : <code>{auditId}</code>,
+            term: 'Audit ID',
+            description: auditId === '' ? 'None' : <code>{auditId}</code>,
           },
         ]}
       />
@@ -141,11 +134,13 @@ function Body({ answer }: { readonly answer: ApiAnswer }) {
   const selected = form || (forms[0]?.id ?? '')
   const { text: shown, isCut } = drawn(text)
   const notes = [
-    answer.isMasked && answer.body === '' ? 'The body holds Secrets and is left out in this form.' : '',
-    answer.isMasked && answer.body !== '' ? 'Values of Secrets are replaced by their sizes.' : '',
-    answer.isCut ? 'The answer goes on: its first 8 MB were read.' : '',
-    isCut ? 'Only the beginning is shown; the whole can be copied.' : '',
-    answer.form === 'binary' ? 'The bytes of its beginning, in hexadecimal.' : '',
+    answer.isMasked && answer.body === ''
+      ? 'The body is hidden because Secret values cannot be masked in this format.'
+      : '',
+    answer.isMasked && answer.body !== '' ? 'Secret values are masked.' : '',
+    answer.isCut ? 'The response was truncated at 8 MB.' : '',
+    isCut ? 'Only the beginning is shown. Use Copy body to get the rest.' : '',
+    answer.form === 'binary' ? 'The start of the binary response is shown in hexadecimal.' : '',
   ].filter(note => note !== '')
   const content =
     selected === 'table' && table !== null ? (
@@ -153,7 +148,7 @@ function Body({ answer }: { readonly answer: ApiAnswer }) {
     ) : shown === '' ? (
       <p className={styles.faint}>The body is empty.</p>
     ) : (
-      <CodeBlock label="Body of the answer">{shown}</CodeBlock>
+      <CodeBlock label="Response body">{shown}</CodeBlock>
     )
   return (
     <>
@@ -165,7 +160,7 @@ function Body({ answer }: { readonly answer: ApiAnswer }) {
       {forms.length === 0 ? (
         content
       ) : (
-        <Tabs label="Forms of the body" items={forms} selected={selected} onSelect={setForm}>
+        <Tabs label="Body format" items={forms} selected={selected} onSelect={setForm}>
           <div className={styles.body}>{content}</div>
         </Tabs>
       )}
@@ -184,7 +179,7 @@ const mostRows = 500
 function TableText({ table }: { readonly table: NonNullable<ReturnType<typeof tableOf>> }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <section className={styles.tablePlace} aria-label="Table of the answer" tabIndex={0}>
+    <section className={styles.tablePlace} aria-label="Response table" tabIndex={0}>
       <table className={styles.table}>
         <thead>
           <tr>
@@ -208,7 +203,9 @@ function TableText({ table }: { readonly table: NonNullable<ReturnType<typeof ta
         </tbody>
       </table>
       {table.rows.length > mostRows && (
-        <p className={styles.faint}>{`${table.rows.length - mostRows} more rows are in the other forms.`}</p>
+        <p
+          className={styles.faint}
+        >{`${table.rows.length - mostRows} more rows. See the YAML or JSON tab.`}</p>
       )}
     </section>
   )

@@ -5,7 +5,7 @@ import styles from './Explorer.module.css'
 
 /** What kept it from being answered, or what was answered against it. */
 export function Refused({ error }: { readonly error: AppErrorBody }) {
-  return <EmptyState meaning="bad" title="It was refused" detail={error.message} causes={error.causes} />
+  return <EmptyState meaning="bad" title="Request failed" detail={error.message} causes={error.causes} />
 }
 
 /** The status of an answer, with the reason of the server. */

@@ -33,7 +33,7 @@ export function CallForm({ context, operation, draft }: CallFormProps) {
       {operation.accepts.length > 1 && (
         <div className={styles.choices}>
           <Select
-            label="Answer as"
+            label="Response format"
             options={operation.accepts.map(id => ({ id, label: formText(id), detail: id }))}
             value={draft.call.accept || (operation.accepts[0] ?? '')}
             onChange={accept => draft.change({ accept })}
@@ -87,7 +87,7 @@ function Query({
   return (
     <Section
       title="Query"
-      aside={given === 0 ? counted(parameters.length, 'parameter') : `${given} of ${parameters.length} given`}
+      aside={given === 0 ? counted(parameters.length, 'parameter') : `${given} of ${parameters.length} set`}
       actions={
         <Button look="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>
           {isOpen ? 'Hide' : 'Show'}
@@ -113,16 +113,14 @@ function Body({ context, operation, draft }: CallFormProps) {
   return (
     <Section
       title="Body"
-      aside={body.isRequired ? kind : `${kind}, may be left out`}
+      aside={body.isRequired ? kind : `${kind}, optional`}
       actions={
-        canBegin && draft.call.body === '' ? (
-          <Button onPress={begin}>Begin with what is required</Button>
-        ) : undefined
+        canBegin && draft.call.body === '' ? <Button onPress={begin}>Insert template</Button> : undefined
       }
     >
       <div className={styles.choices}>
         <Select
-          label="Written as"
+          label="Content type"
           options={body.contentTypes.map(id => ({ id, label: formText(id), detail: id }))}
           value={draft.call.contentType || (body.contentTypes[0] ?? '')}
           onChange={contentType => draft.change({ contentType })}
@@ -144,15 +142,15 @@ function Body({ context, operation, draft }: CallFormProps) {
 
 function placeholderOf(contentType: string): string {
   if (contentType.includes('json-patch')) return '[{"op": "replace", "path": "/spec/replicas", "value": 2}]'
-  if (/protobuf|cbor/.test(contentType)) return 'The bytes as base64'
+  if (/protobuf|cbor/.test(contentType)) return 'Base64-encoded body'
   if (contentType.includes('merge')) return '{"metadata": {"labels": {"a": "b"}}}'
   return contentType.includes('json') ? 'JSON' : 'YAML'
 }
 
 const names: readonly (readonly [RegExp, string])[] = [
   [/as=Table/, 'Table'],
-  [/as=PartialObjectMetadata/, 'Metadata alone'],
-  [/apply-patch/, 'Apply (server-side)'],
+  [/as=PartialObjectMetadata/, 'Metadata only'],
+  [/apply-patch/, 'Server-side apply'],
   [/json-patch/, 'JSON patch'],
   [/strategic-merge/, 'Strategic merge patch'],
   [/merge-patch/, 'Merge patch'],
@@ -160,7 +158,7 @@ const names: readonly (readonly [RegExp, string])[] = [
   [/cbor/, 'CBOR'],
   [/yaml/, 'YAML'],
   [/json/, 'JSON'],
-  [/^\*\/\*$/, 'As it comes'],
+  [/^\*\/\*$/, 'Any'],
   [/text\/plain/, 'Text'],
 ]
 

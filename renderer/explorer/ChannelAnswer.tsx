@@ -29,7 +29,7 @@ export function ChannelAnswer({ frame, messages, input }: ChannelAnswerProps) {
         {[
           protocol === '' ? '' : `protocol ${protocol}`,
           `${total} messages`,
-          skipped > 0 ? `${skipped} came too fast and are not shown` : '',
+          skipped > 0 ? `${skipped} dropped` : '',
           code === undefined ? '' : `closed with code ${code}`,
         ]
           .filter(part => part !== '')
@@ -38,13 +38,13 @@ export function ChannelAnswer({ frame, messages, input }: ChannelAnswerProps) {
       {error !== undefined && <Refused error={error} />}
       {isOpen && (
         <div className={styles.inputLine}>
-          <TextField label="Line to send" value={text} isMono onChange={setText} onSubmit={send} />
+          <TextField label="Input" value={text} isMono onChange={setText} onSubmit={send} />
           <Button isDisabled={text === ''} onPress={send}>
             Send line
           </Button>
         </div>
       )}
-      {isOpen && total === 0 && <EmptyState title="Nothing has come yet" />}
+      {isOpen && total === 0 && <EmptyState title="No messages yet" />}
       <ol className={styles.entries} aria-label="Messages">
         {messages.map(message => (
           <li key={message.seq} className={styles.message}>

@@ -18,7 +18,7 @@ export function ExplorerView({ context, place }: ExplorerProps) {
     <div className={styles.view}>
       <h1 className="visually-hidden">API explorer</h1>
       <Tabs
-        label="Parts of the explorer"
+        label="API explorer sections"
         items={[
           { id: 'operations', title: 'Operations' },
           { id: 'schema', title: 'Schema' },

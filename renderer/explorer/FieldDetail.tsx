@@ -22,8 +22,7 @@ export function FieldDetail({ place, path: key }: { readonly place: KindPlace; r
   const path = [...fieldPath(key)]
   const { value, error } = useCall('explorer.fields', { context, group, version, kind, path })
   const versions = useCall('explorer.fieldVersions', { context, group, kind, path }).value
-  if (error !== null)
-    return <EmptyState meaning="warning" title="There is no such field" detail={error.message} />
+  if (error !== null) return <EmptyState meaning="warning" title="Field not found" detail={error.message} />
   if (value === null) return null
   const { field } = value
   const title = path.length === 0 ? kind : pathText(field.path)
@@ -33,12 +32,12 @@ export function FieldDetail({ place, path: key }: { readonly place: KindPlace; r
         <h2 className={styles.title}>
           <code>{title}</code>
         </h2>
-        <Button look="quiet" label="Copy path" onPress={() => void copyText(title, 'the path')}>
+        <Button look="quiet" label="Copy path" onPress={() => void copyText(title, 'the field path')}>
           <Icon name="copy" />
         </Button>
       </div>
       {field.documentation === '' ? (
-        <p className={styles.faint}>The server has no documentation of it.</p>
+        <p className={styles.faint}>No description available.</p>
       ) : (
         <p className={styles.text}>{field.documentation}</p>
       )}
@@ -51,15 +50,12 @@ export function FieldDetail({ place, path: key }: { readonly place: KindPlace; r
 function factsOf(field: SchemaField): readonly Definition[] {
   const facts: (readonly [string, ReactNode])[] = [
     ['Type', field.type],
-    [
-      'Needed',
-      field.isRequired ? 'required' : field.isNullable ? 'may be left out or null' : 'may be left out',
-    ],
+    ['Presence', field.isRequired ? 'required' : field.isNullable ? 'optional, nullable' : 'optional'],
     ['Default', field.defaultValue === '' ? '' : <code key="default">{field.defaultValue}</code>],
-    ['Values', field.choices.length === 0 ? '' : <Choices key="choices" choices={field.choices} />],
-    ['Limits', field.constraints.join(', ')],
-    ['List', listText(field)],
-    ['Inside', field.isRecursive ? 'holds itself, so it goes on for ever' : ''],
+    ['Allowed values', field.choices.length === 0 ? '' : <Choices key="choices" choices={field.choices} />],
+    ['Constraints', field.constraints.join(', ')],
+    ['List type', listText(field)],
+    ['Structure', field.isRecursive ? 'recursive' : ''],
   ]
   return facts
     .filter(([, description]) => description !== '')
@@ -78,9 +74,9 @@ function Choices({ choices }: { readonly choices: readonly string[] }) {
 
 function listText({ listType, listKeys }: SchemaField): string {
   if (listType === 'map' || (listType === 'merge' && listKeys.length > 0))
-    return `items are told apart by ${listKeys.join(' and ')}, and merged one by one`
-  if (listType === 'set' || listType === 'merge') return 'a set: each item once, merged one by one'
-  return listType === 'atomic' ? 'replaced as a whole' : ''
+    return `map, merged by ${listKeys.join(' and ')}`
+  if (listType === 'set' || listType === 'merge') return 'set, merged by value'
+  return listType === 'atomic' ? 'atomic, replaced as a whole' : ''
 }
 
 function versionFacts(versions: readonly FieldVersion[] | null): readonly Definition[] {
@@ -89,7 +85,7 @@ function versionFacts(versions: readonly FieldVersion[] | null): readonly Defini
     <span className={styles.chips}>
       {versions.map(({ version, type, isServed }) => (
         <Chip key={version} meaning={type === '' ? undefined : 'good'}>
-          {type === '' ? `${version}: ${isServed ? 'not there' : 'no schema'}` : `${version}: ${type}`}
+          {type === '' ? `${version}: ${isServed ? 'absent' : 'no schema'}` : `${version}: ${type}`}
         </Chip>
       ))}
     </span>
@@ -100,7 +96,7 @@ function versionFacts(versions: readonly FieldVersion[] | null): readonly Defini
 function Rules({ field }: { readonly field: SchemaField }) {
   return (
     <div className={styles.rules}>
-      <h3 className={styles.subtitle}>Rules</h3>
+      <h3 className={styles.subtitle}>Validation rules</h3>
       {field.rules.map(({ rule, message }) => (
         <div key={rule}>
           <CodeBlock label="Rule">{rule}</CodeBlock>

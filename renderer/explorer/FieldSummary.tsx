@@ -16,7 +16,7 @@ export function FieldSummary({ field, isWhole = false }: FieldSummaryProps) {
       </code>
       <span className={styles.fieldType}>{field.type}</span>
       {field.isRequired && <span className={styles.required}>required</span>}
-      {field.isRecursive && <span className={styles.faint}>holds itself</span>}
+      {field.isRecursive && <span className={styles.faint}>recursive</span>}
     </>
   )
 }

@@ -33,7 +33,7 @@ export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
           isPressed={paused !== null}
           onPress={() => setPaused(paused === null ? entries : null)}
         >
-          {paused === null ? 'Pause' : missed > 0 ? `Go on (${missed} new)` : 'Go on'}
+          {paused === null ? 'Pause' : missed > 0 ? `Resume (${missed} new)` : 'Resume'}
         </Button>
       }
     >
@@ -44,19 +44,19 @@ export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
       ))}
       <p className={styles.faint} role="note">
         {[
-          `${total} came, ${bytesText(frame.bytes)}`,
-          total > mostKept ? `the newest ${mostKept} are kept` : '',
-          skipped > 0 ? `${skipped} came too fast and are not shown` : '',
-          frame.auditId === '' ? '' : `audit id ${frame.auditId}`,
-          frame.isMasked ? 'values of Secrets are replaced by their sizes' : '',
+          `${total} received, ${bytesText(frame.bytes)}`,
+          total > mostKept ? `showing the latest ${mostKept}` : '',
+          skipped > 0 ? `${skipped} dropped` : '',
+          frame.auditId === '' ? '' : `audit ID ${frame.auditId}`,
+          frame.isMasked ? 'Secret values are masked' : '',
         ]
           .filter(part => part !== '')
           .join(' · ')}
       </p>
       <Headers headers={frame.headers} />
       {error !== undefined && <Refused error={error} />}
-      {total === 0 && phase === 'open' && <EmptyState title="Nothing has come yet" />}
-      <ol className={styles.entries} aria-label="What came, the newest first">
+      {total === 0 && phase === 'open' && <EmptyState title="No data yet" />}
+      <ol className={styles.entries} aria-label="Stream entries, newest first">
         {shown
           .slice(paused === null ? -mostShown : 0)
           .toReversed()
@@ -93,7 +93,7 @@ function Entry({ entry, isChosen, onChoose }: EntryProps) {
         <span className={styles.faint}>{entry.resourceVersion}</span>
       </button>
       {isChosen && (
-        <CodeBlock label={`Object of ${entry.title}`}>
+        <CodeBlock label={`Content of ${entry.title}`}>
           {drawn(yamlOf(entry.text) ?? entry.text).text}
         </CodeBlock>
       )}

@@ -27,12 +27,12 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
     return (
       <EmptyState
         meaning="warning"
-        title="The operation is not there"
+        title="Operation not found"
         detail={error.message}
-        actions={<Button onPress={again}>Look again</Button>}
+        actions={<Button onPress={again}>Retry</Button>}
       />
     )
-  if (operation === null) return isLate ? <EmptyState title="Reading the operation" /> : null
+  if (operation === null) return isLate ? <EmptyState title="Loading…" /> : null
   const { preview } = draft
   const send =
     preview === null || preview.problems.length > 0 ? null : () => sending.send(preview.route, reveal)

@@ -23,7 +23,7 @@ export function OperationsTab({ context, operation, onGo }: OperationsTabProps) 
     return (
       <EmptyState
         meaning="bad"
-        title="The operations could not be read"
+        title="Could not load API operations"
         detail={error.message}
         causes={error.causes}
       />
@@ -31,14 +31,14 @@ export function OperationsTab({ context, operation, onGo }: OperationsTabProps) 
   return (
     <SplitPane
       direction="columns"
-      label="Width of the operation"
+      label="Resize operation pane"
       share={68}
       first={<Operations catalog={catalog} chosen={operation} onChoose={id => onGo({ operation: id })} />}
       second={
         operation === '' ? (
           <EmptyState
-            title="Choose an operation"
-            detail="Each opens as a form with its parameters, the request as curl and kubectl, and the answer. What could change something is reviewed before it is sent."
+            title="Select an operation"
+            detail="Build a request, copy it as curl or kubectl, and see the response. You review changes before they are applied."
           />
         ) : (
           <OperationPanel key={operation} context={context} operation={operation} />
@@ -107,11 +107,11 @@ function Notes({ catalog, found }: { readonly catalog: ApiCatalog | null; readon
     found === null
       ? `${operations.length} operations`
       : found > mostFound
-        ? `${found} of ${operations.length}; the first ${mostFound} are shown`
+        ? `${found} of ${operations.length} operations, showing the first ${mostFound}`
         : `${found} of ${operations.length} operations`
   return (
     <div className={styles.notes}>
-      <span role="status">{pending > 0 ? `${words}, reading the documents of the server` : words}</span>
+      <span role="status">{pending > 0 ? `${words}, loading OpenAPI documents…` : words}</span>
       {failures.map(({ document, error }) => (
         <span key={document} className={styles.problem}>
           {document}: {error.message}
@@ -173,6 +173,6 @@ function rowOf(operation: ApiOperationSummary, level: number, chosen: string): T
 function scopeText({ path, action, resource }: ApiOperationSummary): string {
   if (resource === '' || action === 'connect') return ''
   if (path.includes('{name}')) return ''
-  if (path.includes('{namespace}')) return 'in a namespace'
+  if (path.includes('{namespace}')) return 'namespaced'
   return action === 'list' || action === 'watch' ? 'everywhere' : ''
 }

@@ -31,7 +31,7 @@ export function ParameterField({ parameter, values, problem, onChange }: Paramet
         {isLong && (
           <Button
             look="quiet"
-            label={`${isWhole ? 'Less' : 'More'} of ${parameter.name}`}
+            label={`Show ${isWhole ? 'less' : 'more'} about ${parameter.name}`}
             onPress={() => setIsWhole(!isWhole)}
           >
             {isWhole ? 'Less' : 'More'}
@@ -43,7 +43,7 @@ export function ParameterField({ parameter, values, problem, onChange }: Paramet
 }
 
 function typeText({ type, isRequired, isRepeated }: ApiParameter): string {
-  return [type, isRequired ? 'required' : '', isRepeated ? 'one on each line' : '']
+  return [type, isRequired ? 'required' : '', isRepeated ? 'one per line' : '']
     .filter(part => part !== '')
     .join(', ')
 }
@@ -61,7 +61,7 @@ function Field({ parameter, values, problem, onChange }: ParameterFieldProps) {
           value={value}
           onChange={event => onChange(event.target.value === '' ? [] : [event.target.value])}
         >
-          <option value="">not given</option>
+          <option value="">not set</option>
           {choices.map(choice => (
             <option key={choice}>{choice}</option>
           ))}

@@ -39,7 +39,7 @@ export function RequestHead({ operation, preview, sending, onSend, reveal, onRev
       <p className={styles.faint}>{routeText(operation, route)}</p>
       {isSecret && (
         <Checkbox isChecked={reveal} onChange={onReveal}>
-          Show values of Secrets in the answer
+          Show Secret values
         </Checkbox>
       )}
     </header>
@@ -64,7 +64,9 @@ export function RequestText({
             title="kubectl"
             text={preview.kubectl}
             none={
-              problems.length > 0 ? 'Shown once the request is whole.' : 'kubectl has no way to send this.'
+              problems.length > 0
+                ? 'Fix the request errors to see this command.'
+                : 'kubectl has no equivalent command.'
             }
           />
           <Line title="curl" text={preview.curl} />
@@ -100,15 +102,15 @@ function sendText(route: RequestPreview['route']): string {
 function routeText({ method }: ApiOperation, route: RequestPreview['route']): string {
   switch (route) {
     case 'read':
-      return method === 'GET' ? 'Reads and changes nothing.' : 'Asks the server and changes nothing.'
+      return method === 'GET' ? 'Read-only request.' : 'This request does not change the cluster.'
     case 'stream':
-      return 'Stays open and shows what comes, until it is stopped.'
+      return 'Streams the response until you stop it.'
     case 'channel':
       return method === 'POST'
-        ? 'Opened as a WebSocket, whose request is a GET: the POST form speaks SPDY, which it replaces.'
-        : 'Opened as a WebSocket. Refused in protected contexts.'
+        ? 'Connects over WebSocket with GET, because the POST version of this operation uses SPDY.'
+        : 'Connects over WebSocket. Not available in read-only contexts.'
     case 'plan':
-      return 'Could change something: you see what it would do before it is sent.'
+      return 'This request can change the cluster. You review it before it is sent.'
     default:
       return assertNever(route)
   }
@@ -136,7 +138,7 @@ function Line({
           <Button
             look="quiet"
             label={`Copy ${title}`}
-            onPress={() => void copyText(text, `the ${title} form`)}
+            onPress={() => void copyText(text, `the ${title} request`)}
           >
             <Icon name="copy" />
           </Button>

@@ -43,7 +43,7 @@ export function SchemaTab({ context, kind, path, onGo }: SchemaTabProps) {
           options={options}
           value={place === null ? '' : kind}
           onChange={choose}
-          noneText="choose a kind"
+          noneText="select a kind"
         />
         {place !== null && versions.length > 1 && (
           <Select
@@ -56,8 +56,8 @@ export function SchemaTab({ context, kind, path, onGo }: SchemaTabProps) {
       </div>
       {place === null ? (
         <EmptyState
-          title="Choose a kind"
-          detail="Its fields stand as a tree, with their documentation, types, defaults and rules."
+          title="Select a kind"
+          detail="Browse the fields of a kind, with descriptions, types, defaults and validation rules."
         />
       ) : (
         <Kind key={kind} place={place} versions={versions} path={path} onGo={onGo} />
@@ -87,7 +87,7 @@ function Kind({ place, versions, path, onGo }: KindProps) {
     return (
       <EmptyState
         meaning="warning"
-        title="There is no schema"
+        title="No schema available"
         detail={tree.error.message}
         causes={tree.error.causes}
       />
@@ -97,16 +97,16 @@ function Kind({ place, versions, path, onGo }: KindProps) {
   return (
     <SplitPane
       direction="columns"
-      label="Width of the field"
+      label="Resize field details"
       share={50}
       first={
         <section className={styles.side} aria-label="Fields">
           <div className={styles.filter}>
-            <FilterField label="Find fields by name or documentation" value={search} onChange={setSearch} />
+            <FilterField label="Search fields and descriptions" value={search} onChange={setSearch} />
           </div>
           {isSearch && (
             <div className={styles.notes} role="status">
-              {found.isLoading ? 'Looking…' : foundText(found.value?.length ?? 0)}
+              {found.isLoading ? 'Searching…' : foundText(found.value?.length ?? 0)}
             </div>
           )}
           {rows.length > 0 && (
@@ -133,8 +133,8 @@ function Kind({ place, versions, path, onGo }: KindProps) {
 const rootKey = fieldKey([])
 
 function foundText(count: number): string {
-  if (count === 0) return 'No field has these words.'
-  return count >= 300 ? 'The first 300 fields; more words narrow them.' : `${count} fields`
+  if (count === 0) return 'No matching fields.'
+  return count >= 300 ? 'Showing the first 300 fields. Refine your search.' : `${count} fields`
 }
 
 function foundRows(fields: readonly SchemaField[], path: string): readonly TreeRow[] {

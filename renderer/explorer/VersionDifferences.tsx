@@ -24,7 +24,7 @@ export function VersionDifferences({ place, versions }: VersionDifferencesProps)
   )
   return (
     <Section
-      title="Compared with another version"
+      title="Compare versions"
       actions={
         <Select
           label="Version"
@@ -40,7 +40,7 @@ export function VersionDifferences({ place, versions }: VersionDifferencesProps)
         <p className={styles.faint}>{`${version} and ${other} have the same fields.`}</p>
       )}
       {value !== null && value.length > 0 && (
-        <ul className={styles.differences} aria-label={`What ${version} has otherwise than ${other}`}>
+        <ul className={styles.differences} aria-label={`Differences between ${version} and ${other}`}>
           {value.map(({ path, change, detail }) => (
             <li key={`${change} ${path.join('.')}`}>
               <Chip meaning={meanings[change]}>{change}</Chip>

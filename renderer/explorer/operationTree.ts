@@ -129,11 +129,11 @@ export function matchingOperations(
 export function actionText({ action, method, path, subresource }: ApiOperationSummary): string {
   switch (action) {
     case 'watch':
-      return 'watch, older form'
+      return 'watch (deprecated)'
     case 'deletecollection':
-      return 'delete several'
+      return 'delete collection'
     case 'connect':
-      return `${method.toLowerCase()} through ${subresource}${path.endsWith('{path}') ? ', with a path' : ''}`
+      return `${method.toLowerCase()} ${subresource}${path.endsWith('{path}') ? ' with path' : ''}`
     case 'read':
       return path
     default:

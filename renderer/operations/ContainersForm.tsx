@@ -18,7 +18,7 @@ export function ContainersForm(props: FormProps<'resize' | 'containers'>) {
     // Of those that have ended there is nothing to resize.
     container => operation.type === 'containers' || textAt(container, 'restartPolicy') === 'Always',
   )
-  if (containers.length === 0) return <EmptyState title="No container can be seen in it" />
+  if (containers.length === 0) return <EmptyState title="No containers found" />
   return (
     <>
       {containers.map(each => (

@@ -23,8 +23,8 @@ export function DeleteCollectionForm({
           isMono
           onChange={namespace => onChange({ ...operation, namespace: namespace.trim() })}
           onSubmit={onSubmit}
-          description="The server deletes those of one namespace at a time."
-          error={operation.namespace === '' ? 'Name the namespace.' : undefined}
+          description="Objects are deleted in one namespace at a time."
+          error={operation.namespace === '' ? 'Enter a namespace.' : undefined}
         />
       )}
       <TextField
@@ -44,11 +44,11 @@ export function DeleteCollectionForm({
       />
       {isAll && (
         <Banner meaning="warning">
-          {`Without a selector all ${asked.targets[0]?.resource.resource ?? 'objects'}${isNamespaced ? ' of the namespace' : ''} match. A filter or search of the list does not count here.`}
+          {`Without a selector, all ${asked.targets[0]?.resource.resource ?? 'objects'}${isNamespaced ? ' in the namespace' : ''} will be deleted. The list's text filter does not apply.`}
         </Banner>
       )}
       <Select
-        label="Dependents"
+        label="Propagation policy"
         options={propagations}
         value={operation.propagation ?? 'Background'}
         onChange={id =>
@@ -56,15 +56,15 @@ export function DeleteCollectionForm({
         }
       />
       <NumberField
-        label="Grace period in seconds"
+        label="Grace period (seconds)"
         value={operation.grace}
         least={-1}
         most={86_400}
-        unset="each object's own"
+        unset="object default"
         onChange={grace => onChange({ ...operation, grace })}
         {...{ onProblem, onSubmit }}
       />
-      <p className={styles.quiet}>The review counts what matches and asks you to type the number.</p>
+      <p className={styles.quiet}>You confirm the number of matching objects in the review.</p>
     </>
   )
 }

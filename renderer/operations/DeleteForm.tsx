@@ -7,9 +7,9 @@ import styles from './Operations.module.css'
 import { propagations } from './propagations.ts'
 
 const preconditions = [
-  { id: 'uid', label: 'this very object', detail: 'Refused where it was made anew since.' },
-  { id: 'version', label: 'unchanged', detail: 'Refused where it changed since.' },
-  { id: 'none', label: 'any of this name', detail: 'Nothing is checked.' },
+  { id: 'uid', label: 'Same UID', detail: 'Fails if the object was recreated.' },
+  { id: 'version', label: 'Same version', detail: 'Fails if the object has changed.' },
+  { id: 'none', label: 'None', detail: 'Deletes any object with this name.' },
 ] as const
 
 /** How objects are deleted, and what goes with them. */
@@ -18,7 +18,7 @@ export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: 
     <>
       <div className={styles.row}>
         <Select
-          label="Dependents"
+          label="Propagation policy"
           options={propagations}
           value={operation.propagation ?? 'Background'}
           onChange={id =>
@@ -26,7 +26,7 @@ export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: 
           }
         />
         <Select
-          label="Only"
+          label="Precondition"
           options={preconditions}
           value={operation.preconditions}
           onChange={id =>
@@ -34,12 +34,12 @@ export function DeleteForm({ asked, operation, onChange, onProblem, onSubmit }: 
           }
         />
         <NumberField
-          label="Grace period in seconds"
+          label="Grace period (seconds)"
           value={operation.grace}
           least={-1}
           most={86_400}
           autoFocus
-          unset="each object's own"
+          unset="object default"
           onChange={grace => onChange({ ...operation, grace })}
           {...{ onProblem, onSubmit }}
         />
@@ -57,25 +57,23 @@ function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'o
   })
   if (error !== null)
     return (
-      <Banner meaning="unknown" actions={<Button onPress={again}>Try again</Button>}>
-        What goes with it could not be found out. {visibleText(error.message)}
+      <Banner meaning="unknown" actions={<Button onPress={again}>Retry</Button>}>
+        Could not check dependents. {visibleText(error.message)}
       </Banner>
     )
   if (value === null)
     return (
       <p className={styles.quiet} role="status">
-        Looking for what goes with it…
+        Checking dependents…
       </p>
     )
   return (
     <>
       {asked.targets.length > 1000 && (
-        <Banner meaning="warning">
-          Only the first 1,000 objects were looked at for what goes with them.
-        </Banner>
+        <Banner meaning="warning">Dependents were checked for only the first 1,000 objects.</Banner>
       )}
       <Consequences consequences={value.consequences} />
-      {value.consequences.length === 0 && <p className={styles.quiet}>Nothing else goes with it.</p>}
+      {value.consequences.length === 0 && <p className={styles.quiet}>No dependents found.</p>}
     </>
   )
 }

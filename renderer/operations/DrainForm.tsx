@@ -8,36 +8,36 @@ export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProp
   return (
     <>
       <p className={styles.quiet}>
-        The node is cordoned, then its pods are evicted as their disruption budgets allow. Pods of DaemonSets
-        stay. The review lists what moves and what does not.
+        Cordons the node and evicts its Pods, respecting PodDisruptionBudgets. DaemonSet Pods are skipped. The
+        review lists the affected Pods.
       </p>
       <Checkbox
         isChecked={operation.deletesEmptyDir}
         onChange={deletesEmptyDir => onChange({ ...operation, deletesEmptyDir })}
-        description="What these volumes hold is lost."
+        description="Evicts Pods that use emptyDir volumes. Their data is lost."
       >
-        Evict pods with emptyDir volumes
+        Delete emptyDir data
       </Checkbox>
       <Checkbox
         isChecked={operation.deletesUnmanaged}
         onChange={deletesUnmanaged => onChange({ ...operation, deletesUnmanaged })}
-        description="Nothing makes them anew."
+        description="These Pods will not be recreated."
       >
-        Evict pods without a controller
+        Evict Pods without a controller
       </Checkbox>
       <div className={styles.row}>
         <NumberField
-          label="Grace period in seconds"
+          label="Grace period (seconds)"
           value={operation.grace}
           least={-1}
           most={86_400}
-          unset="each pod's own"
+          unset="Pod default"
           autoFocus
           onChange={grace => onChange({ ...operation, grace })}
           {...{ onProblem, onSubmit }}
         />
         <NumberField
-          label="Time limit in seconds"
+          label="Timeout (seconds)"
           value={operation.timeout}
           least={0}
           most={86_400}
@@ -47,10 +47,10 @@ export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProp
         />
       </div>
       <TextField
-        label="Only pods with these labels"
+        label="Pod selector"
         value={operation.podSelector}
         isMono
-        description="A label selector. Empty: all pods of the node."
+        description="Evict only Pods that match this label selector. Leave empty for all Pods."
         onChange={podSelector => onChange({ ...operation, podSelector })}
         onSubmit={onSubmit}
       />

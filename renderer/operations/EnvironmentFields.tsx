@@ -29,7 +29,9 @@ export function EnvironmentFields({ container, changes, onChange, onProblem }: E
     <details open={there.length > 0 && there.length <= 10}>
       <summary>{`Environment (${known.length + added.length})`}</summary>
       <div className={styles.form}>
-        {from.length > 0 && <p className={styles.quiet}>{`Also all of ${visibleText(from.join(', '))}.`}</p>}
+        {from.length > 0 && (
+          <p className={styles.quiet}>{`Also imports all keys from ${visibleText(from.join(', '))}.`}</p>
+        )}
         {[...new Set(known), ...added].map(name => (
           <Variable
             key={name}
@@ -95,13 +97,13 @@ function Variable({ name, variable, changed, onSet, onRemove, onTakeBack }: Vari
         />
       )}
       {isSource && (
-        <Button look="quiet" label={`Give ${name} a value`} onPress={() => onSet('', before)}>
-          Give it a value
+        <Button look="quiet" label={`Set value of ${name}`} onPress={() => onSet('', before)}>
+          Set value
         </Button>
       )}
       {changed !== undefined && variable !== undefined ? (
-        <Button look="quiet" label={`Take back ${name}`} onPress={onTakeBack}>
-          Take back
+        <Button look="quiet" label={`Revert ${name}`} onPress={onTakeBack}>
+          Revert
         </Button>
       ) : (
         <Button look="quiet" label={`Remove ${name}`} onPress={onRemove}>
@@ -120,7 +122,7 @@ interface AddVariableProps extends Pick<FormProps, 'onProblem'> {
 
 function AddVariable({ container, taken, onAdd, onProblem }: AddVariableProps) {
   const [{ key: name, value }, setPair] = usePair(container, onProblem)
-  const problem = taken.includes(name) ? 'There is a variable of this name.' : nameProblem(name)
+  const problem = taken.includes(name) ? 'This variable already exists.' : nameProblem(name)
   const add = () => {
     if (problem !== null) return
     onAdd(name, value)
@@ -137,7 +139,7 @@ function AddVariable({ container, taken, onAdd, onProblem }: AddVariableProps) {
         error={name === '' ? undefined : (problem ?? undefined)}
       />
       <TextField
-        label="Its value"
+        label="Value"
         value={value}
         isMono
         onChange={text => setPair({ key: name, value: text })}
@@ -152,7 +154,9 @@ function AddVariable({ container, taken, onAdd, onProblem }: AddVariableProps) {
 
 /** Printable ASCII without `=`. Source: kubernetes, apimachinery, IsRelaxedEnvVarName. */
 function nameProblem(name: string): string | null {
-  return /^[ -<>-~]+$/.test(name) ? null : 'A name has printable ASCII characters without “=”.'
+  return /^[ -<>-~]+$/.test(name)
+    ? null
+    : 'The name must contain only printable ASCII characters other than “=”.'
 }
 
 function sourceOf(from: unknown): string {
@@ -162,10 +166,10 @@ function sourceOf(from: unknown): string {
   ] as const)
     if (isMapping(at(from, field)))
       return `from ${kind} ${textAt(from, field, 'name')}, key ${textAt(from, field, 'key')}`
-  if (isMapping(at(from, 'fieldRef'))) return `from the pod's ${textAt(from, 'fieldRef', 'fieldPath')}`
+  if (isMapping(at(from, 'fieldRef'))) return `from Pod field ${textAt(from, 'fieldRef', 'fieldPath')}`
   if (isMapping(at(from, 'resourceFieldRef')))
-    return `from the container's ${textAt(from, 'resourceFieldRef', 'resource')}`
-  return 'from a source of another kind'
+    return `from container resource ${textAt(from, 'resourceFieldRef', 'resource')}`
+  return 'from another source'
 }
 
 function sourceOfAll(each: unknown): string {

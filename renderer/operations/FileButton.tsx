@@ -16,13 +16,15 @@ export function FileButton({ label, children, onFile, onFailure }: FileButtonPro
   const read = async (file: File) => {
     onFailure(null)
     if (file.size > mostBytes) {
-      onFailure(`${file.name} has ${file.size.toLocaleString()} bytes. The server takes 1,048,576 at most.`)
+      onFailure(
+        `${file.name} is too large (${file.size.toLocaleString()} bytes). The limit is 1,048,576 bytes.`,
+      )
       return
     }
     try {
       onFile(new Uint8Array(await file.arrayBuffer()), file.name)
     } catch {
-      onFailure(`${file.name} could not be read. It may have changed since it was chosen: choose it again.`)
+      onFailure(`Could not read ${file.name}. Select the file again.`)
     }
   }
   return (

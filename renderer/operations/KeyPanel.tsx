@@ -59,7 +59,7 @@ export function KeyPanel({
     const found = await reading()
     const text = found === null ? null : textOfBytes(found)
     if (text !== null) await copyText(text, 'the value')
-    else if (found !== null) announce('The value is no text. Save it as a file.')
+    else if (found !== null) announce('Cannot copy a binary value. Save it as a file instead.')
   }
   const rename = async () => {
     if (name === key || nameProblem(name) !== null) return
@@ -74,10 +74,10 @@ export function KeyPanel({
     return (
       <fieldset className={styles.form}>
         <legend>{visibleText(key)}</legend>
-        <p className={styles.quiet}>It is removed.</p>
+        <p className={styles.quiet}>This key will be removed.</p>
         <div className={styles.row}>
-          <Button label={`Take back ${key}`} onPress={back}>
-            Take back
+          <Button label={`Revert ${key}`} onPress={back}>
+            Revert
           </Button>
         </div>
       </fieldset>
@@ -89,16 +89,16 @@ export function KeyPanel({
       <div className={styles.row}>
         {!isShown && <Button onPress={() => void show()}>Show and edit</Button>}
         <FileButton label={`File for ${key}`} onFile={onSet} onFailure={setFailure}>
-          Take a file…
+          Load file…
         </FileButton>
         <Button onPress={() => void copy()}>Copy</Button>
-        {line.state === 'kept' && <Button onPress={() => setIsSaving(true)}>Save as a file…</Button>}
+        {line.state === 'kept' && <Button onPress={() => setIsSaving(true)}>Save as file…</Button>}
         <Button label={`Remove ${key}`} onPress={() => (line.state === 'added' ? back() : onSet(null))}>
           Remove
         </Button>
         {line.state === 'changed' && (
-          <Button label={`Take back ${key}`} onPress={back}>
-            Take back
+          <Button label={`Revert ${key}`} onPress={back}>
+            Revert
           </Button>
         )}
       </div>
@@ -146,7 +146,7 @@ function KeyText({ name, bytes, onSet }: KeyTextProps) {
         </pre>
         {bytes.length > mostHex && (
           <p className={styles.quiet}>
-            {`The first ${mostHex.toLocaleString()} of ${bytes.length.toLocaleString()} bytes. Save it as a file to see all.`}
+            {`Showing the first ${mostHex.toLocaleString()} of ${bytes.length.toLocaleString()} bytes. Save the value as a file to see the rest.`}
           </p>
         )}
       </>
@@ -164,7 +164,9 @@ function KeyText({ name, bytes, onSet }: KeyTextProps) {
         onChange={({ target }) => onSet(new TextEncoder().encode(keepLineEnds(text, target.value)))}
       />
       {kinds.size > 1 && (
-        <span className={styles.quiet}>Its line ends are of several kinds. Those you do not touch stay.</span>
+        <span className={styles.quiet}>
+          This value has mixed line endings. Unedited lines keep their endings.
+        </span>
       )}
     </label>
   )

@@ -42,7 +42,7 @@ export function KeySave({ place, onClose }: { readonly place: KeyPlace; readonly
         value={folder}
         onChange={setFolder}
         onSubmit={() => void save()}
-        description="On the machine that runs Gatehouse. The value stands there unencrypted; no file is replaced."
+        description="A folder on the machine that runs Gatehouse. The value is saved unencrypted. Existing files are not overwritten."
         error={failure}
         isMono
         autoFocus

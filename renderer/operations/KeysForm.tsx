@@ -28,13 +28,13 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
     return (
       <EmptyState
         meaning="bad"
-        title="The keys cannot be read"
+        title="Could not load keys"
         detail={visibleText(error.message)}
         causes={error.causes}
-        actions={<Button onPress={again}>Try again</Button>}
+        actions={<Button onPress={again}>Retry</Button>}
       />
     )
-  if (value === null || ref === undefined) return <EmptyState title="Reading its keys…" />
+  if (value === null || ref === undefined) return <EmptyState title="Loading…" />
   const { set } = operation
   const change = (next: KeyChanges) =>
     onChange({ ...operation, set: next, shown: { ...operation.shown, ...Object.fromEntries(read) } })
@@ -42,7 +42,7 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
   const shown = all.filter(({ key }) => key.toLowerCase().includes(filter.toLowerCase()))
   const line = all.find(({ key }) => key === chosen)
   const nameProblem = (key: string) =>
-    all.some(each => each.key === key) ? 'There is a key of this name.' : dataKeyProblem(key)
+    all.some(each => each.key === key) ? 'This key already exists.' : dataKeyProblem(key)
   const add = (key: string, bytes: KeyBytes) => {
     change(withChange(set, key, bytes))
     setFilter('')
@@ -53,7 +53,7 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
       <AddKey problemOf={nameProblem} onAdd={add} />
       {all.length > manyKeys && <FilterField label="Filter keys" value={filter} onChange={setFilter} />}
       {shown.length === 0 ? (
-        <p className={styles.quiet}>{all.length === 0 ? 'There are no keys.' : 'No key matches.'}</p>
+        <p className={styles.quiet}>{all.length === 0 ? 'No keys.' : 'No matching keys.'}</p>
       ) : (
         <KeyList
           keys={shown.map(line => ({
@@ -68,7 +68,7 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
         />
       )}
       <p className={styles.quiet}>
-        {`${shown.length.toLocaleString()} of ${all.length.toLocaleString()} keys. Choose one to see or change its value.`}
+        {`${shown.length.toLocaleString()} of ${all.length.toLocaleString()} keys. Select a key to view or edit its value.`}
       </p>
       {line !== undefined && (
         <KeyPanel
@@ -130,7 +130,7 @@ function AddKey({ problemOf, onAdd }: AddKeyProps) {
           Add
         </Button>
         <FileButton label="File for a new key" onFile={addFile} onFailure={setFailure}>
-          Add a file…
+          Add file…
         </FileButton>
       </div>
       {failure !== null && (

@@ -25,7 +25,7 @@ export function NumberField({ value, least, most, unset, onChange, onProblem, ..
   const problemOf = (typed: string) =>
     /^-?\d+$/.test(typed) && Number(typed) >= least && Number(typed) <= most
       ? null
-      : `A whole number from ${Math.max(0, least)} to ${most}.`
+      : `Enter an integer from ${Math.max(0, least)} to ${most}.`
   const type = (typed: string) => {
     setText(typed)
     const problem = problemOf(meant(typed))

@@ -32,7 +32,7 @@ export function OperationDialog({ asked, onClose }: OperationDialogProps) {
   if (object === null && failure === null)
     return (
       <Dialog title={title} isOpen onClose={onClose} actions={<Button onPress={onClose}>Cancel</Button>}>
-        <EmptyState title="Reading what is there…" />
+        <EmptyState title="Loading…" />
       </Dialog>
     )
   return <PlanDialog {...{ asked, title, onClose, object }} isReadable={failure === null} isPlain={false} />
@@ -95,7 +95,7 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
           {missing !== null && !isPlain && <span className={styles.missing}>{missing}</span>}
           <Button onPress={onClose}>Cancel</Button>
           <Button look="primary" isDisabled={!mayPlan} keys="Mod ↵" onPress={submit}>
-            {failure === null ? 'Review' : 'Ask again'}
+            {failure === null ? 'Review' : 'Retry'}
           </Button>
         </>
       }
@@ -110,7 +110,7 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
         {denial !== null && <Banner meaning="bad">{denial}</Banner>}
         {!isReadable && (
           <Banner meaning="unknown">
-            {visibleText(asked.targets[0]?.name ?? '')} cannot be read, so what it has now is not shown.
+            Could not load {visibleText(asked.targets[0]?.name ?? '')}. Its current values are not shown.
           </Banner>
         )}
         {!isPlain && (
@@ -122,10 +122,12 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
           />
         )}
       </div>
-      {isAsking && <Banner meaning="warning">Your changes are not sent. Cancel discards them.</Banner>}
+      {isAsking && (
+        <Banner meaning="warning">You have unapplied changes. Select Cancel to discard them.</Banner>
+      )}
       {isPlanning && (
         <p className={styles.quiet} role="status">
-          Asking the server what it would do. Nothing is written yet.
+          Preparing review…
         </p>
       )}
       {failure !== null && <Failure failure={failure} />}
@@ -206,7 +208,7 @@ function Where({ asked: { type, context, targets } }: { readonly asked: Operatio
     <p className={styles.where}>
       <ContextName entry={entry} />
       <span>
-        {type === 'deleteCollection' ? 'Whatever matches' : visibleText(names.join(', '))}
+        {type === 'deleteCollection' ? 'All matching objects' : visibleText(names.join(', '))}
         {others > 0 && ` and ${others} more`}
       </span>
     </p>

@@ -15,7 +15,7 @@ export function usePair(field: string, onProblem: FormProps['onProblem']) {
   const [pair, setPair] = useState(emptyPair)
   const change = (next: Pair) => {
     setPair(next)
-    onProblem(field, next.key + next.value === '' ? null : 'Enter adds what you typed.')
+    onProblem(field, next.key + next.value === '' ? null : 'Press Enter to add this entry.')
   }
   return [pair, change] as const
 }

@@ -27,7 +27,7 @@ export function PairsForm({
     <>
       {isBulk && (
         <p className={styles.quiet}>
-          Set or removed on each of the {asked.targets.length}. The review shows what each has now.
+          Changes apply to all {asked.targets.length} objects. The review shows their current values.
         </p>
       )}
       <AddPair
@@ -47,8 +47,8 @@ export function PairsForm({
                   {visibleText(value === null ? key : `${key}=${value}`)}
                 </span>
                 {isChanged ? (
-                  <Button look="quiet" label={`Take back the change of ${key}`} onPress={() => takeBack(key)}>
-                    Take back
+                  <Button look="quiet" label={`Revert ${key}`} onPress={() => takeBack(key)}>
+                    Revert
                   </Button>
                 ) : (
                   <Button look="quiet" label={`Remove ${key}`} onPress={() => change(key, null)}>

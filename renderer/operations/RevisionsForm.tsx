@@ -18,13 +18,13 @@ export function RevisionsForm({ asked, object, operation, onChange }: FormProps<
     return (
       <EmptyState
         meaning="bad"
-        title="The revisions cannot be read"
+        title="Could not load revisions"
         detail={visibleText(error.message)}
         causes={error.causes}
-        actions={<Button onPress={again}>Try again</Button>}
+        actions={<Button onPress={again}>Retry</Button>}
       />
     )
-  if (value === null) return <EmptyState title="Reading its revisions…" />
+  if (value === null) return <EmptyState title="Loading…" />
   const chosen =
     operation.revision === 0 ? value.find(({ isCurrent }) => !isCurrent)?.revision : operation.revision
   const found = value.find(({ revision }) => revision === chosen)
@@ -72,9 +72,9 @@ function TemplateDifference({ object, revision: { revision, template } }: Templa
       <DiffView
         key={revision}
         rows={rows}
-        beforeLabel="Pod template now"
+        beforeLabel="Current Pod template"
         afterLabel={`Revision ${revision}`}
-        sameDetail="The pod template of this revision equals the present one."
+        sameDetail="This revision has the same Pod template as the current one."
       />
     </div>
   )

@@ -17,16 +17,16 @@ export function ScaleForm({ object, asked, operation, onChange, onProblem, onSub
         autoFocus
         description={
           asked.targets.length > 1
-            ? `For each of the ${asked.targets.length}.`
+            ? `Applies to each of the ${asked.targets.length} objects.`
             : current === null
-              ? 'The review shows the number it has now.'
-              : `Now ${current}.`
+              ? 'The review shows the current replica count.'
+              : `Currently ${current}.`
         }
         onChange={replicas => onChange({ ...operation, replicas })}
         {...{ onProblem, onSubmit }}
       />
       <p className={styles.quiet}>
-        Where an autoscaler sets the number, it will set it again. The review names it.
+        The review warns you if a HorizontalPodAutoscaler would override this value.
       </p>
     </>
   )
@@ -35,13 +35,13 @@ export function ScaleForm({ object, asked, operation, onChange, onProblem, onSub
 export function EvictForm({ operation, onChange, onProblem, onSubmit }: FormProps<'evict'>) {
   return (
     <NumberField
-      label="Grace period in seconds"
+      label="Grace period (seconds)"
       value={operation.grace}
       least={-1}
       most={86_400}
       autoFocus
-      unset="the pod's own"
-      description="A disruption budget can refuse an eviction."
+      unset="Pod default"
+      description="A PodDisruptionBudget can block the eviction."
       onChange={grace => onChange({ ...operation, grace })}
       {...{ onProblem, onSubmit }}
     />
@@ -55,7 +55,7 @@ export function BindForm({ operation, onChange, onSubmit }: FormProps<'bind'>) {
       value={operation.node}
       isMono
       autoFocus
-      description="The pod goes to this node past the scheduler, and cannot be moved from it."
+      description="Binding bypasses the scheduler and cannot be undone."
       onChange={node => onChange({ ...operation, node: node.trim() })}
       onSubmit={onSubmit}
     />
@@ -65,7 +65,7 @@ export function BindForm({ operation, onChange, onSubmit }: FormProps<'bind'>) {
 export function TriggerForm({ operation, onChange, onSubmit }: FormProps<'trigger'>) {
   return (
     <TextField
-      label="Name of the Job"
+      label="Job name"
       value={operation.jobName}
       isMono
       autoFocus
@@ -83,25 +83,25 @@ export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProp
         value={operation.audiences.join(' ')}
         autoFocus
         isMono
-        description="Separated by spaces. Empty: the API server itself."
+        description="Separate audiences with spaces. Defaults to the API server."
         onChange={text => onChange({ ...operation, audiences: text === '' ? [] : text.split(' ') })}
         onSubmit={onSubmit}
       />
       <NumberField
-        label="Valid for, in seconds"
+        label="Duration (seconds)"
         value={operation.seconds}
         least={0}
         most={1_000_000_000}
-        unset="the server's choice"
-        description="The server takes no less than 600."
+        unset="API server default"
+        description="Minimum 600."
         onChange={seconds => onChange({ ...operation, seconds })}
         {...{ onProblem, onSubmit }}
       />
       <TextField
-        label="Bound to pod"
+        label="Bound Pod"
         value={operation.boundPod}
         isMono
-        description="Empty: bound to none. A bound token ends with its pod."
+        description="Optional. The token becomes invalid when this Pod is deleted."
         onChange={boundPod => onChange({ ...operation, boundPod: boundPod.trim() })}
         onSubmit={onSubmit}
       />
@@ -121,7 +121,10 @@ export function DecisionForm({
       {asked.targets.length === 1 && (
         <DefinitionList
           items={[
-            { term: 'Asked by', description: visibleText(textAt(object, 'spec', 'username') || 'unknown') },
+            {
+              term: 'Requested by',
+              description: visibleText(textAt(object, 'spec', 'username') || 'unknown'),
+            },
             { term: 'Signer', description: visibleText(textAt(object, 'spec', 'signerName') || 'unknown') },
             {
               term: 'Usages',
@@ -151,8 +154,8 @@ export function FinalizersForm({ object, operation, onChange }: FormProps<'remov
   return (
     <>
       <Banner meaning="warning">
-        What these finalizers stand for is not cleaned up when they are removed by hand: volumes, load
-        balancers and records elsewhere may stay behind for good.
+        Removing finalizers skips cleanup. Volumes, load balancers and other external resources may be left
+        behind.
       </Banner>
       {finalizersOf(object).map(name => (
         <Checkbox

@@ -64,15 +64,15 @@ export function TaintsForm({ object, asked, operation, onChange, onProblem }: Fo
             <span className={styles.name}>{visibleText(`${taint.key}=${taint.value}:${taint.effect}`)}</span>
             <Button
               look="quiet"
-              label={`Take back ${taint.key}`}
+              label={`Revert ${taint.key}`}
               onPress={() => onChange({ ...operation, set: set.filter(each => each !== taint) })}
             >
-              Take back
+              Revert
             </Button>
           </li>
         ))}
         {present.length + set.length === 0 && (
-          <li className={styles.entry}>{isBulk ? 'Nothing is set or removed yet.' : 'No taints yet.'}</li>
+          <li className={styles.entry}>{isBulk ? 'No changes yet.' : 'No taints.'}</li>
         )}
       </ul>
     </>

@@ -81,21 +81,21 @@ export function pairKeyProblem(key: string): string | null {
     (domain === undefined || (domain.length <= 253 && prefix.test(domain)))
   return isGood
     ? null
-    : 'A key is a name of at most 63 letters, digits, -, _ and ., which starts and ends with a letter or digit; before it may stand a DNS name and a slash.'
+    : 'A key must be up to 63 letters, digits, “-”, “_” or “.”, and start and end with a letter or digit. It can have a DNS prefix, such as example.com/.'
 }
 
 /** Why the server would refuse a label's value (IsValidLabelValue); null when it is good, as empty is. */
 export function labelValueProblem(value: string): string | null {
   return labelValue.test(value)
     ? null
-    : 'A value has at most 63 letters, digits, -, _ and ., and starts and ends with a letter or digit. It may be empty.'
+    : 'A value must be empty or up to 63 letters, digits, “-”, “_” or “.”, and start and end with a letter or digit.'
 }
 
 /** Why the server would refuse a key of a ConfigMap or Secret (IsConfigMapKey); null when it is good. */
 export function dataKeyProblem(key: string): string | null {
   return dataKey.test(key) && key !== '.' && !key.startsWith('..')
     ? null
-    : 'A key has at most 253 letters, digits, -, _ and ., and does not start with two dots.'
+    : 'A key must be up to 253 letters, digits, “-”, “_” or “.”, and must not be “.” or start with “..”.'
 }
 
 /** What still has to be chosen before a plan can be made; null when nothing. */
@@ -103,18 +103,18 @@ export function missingOf(operation: Operation): string | null {
   switch (operation.type) {
     case 'labels':
     case 'annotations':
-      return Object.keys(operation.changes).length === 0 ? 'Add or remove something first.' : null
+      return Object.keys(operation.changes).length === 0 ? 'Add or remove an entry first.' : null
     case 'taints':
       return operation.set.length + operation.remove.length === 0 ? 'Add or remove a taint first.' : null
     case 'resize':
     case 'containers':
       return Object.keys(operation.containers).length === 0 ? 'Change a container first.' : null
     case 'bind':
-      return operation.node === '' ? 'Name the node.' : null
+      return operation.node === '' ? 'Enter a node name.' : null
     case 'keys':
       return Object.keys(operation.set).length === 0 ? 'Change a key first.' : null
     case 'removeFinalizers':
-      return operation.finalizers.length === 0 ? 'Choose a finalizer first.' : null
+      return operation.finalizers.length === 0 ? 'Select a finalizer first.' : null
     default:
       return null
   }

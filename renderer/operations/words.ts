@@ -5,8 +5,8 @@ import type { OperationQuestion } from '../panels/index.ts'
 const verbs: Readonly<Record<OperationType, string>> = {
   scale: 'Scale',
   restart: 'Restart',
-  pause: 'Pause the rollout of',
-  resume: 'Resume the rollout of',
+  pause: 'Pause rollout of',
+  resume: 'Resume rollout of',
   rollBack: 'Roll back',
   cordon: 'Cordon',
   uncordon: 'Uncordon',
@@ -22,19 +22,19 @@ const verbs: Readonly<Record<OperationType, string>> = {
   deny: 'Deny',
   bind: 'Bind',
   suspend: 'Suspend',
-  unsuspend: 'Unsuspend',
+  unsuspend: 'Resume',
   trigger: 'Run',
   keys: 'Keys of',
   delete: 'Delete',
-  deleteCollection: 'Delete all of',
-  removeFinalizers: 'Remove finalizers of',
+  deleteCollection: 'Delete matching',
+  removeFinalizers: 'Remove finalizers from',
 }
 
 /** `Scale web`, `Delete 3 pods`. */
 export function titleOf({ type, targets }: OperationQuestion): string {
   const [first] = targets
   if (type === 'deleteCollection')
-    return `Delete all ${visibleText(first?.resource.resource ?? 'objects')} that match`
+    return `Delete matching ${visibleText(first?.resource.resource ?? 'objects')}`
   const what =
     targets.length === 1 && first !== undefined
       ? first.name

@@ -3,7 +3,7 @@ import { counted } from '../../shared/words/index.ts'
 import { Button, Chip } from '../ui/index.ts'
 import type { Contested, Decision } from './contested.ts'
 import styles from './Writes.module.css'
-import { briefly } from './words.ts'
+import { sideText } from './words.ts'
 
 export interface ConflictListProps {
   readonly contested: readonly Contested[]
@@ -14,9 +14,9 @@ export interface ConflictListProps {
 }
 
 const words = {
-  take: { button: 'Take over', state: 'taken over' },
-  leave: { button: 'Keep theirs', state: 'stays theirs' },
-  release: { button: 'Stop managing', state: 'not managed' },
+  take: { button: 'Take ownership', state: 'override' },
+  leave: { button: 'Keep live value', state: 'keep live' },
+  release: { button: 'Release ownership', state: 'release' },
 } as const
 
 /** Rows that are drawn, the undecided ones first where there are more. */
@@ -38,17 +38,19 @@ export function ConflictList({ contested, namesObjects, onDecide, ref }: Conflic
       <div className={styles.conflict}>
         <span className={styles.words} role="status">
           <strong>
-            {open.length > 0 ? `${counted(open.length, 'conflict')} to decide. ` : 'All decided. '}
+            {open.length > 0
+              ? `${counted(open.length, 'unresolved conflict')}. `
+              : 'All conflicts resolved. '}
           </strong>
-          <span className={styles.quiet}>A manager may set again what is taken from it.</span>
+          <span className={styles.quiet}>The other field manager may overwrite fields that you take.</span>
         </span>
         {contested.length > 1 && (
           <>
             <Button look="quiet" onPress={() => onDecide(contested, 'take')}>
-              Take over all
+              Take all
             </Button>
             <Button look="quiet" onPress={() => onDecide(contested, 'leave')}>
-              Keep all theirs
+              Keep all live
             </Button>
           </>
         )}
@@ -70,9 +72,8 @@ export function ConflictList({ contested, namesObjects, onDecide, ref }: Conflic
               </span>
               <span className={styles.words}>
                 <code>{field}</code>
-                {where} is managed by <strong>{managers.join(', ')}</strong>
-                {theirs !== undefined && `, which has ${briefly(theirs)}`}
-                {mine === undefined ? '; the draft removes it' : `; the draft has ${briefly(mine)}`}
+                {where} is managed by <strong>{managers.join(', ')}</strong>.
+                {` Live: ${sideText(theirs)}. Draft: ${sideText(mine)}.`}
               </span>
               {(['take', 'leave', 'release'] as const).map(each => (
                 <Button

@@ -30,15 +30,15 @@ export function DiscardButton({ draft: { id, title }, isUntouched = false }: Dis
         actions={
           <>
             <Button autoFocus onPress={close}>
-              Keep it
+              Cancel
             </Button>
             <Button look="primary" onPress={discard}>
-              Discard the draft
+              Discard draft
             </Button>
           </>
         }
       >
-        <p>What was typed cannot be had back. Nothing changes in the cluster.</p>
+        <p>Your edits will be lost. The cluster is not affected.</p>
       </Dialog>
     </>
   )

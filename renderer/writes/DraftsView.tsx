@@ -11,7 +11,7 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
   const name = useContextEntry(context)?.name ?? context
   if (value === null)
     return error === null ? null : (
-      <EmptyState meaning="bad" title="Drafts cannot be read" detail={error.message} />
+      <EmptyState meaning="bad" title="Could not load drafts" detail={error.message} />
     )
   const drafts = value.filter(draft => draft.context === context)
   const begin = () => {
@@ -23,17 +23,17 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
     <div className={styles.view}>
       <h1 className="visually-hidden">Drafts</h1>
       <div className={styles.bar}>
-        <span className={styles.quiet}>{`What was typed for ${name} and is not written to it`}</span>
+        <span className={styles.quiet}>{`Unapplied edits for ${name}`}</span>
         <span className={styles.gap} />
         <Button onPress={begin}>Apply YAML…</Button>
       </div>
       {drafts.length === 0 ? (
         <EmptyState
           title="No drafts"
-          detail="Editing an object or applying YAML begins a draft. It is kept on disk until it is written or discarded."
+          detail="A draft is created when you edit an object or paste YAML, and is kept until you apply or discard it."
         />
       ) : (
-        <DockTable label="Drafts" columns={['Draft', 'Kind', 'Kept', 'State', 'Changed']}>
+        <DockTable label="Drafts" columns={['Draft', 'Kind', 'Storage', 'State', 'Modified']}>
           {drafts.map(draft => (
             <tbody key={draft.id}>
               <tr>
@@ -41,12 +41,12 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
                   <a href={editPlaceOf(context, draft.id)}>{draft.title}</a>
                 </td>
                 <td>{draft.kind}</td>
-                <td>{draft.isOnDisk ? 'on disk' : 'in memory only: holds Secret values'}</td>
+                <td>{draft.isOnDisk ? 'Disk' : 'Memory only (contains Secret values)'}</td>
                 <td>
                   {draft.state === 'sent' ? (
-                    <Chip meaning="warning">{draft.outcome ?? 'sent, outcome not known'}</Chip>
+                    <Chip meaning="warning">{draft.outcome ?? 'Sent, result unknown'}</Chip>
                   ) : (
-                    'open'
+                    'Not applied'
                   )}
                 </td>
                 <td>

@@ -25,7 +25,7 @@ export interface EditDiffProps {
 /** What was typed against what was opened; after a dry run what the server would make of it. */
 export function EditDiff({ open, plan, isPatch, onRecreate, onUpdateStatus }: EditDiffProps) {
   return (
-    <section className={styles.side} aria-label="What changes">
+    <section className={styles.side} aria-label="Preview">
       {plan !== null && (
         <Planned
           key={plan.id}
@@ -37,8 +37,8 @@ export function EditDiff({ open, plan, isPatch, onRecreate, onUpdateStatus }: Ed
       {plan === null && !isPatch && <Typed open={open} />}
       {plan === null && isPatch && (
         <EmptyState
-          title="The text is the patch"
-          detail="Write only what is to change. A dry run shows what it makes of the object."
+          title="Patch mode"
+          detail="Enter only the fields to change, then run a dry run to preview the result."
         />
       )}
     </section>
@@ -59,7 +59,7 @@ function Planned({ plan, onRecreate, onUpdateStatus }: PlannedProps) {
   return (
     <>
       <div className={styles.sideHead}>
-        <span>What the server would store</span>
+        <span>Dry run result</span>
         <span className={styles.gap} />
         {[...states].map(([text, all]) => (
           <Chip key={text} meaning={all[0]?.meaning}>
@@ -94,7 +94,7 @@ function Typed({ open: { draft, text, opened: base } }: { readonly open: OpenDra
   return (
     <>
       <div className={styles.sideHead}>
-        <span>What you changed</span>
+        <span>Your changes</span>
         <span className={styles.gap} />
         {rows.length > 0 && (
           <PatchMenu
@@ -106,9 +106,9 @@ function Typed({ open: { draft, text, opened: base } }: { readonly open: OpenDra
       </div>
       <UnifiedDiff
         rows={rows}
-        beforeLabel="opened"
+        beforeLabel="original"
         afterLabel="draft"
-        sameDetail="What you change shows here, and after a dry run what the server would make of it."
+        sameDetail="Your edits appear here. Run a dry run to preview the result from the API server."
       />
     </>
   )

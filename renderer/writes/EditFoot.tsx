@@ -27,7 +27,7 @@ export function EditFoot({ context, open: { draft, text, opened }, planning, onR
     <footer className={styles.foot} data-context-colour={entry?.colour ?? 11}>
       <span className={styles.stripe} />
       <span>
-        Writes to <ContextName entry={entry} />
+        Context: <ContextName entry={entry} />
       </span>
       <span className={styles.gap} />
       <Button look="quiet" onPress={() => setIsSaving(true)}>

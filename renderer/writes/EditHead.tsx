@@ -29,16 +29,16 @@ export function EditHead({ open, planning }: EditHeadProps) {
         label="Unknown fields"
         value={choices.fieldValidation}
         options={[
-          { id: 'Strict', label: 'refused' },
-          { id: 'Warn', label: 'warned of' },
-          { id: 'Ignore', label: 'ignored' },
+          { id: 'Strict', label: 'reject' },
+          { id: 'Warn', label: 'warn' },
+          { id: 'Ignore', label: 'ignore' },
         ]}
         onChange={value => choose({ fieldValidation: value as Validation })}
       />
       {draft?.ref === null && (
         <div className={styles.namespace}>
           <TextField
-            label="Namespace where none is named"
+            label="Default namespace"
             isLabelHidden
             placeholder="namespace"
             value={choices.namespace}
@@ -51,9 +51,9 @@ export function EditHead({ open, planning }: EditHeadProps) {
 }
 
 function Kept({ open: { draft, isSaved, saveError } }: Pick<EditHeadProps, 'open'>) {
-  if (saveError !== null) return <Chip meaning="bad">{`not kept: ${saveError}`}</Chip>
-  if (draft?.isSending === true) return <Chip>being written…</Chip>
-  if (!isSaved) return <Chip>keeping…</Chip>
-  if (draft?.isOnDisk === false) return <Chip meaning="warning">in memory only: holds Secret values</Chip>
-  return <Chip meaning="good">kept on disk</Chip>
+  if (saveError !== null) return <Chip meaning="bad">{`Draft not saved: ${saveError}`}</Chip>
+  if (draft?.isSending === true) return <Chip>Applying…</Chip>
+  if (!isSaved) return <Chip>Saving…</Chip>
+  if (draft?.isOnDisk === false) return <Chip meaning="warning">Memory only (contains Secret values)</Chip>
+  return <Chip meaning="good">Draft saved</Chip>
 }

@@ -3,7 +3,7 @@ import { counted } from '../../shared/words/index.ts'
 import { Banner, Button } from '../ui/index.ts'
 import type { Merging } from './useMerging.ts'
 import styles from './Writes.module.css'
-import { briefly } from './words.ts'
+import { sideText } from './words.ts'
 
 export interface EditNoticesProps {
   readonly draft: Draft | null
@@ -19,33 +19,34 @@ export function EditNotices({ draft, merging, error, isProtected }: EditNoticesP
     <>
       {isProtected && (
         <Banner meaning="warning">
-          This context is protected: the draft can be edited and is kept, and nothing of it can be sent.
+          This context is read-only. You can edit and save the draft, but not apply it.
         </Banner>
       )}
       {draft?.isSending === false && (draft.state === 'sent' || draft.outcome !== undefined) && (
         <Banner meaning="warning">
-          {draft.outcome ?? 'This was sent, and no answer was seen. The object is being read to find out.'}
+          {draft.outcome ??
+            'This draft was sent, but no response was received. Checking whether it was applied…'}
         </Banner>
       )}
       {draft?.liveState === 'gone' && (
         <Banner meaning="warning">
-          The object was deleted meanwhile. The draft is kept; applying it creates the object anew.
+          The object was deleted from the cluster. Applying this draft will recreate it.
         </Banner>
       )}
       {draft?.liveState === 'failed' && (
-        <Banner meaning="bad">{`What is live cannot be read: ${draft.liveError?.message ?? ''}`}</Banner>
+        <Banner meaning="bad">{`Could not load the live object: ${draft.liveError?.message ?? ''}`}</Banner>
       )}
       {error !== null && <Banner meaning="bad">{error}</Banner>}
       {merging.error !== null && (
-        <Banner meaning="bad">{`Live changes could not be merged: ${merging.error}`}</Banner>
+        <Banner meaning="bad">{`Could not merge live changes: ${merging.error}`}</Banner>
       )}
       {merging.taken.length > 0 && (
         <p className={styles.note} role="status">
-          {`${counted(merging.taken.length, 'field')} changed in the cluster meanwhile, and came into the draft: ${merging.taken.slice(0, 3).join('; ')}${merging.taken.length > 3 ? '; …' : '.'}`}
+          {`Merged ${counted(merging.taken.length, 'live change')} into the draft: ${merging.taken.slice(0, 3).join('; ')}${merging.taken.length > 3 ? '; …' : '.'}`}
         </p>
       )}
       {merging.conflicts.length > 0 && (
-        <section className={styles.questions} aria-label="Changed by both">
+        <section className={styles.questions} aria-label="Merge conflicts">
           {merging.conflicts.map(conflict => (
             <Question key={conflict.field} conflict={conflict} merging={merging} />
           ))}
@@ -57,7 +58,7 @@ export function EditNotices({ draft, merging, error, isProtected }: EditNoticesP
 
 function Question({ conflict, merging }: { readonly conflict: FieldConflict; readonly merging: Merging }) {
   const { field, managers, mine, theirs } = conflict
-  const who = managers.filter(name => name !== '').join(', ') || 'Somebody'
+  const who = managers.filter(name => name !== '').join(', ') || 'another client'
   return (
     <Banner
       meaning="warning"
@@ -66,14 +67,14 @@ function Question({ conflict, merging }: { readonly conflict: FieldConflict; rea
           <Button label={`Keep mine: ${field}`} onPress={() => merging.decide(conflict, 'mine')}>
             Keep mine
           </Button>
-          <Button label={`Take theirs: ${field}`} onPress={() => merging.decide(conflict, 'theirs')}>
-            Take theirs
+          <Button label={`Use theirs: ${field}`} onPress={() => merging.decide(conflict, 'theirs')}>
+            Use theirs
           </Button>
         </>
       }
     >
       <code>{field}</code>
-      {` changed in the cluster too. ${who} ${theirs === undefined ? 'removed it' : `set ${briefly(theirs)}`}; the draft ${mine === undefined ? 'removes it' : `has ${briefly(mine)}`}.`}
+      {` was also changed by ${who}. Live: ${sideText(theirs)}. Draft: ${sideText(mine)}.`}
     </Banner>
   )
 }

@@ -38,9 +38,9 @@ export function EditView({ context, draft: id, onOver }: EditViewProps) {
   if (error === null) return draft === null ? null : <Editing context={context} open={open} />
   return (
     <EmptyState
-      title="There is nothing to edit here"
+      title="Draft unavailable"
       detail={error.message}
-      actions={<Button onPress={() => navigate(addressOf.journal(context))}>Journal</Button>}
+      actions={<Button onPress={() => navigate(addressOf.journal(context))}>View history</Button>}
     />
   )
 }
@@ -90,7 +90,7 @@ function Editing({ context, open }: EditingProps) {
       )}
       <SplitPane
         direction="columns"
-        label="Size of the differences"
+        label="Resize preview"
         share={45}
         first={
           <div className={styles.editor}>
@@ -99,7 +99,7 @@ function Editing({ context, open }: EditingProps) {
               label="Manifest"
               text={text}
               autoFocus
-              placeholder="Paste or write YAML: any number of documents, parted by ---"
+              placeholder="Paste or type YAML. Separate documents with ---"
               form={form}
               isReadOnly={isSending}
               problems={planning.problems}
@@ -181,7 +181,7 @@ function onKeyDown(
     event.stopPropagation()
     if (target.closest('[role="textbox"]') !== null) {
       currentTarget.focus()
-      announce('Left the editor. Escape again leaves the view; the draft stays.')
+      announce('Left the editor. Press Escape again to leave the view. Your draft is kept.')
     } else if (historyReach().back) goBack()
     else navigate(addressOf.drafts(context))
   }

@@ -23,11 +23,11 @@ export function JournalView({ context }: { readonly context: ContextId }) {
   const total = value?.total ?? 0
   return (
     <div className={styles.view}>
-      <h1 className="visually-hidden">Journal</h1>
+      <h1 className="visually-hidden">History</h1>
       <div className={styles.bar}>
         <div className={styles.search}>
           <FilterField
-            label="Search the journal"
+            label="Search history"
             value={search}
             onChange={text => {
               setSearch(text)
@@ -42,16 +42,16 @@ export function JournalView({ context }: { readonly context: ContextId }) {
         <Pages from={from} total={total} onGo={setFrom} />
       </div>
       {error !== null && (
-        <EmptyState meaning="bad" title="The journal cannot be read" detail={error.message} />
+        <EmptyState meaning="bad" title="Could not load the change history" detail={error.message} />
       )}
       {value !== null && value.entries.length === 0 && (
         <EmptyState
-          title={search === '' ? 'Nothing was written yet' : 'No entry matches'}
-          detail="Every write that Gatehouse sends is listed here, with its outcome and the fields it changed. Values are not kept in the list."
+          title={search === '' ? 'No changes yet' : 'No matching changes'}
+          detail="Changes that you apply with Gatehouse are listed here, with their result and the fields that changed."
         />
       )}
       {value !== null && value.entries.length > 0 && (
-        <DockTable label="Journal" columns={['When', 'What', 'Context', 'Outcome', 'Fields']}>
+        <DockTable label="History" columns={['Age', 'Change', 'Context', 'Result', 'Fields']}>
           {value.entries.map(entry => (
             <Entry key={entry.id} entry={entry} />
           ))}

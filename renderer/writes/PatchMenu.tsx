@@ -15,7 +15,7 @@ export function PatchMenu({ rows, file, versions }: PatchMenuProps) {
   const copyMergePatch = () => {
     const [before, after] = versions?.() ?? []
     if (before && after) void copyText(JSON.stringify(mergePatch(before, after)), 'the merge patch')
-    else announce('The text is no object that can be read: mend its problems first.')
+    else announce('Cannot create a patch. Fix the YAML errors first.')
   }
   return (
     <Menu
@@ -28,12 +28,12 @@ export function PatchMenu({ rows, file, versions }: PatchMenuProps) {
       entries={[
         {
           id: 'diff',
-          label: 'Unified diff, for git apply',
+          label: 'Unified diff (git apply)',
           run: () => void copyText(unifiedPatch(rows, file), 'the patch'),
         },
         {
           id: 'merge',
-          label: 'Merge patch, for kubectl patch',
+          label: 'Merge patch (kubectl patch)',
           isDisabled: versions === null,
           run: copyMergePatch,
         },

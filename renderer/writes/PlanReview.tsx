@@ -55,7 +55,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
         <>
           <span className={styles.place} data-context-colour={entry?.colour ?? 11}>
             <span className={styles.stripe} />
-            Writes to <ContextName entry={entry} />
+            Context: <ContextName entry={entry} />
           </span>
           <Button onPress={onClose}>Cancel</Button>
           <Button look="primary" keys="Mod ↵" isDisabled={!isReady} onPress={() => void send()}>

@@ -37,7 +37,7 @@ export function Recreation({ context, plan, open, onCreate, onClose }: Recreatio
   if (isSent)
     return (
       <Banner meaning="unknown" actions={<Button onPress={onClose}>Stop waiting</Button>}>
-        The object is being deleted. Once it is gone, the draft is shown for review as a new object.
+        Waiting for the object to be deleted. You will then review the draft as a new object.
       </Banner>
     )
   if (deletion !== null)
@@ -66,7 +66,7 @@ export function Recreation({ context, plan, open, onCreate, onClose }: Recreatio
                 deletionOf(context, ref).then(setDeletion, problem => setError(errorBody(problem).message))
             }}
           >
-            Review the deletion
+            Review deletion
           </Button>
         </>
       }
@@ -75,16 +75,13 @@ export function Recreation({ context, plan, open, onCreate, onClose }: Recreatio
         {doubt !== null && <Banner meaning="bad">{doubt}</Banner>}
         {error !== null && <Banner meaning="bad">{error}</Banner>}
         <p>
-          {`The server keeps ${(step?.immutable ?? []).map(({ field }) => field).join(', ')} as it is for as long as the object lives. Another value takes a new object:`}
+          {`To change immutable fields (${(step?.immutable ?? []).map(({ field }) => field).join(', ')}), you must recreate the object:`}
         </p>
         <ol className={styles.stages}>
-          <li>The object is deleted, with all that belongs to it. A review shows what goes, and sends it.</li>
-          <li>
-            Once it is gone, the draft is reviewed as a new object. Until that is sent there is none, and what
-            it served is down.
-          </li>
+          <li>Review and confirm the deletion of the object and its dependents.</li>
+          <li>Review and apply the draft as a new object. Expect downtime between the two steps.</li>
         </ol>
-        <p>Its status, its uid and its history do not come back. The draft is kept throughout.</p>
+        <p>The object's status, UID and revision history will be lost. Your draft is kept.</p>
       </div>
     </Dialog>
   )
@@ -107,8 +104,8 @@ function useCreation(context: ContextId, open: OpenDraft) {
   // Addresses, ports and quota may be held by the old object itself.
   const isPossible = /already allocated|exceeded quota/.test(problem.message)
   const words = isPossible
-    ? 'Beside the old object the new one is refused; it may be after it too'
-    : 'The new object would be refused, so nothing is deleted. Mend the draft first'
+    ? 'The dry run of the new object failed. It may succeed after the old object is deleted'
+    : 'Fix the draft before deleting the object. The dry run of the new object failed'
   return { isPossible, doubt: `${words}: ${problem.message}` }
 }
 

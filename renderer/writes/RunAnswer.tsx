@@ -17,20 +17,20 @@ export function RunAnswer({ run, step }: { readonly run: string; readonly step: 
   if (text === null)
     return step.hasAnswer ? (
       <p className={styles.bar}>
-        <Button onPress={show}>Show the answer once</Button>
-        <span className={styles.quiet}>It is not kept after that.</span>
+        <Button onPress={show}>Show response</Button>
+        <span className={styles.quiet}>The response can be viewed only once.</span>
       </p>
     ) : null
   return (
     <>
       <div className={styles.answer}>
-        <CodeBlock label="Answer">{text}</CodeBlock>
+        <CodeBlock label="Response">{text}</CodeBlock>
       </div>
       <p className={styles.bar}>
-        <Button autoFocus onPress={() => void copyText(text, 'the answer')}>
+        <Button autoFocus onPress={() => void copyText(text, 'the response')}>
           Copy
         </Button>
-        <Button onPress={() => setText(null)}>Hide for good</Button>
+        <Button onPress={() => setText(null)}>Discard</Button>
       </p>
     </>
   )

@@ -16,12 +16,12 @@ export function RunsPanel() {
   if (shown === undefined)
     return (
       <EmptyState
-        title="Nothing was written yet"
-        detail="What you confirm in a review goes on here, with a result for each request. The journal keeps what was written."
+        title="No recent changes"
+        detail="Progress and results appear here when you apply a change. Earlier changes are in History."
       />
     )
   return (
-    <section className={styles.runs} aria-label="Writes">
+    <section className={styles.runs} aria-label="Change results">
       <RunDetail key={shown.id} summary={shown} runs={runs} />
     </section>
   )
@@ -90,18 +90,18 @@ function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly
   return (
     <>
       {canResume && counts.waiting + counts.held > 0 && (
-        <Button onPress={() => ask('writes.resumeRun', { id })}>Send the rest</Button>
+        <Button onPress={() => ask('writes.resumeRun', { id })}>Resume</Button>
       )}
       {counts.failed > 0 && (
         <Button onPress={() => void review(engine.call('writes.planRetry', { run: id }))}>
-          Try the failed again…
+          Retry failed…
         </Button>
       )}
       {entries.length > 1 && (
         <Button onPress={() => void undo(entries)}>{`Undo all ${entries.length}…`}</Button>
       )}
       <Button look="quiet" onPress={() => ask('writes.forgetRun', { id })}>
-        Forget
+        Dismiss
       </Button>
     </>
   )

@@ -43,11 +43,11 @@ function Request({
   const [isOpen, setIsOpen] = useState(!isPreviewed && !isOwnershipOnly && problem === undefined)
   return (
     <details className={styles.request} open={isOpen} onToggle={event => setIsOpen(event.currentTarget.open)}>
-      <summary>{`The request: ${title}`}</summary>
+      <summary>{`Request: ${title}`}</summary>
       <code>{`${method} ${path}`}</code>
       {isOpen && body !== '' && (
         <div className={styles.body}>
-          <CodeBlock label="Body of the request">{body}</CodeBlock>
+          <CodeBlock label="Request body">{body}</CodeBlock>
         </div>
       )}
     </details>
@@ -69,7 +69,7 @@ function StepNotes({ step, isBeside }: StepDetailProps) {
         !isBeside &&
         [...Map.groupBy(conflicts, ({ managers }) => managers.join(', '))].map(([managers, all]) => (
           <Banner key={managers} meaning="warning">
-            {`Takes ${all.map(({ field }) => field).join(', ')} from ${managers}.`}
+            {`Takes ownership of ${all.map(({ field }) => field).join(', ')} from ${managers}.`}
           </Banner>
         ))}
       {immutable.map(({ field, before, after }) => (
@@ -91,7 +91,7 @@ function StepNotes({ step, isBeside }: StepDetailProps) {
       ))}
       {!isPreviewed && !step.isDryRunRejected && problem === undefined && step.after.length === 0 && (
         <Banner meaning="unknown">
-          The server knows no dry run of this request, so what it would do is not shown.
+          This request does not support dry run, so its result cannot be previewed.
         </Banner>
       )}
     </>
@@ -154,7 +154,7 @@ function StepDiff({ step, isBeside = false }: StepDetailProps) {
   const Diff = isUnified ? UnifiedDiff : DiffView
   return (
     <Section
-      title={isRemoval ? 'What is deleted' : step.live === null ? 'What is created' : 'Live and result'}
+      title={isRemoval ? 'Object to delete' : step.live === null ? 'Object to create' : 'Diff'}
       actions={
         <>
           <Button look="quiet" isPressed={isUnified} onPress={() => setIsUnified(!isUnified)}>
@@ -168,8 +168,8 @@ function StepDiff({ step, isBeside = false }: StepDetailProps) {
         <Diff
           rows={rows}
           beforeLabel="live"
-          afterLabel="what the server would store"
-          sameDetail="The server would store it as it is."
+          afterLabel="dry run result"
+          sameDetail="This request does not change any values."
         />
       </div>
     </Section>

@@ -24,7 +24,7 @@ export interface StepsProps {
 /** What the steps of a plan would do: of one object in detail, of many as a list. */
 export function Steps({ steps, choice }: StepsProps) {
   const main = mainStepOf(steps)
-  if (steps.length === 0) return <p>There is nothing to send.</p>
+  if (steps.length === 0) return <p>No changes to apply.</p>
   if (main === null) return <StepTable steps={steps} choice={choice} />
   return <StepDetail step={main} requests={steps} isBeside={choice === null} />
 }
@@ -61,20 +61,20 @@ function StepTable({ steps, choice }: StepsProps) {
     <>
       <div className={styles.tools}>
         <div className={styles.search}>
-          <FilterField label="Filter the requests" value={filter} onChange={setFilter} takesSlash={false} />
+          <FilterField label="Filter requests" value={filter} onChange={setFilter} takesSlash={false} />
         </div>
         <span className={styles.gap} />
         {choice !== null && (
           <>
             <span
               className={styles.quiet}
-            >{`${choice.chosen.size} of ${counted(listed.length, 'request')} chosen`}</span>
+            >{`${choice.chosen.size} of ${counted(listed.length, 'request')} selected`}</span>
             <Button
               onPress={() =>
                 choice.onChoose(new Set(rows.map(({ index }) => index).filter(index => sendable.has(index))))
               }
             >
-              Choose those shown
+              Select shown
             </Button>
           </>
         )}
@@ -156,5 +156,5 @@ function StepRows({ rows, choice, onShow, sendable, held }: StepRowsProps) {
 }
 
 function heldText(by: PlanStep | undefined): string | undefined {
-  return by === undefined ? undefined : `It needs what is refused: ${visibleText(by.title)}`
+  return by === undefined ? undefined : `Depends on a rejected request: ${visibleText(by.title)}`
 }

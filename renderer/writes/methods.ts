@@ -12,18 +12,22 @@ const whole: readonly Option[] = [
   {
     id: 'apply',
     label: 'server-side apply',
-    detail: 'As gatehouse; fields of other managers are asked about.',
+    detail: 'Applies as field manager gatehouse and shows ownership conflicts.',
   },
-  { id: 'create', label: 'create', detail: 'Refused where the object is there already.' },
-  { id: 'replace', label: 'replace', detail: 'The whole object as written, whoever manages its fields.' },
+  { id: 'create', label: 'create', detail: 'Fails if the object already exists.' },
+  { id: 'replace', label: 'replace', detail: 'Replaces the whole object, ignoring field ownership.' },
 ]
 const patches: readonly Option[] = [
-  { id: 'merge', label: 'merge patch', detail: 'The text is the patch; null removes a field.' },
-  { id: 'json', label: 'JSON patch', detail: 'The text is a list of operations.' },
+  {
+    id: 'merge',
+    label: 'merge patch',
+    detail: 'Enter only the fields to change. Use null to remove a field.',
+  },
+  { id: 'json', label: 'JSON patch', detail: 'Enter a list of RFC 6902 operations.' },
   {
     id: 'strategic',
     label: 'strategic merge patch',
-    detail: 'Lists are merged by key; built-in kinds only.',
+    detail: 'Merges lists by key. Built-in kinds only.',
   },
 ]
 

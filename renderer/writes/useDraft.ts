@@ -49,7 +49,10 @@ export function useDraft(id: string): OpenDraft {
     timer.current = undefined
     const kept = pending.current
     if (kept === null) return
-    const late = setTimeout(() => setSaveError('no answer, copy your text before you leave'), answerMillis)
+    const late = setTimeout(
+      () => setSaveError('Gatehouse is not responding. Copy your text before leaving.'),
+      answerMillis,
+    )
     try {
       const { version } = await engine.call('writes.saveDraft', { id, text: kept })
       own.current = Math.max(own.current, version)

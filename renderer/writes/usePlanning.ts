@@ -101,7 +101,7 @@ function problemsOf(plan: Plan | null): readonly EditorProblem[] {
       : [
           {
             severity: 'error' as const,
-            message: `The server refuses to ${title}: ${problem.causes?.[0] ?? problem.message}`,
+            message: `Cannot ${title}: ${problem.causes?.[0] ?? problem.message}`,
             ...at,
           },
         ],

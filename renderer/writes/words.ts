@@ -14,17 +14,22 @@ export function briefly(value: string): string {
   return line.length > 80 ? `${line.slice(0, 80)}…` : line || '""'
 }
 
+/** One side of a conflict. */
+export function sideText(value: string | undefined): string {
+  return value === undefined ? 'not set' : briefly(value)
+}
+
 export const phaseWords: Readonly<
   Record<StepPhase, { readonly text: string; readonly meaning: Meaning | undefined }>
 > = {
-  waiting: { text: 'waiting', meaning: undefined },
-  sending: { text: 'sending', meaning: undefined },
+  waiting: { text: 'pending', meaning: undefined },
+  sending: { text: 'in progress', meaning: undefined },
   done: { text: 'done', meaning: 'good' },
   unchanged: { text: 'unchanged', meaning: undefined },
   failed: { text: 'failed', meaning: 'bad' },
-  held: { text: 'held up', meaning: 'warning' },
-  unknown: { text: 'outcome unknown', meaning: 'unknown' },
-  skipped: { text: 'not sent', meaning: undefined },
+  held: { text: 'blocked', meaning: 'warning' },
+  unknown: { text: 'result unknown', meaning: 'unknown' },
+  skipped: { text: 'skipped', meaning: undefined },
 }
 
 /** What is wrong, with its causes where the sentence has them not in it already. */
@@ -38,13 +43,13 @@ export function stepState(
   held: ReadonlyMap<number, PlanStep> = new Map(),
 ): { readonly text: string; readonly meaning: Meaning | undefined } {
   if (step.immutable.length > 0) return { text: 'immutable field', meaning: 'bad' }
-  if (step.problem !== undefined) return { text: 'refused', meaning: 'bad' }
-  if (held.has(step.index)) return { text: 'held back', meaning: 'warning' }
-  if (step.conflicts.length > 0) return { text: 'takes fields over', meaning: 'warning' }
-  if (!step.isPreviewed && step.after.length > 0) return { text: 'after another', meaning: undefined }
+  if (step.problem !== undefined) return { text: 'rejected', meaning: 'bad' }
+  if (held.has(step.index)) return { text: 'blocked', meaning: 'warning' }
+  if (step.conflicts.length > 0) return { text: 'takes ownership', meaning: 'warning' }
+  if (!step.isPreviewed && step.after.length > 0) return { text: 'has dependencies', meaning: undefined }
   if (!step.isPreviewed) return { text: 'no dry run', meaning: 'unknown' }
   if (step.isStatusIgnored) return { text: 'status ignored', meaning: 'warning' }
   if (step.isUnchanged) return { text: 'unchanged', meaning: undefined }
-  if (step.warnings.length > 0) return { text: 'with warnings', meaning: 'warning' }
+  if (step.warnings.length > 0) return { text: 'warnings', meaning: 'warning' }
   return { text: 'accepted', meaning: 'good' }
 }

@@ -22,8 +22,8 @@ export function ProblemList({ problems, onGoTo, onFix }: ProblemListProps) {
     <section className={styles.problems} aria-label="Problems">
       <p className={styles.summary}>
         <span role="status">{summaryOf(problems)}</span>
-        {problems.length > 0 && <span className={styles.hint}>F8 goes to the next</span>}
-        <span className={styles.hint}>Esc, then Tab, leaves the editor</span>
+        {problems.length > 0 && <span className={styles.hint}>F8: next problem</span>}
+        <span className={styles.hint}>Esc, then Tab: leave editor</span>
       </p>
       {problems.length > 0 && (
         <ul className={styles.list}>

@@ -37,7 +37,7 @@ function applyAt(value: unknown, pending: readonly Pending[], at: FieldPath, sha
   if (pending.length === 0) return value
   if (Array.isArray(value)) return applyToList(value, pending, at, shape)
   if (isMapping(value)) return applyToFields(value, pending, at, shape)
-  throw new Error(`nothing to change at ${formatPath(at)}`)
+  throw new Error(`no value at ${formatPath(at)}`)
 }
 
 function applyToFields(

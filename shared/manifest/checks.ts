@@ -183,8 +183,7 @@ function checkTexts(
   const word = field === 'labels' ? 'label' : 'annotation'
   for (const { key, name, value, isMerge } of node.entries) {
     if (isMerge || name === null) continue
-    if (name === '')
-      problems.add('error', `The key of the ${word} is empty: it needs a name of 1 to 63 characters.`, key)
+    if (name === '') problems.add('error', `The ${word} key must not be empty.`, key)
     const read = value?.type === 'alias' ? value.target : value
     if (read === null || (read.type === 'scalar' && read.value === null))
       problems.add(

@@ -47,19 +47,19 @@ export class SchemaCheck {
       if (!node.entries.some(entry => entry.name === missing))
         this.#problems.add(
           'warning',
-          `${name === '' ? 'The object' : name} needs the field ${missing}.`,
+          `${name === '' ? 'The object' : name} is missing the required field ${missing}.`,
           headOf(node, at),
         )
   }
 
   #tellUnknown(entry: MapEntry, place: SchemaPlace, shown: TreeNode | null): void {
     const near = place.names.find(known => isNear(known, entry.name ?? ''))
-    const hint = near === undefined ? '' : ` Is ${near} meant?`
+    const hint = near === undefined ? '' : ` Did you mean ${near}?`
     const { from, to } = shown ?? entry.key
     const isPlain = entry.key.type === 'scalar' && entry.key.style === 'plain' && shown === null
     this.#problems.add(
       'warning',
-      `The kind has no field ${entry.name} here.${hint}`,
+      `Unknown field ${entry.name}.${hint}`,
       { from, to },
       near !== undefined && isPlain
         ? { title: `Change to ${near}`, edits: [{ from, to, insert: near }] }
@@ -72,11 +72,15 @@ export class SchemaCheck {
     const { minItems, maxItems } = place.keywords
     const count = node.items.length
     if (typeof minItems === 'number' && count < minItems)
-      this.#problems.add('error', `${name} needs at least ${counted(minItems, 'item')}.`, headOf(node, at))
+      this.#problems.add(
+        'error',
+        `${name} must have at least ${counted(minItems, 'item')}.`,
+        headOf(node, at),
+      )
     if (typeof maxItems === 'number' && count > maxItems)
       this.#problems.add(
         'error',
-        `${name} takes at most ${counted(maxItems, 'item')}; it has ${count}.`,
+        `${name} must have at most ${counted(maxItems, 'item')}, but has ${count}.`,
         headOf(node, at),
       )
     const inner = place.item()
@@ -96,7 +100,7 @@ export class SchemaCheck {
         near === undefined || at !== node
           ? undefined
           : { title: `Change to ${near}`, edits: [{ from: node.start, to: node.to, insert: near }] }
-      this.#problems.add('error', `${name} takes ${listed(choices)}; it is ${shortened(node.text)}.`, at, fix)
+      this.#problems.add('error', `${name} must be ${listed(choices)}, not ${shortened(node.text)}.`, at, fix)
     }
     if (typeof value === 'string') this.#checkText(value, place, name, at)
     else if (typeof value === 'number' || typeof value === 'bigint') this.#checkNumber(value, place, name, at)
@@ -105,9 +109,9 @@ export class SchemaCheck {
   #checkText(value: string, { keywords, format }: SchemaPlace, name: string, at: TreeNode): void {
     const { pattern, minLength, maxLength } = keywords
     if (typeof minLength === 'number' && value.length < minLength)
-      this.#problems.add('error', `${name} needs at least ${counted(minLength, 'character')}.`, at)
+      this.#problems.add('error', `${name} must have at least ${counted(minLength, 'character')}.`, at)
     if (typeof maxLength === 'number' && value.length > maxLength && [...value].length > maxLength)
-      this.#problems.add('error', `${name} takes at most ${counted(maxLength, 'character')}.`, at)
+      this.#problems.add('error', `${name} must have at most ${counted(maxLength, 'character')}.`, at)
     if (
       typeof pattern === 'string' &&
       value.length < longestMatched &&
@@ -115,7 +119,7 @@ export class SchemaCheck {
     )
       this.#problems.add('error', `${name} does not match the pattern ${shortened(pattern)}.`, at)
     if (format === 'byte' && !/^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(value))
-      this.#problems.add('error', `${name} has to be base64.`, at)
+      this.#problems.add('error', `${name} must be base64-encoded.`, at)
   }
 
   #checkNumber(value: number | bigint, { keywords, format }: SchemaPlace, name: string, at: TreeNode): void {
@@ -126,7 +130,7 @@ export class SchemaCheck {
     )
       this.#problems.add(
         'error',
-        `${name} has to be ${exclusiveMinimum === true ? 'more than' : 'at least'} ${minimum}.`,
+        `${name} must be ${exclusiveMinimum === true ? 'greater than' : 'at least'} ${minimum}.`,
         at,
       )
     if (
@@ -135,11 +139,11 @@ export class SchemaCheck {
     )
       this.#problems.add(
         'error',
-        `${name} has to be ${exclusiveMaximum === true ? 'less than' : 'at most'} ${maximum}.`,
+        `${name} must be ${exclusiveMaximum === true ? 'less than' : 'at most'} ${maximum}.`,
         at,
       )
     if (format === 'int32' && (value > 2 ** 31 - 1 || value < -(2 ** 31)))
-      this.#problems.add('error', `${name} is a number of 32 bits, which ${value} is beyond.`, at)
+      this.#problems.add('error', `${name} must be a 32-bit integer. ${value} is out of range.`, at)
   }
 
   /** Tells, and says that it did, where the schema wants another type. */
@@ -156,14 +160,14 @@ export class SchemaCheck {
     const fix =
       at.type === 'scalar' && at.style === 'plain' && at.tag === null && wanted.includes('string')
         ? {
-            title: 'Put it in quotes',
+            title: 'Add quotes',
             edits: [{ from: at.start, to: at.to, insert: JSON.stringify(at.text) }],
           }
         : undefined
     const from = at.type === 'scalar' ? at : headOf(at, at)
     this.#problems.add(
       'error',
-      `${name === '' ? 'The object' : name} has to be ${words.join(' or ')}; it is ${what}.`,
+      `${name === '' ? 'The object' : name} must be ${words.join(' or ')}, not ${what}.`,
       from,
       fix,
     )
@@ -187,8 +191,8 @@ export class SchemaCheck {
 const typeWords: ReadonlyMap<string, string> = new Map([
   ['object', 'a mapping'],
   ['array', 'a list'],
-  ['string', 'a text'],
-  ['integer', 'a whole number'],
+  ['string', 'a string'],
+  ['integer', 'an integer'],
   ['number', 'a number'],
   ['boolean', 'true or false'],
 ])
@@ -229,6 +233,6 @@ function shortened(text: string): string {
 function listed(choices: readonly string[]): string {
   const shown = choices.slice(0, 8).map(choice => (choice === '' ? '""' : choice))
   const rest = choices.length - shown.length
-  if (rest > 0) return `${shown.join(', ')} or one of ${rest} more`
+  if (rest > 0) return `${shown.join(', ')} or one of ${rest} other values`
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} or ${shown.at(-1)}`
 }
