@@ -28,7 +28,7 @@ it('a field is told with its type, what is required, and the fields inside', asy
   expect(code).toBe(0)
   expect(stdout).toMatch(/^Deployment in apps\/v1, field spec\.template\.spec\.containers$/m)
   expect(stdout).toMatch(/type list of Container/)
-  expect(stdout).toMatch(/items told apart by name/)
+  expect(stdout).toMatch(/list keys name/)
   expect(stdout).toMatch(/^ {2}name \(string, required\)$/m)
 }, 60_000)
 
@@ -41,7 +41,7 @@ it('every field inside is named with --recursive', async () => {
 }, 60_000)
 
 it.each([
-  [['deployments.spec.nothing'], /There is no field spec\.nothing\. spec has: /],
+  [['deployments.spec.nothing'], /Field spec\.nothing not found\. Fields of spec: /],
   [['nothings'], /no resource type "nothings"/],
 ])(
   '%j ends with 3 and says why',

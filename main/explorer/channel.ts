@@ -121,7 +121,7 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
   #nameOf(channel: number): string {
     if (!this.#isForward) return remoteChannels[channel] ?? `channel ${channel}`
     const ports = this.#request.query.filter(([name]) => name === 'ports').map(([, value]) => value)
-    return `${channel % 2 === 0 ? 'port' : 'error of port'} ${ports[Math.floor(channel / 2)] ?? channel}`
+    return `${channel % 2 === 0 ? 'port' : 'errors for port'} ${ports[Math.floor(channel / 2)] ?? channel}`
   }
 
   #changed(): void {

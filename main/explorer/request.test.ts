@@ -116,7 +116,7 @@ describe('a request', () => {
       ['limit', 'x'],
     ])
     expect(built.path).toBe('/apis/apps/v1/namespaces/a%3Ab/deployments')
-    expect(built.problems).toEqual([{ parameter: 'limit', message: 'limit is a whole number.' }])
+    expect(built.problems).toEqual([{ parameter: 'limit', message: 'limit must be an integer.' }])
     expect(request(`GET ${root}`, []).problems[0]?.parameter).toBe('namespace')
   })
 

@@ -154,14 +154,13 @@ export function typeOf(set: KindSchema, node: SchemaNode, depth = 0): string {
   if (schema['x-kubernetes-int-or-string'] === true || schema.format === 'int-or-string')
     return 'integer or string'
   const inside = insideOf(set, node)
-  if (schema.type === 'array')
-    return `list of ${inside === null ? 'anything' : typeOf(set, inside, depth + 1)}`
+  if (schema.type === 'array') return `list of ${inside === null ? 'any' : typeOf(set, inside, depth + 1)}`
   const hasFields = Object.keys(fieldsOf(schema.properties)).length > 0
   if (!hasFields && inside !== null) return `map of ${typeOf(set, inside, depth + 1)}`
   const named = node.reference.split('.').at(-1) ?? ''
   if (schema.type === 'string' || schema.type === undefined) {
     if (named !== '' && !hasFields && named !== 'JSON') return named
-    if (schema.type === undefined) return hasFields ? 'object' : 'anything'
+    if (schema.type === undefined) return hasFields ? 'object' : 'any'
   }
   if (hasFields && named !== '') return named
   const format = stringOf(schema.format)

@@ -123,7 +123,7 @@ describe('taints', () => {
 describe('names and values that the server would refuse are refused with its rule', () => {
   it.each([
     ['labels', { ok: 'yes', 'example.com/also': '' }, null],
-    ['labels', { 'a b': '' }, /Name "a b": name part must consist/],
+    ['labels', { 'a b': '' }, /Key "a b": name part must consist/],
     ['labels', { a: 'x'.repeat(64) }, /no more than 63 bytes/],
     ['labels', { 'UPPER.com/a': '' }, /prefix part/],
     ['annotations', { 'UPPER.com/a': 'anything: goes\n' }, null],
@@ -135,7 +135,7 @@ describe('names and values that the server would refuse are refused with its rul
   })
 
   it.each(['', 'a/b', '..', '..data', 'ä', 'x'.repeat(254)])('key %j', key => {
-    expect(() => checkKeys([key])).toThrow(/The server takes no such keys/)
+    expect(() => checkKeys([key])).toThrow(/Invalid keys/)
   })
 })
 
@@ -160,7 +160,7 @@ describe('keys', () => {
   })
 
   it.each(['constructor', '__proto__', 'no'])('%s is no key', key => {
-    expect(() => valueOfKey(config, key)).toThrow(/There is no key/)
+    expect(() => valueOfKey(config, key)).toThrow(/not found in ConfigMap/)
   })
 
   it('are of ConfigMaps and Secrets only', () => {
@@ -203,7 +203,7 @@ describe('deletion', () => {
 describe('finalizers', () => {
   it.each([
     ['kubernetes.io/pvc-protection', /PVC protection controller/],
-    ['external-attacher/ebs-csi-aws-com', /external attacher of the CSI driver ebs\.csi\.aws\.com/],
+    ['external-attacher/ebs-csi-aws-com', /external attacher of CSI driver ebs\.csi\.aws\.com/],
   ])('%s is known', (name, owner) => {
     expect(knownFinalizer(name)?.owner).toMatch(owner)
   })
@@ -225,10 +225,10 @@ it.each(['nightly', 'a'.repeat(52), `${'b'.repeat(47)}.c-d`])('a Job of %s has a
 })
 
 it.each([
-  [{}, /^The pods are made anew/],
-  [{ paused: true }, /no pod is made anew/],
-  [{ updateStrategy: { type: 'OnDelete' } }, /no pod is made anew/],
-  [{ updateStrategy: { rollingUpdate: { partition: 2 } } }, /below the partition/],
+  [{}, /^Pods will be replaced/],
+  [{ paused: true }, /not be replaced while the rollout is paused/],
+  [{ updateStrategy: { type: 'OnDelete' } }, /replaced only when you delete/],
+  [{ updateStrategy: { rollingUpdate: { partition: 2 } } }, /below the rolling update partition/],
 ])('of a changed template with %j one thing is said', (spec, text) => {
   expect(restartConsequences([targetFixture('Deployment', { spec })])).toMatchObject([
     { text: expect.stringMatching(text) },

@@ -109,7 +109,7 @@ export function typeText(place: SchemaPlace): string {
   if (place.isIntOrString) return 'integer or string'
   if (place.type === 'array') {
     const item = place.item()
-    return `list of ${item === null ? 'anything' : typeText(item) || 'anything'}`
+    return `list of ${item === null ? 'any' : typeText(item) || 'any'}`
   }
   return place.format === '' ? place.type : `${place.type} (${place.format})`
 }

@@ -102,7 +102,7 @@ function shapeOf(target: Schema, outer: Schema, resolve: (node: unknown) => Shap
 
 function typeText(target: Schema, item: () => Shape): string {
   if (target['x-kubernetes-int-or-string'] === true) return 'integer or string'
-  if (target.type === 'array') return `list of ${item().type || 'anything'}`
+  if (target.type === 'array') return `list of ${item().type || 'any'}`
   const type = typeof target.type === 'string' ? target.type : isMapping(target.properties) ? 'object' : ''
   return typeof target.format === 'string' ? `${type} (${target.format})` : type
 }

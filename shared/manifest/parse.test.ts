@@ -119,7 +119,7 @@ it.each([
   ['annotations: {bool: true}', 'error', /annotation bool must be a string/],
   ['annotations: {list: [a]}', 'error', /annotation list must be a string; it is a list/],
   ['annotations: {foo: x, bar: }', 'note', /annotation bar has no value/],
-  ['labels: {"": x}', 'error', /key of the label is empty/],
+  ['labels: {"": x}', 'error', /label key must not be empty/],
 ] as const)('metadata with %j: %s', (fields, severity, message) => {
   expect(told(`${head}  ${fields}\n`)).toContainEqual(
     expect.objectContaining({ severity, message: expect.stringMatching(message) }),

@@ -43,24 +43,24 @@ it.each([
 ])('%j is taken', spec => expect(problemsOf(spec)).toEqual([]))
 
 it.each([
-  ['  replicas: three\n', 5, 13, 'error', 'replicas has to be a whole number; it is the text three.'],
-  ['  replicas: -1\n', 5, 13, 'error', 'replicas has to be at least 0.'],
+  ['  replicas: three\n', 5, 13, 'error', 'replicas must be an integer, not the string three.'],
+  ['  replicas: -1\n', 5, 13, 'error', 'replicas must be at least 0.'],
   [
     '  replicas: 3000000000\n',
     5,
     13,
     'error',
-    'replicas is a number of 32 bits, which 3000000000 is beyond.',
+    'replicas must be a 32-bit integer. 3000000000 is out of range.',
   ],
-  ['  policy: Alway\n', 5, 11, 'error', 'policy takes Always or Never; it is Alway.'],
-  ['  replica: 1\n', 5, 3, 'warning', 'The kind has no field replica here. Is replicas meant?'],
-  ['  list: [{}]\n', 5, 10, 'warning', 'list needs the field name.'],
+  ['  policy: Alway\n', 5, 11, 'error', 'policy must be Always or Never, not Alway.'],
+  ['  replica: 1\n', 5, 3, 'warning', 'Unknown field replica. Did you mean replicas?'],
+  ['  list: [{}]\n', 5, 10, 'warning', 'list is missing the required field name.'],
   ['  list:\n  - name: AB\n', 6, 11, 'error', 'name does not match the pattern ^[a-z]+$.'],
-  ['  list: 5\n', 5, 9, 'error', 'list has to be a list; it is the number 5.'],
-  ['  labels:\n    a: 1\n', 6, 8, 'error', 'a has to be a text; it is the number 1.'],
-  ['  labels: [a]\n', 5, 11, 'error', 'labels has to be a mapping; it is a list.'],
-  ['  port: 1.5\n', 5, 9, 'error', 'port has to be a whole number or a text; it is the number 1.5.'],
-  ['  data: "?"\n', 5, 9, 'error', 'data has to be base64.'],
+  ['  list: 5\n', 5, 9, 'error', 'list must be a list, not the number 5.'],
+  ['  labels:\n    a: 1\n', 6, 8, 'error', 'a must be a string, not the number 1.'],
+  ['  labels: [a]\n', 5, 11, 'error', 'labels must be a mapping, not a list.'],
+  ['  port: 1.5\n', 5, 9, 'error', 'port must be an integer or a string, not the number 1.5.'],
+  ['  data: "?"\n', 5, 9, 'error', 'data must be base64-encoded.'],
 ])('%j: line %i, column %i', (spec, line, column, severity, message) => {
   expect(problemsOf(spec)).toEqual([expect.objectContaining({ line, column, severity, message })])
 })
@@ -75,6 +75,6 @@ it('a near name and a wrong choice can be mended', () => {
 it('what is missing is no problem in a text that is applied to what has it, or is a patch of it', () => {
   const text = 'apiVersion: a/v1\nkind: Thing\nspec:\n  list: [{}]\n  replica: 1\n'
   expect(schemaProblems(text, 0, schema, { isPartial: true }).map(({ message }) => message)).toEqual([
-    'The kind has no field replica here. Is replicas meant?',
+    'Unknown field replica. Did you mean replicas?',
   ])
 })

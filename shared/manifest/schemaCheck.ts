@@ -214,8 +214,7 @@ function typesOf(value: unknown): readonly string[] {
 }
 
 function wordOf(value: unknown): string {
-  if (typeof value === 'string') return 'text'
-  return typeof value === 'boolean' ? 'truth' : 'number'
+  return typeof value === 'bigint' ? 'number' : typeof value
 }
 
 /** The first characters of a node: a whole mapping is too much to mark. */

@@ -120,7 +120,7 @@ describe('budgets, as the eviction API reads them', () => {
       'web',
       '',
       { conditions: [{ type: 'PodScheduled', message: 'Insufficient cpu' }] },
-      /Pod next has no node \(Insufficient cpu\)/,
+      /Pod next is not scheduled \(Insufficient cpu\)/,
     ],
     [
       'web',
@@ -141,7 +141,7 @@ describe('budgets, as the eviction API reads them', () => {
 
   it('what holds a pod is told with its name and numbers', () => {
     expect(textOf(judged(pod(), budget()))).toBe(
-      'Budget b (minAvailable: 2) needs 2 healthy pods and has 2 of 3.',
+      'PodDisruptionBudget b (minAvailable: 2) requires 2 healthy Pods and has 2 of 3.',
     )
     const never = budget({
       spec: { minAvailable: undefined, maxUnavailable: '0%' },

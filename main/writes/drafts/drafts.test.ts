@@ -46,7 +46,7 @@ it('cleared drafts are gone from memory and disk, those whose run is under way s
   expect(idsOf(drafts)).toEqual([sent])
   expect(idsOnDisk()).toEqual(new Set([sent]))
   for (const gone of [restored, open, secret])
-    await expect(drafts.save(gone, 'a: 4')).rejects.toThrow('not there any more')
+    await expect(drafts.save(gone, 'a: 4')).rejects.toThrow('applied or discarded')
   const later = begin()
   await later.ready
   expect(idsOf(later)).toEqual([sent])
@@ -97,7 +97,7 @@ it('a disk that refuses keeps no draft from being sent, and has all of it once i
   rmSync(folder, { recursive: true })
   writeFileSync(folder, 'a file where the folder should be')
   await drafts.markSent(id, [])
-  await expect(drafts.save(id, 'a: 2')).rejects.toThrow('could not be written')
+  await expect(drafts.save(id, 'a: 2')).rejects.toThrow('Could not save the draft')
   rmSync(folder)
   await drafts.save(id, 'a: 3')
   const later = begin()

@@ -71,7 +71,7 @@ it('a cleared journal has forgotten all, in memory and in both files, and goes o
   expect([existsSync(file), existsSync(`${file}.1`)]).toEqual([false, false])
   expect((await journal.search(asked)).total).toBe(0)
   for (const gone of [id, old, 'older'])
-    await expect(journal.find(gone)).rejects.toThrow('is not kept any more')
+    await expect(journal.find(gone)).rejects.toThrow('no longer in the change history')
   journal.add(entry('after'))
   for (const each of [journal, new Journal(folder, fail)]) expect((await each.search(asked)).total).toBe(1)
   expect(statSync(file).mode & 0o077).toBe(0)

@@ -66,7 +66,7 @@ test.skipIf(process.platform === 'win32')('links to files are read; what is not 
   execFileSync('mkfifo', [join(folder, 'd.yaml')])
   expect(await readManifests([folder], {})).toMatchObject([
     { text: plain },
-    ...[/no such file/, /not a regular file/, /not a regular file/].map(why => ({
+    ...[/No such file/, /Not a regular file/, /Not a regular file/].map(why => ({
       unread: expect.stringMatching(why),
     })),
   ])
