@@ -1,5 +1,6 @@
 import { useCallback, useMemo, useState } from 'react'
 import type { ContextEntry, ContextList, Row } from '../../shared/ipc/index.ts'
+import { actionOf } from '../keys/index.ts'
 import { useSessions, useSettings } from '../live/index.ts'
 import { focusRows, type MenuAsked, type ShownColumn, type Sort, VirtualTable } from '../table/index.ts'
 import { Button, EmptyState, PointMenu, SplitPane } from '../ui/index.ts'
@@ -81,7 +82,7 @@ export function ContextTable({
               }}
               onMenu={showMenu}
               onKey={event => {
-                if (event.key !== 'i') return
+                if (actionOf(event) !== 'details') return
                 onDetails()
                 event.preventDefault()
               }}

@@ -1,14 +1,14 @@
 /** Keyboard shortcuts: the default bindings and the user’s overrides. */
 export { hasMod, isMac, shortcutKey } from './keyEvents.ts'
 export {
+  actionOf,
   type ChosenKeys,
   chordOf,
-  eventOf,
+  commandOf,
   holderOf,
   isReserved,
   keysOf,
   shownKeysOf,
-  translationOf,
 } from './keymap.ts'
-export { type Chord, type Shortcut, type ShortcutGroup, shortcutGroups } from './shortcuts.ts'
-export { isHeardInTerminals, isInTerminal, keysInTerminals } from './terminalKeys.ts'
+export { type ActionId, type Chord, type Shortcut, type ShortcutGroup, shortcutGroups } from './shortcuts.ts'
+export { isHeardInTerminals, isInTerminal } from './terminalKeys.ts'

@@ -5,8 +5,8 @@ export function isMac(): boolean {
 }
 
 /** Whether Mod is held. On macOS that is only Command, because Control edits text there. */
-export function hasMod(event: KeyPress): boolean {
-  return event.metaKey || (event.ctrlKey && !isMac())
+export function hasMod({ metaKey = false, ctrlKey = false }: Partial<KeyPress>): boolean {
+  return metaKey || (ctrlKey && !isMac())
 }
 
 /**

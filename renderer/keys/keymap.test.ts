@@ -1,5 +1,5 @@
 import { describe, expect, it, test, vi } from 'vitest'
-import { chordOf, eventOf, holderOf, isReserved, keysOf, shownKeysOf, translationOf } from './keymap.ts'
+import { actionOf, chordOf, holderOf, isReserved, keysOf, shownKeysOf } from './keymap.ts'
 import { shortcutGroups } from './shortcuts.ts'
 
 vi.stubGlobal('navigator', { platform: 'Linux x86_64' })
@@ -27,23 +27,31 @@ test('no key means two things, so that any of them can be moved', () => {
   expect(keys.length).toBe(new Set(keys).size)
 })
 
-test.each(all.filter(({ id }) => id !== null).map(({ id, keys }) => [id, keys[0]!] as const))(
-  'the key of %s goes through its event unchanged',
-  (_id, key) => expect(chordOf({ ...plain, ...eventOf(key) } as KeyboardEvent)).toBe(key),
-)
+test.each([
+  [{ key: 'y' }, 'yaml'],
+  [{ key: 'G', shiftKey: true }, 'lastRow'],
+  [{ key: 'y', ctrlKey: true }, null],
+  [{ key: '∑', code: 'KeyW', altKey: true }, 'closeTab'],
+  [{ key: 'M', code: 'KeyM', ctrlKey: true, shiftKey: true }, 'maximiseDock'],
+  [{ key: 'л', code: 'KeyK', ctrlKey: true }, 'palette'],
+  // Dvorak
+  [{ key: 'k', code: 'KeyV', ctrlKey: true }, 'palette'],
+  [{ key: 't', code: 'KeyK', ctrlKey: true }, null],
+])('%j is bound to %s by default', (event, action) => expect(actionOf(event, {})).toBe(action))
 
-test('a moved action hears its new key, and its old one is dead', () => {
-  const translation = translationOf({ yaml: ['v'], palette: [':'] })
-  expect(translation.get('v')).toBe('y')
-  expect(translation.get('y')).toBeNull()
-  expect(translation.get('Mod K')).toBeNull()
-  expect(translation.has(':')).toBe(false)
+test('a rebound action responds to its new keys only', () => {
+  const chosen = { yaml: ['v', 'Mod Y'], palette: [':'] }
+  expect(actionOf({ key: 'v' }, chosen)).toBe('yaml')
+  expect(actionOf({ key: 'y', code: 'KeyY', ctrlKey: true }, chosen)).toBe('yaml')
+  expect(actionOf({ key: 'y' }, chosen)).toBeNull()
+  expect(actionOf({ key: 'k', code: 'KeyK', ctrlKey: true }, chosen)).toBeNull()
+  expect(actionOf({ key: ':' }, chosen)).toBe('palette')
 })
 
-test('an action may take over the key of another', () => {
-  const translation = translationOf({ tree: ['y'], yaml: [] })
-  expect(translation.get('y')).toBe('t')
-  expect(translation.get('t')).toBeNull()
+test('an action can take the key of another', () => {
+  const chosen = { tree: ['y'], yaml: [] }
+  expect(actionOf({ key: 'y' }, chosen)).toBe('tree')
+  expect(actionOf({ key: 't' }, chosen)).toBeNull()
 })
 
 test('hints show the keys of now', () => {

@@ -1,5 +1,6 @@
-import { hasMod, isMac, type KeyPress } from './keyEvents.ts'
-import { type Chord, type Shortcut, shortcutGroups } from './shortcuts.ts'
+import { currentSettings } from '../live/index.ts'
+import { hasMod, type KeyPress, shortcutKey } from './keyEvents.ts'
+import { type ActionId, type Chord, type Shortcut, shortcutGroups } from './shortcuts.ts'
 
 /** Keys by action, in place of those it comes with: the settings' own form. */
 export type ChosenKeys = Readonly<Record<string, readonly Chord[]>>
@@ -11,26 +12,33 @@ export function keysOf({ id, keys }: Shortcut, chosen: ChosenKeys): readonly Cho
   return id !== null && Object.hasOwn(chosen, id) ? (chosen[id] ?? keys) : keys
 }
 
-/**
- * What a key that is pressed stands for: the key that the code behind the action listens to, or
- * null for one that was taken from its action. Keys that are not named mean what they always do.
- */
-export function translationOf(chosen: ChosenKeys): ReadonlyMap<Chord, Chord | null> {
-  const translation = new Map<Chord, Chord | null>()
-  const moved = all.filter(({ id }) => id !== null && Object.hasOwn(chosen, id))
-  for (const shortcut of moved) {
-    const present = keysOf(shortcut, chosen)
-    for (const key of shortcut.keys) if (!present.includes(key)) translation.set(key, null)
-  }
-  for (const shortcut of moved) {
-    const [heard] = shortcut.keys
-    for (const key of keysOf(shortcut, chosen))
-      if (heard !== undefined && !shortcut.keys.includes(key)) translation.set(key, heard)
-  }
-  return translation
+/** The action that a key press is bound to, with the user's overrides applied. */
+export function actionOf(
+  event: Partial<KeyPress>,
+  chosen: ChosenKeys = currentSettings()?.shortcuts ?? {},
+): ActionId | null {
+  const recorded = chordOf(event)
+  if (recorded === null) return null
+  // Overrides are recorded by physical key. Defaults follow the layout, so Mod K is the K key on Dvorak.
+  const typed = recorded.replace(/(?<=^Mod (Shift )?).$/, () => shortcutKey(event).toUpperCase())
+  const bound = (isDefault: boolean, chord: Chord) =>
+    all.find(
+      shortcut =>
+        shortcut.id !== null &&
+        keysOf(shortcut, chosen).some(key => key === chord && shortcut.keys.includes(key) === isDefault),
+    )
+  return ((bound(false, recorded) ?? bound(true, typed))?.id ?? null) as ActionId | null
 }
 
-/** How a key of the code is to be shown: as the one that does the same now; empty for none. */
+/**
+ * What a key handler switches on: the action ID if the key is bound to one, else the key's name, such as
+ * `ArrowDown`. Empty for an unbound key with Ctrl, Alt or Command.
+ */
+export function commandOf(event: Partial<KeyPress>): string {
+  return actionOf(event) ?? (event.ctrlKey || event.metaKey || event.altKey ? '' : (event.key ?? ''))
+}
+
+/** Maps each overridden default key to the key that hints show instead; empty for none. */
 export function shownKeysOf(chosen: ChosenKeys): ReadonlyMap<Chord, Chord> {
   const moved = all.filter(({ id }) => id !== null && Object.hasOwn(chosen, id))
   return new Map(
@@ -70,8 +78,8 @@ const named: Readonly<Record<string, string>> = {
 }
 
 /** The chord of a key event; null while only modifiers are held, and for Control chords on macOS. */
-export function chordOf(event: KeyPress): Chord | null {
-  const { key, code } = event
+export function chordOf(event: Partial<KeyPress>): Chord | null {
+  const { key = '', code = '' } = event
   if (['Control', 'Shift', 'Alt', 'Meta', 'AltGraph', 'Dead', 'Unidentified', 'CapsLock'].includes(key))
     return null
   const isMod = hasMod(event)
@@ -82,22 +90,4 @@ export function chordOf(event: KeyPress): Chord | null {
   const text = isPlain ? (isMod || event.altKey ? (letter ?? key.toUpperCase()) : key) : (named[key] ?? key)
   const hasShift = event.shiftKey && (!isPlain || isMod || event.altKey)
   return [isMod && 'Mod', event.altKey && 'Alt', hasShift && 'Shift', text].filter(Boolean).join(' ')
-}
-
-/** The event that a key of the code's own would make. */
-export function eventOf(chord: Chord): KeyboardEventInit {
-  const parts = chord.split(' ')
-  const text = parts.pop() ?? ''
-  const key = Object.keys(named).find(name => named[name] === text) ?? text
-  const isLetter = /^[A-Za-z]$/.test(text)
-  const hasModifier = parts.length > 0
-  return {
-    key: isLetter && hasModifier ? text.toLowerCase() : key,
-    code: isLetter ? `Key${text.toUpperCase()}` : '',
-    [isMac() ? 'metaKey' : 'ctrlKey']: parts.includes('Mod'),
-    altKey: parts.includes('Alt'),
-    shiftKey: parts.includes('Shift') || (isLetter && !hasModifier && text === text.toUpperCase()),
-    bubbles: true,
-    cancelable: true,
-  }
 }

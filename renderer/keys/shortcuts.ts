@@ -2,9 +2,9 @@
 export type Chord = string
 
 export interface Shortcut {
-  /** Under this name the settings keep other keys; null for keys that stay as they are. */
+  /** The action ID, which is also the key in the settings. Null if the shortcut cannot be changed. */
   readonly id: string | null
-  /** The keys it comes with. The first is the one that the code behind it listens to. */
+  /** The default keys. */
   readonly keys: readonly Chord[]
   readonly what: string
 }
@@ -14,11 +14,7 @@ export interface ShortcutGroup {
   readonly shortcuts: readonly Shortcut[]
 }
 
-/**
- * All shortcuts. What they do stands where they are heard: in the frame, the rows and the tabs of
- * an object. No key means two things, so that any of them can be moved.
- */
-export const shortcutGroups: readonly ShortcutGroup[] = [
+const groups = [
   {
     title: 'Anywhere',
     shortcuts: [
@@ -101,4 +97,8 @@ export const shortcutGroups: readonly ShortcutGroup[] = [
       { id: 'lineTimes', keys: ['T'], what: 'Times: off, time of day, ago, UTC' },
     ],
   },
-]
+] as const satisfies readonly ShortcutGroup[]
+
+/** All shortcuts. No key is used twice, so any action can be rebound. */
+export const shortcutGroups: readonly ShortcutGroup[] = groups
+export type ActionId = NonNullable<(typeof groups)[number]['shortcuts'][number]['id']>

@@ -1,12 +1,9 @@
-import { currentSettings } from '../live/index.ts'
-import { hasMod, shortcutKey } from './keyEvents.ts'
-import { chordOf, translationOf } from './keymap.ts'
+import { hasMod, isMac, shortcutKey } from './keyEvents.ts'
+import { actionOf, chordOf } from './keymap.ts'
 import type { Chord } from './shortcuts.ts'
 
-/** The keys that mean the same in a terminal as elsewhere. All others belong to the program in it. */
+/** Fixed shortcuts that also work in a terminal. */
 export const keysInTerminals: ReadonlySet<Chord> = new Set([
-  'Mod J',
-  'Mod Shift M',
   'Mod Shift K',
   'Mod Shift ↑',
   'Mod Shift ↓',
@@ -21,11 +18,11 @@ export const keysInTerminals: ReadonlySet<Chord> = new Set([
  */
 export function isHeardInTerminals(event: KeyboardEvent): boolean {
   if (event.metaKey) return true
+  const action = event.ctrlKey || (event.altKey && !isMac()) ? actionOf(event) : null
+  if (action === 'dock' || action === 'maximiseDock') return true
   const key = shortcutKey(event)
   const chord = hasMod(event) && !event.altKey && /^\d$/.test(key) ? `Mod ${key}` : chordOf(event)
-  if (chord === null || !keysInTerminals.has(chord)) return false
-  // A key that was taken from its action is the program's. What was translated is no key of the keyboard.
-  return !event.isTrusted || translationOf(currentSettings()?.shortcuts ?? {}).get(chord) !== null
+  return chord !== null && keysInTerminals.has(chord)
 }
 
 /** Whether an element is the screen of a terminal, which keeps its keys. */

@@ -1,6 +1,7 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useCallback, useEffect, useMemo, useState } from 'react'
 import { visibleText } from '../../shared/kube/index.ts'
 import { Doors, OpenDialog, SignInPrompts, useOpenContext } from '../contexts/index.ts'
+import { shownKeysOf } from '../keys/index.ts'
 import { useContextEntry, useContextList, useEngineConnection, useSettings } from '../live/index.ts'
 import { useDock } from '../panels/index.ts'
 import { ContextOpener, useAddress } from '../routing/index.ts'
@@ -23,7 +24,6 @@ import { StatusLine } from './StatusLine.tsx'
 import { TabBar } from './TabBar.tsx'
 import { TopBar } from './TopBar.tsx'
 import { useTabKeeping } from './tabStore.ts'
-import { useChosenKeys } from './useChosenKeys.ts'
 import { useShortcuts } from './useShortcuts.ts'
 import { ViewHost } from './ViewHost.tsx'
 import { viewOf } from './viewRegistry.ts'
@@ -46,7 +46,8 @@ export function Shell() {
   const showKeys = useCallback(() => setOverlay('keys'), [])
   const closeOverlay = useCallback(() => setOverlay(null), [])
   useShortcuts({ context, showPalette, showKeys })
-  const shownKeys = useChosenKeys()
+  const overrides = useSettings()?.shortcuts
+  const shownKeys = useMemo(() => shownKeysOf(overrides ?? {}), [overrides])
   const isDockLarge = useDock(({ isOpen, isMaximised }) => isOpen && isMaximised)
   if (connection.status === 'refused') return <EngineRefused />
   return (

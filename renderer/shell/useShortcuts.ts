@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { hasMod, isInTerminal, isMac, shortcutKey } from '../keys/index.ts'
+import { type ActionId, commandOf, hasMod, isInTerminal, isMac, shortcutKey } from '../keys/index.ts'
 import { focusDock } from '../panels/index.ts'
 import { currentAddress, goBack, navigate } from '../routing/index.ts'
-import { activeRows, pressInRows } from '../table/index.ts'
+import { activeRows } from '../table/index.ts'
 import { focusView, isInDock, maximiseDock, stepDockTab, switchPart, toggleDock } from './dock/dockFocus.ts'
 import { useRail } from './rail.ts'
 import { addressOfContext, closeActiveTab, reopenClosedTab, stepTab } from './tabStore.ts'
@@ -14,36 +14,38 @@ export interface ShortcutTargets {
   readonly showKeys: () => void
 }
 
-/** Keys that the rows take over when the focus is elsewhere but not in a field. */
-const tableKeys: ReadonlySet<string> = new Set([
-  'j',
-  'k',
-  'g',
-  'G',
-  'y',
-  'd',
-  't',
-  'a',
-  'h',
-  'i',
-  'l',
-  's',
-  'F',
-  'C',
-  'm',
+const rowMoves: ReadonlySet<string> = new Set([
+  'nextRow',
+  'previousRow',
+  'firstRow',
+  'lastRow',
   'ArrowDown',
   'ArrowUp',
-])
+] satisfies (ActionId | `Arrow${string}`)[])
+/** Actions that go to the view's rows when the focus is elsewhere, but not in a text field. */
+const rowActions: ReadonlySet<string> = new Set([
+  'yaml',
+  'summary',
+  'tree',
+  'admission',
+  'history',
+  'details',
+  'logs',
+  'shell',
+  'portForward',
+  'files',
+  'menu',
+] satisfies ActionId[])
 
-/** The keys of the frame. Fields keep what is typed into them; dialogs keep everything. */
+/** Global shortcuts. They do not apply in dialogs, or to characters typed in a text field. */
 export function useShortcuts(targets: ShortcutTargets): void {
   const sessions = useRail().map(({ context }) => context)
   const latest = useRef({ ...targets, sessions })
   latest.current = { ...targets, sessions }
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || event.isComposing) return
-      const run = chordAction(event, latest.current) ?? keyAction(event, latest.current)
+      if (event.defaultPrevented || event.isComposing || isInDialog(event.target) || isTyping(event)) return
+      const run = handlerOf(event, latest.current) ?? fixedChord(event, latest.current)
       if (run === null) return
       event.preventDefault()
       run()
@@ -57,95 +59,90 @@ interface Latest extends ShortcutTargets {
   readonly sessions: readonly ContextId[]
 }
 
-function chordAction(event: KeyboardEvent, { context, sessions, showPalette }: Latest): (() => void) | null {
-  if (isInDialog(event.target)) return null
-  if (event.key === 'F6' && !isInTerminal(event.target)) return () => switchPart(event.target)
-  if (event.altKey && !event.ctrlKey && !event.metaKey) return altChord(event, context)
-  if (!hasMod(event)) return null
-  const dockAction = dockChord(event)
-  if (dockAction !== null) return dockAction
+type Handler = (() => void) | null
+
+function handlerOf(event: KeyboardEvent, { context, showPalette, showKeys }: Latest): Handler {
+  const isDock = isInDock(event.target)
+  const inContext = (run: (context: ContextId) => void) => (context === null ? null : () => run(context))
+  const command = commandOf(event)
+  switch (command) {
+    case 'palette':
+      return showPalette
+    case 'keys':
+      return showKeys
+    case 'filter':
+      return () => focusFilter(isDock ? '[data-dock-front]' : '[data-view-active]')
+    case 'back':
+      return goBack
+    case 'forward':
+      return () => history.forward()
+    case 'previousTab':
+      return inContext(id => stepTab(id, -1))
+    case 'nextTab':
+      return inContext(id => stepTab(id, 1))
+    case 'closeTab':
+      return inContext(closeActiveTab)
+    case 'reopenTab':
+      return inContext(reopenClosedTab)
+    case 'dock':
+      return toggleDock
+    case 'maximiseDock':
+      return maximiseDock
+    case 'F6':
+      return isInTerminal(event.target) ? null : () => switchPart(event.target)
+    case 'Escape':
+      if (isDock) return focusView
+      return currentAddress().view === 'object' ? goBack : null
+    default:
+      return !isDock && (rowMoves.has(command) || rowActions.has(command)) ? sendToRows(event, command) : null
+  }
+}
+
+/** Shortcuts that cannot be rebound. */
+function fixedChord(event: KeyboardEvent, { context, sessions, showPalette }: Latest): Handler {
   const key = shortcutKey(event)
-  if (key === 'k') return showPalette
+  const isSideways = key === 'ArrowLeft' || key === 'ArrowRight'
+  if (event.altKey && !event.ctrlKey && !event.metaKey && isSideways)
+    return key === 'ArrowLeft' ? goBack : () => history.forward()
+  if (!hasMod(event)) return null
+  if (event.shiftKey) {
+    if (key === 'k') return showPalette
+    if (key === 'ArrowDown') return focusDock
+    if (key === 'ArrowUp') return focusView
+    // In a text field, these select words.
+    if (isSideways && (!takesText(event.target) || isInTerminal(event.target)))
+      return () => stepDockTab(key === 'ArrowLeft' ? -1 : 1)
+  }
   if (key === 'w' && context !== null) return () => closeActiveTab(context)
   const wanted = /^[1-9]$/.test(key) ? sessions[Number(key) - 1] : undefined
   return wanted === undefined ? null : () => navigate(addressOfContext(wanted))
 }
 
-function altChord(event: KeyboardEvent, context: ContextId | null): (() => void) | null {
-  // On macOS, Option moves by words and types characters. Untrusted events are remapped shortcuts.
-  if (isMac() && event.isTrusted && takesText(event.target)) return null
-  if (event.key === 'ArrowLeft') return goBack
-  if (event.key === 'ArrowRight') return () => history.forward()
-  if (event.code === 'KeyT' && event.shiftKey && context !== null) return () => reopenClosedTab(context)
-  if (event.code === 'KeyW' && context !== null) return () => closeActiveTab(context)
-  return null
-}
-
-function dockChord(event: KeyboardEvent): (() => void) | null {
-  const { shiftKey, target } = event
-  const key = shortcutKey(event)
-  if (!shiftKey) return key === 'j' ? toggleDock : null
-  // In a field these select words.
-  const isSideways = key === 'ArrowLeft' || key === 'ArrowRight'
-  if (isSideways && takesText(target) && !isInTerminal(target)) return null
-  switch (key) {
-    case 'm':
-      return maximiseDock
-    case 'ArrowDown':
-      return focusDock
-    case 'ArrowUp':
-      return focusView
-    case 'ArrowLeft':
-      return () => stepDockTab(-1)
-    case 'ArrowRight':
-      return () => stepDockTab(1)
-    default:
-      return null
-  }
-}
-
-function keyAction(event: KeyboardEvent, { context, showPalette, showKeys }: Latest): (() => void) | null {
-  if (event.ctrlKey || event.metaKey || event.altKey || takesText(event.target) || isInDialog(event.target))
-    return null
-  const isDock = isInDock(event.target)
-  switch (event.key) {
-    case ':':
-      return showPalette
-    case '?':
-      return showKeys
-    case '/':
-      return () => focusFilter(isDock ? '[data-dock-front]' : '[data-view-active]')
-    case '[':
-      return goBack
-    case ']':
-      return () => history.forward()
-    case '{':
-      return context === null ? null : () => stepTab(context, -1)
-    case '}':
-      return context === null ? null : () => stepTab(context, 1)
-    case 'Escape':
-      if (isDock) return focusView
-      return currentAddress().view === 'object' ? goBack : null
-    default:
-      return !isDock && tableKeys.has(event.key) ? tableAction(event) : null
-  }
+/** On macOS, Option types characters and moves by words. */
+function isTyping({ target, key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  return takesText(target) && key !== 'F6' && !ctrlKey && !metaKey && (!altKey || isMac())
 }
 
 function focusFilter(within: string): void {
   document.querySelector<HTMLElement>(`${within} [data-filter]`)?.focus()
 }
 
-/** Hands a key to the rows of the view, where the focus is on nothing that needs it itself. */
-function tableAction(event: KeyboardEvent): (() => void) | null {
-  const table = activeRows()
-  const { target } = event
-  if (
-    table === null ||
-    (target instanceof Element && target.closest('[role=listbox],[role=menu],[role=tree]'))
-  )
-    return null
-  if (target instanceof Node && table.contains(target)) return null
-  return () => pressInRows(table, event.key, event.shiftKey)
+/** Passes a key press and the focus to the rows of the active view. */
+function sendToRows(event: KeyboardEvent, command: string): Handler {
+  const rows = activeRows()
+  const { target, key, code, ctrlKey, metaKey, altKey, shiftKey } = event
+  const isOwned =
+    target instanceof Element &&
+    (takesText(target) || rows?.contains(target) || target.closest('[role=listbox],[role=menu],[role=tree]'))
+  if (rows === null || isOwned) return null
+  return () => {
+    // Focusing activates the first row, so a move must come first or it would skip that row.
+    if (!rowMoves.has(command)) rows.focus()
+    rows.dispatchEvent(
+      new KeyboardEvent('keydown', { key, code, ctrlKey, metaKey, altKey, shiftKey, bubbles: true }),
+    )
+    if (rowMoves.has(command)) rows.focus()
+  }
 }
 
 function takesText(target: EventTarget | null): boolean {
