@@ -165,7 +165,6 @@ function Recorder({ id, what, chosen, onDone }: RecorderProps) {
       <button
         type="button"
         className={styles.field}
-        data-records-keys=""
         // biome-ignore lint/a11y/noAutofocus: it was asked for by the button before it
         autoFocus
         aria-label={`New key of ${what}`}
