@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import { hasMod, type KeyPress, shortcutKey } from './keyEvents.ts'
-import { chordOf, eventOf } from './keymap.ts'
+import { type KeyPress, shortcutKey } from './keyEvents.ts'
+import { actionOf, chordOf } from './keymap.ts'
 
 it.each([
   ['Russian', { key: 'л', code: 'KeyK' }, 'k'],
@@ -17,8 +17,10 @@ it.each([
 it.each([
   ['MacIntel', null],
   ['Win32', 'Mod K'],
-])('on %s Control+K is %s, and remapped shortcuts still carry Mod', (platform, chord) => {
+])('on %s Control+K is %s, and Mod K opens the palette', (platform, chord) => {
   vi.stubGlobal('navigator', { platform })
   expect(chordOf({ key: 'k', code: 'KeyK', ctrlKey: true } as KeyPress)).toBe(chord)
-  expect(hasMod(eventOf('Mod K') as KeyPress)).toBe(true)
+  expect(actionOf({ key: 'k', code: 'KeyK', [platform === 'MacIntel' ? 'metaKey' : 'ctrlKey']: true })).toBe(
+    'palette',
+  )
 })
