@@ -1,6 +1,8 @@
 import type { Meaning, TreeNode } from '../../shared/ipc/index.ts'
 import {
   bindingParameters,
+  healthLabel,
+  healthMeaning,
   healthOf,
   type KindName,
   kindOf,
@@ -14,6 +16,7 @@ import {
   usersOf,
 } from '../../shared/kinds/index.ts'
 import {
+  apiVersionOf,
   type KubeObject,
   type ObjectRef,
   printLabelSelector,
@@ -231,6 +234,8 @@ class TreeBuild {
     const { name, namespace = '' } = object.metadata
     const id = idOf(info, namespace, name)
     if (!this.#claim(id)) return false
+    // PartialObjectMetadata has its own kind and version, so use those from discovery.
+    const health = healthOf({ ...object, apiVersion: apiVersionOf(info), kind: info.kind })
     this.#nodes.push({
       id,
       ...place,
@@ -239,8 +244,8 @@ class TreeBuild {
       isSubject,
       exists: true,
       below: null,
-      // PartialObjectMetadata carries its own kind; the one from discovery is the real one.
-      ...healthOf({ ...object, kind: info.kind }),
+      state: healthLabel(health),
+      meaning: healthMeaning(health.state),
     })
     return true
   }

@@ -1,4 +1,5 @@
 import type { NodeFacts, NodePressure, Tally } from '../../shared/ipc/index.ts'
+import { conditionMeaning, healthMeaning, nodeStatus, nodeStatusHealth } from '../../shared/kinds/index.ts'
 import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
@@ -20,19 +21,15 @@ const rolePrefix = 'node-role.kubernetes.io/'
 
 /** As `printNode` of k8s.io/kubernetes/pkg/printers/internalversion has it. */
 export function readNode({ name, object }: Received): NodeFact {
-  const conditions = listAt(object, 'status', 'conditions')
-  const ready = conditions.find(condition => textAt(condition, 'type') === 'Ready')
-  const isReady = ready === undefined ? 'Unknown' : textAt(ready, 'status') === 'True' ? 'Ready' : 'NotReady'
-  const isCordoned = at(object, 'spec', 'unschedulable') === true
   return {
     name,
-    status: `${isReady}${isCordoned ? ',SchedulingDisabled' : ''}`,
+    status: nodeStatus(object),
     roles: rolesOf(at(object, 'metadata', 'labels')),
     version: textAt(object, 'status', 'nodeInfo', 'kubeletVersion'),
-    pressures: conditions
-      .filter(condition => textAt(condition, 'type') !== 'Ready' && textAt(condition, 'status') === 'True')
+    pressures: listAt(object, 'status', 'conditions')
+      .filter(condition => textAt(condition, 'status') === 'True')
       .map(condition => textAt(condition, 'type'))
-      .filter(type => /Pressure$|Unavailable$|Problem/.test(type)),
+      .filter(type => conditionMeaning({ group: '', kind: 'Node' }, type, 'True') === 'bad'),
   }
 }
 
@@ -51,16 +48,11 @@ export function nodeFacts(followed: FollowedKind<NodeFact>): NodeFacts {
   return {
     source: followed.source(),
     total: facts.length,
-    statuses: worstFirst(tallied(facts, 'status', status => meaningOf(status))),
+    statuses: worstFirst(tallied(facts, 'status', status => healthMeaning(nodeStatusHealth(status).state))),
     roles: worstFirst(tallied(facts, 'roles', () => null)),
     versions: worstFirst(tallied(facts, 'version', () => null)),
     pressures: pressuresOf(facts),
   }
-}
-
-function meaningOf(status: string): Tally['meaning'] {
-  if (!status.startsWith('Ready')) return status.startsWith('Unknown') ? 'unknown' : 'bad'
-  return status === 'Ready' ? 'good' : 'warning'
 }
 
 function tallied(

@@ -11,7 +11,7 @@ import { type NamespaceFact, namespaceFacts, readNamespace } from './namespaces.
 import { type NodeFact, nodeFacts, readNode } from './nodes.ts'
 import { readService, type ServiceFact, serviceFacts } from './services.ts'
 import { mostWarnings, readWarning, type WarningFact, warningGroups } from './warnings.ts'
-import { type CountedKind, claims, talliesOf, workloads } from './workloads.ts'
+import { type CountedKind, claims, healthStores, talliesOf, workloads } from './workloads.ts'
 
 /** Changes are gathered for this long: two looks a second are what a person can follow. */
 const gatherFor = 500
@@ -30,7 +30,7 @@ export interface OverviewStores {
 
 export function overviewStores(decode: Decode): OverviewStores {
   const counted = [...workloads, claims].map(
-    kind => [kind, factStores('table', (_item, cell) => kind.stateOf(cell))] as const,
+    kind => [kind, healthStores(kind)] as const,
   )
   return {
     counted: new Map(counted),

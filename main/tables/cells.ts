@@ -1,7 +1,7 @@
 import type { Cell, Column } from '../../shared/ipc/index.ts'
+import { type KindInfo, resourceInfo } from '../../shared/kinds/index.ts'
 import { formatAge, parseAge, parseAgo, type Resource } from '../../shared/kube/index.ts'
 import type { Received, ReceivedColumn } from '../watch/index.ts'
-import { isAgeColumn, type KindOverride, overrideOf } from './overrides.ts'
 
 /** Cells of a column repeat: statuses, nodes. A column with more texts than this is one that does not. */
 const mostTexts = 4000
@@ -12,7 +12,9 @@ const mostTexts = 4000
  */
 export class CellReader {
   readonly columns: readonly Column[]
-  readonly #override: KindOverride
+  /** Lowercase column names. */
+  readonly names: readonly string[]
+  readonly #tickingWhile: KindInfo['tickingWhile']
   readonly #isAge: readonly boolean[]
   readonly #creationColumn: number
   readonly #tickingAge: number
@@ -21,12 +23,16 @@ export class CellReader {
   readonly #otherTexts = new Map<string, string>()
 
   constructor(resource: Resource, columns: readonly ReceivedColumn[]) {
-    this.#override = overrideOf(resource)
+    const { ageColumns = [], tickingWhile } = resourceInfo(resource) ?? {}
+    this.#tickingWhile = tickingWhile
     const names = columns.map(({ name }) => name.toLowerCase())
-    this.#isAge = columns.map(({ name, type }) => isAgeColumn(this.#override, name, type))
+    this.names = names
+    const ages = ['age', 'last seen', 'first seen', ...ageColumns]
+    // The Created At column of RBAC kinds and CRDs has the type `date` but contains a timestamp.
+    this.#isAge = names.map((name, index) => ages.includes(name) || (columns[index]?.type === 'date' && name !== 'created at'))
     this.#creationColumn = names.indexOf('age')
-    this.#tickingAge = names.indexOf(this.#override.tickingWhile?.age ?? '\0')
-    this.#tickingColumn = names.indexOf(this.#override.tickingWhile?.column ?? '\0')
+    this.#tickingAge = names.indexOf(tickingWhile?.age ?? '\0')
+    this.#tickingColumn = names.indexOf(tickingWhile?.column ?? '\0')
     this.#texts = columns.map(() => new Map())
     this.columns = columns.map(({ name, type, description, priority }, index) => ({
       name,
@@ -70,7 +76,7 @@ export class CellReader {
     if (this.#isAge[index]) return momentOf(value, item.created, now) ?? kept(texts, value)
     if (
       index === this.#tickingAge &&
-      item.cells[this.#tickingColumn] === this.#override.tickingWhile?.value
+      item.cells[this.#tickingColumn] === this.#tickingWhile?.value
     ) {
       const age = parseAge(value)
       if (age !== null) return { prefix: '', since: now - age, suffix: '' }

@@ -61,6 +61,7 @@ export class ViewColumns {
     if (this.#showsContext) cells.push(this.#contextName(store.context))
     if (this.#showsNamespace) cells.push(namespace)
     for (const place of places) cells.push(row.cells[place] ?? null)
+    const health = store.healthOf(row)
     return {
       key: rowKey(row),
       context: store.context,
@@ -71,6 +72,7 @@ export class ViewColumns {
       created,
       deleting,
       changed,
+      ...(health && { health }),
     }
   }
 }

@@ -13,6 +13,7 @@ const everyRow: RowFilter = () => true
  * word with spaces together. Case does not matter. A word whose column does not exist is searched
  * for as it stands, so that `app=web` finds a label that is shown. `is:ready` and `is:unready` pass
  * rows by their ready cell: `2/3`, or a number beside the number that is desired.
+ * `is:degraded` and the other health states match by health; `is:none` matches rows without a state.
  * @param contextName the name under which a context is shown
  */
 export function parseFilter(text: string, contextName: (context: string) => string): RowFilter {
@@ -37,6 +38,8 @@ function wordTest(word: string, contextName: (context: string) => string): WordT
       return isAllReady(cell('ready'), cell('desired')) === (readiness === 'ready')
     }
   }
+  const [, state] = /^is:(healthy|progressing|degraded|suspended|unknown|none)$/.exec(word) ?? []
+  if (state !== undefined) return row => row.healthState === state
   const plain = word.split('|').filter(part => part !== '')
   const comparison = /^([^=!|]+)(!?=)(.*)$/.exec(word)
   const occurs: WordTest = row => plain.some(part => row.text.includes(part))
@@ -65,6 +68,10 @@ class RowReading {
   get text(): string {
     this.#text ??= this.#allText().toLowerCase()
     return this.#text
+  }
+
+  get healthState(): string {
+    return this.#row.store.healthOf(this.#row)?.state ?? 'none'
   }
 
   /** Text of a cell, or null where the kind has no such column. */

@@ -2,7 +2,7 @@ import { isAppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import type { HandlersOf } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '../../shared/kube/index.ts'
-import type { OpenContexts } from '../api/index.ts'
+import { isAllowed, type OpenContexts } from '../api/index.ts'
 import { Slicer, type Watches } from '../watch/index.ts'
 import { copyRows } from './copy.ts'
 import { ViewFrames } from './frames.ts'
@@ -46,6 +46,8 @@ export function createTables(options: {
     'tables.yaml': (params, notify) =>
       new YamlCopying(params, { contexts, shareable, onBug, contextName: viewOptions.contextName }, notify),
     'tables.labels': (params, signal) => labelTerms(contexts, params, signal),
+    'tables.access': ({ context, checks }, signal) =>
+      Promise.all(checks.map(check => isAllowed(contexts.get(context).session, check, signal).catch(() => null))),
     'tables.search': (params, signal) =>
       searchStores(
         environment.inUse.keys(),

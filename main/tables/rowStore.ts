@@ -1,8 +1,9 @@
 import type { Clock, Unsubscribe } from '../../shared/flow/index.ts'
 import type { Cell, Column } from '../../shared/ipc/index.ts'
+import { type CellText, type Health, type KindInfo, needsObjectForHealth, resourceInfo, rowHealthOf } from '../../shared/kinds/index.ts'
 import type { ContextId, Resource } from '../../shared/kube/index.ts'
 import type { Received, ReceivedColumn, StoreKind, WatchStore } from '../watch/index.ts'
-import { CellReader } from './cells.ts'
+import { CellReader, textOfCell } from './cells.ts'
 
 /** A row as it is kept. Immutable: a change replaces it. */
 export interface StoredRow {
@@ -18,6 +19,8 @@ export interface StoredRow {
   readonly cells: readonly Cell[]
   /** Milliseconds since the epoch of the last change after the first list; 0 when unchanged. */
   readonly changed: number
+  /** Stored only if it comes from the full object. Use `RowStore.healthOf`. */
+  readonly health: Health | undefined
 }
 
 export interface RowListener {
@@ -34,6 +37,7 @@ export class RowStore implements WatchStore {
   /** By discovery, or by the rows themselves where discovery does not know the kind. */
   isNamespaced: boolean
   readonly #clock: Clock
+  readonly #info: KindInfo | undefined
   readonly #rows = new Map<string, StoredRow>()
   readonly #listeners = new Set<RowListener>()
   #cells: CellReader
@@ -46,6 +50,7 @@ export class RowStore implements WatchStore {
     this.isNamespaced = isNamespaced
     this.resource = resource
     this.#clock = clock
+    this.#info = resourceInfo(resource)
     this.#cells = new CellReader(resource, [])
   }
 
@@ -59,6 +64,12 @@ export class RowStore implements WatchStore {
 
   rows(): IterableIterator<StoredRow> {
     return this.#rows.values()
+  }
+
+  /** Computed on demand where the cells determine it, so that large lists store nothing extra. */
+  healthOf(row: StoredRow): Health | undefined {
+    const cell: CellText = column => textOfCell(row.cells[this.#cells.names.indexOf(column)] ?? null)
+    return row.health ?? rowHealthOf(this.#info, row, cell)
   }
 
   subscribe(listener: RowListener): Unsubscribe {
@@ -121,8 +132,11 @@ export class RowStore implements WatchStore {
     const now = this.#clock.now()
     const isSameObject = previous !== undefined && previous.uid === item.uid
     const cells = this.#cells.read(item, now, isSameObject ? previous.cells : undefined)
+    const health = needsObjectForHealth(this.#info) ? rowHealthOf(this.#info, item, () => '') : undefined
     if (
       isSameObject &&
+      health?.state === previous.health?.state &&
+      health?.reason === previous.health?.reason &&
       cells === previous.cells &&
       previous.deleting === item.deleting &&
       previous.created === item.created
@@ -139,6 +153,7 @@ export class RowStore implements WatchStore {
       created: item.created,
       deleting: item.deleting,
       cells,
+      health,
       changed: this.#isComplete && !isRelisted ? now : 0,
     }
   }
@@ -148,6 +163,7 @@ export class RowStore implements WatchStore {
 export function rowStores(clock: Clock): StoreKind<RowStore> {
   return {
     form: 'table',
+    needsRowObjects: resource => needsObjectForHealth(resourceInfo(resource)),
     create: (api, { resource, namespace }) => {
       const isNamespaced = namespace !== '' || api.find(resource)?.namespaced === true
       return new RowStore(api.context, resource, isNamespaced, clock)

@@ -1,3 +1,4 @@
+import { nodeStatus } from '../../shared/kinds/index.ts'
 import type { Allocatable, PartUsage, QuotaLine } from '../../shared/ipc/index.ts'
 import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import { podSum } from '../../shared/quantity/index.ts'
@@ -112,14 +113,11 @@ function partOf(container: unknown, type: PartFact['type']): PartFact {
 }
 
 function readNode({ name, object }: Received): NodeFact {
-  const ready = listAt(object, 'status', 'conditions').find(each => textAt(each, 'type') === 'Ready')
-  const word = ready === undefined ? 'Unknown' : textAt(ready, 'status') === 'True' ? 'Ready' : 'NotReady'
-  const isCordoned = at(object, 'spec', 'unschedulable') === true
   const capacity = resourcesAt(object, 'capacity')
   const allocatable = resourcesAt(object, 'allocatable')
   return {
     name,
-    status: `${word}${isCordoned ? ',SchedulingDisabled' : ''}`,
+    status: nodeStatus(object),
     capacity,
     allocatable: allocatable.cpu === null && allocatable.memory === null ? capacity : allocatable,
   }

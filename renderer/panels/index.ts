@@ -47,3 +47,4 @@ export {
   type StreamQuestion,
   useStreamQuestion,
 } from './streams.ts'
+export { createObject } from './create.ts'

@@ -1,7 +1,8 @@
 import type { Cell } from '../../shared/ipc/index.ts'
+import { statusWordMeaning } from '../../shared/kinds/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { Chip, momentText, useAge } from '../ui/index.ts'
-import { isStatusColumn, meaningOfStatus } from './status.ts'
+import { isStatusColumn } from './columns.ts'
 import styles from './VirtualTable.module.css'
 
 export interface CellContentProps {
@@ -18,7 +19,7 @@ export function CellContent({ column, cell, isDate = false }: CellContentProps) 
   if (isDate && typeof cell === 'number') return <Ticking cell={{ prefix: '', since: cell, suffix: '' }} />
   const text = String(cell)
   const shown = visibleText(text)
-  const meaning = isStatusColumn(column) ? meaningOfStatus(text) : null
+  const meaning = isStatusColumn(column) ? statusWordMeaning(text) : null
   if (meaning !== null) return <Chip meaning={meaning}>{text}</Chip>
   return <span className={text === '<none>' || text === '<unset>' ? styles.faint : ''}>{shown}</span>
 }

@@ -175,6 +175,6 @@ function deletingChip(): HTMLElement {
   chip.className = `${styles.chip} ${styles.warning} ${styles.beside}`
   const mark = document.createElement('span')
   mark.className = styles.mark ?? ''
-  chip.append(mark, 'being deleted')
+  chip.append(mark, 'Terminating')
   return chip
 }

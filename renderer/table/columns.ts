@@ -1,6 +1,6 @@
 import type { Cell, Column, Row } from '../../shared/ipc/index.ts'
+import { healthLabel } from '../../shared/kinds/index.ts'
 import { formatDuration } from '../ui/index.ts'
-import { isStatusColumn } from './status.ts'
 
 /** A column as drawn: one of the server's, or the namespace or context that we add. */
 export type ShownColumn =
@@ -12,6 +12,8 @@ export type ShownColumn =
       readonly isNumber: boolean
       /** Numbers in it are moments, in milliseconds since the epoch. */
       readonly isDate?: boolean
+      /** The column that shows the row's health. */
+      readonly showsHealth?: boolean
       /** Most characters it takes; unset: as many as any column. */
       readonly widest?: number
     }
@@ -33,6 +35,16 @@ export type ShownColumn =
     }
   | { readonly type: 'namespace'; readonly name: string; readonly description: string }
   | { readonly type: 'context'; readonly name: string; readonly description: string }
+
+export function isStatusColumn(name: string): boolean {
+  return /^(status|phase|state|health|ready status|type|sync status|health status)$/i.test(name)
+}
+
+/** A Ready cell also shows the reason, because `3/3` does not explain a stuck rollout. */
+export function healthCellText({ health, cells }: Row, column: { readonly name: string; readonly index: number }): string {
+  const text = String(cells[column.index] ?? '')
+  return column.name === 'Ready' && health !== undefined ? healthLabel({ ...health, ready: text }) : text
+}
 
 /** Tells columns apart, also those of one name, which a definition may give to several. */
 export function keysOf(columns: readonly ShownColumn[]): readonly string[] {
@@ -58,6 +70,7 @@ export function choosableColumns(columns: readonly Column[]): readonly Column[] 
 
 /** The columns to draw, in the order of the server. There is always one for the name. */
 export function shownColumns(columns: readonly Column[], choice: ColumnChoice): readonly ShownColumn[] {
+  const healthColumn = ['Status', 'Ready', 'Suspend'].find(name => columns.some(each => each.name === name))
   const shown = columns.flatMap((column, index): readonly ShownColumn[] => {
     const { name, description } = column
     if (column.priority > 0 && !choice.isWide) return []
@@ -68,7 +81,8 @@ export function shownColumns(columns: readonly Column[], choice: ColumnChoice): 
     const isDate = column.type === 'date'
     const isNumber = isDate || column.type === 'integer' || column.type === 'number' || name === 'Restarts'
     const widest = name === 'Message' ? widestText : undefined
-    return [{ type: 'cell', name, description, index, isNumber, isDate, ...(widest && { widest }) }]
+    const showsHealth = name === healthColumn
+    return [{ type: 'cell', name, description, index, isNumber, isDate, ...(widest && { widest }), ...(showsHealth && { showsHealth }) }]
   })
   // Events have a name that is of no use; kinds without any column still have theirs.
   if (columns.some(({ name }) => name === 'Name')) return shown
@@ -143,14 +157,14 @@ function contentWidth(column: ShownColumn, characters: number): number {
     case 'context':
       return characters * sans
     case 'cell':
-      return isStatusColumn(column.name) ? characters * chip + chipFrame : characters * monospace
+      return column.showsHealth || isStatusColumn(column.name) ? characters * chip + chipFrame : characters * monospace
   }
 }
 
 function columnText(column: ShownColumn, row: Row, now: number, contextName: (row: Row) => string): string {
   switch (column.type) {
     case 'name':
-      return row.deleting ? `${row.name} (▲ being deleted)` : row.name
+      return row.deleting ? `${row.name} (▲ Terminating)` : row.name
     case 'figure':
       return ''
     case 'namespace':
@@ -158,6 +172,7 @@ function columnText(column: ShownColumn, row: Row, now: number, contextName: (ro
     case 'context':
       return `${contextName(row)}  `
     case 'cell':
+      if (column.showsHealth && row.health !== undefined) return healthCellText(row, column)
       return roomyText(row.cells[column.index], now, column.isDate)
   }
 }

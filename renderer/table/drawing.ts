@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { Cell, Row } from '../../shared/ipc/index.ts'
+import { healthMeaning, statusWordMeaning } from '../../shared/kinds/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import type { Meaning } from '../ui/index.ts'
-import type { ShownColumn } from './columns.ts'
+import { healthCellText, isStatusColumn, type ShownColumn } from './columns.ts'
 import type { CellFigure, RowFigures } from './figures.ts'
-import { isStatusColumn, meaningOfStatus } from './status.ts'
 
 /** What stands in one cell, in the simplest terms that the screen needs. */
 export type Drawing =
@@ -60,8 +60,11 @@ export function drawingOf(row: Row | undefined, column: ShownColumn, looks: RowL
       return { type: 'context', text: drawn(looks.contextName(row)), colour: looks.contextColour(row) }
     case 'figure':
       return { type: 'figure', figure: looks.figures?.of(row, column.name) }
-    case 'cell':
+    case 'cell': {
+      const meaning = column.showsHealth ? healthMeaning(row.health?.state ?? null) : null
+      if (meaning !== null) return { type: 'chip', text: drawn(healthCellText(row, column)), meaning }
       return cellDrawing(row.cells[column.index], column.name, column.isDate ?? false)
+    }
   }
 }
 
@@ -70,7 +73,7 @@ function cellDrawing(cell: Cell | undefined, column: string, isDate: boolean): D
   if (typeof cell === 'object') return ageDrawing(cell.prefix, cell.since, cell.suffix)
   if (isDate && typeof cell === 'number') return ageDrawing('', cell, '')
   const text = String(cell)
-  const meaning = isStatusColumn(column) ? meaningOfStatus(text) : null
+  const meaning = isStatusColumn(column) ? statusWordMeaning(text) : null
   if (meaning !== null) return { type: 'chip', text: drawn(text), meaning }
   return { type: 'text', text: drawn(text), isFaint: text === '<none>' || text === '<unset>' }
 }

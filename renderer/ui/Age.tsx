@@ -30,9 +30,14 @@ export function Age({ since }: { readonly since: number }) {
   return <time title={momentText(since)}>{text}</time>
 }
 
-/** A moment in the reader's own date format and time zone. */
+/** Local time with its offset, followed by UTC. */
 export function momentText(moment: number): string {
-  return Number.isFinite(moment) ? dateFormat.format(moment) : ''
+  const date = new Date(moment)
+  if (Number.isNaN(date.getTime())) return ''
+  return `${dateFormat.format(date)} (${date.toISOString().replace(/\.\d+Z$/, 'Z')})`
 }
 
-const dateFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' })
+const dateFormat = new Intl.DateTimeFormat(undefined, {
+  ...{ year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', second: '2-digit' },
+  timeZoneName: 'shortOffset',
+})

@@ -1,4 +1,5 @@
 import type { AppErrorBody } from '../errors/index.ts'
+import type { Health } from '../kinds/index.ts'
 import type { ContextId, ObjectRef, Resource } from '../kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, resource, z } from './schemas.ts'
@@ -36,6 +37,8 @@ export interface Row {
   readonly deleting: boolean
   /** Milliseconds since the epoch of the last change after the first list; 0 when unchanged. */
   readonly changed: number
+  /** Absent for kinds whose rows do not determine their health. */
+  readonly health?: Health
 }
 
 /** `unconfirmed`: the list was just read, and it is not yet known whether watch events arrive. */
@@ -139,6 +142,9 @@ const source = z.strictObject({
   namespaces: z.array(z.string().min(1).max(253)).max(1000),
 })
 
+const segment = z.string().max(1024)
+const accessCheck = z.strictObject({ verb: segment, group: segment, resource: segment, subresource: segment, namespace: segment, name: segment })
+
 export const tables = {
   'tables.view': stateStream<TableFrame>()(
     z.strictObject({
@@ -184,6 +190,10 @@ export const tables = {
   ),
   /** Labels that occur among objects of a kind, for completion; a sample where there are many. */
   'tables.labels': method<LabelTerms>()(z.strictObject({ context: contextId, resource })),
+  /** Runs access reviews for menu entries. A result is null if the review failed. */
+  'tables.access': method<readonly (boolean | null)[]>()(
+    z.strictObject({ context: contextId, checks: z.array(accessCheck).max(40) }),
+  ),
   /** Objects whose name holds the text, among those in memory; nothing is requested for it. */
   'tables.search': method<readonly SearchHit[]>()(
     z.strictObject({ context: contextId, text: z.string().max(253), limit: z.int().min(1).max(100) }),

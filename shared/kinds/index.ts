@@ -4,7 +4,7 @@
  */
 export * from './admission.ts'
 export { bindingParameters } from './configuration.ts'
-export { kindInfo, kindOf, ownedKinds, podSpecOf, referencesOf, resourceInfo, usersOf } from './info.ts'
+export * from './info.ts'
 export {
   type KindName,
   type Lookup,
@@ -14,8 +14,10 @@ export {
   selectorAt,
 } from './lookup.ts'
 export { type ManagedBy, managedBy } from './managedBy.ts'
-export { mainOwner, type Owner } from './owners.ts'
+export { finalizersOf, mainOwner, type Owner } from './owners.ts'
 export { isPortNumber, type PodPort, podPorts, portBehind, portOfPod, portOfService } from './podPorts.ts'
-export { finalizersOf, healthOf, type ObjectHealth } from './state.ts'
-export { type KindInfo, type KindOperation, type NavGroup, navGroups, type StreamActionId } from './types.ts'
+export * from './health.ts'
+export { jobStatus, nodeStatus, nodeStatusHealth } from './healthRules.ts'
+export { inapplicableToPod, summarizePod } from './podStatus.ts'
+export * from './types.ts'
 export { podClaims } from './workloads.ts'

@@ -1,4 +1,4 @@
-import { at, type KubeObject, parseApiVersion } from '../kube/index.ts'
+import { at, type KubeObject, parseApiVersion, type ResourceInfo } from '../kube/index.ts'
 import type { KindName, Lookup } from './lookup.ts'
 import { registry } from './registry.ts'
 import type { KindEntry, KindInfo } from './types.ts'
@@ -12,7 +12,7 @@ const builtInGroups: ReadonlySet<string> = new Set([
     .map(name => `${name}.k8s.io`),
 ])
 
-function describe(name: KindName, entry: KindEntry, navOrder: number): KindInfo {
+function withDefaults(name: KindName, entry: KindEntry, navOrder: number): KindInfo {
   const defaults: KindEntry = builtInGroups.has(name.group) ? { navGroup: 'More', owns: [] } : {}
   return { ...defaults, ...entry, group: name.group, kind: name.kind, navOrder }
 }
@@ -28,14 +28,14 @@ const byKind = new Map<string, KindInfo>()
 const byResource = new Map<string, KindInfo>()
 for (const [key, entry] of Object.entries(registry)) {
   const [group = '', kind = ''] = key.split('/')
-  const info = describe({ group, kind }, entry, byKind.size)
+  const info = withDefaults({ group, kind }, entry, byKind.size)
   byKind.set(key, info)
   byResource.set(`${group}/${entry.resource ?? pluralOf(kind)}`, info)
 }
 
 /** The registry entry of a kind. Kinds without one get the defaults. */
 export function kindInfo(name: KindName): KindInfo {
-  return byKind.get(`${name.group}/${name.kind}`) ?? describe(name, {}, byKind.size)
+  return byKind.get(`${name.group}/${name.kind}`) ?? withDefaults(name, {}, byKind.size)
 }
 
 /** The registry entry for a resource such as `apps/deployments`, if there is one. */
@@ -72,4 +72,27 @@ export function usersOf(object: KubeObject): readonly Lookup[] {
 /** The kinds that an object can own. Null for custom resources, which can own any kind. */
 export function ownedKinds(kind: KindName): readonly KindName[] | null {
   return kindInfo(kind).owns ?? null
+}
+
+export type CreatableKind = Pick<ResourceInfo, 'group' | 'version' | 'kind' | 'namespaced'>
+
+/** A manifest to start from. Kinds without a starter get only `apiVersion`, `kind` and `metadata`. */
+export function starterManifest({ group, version, kind, namespaced }: CreatableKind, namespace: string): string {
+  const { starter = '' } = kindInfo({ group, kind })
+  const values: Readonly<Record<string, string>> = {
+    $apiVersion: group === '' ? version : `${group}/${version}`,
+    $name: `my-${kind.toLowerCase()}`,
+    $namespace: namespace,
+  }
+  const head = `apiVersion: $apiVersion\nkind: ${yamlScalar(kind)}\nmetadata:\n  name: $name\n`
+  return `${head}${namespaced ? '  namespace: $namespace\n' : ''}${starter && `${starter}\n`}`.replace(
+    /\$(apiVersion|namespace|name)/g,
+    token => yamlScalar(values[token] ?? ''),
+  )
+}
+
+/** Quotes names such as `123` and `no`, which YAML would not read as strings. */
+function yamlScalar(text: string): string {
+  const isPlain = /^[a-z][\w./-]*$/i.test(text) && !/^(y|n|yes|no|on|off|true|false|null)$/i.test(text)
+  return isPlain ? text : JSON.stringify(text)
 }

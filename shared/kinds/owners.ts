@@ -35,3 +35,9 @@ export function mainOwner(object: KubeObject): Owner | null {
   const owners = ownersOf(object)
   return owners.find(owner => owner.isController) ?? owners[0] ?? null
 }
+
+/** An object's finalizers, including `spec.finalizers` of a Namespace. */
+export function finalizersOf(object: unknown): readonly string[] {
+  const own = textAt(object, 'kind') === 'Namespace' ? listAt(object, 'spec', 'finalizers') : []
+  return [...listAt(object, 'metadata', 'finalizers'), ...own].filter(name => typeof name === 'string')
+}

@@ -30,12 +30,39 @@ export type KindOperation =
 /** Actions that connect to the containers behind an object. */
 export type StreamActionId = 'logs' | 'shell' | 'attach' | 'debug' | 'forward' | 'files'
 
+export type HealthState = 'healthy' | 'progressing' | 'degraded' | 'suspended' | 'unknown'
+
+export interface Health {
+  /** Null if there is nothing to report, as for a ConfigMap or a Deployment that is scaled to zero. */
+  readonly state: HealthState | null
+  /** For example `CrashLoopBackOff`. Empty if `ready` explains the state. */
+  readonly reason: string
+  /** For example `2/3`. Empty where a count does not apply. */
+  readonly ready: string
+}
+
+/** The text of a Table cell by lowercase column name. Empty if there is no such column. */
+export type CellText = (column: string) => string
+
+export type ActionId = KindOperation | StreamActionId
+
 /** What Gatehouse knows about a kind beyond discovery. Every field is optional. */
 export interface KindEntry {
   /** Defaults to the lowercase English plural of the kind. */
   readonly resource?: string
   /** Defaults to More for built-in API groups. Custom resources are listed by API group. */
   readonly navGroup?: NavGroup
+  /** Defaults to the standard conditions, such as Ready. */
+  readonly health?: (object: KubeObject) => Health
+  /**
+   * How lists get the same state as `health`: from the Table cells, or by requesting the full `object`
+   * with each row. Use cells for kinds with many or large objects. Without it, lists never show green.
+   */
+  readonly rowHealth?: ((cell: CellText) => Health) | 'object'
+  /** Condition types that should be True (positive) or False (negative), beyond the standard ones. */
+  readonly conditions?: { readonly positive?: readonly string[]; readonly negative?: readonly string[] }
+  /** The starter manifest below `metadata`. See `starters.ts`. */
+  readonly starter?: string
   /** Path to the Pod template. Empty for a Pod, which is its own template. */
   readonly podTemplate?: readonly string[]
   /** The objects that this one references or selects, in addition to those in its Pod template. */
@@ -47,6 +74,12 @@ export interface KindEntry {
   /** In menu order. */
   readonly operations?: readonly KindOperation[]
   readonly streams?: readonly StreamActionId[]
+  /** The actions that do not apply to a list row in its current state. */
+  readonly inapplicable?: (cell: CellText, health: Health | undefined) => readonly ActionId[]
+  /** Lowercase names of Table columns that contain ages although their type is not `date`. */
+  readonly ageColumns?: readonly string[]
+  /** A duration column that keeps counting only while another column has this value. */
+  readonly tickingWhile?: { readonly age: string; readonly column: string; readonly value: string }
 }
 
 export interface KindInfo extends KindEntry, KindName {

@@ -1,6 +1,7 @@
+import { jobStatus } from '../../../shared/kinds/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import { at, listOf } from '../../../shared/kube/index.ts'
-import { hasCondition, integer, text } from './cells.ts'
+import { integer, text } from './cells.ts'
 import { ageCell, humanDuration } from './duration.ts'
 import { booleanCell, containerCells, labelsCell, type Printer, selectorCell } from './print.ts'
 
@@ -43,15 +44,6 @@ const printDaemonSet: Printer = (object, now) => [
   ...containerCells(template(object)),
   selectorCell(at(object, 'spec', 'selector')),
 ]
-
-function jobStatus(job: KubeObject): string {
-  if (hasCondition(job, 'Complete')) return 'Complete'
-  if (hasCondition(job, 'Failed')) return 'Failed'
-  if (job.metadata.deletionTimestamp !== undefined) return 'Terminating'
-  for (const state of ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'])
-    if (hasCondition(job, state)) return state
-  return 'Running'
-}
 
 function jobCompletions(job: KubeObject): string {
   const succeeded = status(job, 'succeeded')

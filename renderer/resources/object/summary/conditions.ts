@@ -1,4 +1,5 @@
 import type { Meaning } from '../../../../shared/ipc/index.ts'
+import { conditionMeaning, kindOf } from '../../../../shared/kinds/index.ts'
 import type { KubeObject } from '../../../../shared/kube/index.ts'
 import { listAt, textAt } from '../../../../shared/kube/index.ts'
 
@@ -9,12 +10,8 @@ export interface Condition {
   readonly message: string
   /** Milliseconds since the epoch; null when the condition tells none. */
   readonly since: number | null
-  readonly meaning: Meaning
+  readonly meaning: Meaning | null
 }
-
-/** Conditions that are bad news when they hold. All others are good news. */
-const unwanted =
-  /Pressure$|Unavailable$|Failed$|Failure$|^Failing$|^Stalled$|^Degraded$|ContentRemaining$|FinalizersRemaining$|^NamespaceDeletion|^DisruptionTarget$|^Terminating$|^Dangling|^NonStructural|^KubernetesAPIApprovalPolicyNonconformant|^FailureTarget$/
 
 /** An object's conditions, the one that changed last first. */
 export function conditionsOf(object: KubeObject): readonly Condition[] {
@@ -29,16 +26,9 @@ export function conditionsOf(object: KubeObject): readonly Condition[] {
         reason: textAt(condition, 'reason'),
         message: textAt(condition, 'message'),
         since: Number.isNaN(since) ? null : since,
-        meaning: meaningOf(type, status),
+        meaning: conditionMeaning(kindOf(object), type, status),
       }
     })
     .filter(({ type }) => type !== '')
     .sort((a, b) => (b.since ?? 0) - (a.since ?? 0))
-}
-
-function meaningOf(type: string, status: string): Meaning {
-  if (status !== 'True' && status !== 'False') return 'unknown'
-  const isGood = (status === 'True') !== unwanted.test(type)
-  if (isGood) return 'good'
-  return 'bad'
 }

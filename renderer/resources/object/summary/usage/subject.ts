@@ -1,4 +1,4 @@
-import { kindOf, mapSelector, selectorAt } from '../../../../../shared/kinds/index.ts'
+import { kindInfo, kindOf, mapSelector, selectorAt } from '../../../../../shared/kinds/index.ts'
 import { type KubeObject, printLabelSelector } from '../../../../../shared/kube/index.ts'
 
 /** What has figures of use of its own. */
@@ -8,15 +8,6 @@ export interface UsageSubject {
   readonly labelSelector: string
 }
 
-const workloads = new Set([
-  'apps/Deployment',
-  'apps/StatefulSet',
-  'apps/DaemonSet',
-  'apps/ReplicaSet',
-  'batch/Job',
-  'argoproj.io/Rollout',
-])
-
 /** How an object is asked for its figures; null for what has none. */
 export function usageSubject(object: KubeObject): UsageSubject | null {
   const { group, kind } = kindOf(object)
@@ -24,7 +15,7 @@ export function usageSubject(object: KubeObject): UsageSubject | null {
   if (group === '' && kind === 'Node') return { type: 'node', labelSelector: '' }
   if (group === '' && kind === 'Namespace') return { type: 'namespace', labelSelector: '' }
   const isController = group === '' && kind === 'ReplicationController'
-  if (!isController && !workloads.has(`${group}/${kind}`)) return null
+  if (kindInfo({ group, kind }).podTemplate === undefined) return null
   const selector = isController
     ? mapSelector(object, 'spec', 'selector')
     : selectorAt(object, 'spec', 'selector')

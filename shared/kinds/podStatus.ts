@@ -1,0 +1,131 @@
+import { at, type KubeObject, listAt, numberAt, textAt } from '../kube/index.ts'
+import type { ActionId } from './types.ts'
+
+export interface PodSummary {
+  readonly status: string
+  readonly ready: string
+  readonly readinessGates: string
+  readonly restarts: number
+  /** A timestamp, or empty. */
+  readonly lastRestart: string
+}
+
+/** The columns of `kubectl get pods`. Follows `printPod` in k8s.io/kubernetes/pkg/printers/internalversion. */
+export function summarizePod(pod: KubeObject): PodSummary {
+  const { reason, ready, total, restarts, lastRestart } = summarize(pod)
+  const status = statusOf(pod, reason)
+  return { status, ready: `${ready}/${total}`, readinessGates: readinessGates(pod), restarts, lastRestart }
+}
+
+function hasCondition(pod: KubeObject, type: string): boolean {
+  return listAt(pod, 'status', 'conditions').some(each => at(each, 'type') === type && at(each, 'status') === 'True')
+}
+
+interface Summary {
+  reason: string
+  restarts: number
+  lastRestart: string
+  ready: number
+  total: number
+}
+
+function summarize(pod: KubeObject): Summary {
+  const sidecars = new Set(
+    listAt(pod, 'spec', 'initContainers')
+      .filter(container => at(container, 'restartPolicy') === 'Always')
+      .map(container => textAt(container, 'name')),
+  )
+  const summary: Summary = {
+    reason: phaseReason(pod),
+    restarts: 0,
+    lastRestart: '',
+    ready: 0,
+    total: listAt(pod, 'spec', 'containers').length + sidecars.size,
+  }
+  const isInitializing = addInitContainers(pod, sidecars, summary)
+  if (!isInitializing || hasCondition(pod, 'Initialized')) addContainers(pod, sidecars, summary)
+  return summary
+}
+
+function phaseReason(pod: KubeObject): string {
+  const isGated = listAt(pod, 'status', 'conditions').some(
+    condition => at(condition, 'type') === 'PodScheduled' && at(condition, 'reason') === 'SchedulingGated',
+  )
+  if (isGated) return 'SchedulingGated'
+  return textAt(pod, 'status', 'reason') || textAt(pod, 'status', 'phase')
+}
+
+function addRestarts(summary: Summary, status: unknown): void {
+  summary.restarts += (numberAt(status, 'restartCount') ?? 0)
+  const finished = textAt(status, 'lastState', 'terminated', 'finishedAt')
+  if (finished > summary.lastRestart) summary.lastRestart = finished
+}
+
+/** Returns whether an init container is still to finish; the first such one names the status. */
+function addInitContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: Summary): boolean {
+  const statuses = listAt(pod, 'status', 'initContainerStatuses')
+  const total = listAt(pod, 'spec', 'initContainers').length
+  for (const [index, status] of statuses.entries()) {
+    addRestarts(summary, status)
+    const terminated = at(status, 'state', 'terminated')
+    if (terminated !== undefined && (numberAt(terminated, 'exitCode') ?? 0) === 0) continue
+    if (sidecars.has(textAt(status, 'name')) && at(status, 'started') === true) {
+      if (at(status, 'ready') === true) summary.ready++
+      continue
+    }
+    const waiting = textAt(status, 'state', 'waiting', 'reason')
+    if (terminated !== undefined) summary.reason = `Init:${endReason(terminated)}`
+    else if (waiting !== '' && waiting !== 'PodInitializing') summary.reason = `Init:${waiting}`
+    else summary.reason = `Init:${index}/${total}`
+    return true
+  }
+  return false
+}
+
+function addContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: Summary): void {
+  summary.restarts = 0
+  summary.lastRestart = ''
+  for (const status of listAt(pod, 'status', 'initContainerStatuses'))
+    if (sidecars.has(textAt(status, 'name'))) addRestarts(summary, status)
+  let isAnyRunning = false
+  for (const status of listAt(pod, 'status', 'containerStatuses').toReversed()) {
+    addRestarts(summary, status)
+    const waiting = textAt(status, 'state', 'waiting', 'reason')
+    const terminated = at(status, 'state', 'terminated')
+    if (waiting !== '') summary.reason = waiting
+    else if (terminated !== undefined) summary.reason = endReason(terminated)
+    else if (at(status, 'ready') === true && at(status, 'state', 'running') !== undefined) {
+      isAnyRunning = true
+      summary.ready++
+    }
+  }
+  if (summary.reason === 'Completed' && isAnyRunning)
+    summary.reason = hasCondition(pod, 'Ready') ? 'Running' : 'NotReady'
+}
+
+function endReason(terminated: unknown): string {
+  const signal = (numberAt(terminated, 'signal') ?? 0)
+  const unnamed = signal === 0 ? `ExitCode:${(numberAt(terminated, 'exitCode') ?? 0)}` : `Signal:${signal}`
+  return textAt(terminated, 'reason') || unnamed
+}
+
+function statusOf(pod: KubeObject, reason: string): string {
+  if (pod.metadata.deletionTimestamp === undefined) return reason
+  if (at(pod, 'status', 'reason') === 'NodeLost') return 'Unknown'
+  const phase = at(pod, 'status', 'phase')
+  return phase === 'Succeeded' || phase === 'Failed' ? reason : 'Terminating'
+}
+
+function readinessGates(pod: KubeObject): string {
+  const gates = listAt(pod, 'spec', 'readinessGates')
+  if (gates.length === 0) return '<none>'
+  const open = gates.filter(gate => hasCondition(pod, textAt(gate, 'conditionType')))
+  return `${open.length}/${gates.length}`
+}
+
+/** The actions that a Pod does not support, given its STATUS column. */
+export function inapplicableToPod(isScheduled: boolean, status: string): readonly ActionId[] {
+  const needRunning: readonly ActionId[] = ['shell', 'attach', 'debug', 'forward', 'files', 'resize']
+  if (!isScheduled) return ['evict', 'logs', ...needRunning]
+  return /^(Completed|Succeeded|Failed|Evicted)$/.test(status) ? ['bind', ...needRunning] : ['bind']
+}
