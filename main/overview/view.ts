@@ -29,9 +29,7 @@ export interface OverviewStores {
 }
 
 export function overviewStores(decode: Decode): OverviewStores {
-  const counted = [...workloads, claims].map(
-    kind => [kind, healthStores(kind)] as const,
-  )
+  const counted = [...workloads, claims].map(kind => [kind, healthStores(kind)] as const)
   return {
     counted: new Map(counted),
     nodes: factStores('objects', readNode),

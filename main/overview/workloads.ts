@@ -1,5 +1,11 @@
 import type { KindTallies, Tally } from '../../shared/ipc/index.ts'
-import { type HealthState, healthMeaning, kindInfo, needsObjectForHealth, rowHealthOf } from '../../shared/kinds/index.ts'
+import {
+  type HealthState,
+  healthMeaning,
+  kindInfo,
+  needsObjectForHealth,
+  rowHealthOf,
+} from '../../shared/kinds/index.ts'
 import { type FactStore, type FollowedKind, factStores } from '../live/index.ts'
 import type { StoreKind } from '../watch/index.ts'
 import { equalFilter } from './filters.ts'
@@ -36,7 +42,8 @@ function tallyOf(fact: string, count: number, { kind, noHealth = '' }: CountedKi
   const state = fact.slice(0, fact.indexOf(' ')) as HealthState | 'none'
   const status = fact.slice(state.length + 1)
   const meaning = healthMeaning(state === 'none' ? null : state)
-  if (status === '') return { state: state === 'none' ? noHealth : state, count, meaning, filter: `is:${state}` }
+  if (status === '')
+    return { state: state === 'none' ? noHealth : state, count, meaning, filter: `is:${state}` }
   const filter = equalFilter('status', status)
   const label = fact === 'progressing Running' && kind === 'Pod' ? 'Running, not ready' : status
   return { state: label, count, meaning, filter: filter && `${filter} is:${state}` }

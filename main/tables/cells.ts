@@ -29,7 +29,9 @@ export class CellReader {
     this.names = names
     const ages = ['age', 'last seen', 'first seen', ...ageColumns]
     // The Created At column of RBAC kinds and CRDs has the type `date` but contains a timestamp.
-    this.#isAge = names.map((name, index) => ages.includes(name) || (columns[index]?.type === 'date' && name !== 'created at'))
+    this.#isAge = names.map(
+      (name, index) => ages.includes(name) || (columns[index]?.type === 'date' && name !== 'created at'),
+    )
     this.#creationColumn = names.indexOf('age')
     this.#tickingAge = names.indexOf(tickingWhile?.age ?? '\0')
     this.#tickingColumn = names.indexOf(tickingWhile?.column ?? '\0')
@@ -74,10 +76,7 @@ export class CellReader {
     if (typeof value !== 'string') return kept(texts, JSON.stringify(value))
     if (value === item.name) return item.name
     if (this.#isAge[index]) return momentOf(value, item.created, now) ?? kept(texts, value)
-    if (
-      index === this.#tickingAge &&
-      item.cells[this.#tickingColumn] === this.#tickingWhile?.value
-    ) {
+    if (index === this.#tickingAge && item.cells[this.#tickingColumn] === this.#tickingWhile?.value) {
       const age = parseAge(value)
       if (age !== null) return { prefix: '', since: now - age, suffix: '' }
     }

@@ -47,7 +47,9 @@ export function createTables(options: {
       new YamlCopying(params, { contexts, shareable, onBug, contextName: viewOptions.contextName }, notify),
     'tables.labels': (params, signal) => labelTerms(contexts, params, signal),
     'tables.access': ({ context, checks }, signal) =>
-      Promise.all(checks.map(check => isAllowed(contexts.get(context).session, check, signal).catch(() => null))),
+      Promise.all(
+        checks.map(check => isAllowed(contexts.get(context).session, check, signal).catch(() => null)),
+      ),
     'tables.search': (params, signal) =>
       searchStores(
         environment.inUse.keys(),

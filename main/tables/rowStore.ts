@@ -1,6 +1,13 @@
 import type { Clock, Unsubscribe } from '../../shared/flow/index.ts'
 import type { Cell, Column } from '../../shared/ipc/index.ts'
-import { type CellText, type Health, type KindInfo, needsObjectForHealth, resourceInfo, rowHealthOf } from '../../shared/kinds/index.ts'
+import {
+  type CellText,
+  type Health,
+  type KindInfo,
+  needsObjectForHealth,
+  resourceInfo,
+  rowHealthOf,
+} from '../../shared/kinds/index.ts'
 import type { ContextId, Resource } from '../../shared/kube/index.ts'
 import type { Received, ReceivedColumn, StoreKind, WatchStore } from '../watch/index.ts'
 import { CellReader, textOfCell } from './cells.ts'

@@ -1,5 +1,5 @@
-import { nodeStatus } from '../../shared/kinds/index.ts'
 import type { Allocatable, PartUsage, QuotaLine } from '../../shared/ipc/index.ts'
+import { nodeStatus } from '../../shared/kinds/index.ts'
 import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import { podSum } from '../../shared/quantity/index.ts'
 import { factStores } from '../live/index.ts'

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import type { PolicyInventory, WebhookInventory } from '../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
+import { useFindings } from '../live/index.ts'
 import { addressOf } from '../routing/index.ts'
 import { Button, MeaningMark } from '../ui/index.ts'
 import styles from './Overview.module.css'
@@ -33,6 +34,10 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
   const sources = admissionSources(policies, webhooks)
   const isReading = policies === null || webhooks === null || sources.some(({ state }) => state === 'loading')
   const unread = unreadInWords(sources)
+  const view = useFindings(context, { depth: 'configuration', isInFront: false }).value
+  const findings = view?.findings.filter(({ severity }) => severity !== 'info') ?? []
+  // The card never reports that all is well: the Findings view runs more checks than this page does.
+  if (problems.length === 0 && findings.length === 0 && unread === null && !isReading) return null
   const fitting = problems.filter(({ worst }) => only === null || worst === only)
   const shown = isWhole || only !== null ? fitting : fitting.slice(0, shownAtFirst)
   return (
@@ -54,8 +59,12 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
         })}
       </div>
       {problems.length === 0 && isReading && <Remark>Reading policies and webhooks…</Remark>}
-      {problems.length === 0 && !isReading && unread === null && (
-        <Remark meaning="good">Nothing is wrong with the policies and webhooks.</Remark>
+      {findings.length > 0 && (
+        <Remark meaning={findings.some(({ severity }) => severity === 'high') ? 'bad' : 'warning'}>
+          <AppLink to={addressOf.findings(context)}>
+            {counted(findings.length, 'configuration finding')}
+          </AppLink>
+        </Remark>
       )}
       {unread !== null && (
         <Remark meaning="unknown">{`${unread}. What cannot be read may well be in force.`}</Remark>

@@ -40,19 +40,17 @@ export function NodesCard({
               })}
             </NodeLine>
           ))}
-          <NodeLine label="Pressure">
-            {pressures.length === 0 ? (
-              <span className={styles.quiet}>none reported</span>
-            ) : (
-              pressures.map(({ condition, nodes, filter }) => (
+          {pressures.length > 0 && (
+            <NodeLine label="Problems">
+              {pressures.map(({ condition, nodes, filter }) => (
                 <TallyTag
                   key={condition}
                   to={filter === null ? null : listOf(context, source, { filter })}
                   tally={{ state: condition, count: nodes.length, meaning: 'bad' }}
                 />
-              ))
-            )}
-          </NodeLine>
+              ))}
+            </NodeLine>
+          )}
         </dl>
       )}
     </Card>

@@ -53,9 +53,7 @@ function NamespaceLine({
       <td>
         {isAbsent(source) || source.state === 'loading' ? (
           <Absent source={source} what="namespaces" />
-        ) : terminating.length === 0 ? (
-          <span className={styles.quiet}>none is being deleted</span>
-        ) : (
+        ) : terminating.length === 0 ? null : (
           <>
             {stuck !== null && (
               <AppLink to={stuck}>{`${numberText(terminating.length)} being deleted`}</AppLink>
@@ -119,23 +117,13 @@ export function UnreadableCard({
   readonly unreadable: readonly Unreadable[]
   readonly isDump: boolean
 }) {
+  if (unreadable.length === 0) return null
   return (
-    <Card
-      title={isDump ? 'Not in the dump' : 'Not readable'}
-      aside={unreadable.length === 0 ? undefined : numberText(unreadable.length)}
-    >
-      {unreadable.length === 0 ? (
-        <Remark meaning="good">
-          {isDump
-            ? 'The dump holds every kind that this page shows.'
-            : 'Everything that this page shows can be read.'}
-        </Remark>
-      ) : (
-        <Unread
-          unreadable={unreadable.filter(({ isAway }) => !isAway)}
-          away={unreadable.filter(({ isAway }) => isAway)}
-        />
-      )}
+    <Card title={isDump ? 'Not in the dump' : 'Not readable'} aside={numberText(unreadable.length)}>
+      <Unread
+        unreadable={unreadable.filter(({ isAway }) => !isAway)}
+        away={unreadable.filter(({ isAway }) => isAway)}
+      />
     </Card>
   )
 }

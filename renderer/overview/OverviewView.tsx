@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Overview } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { useContextEntry, useIsViewActive, useStream } from '../live/index.ts'
+import { ClockSkewNotice } from '../table/index.ts'
 import { Age, Banner, EmptyState, useLater } from '../ui/index.ts'
 import { AdmissionCard } from './AdmissionCard.tsx'
 import { CertificatesCard } from './CertificatesCard.tsx'
@@ -70,6 +71,7 @@ function Page({ context, overview }: { readonly context: ContextId; readonly ove
           The connection is lost; this is how it stood <Age since={since} /> ago. It is being opened again.
         </Banner>
       )}
+      <ClockSkewNotice context={context} />
       <h1 className="visually-hidden">{`Overview of ${name}`}</h1>
       <div className={styles.columns}>
         <div className={styles.front}>

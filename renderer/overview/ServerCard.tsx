@@ -26,10 +26,14 @@ export function ServerCard({
         {health.map(report => (
           <HealthLine key={report.path} report={report} />
         ))}
-        <dt>API services</dt>
-        <dd>
-          <ApiServices context={context} services={apiServices} />
-        </dd>
+        {apiServices.source.state !== 'notServed' && (
+          <>
+            <dt>APIServices</dt>
+            <dd>
+              <ApiServices context={context} services={apiServices} />
+            </dd>
+          </>
+        )}
       </dl>
     </Card>
   )

@@ -1,7 +1,7 @@
 import type { Overview, OverviewSource, WarningGroup } from '../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
 import { addressOf } from '../routing/index.ts'
-import { Age, MeaningMark, momentText } from '../ui/index.ts'
+import { Age, MeaningMark } from '../ui/index.ts'
 import styles from './Overview.module.css'
 import { Absent, AppLink, Card, isAbsent, listOf, numberText, Remark } from './parts.tsx'
 
@@ -14,6 +14,7 @@ export function WarningsCard({
   readonly overview: Overview
 }) {
   const { source, events, groups, omitted } = warnings
+  if (groups.length === 0 && (source.state === 'live' || source.state === 'notServed')) return null
   const all = listOf(context, source, { fieldSelector: 'type=Warning' })
   return (
     <Card
@@ -29,12 +30,6 @@ export function WarningsCard({
     >
       {isAbsent(source) || (source.state === 'loading' && groups.length === 0) ? (
         <Absent source={source} what="events" />
-      ) : groups.length === 0 ? (
-        <Remark meaning="good">
-          {takenAt === null
-            ? 'Nothing warned. Events of the last hour are all normal.'
-            : `Nothing warned in the hour before ${momentText(takenAt)}, the newest time in the dump.`}
-        </Remark>
       ) : (
         <ul className={styles.warnings}>
           {groups.map(group => (
@@ -61,7 +56,7 @@ interface WarningLineProps {
 }
 
 function WarningLine({ context, source, group }: WarningLineProps) {
-  const { reason, kind, namespace, objects, occurrences, last, message, subject, subjectName } = group
+  const { reason, kind, namespace, objects, last, message, subject, subjectName } = group
   const name = visibleText(subjectName)
   return (
     <li className={styles.warningRow}>
@@ -79,7 +74,7 @@ function WarningLine({ context, source, group }: WarningLineProps) {
           <Age since={last} />
         </span>
       </div>
-      <p className={styles.message} title={occurrences > 1 ? `${occurrences} times` : undefined}>
+      <p className={styles.message} title={visibleText(message)}>
         {visibleText(message)}
       </p>
     </li>

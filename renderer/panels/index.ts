@@ -1,6 +1,7 @@
 /** Lets any view open the dock, an editor, a review or a dialog without importing it. */
 
 export { endClosing, requestClose, useClosing } from './closing.ts'
+export { createObject } from './create.ts'
 export {
   changeDock,
   clearNews,
@@ -47,4 +48,3 @@ export {
   type StreamQuestion,
   useStreamQuestion,
 } from './streams.ts'
-export { createObject } from './create.ts'

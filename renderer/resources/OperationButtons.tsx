@@ -26,7 +26,7 @@ export function OperationButtons({
           label="Operations"
           trigger={
             <Button label="More operations">
-              {first.length === 0 ? 'Change' : 'More'} <Icon name="chevronDown" />
+              {first.length === 0 ? 'Actions' : 'More'} <Icon name="chevronDown" />
             </Button>
           }
           entries={operationEntries(others)}

@@ -1,4 +1,5 @@
 import type { ContextEntry, OperationType } from '../../shared/ipc/index.ts'
+import { type ActionId, inapplicableToPod, resourceInfo, summarizePod } from '../../shared/kinds/index.ts'
 import type { ContextId, KubeObject, ObjectRef, Resource, ResourceInfo } from '../../shared/kube/index.ts'
 import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import { openOperation } from '../panels/index.ts'
@@ -14,21 +15,6 @@ export interface OperationAction {
   readonly refusal: string | null
   /** Opens its dialog, or says why not. */
   readonly run: () => void
-}
-
-const rollout: readonly OperationType[] = ['restart', 'rollBack', 'containers']
-const ofKind: Readonly<Record<string, readonly OperationType[]>> = {
-  '/pods': ['evict', 'resize', 'containers', 'bind'],
-  '/nodes': ['cordon', 'uncordon', 'drain', 'taints'],
-  '/configmaps': ['keys'],
-  '/secrets': ['keys'],
-  '/serviceaccounts': ['token'],
-  'apps/deployments': ['restart', 'pause', 'resume', 'rollBack', 'containers'],
-  'apps/statefulsets': rollout,
-  'apps/daemonsets': rollout,
-  'batch/jobs': ['suspend', 'unsuspend'],
-  'batch/cronjobs': ['trigger', 'suspend', 'unsuspend', 'containers'],
-  'certificates.k8s.io/certificatesigningrequests': ['approve', 'deny'],
 }
 
 /** Operations on a subresource, which the server may not serve. */
@@ -57,12 +43,12 @@ export function operationActions(
   targets: readonly ObjectRef[],
   kind: ResourceInfo | null,
   entry: ContextEntry | null,
-  needless: ReadonlySet<OperationType> = new Set(),
+  inapplicable: ReadonlySet<string> = new Set(),
 ): readonly OperationAction[] {
   if (kind === null || targets.length === 0) return []
   const refusal = writeRefusal(entry)
   return idsOf(kind)
-    .filter(id => !needless.has(id) && (targets.length === 1 || !oneAtATime.has(id)))
+    .filter(id => !inapplicable.has(id) && (targets.length === 1 || !oneAtATime.has(id)))
     .map(id => ({
       id,
       ...words[id],
@@ -71,21 +57,25 @@ export function operationActions(
     }))
 }
 
-/** Operations that would change nothing of an object as it is: one of each pair, and what has ended. */
-export function needlessFor(object: KubeObject): ReadonlySet<OperationType> {
+/** The actions that do not apply to an object in its current state. */
+export function inapplicableTo(object: KubeObject): ReadonlySet<ActionId> {
   const is = (field: string) => at(object, 'spec', field) === true
   const conditions = listAt(object, 'status', 'conditions')
   const has = (...types: readonly string[]) =>
     conditions.some(
       each => types.includes(textAt(each, 'type')) && (textAt(each, 'status') || 'True') === 'True',
     )
-  return new Set([
+  return new Set<ActionId>([
     is('paused') ? 'pause' : 'resume',
     is('unschedulable') ? 'cordon' : 'uncordon',
     is('suspend') ? 'suspend' : 'unsuspend',
-    ...(object.kind === 'Job' && has('Complete', 'Failed') ? (['suspend', 'unsuspend'] as const) : []),
+    ...(object.kind === 'Job' && has('Complete', 'Failed')
+      ? (['suspend', 'unsuspend', 'shell'] as const)
+      : []),
     ...(has('Approved', 'Denied') ? (['approve', 'deny'] as const) : []),
-    ...(textAt(object, 'spec', 'nodeName') === '' ? (['evict', 'resize'] as const) : (['bind'] as const)),
+    ...(object.kind === 'Pod'
+      ? inapplicableToPod(textAt(object, 'spec', 'nodeName') !== '', summarizePod(object).status)
+      : []),
   ])
 }
 
@@ -111,7 +101,7 @@ export function writeRefusal(entry: ContextEntry | null): string | null {
 
 function idsOf(kind: ResourceInfo): readonly OperationType[] {
   const serves = (name: string) => kind.subresources.some(each => each.name === name)
-  const special = (ofKind[`${kind.group}/${kind.resource}`] ?? []).filter(id => {
+  const special = (resourceInfo(kind)?.operations ?? []).filter(id => {
     const subresource = subresourceOf[id]
     return subresource === undefined ? kind.verbs.includes('patch') : serves(subresource)
   })

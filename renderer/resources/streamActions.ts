@@ -1,4 +1,5 @@
 import type { ContextEntry } from '../../shared/ipc/index.ts'
+import { resourceInfo, type StreamActionId } from '../../shared/kinds/index.ts'
 import type { ContextId, ObjectRef, Resource } from '../../shared/kube/index.ts'
 import {
   openAttach,
@@ -10,8 +11,6 @@ import {
   streamRefusal,
 } from '../panels/index.ts'
 import { announce } from '../ui/index.ts'
-
-type StreamActionId = 'logs' | 'shell' | 'attach' | 'debug' | 'forward' | 'files'
 
 /** Something that leads into the running containers behind an object. */
 export interface StreamAction {
@@ -26,19 +25,6 @@ export interface StreamAction {
   readonly refusal: string | null
   /** Does it, or says why not. */
   readonly run: () => void
-}
-
-const workload: readonly StreamActionId[] = ['logs', 'shell', 'forward']
-const ofKind: Readonly<Record<string, readonly StreamActionId[]>> = {
-  '/pods': ['logs', 'shell', 'attach', 'debug', 'forward', 'files'],
-  '/services': ['logs', 'forward'],
-  '/nodes': ['debug'],
-  '/replicationcontrollers': workload,
-  'apps/deployments': workload,
-  'apps/statefulsets': workload,
-  'apps/daemonsets': workload,
-  'apps/replicasets': workload,
-  'batch/jobs': ['logs', 'shell'],
 }
 
 /** Whether the kind has pods whose logs can be read. */
@@ -79,8 +65,8 @@ export function offeredActions(
   return entry?.origin === 'kubeconfig' ? actions : actions.filter(({ refusal }) => refusal === null)
 }
 
-function idsOf({ group, resource }: Resource): readonly StreamActionId[] {
-  return ofKind[`${group}/${resource}`] ?? []
+function idsOf(resource: Resource): readonly StreamActionId[] {
+  return resourceInfo(resource)?.streams ?? []
 }
 
 interface ActionWords {

@@ -57,7 +57,10 @@ export class PaintedRow {
       const cell = this.#cells[place]
       if (cell === undefined) continue
       const isSame =
-        column.type === 'cell' && !column.showsHealth && !isFresh && before?.cells[column.index] === row?.cells[column.index]
+        column.type === 'cell' &&
+        !column.showsHealth &&
+        !isFresh &&
+        before?.cells[column.index] === row?.cells[column.index]
       if (isSame && looks.renderCell === undefined) continue
       const drawing = drawingOf(row, column, looks)
       cell.draw(drawing, now)

@@ -41,7 +41,10 @@ export function isStatusColumn(name: string): boolean {
 }
 
 /** A Ready cell also shows the reason, because `3/3` does not explain a stuck rollout. */
-export function healthCellText({ health, cells }: Row, column: { readonly name: string; readonly index: number }): string {
+export function healthCellText(
+  { health, cells }: Row,
+  column: { readonly name: string; readonly index: number },
+): string {
   const text = String(cells[column.index] ?? '')
   return column.name === 'Ready' && health !== undefined ? healthLabel({ ...health, ready: text }) : text
 }
@@ -82,7 +85,18 @@ export function shownColumns(columns: readonly Column[], choice: ColumnChoice): 
     const isNumber = isDate || column.type === 'integer' || column.type === 'number' || name === 'Restarts'
     const widest = name === 'Message' ? widestText : undefined
     const showsHealth = name === healthColumn
-    return [{ type: 'cell', name, description, index, isNumber, isDate, ...(widest && { widest }), ...(showsHealth && { showsHealth }) }]
+    return [
+      {
+        type: 'cell',
+        name,
+        description,
+        index,
+        isNumber,
+        isDate,
+        ...(widest && { widest }),
+        ...(showsHealth && { showsHealth }),
+      },
+    ]
   })
   // Events have a name that is of no use; kinds without any column still have theirs.
   if (columns.some(({ name }) => name === 'Name')) return shown
@@ -157,7 +171,9 @@ function contentWidth(column: ShownColumn, characters: number): number {
     case 'context':
       return characters * sans
     case 'cell':
-      return column.showsHealth || isStatusColumn(column.name) ? characters * chip + chipFrame : characters * monospace
+      return column.showsHealth || isStatusColumn(column.name)
+        ? characters * chip + chipFrame
+        : characters * monospace
   }
 }
 

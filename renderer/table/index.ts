@@ -4,6 +4,7 @@
  */
 
 export { CellContent } from './CellContent.tsx'
+export { ClockSkewNotice } from './ClockSkewNotice.tsx'
 export { choosableColumns, type ShownColumn, shownColumns } from './columns.ts'
 export type { Cursor } from './cursor.ts'
 export type { CellFigure, RowFigures } from './figures.ts'

@@ -91,10 +91,14 @@ export function progressText(received: number, total: number | null): string {
  * resource and scope.
  * @param plural of the kind, for titles
  */
-export function noticesOf(sources: readonly SourceStatus[], plural: string): readonly Notice[] {
+export function noticesOf(
+  sources: readonly SourceStatus[],
+  plural: string,
+  isNamespaced = true,
+): readonly Notice[] {
   const notices = new Map<string, Notice>()
   for (const source of sources) {
-    const notice = noticeOf(source, plural)
+    const notice = noticeOf(source, plural, isNamespaced)
     if (notice === null) continue
     const key = `${notice.title} ${notice.detail}`
     const same = notices.get(key)
@@ -112,7 +116,7 @@ export function noticesOf(sources: readonly SourceStatus[], plural: string): rea
   return [...notices.values()]
 }
 
-function noticeOf(source: SourceStatus, plural: string): Notice | null {
+function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): Notice | null {
   const status: SourcePhase = source.status
   switch (status.phase) {
     case 'waiting':
@@ -125,7 +129,9 @@ function noticeOf(source: SourceStatus, plural: string): Notice | null {
       return {
         ...plain(source, status.error),
         meaning: 'unknown',
-        title: `You may not list ${plural} ${scopeText(source.namespace)}`,
+        title: isNamespaced
+          ? `You may not list ${plural} ${scopeText(source.namespace)}`
+          : `No permission to list ${plural}`,
         readableNamespaces: status.readableNamespaces,
       }
     case 'loginNeeded':

@@ -8,7 +8,7 @@ const day = 24 * hour
 
 describe('a duration reads as kubectl writes it', () => {
   it.each([
-    [-10 * second, '<invalid>'],
+    [-10 * second, '-10s'],
     [-second, '0s'],
     [0, '0s'],
     [119 * second, '119s'],

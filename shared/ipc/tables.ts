@@ -143,7 +143,14 @@ const source = z.strictObject({
 })
 
 const segment = z.string().max(1024)
-const accessCheck = z.strictObject({ verb: segment, group: segment, resource: segment, subresource: segment, namespace: segment, name: segment })
+const accessCheck = z.strictObject({
+  verb: segment,
+  group: segment,
+  resource: segment,
+  subresource: segment,
+  namespace: segment,
+  name: segment,
+})
 
 export const tables = {
   'tables.view': stateStream<TableFrame>()(

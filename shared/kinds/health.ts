@@ -10,7 +10,15 @@ type Meaning = 'good' | 'warning' | 'bad' | 'unknown'
 const terminating = health('progressing', 'Terminating')
 
 /** Conditions that should be True on any kind, most significant first. */
-const positiveConditions = ['Ready', 'Available', 'Established', 'Healthy', 'Accepted', 'Programmed', 'Succeeded']
+const positiveConditions = [
+  'Ready',
+  'Available',
+  'Established',
+  'Healthy',
+  'Accepted',
+  'Programmed',
+  'Succeeded',
+]
 /** Conditions that should be False on any kind. */
 const negativeConditions = ['Stalled', 'Degraded', 'Failed']
 
@@ -77,8 +85,10 @@ export function conditionMeaning(kind: KindName, type: string, status: string): 
   return (status === 'True') === isNegative ? 'bad' : 'good'
 }
 
-const warningWords = /^(Pending|Terminating|Released|Progressing|Suspended|Warning|OutOfSync|Waiting|Ready,Sched.*)$/
-const failureWords = /^(Lost|NotReady.*|Evicted|OOMKilled|Denied|False|Degraded|Unhealthy|Failed.*|Err[A-Z].*)$|(BackOff|Error)$/
+const warningWords =
+  /^(Pending|Terminating|Released|Progressing|Suspended|Warning|OutOfSync|Waiting|Ready,Sched.*)$/
+const failureWords =
+  /^(Lost|NotReady.*|Evicted|OOMKilled|Denied|False|Degraded|Unhealthy|Failed.*|Err[A-Z].*)$|(BackOff|Error)$/
 
 /** Flags problems in the status cells of kinds without health rules. Never `good`: the object was not checked. */
 export function statusWordMeaning(word: string): Meaning | null {

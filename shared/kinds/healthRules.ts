@@ -84,7 +84,9 @@ function podStatusHealth(status: string, ready: string, readinessGates: string):
     const [have, want] = ready.split('/')
     const [open, gates = open] = readinessGates.split('/')
     if (have !== want) return health('progressing', '', ready)
-    return open === gates ? health('healthy', '', ready) : health('progressing', 'ReadinessGatesNotReady', ready)
+    return open === gates
+      ? health('healthy', '', ready)
+      : health('progressing', 'ReadinessGatesNotReady', ready)
   }
   if (status === 'Completed' || status === 'Succeeded') return health('healthy', 'Completed')
   if (status === 'SchedulingGated') return health('suspended', status)
@@ -104,7 +106,10 @@ function jobStatusHealth(status: string, failureReason = ''): Health {
   if (status.startsWith('Fail')) return health('degraded', failureReason || status)
   // Kubernetes before 1.30 has no STATUS column for Jobs.
   if (status === '') return health('unknown', 'Unknown')
-  return health(status === 'Complete' ? 'healthy' : status === 'Suspended' ? 'suspended' : 'progressing', status)
+  return health(
+    status === 'Complete' ? 'healthy' : status === 'Suspended' ? 'suspended' : 'progressing',
+    status,
+  )
 }
 
 export function jobHealth(job: KubeObject): Health {

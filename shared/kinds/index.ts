@@ -4,6 +4,8 @@
  */
 export * from './admission.ts'
 export { bindingParameters } from './configuration.ts'
+export * from './health.ts'
+export { jobStatus, nodeStatus, nodeStatusHealth } from './healthRules.ts'
 export * from './info.ts'
 export {
   type KindName,
@@ -16,8 +18,6 @@ export {
 export { type ManagedBy, managedBy } from './managedBy.ts'
 export { finalizersOf, mainOwner, type Owner } from './owners.ts'
 export { isPortNumber, type PodPort, podPorts, portBehind, portOfPod, portOfService } from './podPorts.ts'
-export * from './health.ts'
-export { jobStatus, nodeStatus, nodeStatusHealth } from './healthRules.ts'
 export { inapplicableToPod, summarizePod } from './podStatus.ts'
 export * from './types.ts'
 export { podClaims } from './workloads.ts'

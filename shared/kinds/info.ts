@@ -77,7 +77,10 @@ export function ownedKinds(kind: KindName): readonly KindName[] | null {
 export type CreatableKind = Pick<ResourceInfo, 'group' | 'version' | 'kind' | 'namespaced'>
 
 /** A manifest to start from. Kinds without a starter get only `apiVersion`, `kind` and `metadata`. */
-export function starterManifest({ group, version, kind, namespaced }: CreatableKind, namespace: string): string {
+export function starterManifest(
+  { group, version, kind, namespaced }: CreatableKind,
+  namespace: string,
+): string {
   const { starter = '' } = kindInfo({ group, kind })
   const values: Readonly<Record<string, string>> = {
     $apiVersion: group === '' ? version : `${group}/${version}`,

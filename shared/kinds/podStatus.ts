@@ -18,7 +18,9 @@ export function summarizePod(pod: KubeObject): PodSummary {
 }
 
 function hasCondition(pod: KubeObject, type: string): boolean {
-  return listAt(pod, 'status', 'conditions').some(each => at(each, 'type') === type && at(each, 'status') === 'True')
+  return listAt(pod, 'status', 'conditions').some(
+    each => at(each, 'type') === type && at(each, 'status') === 'True',
+  )
 }
 
 interface Summary {
@@ -56,7 +58,7 @@ function phaseReason(pod: KubeObject): string {
 }
 
 function addRestarts(summary: Summary, status: unknown): void {
-  summary.restarts += (numberAt(status, 'restartCount') ?? 0)
+  summary.restarts += numberAt(status, 'restartCount') ?? 0
   const finished = textAt(status, 'lastState', 'terminated', 'finishedAt')
   if (finished > summary.lastRestart) summary.lastRestart = finished
 }
@@ -104,8 +106,8 @@ function addContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: 
 }
 
 function endReason(terminated: unknown): string {
-  const signal = (numberAt(terminated, 'signal') ?? 0)
-  const unnamed = signal === 0 ? `ExitCode:${(numberAt(terminated, 'exitCode') ?? 0)}` : `Signal:${signal}`
+  const signal = numberAt(terminated, 'signal') ?? 0
+  const unnamed = signal === 0 ? `ExitCode:${numberAt(terminated, 'exitCode') ?? 0}` : `Signal:${signal}`
   return textAt(terminated, 'reason') || unnamed
 }
 

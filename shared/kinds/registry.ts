@@ -1,7 +1,4 @@
 import { at, textAt } from '../kube/index.ts'
-import { daemonSetHealth, deploymentHealth, jobHealth, jobRowHealth, nodeStatus, nodeStatusHealth, phaseHealth, podHealth, podRowHealth, replicaSetHealth, replicaSetRowHealth, sliceHealth, statefulSetHealth, suspendHealth } from './healthRules.ts'
-import { autoscalerStarter, bindingStarter, claimStarter, cronJobStarter, ingressStarter, jobStarter, networkPolicyStarter, podStarter, policyBindingStarter, policyStarter, roleStarter, serviceStarter, workloadStarter } from './starters.ts'
-import { inapplicableToPod } from './podStatus.ts'
 import { accountReferences, bindingReferences, roleUsers } from './access.ts'
 import {
   apiServiceReferences,
@@ -11,6 +8,22 @@ import {
   serviceCallers,
   webhookReferences,
 } from './configuration.ts'
+import {
+  daemonSetHealth,
+  deploymentHealth,
+  jobHealth,
+  jobRowHealth,
+  nodeStatus,
+  nodeStatusHealth,
+  phaseHealth,
+  podHealth,
+  podRowHealth,
+  replicaSetHealth,
+  replicaSetRowHealth,
+  sliceHealth,
+  statefulSetHealth,
+  suspendHealth,
+} from './healthRules.ts'
 import { kinds, namespaceOf } from './lookup.ts'
 import {
   gatewayReferences,
@@ -21,6 +34,22 @@ import {
   sliceReferences,
   sliceUsers,
 } from './network.ts'
+import { inapplicableToPod } from './podStatus.ts'
+import {
+  autoscalerStarter,
+  bindingStarter,
+  claimStarter,
+  cronJobStarter,
+  ingressStarter,
+  jobStarter,
+  networkPolicyStarter,
+  podStarter,
+  policyBindingStarter,
+  policyStarter,
+  roleStarter,
+  serviceStarter,
+  workloadStarter,
+} from './starters.ts'
 import { claimReferences, classUsers, volumeReferences, volumeUsers } from './storage.ts'
 import type { KindEntry } from './types.ts'
 import { podsSelectedBy, podsUsing, scaleTarget, selectorUsers, workloadUsers } from './workloads.ts'
@@ -32,131 +61,169 @@ const workload: KindEntry = {
   owns: [kinds.pod],
   streams: ['logs', 'shell', 'forward'],
 }
-const replicaSet: KindEntry = { ...workload, health: replicaSetHealth, rowHealth: replicaSetRowHealth, conditions: { negative: ['ReplicaFailure'] } }
-const phased: KindEntry = { health: object => phaseHealth(textAt(object, 'status', 'phase')), rowHealth: cell => phaseHealth(cell('status')) }
+const replicaSet: KindEntry = {
+  ...workload,
+  health: replicaSetHealth,
+  rowHealth: replicaSetRowHealth,
+  conditions: { negative: ['ReplicaFailure'] },
+}
+const phased: KindEntry = {
+  health: object => phaseHealth(textAt(object, 'status', 'phase')),
+  rowHealth: cell => phaseHealth(cell('status')),
+}
 const revision = { group: 'apps', kind: 'ControllerRevision' }
 const route: KindEntry = { references: routeReferences }
 
 /** One entry for each kind, keyed by `group/Kind`. The sidebar lists kinds in this order. */
 export const registry: Readonly<Record<string, KindEntry>> = {
   '/Pod': {
-navGroup: 'Workloads',
+    navGroup: 'Workloads',
     podTemplate: [],
     users: pod => selectorUsers(namespaceOf(pod), pod),
     owns: [kinds.volumeClaim, { group: 'resource.k8s.io', kind: 'ResourceClaim' }],
     operations: ['evict', 'resize', 'containers', 'bind'],
     streams: ['logs', 'shell', 'attach', 'debug', 'forward', 'files'],
-health: podHealth, rowHealth: podRowHealth,
-conditions: { positive: ['PodScheduled', 'Initialized', 'ContainersReady', 'PodReadyToStartContainers'], negative: ['DisruptionTarget'] },
-inapplicable: cell => inapplicableToPod(cell('node') !== '<none>', cell('status')), starter: podStarter,
-},
+    health: podHealth,
+    rowHealth: podRowHealth,
+    conditions: {
+      positive: ['PodScheduled', 'Initialized', 'ContainersReady', 'PodReadyToStartContainers'],
+      negative: ['DisruptionTarget'],
+    },
+    inapplicable: cell => inapplicableToPod(cell('node') !== '<none>', cell('status')),
+    starter: podStarter,
+  },
   'apps/Deployment': {
-...workload,
+    ...workload,
     owns: [{ group: 'apps', kind: 'ReplicaSet' }],
     operations: ['restart', 'pause', 'resume', 'rollBack', 'containers'],
-health: deploymentHealth, rowHealth: 'object', conditions: { positive: ['Progressing'], negative: ['ReplicaFailure'] },
-inapplicable: (_cell, health) => health?.state === 'suspended' ? ['pause'] : health?.state === 'degraded' ? [] : ['resume'],
-starter: workloadStarter('  replicas: 1\n'),
-},
+    health: deploymentHealth,
+    rowHealth: 'object',
+    conditions: { positive: ['Progressing'], negative: ['ReplicaFailure'] },
+    inapplicable: (_cell, health) =>
+      health?.state === 'suspended' ? ['pause'] : health?.state === 'degraded' ? [] : ['resume'],
+    starter: workloadStarter('  replicas: 1\n'),
+  },
   'apps/StatefulSet': {
-...workload,
+    ...workload,
     owns: [kinds.pod, kinds.volumeClaim, revision],
     operations: ['restart', 'rollBack', 'containers'],
-health: statefulSetHealth, rowHealth: 'object', starter: workloadStarter('  replicas: 1\n  serviceName: my-service\n'),
-},
+    health: statefulSetHealth,
+    rowHealth: 'object',
+    starter: workloadStarter('  replicas: 1\n  serviceName: my-service\n'),
+  },
   'apps/DaemonSet': {
-...workload,
+    ...workload,
     owns: [kinds.pod, revision],
     operations: ['restart', 'rollBack', 'containers'],
-health: daemonSetHealth, rowHealth: 'object', starter: workloadStarter(''),
-},
+    health: daemonSetHealth,
+    rowHealth: 'object',
+    starter: workloadStarter(''),
+  },
   'apps/ReplicaSet': { ...replicaSet, starter: workloadStarter('  replicas: 1\n') },
   'batch/Job': {
-...workload,
+    ...workload,
     operations: ['suspend', 'unsuspend'],
     streams: ['logs', 'shell'],
-health: jobHealth, rowHealth: jobRowHealth, conditions: { positive: ['Complete', 'SuccessCriteriaMet'], negative: ['FailureTarget'] },
-inapplicable: cell => cell('status') === 'Suspended' ? ['suspend', 'shell'] : /^(Complete|Failed)$/.test(cell('status')) ? ['suspend', 'unsuspend', 'shell'] : ['unsuspend'],
-tickingWhile: { age: 'duration', column: 'status', value: 'Running' }, starter: jobStarter,
-},
+    health: jobHealth,
+    rowHealth: jobRowHealth,
+    conditions: { positive: ['Complete', 'SuccessCriteriaMet'], negative: ['FailureTarget'] },
+    inapplicable: cell =>
+      cell('status') === 'Suspended'
+        ? ['suspend', 'shell']
+        : /^(Complete|Failed)$/.test(cell('status'))
+          ? ['suspend', 'unsuspend', 'shell']
+          : ['unsuspend'],
+    tickingWhile: { age: 'duration', column: 'status', value: 'Running' },
+    starter: jobStarter,
+  },
   'batch/CronJob': {
-navGroup: 'Workloads',
+    navGroup: 'Workloads',
     podTemplate: ['spec', 'jobTemplate', 'spec', 'template'],
     owns: [{ group: 'batch', kind: 'Job' }],
     operations: ['trigger', 'suspend', 'unsuspend', 'containers'],
-health: job => suspendHealth(at(job, 'spec', 'suspend') === true), rowHealth: cell => suspendHealth(cell('suspend') === 'True'),
-inapplicable: cell => [cell('suspend') === 'True' ? 'suspend' : 'unsuspend'], ageColumns: ['last schedule'], starter: cronJobStarter,
-},
+    health: job => suspendHealth(at(job, 'spec', 'suspend') === true),
+    rowHealth: cell => suspendHealth(cell('suspend') === 'True'),
+    inapplicable: cell => [cell('suspend') === 'True' ? 'suspend' : 'unsuspend'],
+    ageColumns: ['last schedule'],
+    starter: cronJobStarter,
+  },
   'autoscaling/HorizontalPodAutoscaler': {
-navGroup: 'Workloads',
+    navGroup: 'Workloads',
     references: scaleTarget,
-conditions: { positive: ['AbleToScale', 'ScalingActive'] }, starter: autoscalerStarter,
-},
+    conditions: { positive: ['AbleToScale', 'ScalingActive'] },
+    starter: autoscalerStarter,
+  },
   'policy/PodDisruptionBudget': {
-navGroup: 'Workloads',
+    navGroup: 'Workloads',
     references: budget => podsSelectedBy(budget, 'spec', 'selector'),
-starter: 'spec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n      app: my-deployment',
-},
+    starter: 'spec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n      app: my-deployment',
+  },
 
   '/Service': {
-navGroup: 'Networking',
+    navGroup: 'Networking',
     references: serviceReferences,
     users: service => [...serviceUsers(service), ...serviceCallers(service)],
     owns: [kinds.endpointSlice],
     streams: ['logs', 'forward'],
-starter: serviceStarter,
-},
+    starter: serviceStarter,
+  },
   'discovery.k8s.io/EndpointSlice': {
-navGroup: 'Networking',
+    navGroup: 'Networking',
     references: sliceReferences,
     users: sliceUsers,
-health: sliceHealth,
-},
+    health: sliceHealth,
+  },
   'networking.k8s.io/Ingress': {
-navGroup: 'Networking',
+    navGroup: 'Networking',
     references: ingressReferences,
-starter: ingressStarter,
-},
+    starter: ingressStarter,
+  },
   'networking.k8s.io/IngressClass': { navGroup: 'Networking' },
   'networking.k8s.io/NetworkPolicy': {
-navGroup: 'Networking',
+    navGroup: 'Networking',
     references: policy => podsSelectedBy(policy, 'spec', 'podSelector'),
-starter: networkPolicyStarter,
-},
+    starter: networkPolicyStarter,
+  },
 
   '/ConfigMap': {
-navGroup: 'Config', users: podsUsing, operations: ['keys'],
-starter: 'data:\n  key: value',
-},
+    navGroup: 'Config',
+    users: podsUsing,
+    operations: ['keys'],
+    starter: 'data:\n  key: value',
+  },
   '/Secret': {
-navGroup: 'Config', users: podsUsing, operations: ['keys'],
-starter: 'type: Opaque\nstringData:\n  key: value',
-},
+    navGroup: 'Config',
+    users: podsUsing,
+    operations: ['keys'],
+    starter: 'type: Opaque\nstringData:\n  key: value',
+  },
   '/ResourceQuota': {
-navGroup: 'Config',
-starter: 'spec:\n  hard:\n    pods: 20',
-},
+    navGroup: 'Config',
+    starter: 'spec:\n  hard:\n    pods: 20',
+  },
   '/LimitRange': {
-navGroup: 'Config',
-starter: 'spec:\n  limits:\n  - type: Container\n    defaultRequest: {cpu: 100m, memory: 64Mi}',
-},
+    navGroup: 'Config',
+    starter: 'spec:\n  limits:\n  - type: Container\n    defaultRequest: {cpu: 100m, memory: 64Mi}',
+  },
 
   '/PersistentVolumeClaim': {
-navGroup: 'Storage',
+    navGroup: 'Storage',
     references: claimReferences,
     users: podsUsing,
-...phased, starter: claimStarter,
-},
+    ...phased,
+    starter: claimStarter,
+  },
   '/PersistentVolume': {
-navGroup: 'Storage',
+    navGroup: 'Storage',
     references: volumeReferences,
     users: volumeUsers,
-...phased,
-},
+    ...phased,
+  },
   'storage.k8s.io/StorageClass': {
-navGroup: 'Storage', users: classUsers,
-starter: 'provisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForFirstConsumer',
-},
+    navGroup: 'Storage',
+    users: classUsers,
+    starter: 'provisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForFirstConsumer',
+  },
 
   '/ServiceAccount': {
     navGroup: 'RBAC',
@@ -165,53 +232,88 @@ starter: 'provisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForF
     operations: ['token'],
   },
   'rbac.authorization.k8s.io/Role': {
-navGroup: 'RBAC', users: roleUsers,
-starter: roleStarter,
-},
+    navGroup: 'RBAC',
+    users: roleUsers,
+    starter: roleStarter,
+  },
   'rbac.authorization.k8s.io/RoleBinding': {
-navGroup: 'RBAC', references: bindingReferences,
-starter: bindingStarter('Role'),
-},
+    navGroup: 'RBAC',
+    references: bindingReferences,
+    starter: bindingStarter('Role'),
+  },
   'rbac.authorization.k8s.io/ClusterRole': {
-navGroup: 'RBAC', users: roleUsers,
-starter: roleStarter,
-},
+    navGroup: 'RBAC',
+    users: roleUsers,
+    starter: roleStarter,
+  },
   'rbac.authorization.k8s.io/ClusterRoleBinding': {
-navGroup: 'RBAC', references: bindingReferences,
-starter: bindingStarter('ClusterRole'),
-},
+    navGroup: 'RBAC',
+    references: bindingReferences,
+    starter: bindingStarter('ClusterRole'),
+  },
 
   '/Node': {
-navGroup: 'Cluster',
+    navGroup: 'Cluster',
     operations: ['cordon', 'uncordon', 'drain', 'taints'],
     streams: ['debug'],
-health: node => nodeStatusHealth(nodeStatus(node)), rowHealth: cell => nodeStatusHealth(cell('status')),
-conditions: { negative: ['MemoryPressure', 'DiskPressure', 'PIDPressure', 'NetworkUnavailable',
-// Reported by node-problem-detector.
-'KernelDeadlock', 'ReadonlyFilesystem', 'CorruptDockerOverlay2', 'FrequentKubeletRestart', 'FrequentContainerdRestart', 'FrequentUnregisterNetDevice', 'KubeletUnhealthy', 'ContainerRuntimeUnhealthy', 'KubeletProblem', 'ContainerRuntimeProblem', 'FilesystemCorruptionProblem', 'NTPProblem'] },
-inapplicable: cell => [cell('status').includes('SchedulingDisabled') ? 'cordon' : 'uncordon'],
-},
+    health: node => nodeStatusHealth(nodeStatus(node)),
+    rowHealth: cell => nodeStatusHealth(cell('status')),
+    conditions: {
+      negative: [
+        'MemoryPressure',
+        'DiskPressure',
+        'PIDPressure',
+        'NetworkUnavailable',
+        // Reported by node-problem-detector.
+        'KernelDeadlock',
+        'ReadonlyFilesystem',
+        'CorruptDockerOverlay2',
+        'FrequentKubeletRestart',
+        'FrequentContainerdRestart',
+        'FrequentUnregisterNetDevice',
+        'KubeletUnhealthy',
+        'ContainerRuntimeUnhealthy',
+        'KubeletProblem',
+        'ContainerRuntimeProblem',
+        'FilesystemCorruptionProblem',
+        'NTPProblem',
+      ],
+    },
+    inapplicable: cell => [cell('status').includes('SchedulingDisabled') ? 'cordon' : 'uncordon'],
+  },
   '/Namespace': {
-navGroup: 'Cluster',
-...phased, conditions: { negative: ['NamespaceDeletionDiscoveryFailure', 'NamespaceDeletionGroupVersionParsingFailure', 'NamespaceDeletionContentFailure', 'NamespaceContentRemaining', 'NamespaceFinalizersRemaining'] },
-},
+    navGroup: 'Cluster',
+    ...phased,
+    conditions: {
+      negative: [
+        'NamespaceDeletionDiscoveryFailure',
+        'NamespaceDeletionGroupVersionParsingFailure',
+        'NamespaceDeletionContentFailure',
+        'NamespaceContentRemaining',
+        'NamespaceFinalizersRemaining',
+      ],
+    },
+  },
   '/Event': { navGroup: 'Cluster' },
   'apiextensions.k8s.io/CustomResourceDefinition': {
-navGroup: 'Cluster',
+    navGroup: 'Cluster',
     references: definitionReferences,
-conditions: { positive: ['NamesAccepted', 'KubernetesAPIApprovalPolicyConformant'], negative: ['NonStructuralSchema', 'Terminating'] },
-},
+    conditions: {
+      positive: ['NamesAccepted', 'KubernetesAPIApprovalPolicyConformant'],
+      negative: ['NonStructuralSchema', 'Terminating'],
+    },
+  },
   'apiregistration.k8s.io/APIService': { navGroup: 'Cluster', references: apiServiceReferences },
   'admissionregistration.k8s.io/ValidatingAdmissionPolicy': {
-navGroup: 'Cluster',
+    navGroup: 'Cluster',
     references: policyReferences,
-starter: policyStarter,
-},
+    starter: policyStarter,
+  },
   'admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding': {
-navGroup: 'Cluster',
+    navGroup: 'Cluster',
     references: policyBindingUsers,
-starter: policyBindingStarter,
-},
+    starter: policyBindingStarter,
+  },
   'admissionregistration.k8s.io/MutatingAdmissionPolicy': {
     navGroup: 'Cluster',
     references: policyReferences,
@@ -229,13 +331,15 @@ starter: policyBindingStarter,
     references: webhookReferences,
   },
   'certificates.k8s.io/CertificateSigningRequest': {
-navGroup: 'Cluster', operations: ['approve', 'deny'],
-conditions: { positive: ['Approved'], negative: ['Denied'] }, inapplicable: cell => (/Approved|Denied/.test(cell('condition')) ? ['approve', 'deny'] : []),
-},
+    navGroup: 'Cluster',
+    operations: ['approve', 'deny'],
+    conditions: { positive: ['Approved'], negative: ['Denied'] },
+    inapplicable: cell => (/Approved|Denied/.test(cell('condition')) ? ['approve', 'deny'] : []),
+  },
   'scheduling.k8s.io/PriorityClass': {
-navGroup: 'Cluster',
-starter: 'value: 1000',
-},
+    navGroup: 'Cluster',
+    starter: 'value: 1000',
+  },
 
   '/ReplicationController': { ...replicaSet, navGroup: 'More' },
   '/PodTemplate': { podTemplate: ['template'] },

@@ -1,46 +1,39 @@
 import type { Column, Row } from '../../../shared/ipc/index.ts'
-import { visibleText } from '../../../shared/kube/index.ts'
-import { CellContent, isStatusColumn, meaningOfStatus } from '../../table/index.ts'
-import { Age, Button, Chip, DefinitionList } from '../../ui/index.ts'
-import type { StreamAction } from '../streamActions.ts'
+import { healthLabel, healthMeaning } from '../../../shared/kinds/index.ts'
+import { type ObjectRef, type ResourceInfo, visibleText } from '../../../shared/kube/index.ts'
+import { useStream } from '../../live/index.ts'
+import { CellContent } from '../../table/index.ts'
+import { Age, Button, Chip, DefinitionList, useLater } from '../../ui/index.ts'
+import { TroubleList } from '../object/summary/TroubleList.tsx'
+import { troublesOf } from '../object/summary/trouble.ts'
 import { InspectorUsage } from './InspectorUsage.tsx'
+import { inapplicableToRows } from './operationsOfRows.ts'
 import styles from './ResourceList.module.css'
 import type { ContextLooks } from './useContextLooks.ts'
+import { streamActionsOfRow } from './useListActions.ts'
 import type { ListUsage } from './useUsageFigures.ts'
 
 export interface InspectorProps {
-  readonly row: Row | undefined
+  readonly row: Row
   readonly columns: readonly Column[]
-  readonly kind: string
+  readonly kind: ResourceInfo | null
   readonly usage: ListUsage
   /** Of a list of several contexts: the row says which one it is of. */
   readonly looks: ContextLooks | null
   readonly onOpen: (row: Row, tab?: string) => void
-  /** What leads into the containers behind the row. */
-  readonly actions: readonly StreamAction[]
+  readonly refOf: (row: Row) => ObjectRef
 }
 
 /** A peek at the active row from what the list already knows of it. */
-export function Inspector({ row, columns, kind, usage, looks, onOpen, actions }: InspectorProps) {
-  if (row === undefined) {
-    return (
-      <aside className={styles.inspector} aria-label="Details of the row">
-        <p className={styles.hint}>Choose a row to see its details here.</p>
-      </aside>
-    )
-  }
-  const state = columns.findIndex(({ name }) => isStatusColumn(name))
-  const word = state < 0 ? null : row.cells[state]
+export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: InspectorProps) {
+  const { health } = row
+  const inapplicable = inapplicableToRows([row], kind, columns)
   const facts = columns
     .map((column, index) => ({ column, cell: row.cells[index] }))
     .filter(
-      ({ column, cell }) =>
-        column.name !== 'Name' &&
-        !(looks !== null && column.name === 'Context') &&
-        cell !== null &&
-        cell !== undefined &&
-        cell !== '',
+      ({ column }) => !['Name', 'Namespace', ...(looks === null ? [] : ['Context'])].includes(column.name),
     )
+    .filter(({ cell }) => !['', '<none>', '<unset>'].includes(String(cell ?? '')))
   return (
     <aside className={styles.inspector} aria-label="Details of the row">
       <div className={styles.inspectorHead}>
@@ -49,13 +42,19 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, actions }:
             {visibleText(looks.nameOf(row))}
           </p>
         )}
-        <p className={styles.hint}>{row.namespace === '' ? kind : `${kind} · ${row.namespace}`}</p>
+        <p className={styles.hint}>{[kind?.kind, row.namespace].filter(Boolean).join(' · ')}</p>
         <h2 className={styles.inspectorTitle}>{visibleText(row.name)}</h2>
         <div className={styles.chips}>
-          {typeof word === 'string' && <Chip meaning={meaningOfStatus(word) ?? undefined}>{word}</Chip>}
-          {row.deleting && <Chip meaning="warning">being deleted</Chip>}
+          {health !== undefined && healthLabel(health) !== '' ? (
+            <Chip meaning={healthMeaning(health.state) ?? undefined}>{healthLabel(health)}</Chip>
+          ) : (
+            row.deleting && <Chip meaning="warning">Terminating</Chip>
+          )}
         </div>
       </div>
+      {kind?.kind === 'Pod' && health?.state === 'degraded' && (
+        <PodFailures key={row.key} row={row} refOf={refOf} />
+      )}
       {usage.figures !== null && usage.hasFigures && <InspectorUsage row={row} figures={usage.figures} />}
       <DefinitionList
         items={[
@@ -80,8 +79,8 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, actions }:
         <Button keys="h" onPress={() => onOpen(row, 'history')}>
           History
         </Button>
-        {actions
-          .filter(({ id }) => id === 'logs' || id === 'shell')
+        {streamActionsOfRow(row, refOf)
+          .filter(({ id }) => (id === 'logs' || id === 'shell') && !inapplicable.has(id))
           .map(({ id, label, keys, run }) => (
             <Button key={id} keys={keys} onPress={run}>
               {label}
@@ -90,6 +89,13 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, actions }:
       </div>
     </aside>
   )
+}
+
+/** Exit codes are not in the Table, so this loads the Pod once the cursor rests on its row. */
+function PodFailures({ row, refOf }: Pick<InspectorProps, 'row' | 'refOf'>) {
+  const params = useLater(150) ? { context: row.context, ref: refOf(row) } : null
+  const pod = useStream('objects.watch', params).value?.object
+  return pod ? <TroubleList troubles={troublesOf(pod)} /> : null
 }
 
 function Created({ at }: { readonly at: number }) {

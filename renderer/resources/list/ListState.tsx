@@ -17,6 +17,7 @@ import { emptyReason } from './emptyReason.ts'
 export interface ListStateProps {
   readonly snapshot: TableSnapshot
   readonly plural: string
+  readonly isNamespaced: boolean
   readonly contextName: (context: ContextId) => string
   readonly change: (part: Partial<ListQuery>) => void
 }
@@ -25,6 +26,7 @@ export interface ListStateProps {
 export function ListNotices({
   snapshot,
   plural,
+  isNamespaced,
   contextName,
   isBlocking,
 }: Omit<ListStateProps, 'change'> & { readonly isBlocking: boolean }) {
@@ -33,7 +35,7 @@ export function ListNotices({
   // Without rows the reasons fill the place of the table.
   const notices = isBlocking
     ? []
-    : noticesOf(snapshot.sources, plural).filter(({ canRetry }) => !(isTold && canRetry))
+    : noticesOf(snapshot.sources, plural, isNamespaced).filter(({ canRetry }) => !(isTold && canRetry))
   return (
     <>
       {liveness?.state === 'stale' && (
@@ -58,8 +60,13 @@ export function ListNotices({
           meaning={notice.meaning}
           actions={notice.canRetry ? <RetryButton contexts={contextsOf(notice)} /> : undefined}
         >
-          <strong>{notice.title}.</strong> {notice.detail} {sourceNames(notice, contextName)}{' '}
-          {notice.readableNamespaces.length > 0 && 'Shown are the namespaces that you may read.'}
+          {notice.readableNamespaces.length > 0 ? (
+            `Showing only the namespaces where you can list ${plural}: ${notice.readableNamespaces.join(', ')}.`
+          ) : (
+            <>
+              <strong>{notice.title}.</strong> {notice.detail} {sourceNames(notice, contextName)}
+            </>
+          )}
         </Banner>
       ))}
     </>
@@ -76,6 +83,7 @@ function useIsToldAbove({ sources }: TableSnapshot): boolean {
 export function ListPlace({
   snapshot,
   plural,
+  isNamespaced,
   query,
   contextName,
   change,
@@ -85,7 +93,7 @@ export function ListPlace({
   const [source] = snapshot.sources
   const isDump = useContextEntry(source?.context ?? '')?.origin === 'snapshot' && query.merged.length === 0
   // Of a merged list the line above tells how each context stands.
-  const [notice] = query.merged.length > 0 ? [] : noticesOf(snapshot.sources, plural)
+  const [notice] = query.merged.length > 0 ? [] : noticesOf(snapshot.sources, plural, isNamespaced)
   if (snapshot.error !== null) {
     return (
       <EmptyState
@@ -114,7 +122,7 @@ export function ListPlace({
       <EmptyState
         meaning={notice.meaning}
         title={notice.title}
-        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isDenied(notice) ? 'A namespace that you know of can be typed under Namespaces above.' : ''}`}
+        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'A namespace that you know of can be typed under Namespaces above.' : ''}`}
         causes={notice.causes}
         actions={<NoticeActions notice={notice} change={change} />}
       />

@@ -1,12 +1,15 @@
 import { useState } from 'react'
 import type { Row } from '../../../shared/ipc/index.ts'
-import type { ContextId, Resource, ResourceInfo } from '../../../shared/kube/index.ts'
+import type { ContextId, ObjectRef, Resource, ResourceInfo } from '../../../shared/kube/index.ts'
+import { useContextEntry } from '../../live/index.ts'
+import { createObject } from '../../panels/index.ts'
 import type { ListQuery } from '../../routing/index.ts'
 import { choosableColumns, focusRows, type TableSnapshot, type ViewParams } from '../../table/index.ts'
-import { Button, Chip, FilterField, MultiSelect } from '../../ui/index.ts'
+import { Button, Chip, FilterField, Icon, Menu, MultiSelect } from '../../ui/index.ts'
 import { kindKey } from '../kinds.ts'
-import { OperationButtons } from '../OperationButtons.tsx'
+import { operationEntries } from '../OperationButtons.tsx'
 import type { OperationAction } from '../operationActions.ts'
+import { usePermissions } from '../permissions.ts'
 import { ContextsSelect } from './ContextsSelect.tsx'
 import { CopyMenu } from './CopyMenu.tsx'
 import { filterHint } from './filterHint.ts'
@@ -32,6 +35,7 @@ export interface ListToolbarProps {
   readonly yaml: YamlCopying
   /** What can be done to the chosen rows. */
   readonly operations: readonly OperationAction[]
+  readonly refOf: (row: Row) => ObjectRef
   readonly contextName: (row: Row) => string
   readonly columns: ColumnChoice
   readonly usage: ListUsage
@@ -70,7 +74,8 @@ export function ListToolbar(props: ListToolbarProps) {
       <span className={styles.gap} />
       <UsageNote usage={props.usage} />
       {selected.size > 0 && <Chip>{`${selected.size} selected`}</Chip>}
-      <OperationButtons actions={props.operations} most={0} />
+      <ListOperations {...props} />
+      <CreateButton {...props} />
       <CopyMenu
         params={props.params}
         selected={selected}
@@ -93,6 +98,42 @@ export function ListToolbar(props: ListToolbarProps) {
       {hasSelectors && <SelectorFields {...props} takesFocus={wantsSelectors} />}
     </div>
   )
+}
+
+/** Access reviews run only while the user reaches for the menu, not for every row that the cursor passes. */
+function ListOperations({ context, operations, chosen, snapshot, refOf }: ListToolbarProps) {
+  const row = chosen[0] ?? snapshot.rows[0]
+  const [checkedKey, setCheckedKey] = useState<string | undefined>()
+  const ref = row !== undefined && row.key === checkedKey ? refOf(row) : null
+  const { allows } = usePermissions(row?.context ?? context, ref, operations)
+  if (operations.length === 0) return null
+  const allowed = operationEntries(operations.filter(allows))
+  const none = {
+    id: 'none',
+    label: 'No permission to change these objects',
+    isDisabled: true,
+    run: () => undefined,
+  }
+  const check = () => setCheckedKey(row?.key)
+  return (
+    <span onPointerEnter={check} onFocusCapture={check}>
+      <Menu
+        label="Actions"
+        trigger={
+          <Button>
+            Actions <Icon name="chevronDown" />
+          </Button>
+        }
+        entries={allowed.length > 0 ? allowed : [none]}
+      />
+    </span>
+  )
+}
+
+function CreateButton({ context, kind, query }: ListToolbarProps) {
+  const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
+  if (kind === null || isSnapshot || query.merged.length > 0 || !kind.verbs.includes('create')) return null
+  return <Button onPress={() => createObject(context, kind, query.namespaces[0])}>Create</Button>
 }
 
 function ColumnChooser({ snapshot, resource, query, columns: choice, usage, change }: ListToolbarProps) {

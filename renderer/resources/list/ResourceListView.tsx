@@ -5,6 +5,7 @@ import { shortcutKey } from '../../keys/index.ts'
 import { useSettings } from '../../live/index.ts'
 import { addressOf, type ListQuery, navigate } from '../../routing/index.ts'
 import {
+  ClockSkewNotice,
   type Cursor,
   type MenuAsked,
   shownColumns,
@@ -20,7 +21,7 @@ import { operationsOfList } from './deletionOfAll.ts'
 import { Inspector } from './Inspector.tsx'
 import { ListNotices, ListPlace } from './ListState.tsx'
 import { ListToolbar } from './ListToolbar.tsx'
-import { deleteRows, markedRows, operationsOfRows } from './operationsOfRows.ts'
+import { deleteRows, inapplicableToRows, markedRows, operationsOfRows } from './operationsOfRows.ts'
 import { objectRefOf, servedResource, viewParams } from './params.ts'
 import styles from './ResourceList.module.css'
 import { type RowDeeds, RowMenu } from './RowMenu.tsx'
@@ -29,7 +30,7 @@ import { useChosenRows } from './useChosenRows.ts'
 import { type ColumnChoice, useColumnChoice, useWidths } from './useColumnChoice.ts'
 import { type ContextLooks, useContextLooks } from './useContextLooks.ts'
 import { useFacts } from './useFacts.ts'
-import { runRowKey, streamActionsOfRow, useListActions } from './useListActions.ts'
+import { runRowKey, useListActions } from './useListActions.ts'
 import { useScrollPlace } from './useScrollPlace.ts'
 import { type ListUsage, useUsageFigures, withFigures } from './useUsageFigures.ts'
 import { useYamlCopy } from './useYamlCopy.ts'
@@ -98,39 +99,46 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
     )
   const onKey = rowKeys({ operationsOf, open, refOf }, () => setWish(!hasInspector))
   const place = { table, plural, query, params, change, looks, columns, context, resource, usage }
-  const peek = hasInspector && snapshot.matching > 0
   const isMerged = query.merged.length > 0
   return (
     <div className={styles.view}>
       <ListToolbar
         {...place}
-        {...{ kind, snapshot, chosen, yaml, operations }}
+        {...{ kind, snapshot, chosen, yaml, operations, refOf }}
         selected={focus.selected}
         contextName={looks.nameOf}
         hasInspector={hasInspector}
         onInspector={() => setWish(!hasInspector)}
       />
+      <ClockSkewNotice context={context} />
       {isMerged && (
         <SourceStrip {...place} snapshot={snapshot} contexts={params.sources.map(source => source.context)} />
       )}
       {menu !== null && (
-        <RowMenu {...menu} {...{ refOf, open, operationsOf }} onClose={() => setMenu(null)} />
+        <RowMenu
+          {...menu}
+          {...{ refOf, open, operationsOf }}
+          inapplicable={inapplicableToRows([menu.row], kind, snapshot.columns)}
+          onClose={() => setMenu(null)}
+        />
       )}
       <SplitPane
         direction="columns"
         label="Width of the details"
         share={26}
-        first={<ListRows {...place} onOpen={open} onCursor={setFocus} onKey={onKey} onMenu={setMenu} />}
+        first={
+          <ListRows {...place} kind={kind} onOpen={open} onCursor={setFocus} onKey={onKey} onMenu={setMenu} />
+        }
         second={
-          peek ? (
+          hasInspector && focus.row !== undefined ? (
             <Inspector
               row={focus.row}
               columns={snapshot.columns}
-              kind={kind?.kind ?? resource.resource}
+              kind={kind}
               usage={usage}
               looks={isMerged ? looks : null}
               onOpen={open}
-              actions={focus.row === undefined ? [] : streamActionsOfRow(focus.row, refOf)}
+              refOf={refOf}
             />
           ) : null
         }
@@ -141,6 +149,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
 
 interface ListRowsProps extends Pick<VirtualTableProps, 'onOpen' | 'onCursor' | 'onKey' | 'onMenu'> {
   readonly table: Table
+  readonly kind: ResourceInfo | null
   readonly plural: string
   readonly resource: Resource
   readonly query: ListQuery
@@ -154,6 +163,7 @@ interface ListRowsProps extends Pick<VirtualTableProps, 'onOpen' | 'onCursor' | 
 /** The rows with what must be said of them, or what stands in their place. */
 function ListRows({
   table,
+  kind,
   plural,
   resource,
   query,
@@ -182,7 +192,13 @@ function ListRows({
     // Rows that are gone leave no row to be active.
     if (!hasRows) keys.onCursor(noFocus)
   }, [hasRows, keys.onCursor])
-  const state = { snapshot, plural, contextName: looks.name, change }
+  const state = {
+    snapshot,
+    plural,
+    isNamespaced: kind?.namespaced !== false,
+    contextName: looks.name,
+    change,
+  }
   return (
     <div ref={place} className={styles.rows}>
       {!isMerged && <ListNotices {...state} isBlocking={!hasRows} />}

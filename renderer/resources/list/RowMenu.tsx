@@ -1,11 +1,14 @@
+import { useRef, useState } from 'react'
 import type { Row } from '../../../shared/ipc/index.ts'
+import { resourceInfo } from '../../../shared/kinds/index.ts'
 import type { ObjectRef } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { editObject } from '../../panels/index.ts'
 import type { Cursor, MenuAsked } from '../../table/index.ts'
-import { PointMenu } from '../../ui/index.ts'
+import { copyText, type MenuEntry, PointMenu, useLater } from '../../ui/index.ts'
 import { operationEntries } from '../OperationButtons.tsx'
 import type { OperationAction } from '../operationActions.ts'
+import { usePermissions } from '../permissions.ts'
 import { streamActionsOfRow } from './useListActions.ts'
 
 export interface RowDeeds {
@@ -15,26 +18,69 @@ export interface RowDeeds {
 }
 
 interface RowMenuProps extends MenuAsked, RowDeeds {
+  /** Actions that do not apply to the row in its current state. */
+  readonly inapplicable: ReadonlySet<string>
   readonly onClose: () => void
 }
 
-/** What can be done with a row, or with all that are selected. */
-export function RowMenu({ at, row, selected, operationsOf, refOf, open, onClose }: RowMenuProps) {
+/** A Pod has many actions. These are behind More. */
+const rarePodActions = new Set(['attach', 'debug', 'files', 'resize', 'containers', 'labels', 'annotations'])
+
+/** The context menu of a row, or of all selected rows. */
+export function RowMenu({
+  at,
+  row,
+  selected,
+  inapplicable,
+  operationsOf,
+  refOf,
+  open,
+  onClose,
+}: RowMenuProps) {
+  const [isExpanded, setIsExpanded] = useState(false)
+  const staysOpen = useRef(false)
+  const ref = refOf(row)
   const isOfRow = [...selected].every(key => key === row.key)
   const what = isOfRow ? row.name : counted(selected.size, 'selected row')
-  const first = isOfRow
-    ? [
-        { id: 'open', label: 'Open', keys: '↵', run: () => open(row) },
-        { id: 'edit', label: 'Edit', keys: 'e', run: () => editObject(row.context, refOf(row)) },
-        ...streamActionsOfRow(row, refOf),
-      ]
-    : [{ id: 'what', label: what, isDisabled: true, run: onClose }]
+  const edit = { id: 'edit', label: 'Edit', keys: 'e', run: () => editObject(row.context, ref) } as const
+  const direct = isOfRow
+    ? [edit, ...streamActionsOfRow(row, refOf)].filter(({ id }) => !inapplicable.has(id))
+    : []
+  const operations = operationsOf({ row, selected })
+  const { allows, isLoading } = usePermissions(row.context, ref, [...direct, ...operations])
+  // Wait briefly for the access reviews, so that entries do not move under the pointer.
+  const isOverdue = useLater(150)
+  if (isLoading && !isOverdue) return null
+  const entries: readonly MenuEntry[] = [
+    ...(isOfRow
+      ? [
+          { id: 'open', label: 'Open', keys: '↵', run: () => open(row) },
+          { id: 'yaml', label: 'YAML', keys: 'y', run: () => open(row, 'yaml') },
+          { id: 'name', label: 'Copy name', run: () => void copyText(row.name, 'the name') },
+        ]
+      : [{ id: 'what', label: what, isDisabled: true, run: onClose }]),
+    ...direct.filter(allows),
+    ...operationEntries(operations.filter(allows)),
+  ]
+  const isFolded = isOfRow && !isExpanded && resourceInfo(ref.resource)?.kind === 'Pod'
+  const shown = isFolded ? entries.filter(({ id }) => !rarePodActions.has(id)) : entries
+  const expand = () => {
+    staysOpen.current = true
+    setIsExpanded(true)
+  }
+  const close = () => {
+    if (!staysOpen.current) onClose()
+    staysOpen.current = false
+  }
   return (
     <PointMenu
+      key={String(isExpanded)}
       label={`Actions for ${what}`}
       at={at}
-      entries={[...first, ...operationEntries(operationsOf({ row, selected }))]}
-      onClose={onClose}
+      entries={
+        shown.length < entries.length ? [...shown, { id: 'more', label: 'More…', run: expand }] : shown
+      }
+      onClose={close}
     />
   )
 }

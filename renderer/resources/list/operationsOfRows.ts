@@ -1,4 +1,5 @@
-import type { Column, OperationType, Row } from '../../../shared/ipc/index.ts'
+import type { Column, Row } from '../../../shared/ipc/index.ts'
+import { resourceInfo } from '../../../shared/kinds/index.ts'
 import type { ObjectRef, ResourceInfo } from '../../../shared/kube/index.ts'
 import { currentContexts } from '../../live/index.ts'
 import { announce } from '../../ui/index.ts'
@@ -19,7 +20,13 @@ export function operationsOfRows(
   if (first === undefined || (selected > 0 && rows.length !== selected)) return []
   if (rows.some(({ context }) => context !== first.context)) return []
   const entry = currentContexts().find(({ id }) => id === first.context) ?? null
-  return operationActions(first.context, rows.map(refOf), kind, entry, needlessForRows(rows, kind, columns))
+  return operationActions(
+    first.context,
+    rows.map(refOf),
+    kind,
+    entry,
+    inapplicableToRows(rows, kind, columns),
+  )
 }
 
 /** The selected rows, else the active one, of those that were seen. */
@@ -41,33 +48,16 @@ export function deleteRows(operations: readonly OperationAction[]): void {
   else announce('These rows cannot be deleted together. Select rows of one context that were all on screen.')
 }
 
-/** Operations that would change nothing of any of the rows, as far as their columns tell. */
-function needlessForRows(
+/** The actions that apply to none of the rows in their current state. */
+export function inapplicableToRows(
   rows: readonly Row[],
   kind: ResourceInfo | null,
   columns: readonly Pick<Column, 'name'>[],
-): ReadonlySet<OperationType> {
-  const told = kind === null ? undefined : toldByColumn[`${kind.group}/${kind.resource}`]
-  const place = columns.findIndex(({ name }) => name === told?.column)
-  if (told === undefined || place < 0) return new Set()
-  const texts = rows.map(({ cells }) => String(cells[place]))
-  const isOn = (text: string) => text.includes(told.text)
-  return new Set([...(texts.every(isOn) ? [told.on] : []), ...(texts.some(isOn) ? [] : [told.off])])
-}
-
-/** Columns that tell which of a pair of operations there is a use for. */
-const toldByColumn: Readonly<
-  Record<
-    string,
-    {
-      readonly column: string
-      readonly text: string
-      readonly on: OperationType
-      readonly off: OperationType
-    }
-  >
-> = {
-  '/nodes': { column: 'Status', text: 'SchedulingDisabled', on: 'cordon', off: 'uncordon' },
-  'batch/cronjobs': { column: 'Suspend', text: 'True', on: 'suspend', off: 'unsuspend' },
-  'batch/jobs': { column: 'Status', text: 'Suspended', on: 'suspend', off: 'unsuspend' },
+): ReadonlySet<string> {
+  const inapplicable = kind === null ? undefined : resourceInfo(kind)?.inapplicable
+  const names = columns.map(({ name }) => name.toLowerCase())
+  const [first = [], ...others] = rows.map(
+    ({ cells, health }) => inapplicable?.(column => String(cells[names.indexOf(column)] ?? ''), health) ?? [],
+  )
+  return new Set(first.filter(id => others.every(ids => ids.includes(id))))
 }

@@ -1,13 +1,14 @@
 import type { ObjectPhase, ObjectState } from '../../../shared/ipc/index.ts'
-import { healthOf, mainOwner } from '../../../shared/kinds/index.ts'
+import { healthLabel, healthMeaning, healthOf, mainOwner } from '../../../shared/kinds/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { useContextEntry } from '../../live/index.ts'
 import { editObject } from '../../panels/index.ts'
 import { addressOf, copyLink } from '../../routing/index.ts'
 import { Age, Button, Chip, copyText, Icon, Menu } from '../../ui/index.ts'
 import { OperationButtons } from '../OperationButtons.tsx'
-import { kindOf, needlessFor, operationActions } from '../operationActions.ts'
-import { offeredActions, streamActions } from '../streamActions.ts'
+import { inapplicableTo, kindOf, operationActions } from '../operationActions.ts'
+import { usePermissions } from '../permissions.ts'
+import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
 import styles from './Object.module.css'
 import { ObjectLink } from './ObjectLink.tsx'
 import { useSubject } from './subject.ts'
@@ -40,7 +41,9 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
       </p>
       <div className={styles.titleLine}>
         <h1 className={styles.title}>{visibleText(ref.name)}</h1>
-        {health.state !== '' && <Chip meaning={health.meaning ?? undefined}>{health.state}</Chip>}
+        {healthLabel(health) !== '' && (
+          <Chip meaning={healthMeaning(health.state) ?? undefined}>{healthLabel(health)}</Chip>
+        )}
         <PhaseChip phase={state.status} />
         {!Number.isNaN(created) && (
           <span className={styles.quiet}>
@@ -48,13 +51,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
           </span>
         )}
         <span className={styles.gap} />
-        <StreamActions />
-        {entry?.origin !== 'snapshot' && (
-          <Button keys="e" onPress={() => editObject(context, ref)}>
-            Edit
-          </Button>
-        )}
-        <Operations />
+        <Actions />
         <CopyMenu />
       </div>
     </header>
@@ -84,10 +81,7 @@ function PhaseChip({ phase }: { readonly phase: ObjectPhase }) {
 }
 
 /** What leads into the running containers: the usual on a button, the others in a menu. */
-function StreamActions() {
-  const { context, ref } = useSubject()
-  const entry = useContextEntry(context)
-  const actions = offeredActions(streamActions(context, ref, entry), entry)
+function StreamActions({ actions }: { readonly actions: readonly StreamAction[] }) {
   // The object has its logs on a tab; in the dock they stay while one goes elsewhere.
   const logs = actions.find(({ id }) => id === 'logs')
   const [first, ...others] = actions.filter(({ id }) => id !== 'logs')
@@ -123,13 +117,34 @@ function StreamActions() {
   )
 }
 
-/** What can be done to the object, each shown before anything is written. */
-function Operations() {
+/** The actions that apply to the object's state and that the user has permission for. */
+function Actions() {
   const { context, ref, object, discovery } = useSubject()
   const entry = useContextEntry(context)
-  const kind = kindOf(discovery?.resources, ref.resource)
+  const inapplicable = inapplicableTo(object)
+  const streams = offeredActions(streamActions(context, ref, entry), entry).filter(
+    ({ id }) => !inapplicable.has(id),
+  )
+  const operations = operationActions(
+    context,
+    [ref],
+    kindOf(discovery?.resources, ref.resource),
+    entry,
+    inapplicable,
+  )
+  const isSnapshot = entry?.origin === 'snapshot'
+  const edit = { id: 'edit' } as const
+  const { allows } = usePermissions(context, isSnapshot ? null : ref, [edit, ...streams, ...operations])
   return (
-    <OperationButtons actions={operationActions(context, [ref], kind, entry, needlessFor(object))} most={2} />
+    <>
+      <StreamActions actions={streams.filter(allows)} />
+      {!isSnapshot && allows(edit) && (
+        <Button keys="e" onPress={() => editObject(context, ref)}>
+          Edit
+        </Button>
+      )}
+      <OperationButtons actions={operations.filter(allows)} most={2} />
+    </>
   )
 }
 

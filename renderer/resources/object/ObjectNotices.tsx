@@ -2,15 +2,17 @@ import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { ObjectState } from '../../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
+import { ClockSkewNotice } from '../../table/index.ts'
 import { Age, Banner, Button, EmptyState, useLater } from '../../ui/index.ts'
 import { DeletionNotice } from './DeletionNotice.tsx'
 import { useSubject } from './subject.ts'
 
 /** What must be known before anything on the page is believed. */
 export function ObjectNotices({ state }: { readonly state: ObjectState }) {
-  const { object } = useSubject()
+  const { context, object } = useSubject()
   return (
     <>
+      <ClockSkewNotice context={context} />
       <PhaseNotice state={state} />
       <DeletionNotice object={object} isGone={state.status.phase === 'deleted'} />
     </>

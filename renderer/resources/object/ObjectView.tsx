@@ -7,7 +7,7 @@ import { editObject } from '../../panels/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import { EmptyState, Tabs, useLater } from '../../ui/index.ts'
 import { offerListActions } from '../list/listActions.ts'
-import { kindOf, needlessFor, operationActions } from '../operationActions.ts'
+import { inapplicableTo, kindOf, operationActions } from '../operationActions.ts'
 import { offeredActions, type StreamAction, streamActions } from '../streamActions.ts'
 import { EventsTab } from './EventsTab.tsx'
 import { FieldsTab } from './fields/FieldsTab.tsx'
@@ -57,8 +57,8 @@ export function ObjectView({ context, objectRef, tab: tabName, admission, logs }
   const actions = streamActions(context, objectRef, entry)
   const kind = kindOf(discovery?.resources, objectRef.resource)
   const object = value?.object ?? null
-  const needless = object === null ? new Set<never>() : needlessFor(object)
-  const operations = operationActions(context, [objectRef], kind, entry, needless)
+  const inapplicable = object === null ? new Set<never>() : inapplicableTo(object)
+  const operations = operationActions(context, [objectRef], kind, entry, inapplicable)
   const edit = {
     ...{ title: `Edit ${objectRef.name}`, aliases: ['edit', 'yaml'], keys: 'e' },
     run: () => editObject(context, objectRef),

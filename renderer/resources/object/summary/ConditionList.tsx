@@ -14,7 +14,10 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
             <span className={styles.when}>
               {condition.since === null ? 'no time' : <Age since={condition.since} />}
             </span>
-            <span className={`${styles.dot} ${condition.meaning === null ? '' : styles[condition.meaning]}`} aria-hidden="true" />
+            <span
+              className={`${styles.dot} ${condition.meaning === null ? '' : styles[condition.meaning]}`}
+              aria-hidden="true"
+            />
             <div className={styles.what}>
               <span className={styles.whatHead}>
                 <Chip meaning={condition.meaning ?? undefined}>

@@ -1,6 +1,6 @@
 import { visibleText } from '../../../../shared/kube/index.ts'
 import { Age, Panel } from '../../../ui/index.ts'
-import styles from '../Object.module.css'
+import styles from '../../list/ResourceList.module.css'
 import type { Trouble } from './trouble.ts'
 
 /** Containers that do not run, before everything else. */
@@ -9,21 +9,20 @@ export function TroubleList({ troubles }: { readonly troubles: readonly Trouble[
     <Panel key={trouble.container} meaning="bad">
       <p>
         <strong>{visibleText(`Container ${trouble.container}: ${trouble.state}`)}</strong>
-        {trouble.lastExit !== null && (
-          <>
-            , last ended with {trouble.lastExit.code}
-            {trouble.lastExit.reason !== '' && visibleText(` (${trouble.lastExit.reason})`)}
-            {trouble.lastExit.at !== null && (
-              <>
-                {' '}
-                <Age since={trouble.lastExit.at} /> ago
-              </>
-            )}
-          </>
-        )}
-        {trouble.restarts > 0 && `, ${trouble.restarts.toLocaleString()} restarts`}.
       </p>
-      {trouble.message !== '' && <p className={styles.mono}>{visibleText(trouble.message)}</p>}
+      {trouble.lastExit !== null && (
+        <p>
+          {`Last exit code: ${trouble.lastExit.code}`}
+          {trouble.lastExit.reason !== '' && visibleText(` (${trouble.lastExit.reason})`)}
+          {trouble.lastExit.at !== null && (
+            <>
+              , <Age since={trouble.lastExit.at} /> ago
+            </>
+          )}
+        </p>
+      )}
+      {trouble.restarts > 0 && <p>{`Restarts: ${trouble.restarts.toLocaleString()}`}</p>}
+      {trouble.message !== '' && <p className={styles.fact}>{visibleText(trouble.message)}</p>}
     </Panel>
   ))
 }
