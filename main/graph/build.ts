@@ -268,7 +268,7 @@ class TreeBuild {
       kind: info.kind,
       isSubject,
       exists,
-      state: exists === false ? 'not found' : known.state === 'unreadable' ? 'cannot be read' : '',
+      state: exists === false ? 'not found' : known.state === 'unreadable' ? 'unreadable' : '',
       meaning: exists === false ? 'bad' : known.state === 'unreadable' ? 'unknown' : null,
       below: null,
     })

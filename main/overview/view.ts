@@ -141,7 +141,7 @@ export class OverviewView implements OpenState<unknown, Overview> {
     const dumped = takenAt(api.context)
     const tallies = this.#counted.map(({ kind, followed }) => ({ kind, value: talliesOf(followed, kind) }))
     const claimed = tallies.find(({ kind }) => kind === claims)
-    if (claimed === undefined) throw new Error('the claims are not among the counted kinds')
+    if (claimed === undefined) throw new Error('PersistentVolumeClaim is missing from the counted kinds')
     return {
       takenAt: dumped,
       server: this.#health.server,

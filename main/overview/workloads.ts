@@ -69,8 +69,5 @@ export function worstFirst(tallies: readonly Tally[]): readonly Tally[] {
   const rest = sorted.slice(mostStates)
   if (rest.length === 0) return sorted
   const count = rest.reduce((sum, tally) => sum + tally.count, 0)
-  return [
-    ...sorted.slice(0, mostStates),
-    { state: 'in other states', meaning: 'unknown', count, filter: null },
-  ]
+  return [...sorted.slice(0, mostStates), { state: 'other', meaning: 'unknown', count, filter: null }]
 }

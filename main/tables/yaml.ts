@@ -123,6 +123,6 @@ function tooMuch(context: ContextId): AppError {
   return new AppError({
     kind: 'invalid',
     context,
-    message: 'Left out: the text would become too long for the clipboard.',
+    message: 'Skipped because the text would be too long for the clipboard.',
   })
 }

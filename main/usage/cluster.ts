@@ -115,6 +115,6 @@ const order: readonly MetricsState['state'][] = ['failing', 'denied', 'loading',
 export function worse(states: readonly MetricsState[]): MetricsState {
   const sorted = [...states].sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state))
   const [first] = sorted
-  if (first === undefined) throw new Error('nobody looks at metrics')
+  if (first === undefined) throw new Error('expected at least one metrics state')
   return first
 }

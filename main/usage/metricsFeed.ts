@@ -22,7 +22,7 @@ const believed = 300_000
 const group = 'metrics.k8s.io'
 const ofOurs: AppErrorBody = {
   kind: 'internal',
-  message: 'The figures could not be read for a mistake of Gatehouse; its log says which.',
+  message: 'Could not load metrics because of an internal error. See the log in Diagnostics.',
 }
 
 /** What is asked for: pods of a namespace or of all (empty), or the nodes. */

@@ -12,23 +12,23 @@ export function MetricsNote({ metrics }: { readonly metrics: MetricsState }) {
       if (namespaces.length === 0) return null
       return (
         <p className={styles.note}>
-          <Chip meaning="unknown">{`use only of ${namespaces.join(', ')}`}</Chip>
+          <Chip meaning="unknown">{`Metrics only for ${namespaces.join(', ')}`}</Chip>
           <span>{error?.message}</span>
         </p>
       )
     case 'absent':
       return (
         <p className={styles.note}>
-          <Chip meaning="unknown">no figures of use</Chip>
+          <Chip meaning="unknown">Metrics unavailable</Chip>
           <span>
-            The server does not offer metrics.k8s.io. Figures appear here once a metrics server is installed.
+            The cluster does not serve metrics.k8s.io. Install metrics-server to see CPU and memory usage.
           </span>
         </p>
       )
     case 'denied':
       return (
         <p className={styles.note}>
-          <Chip meaning="unknown">use may not be read</Chip>
+          <Chip meaning="unknown">No permission to list metrics</Chip>
           <span>{error?.message}</span>
         </p>
       )
@@ -37,10 +37,10 @@ export function MetricsNote({ metrics }: { readonly metrics: MetricsState }) {
         <p className={styles.note}>
           <Chip meaning="warning">
             {at === 0 ? (
-              'use cannot be read'
+              'Could not load metrics'
             ) : (
               <>
-                use is <Age since={at} /> old
+                Metrics are <Age since={at} /> old
               </>
             )}
           </Chip>

@@ -55,8 +55,8 @@ function summary(title: string, { unit, times, lines, bounds }: Plotted): string
     const now = known.at(-1)
     const who = lines.length > 1 ? `${visibleText(name)}: ` : ''
     return now === undefined
-      ? `${who}not measured`
-      : `${who}now ${amountWords(unit, now)}, most ${amountWords(unit, Math.max(...known))}`
+      ? `${who}no metrics`
+      : `${who}current ${amountWords(unit, now)}, peak ${amountWords(unit, Math.max(...known))}`
   })
   const limits = bounds.map(({ name, value }) => `${name} ${amountWords(unit, value)}`)
   const since = times.length > 1 ? ` since ${momentText(times[0] ?? 0)}` : ''

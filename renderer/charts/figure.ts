@@ -43,10 +43,10 @@ export function levelOf(share: number): Level {
 function wordsOf(unit: Unit, { used, requests, limits }: Figure, bound: BoundWord): string {
   const of = (most: number): string => (used === null ? '' : ` (${shareText(used, most)})`)
   const parts = [
-    used === null ? 'not measured' : `${amountWords(unit, used)} used`,
+    used === null ? 'no metrics' : `${amountWords(unit, used)} used`,
     requests === null ? null : `${amountText(unit, requests)} requested${of(requests)}`,
     limits === null ? null : `${bound} ${amountText(unit, limits)}${of(limits)}`,
-    requests === null && limits === null ? 'no request or limit known' : null,
+    requests === null && limits === null ? 'request and limit unknown or not set' : null,
   ]
   return parts.filter(part => part !== null).join(', ')
 }

@@ -22,7 +22,7 @@ export interface AdmissionCardProps {
 }
 
 const severities = ['bad', 'warning', 'unknown'] as const
-const words = { bad: 'broken', warning: 'at risk', unknown: 'cannot be told' } as const
+const words = { bad: 'broken', warning: 'at risk', unknown: 'unknown' } as const
 const shownAtFirst = 6
 
 /** What is wrong or risky in the admission configuration, by severity. */
@@ -58,7 +58,7 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
           )
         })}
       </div>
-      {problems.length === 0 && isReading && <Remark>Reading policies and webhooks…</Remark>}
+      {problems.length === 0 && isReading && <Remark>Loading policies and webhooks…</Remark>}
       {findings.length > 0 && (
         <Remark meaning={findings.some(({ severity }) => severity === 'high') ? 'bad' : 'warning'}>
           <AppLink to={addressOf.findings(context)}>
@@ -66,9 +66,7 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
           </AppLink>
         </Remark>
       )}
-      {unread !== null && (
-        <Remark meaning="unknown">{`${unread}. What cannot be read may well be in force.`}</Remark>
-      )}
+      {unread !== null && <Remark meaning="unknown">{`${unread}. They may still be enforced.`}</Remark>}
       {shown.length > 0 && (
         <ul className={styles.problems}>
           {shown.map(place => (

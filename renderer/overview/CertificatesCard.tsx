@@ -37,11 +37,11 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
     <Card title="Certificates" sources={certificates.sources} aside={numberText(all.length)}>
       {shown.length > 0 ? (
         <table className={styles.table}>
-          <caption className="visually-hidden">Certificates, those that end first on top</caption>
+          <caption className="visually-hidden">Certificates by expiry date</caption>
           <thead className="visually-hidden">
             <tr>
-              <th scope="col">Ends</th>
-              <th scope="col">Where</th>
+              <th scope="col">Expires</th>
+              <th scope="col">Type</th>
               <th scope="col">Certificate</th>
             </tr>
           </thead>
@@ -57,11 +57,11 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
           </tbody>
         </table>
       ) : (
-        all.length > 0 && <Remark meaning="good">None of them ends within 90 days.</Remark>
+        all.length > 0 && <Remark meaning="good">No certificate expires within 90 days.</Remark>
       )}
       <ConnectionRemark connection={certificates.connection} />
       {certificates.undecodable.length > 0 && (
-        <Remark meaning="warning">{`No certificate could be read in the bundle of ${certificates.undecodable.join(', ')}.`}</Remark>
+        <Remark meaning="warning">{`No valid certificate in the CA bundle of ${certificates.undecodable.join(', ')}.`}</Remark>
       )}
       {asked.error !== null && <Remark meaning="unknown">{asked.error.message}</Remark>}
       {asked.value !== null && <Secrets asked={asked.value} />}
@@ -72,16 +72,12 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
           </Button>
         )}
         <Button isDisabled={asked.isLoading} onPress={() => (isAsked ? asked.again() : setIsAsked(true))}>
-          {asked.isLoading
-            ? 'Reading TLS Secrets…'
-            : isAsked
-              ? 'Read TLS Secrets again'
-              : 'Read TLS Secrets too'}
+          {asked.isLoading ? 'Checking TLS Secrets…' : isAsked ? 'Recheck TLS Secrets' : 'Check TLS Secrets'}
         </Button>
       </div>
       {!isAsked && (
         <p className={styles.hint}>
-          TLS Secrets are not read unless you ask; of each, only <code>tls.crt</code> is looked at.
+          TLS Secrets are read only on request, and only <code>tls.crt</code> is used.
         </p>
       )}
     </Card>
@@ -89,8 +85,8 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
 }
 
 function laterText(soon: number, later: number, isWhole: boolean): string {
-  if (isWhole) return soon === 0 ? 'Hide them' : 'Only those that end soon'
-  return soon === 0 ? `Show ${counted(later, 'certificate')}` : `Show ${numberText(later)} that end later`
+  if (isWhole) return soon === 0 ? 'Hide' : 'Show fewer'
+  return soon === 0 ? `Show ${counted(later, 'certificate')}` : `Show ${numberText(later)} more`
 }
 
 function CertificateLine({
@@ -103,9 +99,9 @@ function CertificateLine({
   const { ref, name, subject, issuer, notAfter, notBefore } = certificate
   const now = Date.now()
   const span = spanInWords(notAfter, now)
-  const ends = notBefore > now ? 'not valid yet' : notAfter <= now ? `ended ${span}` : `in ${span}`
+  const ends = notBefore > now ? 'not yet valid' : notAfter <= now ? `expired ${span}` : `in ${span}`
   const where = ref !== null && ref.namespace !== '' ? `${ref.namespace}/${name}` : name
-  const title = `${subject}\nissued by ${issuer}\nuntil ${momentText(notAfter)}`
+  const title = `${subject}\nIssuer: ${issuer}\nExpires: ${momentText(notAfter)}`
   return (
     <tr title={title}>
       <td className={styles.ends}>
@@ -134,20 +130,18 @@ function ConnectionRemark({ connection }: { readonly connection: Overview['certi
     case 'notVerified':
       return (
         <Remark meaning="warning">
-          The kubeconfig has the server's certificate not verified, so nothing is known of it.
+          The API server's certificate is unknown because the kubeconfig disables TLS verification.
         </Remark>
       )
     case 'notYetSeen':
-      return <Remark>The server's certificate is known with the next new connection.</Remark>
+      return <Remark>The API server's certificate appears after the next new connection.</Remark>
   }
 }
 
 function Secrets({ asked }: { readonly asked: TlsSecretCertificates }) {
   const { read, undecodable, isComplete } = asked
-  const count = `${numberText(read)} TLS ${read === 1 ? 'Secret was' : 'Secrets were'} read`
+  const count = `Checked ${counted(read, 'TLS Secret')}`
   const bad =
-    undecodable.length === 0
-      ? ''
-      : `; no certificate could be read in ${undecodable.map(visibleText).join(', ')}`
-  return <Remark>{`${count}${bad}${isComplete ? '' : '; there are more'}.`}</Remark>
+    undecodable.length === 0 ? '' : `. No valid certificate in ${undecodable.map(visibleText).join(', ')}`
+  return <Remark>{`${count}${bad}${isComplete ? '' : '. Some TLS Secrets were not checked'}.`}</Remark>
 }

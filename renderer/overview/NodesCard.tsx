@@ -14,9 +14,9 @@ export function NodesCard({
 }) {
   const { source, total, statuses, roles, versions, pressures } = overview.nodes
   const parts = [
-    { label: 'By state', tallies: statuses },
-    { label: 'By role', tallies: roles },
-    { label: 'By version', tallies: versions },
+    { label: 'Status', tallies: statuses },
+    { label: 'Role', tallies: roles },
+    { label: 'Version', tallies: versions },
   ]
   const to = listOf(context, source)
   return (
@@ -28,7 +28,7 @@ export function NodesCard({
       {isAbsent(source) ? (
         <Absent source={source} what="nodes" />
       ) : total === 0 && source.state !== 'loading' ? (
-        <Remark>There are no nodes.</Remark>
+        <Remark>No nodes.</Remark>
       ) : (
         <dl className={styles.facts}>
           {parts.map(({ label, tallies }) => (

@@ -19,12 +19,12 @@ export function StorageCard({
   return (
     <Card title="Namespaces and volumes" sources={[namespaces.source, claims.source]}>
       <table className={styles.table}>
-        <caption className="visually-hidden">Namespaces, and claims of volumes by state</caption>
+        <caption className="visually-hidden">Namespaces and PVCs by status</caption>
         <thead className="visually-hidden">
           <tr>
             <th scope="col">Kind</th>
             <th scope="col">Total</th>
-            <th scope="col">States</th>
+            <th scope="col">Status</th>
           </tr>
         </thead>
         <tbody>
@@ -56,7 +56,7 @@ function NamespaceLine({
         ) : terminating.length === 0 ? null : (
           <>
             {stuck !== null && (
-              <AppLink to={stuck}>{`${numberText(terminating.length)} being deleted`}</AppLink>
+              <AppLink to={stuck}>{`${numberText(terminating.length)} Terminating`}</AppLink>
             )}
             <ul>
               {terminating.map(namespace => (
@@ -119,7 +119,7 @@ export function UnreadableCard({
 }) {
   if (unreadable.length === 0) return null
   return (
-    <Card title={isDump ? 'Not in the dump' : 'Not readable'} aside={numberText(unreadable.length)}>
+    <Card title={isDump ? 'Not in snapshot' : 'Could not load'} aside={numberText(unreadable.length)}>
       <Unread
         unreadable={unreadable.filter(({ isAway }) => !isAway)}
         away={unreadable.filter(({ isAway }) => isAway)}
@@ -139,7 +139,7 @@ function Unread({
     <>
       {away.length > 0 && (
         <Remark meaning="unknown">
-          {`The dump lacks all or some of these, and what the cluster has of them cannot be told: ${away.map(({ what }) => visibleText(what)).join(', ')}.`}
+          {`The snapshot is missing some or all objects of these kinds: ${away.map(({ what }) => visibleText(what)).join(', ')}.`}
         </Remark>
       )}
       {unreadable.length > 0 && (
@@ -150,11 +150,11 @@ function Unread({
               <span className={styles.problemText}>
                 <span>
                   <strong>{visibleText(what)}</strong>
-                  <span className={styles.quiet}>{isDenied ? ' denied' : ' failed'}</span>
+                  <span className={styles.quiet}>{isDenied ? ' forbidden' : ' failed'}</span>
                 </span>
                 <span className={styles.quiet}>{visibleText(why)}</span>
                 {namespaces.length > 0 && (
-                  <span>{`Shown for ${namespaces.map(visibleText).join(', ')}, which may be read.`}</span>
+                  <span>{`Showing only these namespaces: ${namespaces.map(visibleText).join(', ')}.`}</span>
                 )}
               </span>
             </li>

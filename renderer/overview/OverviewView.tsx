@@ -25,16 +25,16 @@ export function OverviewView({ context }: { readonly context: ContextId }) {
       return (
         <EmptyState
           meaning="bad"
-          title="The overview could not be read"
+          title="Could not load the Overview"
           detail={error.message}
           causes={error.causes}
         />
       )
-    return isPatient ? <EmptyState title="Reading the cluster…" /> : null
+    return isPatient ? <EmptyState title="Loading…" /> : null
   }
   return (
     <>
-      {error !== null && <Banner meaning="bad">{error.message} What is shown may be old.</Banner>}
+      {error !== null && <Banner meaning="bad">{error.message} This data may be out of date.</Banner>}
       <Page context={context} overview={value} />
     </>
   )
@@ -68,7 +68,7 @@ function Page({ context, overview }: { readonly context: ContextId; readonly ove
     <div className={styles.view}>
       {since !== null && (
         <Banner meaning="warning">
-          The connection is lost; this is how it stood <Age since={since} /> ago. It is being opened again.
+          Connection lost. This data is <Age since={since} /> old. Reconnecting…
         </Banner>
       )}
       <ClockSkewNotice context={context} />

@@ -16,11 +16,11 @@ export function ServerCard({
   const { server, health, apiServices, takenAt } = overview
   if (takenAt !== null) return <DumpCard server={server} takenAt={takenAt} />
   return (
-    <Card title="Server" sources={[apiServices.source]}>
+    <Card title="API server" sources={[apiServices.source]}>
       <dl className={styles.facts}>
         <dt>Version</dt>
         <dd>
-          <code>{server.version === '' ? 'not told' : visibleText(server.version)}</code>
+          <code>{server.version === '' ? 'unknown' : visibleText(server.version)}</code>
           {server.platform !== '' && <span className={styles.quiet}>{visibleText(server.platform)}</span>}
         </dd>
         {health.map(report => (
@@ -42,12 +42,12 @@ export function ServerCard({
 /** In place of a server, which a dump is not: when it was taken, as far as it tells. */
 function DumpCard({ server, takenAt }: { readonly server: Overview['server']; readonly takenAt: number }) {
   return (
-    <Card title="Dump">
+    <Card title="Snapshot">
       <dl className={styles.facts}>
-        <dt>Newest time in it</dt>
+        <dt>Latest timestamp</dt>
         <dd>
           {takenAt === 0 ? (
-            'it tells no time'
+            'unknown'
           ) : (
             <>
               {momentText(takenAt)}
@@ -59,7 +59,7 @@ function DumpCard({ server, takenAt }: { readonly server: Overview['server']; re
         </dd>
         {server.version.startsWith('nodes ') && (
           <>
-            <dt>Nodes run</dt>
+            <dt>Kubelet version</dt>
             <dd>
               <code>{visibleText(server.version.slice('nodes '.length))}</code>
             </dd>
@@ -72,7 +72,7 @@ function DumpCard({ server, takenAt }: { readonly server: Overview['server']; re
 
 function HealthLine({ report }: { readonly report: HealthReport }) {
   const failed = report.checks.filter(({ isHealthy }) => !isHealthy)
-  const name = report.path === '/livez' ? 'Alive' : 'Ready'
+  const name = report.path === '/livez' ? 'Liveness' : 'Readiness'
   return (
     <>
       <dt>
@@ -96,7 +96,7 @@ function HealthWords({ report }: { readonly report: HealthReport }) {
   const { state, checks, checkedAt } = report
   switch (state) {
     case 'loading':
-      return <span className={styles.quiet}>asking…</span>
+      return <span className={styles.quiet}>Checking…</span>
     case 'good':
       return (
         <span className={styles.line}>
@@ -111,14 +111,14 @@ function HealthWords({ report }: { readonly report: HealthReport }) {
       return (
         <span className={styles.line}>
           <MeaningMark meaning="bad" />
-          {`answers ${report.error?.status ?? 'with an error'}`}
+          {`failed (${report.error?.status ?? 'error'})`}
         </span>
       )
     case 'unreadable':
       return (
         <span className={styles.line}>
           <MeaningMark meaning="unknown" />
-          {report.error?.kind === 'denied' ? 'you may not get it' : 'cannot be read'}
+          {report.error?.kind === 'denied' ? 'forbidden' : 'unknown'}
         </span>
       )
   }
@@ -144,7 +144,7 @@ function ApiServices({
     )
   }
   const to = filter === null ? null : listOf(context, source, { filter })
-  const text = `${numberText(unavailable.length)} of ${numberText(total)} not available`
+  const text = `${numberText(unavailable.length)} of ${numberText(total)} unavailable`
   return (
     <>
       <span className={styles.line}>

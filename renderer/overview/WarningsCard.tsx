@@ -18,11 +18,11 @@ export function WarningsCard({
   const all = listOf(context, source, { fieldSelector: 'type=Warning' })
   return (
     <Card
-      title={takenAt === null ? 'Warnings in the last hour' : "Warnings in the dump's last hour"}
+      title={takenAt === null ? 'Warnings in the last hour' : "Warnings in the snapshot's last hour"}
       sources={[source]}
       aside={
         all !== null && events > 0 ? (
-          <AppLink to={all} label={`${events} warnings: show the events`}>
+          <AppLink to={all} label={`Show ${events} warning events`}>
             {numberText(events)}
           </AppLink>
         ) : undefined
@@ -42,9 +42,7 @@ export function WarningsCard({
           ))}
         </ul>
       )}
-      {omitted > 0 && (
-        <Remark>{`${numberText(omitted)} more kinds of warnings are in the list of events.`}</Remark>
-      )}
+      {omitted > 0 && <Remark>{`${numberText(omitted)} more warning groups are in Events.`}</Remark>}
     </Card>
   )
 }

@@ -16,12 +16,12 @@ export function WorkloadsCard({
   return (
     <Card title="Workloads" sources={workloads.map(({ source }) => source)}>
       <table className={styles.table}>
-        <caption className="visually-hidden">Workloads by state</caption>
+        <caption className="visually-hidden">Workloads by health</caption>
         <thead className="visually-hidden">
           <tr>
             <th scope="col">Kind</th>
             <th scope="col">Total</th>
-            <th scope="col">States</th>
+            <th scope="col">Health</th>
           </tr>
         </thead>
         <tbody>
@@ -45,9 +45,9 @@ export function KindLine({ context, kind }: { readonly context: ContextId; reado
       <td className={styles.number}>{count}</td>
       <td>
         {tallies.length > 0 ? (
-          <Tallies context={context} source={source} tallies={tallies} label={`${what} by state`} />
+          <Tallies context={context} source={source} tallies={tallies} label={`${what} by health`} />
         ) : isNotInDump(source.error) ? (
-          <span className={styles.quiet}>not in the dump</span>
+          <span className={styles.quiet}>not in snapshot</span>
         ) : isAbsent(source) || source.state === 'loading' ? (
           <Absent source={source} what={what} />
         ) : (

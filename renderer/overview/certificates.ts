@@ -37,7 +37,7 @@ export function meaningOf({ notBefore, notAfter }: CertificatePlace, now: number
 
 export function placeWords({ place, ref }: Pick<CertificatePlace, 'place' | 'ref'>): string {
   const words = {
-    server: 'server',
+    server: 'API server',
     client: 'client',
     authority: 'validating CA',
     apiService: 'APIService CA',

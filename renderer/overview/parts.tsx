@@ -69,8 +69,10 @@ function SourceState({ sources }: { readonly sources: readonly OverviewSource[] 
 function progressText(loading: readonly OverviewSource[]): string {
   const received = loading.reduce((sum, source) => sum + source.received, 0)
   const expected = loading.reduce((sum, source) => sum + (source.expected ?? 0), 0)
-  if (received === 0) return 'reading…'
-  return expected > 0 ? `${numberText(received)} of ${numberText(expected)}` : `${numberText(received)} read`
+  if (received === 0) return 'loading…'
+  return expected > 0
+    ? `${numberText(received)} of ${numberText(expected)}`
+    : `${numberText(received)} loaded`
 }
 
 /** A link within the app: opened by the browser's own means with a modifier, else without a reload. */
@@ -145,7 +147,7 @@ export function TallyTag({
     <>
       {tally.meaning !== null && <MeaningMark meaning={tally.meaning} />}
       <strong className={styles.count}>{numberText(tally.count)}</strong>{' '}
-      <span className={styles.state}>{tally.state === '' ? 'no state' : visibleText(tally.state)}</span>
+      <span className={styles.state}>{tally.state === '' ? 'no status' : visibleText(tally.state)}</span>
     </>
   )
   if (to === null) return <span className={className}>{content}</span>
@@ -183,16 +185,16 @@ export function Absent({ source, what }: { readonly source: OverviewSource; read
       return (
         <Remark meaning="unknown">
           {isNotInDump(source.error)
-            ? `The dump holds no ${what}.`
+            ? `The snapshot contains no ${what}.`
             : source.error?.kind === 'denied'
-              ? `You may not list ${what}.`
-              : `${what} cannot be read.`}
+              ? `No permission to list ${what}.`
+              : `Could not load ${what}.`}
         </Remark>
       )
     case 'notServed':
-      return <Remark>{`This server offers no ${what}.`}</Remark>
+      return <Remark>{`This cluster does not serve ${what}.`}</Remark>
     case 'loading':
-      return <Remark>{`Reading ${what}…`}</Remark>
+      return <Remark>{`Loading ${what}…`}</Remark>
     case 'live':
     case 'stale':
       return null

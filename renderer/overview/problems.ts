@@ -88,8 +88,8 @@ export function unreadInWords(sources: readonly SourceNote[]): string | null {
   const isAway = unread.every(({ error }) => isNotInDump(error))
   const isDenied = unread.every(({ error }) => error?.kind === 'denied')
   const what = namesInWords(names, 6)
-  if (isAway) return `The dump holds no ${what}`
-  return isDenied ? `You may not list ${what}` : `Could not be read: ${what}`
+  if (isAway) return `The snapshot contains no ${what}`
+  return isDenied ? `No permission to list ${what}` : `Could not load ${what}`
 }
 
 function namesOf(unread: readonly SourceNote[], kinds: RegExp, all: string | null): readonly string[] {

@@ -23,9 +23,9 @@ export function OperationButtons({
       ))}
       {others.length > 0 && (
         <Menu
-          label="Operations"
+          label="Actions"
           trigger={
-            <Button label="More operations">
+            <Button label="More actions">
               {first.length === 0 ? 'Actions' : 'More'} <Icon name="chevronDown" />
             </Button>
           }

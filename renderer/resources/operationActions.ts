@@ -92,11 +92,9 @@ export function kindOf(
 
 /** Why nothing is written in a context; null where it can be. */
 export function writeRefusal(entry: ContextEntry | null): string | null {
-  if (entry === null) return 'The context is not known any more.'
-  if (entry.origin === 'snapshot') return 'A dump is data alone: nothing in it can be changed.'
-  return entry.isProtected
-    ? `${entry.name} is protected: nothing is written to it. Settings say which contexts are.`
-    : null
+  if (entry === null) return 'The context no longer exists.'
+  if (entry.origin === 'snapshot') return 'Snapshots are read-only.'
+  return entry.isProtected ? `${entry.name} is read-only. You can allow writes in Settings.` : null
 }
 
 function idsOf(kind: ResourceInfo): readonly OperationType[] {
@@ -119,8 +117,8 @@ type Words = Pick<OperationAction, 'label' | 'aliases' | 'keys'>
 const words: Readonly<Record<OperationType, Words>> = {
   scale: { label: 'Scale…', aliases: ['scale', 'replicas'] },
   restart: { label: 'Restart', aliases: ['restart', 'rollout restart'] },
-  pause: { label: 'Pause the rollout', aliases: ['pause'] },
-  resume: { label: 'Resume the rollout', aliases: ['resume'] },
+  pause: { label: 'Pause rollout', aliases: ['pause'] },
+  resume: { label: 'Resume rollout', aliases: ['resume'] },
   rollBack: { label: 'Roll back…', aliases: ['rollback', 'undo', 'revision'] },
   cordon: { label: 'Cordon', aliases: ['cordon'] },
   uncordon: { label: 'Uncordon', aliases: ['uncordon'] },
@@ -130,16 +128,16 @@ const words: Readonly<Record<OperationType, Words>> = {
   taints: { label: 'Taints…', aliases: ['taint', 'taints'] },
   evict: { label: 'Evict…', aliases: ['evict'] },
   resize: { label: 'Resize…', aliases: ['resize', 'cpu', 'memory'] },
-  containers: { label: 'Images, environment, resources…', aliases: ['image', 'env', 'set image'] },
-  token: { label: 'Request a token…', aliases: ['token'] },
+  containers: { label: 'Edit containers…', aliases: ['image', 'env', 'set image'] },
+  token: { label: 'Create token…', aliases: ['token'] },
   approve: { label: 'Approve…', aliases: ['approve'] },
   deny: { label: 'Deny…', aliases: ['deny'] },
-  bind: { label: 'Bind to a node…', aliases: ['bind'] },
+  bind: { label: 'Bind to node…', aliases: ['bind'] },
   suspend: { label: 'Suspend', aliases: ['suspend'] },
-  unsuspend: { label: 'Unsuspend', aliases: ['unsuspend', 'resume'] },
+  unsuspend: { label: 'Resume', aliases: ['unsuspend', 'resume'] },
   trigger: { label: 'Run now…', aliases: ['trigger', 'run'] },
-  keys: { label: 'Keys…', aliases: ['keys', 'data'] },
+  keys: { label: 'Edit keys…', aliases: ['keys', 'data'] },
   delete: { label: 'Delete…', aliases: ['delete', 'remove'], keys: 'Delete' },
-  deleteCollection: { label: 'Delete all that match…', aliases: ['delete collection'] },
+  deleteCollection: { label: 'Delete matching…', aliases: ['delete collection'] },
   removeFinalizers: { label: 'Remove finalizers…', aliases: ['finalizers'] },
 }

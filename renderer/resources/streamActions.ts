@@ -105,15 +105,15 @@ const words: Readonly<Record<StreamActionId, ActionWords>> = {
     run: openDebug,
   },
   forward: {
-    label: 'Forward a port…',
-    title: name => `Forward a port of ${name}`,
+    label: 'Port forward…',
+    title: name => `Port forward to ${name}`,
     aliases: ['forward', 'port-forward', 'pf'],
     keys: 'F',
     run: openForward,
   },
   files: {
     label: 'Files…',
-    title: name => `Files of ${name}`,
+    title: name => `Files in ${name}`,
     aliases: ['files', 'cp', 'copy files'],
     keys: 'C',
     run: (context, ref) => openFiles(context, ref),

@@ -1,5 +1,5 @@
 import type { ShownColumn } from './columns.ts'
-import { isStatusColumn } from './status.ts'
+import { isStatusColumn } from './columns.ts'
 
 /** Where a column stands. Pixels. */
 export interface ColumnPlace {
@@ -83,7 +83,8 @@ function narrowed(
 
 function leastOf(column: ShownColumn, width: number): number {
   if (column.type === 'name') return width * leastName
-  const isText = column.type === 'cell' && !column.isNumber && !isStatusColumn(column.name)
+  const isText =
+    column.type === 'cell' && !column.isNumber && !column.showsHealth && !isStatusColumn(column.name)
   return isText ? Math.min(width, leastText) : width
 }
 

@@ -130,7 +130,7 @@ function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): 
         ...plain(source, status.error),
         meaning: 'unknown',
         title: isNamespaced
-          ? `You may not list ${plural} ${scopeText(source.namespace)}`
+          ? `No permission to list ${plural} ${scopeText(source.namespace)}`
           : `No permission to list ${plural}`,
         readableNamespaces: status.readableNamespaces,
       }
@@ -138,7 +138,7 @@ function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): 
       return {
         ...plain(source, status.error),
         meaning: 'warning',
-        title: 'A new login is needed',
+        title: 'Login required',
         canRetry: true,
       }
     case 'kindGone':
@@ -146,21 +146,20 @@ function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): 
         return {
           ...plain(source, status.error),
           meaning: 'unknown',
-          title: `This dump holds no ${plural}`,
+          title: `The snapshot contains no ${plural}`,
         }
       return {
         ...plain(source, status.error),
         meaning: 'warning',
-        title: `The server does not serve ${plural}`,
-        detail:
-          'Its API has no such kind, or has it no more: the name may be wrong, or its definition was removed.',
+        title: `This cluster does not serve ${plural}`,
+        detail: 'The resource name may be wrong, or its CRD may have been deleted.',
         causes: [status.error.message],
       }
     case 'failed':
       return {
         ...plain(source, status.error),
         meaning: 'bad',
-        title: `${sentence(plural)} could not be read`,
+        title: `Could not load ${plural}`,
         canRetry: status.error.kind !== 'invalid',
       }
     default:
@@ -172,7 +171,9 @@ function plain(source: SourceStatus, error: AppErrorBody): Notice {
   return {
     meaning: 'bad',
     title: '',
-    detail: isOld(source.status) ? `${ended(error.message)} The rows are from before.` : ended(error.message),
+    detail: isOld(source.status)
+      ? `${ended(error.message)} These rows may be out of date.`
+      : ended(error.message),
     causes: error.causes ?? [],
     readableNamespaces: [],
     sources: [source],
@@ -186,11 +187,7 @@ function isOld(status: SourcePhase): boolean {
 }
 
 function scopeText(namespace: string): string {
-  return namespace === '' ? 'in the whole cluster' : `in namespace ${namespace}`
-}
-
-function sentence(text: string): string {
-  return text.slice(0, 1).toUpperCase() + text.slice(1)
+  return namespace === '' ? 'in all namespaces' : `in namespace ${namespace}`
 }
 
 /** Servers end their messages with a full stop, or not; what follows begins a sentence. */

@@ -9,11 +9,11 @@ export function SourceNotes({ sources }: { readonly sources: readonly OverviewSo
 
 function SourceNote({ source }: { readonly source: OverviewSource }) {
   const { kind, state, error, since, namespaces, received, expected } = source
-  const what = `${kind.toLowerCase()}s`
+  const what = `${kind}s`
   if (state === 'loading' && received > 0)
     return (
       <p className={styles.note}>
-        <Chip>{`reading ${what}`}</Chip>
+        <Chip>{`Loading ${what}`}</Chip>
         {expected === null
           ? received.toLocaleString()
           : `${received.toLocaleString()} of ${expected.toLocaleString()}`}
@@ -22,7 +22,7 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
   if (state === 'unreadable')
     return (
       <p className={styles.note}>
-        <Chip meaning="unknown">{`${what} may not be read`}</Chip>
+        <Chip meaning="unknown">{`Could not list ${what}`}</Chip>
         <span>{error?.message}</span>
       </p>
     )
@@ -30,7 +30,7 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
     return (
       <p className={styles.note}>
         <Chip meaning="warning">
-          {what} as they were <Age since={since} /> ago
+          {what} last updated <Age since={since} /> ago
         </Chip>
         <span>{error?.message}</span>
       </p>
@@ -38,7 +38,7 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
   if (namespaces.length === 0) return null
   return (
     <p className={styles.note}>
-      <Chip meaning="unknown">{`${what} only of ${namespaces.join(', ')}`}</Chip>
+      <Chip meaning="unknown">{`Only ${what} in ${namespaces.join(', ')}`}</Chip>
       <span>{error?.message}</span>
     </p>
   )

@@ -22,7 +22,7 @@ function TotalCard({ total }: { readonly total: Total }) {
     <section className={styles.card} aria-label={`${title} of all nodes`}>
       <h2 className={styles.cardTitle}>
         {title}
-        <span className={styles.quiet}>{`${amountWords(unit, allocatable)} for pods on all nodes`}</span>
+        <span className={styles.quiet}>{`${amountWords(unit, allocatable)} allocatable on all nodes`}</span>
       </h2>
       <dl className={styles.bars}>
         <TotalLine name="used" value={used} total={total} isUse />

@@ -34,12 +34,12 @@ export function UsageView({ context }: { readonly context: ContextId }) {
   const isPatient = useLater(200)
   if (value === null) {
     if (error !== null)
-      return <EmptyState meaning="bad" title="The figures could not be read" detail={error.message} />
-    return isPatient ? <EmptyState title="Adding up what the pods ask for…" /> : null
+      return <EmptyState meaning="bad" title="Could not load usage" detail={error.message} />
+    return isPatient ? <EmptyState title="Loading usage…" /> : null
   }
   return (
     <>
-      {error !== null && <Banner meaning="bad">{error.message} What is shown may be old.</Banner>}
+      {error !== null && <Banner meaning="bad">{error.message} This data may be out of date.</Banner>}
       <Page context={context} usage={value} />
     </>
   )
@@ -124,17 +124,17 @@ const byName = { column: 'Name', descending: false }
 const tables = {
   nodes: {
     ...{ title: 'Nodes', label: 'nodes', columns: nodeColumns, figures: allFigures, sort: byName },
-    hint: 'Bars are against what each node has for pods. Limits may add up to more.',
+    hint: "Bars are relative to each node's allocatable resources. Limits can exceed 100%.",
   },
   namespaces: {
     ...{ title: 'Namespaces', label: 'namespaces', columns: namespaceColumns, figures: allFigures },
     sort: { column: 'Memory requests', descending: true },
-    hint: 'Bars of requests and limits are against the quota, where there is one.',
+    hint: 'Request and limit bars are relative to the ResourceQuota, if there is one.',
   },
   incomplete: {
     ...{ title: 'Pods without requests or limits', label: 'pods', columns: podColumns, figures: useFigures },
     sort: { column: 'Memory', descending: true },
-    hint: 'A container without a request for CPU or memory, or without a limit for memory, is the first to suffer.',
+    hint: 'These Pods have a container without a CPU request, a memory request or a memory limit.',
   },
 } as const
 
@@ -150,23 +150,25 @@ function rowsOf(usage: ClusterUsage, tab: Tab): readonly LocalRow[] {
 }
 
 function emptyOf(tab: Tab, all: number, { sources }: ClusterUsage) {
-  if (all > 0) return { title: 'Nothing fits the filter', detail: 'Change it to see the others.' }
+  if (all > 0) return { title: 'No rows match the filter', detail: 'Change or clear the filter.' }
   const source = sources.find(({ kind }) => kind === (tab === 'nodes' ? 'Node' : 'Pod'))
-  if (source?.state === 'loading') return { title: 'Reading…' }
+  if (source?.state === 'loading') return { title: 'Loading…' }
   if (source?.state === 'unreadable')
-    return { title: 'These may not be read', detail: source.error?.message, meaning: 'unknown' as const }
+    return { title: 'Could not load this list', detail: source.error?.message, meaning: 'unknown' as const }
   if (tab === 'incomplete') return completeness(source)
-  return { title: tab === 'nodes' ? 'There are no nodes' : 'No namespace has pods or a quota' }
+  return { title: tab === 'nodes' ? 'No nodes' : 'No namespace has Pods or a ResourceQuota' }
 }
 
 /** Only of all pods as they are now can it be said that none lacks anything. */
 function completeness(source: OverviewSource | undefined) {
   if (source === undefined || source.state === 'notServed')
-    return { title: 'This server has no pods to look at', meaning: 'unknown' as const }
-  const detail = 'All their containers have requests for CPU and memory, and a limit for memory.'
+    return { title: 'This cluster does not serve Pods', meaning: 'unknown' as const }
+  const detail = 'Every container has CPU and memory requests and a memory limit.'
   if (source.state === 'live' && source.namespaces.length === 0)
-    return { title: 'Every pod says what it needs', detail, meaning: 'good' as const }
+    return { title: 'No Pods are missing requests or limits', detail, meaning: 'good' as const }
   const title =
-    source.state === 'live' ? 'Every pod that may be read says what it needs' : 'Every pod said what it needs'
+    source.state === 'live'
+      ? 'No accessible Pods are missing requests or limits'
+      : 'No Pods were missing requests or limits at the last update'
   return { title, detail, meaning: 'unknown' as const }
 }

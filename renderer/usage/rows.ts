@@ -20,20 +20,20 @@ const column = (name: string, type: Column['type'] = 'string', description = '')
 export const nodeColumns = [
   column('Name'),
   column('Status'),
-  column('Pods', 'integer', 'Pods that have not ended'),
-  column('Room for', 'integer', 'Pods that the node takes at most'),
+  column('Pods', 'integer', 'Pods that have not terminated'),
+  column('Max Pods', 'integer', 'Maximum number of Pods on the node'),
 ]
 export const namespaceColumns = [
   column('Name'),
-  column('Pods', 'integer', 'Pods that have not ended'),
-  column('Incomplete', 'integer', 'Pods that lack a request for CPU or memory, or a limit for memory'),
-  column('Fullest quota', 'string', 'The quota for CPU or memory of which the most is used'),
+  column('Pods', 'integer', 'Pods that have not terminated'),
+  column('Missing resources', 'integer', 'Pods without a CPU request, a memory request or a memory limit'),
+  column('Quota usage', 'string', 'The most used CPU or memory quota'),
 ]
 export const podColumns = [
   column('Namespace'),
   column('Name'),
   column('Node'),
-  column('Lacks', 'string', 'What some container of it does not say'),
+  column('Missing', 'string', 'Requests and limits that are not set on at least one container'),
 ]
 
 const units: readonly (readonly [Unit, string])[] = [
@@ -43,11 +43,11 @@ const units: readonly (readonly [Unit, string])[] = [
 
 /** Columns of figures of nodes and namespaces: use, requests and limits of each resource. */
 export const allFigures = units.flatMap(([, name]) => [
-  { name, description: `${name} in use` },
-  { name: `${name} requests`, description: `${name} requested by the pods` },
-  { name: `${name} limits`, description: `${name} to which the pods are limited` },
+  { name, description: `${name} usage` },
+  { name: `${name} requests`, description: `Sum of the Pods' ${name} requests` },
+  { name: `${name} limits`, description: `Sum of the Pods' ${name} limits` },
 ])
-export const useFigures = units.map(([, name]) => ({ name, description: `${name} in use` }))
+export const useFigures = units.map(([, name]) => ({ name, description: `${name} usage` }))
 
 type RowFigures = LocalRow['figures']
 
@@ -151,7 +151,7 @@ function quotaOf(quotas: readonly QuotaLine[], unit: Unit, part: 'requests' | 'l
     (least, line) => (least === null || line.hard < least.hard ? line : least),
     null,
   )
-  return tightest === null ? null : { value: tightest.hard, name: `by quota ${tightest.quota}` }
+  return tightest === null ? null : { value: tightest.hard, name: `in quota ${tightest.quota}` }
 }
 
 function quotaText(quotas: readonly QuotaLine[]): string {

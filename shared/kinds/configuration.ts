@@ -68,7 +68,7 @@ export function policyReferences(policy: KubeObject): readonly Lookup[] {
 export function bindingParameters(binding: KubeObject, policy: KubeObject): readonly Lookup[] {
   const { group: paramGroup } = parseApiVersion(textAt(policy, 'spec', 'paramKind', 'apiVersion'))
   const kind = { group: paramGroup, kind: textAt(policy, 'spec', 'paramKind', 'kind') }
-  const relation = 'takes parameters'
+  const relation = 'uses parameters'
   const namespace = textAt(binding, 'spec', 'paramRef', 'namespace')
   const selector = selectorAt(binding, 'spec', 'paramRef', 'selector')
   if (kind.kind === '') return []

@@ -61,12 +61,12 @@ export function ingressReferences(ingress: KubeObject): readonly Lookup[] {
     ),
   ]
   return [
-    ...named('is of class', ingressClass, '', textAt(ingress, 'spec', 'ingressClassName')),
+    ...named('uses class', ingressClass, '', textAt(ingress, 'spec', 'ingressClassName')),
     ...unique(backends.map(backend => textAt(backend, 'service', 'name'))).flatMap(name =>
       named('routes to', kinds.service, namespace, name),
     ),
     ...unique(listAt(ingress, 'spec', 'tls').map(tls => textAt(tls, 'secretName'))).flatMap(name =>
-      named('serves with', kinds.secret, namespace, name),
+      named('uses TLS Secret', kinds.secret, namespace, name),
     ),
   ]
 }
@@ -106,14 +106,14 @@ export function gatewayReferences(gateway: KubeObject): readonly Lookup[] {
   )
   return [
     ...named(
-      'is of class',
+      'uses class',
       { group: gatewayGroup, kind: 'GatewayClass' },
       '',
       textAt(gateway, 'spec', 'gatewayClassName'),
     ),
     ...certificates.flatMap(reference =>
       named(
-        'serves with',
+        'uses TLS Secret',
         kinds.secret,
         textAt(reference, 'namespace') || namespace,
         textAt(reference, 'name'),

@@ -11,13 +11,13 @@ export function claimReferences(claim: KubeObject): readonly Lookup[] {
     ...named('bound to', kinds.volume, '', volume),
     // A bound volume carries the class itself; naming it twice would say nothing.
     ...(volume === ''
-      ? named('is of class', storageClass, '', textAt(claim, 'spec', 'storageClassName'))
+      ? named('uses class', storageClass, '', textAt(claim, 'spec', 'storageClassName'))
       : []),
   ]
 }
 
 export function volumeReferences(volume: KubeObject): readonly Lookup[] {
-  return named('is of class', storageClass, '', textAt(volume, 'spec', 'storageClassName'))
+  return named('uses class', storageClass, '', textAt(volume, 'spec', 'storageClassName'))
 }
 
 /** The claim a volume is bound to. */

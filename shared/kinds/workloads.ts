@@ -18,7 +18,7 @@ export function podReferences(object: KubeObject, spec: unknown = object.spec): 
     ...named('runs on', kinds.node, '', textAt(spec, 'nodeName')),
     ...named('runs as', kinds.serviceAccount, namespace, textAt(spec, 'serviceAccountName')),
     ...listAt(spec, 'imagePullSecrets').flatMap(secret =>
-      named('pulls with', kinds.secret, namespace, textAt(secret, 'name')),
+      named('pulls images with', kinds.secret, namespace, textAt(secret, 'name')),
     ),
     ...listAt(spec, 'volumes').flatMap(volume => volumeReferences(volume, namespace, object)),
     ...['initContainers', 'containers', 'ephemeralContainers'].flatMap(list =>

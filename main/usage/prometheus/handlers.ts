@@ -85,6 +85,7 @@ function foundService({ state }: PrometheusSearch, agreed: string | null): Found
   throw new AppError({
     kind: 'invalid',
     reason: 'NotAgreed',
-    message: 'No Prometheus was agreed to in this context, or it is not there any more.',
+    message:
+      'You have not allowed Prometheus queries in this context, or the Prometheus Service no longer exists.',
   })
 }

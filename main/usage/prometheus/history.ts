@@ -27,7 +27,7 @@ export async function readHistory(asked: Asked): Promise<History> {
   if (queries === null)
     throw new AppError({
       kind: 'invalid',
-      message: `There is no history of ${asked.ref.resource.resource}: they run no pods.`,
+      message: `No metrics history for ${asked.ref.resource.resource}, because they do not run Pods.`,
     })
   const span = timesOf(asked.range, asked.now)
   const [cpu, memory] = await Promise.all(
@@ -35,7 +35,7 @@ export async function readHistory(asked: Asked): Promise<History> {
       readMatrix(await queryRange(asked, { query, ...span }), queries.by),
     ),
   )
-  if (cpu === undefined || memory === undefined) throw new Error('two queries have two answers')
+  if (cpu === undefined || memory === undefined) throw new Error('expected a response for each query')
   const times: number[] = []
   for (let time = span.start; time <= span.end; time += span.step) times.push(time)
   return {
@@ -71,7 +71,7 @@ async function queryRange(
     through: 'prometheus',
     query,
     accept: 'application/json',
-    purpose: `read the history from ${idOf(service)}`,
+    purpose: `query metrics history from ${idOf(service)}`,
     idleTimeout: timeout,
     whenThrottled: 'fail',
     signal,
@@ -87,7 +87,7 @@ async function limitedText(body: AsyncIterable<Uint8Array>, from: string): Promi
     if (length > mostBytes)
       throw new AppError({
         kind: 'serverFault',
-        message: `The answer of ${from} is larger than ${mostBytes / 1e6} MB and was not read to its end.`,
+        message: `The response from ${from} exceeds the ${mostBytes / 1e6} MB limit.`,
       })
     parts.push(part)
   }

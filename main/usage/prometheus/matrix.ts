@@ -15,7 +15,7 @@ export function readMatrix(answer: unknown, by: string): Matrix {
   if (textAt(answer, 'status') !== 'success' || textAt(answer, 'data', 'resultType') !== 'matrix')
     throw new AppError({
       kind: 'serverFault',
-      message: `Prometheus answered with something that is no range of values${reasonOf(answer)}.`,
+      message: `Prometheus did not return a range query result${reasonOf(answer)}.`,
     })
   const series = listAt(answer, 'data', 'result')
   const lines = new Map<string, Map<number, number>>()

@@ -12,7 +12,7 @@ const likely = ['monitoring', 'prometheus', 'observability', 'openshift-monitori
 const believed = 300_000
 const ofOurs: AppErrorBody = {
   kind: 'internal',
-  message: 'The Services could not be read for a mistake of Gatehouse; its log says which.',
+  message: 'Could not list Services because of an internal error. See the log in Diagnostics.',
 }
 
 export type SearchState =

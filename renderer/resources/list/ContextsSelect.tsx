@@ -122,10 +122,10 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
       />
       <div className={styles.foot}>
         <Button isDisabled={open.every(stands)} onPress={() => takeAll([...new Set([...merged, ...open])])}>
-          All that are open
+          Select all open
         </Button>
         <Button isDisabled={merged.length === 0} onPress={() => takeAll([])}>
-          This one alone
+          Only this context
         </Button>
       </div>
     </>
@@ -146,7 +146,7 @@ function OpenItem({ entry, apart, isHome, isOpen }: OpenItemProps) {
       <Tick />
       <span className={styles.dot} data-context-colour={entry.colour} />
       <Name entry={entry} apart={apart} />
-      {isHome && <span className={styles.note}>this list is its own</span>}
+      {isHome && <span className={styles.note}>current context</span>}
       {!isOpen && <span className={styles.note}>not open</span>}
     </ListBoxItem>
   )
@@ -185,7 +185,7 @@ function ClosedContexts({ entries, isSearch, first, onTake }: ClosedProps) {
           <Name entry={entry} apart={twins.get(entry.id)} />
           <Button
             {...(index === 0 ? { ref: first } : {})}
-            label={`Open ${fullName(entry.name, twins.get(entry.id))} and add it`}
+            label={`Open and add ${fullName(entry.name, twins.get(entry.id))}`}
             onPress={() => {
               open(entry)
               onTake(entry)
@@ -198,8 +198,8 @@ function ClosedContexts({ entries, isSearch, first, onTake }: ClosedProps) {
       {rest > 0 && (
         <p className={styles.hint}>
           {shown.length === 0
-            ? `${rest} more are not open; type some of a name to find one.`
-            : `${rest} more match.`}
+            ? `${rest} more contexts are not open. Type a name to find one.`
+            : `${rest} more contexts match.`}
         </p>
       )}
     </section>

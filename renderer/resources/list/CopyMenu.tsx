@@ -35,7 +35,7 @@ export function CopyMenu({ params, selected, chosen, matching, yaml, contextName
         entries={[
           {
             id: 'names',
-            label: `Names of ${many}`,
+            label: `Names (${many})`,
             run: () => void copyTable(params, selected, matching, 'names'),
           },
           {
@@ -46,7 +46,7 @@ export function CopyMenu({ params, selected, chosen, matching, yaml, contextName
           },
           {
             id: 'csv',
-            label: `CSV of ${many}`,
+            label: `CSV (${many})`,
             run: () => void copyTable(params, selected, matching, 'csv'),
           },
         ]}
@@ -59,17 +59,17 @@ export function CopyMenu({ params, selected, chosen, matching, yaml, contextName
 /** What copying as YAML would take. */
 export function yamlLabel(chosen: readonly Row[], selected: number): string {
   const [row] = chosen
-  if (selected > mostYamlObjects) return `YAML of the first ${mostYamlObjects} selected`
-  if (selected > 0) return `YAML of ${selected} selected`
-  return row === undefined ? 'YAML: choose a row first' : `YAML of ${visibleText(row.name)}`
+  if (selected > mostYamlObjects) return `YAML (first ${mostYamlObjects} selected)`
+  if (selected > 0) return `YAML (${selected} selected)`
+  return row === undefined ? 'YAML (select a row first)' : `YAML (${visibleText(row.name)})`
 }
 
 function Progress({ yaml }: { readonly yaml: YamlCopying }) {
   const { state } = yaml
   return (
     <span className={styles.progress} role="status">
-      {state === null ? 'Fetching…' : `Fetched ${progressText(state.done, state.total)}`}
-      <Button look="quiet" label="Give up copying" onPress={yaml.end}>
+      {state === null ? 'Loading…' : `Loaded ${progressText(state.done, state.total)}`}
+      <Button look="quiet" label="Cancel copy" onPress={yaml.end}>
         <Icon name="close" />
       </Button>
     </span>
@@ -83,20 +83,20 @@ function Failures({ yaml, contextName }: Pick<CopyMenuProps, 'yaml' | 'contextNa
   const again = () => void copyText(state.text ?? '', `${copied} objects as YAML`)
   return (
     <Dialog
-      title={copied === 0 ? 'Nothing could be copied' : `Copied ${copied} of ${state.total} as YAML`}
+      title={copied === 0 ? 'Copy failed' : `Copied ${copied} of ${state.total} as YAML`}
       isOpen
       isWide
       onClose={yaml.end}
       actions={
         <>
-          {copied > 0 && <Button onPress={again}>Copy them again</Button>}
+          {copied > 0 && <Button onPress={again}>Copy again</Button>}
           <Button look="primary" onPress={yaml.end}>
             Close
           </Button>
         </>
       }
     >
-      <p>These could not be had:</p>
+      <p>Could not load these objects:</p>
       <ul className={styles.failures}>
         {state.failures.map(({ context, ref, error }) => (
           <li key={`${context} ${ref.namespace} ${ref.name}`}>

@@ -35,7 +35,7 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: I
     )
     .filter(({ cell }) => !['', '<none>', '<unset>'].includes(String(cell ?? '')))
   return (
-    <aside className={styles.inspector} aria-label="Details of the row">
+    <aside className={styles.inspector} aria-label="Row details">
       <div className={styles.inspectorHead}>
         {looks !== null && (
           <p className={styles.inspectorContext} data-context-colour={looks.colourOf(row)}>

@@ -43,15 +43,15 @@ export function ListNotices({
           meaning="warning"
           actions={<RetryButton contexts={snapshot.sources.map(({ context }) => context)} />}
         >
-          <strong>Not live.</strong> What is shown is <Age since={liveness.since} /> old.{' '}
-          {ended(liveness.reason.message)}
+          <strong>Not live.</strong> This data is <Age since={liveness.since} /> old.{' '}
+          {ended(liveness.reason.message)}⏎
           {liveness.retryAt !== null && <RetryCountdown at={liveness.retryAt} />}
         </Banner>
       )}
       {liveness?.state === 'relisting' && (
         <Banner meaning="warning">
-          <strong>Reading anew.</strong> What is shown is <Age since={liveness.since} /> old;{' '}
-          {progressText(liveness.received, liveness.total)} read so far.
+          <strong>Reloading.</strong> This data is <Age since={liveness.since} /> old. Loaded{' '}
+          {progressText(liveness.received, liveness.total)}.
         </Banner>
       )}
       {notices.map(notice => (
@@ -98,23 +98,18 @@ export function ListPlace({
     return (
       <EmptyState
         meaning="bad"
-        title={`${plural} cannot be shown`}
+        title={`Could not load ${plural}`}
         detail={snapshot.error.message}
         causes={snapshot.error.causes}
         actions={
-          <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>
-            Clear the selectors
-          </Button>
+          <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
         }
       />
     )
   }
   if (isTold && notice?.canRetry === true) {
     return (
-      <EmptyState
-        title={`${plural} come once the connection is back`}
-        detail="What is wrong with it is told above, with the way to try again."
-      />
+      <EmptyState title={`${plural} will load after reconnecting`} detail="See the connection error above." />
     )
   }
   if (notice !== undefined) {
@@ -122,7 +117,7 @@ export function ListPlace({
       <EmptyState
         meaning={notice.meaning}
         title={notice.title}
-        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'A namespace that you know of can be typed under Namespaces above.' : ''}`}
+        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a namespace, type its name in Namespaces above.' : ''}`}
         causes={notice.causes}
         actions={<NoticeActions notice={notice} change={change} />}
       />
@@ -138,10 +133,10 @@ export function ListPlace({
       actions={
         reason.canClear ? (
           <>
-            {query.filter !== '' && <Button onPress={() => change({ filter: '' })}>Clear the filter</Button>}
+            {query.filter !== '' && <Button onPress={() => change({ filter: '' })}>Clear filter</Button>}
             {(query.labelSelector !== '' || query.fieldSelector !== '') && (
               <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>
-                Clear the selectors
+                Clear selectors
               </Button>
             )}
             {query.namespaces.length > 0 && (
@@ -170,7 +165,7 @@ function NoticeActions({
     <>
       {readableNamespaces.length > 1 && (
         <Button look="primary" onPress={() => change({ namespaces: readableNamespaces })}>
-          {`Show the ${readableNamespaces.length} you may read`}
+          {`Show ${readableNamespaces.length} accessible namespaces`}
         </Button>
       )}
       {readableNamespaces.slice(0, 8).map(namespace => (
@@ -180,7 +175,7 @@ function NoticeActions({
       ))}
       {notice.canRetry && <RetryButton contexts={contextsOf(notice)} />}
       {notice.isRequestWrong && (
-        <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>Clear the selectors</Button>
+        <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>
       )}
     </>
   )
@@ -190,7 +185,7 @@ function RetryButton({ contexts }: { readonly contexts: readonly ContextId[] }) 
   const retry = () => {
     for (const context of new Set(contexts)) void engine.call('contexts.retry', { context })
   }
-  return <Button onPress={retry}>Try again now</Button>
+  return <Button onPress={retry}>Retry</Button>
 }
 
 function RetryCountdown({ at }: { readonly at: number }) {
@@ -199,7 +194,7 @@ function RetryCountdown({ at }: { readonly at: number }) {
     const timer = setInterval(() => setNow(Date.now()), 1000)
     return () => clearInterval(timer)
   }, [])
-  return at > now ? ` Next try in ${Math.ceil((at - now) / 1000)} s.` : ' Trying again…'
+  return at > now ? ` Retrying in ${Math.ceil((at - now) / 1000)} s.` : ' Retrying…'
 }
 
 function contextsOf(notice: Notice): readonly ContextId[] {

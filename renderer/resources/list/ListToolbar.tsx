@@ -51,7 +51,7 @@ export function ListToolbar(props: ListToolbarProps) {
   const hasSelectors = wantsSelectors || query.labelSelector !== '' || query.fieldSelector !== ''
   const hint = filterHint(query.filter, snapshot.columns)
   return (
-    <div className={styles.toolbar} role="toolbar" aria-label={`${plural}: what is shown`}>
+    <div className={styles.toolbar} role="toolbar" aria-label={`${plural} toolbar`}>
       <ContextsSelect home={context} merged={query.merged} onChange={merged => change({ merged })} />
       {kind?.namespaced !== false && (
         <NamespaceSelect
@@ -164,10 +164,10 @@ function ColumnChooser({ snapshot, resource, query, columns: choice, usage, chan
       onChange={choose}
       note={
         <>
-          Pull the edge of a column's head, or press the arrows on it, to change its width.{' '}
+          To resize a column, drag the edge of its header, or focus the edge and press the arrow keys. ⏎
           {hasWidths && (
             <Button look="quiet" onPress={() => keepColumns(kindKey(resource), { widths: {} })}>
-              Fit all to their content
+              Reset widths
             </Button>
           )}
         </>

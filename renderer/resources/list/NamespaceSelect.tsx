@@ -35,7 +35,7 @@ export function NamespaceSelect({ contexts, selected, onChange }: NamespaceSelec
 
 function incompleteText(contexts: number, incomplete: readonly string[]): string {
   const whose = contexts === 1 ? 'this cluster' : incomplete.join(', ')
-  return `The namespaces of ${whose} may not be listed. Those that are named in the context or the settings are here; type another to add it.`
+  return `No permission to list namespaces in ${whose}. Showing those from the kubeconfig and settings. Type a name to add another.`
 }
 
 function remember(context: ContextId, namespaces: readonly string[]): void {

@@ -58,6 +58,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const [menu, setMenu] = useState<MenuAsked | null>(null)
   const isRoomy = useIsWider(roomy)
   const hasInspector = wish ?? isRoomy
+  const toggleInspector = () => setWish(!hasInspector)
   const looks = useContextLooks(snapshot.sources)
   const columns = useColumnChoice(kindKey(resource), query)
   const change = useCallback(
@@ -77,17 +78,8 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const chosen = useChosenRows(focus.selected, focus.row, snapshot)
   const yaml = useYamlCopy(refOf)
   const operations = operationsOfList({ context, kind, query, snapshot, chosen, refOf }, focus.selected.size)
-  useListActions({
-    params,
-    snapshot,
-    chosen,
-    selected: focus.selected,
-    active: focus.row,
-    yaml,
-    open,
-    refOf,
-    operations,
-  })
+  const { row: active, selected } = focus
+  useListActions({ params, snapshot, chosen, selected, active, yaml, open, refOf, operations })
   // The rows that are marked now, which what stands beside them may not have followed yet.
   const operationsOf = ({ row, selected }: Pick<Focus, 'row' | 'selected'>) =>
     operationsOfRows(
@@ -97,7 +89,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
       refOf,
       snapshot.columns,
     )
-  const onKey = rowKeys({ operationsOf, open, refOf }, () => setWish(!hasInspector))
+  const onKey = rowKeys({ operationsOf, open, refOf }, toggleInspector)
   const place = { table, plural, query, params, change, looks, columns, context, resource, usage }
   const isMerged = query.merged.length > 0
   return (
@@ -108,7 +100,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
         selected={focus.selected}
         contextName={looks.nameOf}
         hasInspector={hasInspector}
-        onInspector={() => setWish(!hasInspector)}
+        onInspector={toggleInspector}
       />
       <ClockSkewNotice context={context} />
       {isMerged && (
@@ -124,7 +116,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
       )}
       <SplitPane
         direction="columns"
-        label="Width of the details"
+        label="Details pane width"
         share={26}
         first={
           <ListRows {...place} kind={kind} onOpen={open} onCursor={setFocus} onKey={onKey} onMenu={setMenu} />

@@ -161,7 +161,7 @@ function SelectorField({ value, onChange, termsOf, onFocus, ...rest }: SelectorF
         id={`${id}list`}
         className={styles.options}
         role="listbox"
-        aria-label={`${rest.label}: what may stand here`}
+        aria-label={`${rest.label} suggestions`}
         hidden={found === null}
       >
         {options.map((option, index) => (
@@ -181,7 +181,7 @@ function SelectorField({ value, onChange, termsOf, onFocus, ...rest }: SelectorF
             <span className={styles.detail}>{option.detail}</span>
           </div>
         ))}
-        {options.length > 0 && <div className={styles.hint}>Tab takes it, Enter applies the selector</div>}
+        {options.length > 0 && <div className={styles.hint}>Tab to complete, Enter to apply</div>}
       </div>
     </div>
   )

@@ -45,7 +45,7 @@ export function SourceStrip({ contexts, snapshot, plural, query, change, looks }
   const well = all.filter(({ meaning }) => meaning === 'good')
   const told = wish === true ? [...troubled, ...passing, ...well] : troubled
   return (
-    <section className={styles.strip} aria-label="Contexts of this list">
+    <section className={styles.strip} aria-label="Context status">
       <div className={styles.line}>
         <button
           type="button"
@@ -127,14 +127,14 @@ function Context({ words, query, change }: ContextProps) {
       <span className={styles.detail}>{visibleText(words.detail)}</span>
       <span className={styles.actions}>
         {action !== null && (
-          <Button label={action === 'open' ? `Open ${name}` : `Try ${name} again now`} onPress={act}>
-            {action === 'open' ? 'Open it' : 'Try again now'}
+          <Button label={action === 'open' ? `Open ${name}` : `Retry ${name}`} onPress={act}>
+            {action === 'open' ? 'Open' : 'Retry'}
           </Button>
         )}
         {query.merged.includes(context) && (
           <Button
             look="quiet"
-            label={`Leave ${name} out`}
+            label={`Remove ${name}`}
             onPress={() => change({ merged: query.merged.filter(other => other !== context) })}
           >
             <Icon name="close" />
@@ -148,5 +148,5 @@ function Context({ words, query, change }: ContextProps) {
 function passingText(passing: readonly ContextWords[]): string {
   const [first] = passing
   if (passing.length === 1 && first !== undefined) return `${visibleText(first.name)} ${first.state}`
-  return `${passing.length} on their way`
+  return `${passing.length} loading`
 }

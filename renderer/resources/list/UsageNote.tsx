@@ -8,10 +8,10 @@ export function UsageNote({ usage }: { readonly usage: ListUsage }) {
   return (
     <Chip meaning={told.state === 'denied' ? 'unknown' : 'warning'} title={told.error?.message}>
       {told.state === 'denied' ? (
-        'CPU and memory may not be read'
+        'No permission to list metrics'
       ) : (
         <>
-          CPU and memory <Age since={told.at} /> old
+          Metrics are <Age since={told.at} /> old
         </>
       )}
     </Chip>

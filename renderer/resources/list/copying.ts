@@ -21,7 +21,7 @@ export async function copyTable(
   const many = countedRows(selected.size, matching)
   try {
     const text = await engine.call('tables.copy', { ...params, format, keys: [...selected] })
-    await copyText(text, format === 'names' ? `the names of ${many}` : `${many} as CSV`)
+    await copyText(text, format === 'names' ? `names (${many})` : `${many} as CSV`)
   } catch (error) {
     announce(errorBody(error).message)
   }

@@ -57,7 +57,7 @@ function deletionOfAll(
   return [
     {
       id: initial.type,
-      label: 'Delete all that match…',
+      label: 'Delete matching…',
       aliases: ['delete collection', 'delete all'],
       refusal,
       run: () => (refusal === null ? open() : announce(refusal)),

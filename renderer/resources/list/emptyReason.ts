@@ -28,8 +28,8 @@ export function emptyReason(
       title: `No ${plural} match the filter`,
       detail:
         snapshot.total === 1
-          ? `There is 1, and its row does not have “${query.filter}”.`
-          : `There are ${progressText(snapshot.total, null)}, and no row of them has “${query.filter}”.`,
+          ? `The only row does not match “${query.filter}”.`
+          : `None of the ${progressText(snapshot.total, null)} rows match “${query.filter}”.`,
       isPassing: false,
       canClear: true,
     }
@@ -37,7 +37,9 @@ export function emptyReason(
   if (query.labelSelector !== '' || query.fieldSelector !== '') {
     return {
       title: `No ${plural} match the selectors`,
-      detail: isDump ? 'The dump holds none that do.' : 'The server was asked with them and has none.',
+      detail: isDump
+        ? 'The snapshot contains no matching objects.'
+        : 'The API server returned no matching objects.',
       isPassing: false,
       canClear: true,
     }
@@ -45,8 +47,8 @@ export function emptyReason(
   const { namespaces, merged } = query
   if (merged.length > 0 && !snapshot.sources.some(({ status }) => status.phase === 'live')) {
     return {
-      title: `No context of this list has ${plural} to give`,
-      detail: 'How each of them stands is told above.',
+      title: `Could not load ${plural} from any context`,
+      detail: 'See the status of each context above.',
       isPassing: false,
       canClear: false,
     }
@@ -55,17 +57,15 @@ export function emptyReason(
     return {
       title: `No ${plural} in ${namespaces.length === 1 ? `namespace ${namespaces[0]}` : 'these namespaces'}`,
       detail: isDump
-        ? 'The dump holds none there. Nothing is added to it.'
-        : 'One that is created will appear here at once.',
+        ? 'The snapshot contains no matching objects.'
+        : 'New objects appear here automatically.',
       isPassing: false,
       canClear: true,
     }
   }
   return {
-    title: isDump ? `This dump holds no ${plural}` : `There are no ${plural}`,
-    detail: isDump
-      ? 'Its list of them is empty.'
-      : 'The server was asked and has none. One that is created will appear here at once.',
+    title: isDump ? `The snapshot contains no ${plural}` : `No ${plural}`,
+    detail: isDump ? 'The saved list is empty.' : 'New objects appear here automatically.',
     isPassing: false,
     canClear: false,
   }
@@ -76,18 +76,18 @@ function passingReason(
   plural: string,
 ): Pick<EmptyReason, 'title' | 'detail'> | null {
   const liveness = mergedLiveness(snapshot.sources)
-  if (!snapshot.isKnown) return { title: `Opening ${plural}…`, detail: 'The engine was asked.' }
+  if (!snapshot.isKnown) return { title: `Loading ${plural}…`, detail: 'Waiting for the first response.' }
   switch (liveness.state) {
     case 'waiting':
       return {
-        title: 'Waiting for the connection',
-        detail: 'The list begins as soon as the context is connected.',
+        title: 'Waiting for connection',
+        detail: 'The list loads when the context is connected.',
       }
     case 'loading':
     case 'relisting':
       return {
-        title: `Reading ${plural}`,
-        detail: `${progressText(liveness.received, liveness.total)} so far.`,
+        title: `Loading ${plural}`,
+        detail: `Loaded ${progressText(liveness.received, liveness.total)}.`,
       }
     case 'stale':
     case 'live':

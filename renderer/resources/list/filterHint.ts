@@ -28,15 +28,15 @@ function wordHint(word: string, known: ReadonlySet<string>, columns: readonly Co
   if (!isColumn) return null
   const meant = operator.startsWith('!') ? `${column}!=${value}` : `${column}=${value}`
   return operator === '==' || operator === '!=='
-    ? `“${operator}” is no operator here; write ${meant}.`
-    : `“${operator}” is no operator here; a column is compared with = or !=, for example ${meant}.`
+    ? `“${operator}” is not supported. Use ${meant}.`
+    : `“${operator}” is not supported. Use = or !=, for example ${meant}.`
 }
 
 function columnHint(word: string, column: string, columns: readonly Column[]): string {
   const names = columns.map(({ name }) => columnWord(name))
   const shown = names.slice(0, mostNamed).join(', ')
   const end = names.length > mostNamed ? ', …' : '.'
-  return `There is no column “${column}”, so “${word}” is looked for as text. Columns: ${shown}${end}`
+  return `No column is named “${column}”, so the filter searches for the text “${word}”. Columns: ${shown}${end}`
 }
 
 /** As main reads a column's name: without case, spaces and signs. */

@@ -45,7 +45,10 @@ export function markedRows(
 export function deleteRows(operations: readonly OperationAction[]): void {
   const deletion = operations.find(({ id }) => id === 'delete')
   if (deletion !== undefined) deletion.run()
-  else announce('These rows cannot be deleted together. Select rows of one context that were all on screen.')
+  else
+    announce(
+      'Cannot delete these rows together. They must be in one context, and you must have scrolled through all of them.',
+    )
 }
 
 /** The actions that apply to none of the rows in their current state. */

@@ -51,10 +51,12 @@ const plain: Words = {
 function wordsOf({ entry, session, statuses, plural }: ContextFacts): Words {
   if (session === null || session.phase === 'closed') return closedWords(entry)
   const reason = session.reason?.message ?? ''
-  const kept = statuses.some(({ status }) => status.phase === 'stale') ? ' What is shown of it is old.' : ''
+  const kept = statuses.some(({ status }) => status.phase === 'stale')
+    ? " This context's rows are out of date."
+    : ''
   switch (session.phase) {
     case 'loginNeeded':
-      return { ...plain, meaning: 'warning', state: 'login needed', detail: reason + kept, action: 'retry' }
+      return { ...plain, meaning: 'warning', state: 'login required', detail: reason + kept, action: 'retry' }
     case 'unreachable':
       return { ...plain, meaning: 'bad', state: 'unreachable', detail: reason + kept, action: 'retry' }
     case 'connecting':
@@ -68,7 +70,7 @@ function wordsOf({ entry, session, statuses, plural }: ContextFacts): Words {
 
 /** Nothing that comes from files is live. */
 function asDump(entry: ContextEntry | null, words: Words): Words {
-  return entry?.origin === 'snapshot' && words.state === 'live' ? { ...words, state: 'dump' } : words
+  return entry?.origin === 'snapshot' && words.state === 'live' ? { ...words, state: 'snapshot' } : words
 }
 
 function closedWords(entry: ContextEntry | null): Words {
@@ -76,16 +78,16 @@ function closedWords(entry: ContextEntry | null): Words {
     return {
       ...plain,
       meaning: 'warning',
-      state: 'no such context',
-      detail: 'No kubeconfig file names it any more.',
+      state: 'context not found',
+      detail: 'The context is no longer in any kubeconfig file.',
     }
   if (entry.problem !== undefined)
-    return { ...plain, meaning: 'bad', state: 'cannot be opened', detail: entry.problem.message }
+    return { ...plain, meaning: 'bad', state: 'cannot open', detail: entry.problem.message }
   return {
     ...plain,
     meaning: 'unknown',
     state: 'not open',
-    detail: `Nothing has been sent to ${entry.server === '' ? 'its server' : entry.server}.`,
+    detail: `No requests have been sent to ${entry.server === '' ? 'the API server' : entry.server}.`,
     action: 'open',
   }
 }
@@ -106,32 +108,33 @@ function sourceWords({ status, resource, namespace }: SourceStatus, plural: stri
         ...plain,
         meaning: 'good',
         state: 'live',
-        detail: resource === undefined ? '' : `Read as ${resource.version}, which this server has.`,
+        detail:
+          resource === undefined ? '' : `Using ${resource.version}, the version that this cluster serves.`,
       }
     case 'waiting':
       return { ...plain, state: 'waiting', isPassing: true }
     case 'loading':
-      return { ...plain, state: `reading ${progressText(status.received, status.total)}`, isPassing: true }
+      return { ...plain, state: `loading ${progressText(status.received, status.total)}`, isPassing: true }
     case 'relisting':
       return {
         ...plain,
         meaning: 'warning',
-        state: 'reading anew',
-        detail: `What is shown of it is old; ${progressText(status.received, status.total)} read so far.`,
+        state: 'reloading',
+        detail: `This context's rows are out of date. Loaded ${progressText(status.received, status.total)}.`,
       }
     case 'stale':
       return {
         ...plain,
         meaning: 'warning',
         state: 'stale',
-        detail: `${status.reason.message} What is shown of it is old.`,
+        detail: `${status.reason.message} This context's rows are out of date.`,
         action: 'retry',
       }
     case 'denied':
       return {
         ...plain,
         meaning: 'unknown',
-        state: 'denied',
+        state: 'forbidden',
         detail: deniedText(status.error.message, status.readableNamespaces),
         readableNamespaces: status.readableNamespaces,
       }
@@ -139,19 +142,24 @@ function sourceWords({ status, resource, namespace }: SourceStatus, plural: stri
       return {
         ...plain,
         meaning: 'warning',
-        state: 'login needed',
+        state: 'login required',
         detail: status.error.message,
         action: 'retry',
       }
     case 'kindGone':
       if (isNotInDump(status.error))
-        return { ...plain, meaning: 'unknown', state: 'not in the dump', detail: status.error.message }
-      return { ...plain, meaning: 'warning', state: 'kind not served', detail: `It serves no ${plural}.` }
+        return { ...plain, meaning: 'unknown', state: 'not in snapshot', detail: status.error.message }
+      return {
+        ...plain,
+        meaning: 'warning',
+        state: 'kind not served',
+        detail: `This cluster does not serve ${plural}.`,
+      }
     case 'failed':
       return {
         ...plain,
         meaning: 'bad',
-        state: `not readable${where}`,
+        state: `failed to load${where}`,
         detail: status.error.message,
         action: status.error.kind === 'invalid' ? null : 'retry',
       }
@@ -163,7 +171,7 @@ function sourceWords({ status, resource, namespace }: SourceStatus, plural: stri
 function deniedText(message: string, readable: readonly string[]): string {
   if (readable.length === 0) return message
   const shown = readable.length === 1 ? `namespace ${readable[0]}` : `namespaces ${readable.join(', ')}`
-  return `${message} Shown: ${shown}.`
+  return `${message} Showing only ${shown}.`
 }
 
 const order: readonly (Meaning | undefined)[] = ['bad', 'warning', 'unknown', undefined, 'good']

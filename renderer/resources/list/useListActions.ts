@@ -47,19 +47,19 @@ function actionsOf({
   const many = countedRows(selected.size, matching)
   const copies: readonly ListAction[] = [
     {
-      title: `Copy the names of ${many}`,
+      title: `Copy names (${many})`,
       aliases: ['copy', 'copy names'],
       run: () => void copyTable(params, selected, matching, 'names'),
     },
     {
-      title: `Copy ${many} as CSV`,
+      title: `Copy as CSV (${many})`,
       aliases: ['copy', 'csv'],
       run: () => void copyTable(params, selected, matching, 'csv'),
     },
   ]
   if (chosen.length === 0) return copies
   const yamlCopy: ListAction = {
-    title: `Copy the ${yamlLabel(chosen, selected.size)}`,
+    title: `Copy ${yamlLabel(chosen, selected.size)}`,
     aliases: ['copy', 'yaml', 'copy yaml'],
     run: () => yaml.start(chosen),
   }
@@ -76,9 +76,9 @@ function actionsOf({
       aliases: ['edit', 'yaml'],
       run: () => editObject(active.context, refOf(active)),
     },
-    { title: `Open the YAML of ${name}`, aliases: ['yaml', 'open yaml'], run: () => open(active, 'yaml') },
-    { title: `Open the tree of ${name}`, aliases: ['tree'], run: () => open(active, 'tree') },
-    { title: `Open the history of ${name}`, aliases: ['history'], run: () => open(active, 'history') },
+    { title: `Show YAML of ${name}`, aliases: ['yaml', 'open yaml'], run: () => open(active, 'yaml') },
+    { title: `Show tree of ${name}`, aliases: ['tree'], run: () => open(active, 'tree') },
+    { title: `Show history of ${name}`, aliases: ['history'], run: () => open(active, 'history') },
     yamlCopy,
     ...copies,
   ]

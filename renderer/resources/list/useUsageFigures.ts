@@ -17,8 +17,13 @@ export interface ListUsage {
 
 /** Columns of figures as the column chooser knows them. */
 export const figureColumns: readonly Column[] = [
-  { name: 'CPU', description: 'CPU in use, against limit or request', type: 'number', priority: 0 },
-  { name: 'Memory', description: 'Memory in use, against limit or request', type: 'number', priority: 0 },
+  { name: 'CPU', description: 'CPU usage, relative to the limit or request', type: 'number', priority: 0 },
+  {
+    name: 'Memory',
+    description: 'Memory usage, relative to the limit or request',
+    type: 'number',
+    priority: 0,
+  },
 ]
 
 /** The use of CPU and memory beside the rows of pods and nodes, while somebody looks. */

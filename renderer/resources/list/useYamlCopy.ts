@@ -39,7 +39,7 @@ export function useYamlCopy(refOf: (row: Row) => ObjectRef): YamlCopying {
         const copied = next.total - next.failures.length
         if (copied > 0) void copyText(next.text, `${copied} ${copied === 1 ? 'object' : 'objects'} as YAML`)
         if (rows.length > mostYamlObjects)
-          announce(`Copied the first ${mostYamlObjects} of ${rows.length}: more are too many at once`)
+          announce(`Copied the first ${mostYamlObjects} of ${rows.length} objects, which is the limit`)
       }
       const failed = (message: string) => {
         end()

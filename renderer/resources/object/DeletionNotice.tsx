@@ -36,24 +36,25 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
         meaning="warning"
         actions={
           <>
-            <Button onPress={again}>Look again</Button>
+            <Button onPress={again}>Recheck</Button>
             {finalizers.length > 0 && <RemoveFinalizers />}
           </>
         }
       >
-        <strong>Being deleted</strong> for <Age since={since} />.
+        <strong>Terminating</strong> for <Age since={since} />
+        .⏎
         {error !== null && (
           <>
-            {finalizers.length > 0 && ` It waits for ${visibleText(finalizers.join(', '))}.`} Why it is still
-            there could not be found out. {visibleText(error.message)}
+            {finalizers.length > 0 && ` Waiting for finalizers: ${visibleText(finalizers.join(', '))}.`} Could
+            not check what blocks the deletion. {visibleText(error.message)}
           </>
         )}
-        {error === null && value === null && ' Finding out why it is still there…'}
-        {value !== null && (reasons.length === 0 ? ' Nothing is known to hold it.' : ' This holds it:')}
+        ⏎{error === null && value === null && ' Checking what blocks the deletion…'}⏎
+        {value !== null && (reasons.length === 0 ? ' No blockers found.' : ' Deletion is blocked by:')}
       </Banner>
       {reasons.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must scroll by keyboard
-        <section className={styles.reasons} aria-label="What holds the deletion" tabIndex={0}>
+        <section className={styles.reasons} aria-label="Deletion blockers" tabIndex={0}>
           <Consequences consequences={reasons} addressOf={other => addressOf.object(context, other)} />
         </section>
       )}
@@ -87,7 +88,7 @@ function RemoveFinalizers() {
 
 function reasonsOf({ finalizers, causes }: StuckDeletion): readonly Consequence[] {
   const texts = finalizers.map(
-    ({ name, owner, state }) => `Finalizer ${name} is cleared by ${owner}: ${state}`,
+    ({ name, owner, state }) => `Finalizer ${name} (handled by ${owner}): ${state}`,
   )
   return [...causes, ...texts.map(text => ({ severity: 'info' as const, text, refs: [], total: 0 }))]
 }

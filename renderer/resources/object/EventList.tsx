@@ -12,7 +12,7 @@ export function EventList({ limit }: { readonly limit: number }) {
   const isPatient = useLater(200)
   if (value === null) {
     if (error !== null) return <Banner meaning="bad">{error.message}</Banner>
-    return isPatient ? <p className={styles.hint}>Reading events…</p> : null
+    return isPatient ? <p className={styles.hint}>Loading events…</p> : null
   }
   const { events, omitted } = value
   const hidden = events.length - limit + omitted
@@ -20,12 +20,9 @@ export function EventList({ limit }: { readonly limit: number }) {
   return (
     <>
       <EventsNote events={value} />
-      <EntryTable
-        entries={events.slice(0, limit).map(entryOfEvent)}
-        caption="Events of the object, the latest first"
-      />
+      <EntryTable entries={events.slice(0, limit).map(entryOfEvent)} caption="Events, newest first" />
       {hidden > 0 && (
-        <p className={styles.hint}>{`${hidden.toLocaleString()} earlier events are not shown here.`}</p>
+        <p className={styles.hint}>{`${hidden.toLocaleString()} older events are not shown.`}</p>
       )}
     </>
   )
@@ -36,7 +33,7 @@ export function EventsNote({ events: { source } }: { readonly events: ObjectEven
   if (source.state !== 'stale') return null
   return (
     <Banner meaning="warning">
-      These are the events of <Age since={source.since} /> ago. {source.error?.message}
+      Events were last updated <Age since={source.since} /> ago. {source.error?.message}
     </Banner>
   )
 }
@@ -45,25 +42,23 @@ export function EventsNote({ events: { source } }: { readonly events: ObjectEven
 export function NoEvents({ events: { source } }: { readonly events: ObjectEvents }) {
   switch (source.state) {
     case 'loading':
-      return <p className={styles.hint}>Reading events…</p>
+      return <p className={styles.hint}>Loading events…</p>
     case 'unreadable':
       return (
         <Banner meaning="unknown">
           {isNotInDump(source.error) ? (
-            'The dump holds no events.'
+            'The snapshot contains no events.'
           ) : (
             <>
-              <strong>Events may not be read.</strong> {source.error?.message}
+              <strong>Could not list events.</strong> {source.error?.message}
             </>
           )}
         </Banner>
       )
     case 'notServed':
-      return <p className={styles.hint}>This server offers no events.</p>
+      return <p className={styles.hint}>This cluster does not serve events.</p>
     case 'live':
     case 'stale':
-      return (
-        <p className={styles.hint}>No events. The server keeps them for an hour unless told otherwise.</p>
-      )
+      return <p className={styles.hint}>No events. By default, Kubernetes keeps events for one hour.</p>
   }
 }

@@ -30,15 +30,15 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
         {value !== null && events.length === 0 && <NoEvents events={value} />}
         <div className={styles.parts}>
           <Button isPressed={!isEventsOnly} onPress={() => setIsEventsOnly(false)}>
-            {`All that happened ${entries.length.toLocaleString()}`}
+            {`All activity ${entries.length.toLocaleString()}`}
           </Button>
           <Button isPressed={isEventsOnly} onPress={() => setIsEventsOnly(true)}>
             {`Events ${events.length.toLocaleString()}`}
           </Button>
         </div>
-        <EntryTable entries={shown} caption="What happened to the object, the latest first" />
+        <EntryTable entries={shown} caption="Activity, newest first" />
         {value !== null && value.omitted > 0 && (
-          <p className={styles.hint}>{`${value.omitted.toLocaleString()} earlier events are not shown.`}</p>
+          <p className={styles.hint}>{`${value.omitted.toLocaleString()} older events are not shown.`}</p>
         )}
       </div>
     </div>

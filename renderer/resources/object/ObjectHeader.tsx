@@ -74,10 +74,10 @@ function Owner() {
 
 function PhaseChip({ phase }: { readonly phase: ObjectPhase }) {
   if (phase.phase === 'live') return phase.isPolling ? <Chip meaning="warning">polling</Chip> : null
-  if (phase.phase === 'loading') return <Chip>reading…</Chip>
+  if (phase.phase === 'loading') return <Chip>loading…</Chip>
   if (phase.phase === 'deleted') return <Chip meaning="bad">deleted</Chip>
   if (phase.phase === 'stale') return <Chip meaning="warning">not live</Chip>
-  return <Chip meaning="bad">cannot be read</Chip>
+  return <Chip meaning="bad">failed to load</Chip>
 }
 
 /** What leads into the running containers: the usual on a button, the others in a menu. */
@@ -86,7 +86,7 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
   const logs = actions.find(({ id }) => id === 'logs')
   const [first, ...others] = actions.filter(({ id }) => id !== 'logs')
   const menu = [
-    ...(logs === undefined ? [] : [{ id: 'logs', label: 'Logs in the dock', run: logs.run }]),
+    ...(logs === undefined ? [] : [{ id: 'logs', label: 'Logs in dock', run: logs.run }]),
     ...others.map(({ id, label, keys, run }) => ({
       id,
       label,
@@ -105,7 +105,7 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
         <Menu
           label="Containers"
           trigger={
-            <Button label="More to do with its containers">
+            <Button label="Container actions">
               <Icon name={first === undefined ? 'lines' : 'terminal'} />
               <Icon name="chevronDown" />
             </Button>
@@ -164,7 +164,7 @@ function CopyMenu() {
       }
       entries={[
         { id: 'name', label: 'Name', run: () => void copyText(ref.name, 'the name') },
-        { id: 'address', label: 'Address of this page', run: () => copyLink(addressOf.object(context, ref)) },
+        { id: 'address', label: 'Link', run: () => copyLink(addressOf.object(context, ref)) },
         { id: 'kubectl', label: 'kubectl command', run: () => void copyText(command, 'the command') },
       ]}
     />

@@ -23,8 +23,8 @@ function PhaseNotice({ state: { status } }: { readonly state: ObjectState }) {
   if (status.phase === 'deleted')
     return (
       <Banner meaning="bad">
-        <strong>Deleted</strong> <Age since={status.at} /> ago. What is shown is the last version that was
-        seen. Should an object of this name be created again, it appears here.
+        <strong>Deleted</strong> <Age since={status.at} /> ago. Showing the last known version. This page
+        updates if the object is recreated.
       </Banner>
     )
   if (status.phase === 'stale')
@@ -36,8 +36,7 @@ function PhaseNotice({ state: { status } }: { readonly state: ObjectState }) {
   if (status.phase === 'failed')
     return (
       <Banner meaning="bad">
-        <strong>Cannot be read any more.</strong> {status.error.message} What is shown is the last version
-        that was seen.
+        <strong>Could not refresh.</strong> {status.error.message} Showing the last known version.
       </Banner>
     )
   return null
@@ -58,16 +57,16 @@ export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
   const list = addressOf.list(context, resource, namespace === '' ? {} : { namespaces: [namespace] })
   const toList = <Button onPress={() => navigate(list)}>{`All ${resource.resource}`}</Button>
   if (failure === null)
-    return isPatient ? <EmptyState title={`Reading ${name}…`} detail={whereOf(objectRef)} /> : null
+    return isPatient ? <EmptyState title={`Loading ${name}…`} detail={whereOf(objectRef)} /> : null
   const title = {
-    denied: `You may not read ${name}`,
-    gone: `${name} is not there`,
+    denied: `No permission to get ${name}`,
+    gone: `${name} not found`,
     notOpen: 'The context is not open',
   }[failure.kind as string]
   return (
     <EmptyState
       meaning={failure.kind === 'gone' || failure.kind === 'notOpen' ? 'unknown' : 'bad'}
-      title={title ?? `${name} cannot be shown`}
+      title={title ?? `Could not load ${name}`}
       detail={failure.message}
       causes={failure.causes}
       actions={failure.kind === 'invalid' ? undefined : toList}

@@ -77,7 +77,7 @@ export function ObjectView({ context, objectRef, tab: tabName, admission, logs }
         <ObjectHeader state={value} />
         <ObjectNotices state={value} />
         <Tabs
-          label={`Parts of ${object.kind} ${objectRef.name}`}
+          label={`Tabs for ${object.kind} ${objectRef.name}`}
           items={tabsOf(objectRef.resource)}
           selected={tab}
           onSelect={select}
@@ -92,7 +92,7 @@ export function ObjectView({ context, objectRef, tab: tabName, admission, logs }
 }
 
 function Opening() {
-  return useLater(200) ? <EmptyState title="Opening…" /> : null
+  return useLater(200) ? <EmptyState title="Loading…" /> : null
 }
 
 interface TabContentProps {

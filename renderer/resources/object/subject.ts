@@ -18,7 +18,7 @@ export const SubjectProvider = SubjectContext.Provider
 /** The object of the page around. */
 export function useSubject(): Subject {
   const subject = use(SubjectContext)
-  if (subject === null) throw new Error('a part of the object page stands outside of it')
+  if (subject === null) throw new Error('useSubject must be used inside SubjectProvider')
   return subject
 }
 

@@ -13,7 +13,7 @@ export interface EventDetailProps {
 export function EventDetail({ context, group }: EventDetailProps) {
   const { type, reason, kind, namespace, name, subject, message, source, events, count, first, last } = group
   return (
-    <aside className={styles.detail} aria-label="Details of the event">
+    <aside className={styles.detail} aria-label="Event details">
       <div className={styles.head}>
         <h2 className={styles.reason}>{visibleText(reason)}</h2>
         <Chip meaning={type === 'Warning' ? 'warning' : type === 'Normal' ? undefined : 'unknown'}>
@@ -24,7 +24,7 @@ export function EventDetail({ context, group }: EventDetailProps) {
       <DefinitionList
         items={[
           {
-            term: kind === '' ? 'About' : visibleText(kind),
+            term: kind === '' ? 'Object' : visibleText(kind),
             description:
               subject === null ? (
                 <span className={styles.mono}>{visibleText(name)}</span>
@@ -37,8 +37,10 @@ export function EventDetail({ context, group }: EventDetailProps) {
           ...(namespace === '' ? [] : [{ term: 'Namespace', description: visibleText(namespace) }]),
           { term: 'Last seen', description: <Moment at={last} /> },
           { term: 'First seen', description: <Moment at={first} /> },
-          { term: 'Times', description: count.toLocaleString() },
-          ...(events > 1 ? [{ term: 'Events', description: `${events.toLocaleString()}, alike` }] : []),
+          { term: 'Count', description: count.toLocaleString() },
+          ...(events > 1
+            ? [{ term: 'Events', description: `${events.toLocaleString()} similar events` }]
+            : []),
           ...(source === '' ? [] : [{ term: 'Reported by', description: visibleText(source) }]),
         ]}
       />

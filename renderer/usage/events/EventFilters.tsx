@@ -22,7 +22,7 @@ export function EventFilters({ events, filter, onFilter }: EventFiltersProps) {
     ['Namespace', 'namespaces'],
   ] as const
   return (
-    <div className={styles.toolbar} role="toolbar" aria-label="Events: what is shown">
+    <div className={styles.toolbar} role="toolbar" aria-label="Events toolbar">
       <Button
         isPressed={isWarnings}
         onPress={() => onFilter({ ...filter, types: isWarnings ? [] : ['Warning'] })}

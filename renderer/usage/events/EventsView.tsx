@@ -22,9 +22,9 @@ const column = (name: string, type: Column['type'] = 'string', description = '')
 const columns = [
   column('Last seen', 'date'),
   column('Type'),
-  column('Count', 'integer', 'How often it happened, by the counts that the events carry'),
+  column('Count', 'integer', 'Total number of occurrences'),
   column('Reason'),
-  column('What happened'),
+  column('Message'),
   column('Name'),
   column('Kind'),
   column('Namespace'),
@@ -41,12 +41,12 @@ export function EventsView({ context }: { readonly context: ContextId }) {
   const isPatient = useLater(200)
   if (value === null) {
     if (error !== null)
-      return <EmptyState meaning="bad" title="The events could not be read" detail={error.message} />
-    return isPatient ? <EmptyState title="Reading events…" /> : null
+      return <EmptyState meaning="bad" title="Could not load events" detail={error.message} />
+    return isPatient ? <EmptyState title="Loading events…" /> : null
   }
   return (
     <>
-      {error !== null && <Banner meaning="bad">{error.message} What is shown may be old.</Banner>}
+      {error !== null && <Banner meaning="bad">{error.message} This data may be out of date.</Banner>}
       <Page context={context} events={value} filter={filter} onFilter={setFilter} />
     </>
   )
@@ -72,7 +72,7 @@ function Page({ context, events, filter, onFilter }: PageProps) {
       <EventNotes events={events} />
       <SplitPane
         direction={isRoomy ? 'columns' : 'rows'}
-        label="Size of the detail"
+        label="Details pane size"
         share={isRoomy ? 26 : 30}
         first={<EventTable context={context} events={events} onActive={setActive} />}
         second={detail}
@@ -89,13 +89,13 @@ function EventNotes({ events: { source, groups, matching, omitted } }: Pick<Page
       <SourceNotes sources={[source]} />
       {isCut && (
         <p className={styles.note}>
-          {`The newest ${groups.length.toLocaleString()} of ${matching.toLocaleString()} rows are shown. A filter finds the others.`}
+          {`Showing the newest ${groups.length.toLocaleString()} of ${matching.toLocaleString()} rows. Use a filter to find the others.`}
         </p>
       )}
       {omitted > 0 && (
         <p className={styles.note}>
           <Chip meaning="warning">incomplete</Chip>
-          {`${omitted.toLocaleString()} events are not kept because there are too many.`}
+          {`${omitted.toLocaleString()} events were dropped because the limit was reached.`}
         </p>
       )}
     </div>
@@ -138,24 +138,23 @@ function rowOf(group: EventGroup): LocalRow {
 }
 
 function emptyOf({ source, total }: EventGroups) {
-  if (total > 0) return { title: 'No event fits the filter', detail: 'Change it to see the others.' }
+  if (total > 0) return { title: 'No events match the filter', detail: 'Change or clear the filter.' }
   switch (source.state) {
     case 'loading':
-      return { title: 'Reading events…' }
+      return { title: 'Loading events…' }
     case 'unreadable':
       return {
         meaning: 'unknown' as const,
-        title: isNotInDump(source.error) ? 'The dump holds no events' : 'Events may not be read',
+        title: isNotInDump(source.error) ? 'The snapshot contains no events' : 'Could not list events',
         detail: source.error?.message,
       }
     case 'notServed':
-      return { meaning: 'unknown' as const, title: 'This server offers no events' }
+      return { meaning: 'unknown' as const, title: 'This cluster does not serve events' }
     case 'live':
     case 'stale':
       return {
         title: 'No events',
-        detail:
-          'Nothing was reported lately. The server keeps events for an hour, unless told otherwise; new ones appear here by themselves.',
+        detail: 'By default, Kubernetes keeps events for one hour. New events appear here automatically.',
       }
   }
 }

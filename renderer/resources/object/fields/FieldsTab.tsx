@@ -16,8 +16,8 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
   if (entries.length === 0)
     return (
       <EmptyState
-        title="Nobody is recorded as an owner of fields"
-        detail="The server records managers in metadata.managedFields when an object is written. This one has none: it was never written through the API, its managers were cleared, or it comes from a server that keeps no such record."
+        title="No field managers"
+        detail="This object has no metadata.managedFields. They may have been cleared, or the API server may not track them."
       />
     )
   return (
@@ -49,9 +49,9 @@ function matches(filter: string, ...texts: readonly string[]): boolean {
 function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
   if (shared.length === 0) return null
   return (
-    <Section title="Owned by several" aside={shared.length}>
+    <Section title="Shared fields" aside={shared.length}>
       <p className={styles.hint}>
-        A manager that applies another value to one of these meets a conflict, or takes the field over.
+        A manager that changes one of these fields gets a conflict, or takes ownership of the field.
       </p>
       <table className={styles.table}>
         <caption className="visually-hidden">Fields with several managers</caption>
@@ -126,7 +126,7 @@ function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly fil
 function managersText(entries: readonly ManagerEntry[]): string {
   const names = new Set(entries.map(({ owner }) => owner.manager)).size
   const managers = counted(names, 'manager')
-  return names === entries.length ? managers : `${managers}, ${entries.length} records of them`
+  return names === entries.length ? managers : `${managers}, ${entries.length} managedFields entries`
 }
 
 /** `18 fields`, or `2 of 18 fields` under a filter. */

@@ -23,7 +23,7 @@ export function HistoryTab({ state }: { readonly state: ObjectState }) {
     <div className={styles.filled}>
       {keptError !== undefined && (
         <Banner meaning="unknown">
-          <strong>Revisions that the cluster keeps cannot be read.</strong> {keptError.message}
+          <strong>Could not load rollout revisions.</strong> {keptError.message}
         </Banner>
       )}
       <RevisionList
@@ -37,7 +37,7 @@ export function HistoryTab({ state }: { readonly state: ObjectState }) {
   return (
     <SplitPane
       direction="columns"
-      label="Width of the comparison"
+      label="Diff width"
       share={72}
       first={list}
       second={pair === null ? <OneRevision /> : <Comparison {...pair} newest={revisions[0]?.id} />}
@@ -49,7 +49,7 @@ function OneRevision() {
   return (
     <EmptyState
       title="Only one version so far"
-      detail="Every change of the object is kept from the moment it was opened, and for ten minutes after it was closed. The server keeps no older versions, except the pod templates of Deployments, StatefulSets and DaemonSets."
+      detail="Gatehouse records changes while this object is open and for ten minutes afterward. Kubernetes keeps older revisions only for the Pod templates of Deployments, StatefulSets and DaemonSets."
     />
   )
 }
@@ -85,13 +85,13 @@ function Comparison({ before, after, newest }: ComparisonProps) {
   }, [before, after, earlier.value, later.value, withoutServerFields, withoutDefaults, shape])
   const error = earlier.error ?? later.error
   if (error !== null)
-    return <EmptyState meaning="bad" title="This version cannot be shown" detail={error.message} />
+    return <EmptyState meaning="bad" title="Could not load this version" detail={error.message} />
   const isTemplate = before.part === 'template' || after.part === 'template'
   return (
     <div className={styles.filled}>
       <div className={styles.toolbar}>
         <span className={styles.quiet}>{result === null ? '' : changeText(result.changes)}</span>
-        {isTemplate && <span className={styles.quiet}>pod template only: the cluster keeps no more</span>}
+        {isTemplate && <span className={styles.quiet}>Pod template only</span>}
         <span className={styles.gap} />
         {!isTemplate && (
           <Button
@@ -111,7 +111,7 @@ function Comparison({ before, after, newest }: ComparisonProps) {
           rows={result.rows}
           beforeLabel={before.label}
           afterLabel={after.label}
-          sameDetail="Both versions are equal in what is compared. Fields that are hidden may differ: the switches above bring them in."
+          sameDetail="The compared fields are identical. Hidden fields may differ. Use the buttons above to show them."
         />
       )}
     </div>
@@ -119,7 +119,7 @@ function Comparison({ before, after, newest }: ComparisonProps) {
 }
 
 function changeText(changes: number): string {
-  if (changes === 0) return 'no difference'
+  if (changes === 0) return 'no changes'
   return changes === 1 ? '1 change' : `${changes.toLocaleString()} changes`
 }
 

@@ -51,11 +51,11 @@ export function RevisionList({ revisions, before, after, onChoose }: RevisionLis
     <div className={styles.list}>
       <PingPong revisions={revisions} />
       <p className={styles.hint}>
-        The left mark chooses the version to compare <strong>from</strong>, the right one the version to
-        compare <strong>to</strong>.
+        Select the version to compare <strong>from</strong> on the left, and the version to compare{' '}
+        <strong>to</strong> on the right.
       </p>
-      {group('Seen since opened', 'seen')}
-      {group('Kept by the cluster', 'kept')}
+      {group('Changes since opened', 'seen')}
+      {group('Rollout revisions', 'kept')}
     </div>
   )
 }
@@ -67,7 +67,7 @@ function PingPong({ revisions }: Pick<RevisionListProps, 'revisions'>) {
   return (
     <Banner meaning="warning">
       {visibleText(
-        `Changed back and forth${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}.`,
+        `Repeatedly changed and reverted${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}.`,
       )}
     </Banner>
   )

@@ -7,12 +7,12 @@ import type { Condition } from './conditions.ts'
 export function ConditionList({ conditions }: { readonly conditions: readonly Condition[] }) {
   if (conditions.length === 0) return null
   return (
-    <Section title="Conditions" aside="latest change first">
+    <Section title="Conditions" aside="newest first">
       <ol className={styles.timeline}>
         {conditions.map(condition => (
           <li key={condition.type} className={styles.moment}>
             <span className={styles.when}>
-              {condition.since === null ? 'no time' : <Age since={condition.since} />}
+              {condition.since === null ? 'unknown' : <Age since={condition.since} />}
             </span>
             <span
               className={`${styles.dot} ${condition.meaning === null ? '' : styles[condition.meaning]}`}
@@ -21,7 +21,7 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
             <div className={styles.what}>
               <span className={styles.whatHead}>
                 <Chip meaning={condition.meaning ?? undefined}>
-                  {condition.type}: {condition.status === '' ? 'not told' : condition.status}
+                  {condition.type}: {condition.status === '' ? 'not set' : condition.status}
                 </Chip>
                 {condition.reason !== '' && (
                   <span className={styles.mono}>{visibleText(condition.reason)}</span>

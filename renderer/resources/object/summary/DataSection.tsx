@@ -19,7 +19,7 @@ export function DataSection({ entries }: { readonly entries: readonly DataEntry[
   return (
     <Section title="Data" aside={entries.length === 1 ? '1 key' : `${entries.length.toLocaleString()} keys`}>
       {entries.length >= manyKeys && <FilterField label="Filter keys" value={filter} onChange={setFilter} />}
-      {entries.length === 0 && <p className={styles.hint}>There are no keys.</p>}
+      {entries.length === 0 && <p className={styles.hint}>No keys.</p>}
       {entry !== undefined && (
         <div className={styles.data}>
           <KeyList

@@ -49,7 +49,7 @@ function MaskedValue({ entry }: { readonly entry: DataEntry }) {
       </div>
       {error !== null && <Banner meaning="bad">{error.message}</Banner>}
       <p className={styles.hint}>
-        The value stays out of this window until you ask for it, one key at a time. It is never logged.
+        Secret values are loaded only when you reveal them, one key at a time. They are never logged.
       </p>
     </div>
   )

@@ -38,7 +38,7 @@ function Label({ name, value }: { readonly name: string; readonly value: string 
       </span>
       {isLong && (
         <Button look="quiet" onPress={() => setIsOpen(!isOpen)}>
-          {isOpen ? 'Less' : `All ${value.length.toLocaleString()} characters`}
+          {isOpen ? 'Show less' : `Show all ${value.length.toLocaleString()} characters`}
         </Button>
       )}
       <Button look="quiet" label={`Copy ${name}`} onPress={() => void copyText(`${name}=${value}`, name)}>

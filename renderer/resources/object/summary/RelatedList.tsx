@@ -14,7 +14,7 @@ export function RelatedList() {
   const { context, ref } = useSubject()
   const { value } = useTree()
   const isPatient = useLater(200)
-  if (value === null) return isPatient ? <p className={styles.hint}>Looking for related objects…</p> : null
+  if (value === null) return isPatient ? <p className={styles.hint}>Loading related objects…</p> : null
   const groups = relatedOf(value.nodes)
   if (groups.size === 0 && value.unreadable.length === 0) return null
   return (

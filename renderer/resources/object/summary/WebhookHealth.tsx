@@ -12,7 +12,7 @@ export function WebhookHealth() {
   return (
     <FactTableView
       table={healthTable(value.webhooks, ref)}
-      actions={<a href={addressOf.webhooks(context)}>All webhooks, in calling order</a>}
+      actions={<a href={addressOf.webhooks(context)}>All webhooks</a>}
     />
   )
 }

@@ -41,7 +41,7 @@ export function serviceFacts(object: KubeObject): Facts {
       ...fact('Selector', ...labelParts(textsAt(object, 'spec', 'selector'))),
       ...fact('Session affinity', scalar(at(object, 'spec', 'sessionAffinity'))),
     ],
-    tables: [{ title: 'Ports', columns: ['Name', 'Port', 'Protocol', 'Target', 'Node port'], rows }],
+    tables: [{ title: 'Ports', columns: ['Name', 'Port', 'Protocol', 'Target port', 'Node port'], rows }],
   }
 }
 
@@ -62,7 +62,7 @@ export function nodeFacts(node: KubeObject): Facts {
       ...fact('Roles', ...rolesOf(node).map(role => chip(role))),
       ...labelFacts(node),
       ...fact('Kubelet', info('kubeletVersion')),
-      ...fact('System', info('osImage')),
+      ...fact('OS image', info('osImage')),
       ...fact('Kernel', info('kernelVersion')),
       ...fact('Runtime', info('containerRuntimeVersion')),
       ...fact('Architecture', info('architecture')),
@@ -70,13 +70,13 @@ export function nodeFacts(node: KubeObject): Facts {
         'Addresses',
         ...listAt(node, 'status', 'addresses').map(address => code(textAt(address, 'address'))),
       ),
-      ...fact('Pod range', scalar(at(node, 'spec', 'podCIDR'))),
+      ...fact('Addresses', scalar(at(node, 'spec', 'podCIDR'))),
       ...fact('Images', text(imagesText(node))),
     ],
     tables: [
       {
         title: 'Capacity',
-        columns: ['Resource', 'Capacity', 'For pods'],
+        columns: ['Resource', 'Capacity', 'Allocatable'],
         rows: Object.keys(capacity).map(name => [
           [code(name)],
           [text(capacity[name] ?? '')],
@@ -99,7 +99,7 @@ function rolesOf(node: KubeObject): readonly string[] {
 const placing = [
   ['Zone', 'topology.kubernetes.io/zone'],
   ['Region', 'topology.kubernetes.io/region'],
-  ['Machine', 'node.kubernetes.io/instance-type'],
+  ['Instance type', 'node.kubernetes.io/instance-type'],
 ] as const
 
 function labelFacts(node: KubeObject): readonly Fact[] {
@@ -110,7 +110,7 @@ function labelFacts(node: KubeObject): readonly Fact[] {
 function imagesText(node: KubeObject): string {
   const images = listAt(node, 'status', 'images')
   const bytes = images.reduce<number>((sum, image) => sum + (numberAt(image, 'sizeBytes') ?? 0), 0)
-  if (images.length === 0) return 'none named'
+  if (images.length === 0) return 'none reported'
   return `${images.length}${images.length >= 50 ? ' or more' : ''}, ${amountText('memory', bytes)}`
 }
 
@@ -120,8 +120,8 @@ export function claimFacts(claim: KubeObject): Facts {
   return {
     facts: [
       ...fact('Phase', scalar(at(claim, 'status', 'phase'))),
-      ...fact('Asked for', scalar(at(claim, 'spec', 'resources', 'requests', 'storage'))),
-      ...fact('Has', scalar(at(claim, 'status', 'capacity', 'storage'))),
+      ...fact('Requested', scalar(at(claim, 'spec', 'resources', 'requests', 'storage'))),
+      ...fact('Capacity', scalar(at(claim, 'status', 'capacity', 'storage'))),
       ...fact('Volume', volume === '' ? null : link({ group: '', kind: 'PersistentVolume' }, '', volume)),
       ...fact(
         'Class',
@@ -129,7 +129,7 @@ export function claimFacts(claim: KubeObject): Facts {
           ? null
           : link({ group: 'storage.k8s.io', kind: 'StorageClass' }, '', storageClass),
       ),
-      ...fact('Access', ...listAt(claim, 'spec', 'accessModes').map(mode => code(String(mode)))),
+      ...fact('Access modes', ...listAt(claim, 'spec', 'accessModes').map(mode => code(String(mode)))),
     ],
     tables: [],
   }
@@ -155,9 +155,9 @@ export function roleFacts(role: KubeObject): Facts {
   return {
     facts: fact(
       'Aggregates',
-      at(role, 'aggregationRule') === undefined ? null : text('other roles, by their labels'),
+      at(role, 'aggregationRule') === undefined ? null : text('ClusterRoles selected by label'),
     ),
-    tables: [{ title: 'Rules', columns: ['Verbs', 'Resources', 'Groups', 'Only names'], rows }],
+    tables: [{ title: 'Rules', columns: ['Verbs', 'Resources', 'API groups', 'Resource names'], rows }],
   }
 }
 
@@ -186,11 +186,11 @@ export function bindingFacts(binding: KubeObject): Facts {
   })
   return {
     facts: fact(
-      'Grants',
+      'Role',
       text(kind),
       link({ group: rbac, kind }, namespace, textAt(binding, 'roleRef', 'name')),
     ),
-    tables: [{ title: 'To', columns: ['Kind', 'Name', 'Namespace'], rows }],
+    tables: [{ title: 'Subjects', columns: ['Kind', 'Name', 'Namespace'], rows }],
   }
 }
 
@@ -245,7 +245,7 @@ export function webhookFacts(configuration: KubeObject): Facts {
       [text(String(listAt(webhook, 'rules').length))],
     ]
   })
-  const columns = ['Webhook', 'Calls', 'On failure', 'Side effects', 'Timeout', 'Rules']
+  const columns = ['Webhook', 'Endpoint', 'failurePolicy', 'Side effects', 'Timeout', 'Rules']
   return { facts: [], tables: [{ title: 'Webhooks', columns, rows }] }
 }
 
@@ -258,7 +258,7 @@ export function policyFacts(policy: KubeObject): Facts {
   }
   return {
     facts: [
-      ...fact('On failure', chip(textAt(policy, 'spec', 'failurePolicy') || 'Fail')),
+      ...fact('failurePolicy', chip(textAt(policy, 'spec', 'failurePolicy') || 'Fail')),
       ...fact(
         'Parameters',
         scalar(at(policy, 'spec', 'paramKind', 'kind')),
@@ -288,7 +288,7 @@ export function policyBindingFacts(binding: KubeObject): Facts {
   return {
     facts: [
       ...fact(
-        'Binds',
+        'Policy',
         link({ group: 'admissionregistration.k8s.io', kind }, '', textAt(binding, 'spec', 'policyName')),
       ),
       ...fact('Actions', ...listAt(binding, 'spec', 'validationActions').map(action => chip(String(action)))),
@@ -297,7 +297,7 @@ export function policyBindingFacts(binding: KubeObject): Facts {
         parameter === '' ? null : code(parameter),
         scalar(at(binding, 'spec', 'paramRef', 'namespace')),
       ),
-      ...fact('When missing', scalar(at(binding, 'spec', 'paramRef', 'parameterNotFoundAction'))),
+      ...fact('parameterNotFoundAction', scalar(at(binding, 'spec', 'paramRef', 'parameterNotFoundAction'))),
     ],
     tables: [],
   }
@@ -321,6 +321,6 @@ export function definitionFacts(definition: KubeObject): Facts {
       ),
       ...fact('Conversion', scalar(at(definition, 'spec', 'conversion', 'strategy'))),
     ],
-    tables: [{ title: 'Versions', columns: ['Version', 'Served', 'Stored', 'Deprecated'], rows }],
+    tables: [{ title: 'Versions', columns: ['Version', 'Served', 'Storage', 'Deprecated'], rows }],
   }
 }

@@ -55,7 +55,7 @@ export function workloadFacts(object: KubeObject): Facts {
   }
   return {
     facts: [
-      ...fact('Wanted', wanted === null ? null : text(String(wanted))),
+      ...fact('Desired', wanted === null ? null : text(String(wanted))),
       ...count('Ready', 'readyReplicas', 'numberReady'),
       ...count('Up to date', 'updatedReplicas', 'updatedNumberScheduled'),
       ...count('Available', 'availableReplicas', 'numberAvailable'),
@@ -89,8 +89,8 @@ export function cronJobFacts(job: KubeObject): Facts {
     facts: [
       ...fact('Schedule', scalar(at(job, 'spec', 'schedule')), scalar(at(job, 'spec', 'timeZone'))),
       ...fact('Suspended', at(job, 'spec', 'suspend') === true ? chip('suspended', 'unknown') : null),
-      ...fact('Last run', Number.isNaN(last) ? null : { type: 'time', at: last }),
-      ...fact('Concurrency', scalar(at(job, 'spec', 'concurrencyPolicy'))),
+      ...fact('Suspended', Number.isNaN(last) ? null : { type: 'time', at: last }),
+      ...fact('Concurrency policy', scalar(at(job, 'spec', 'concurrencyPolicy'))),
       ...templateFacts(job, job.metadata.namespace ?? ''),
     ],
     tables: [containerTable(job)],
@@ -167,7 +167,7 @@ function volumeTable(object: KubeObject, namespace: string): readonly FactTable[
     const type = isMapping(volume) ? (Object.keys(volume).find(key => key !== 'name') ?? '') : ''
     return [[code(textAt(volume, 'name'))], [text(type)], volumeSource(volume, namespace)]
   })
-  return rows.length === 0 ? [] : [{ title: 'Volumes', columns: ['Name', 'Type', 'From'], rows }]
+  return rows.length === 0 ? [] : [{ title: 'Volumes', columns: ['Name', 'Type', 'Source'], rows }]
 }
 
 function volumeSource(volume: unknown, namespace: string): readonly FactPart[] {

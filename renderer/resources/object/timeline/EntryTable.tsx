@@ -23,7 +23,7 @@ export function EntryTable({
       <caption className="visually-hidden">{caption}</caption>
       <thead>
         <tr>
-          {['Last seen', 'What', 'Reason', 'Count', 'Source', 'Message'].map(name => (
+          {['Last seen', 'Type', 'Reason', 'Count', 'Source', 'Message'].map(name => (
             <th key={name} scope="col">
               {name}
             </th>

@@ -29,15 +29,15 @@ export function Timeline({ entries }: { readonly entries: readonly Entry[] }) {
     <section className={styles.timeline} aria-label="Timeline">
       <div className={styles.head}>
         <Select
-          label="Timeline of"
-          options={[...spans, { id: 'all', label: 'all there is' }]}
+          label="Time range"
+          options={[...spans, { id: 'all', label: 'all' }]}
           value={span}
           onChange={id => setChosen(spans.find(one => one.id === id)?.id ?? 'all')}
         />
         <Legend />
       </div>
       {lanes.length === 0 ? (
-        <p className={styles.hint}>Nothing is known to have happened in this time.</p>
+        <p className={styles.hint}>No recorded activity in this time range.</p>
       ) : (
         // The list below has every entry in words.
         <div className={styles.lanes} aria-hidden="true">
@@ -69,7 +69,7 @@ function Legend() {
           ['bad', 'failed'],
           ['warning', 'warning'],
           ['good', 'good'],
-          ['change', 'the object changed'],
+          ['change', 'object changed'],
           ['plain', 'normal'],
         ] as const
       ).map(([look, word]) => (

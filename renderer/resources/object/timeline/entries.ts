@@ -140,7 +140,7 @@ function runEntries(name: string, run: unknown, key: string): readonly Entry[] {
       from: started,
       to: finished,
       meaning: code === 0 ? null : 'bad',
-      title: `${name} ended with ${code}`,
+      title: `${name} exited with code ${code}`,
       detail: [textAt(run, 'reason'), textAt(run, 'message')].filter(text => text !== '').join(': '),
     },
   ]
@@ -157,7 +157,7 @@ function startedEntry(name: string, status: unknown, restarts: number): readonly
       to: null,
       meaning: isReady ? 'good' : 'warning',
       title: `${name} started`,
-      detail: `${isReady ? 'Runs and is ready' : 'Runs and is not ready'}${restarts > 0 ? `, after ${restarts} restarts` : ''}.`,
+      detail: `${isReady ? 'Running and ready' : 'Running, not ready'}${restarts > 0 ? `, after ${restarts} restarts` : ''}.`,
     },
   ]
 }

@@ -60,7 +60,7 @@ export function TreeLine({ id, line, top, height, isActive, onChoose, onToggle }
       {node.state !== '' && <Chip meaning={node.meaning ?? undefined}>{node.state}</Chip>}
       {hidden !== null && (
         <span className={styles.hidden}>
-          <MeaningMark meaning={hidden} /> below
+          <MeaningMark meaning={hidden} /> in children
         </span>
       )}
     </div>

@@ -19,13 +19,13 @@ export function TreeTab() {
     return (
       <EmptyState
         meaning="bad"
-        title="The tree cannot be shown"
+        title="Could not load the tree"
         detail={error.message}
         causes={error.causes}
       />
     )
   if (value === null || (value.nodes.length === 0 && !value.complete))
-    return isPatient ? <EmptyState title="Looking for owners and owned objects…" /> : null
+    return isPatient ? <EmptyState title="Loading related objects…" /> : null
   return <Outline value={value} />
 }
 
@@ -45,18 +45,16 @@ function Outline({ value }: { readonly value: Tree }) {
       <div className={styles.toolbar}>
         <span className={styles.quiet}>{countText(value)}</span>
         <span className={styles.gap} />
-        <Button onPress={() => setClosed(new Set())}>Open all</Button>
-        <Button onPress={() => setClosed(new Set(parents.map(node => node.id)))}>Close all</Button>
+        <Button onPress={() => setClosed(new Set())}>Expand all</Button>
+        <Button onPress={() => setClosed(new Set(parents.map(node => node.id)))}>Collapse all</Button>
       </div>
       {value.unreadable.map(problem => (
         <Banner key={problem.message} meaning="unknown">
-          <strong>May be missing here.</strong> {problem.message}
+          <strong>The tree may be incomplete.</strong> {problem.message}
         </Banner>
       ))}
       {isSmall && (
-        <p className={`${styles.hint} ${tree.note}`}>
-          Nothing owns it, it owns nothing, and no reference that Gatehouse knows leads from or to it.
-        </p>
+        <p className={`${styles.hint} ${tree.note}`}>No owners, owned objects or references found.</p>
       )}
       <TreeLines lines={lines} toggle={toggle} />
     </div>
@@ -65,8 +63,8 @@ function Outline({ value }: { readonly value: Tree }) {
 
 function countText({ nodes, complete, omitted }: Tree): string {
   const count = nodes.length === 1 ? '1 object' : `${nodes.length.toLocaleString()} objects`
-  const left = omitted > 0 ? `, ${omitted.toLocaleString()} more left out` : ''
-  return `${count}${left}${complete ? '' : ', still looking…'}`
+  const left = omitted > 0 ? `, ${omitted.toLocaleString()} more not shown` : ''
+  return `${count}${left}${complete ? '' : ', loading…'}`
 }
 
 interface TreeLinesProps {

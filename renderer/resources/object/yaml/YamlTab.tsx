@@ -42,7 +42,7 @@ export function YamlTab() {
           Find
         </Button>
         <Button isPressed={hasBlame} onPress={toggleBlame}>
-          Owners of lines
+          Field managers
         </Button>
         {hasRecords(object) && (
           <Button isPressed={withRecords} onPress={() => setWithRecords(!withRecords)}>

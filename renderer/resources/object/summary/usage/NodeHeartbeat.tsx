@@ -26,17 +26,17 @@ export function NodeHeartbeat() {
     <Section title="Heartbeat">
       <p className={objectStyles.hint}>
         {Number.isNaN(renewed) ? (
-          (failure?.message ?? 'The node has no lease.')
+          (failure?.message ?? 'The node has no Lease.')
         ) : (
           <>
-            Lease renewed <Age since={renewed} /> ago; it holds for {duration} s.{' '}
+            Lease renewed <Age since={renewed} /> ago (duration {duration} s).{' '}
             <LateChip since={renewed} seconds={duration} />
           </>
         )}
       </p>
       {!Number.isNaN(told) && (
         <p className={objectStyles.hint}>
-          Status sent <Age since={told} /> ago.
+          Status reported <Age since={told} /> ago.
         </p>
       )}
     </Section>

@@ -18,7 +18,7 @@ export function NodeSections() {
   return (
     <>
       {value.node !== null && (
-        <Section title="Room">
+        <Section title="Allocated resources">
           <NodeBars node={value.node} />
         </Section>
       )}
@@ -44,7 +44,7 @@ function NodeBars({ node }: { readonly node: NodeUsage }) {
       <Bars title={roomText(node, 'memory', 'Memory')} lines={linesOf(node, 'memory')} />
       {pods !== null && (
         <Bars
-          title={`Pods: ${pods} at most`}
+          title={`Pods: ${pods} allocatable`}
           lines={[
             {
               name: 'running',
@@ -87,7 +87,7 @@ function roomText(node: NodeUsage, unit: 'cpu' | 'memory', name: string): string
   const { capacity, allocatable } = node
   const [has, room] = [capacity[unit], allocatable[unit]]
   if (has === null || room === null) return name
-  return `${name}: ${amountText(unit, room)} for pods of ${amountText(unit, has)}`
+  return `${name}: ${amountText(unit, room)} allocatable of ${amountText(unit, has)}`
 }
 
 function linesOf(node: NodeUsage, unit: 'cpu' | 'memory'): readonly BarLine[] {
@@ -116,11 +116,11 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const rows = useMemo(() => usage.podList.map(rowOf), [usage.podList])
   if (usage.pods.state === 'unreadable')
-    return <p className={objectStyles.hint}>{usage.pods.error?.message ?? 'Pods may not be read.'}</p>
+    return <p className={objectStyles.hint}>{usage.pods.error?.message ?? 'Could not list Pods.'}</p>
   if (rows.length === 0)
     return (
       <p className={objectStyles.hint}>
-        {usage.pods.state === 'loading' ? 'Reading pods…' : 'No pods are on this node.'}
+        {usage.pods.state === 'loading' ? 'Loading Pods…' : 'No Pods on this node.'}
       </p>
     )
   const open = ({ namespace, name }: LocalRow) =>
@@ -141,7 +141,7 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
         />
       </div>
       {hidden > 0 && (
-        <p className={objectStyles.hint}>{`${hidden.toLocaleString()} more pods are not shown here.`}</p>
+        <p className={objectStyles.hint}>{`${hidden.toLocaleString()} more Pods are not shown.`}</p>
       )}
     </>
   )

@@ -45,7 +45,7 @@ export function PartTable({ parts, total, subject }: PartTableProps) {
           {parts.length > 1 && (
             <tr>
               <th scope="row" className={styles.name}>
-                {subject.type === 'pod' ? 'Pod' : 'All pods'}
+                {subject.type === 'pod' ? 'Pod' : 'All Pods'}
               </th>
               <FigureCells figures={total} hasUse />
             </tr>

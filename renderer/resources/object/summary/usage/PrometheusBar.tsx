@@ -53,13 +53,14 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
     case 'none':
       return (
         <p className={objectStyles.hint}>
-          Figures are kept for an hour while they are looked at. No Prometheus was found for more.
+          Gatehouse keeps up to one hour of metrics while you view them. Longer ranges need Prometheus, which
+          was not found.
         </p>
       )
     case 'unreadable':
       return (
         <p className={objectStyles.hint}>
-          {`Whether a Prometheus keeps more cannot be told: ${visibleText(prometheus.error.message)}`}
+          {`Could not search for Prometheus: ${visibleText(prometheus.error.message)}`}
         </p>
       )
     case 'found':
@@ -77,7 +78,7 @@ function FoundBar({ prometheus: { services, agreed, isProtected } }: { readonly 
   if (isProtected)
     return (
       <p className={objectStyles.hint}>
-        {`${nameOf(services[0])} may keep more. It is not asked, because this context is protected.`}
+        {`Prometheus (${nameOf(services[0])}) is not queried because this context is read-only.`}
       </p>
     )
   if (used === undefined) return <Offer services={services} onAgree={change} />
@@ -85,7 +86,7 @@ function FoundBar({ prometheus: { services, agreed, isProtected } }: { readonly 
     <p className={`${objectStyles.hint} ${styles.source}`}>
       <span>{`Longer ranges come from ${nameOf(used)}, through the API server.`}</span>
       <Button look="quiet" onPress={() => void change(null)}>
-        Stop asking it
+        Disconnect Prometheus
       </Button>
     </p>
   )
@@ -105,19 +106,19 @@ function Offer({ services, onAgree }: OfferProps) {
   return (
     <Panel>
       <p className={objectStyles.hint}>
-        {`${nameOf(service)} may keep the CPU and memory of the last days. Gatehouse would ask it for these, through the API server of ${visibleText(name)} and with your own sign-in there. It reads values and changes nothing. You are asked once for this context.`}
+        {`${nameOf(service)} may have older CPU and memory metrics. Gatehouse can send it read-only queries through the API server proxy of ${visibleText(name)}, using your credentials. Your choice is saved for this context.`}
       </p>
       <div className={styles.offer}>
         {services.length > 1 && (
           <Select
-            label="Ask"
+            label="Service"
             options={services.map(one => ({ id: one.id, label: nameOf(one) }))}
             value={service.id}
             onChange={setChosen}
           />
         )}
         <Button look="primary" onPress={() => void onAgree(service.id)}>
-          Ask it for histories
+          Use Prometheus
         </Button>
       </div>
     </Panel>

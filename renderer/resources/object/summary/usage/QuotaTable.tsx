@@ -12,7 +12,7 @@ export function QuotaTable({ quotas }: { readonly quotas: readonly QuotaLine[] }
       <thead>
         <tr>
           <th scope="col">Quota</th>
-          <th scope="col">Of</th>
+          <th scope="col">Resource</th>
           <th scope="col" className={styles.number}>
             Used
           </th>
@@ -20,7 +20,7 @@ export function QuotaTable({ quotas }: { readonly quotas: readonly QuotaLine[] }
             Hard
           </th>
           <th scope="col" className={styles.number}>
-            Share
+            Percent used
           </th>
         </tr>
       </thead>

@@ -19,7 +19,7 @@ export function UsageSection({ subject }: { readonly subject: UsageSubject }) {
   const isPatient = useLater(200)
   if (value === null) {
     if (error !== null) return <Banner meaning="bad">{error.message}</Banner>
-    return isPatient ? <p className={objectStyles.hint}>Reading CPU and memory…</p> : null
+    return isPatient ? <p className={objectStyles.hint}>Loading metrics…</p> : null
   }
   return <UsageCharts usage={value} subject={subject} />
 }
@@ -96,7 +96,7 @@ function inOrder(lines: readonly Line[], { parts }: ObjectUsage): readonly Line[
 const noBounds: Record<Unit, readonly PlottedBound[]> = { cpu: [], memory: [] }
 
 function podsText(count: number): string {
-  return count === 1 ? 'of 1 pod' : `of ${count.toLocaleString()} pods together`
+  return count === 1 ? '1 Pod' : `total of ${count.toLocaleString()} Pods`
 }
 
 function linesOf(lines: readonly Line[], unit: Unit) {
@@ -135,17 +135,17 @@ function NoLines({ usage: { metrics, lines, podsInAll }, isLive, isLoading }: No
   if (!isLive)
     return (
       <p className={objectStyles.hint}>
-        {isLoading ? 'Asking Prometheus…' : 'Prometheus has no values of this object for that time.'}
+        {isLoading ? 'Querying Prometheus…' : 'Prometheus has no metrics for this object in this time range.'}
       </p>
     )
   if (metrics.state !== 'live') return null
   if (lines.length > 0)
-    return <p className={objectStyles.hint}>Lines are drawn from the second look on, in 15 seconds or so.</p>
+    return <p className={objectStyles.hint}>Charts appear after the second sample, in about 15 seconds.</p>
   return (
     <p className={objectStyles.hint}>
       {podsInAll === 0
-        ? 'No pod of it runs, so there is nothing to measure.'
-        : 'Nothing is measured yet: a metrics server needs a minute after the start of a container.'}
+        ? 'No metrics because no Pods are running.'
+        : 'No metrics yet. They appear about a minute after a container starts.'}
     </p>
   )
 }

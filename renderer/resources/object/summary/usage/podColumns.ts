@@ -16,7 +16,7 @@ export const podColumns: readonly Column[] = [
 ]
 
 export const podFigures = ['CPU', 'Memory'].flatMap(name => [
-  { name, description: `${name} in use, against limit or request` },
-  { name: `${name} requested`, description: 'As the scheduler counts it' },
+  { name, description: `${name} usage, relative to the limit or request` },
+  { name: `${name} requested`, description: 'Effective request, as calculated by the scheduler' },
   { name: `${name} limit`, description: '' },
 ])
