@@ -1,6 +1,7 @@
 import type { ContextEntry } from '../../shared/ipc/index.ts'
 import { resourceInfo, type StreamActionId } from '../../shared/kinds/index.ts'
 import type { ContextId, ObjectRef, Resource } from '../../shared/kube/index.ts'
+import type { ActionId } from '../keys/index.ts'
 import {
   openAttach,
   openDebug,
@@ -21,6 +22,7 @@ export interface StreamAction {
   readonly title: string
   readonly aliases: readonly string[]
   readonly keys?: string
+  readonly action?: ActionId
   /** Why it cannot be done in this context; null when it can. */
   readonly refusal: string | null
   /** Does it, or says why not. */
@@ -40,7 +42,7 @@ export function streamActions(
 ): readonly StreamAction[] {
   const isNode = ref.resource.resource === 'nodes'
   return idsOf(ref.resource).map(id => {
-    const { label, title, aliases, keys, run } = words[id]
+    const { label, title, aliases, keys, action, run } = words[id]
     // Logs of the sample and of dumps are data too, and reading them changes nothing anywhere.
     const refusal = id === 'logs' ? null : streamRefusal(entry)
     const isData = entry !== null && entry.origin !== 'kubeconfig'
@@ -49,7 +51,7 @@ export function streamActions(
       label: isNode ? 'Debug shell…' : label,
       title: isNode ? `Debug shell on ${ref.name}` : title(ref.name),
       aliases,
-      ...(keys === undefined ? {} : { keys }),
+      ...(keys === undefined || action === undefined ? {} : { keys, action }),
       refusal,
       // The dialogs say themselves that a context is protected.
       run: () => (refusal !== null && isData ? announce(refusal) : run(context, ref)),
@@ -74,6 +76,7 @@ interface ActionWords {
   readonly title: (name: string) => string
   readonly aliases: readonly string[]
   readonly keys?: string
+  readonly action?: ActionId
   readonly run: (context: ContextId, ref: ObjectRef) => void
 }
 
@@ -83,6 +86,7 @@ const words: Readonly<Record<StreamActionId, ActionWords>> = {
     title: name => `Logs of ${name}`,
     aliases: ['logs', 'log', 'tail'],
     keys: 'l',
+    action: 'logs',
     run: (context, ref) => openLogs(context, { type: 'object', ref }, ref.name),
   },
   shell: {
@@ -90,6 +94,7 @@ const words: Readonly<Record<StreamActionId, ActionWords>> = {
     title: name => `Shell in ${name}`,
     aliases: ['shell', 'exec', 'sh', 'bash', 'terminal'],
     keys: 's',
+    action: 'shell',
     run: (context, ref) => openShell(context, ref),
   },
   attach: {
@@ -109,6 +114,7 @@ const words: Readonly<Record<StreamActionId, ActionWords>> = {
     title: name => `Port forward to ${name}`,
     aliases: ['forward', 'port-forward', 'pf'],
     keys: 'F',
+    action: 'portForward',
     run: openForward,
   },
   files: {
@@ -116,6 +122,7 @@ const words: Readonly<Record<StreamActionId, ActionWords>> = {
     title: name => `Files in ${name}`,
     aliases: ['files', 'cp', 'copy files'],
     keys: 'C',
+    action: 'files',
     run: (context, ref) => openFiles(context, ref),
   },
 }

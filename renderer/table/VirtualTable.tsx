@@ -1,4 +1,5 @@
 // biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by hand
+
 import {
   type KeyboardEvent,
   type ReactNode,
@@ -11,6 +12,7 @@ import {
 } from 'react'
 import { createPortal, flushSync } from 'react-dom'
 import type { Row } from '../../shared/ipc/index.ts'
+import { commandOf } from '../keys/index.ts'
 import type { ShownColumn } from './columns.ts'
 import type { Cursor } from './cursor.ts'
 import type { RowFigures } from './figures.ts'
@@ -147,10 +149,9 @@ export function VirtualTable(props: VirtualTableProps) {
   )
 }
 
-function isMenuKey({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-  return (
-    !ctrlKey && !metaKey && !altKey && (key === 'm' || key === 'ContextMenu' || (shiftKey && key === 'F10'))
-  )
+function isMenuKey(event: KeyboardEvent): boolean {
+  const command = commandOf(event)
+  return command === 'menu' || command === 'ContextMenu' || (event.shiftKey && command === 'F10')
 }
 
 function belowActiveRow(grid: Element): MenuAsked['at'] {

@@ -4,13 +4,13 @@ import { TableCursor, targetOf } from './cursor.ts'
 import { emptySnapshot, type TableSnapshot } from './snapshot.ts'
 
 it.each([
-  ['j', 11],
+  ['nextRow', 11],
   ['ArrowDown', 11],
-  ['k', 9],
+  ['previousRow', 9],
   ['ArrowUp', 9],
-  ['g', 0],
+  ['firstRow', 0],
   ['Home', 0],
-  ['G', 99],
+  ['lastRow', 99],
   ['End', 99],
   ['PageDown', 30],
   ['PageUp', -10],
@@ -50,7 +50,7 @@ describe('the cursor', () => {
     expect(cursor.rowIn(rows)?.key).toBe('a')
   })
 
-  it.each(['j', 'k', 'g', 'ArrowDown', 'ArrowUp'])(
+  it.each(['nextRow', 'k', 'g', 'ArrowDown', 'ArrowUp'])(
     'is at the first row after a first %s, and stays there',
     first => {
       const cursor = new TableCursor()

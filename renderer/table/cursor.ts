@@ -1,5 +1,5 @@
 import type { Row } from '../../shared/ipc/index.ts'
-import { shortcutKey } from '../keys/index.ts'
+import { commandOf, shortcutKey } from '../keys/index.ts'
 import { rowAt, type TableSnapshot } from './snapshot.ts'
 
 /** The active row and the selected ones, as others see them. */
@@ -62,16 +62,16 @@ export class TableCursor {
   /** @param page rows of a page, for Page Up and Page Down */
   press(press: Press & { readonly key: string }, snapshot: TableSnapshot, page: number): Outcome {
     const isAll = isChord(press) && shortcutKey(press) === 'a'
-    if (press.altKey || (isChord(press) && !isAll)) return nothing
+    const command = commandOf(press)
     const row = this.rowIn(snapshot)
     if (isAll) this.#selected = keysBetween(snapshot, 0, snapshot.matching - 1)
-    else if (press.key === ' ' && row !== undefined) this.#toggle(row.key)
-    else if (press.key === 'Enter' && row !== undefined) return { type: 'opened', row }
-    else if (press.key === 'Escape' && this.#selected.size > 0) this.#selected = noKeys
+    else if (command === ' ' && row !== undefined) this.#toggle(row.key)
+    else if (command === 'Enter' && row !== undefined) return { type: 'opened', row }
+    else if (command === 'Escape' && this.#selected.size > 0) this.#selected = noKeys
     else {
-      const target = targetOf(press.key, this.indexIn(snapshot), page, snapshot.matching)
+      const target = targetOf(command, this.indexIn(snapshot), page, snapshot.matching)
       if (target === null) return nothing
-      return this.#moveTo(target, press.shiftKey && press.key !== 'G', snapshot)
+      return this.#moveTo(target, press.shiftKey && command === press.key, snapshot)
     }
     return marked
   }
@@ -129,20 +129,20 @@ function isChord(press: Press): boolean {
 export function targetOf(key: string, index: number, pageSize: number, matching: number): number | null {
   switch (key) {
     case 'ArrowDown':
-    case 'j':
+    case 'nextRow':
       return index + 1
     case 'ArrowUp':
-    case 'k':
+    case 'previousRow':
       return index - 1
     case 'PageDown':
       return index + pageSize
     case 'PageUp':
       return index - pageSize
     case 'Home':
-    case 'g':
+    case 'firstRow':
       return 0
     case 'End':
-    case 'G':
+    case 'lastRow':
       return matching - 1
     default:
       return null

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { Row } from '../../../shared/ipc/index.ts'
 import type { ContextId, Resource, ResourceInfo } from '../../../shared/kube/index.ts'
-import { shortcutKey } from '../../keys/index.ts'
+import { commandOf, shortcutKey } from '../../keys/index.ts'
 import { useSettings } from '../../live/index.ts'
 import { addressOf, type ListQuery, navigate } from '../../routing/index.ts'
 import {
@@ -227,10 +227,10 @@ function rowKeys(
       event.preventDefault()
       return deleteRows(operationsOf({ row, selected }))
     }
-    const tab = tabOfKey(event)
-    if (tab === 'inspector') onInspector()
-    else if (row !== undefined && tab !== null) open(row, tab)
-    else if (!event.ctrlKey && !event.metaKey && !event.altKey) runRowKey(event.key, row, refOf)
+    const command = commandOf(event)
+    if (command === 'details') onInspector()
+    else if (row !== undefined && tabActions.includes(command)) open(row, command)
+    else runRowKey(command, row, refOf)
   }
 }
 
@@ -240,23 +240,5 @@ function isDeleteKey({ key, code, ctrlKey, metaKey, altKey, shiftKey }: Keyboard
   return ctrlKey ? shortcutKey({ key, code }) === 'd' : key === 'Delete'
 }
 
-/** The tab of an object that a key opens. */
-function tabOfKey(event: KeyboardEvent): string | null {
-  if (event.ctrlKey || event.metaKey || event.altKey) return null
-  switch (event.key) {
-    case 'y':
-      return 'yaml'
-    case 'd':
-      return 'summary'
-    case 'a':
-      return 'admission'
-    case 'h':
-      return 'history'
-    case 't':
-      return 'tree'
-    case 'i':
-      return 'inspector'
-    default:
-      return null
-  }
-}
+/** Actions that open the object tab with the same ID. */
+const tabActions = ['yaml', 'summary', 'admission', 'history', 'tree']

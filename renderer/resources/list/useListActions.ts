@@ -98,12 +98,12 @@ export function streamActionsOfRow(row: Row, refOf: (row: Row) => ObjectRef): re
 }
 
 /** Does what a key means for a row beside its tabs: edits it, or leads into its containers. */
-export function runRowKey(key: string, row: Row | undefined, refOf: (row: Row) => ObjectRef): void {
+export function runRowKey(command: string, row: Row | undefined, refOf: (row: Row) => ObjectRef): void {
   if (row === undefined) return
-  if (key === 'e') editObject(row.context, refOf(row))
+  if (command === 'edit') editObject(row.context, refOf(row))
   else
     actionsOfRow(row, refOf)
-      .find(({ keys }) => keys === key)
+      .find(({ action }) => action === command)
       ?.run()
 }
 

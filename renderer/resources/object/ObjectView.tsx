@@ -2,6 +2,7 @@ import { type ComponentType, lazy, Suspense, useEffect, useRef } from 'react'
 import { assertNever } from '../../../shared/errors/index.ts'
 import type { ObjectState } from '../../../shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, type Resource, visibleText } from '../../../shared/kube/index.ts'
+import { commandOf } from '../../keys/index.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '../../live/index.ts'
 import { editObject } from '../../panels/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
@@ -60,7 +61,7 @@ export function ObjectView({ context, objectRef, tab: tabName, admission, logs }
   const inapplicable = object === null ? new Set<never>() : inapplicableTo(object)
   const operations = operationActions(context, [objectRef], kind, entry, inapplicable)
   const edit = {
-    ...{ title: `Edit ${objectRef.name}`, aliases: ['edit', 'yaml'], keys: 'e' },
+    ...{ title: `Edit ${objectRef.name}`, aliases: ['edit', 'yaml'], action: 'edit' as const },
     run: () => editObject(context, objectRef),
   }
   useObjectKeys(objectRef.resource, select, [edit, ...actions, ...operations])
@@ -130,15 +131,16 @@ function TabContent({ tab, state, Admission, Logs }: TabContentProps) {
 function useObjectKeys(
   resource: Resource,
   select: (tab: string) => void,
-  actions: readonly Pick<StreamAction, 'keys' | 'run'>[],
+  actions: readonly Pick<StreamAction, 'action' | 'keys' | 'run'>[],
 ): void {
   const isActive = useIsViewActive()
   useEffect(() => {
     if (!isActive) return
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isTyping(event)) return
-      const tab = tabOfKey(event.key, resource)
-      const action = actions.find(({ keys }) => keys === event.key)
+      if (event.defaultPrevented || isTyping(event)) return
+      const command = commandOf(event)
+      const tab = tabOfKey(command, resource)
+      const action = actions.find(({ action, keys }) => (action ?? keys) === command)
       if (tab === null && action === undefined) return
       event.preventDefault()
       if (tab !== null) select(tab)

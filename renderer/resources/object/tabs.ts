@@ -2,14 +2,14 @@ import type { Resource } from '../../../shared/kube/index.ts'
 import { hasLogs } from '../streamActions.ts'
 
 const objectTabs = [
-  { id: 'summary', title: 'Summary', letter: 'd' },
-  { id: 'yaml', title: 'YAML', letter: 'y' },
-  { id: 'tree', title: 'Tree', letter: 't' },
-  { id: 'admission', title: 'Admission', letter: 'a' },
-  { id: 'history', title: 'History', letter: 'h' },
-  { id: 'fields', title: 'Fields', letter: 'f' },
-  { id: 'events', title: 'Events', letter: 'v' },
-  { id: 'logs', title: 'Logs', letter: 'l' },
+  { id: 'summary', title: 'Summary' },
+  { id: 'yaml', title: 'YAML' },
+  { id: 'tree', title: 'Tree' },
+  { id: 'admission', title: 'Admission' },
+  { id: 'history', title: 'History' },
+  { id: 'fields', title: 'Fields' },
+  { id: 'events', title: 'Events' },
+  { id: 'logs', title: 'Logs' },
 ] as const
 export type ObjectTab = (typeof objectTabs)[number]['id']
 
@@ -23,10 +23,10 @@ export function tabOf(name: string, resource: Resource): ObjectTab {
   return tabsOf(resource).find(tab => tab.id === name)?.id ?? 'summary'
 }
 
-/** The tab that a key goes to: its number from 1, or the letter that opens it from a list. */
+/** The tab for a number key or an action ID. Tab IDs are also action IDs. */
 export function tabOfKey(key: string, resource: Resource): ObjectTab | null {
   const tabs = tabsOf(resource)
   const number = Number(key)
   if (Number.isInteger(number) && number > 0) return tabs[number - 1]?.id ?? null
-  return tabs.find(tab => tab.letter === key)?.id ?? null
+  return tabs.find(tab => tab.id === key)?.id ?? null
 }

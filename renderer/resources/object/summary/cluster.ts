@@ -70,7 +70,7 @@ export function nodeFacts(node: KubeObject): Facts {
         'Addresses',
         ...listAt(node, 'status', 'addresses').map(address => code(textAt(address, 'address'))),
       ),
-      ...fact('Addresses', scalar(at(node, 'spec', 'podCIDR'))),
+      ...fact('Pod CIDR', scalar(at(node, 'spec', 'podCIDR'))),
       ...fact('Images', text(imagesText(node))),
     ],
     tables: [
@@ -124,7 +124,7 @@ export function claimFacts(claim: KubeObject): Facts {
       ...fact('Capacity', scalar(at(claim, 'status', 'capacity', 'storage'))),
       ...fact('Volume', volume === '' ? null : link({ group: '', kind: 'PersistentVolume' }, '', volume)),
       ...fact(
-        'Class',
+        'StorageClass',
         storageClass === ''
           ? null
           : link({ group: 'storage.k8s.io', kind: 'StorageClass' }, '', storageClass),
@@ -214,7 +214,7 @@ export function ingressFacts(ingress: KubeObject): Facts {
   )
   return {
     facts: [
-      ...fact('Class', scalar(at(ingress, 'spec', 'ingressClassName'))),
+      ...fact('IngressClass', scalar(at(ingress, 'spec', 'ingressClassName'))),
       ...fact(
         'Addresses',
         ...listAt(ingress, 'status', 'loadBalancer', 'ingress').map(entry =>

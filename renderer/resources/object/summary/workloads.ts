@@ -89,7 +89,7 @@ export function cronJobFacts(job: KubeObject): Facts {
     facts: [
       ...fact('Schedule', scalar(at(job, 'spec', 'schedule')), scalar(at(job, 'spec', 'timeZone'))),
       ...fact('Suspended', at(job, 'spec', 'suspend') === true ? chip('suspended', 'unknown') : null),
-      ...fact('Suspended', Number.isNaN(last) ? null : { type: 'time', at: last }),
+      ...fact('Last schedule', Number.isNaN(last) ? null : { type: 'time', at: last }),
       ...fact('Concurrency policy', scalar(at(job, 'spec', 'concurrencyPolicy'))),
       ...templateFacts(job, job.metadata.namespace ?? ''),
     ],

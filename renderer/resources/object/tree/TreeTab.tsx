@@ -1,6 +1,7 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import type { Tree } from '../../../../shared/ipc/index.ts'
+import { commandOf } from '../../../keys/index.ts'
 import { useSettings } from '../../../live/index.ts'
 import { addressOf, navigate } from '../../../routing/index.ts'
 import { Banner, Button, EmptyState, useLater } from '../../../ui/index.ts'
@@ -90,13 +91,14 @@ function TreeLines({ lines, toggle }: TreeLinesProps) {
     if (activeId !== null) virtualizer.scrollToIndex(active)
   }, [virtualizer, active, activeId])
   const onKeyDown = (event: KeyboardEvent) => {
+    const command = commandOf(event)
     const line = lines[active]
-    if (line === undefined || event.ctrlKey || event.metaKey || event.altKey) return
-    const next = nextIndex(event.key, lines, active)
+    if (line === undefined) return
+    const next = nextIndex(command, lines, active)
     if (next !== null) setActiveId(lines[next]?.node.id ?? null)
-    else if (event.key === 'ArrowRight' && line.hasChildren && !line.isOpen) toggle(line.node.id, true)
-    else if (event.key === 'ArrowLeft' && line.isOpen) toggle(line.node.id, false)
-    else if (event.key === 'Enter' && line.node.exists === true)
+    else if (command === 'ArrowRight' && line.hasChildren && !line.isOpen) toggle(line.node.id, true)
+    else if (command === 'ArrowLeft' && line.isOpen) toggle(line.node.id, false)
+    else if (command === 'Enter' && line.node.exists === true)
       navigate(addressOf.object(context, line.node.ref))
     else return
     event.preventDefault()
@@ -139,10 +141,10 @@ function TreeLines({ lines, toggle }: TreeLinesProps) {
 function nextIndex(key: string, lines: readonly OutlineLine[], active: number): number | null {
   const last = lines.length - 1
   const line = lines[active]
-  if (key === 'ArrowDown' || key === 'j') return Math.min(last, active + 1)
-  if (key === 'ArrowUp' || key === 'k') return Math.max(0, active - 1)
-  if (key === 'Home' || key === 'g') return 0
-  if (key === 'End' || key === 'G') return last
+  if (key === 'ArrowDown' || key === 'nextRow') return Math.min(last, active + 1)
+  if (key === 'ArrowUp' || key === 'previousRow') return Math.max(0, active - 1)
+  if (key === 'Home' || key === 'firstRow') return 0
+  if (key === 'End' || key === 'lastRow') return last
   if (key === 'ArrowLeft' && line !== undefined && !line.isOpen) return parentIndex(lines, active)
   if (key === 'ArrowRight' && line?.isOpen === true) return Math.min(last, active + 1)
   return null
