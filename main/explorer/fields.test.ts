@@ -77,7 +77,9 @@ describe('a field', () => {
   })
 
   it('that is not there says what is', () => {
-    expect(() => placeOf(set(), ['spec', 'mood'])).toThrow(/no field spec\.mood.*spec has: labels, mode/)
+    expect(() => placeOf(set(), ['spec', 'mood'])).toThrow(
+      /Field spec\.mood not found.*Fields of spec: labels, mode/,
+    )
     expect(() => placeOf(set(), ['constructor'])).toThrow(/no field/)
   })
 })
@@ -105,7 +107,7 @@ it('versions tell whether they have a field, and what differs', () => {
     {
       path: ['spec', 'size'],
       change: 'changed',
-      detail: 'type integer (int32) → string; limits at least 1 → none',
+      detail: 'type integer (int32) → string; constraints at least 1 → none',
     },
   ])
 })

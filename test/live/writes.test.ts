@@ -426,3 +426,27 @@ spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
   expect((await app.over(await app.send(plan))).phase).toBe('done')
   expect((await app.get(ref(services, 'labelled'))).spec).toMatchObject({ selector: { app: 'a', tier: 'c' } })
 })
+
+it('flags a status edit as ignored, then writes and undoes it through the status subresource', async () => {
+  await app.write(deployment('status-edit', 'nginx:1', 1))
+  const target = ref(deployments, 'status-edit')
+  const { handlers } = app.engine
+  const { id: draft } = await handlers['writes.openDraft']({ context: app.context, ref: target }, never)
+  const { text: opened } = app.draftOf(draft)
+  expect((await app.plan(opened, { draft })).steps).toMatchObject([{ isStatusIgnored: false }])
+
+  const text = `${opened}status: {collisionCount: 7}\n`
+  expect((await app.plan(text, { draft })).steps).toMatchObject([{ isStatusIgnored: true, conflicts: [] }])
+  const patch = { draft, method: { type: 'patch', form: 'merge' } } as const
+  expect((await app.plan('status: {collisionCount: 7}', patch)).steps).toMatchObject([
+    { isStatusIgnored: true },
+  ])
+
+  const run = await app.write(text, { draft, subresource: 'status' })
+  expect((await app.get(target)).status).toMatchObject({ collisionCount: 7 })
+  expect(app.draftOf(draft).state).toBe('open')
+
+  const entries = run.steps.flatMap(({ entry }) => entry ?? [])
+  await app.over(await app.send(await handlers['writes.undo']({ entries }, never)))
+  expect((await app.get(target)).status).not.toHaveProperty('collisionCount')
+})

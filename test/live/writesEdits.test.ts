@@ -159,7 +159,7 @@ it.each([
   await app.write(textOf(core('ConfigMap', form, {}, { labels: { a: 'old', b: 'old' } })))
   const plan = await app.plan(text, { draft: await draftOf(ref(form)), method: { type: 'patch', form } })
   expect(plan.steps[0]?.result?.metadata.labels).toEqual({ b: 'new' })
-  expect(causesOf(plan)).toEqual({ 'metadata.labels.a': 'asked for', 'metadata.labels.b': 'asked for' })
+  expect(causesOf(plan)).toEqual({ 'metadata.labels.a': 'your change', 'metadata.labels.b': 'your change' })
 })
 
 it('a document that cannot be sent stops no other, is never sent, and what is typed after sending stays', async () => {
@@ -241,7 +241,7 @@ it('what a webhook makes is told by its name, and never as a default', async () 
     async () => 'metadata.labels.stamp' in causesOf(await app.plan(text)),
   )
   expect(causesOf(await app.plan(text))).toMatchObject({
-    'metadata.labels.hooked': 'asked for',
+    'metadata.labels.hooked': 'your change',
     'metadata.labels.stamp': 'webhook stamp.example.com',
     'spec.sessionAffinity': 'you, then webhook stamp.example.com',
     'spec.type': 'default',

@@ -148,7 +148,7 @@ describe('budgets, as the eviction API reads them', () => {
       status: { desiredHealthy: 3 },
     })
     expect(textOf(judged(pod(), never))).toMatch(
-      /^Budget b \(maxUnavailable: 0%\) wants all 3 of its pods healthy/,
+      /^PodDisruptionBudget b \(maxUnavailable: 0%\) never allows eviction because it requires all 3 Pods/,
     )
   })
 })

@@ -3,17 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goTo } from '../navigation.ts'
 
 const active = (page: Page) => page.locator('[data-view-active]')
 const differences = (page: Page) => active(page).getByRole('table', { name: 'Differences' })
-
-/** Goes to an address within the page. */
-async function show(page: Page, hash: string): Promise<void> {
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
-  await page.evaluate(to => {
-    location.hash = to
-  }, hash)
-}
 
 /** Replaces what the editor holds. */
 async function write(page: Page, text: string): Promise<void> {
@@ -37,7 +30,7 @@ test('by keyboard: two objects stand side by side, and a field is left out of th
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/o/apps/v1/deployments/shop/web/summary')
+  await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
   await expect(page.getByRole('tab', { name: /Summary/ })).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('compare objects')
@@ -57,14 +50,14 @@ test('by keyboard: two objects stand side by side, and a field is left out of th
       10,
     )
   const before = await count()
-  await active(page).getByRole('button', { name: 'Leave out a field' }).press('Enter')
+  await active(page).getByRole('button', { name: 'Ignore field' }).press('Enter')
   await page.getByRole('menuitem', { name: 'metadata.name', exact: true }).press('Enter')
   await expect.poll(count).toBe(before - 1)
   await page.reload()
-  await expect(active(page).getByRole('button', { name: '1 left out…' })).toBeVisible()
-  await active(page).getByRole('button', { name: '1 left out…' }).press('Enter')
+  await expect(active(page).getByRole('button', { name: 'Ignored fields (1)…' })).toBeVisible()
+  await active(page).getByRole('button', { name: 'Ignored fields (1)…' }).press('Enter')
   await expectAccessible(page)
-  await page.getByRole('button', { name: 'Compare metadata.name again' }).press('Enter')
+  await page.getByRole('button', { name: 'Stop ignoring metadata.name' }).press('Enter')
   await page.keyboard.press('Escape')
   await expect.poll(count).toBe(before)
 })
@@ -74,10 +67,10 @@ test('a text is compared with an object, and what is no object says where it is 
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/compare?before=apps|v1|deployments|shop|web')
+  await goTo(page, 'compare?before=apps|v1|deployments|shop|web')
   const after = active(page).getByRole('group', { name: 'After' })
-  await after.getByRole('button', { name: /an object/ }).press('Enter')
-  await page.getByRole('option', { name: 'a text' }).press('Enter')
+  await after.getByRole('button', { name: /Live object/ }).press('Enter')
+  await page.getByRole('option', { name: 'YAML or file' }).press('Enter')
   await write(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, name: twice}\n')
   await expect(active(page).getByText(/^Line 3/)).toBeVisible()
   await write(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: shop}\n')
@@ -89,9 +82,9 @@ test('a text is compared with an object, and what is no object says where it is 
   await after.getByRole('button', { name: /Object/ }).press('Enter')
   await page.getByRole('option', { name: 'Deployment' }).press('Enter')
   await active(page)
-    .getByRole('button', { name: /side by side/ })
+    .getByRole('button', { name: /Side by side/ })
     .press('Enter')
-  await page.getByRole('option', { name: 'by path' }).press('Enter')
+  await page.getByRole('option', { name: 'By path' }).press('Enter')
   await expect(active(page).getByRole('row', { name: /spec.replicas/ })).toContainText('9007199254740993')
   await expectAccessible(page)
 })
@@ -106,12 +99,12 @@ test('a folder of manifests is held against the cluster, and the differences are
     'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: brand-new, namespace: shop}\ndata: {a: "1"}\n',
   )
   await open()
-  await show(page, '#/c/sample/compare?tab=manifests')
+  await goTo(page, 'compare?tab=manifests')
   const field = active(page).getByRole('combobox', { name: 'File or folder' })
   await field.fill(folder)
   await active(page).getByRole('button', { name: 'Compare', exact: true }).press('Enter')
   const row = active(page).getByRole('row', { name: /brand-new/ })
-  await expect(row).toContainText('not in the cluster')
+  await expect(row).toContainText('not in cluster')
   await expectAccessible(page)
   await active(page).getByRole('button', { name: 'Save', exact: true }).press('Enter')
   await page.getByRole('menuitem', { name: /^CSV/ }).press('Enter')

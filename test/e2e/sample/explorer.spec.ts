@@ -1,22 +1,17 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goTo, openInSidebar } from '../navigation.ts'
 
 // Documents of a server are megabytes: reading them takes its time on a busy machine.
 const patient = { timeout: 30_000 }
 
-async function openExplorer(page: Page, query = ''): Promise<void> {
-  await page.getByRole('grid', { name: 'Pods' }).waitFor(patient)
-  await page.evaluate(text => {
-    location.hash = `#/c/sample/api${text}`
-  }, query)
-}
+const openExplorer = (page: Page, query = ''): Promise<void> => goTo(page, `api${query}`)
 
 const get = 'GET /api/v1/namespaces/{namespace}/configmaps'
 
 test('an operation is found by keyboard, filled in, sent, and its answer read', async ({ page, open }) => {
   await open()
-  await page.getByRole('grid', { name: 'Pods' }).waitFor(patient)
-  await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'API explorer' }).click()
+  await openInSidebar(page, 'Tools', 'API explorer')
   const filter = page.getByRole('textbox', { name: 'Filter operations' })
   await filter.fill('get namespaces/{namespace}/configmaps list')
   const tree = page.getByRole('tree', { name: 'Operations' })
@@ -25,27 +20,23 @@ test('an operation is found by keyboard, filled in, sent, and its answer read', 
   await page.keyboard.press('Enter')
   const panel = page.getByRole('article', { name: get })
   await expect(panel.getByRole('region', { name: 'Request' })).toContainText(
-    'namespace is part of the path',
+    'path parameter namespace is required',
     patient,
   )
   await expect(panel.getByRole('button', { name: 'Send' })).toBeDisabled()
   await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
   await panel.getByRole('textbox', { name: 'limit' }).fill('many')
-  await expect(panel.getByRole('alert')).toHaveText('limit is a whole number.')
+  await expect(panel.getByRole('alert')).toHaveText('limit must be an integer.')
   await panel.getByRole('textbox', { name: 'limit' }).fill('2')
   await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('shop/configmaps?limit=2')
   await expect(panel.getByRole('region', { name: 'curl' })).toContainText('"$SERVER"')
   await expectAccessible(page)
   await page.keyboard.press('Control+Enter')
-  const answer = panel.getByRole('region', { name: 'Answer', exact: true })
+  const answer = panel.getByRole('region', { name: 'Response', exact: true })
   await expect(answer).toContainText('200', patient)
-  await expect(answer.getByRole('region', { name: 'Body of the answer' })).toContainText(
-    'kind: ConfigMapList',
-  )
+  await expect(answer.getByRole('region', { name: 'Response body' })).toContainText('kind: ConfigMapList')
   await answer.getByRole('tab', { name: 'JSON' }).click()
-  await expect(answer.getByRole('region', { name: 'Body of the answer' })).toContainText(
-    '"kind": "ConfigMapList"',
-  )
+  await expect(answer.getByRole('region', { name: 'Response body' })).toContainText('"kind": "ConfigMapList"')
   await expectAccessible(page)
 })
 
@@ -54,7 +45,7 @@ test('a list as a table, and what the server refuses, are answers', async ({ pag
   await openExplorer(page, `?op=${encodeURIComponent(get)}`)
   const panel = page.getByRole('article', { name: get })
   await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop', patient)
-  await panel.getByRole('button', { name: /Answer as/ }).click()
+  await panel.getByRole('button', { name: /Response format/ }).click()
   await page.getByRole('option', { name: /^Table/ }).click()
   await panel.getByRole('button', { name: 'Send' }).click()
   await expect(panel.getByRole('table')).toContainText('Name', patient)
@@ -64,7 +55,7 @@ test('a list as a table, and what the server refuses, are answers', async ({ pag
   await other.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
   await other.getByRole('textbox', { name: 'name (required)' }).fill('nothing-of-it')
   await other.getByRole('button', { name: 'Send' }).click()
-  await expect(other.getByRole('region', { name: 'Answer', exact: true })).toContainText(
+  await expect(other.getByRole('region', { name: 'Response', exact: true })).toContainText(
     '404 NotFound',
     patient,
   )
@@ -91,9 +82,9 @@ test('a watch is shown as it comes, paused and stopped', async ({ page, open }) 
   await stream.getByRole('button', { name: 'Pause' }).click()
   const first = stream.getByRole('listitem').first().getByRole('button')
   await first.click()
-  await expect(stream.getByRole('region', { name: /^Object of Pod/ })).toContainText('kind: Pod')
+  await expect(stream.getByRole('region', { name: /^Content of Pod/ })).toContainText('kind: Pod')
   await expectAccessible(page)
-  await stream.getByRole('button', { name: /^Go on/ }).click()
+  await stream.getByRole('button', { name: /^Resume/ }).click()
   await panel.getByRole('button', { name: 'Stop' }).click()
   await expect(panel.getByRole('button', { name: 'Follow' })).toBeVisible()
   await expect(stream).toContainText('200 ended')
@@ -106,9 +97,9 @@ test('values of Secrets are told by their sizes until they are asked for', async
   await openOperation(page, secrets)
   const panel = page.getByRole('article', { name: secrets })
   await panel.getByRole('button', { name: 'Send' }).click()
-  const body = panel.getByRole('region', { name: 'Body of the answer' })
+  const body = panel.getByRole('region', { name: 'Response body' })
   await expect(body).toContainText(/\d+ bytes, fingerprint/, patient)
-  await panel.getByRole('checkbox', { name: /^Show values of Secrets/ }).check()
+  await panel.getByRole('checkbox', { name: /^Show Secret values/ }).check()
   await panel.getByRole('button', { name: 'Send' }).click()
   await expect(body).not.toContainText('fingerprint', patient)
 })
@@ -120,12 +111,12 @@ test('what could change something is reviewed before it is sent', async ({ page,
   await openOperation(page, create)
   const panel = page.getByRole('article', { name: create })
   await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
-  await panel.getByRole('button', { name: 'Begin with what is required' }).click()
+  await panel.getByRole('button', { name: 'Insert template' }).click()
   await expect(panel.getByRole('textbox', { name: 'Body' })).toContainText('kind: ConfigMap', patient)
   await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('create -f body.yaml -n shop')
   await expectAccessible(page)
   await panel.getByRole('button', { name: 'Review…' }).click()
-  await expect(panel).toContainText('Handed to the review', patient)
+  await expect(panel).toContainText('Opened for review', patient)
 })
 
 test('a kind is explained: its tree by keyboard, its fields by words, its versions compared', async ({
@@ -146,7 +137,7 @@ test('a kind is explained: its tree by keyboard, its fields by words, its versio
   await tree.getByRole('treeitem', { name: /^replicas/ }).click()
   await expect(page.getByRole('region', { name: 'spec.replicas' })).toContainText('integer (int32)', patient)
   await expectAccessible(page)
-  await page.getByRole('textbox', { name: /^Find fields/ }).fill('termination grace period')
+  await page.getByRole('textbox', { name: /^Search fields/ }).fill('termination grace period')
   await expect(tree.getByRole('treeitem').first()).toContainText('terminationGracePeriodSeconds', patient)
   await tree.getByRole('treeitem').first().click()
   await expect(page.getByRole('region', { name: /terminationGracePeriodSeconds$/ })).toContainText(

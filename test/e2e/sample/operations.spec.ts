@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goTo } from '../navigation.ts'
 
 test('rows are deleted, labelled and scaled from dialogs that work by keyboard', async ({ page, open }) => {
   await open()
@@ -12,11 +13,9 @@ test('rows are deleted, labelled and scaled from dialogs that work by keyboard',
   await expect(page.getByRole('button', { name: 'More operations' })).toBeVisible()
   await page.keyboard.press('Delete')
   const deletion = page.getByRole('dialog', { name: /^Delete / })
-  const grace = deletion.getByRole('textbox', { name: 'Grace period in seconds' })
+  const grace = deletion.getByRole('textbox', { name: 'Grace period (seconds)' })
   await expect(grace).toBeFocused()
-  await expect(
-    deletion.getByText(/go with it|depends on it|was found|could not be found out/).first(),
-  ).toBeVisible()
+  await expect(deletion.getByText(/will also be deleted/).first()).toBeVisible()
   await grace.fill('soon')
   await expect(deletion.getByRole('button', { name: 'Review' })).toBeDisabled()
   await expectAccessible(page)
@@ -38,7 +37,7 @@ test('rows are deleted, labelled and scaled from dialogs that work by keyboard',
   await page.getByRole('menuitem', { name: 'Scale…' }).press('Enter')
   const scale = page.getByRole('dialog', { name: /^Scale / })
   await expect(scale.getByRole('textbox', { name: 'Replicas' })).toBeFocused()
-  await expect(scale).toContainText(/Now \d+/)
+  await expect(scale).toContainText(/Currently \d+/)
   await expectAccessible(page)
 })
 
@@ -47,7 +46,7 @@ test('by keyboard: a workload is scaled and restarted through the review, and sc
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/o/apps/v1/deployments/shop/cart/summary')
+  await goTo(page, 'o/apps/v1/deployments/shop/cart/summary')
   await operate(page, 'Scale…')
   await expect(page.getByRole('textbox', { name: 'Replicas' })).toBeFocused()
   await page.keyboard.type('4')
@@ -61,6 +60,7 @@ test('by keyboard: a workload is scaled and restarted through the review, and sc
   await expect(page.getByRole('dialog')).toContainText('spec.replicas')
   await send(page)
   await expect(wanted(page)).toHaveText('2')
+  await expect(page.getByRole('button', { name: /Recent changes/ })).toContainText('Latest')
 
   await operate(page, 'Restart')
   await expect(dialog(page, 'Restart Deployment shop/cart')).toContainText('restartedAt')
@@ -73,7 +73,7 @@ test('by keyboard: two rows are labelled at once, one is deleted with what goes 
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/l/apps/v1/deployments?ns=shop')
+  await goTo(page, 'l/apps/v1/deployments?ns=shop')
   const rows = page.getByRole('grid', { name: 'Deployments' })
   await expect(rows.getByRole('row', { name: /cart/ })).toBeVisible()
   await rows.focus()
@@ -88,7 +88,7 @@ test('by keyboard: two rows are labelled at once, one is deleted with what goes 
   await page.keyboard.type('front')
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Review' }).press('Enter')
-  await expect(page.getByRole('dialog')).toContainText('2 of 2 requests chosen')
+  await expect(page.getByRole('dialog')).toContainText('2 of 2 requests selected')
   // Leaving the review loses nothing of the form, and no review leaves out what is half typed.
   await page.keyboard.press('Escape')
   await expect(dialog(page, 'Labels of 2 deployments')).toContainText('tier=front')
@@ -97,7 +97,7 @@ test('by keyboard: two rows are labelled at once, one is deleted with what goes 
   await page.keyboard.press('Backspace')
   await page.keyboard.down('Control')
   await page.keyboard.down('Enter')
-  await expect(page.getByRole('dialog')).toContainText('2 of 2 requests chosen')
+  await expect(page.getByRole('dialog')).toContainText('2 of 2 requests selected')
   // Keys that are still held send nothing.
   await page.keyboard.down('Enter')
   await page.keyboard.up('Enter')
@@ -113,7 +113,7 @@ test('by keyboard: two rows are labelled at once, one is deleted with what goes 
   await page.keyboard.press('j')
   await page.keyboard.press('Delete')
   const deletion = dialog(page, 'Delete catalog')
-  await expect(deletion.getByText(/ReplicaSets? and \d+ Pods? go with it/)).toHaveCount(1)
+  await expect(deletion.getByText(/ReplicaSets? and \d+ Pods? will also be deleted/)).toHaveCount(1)
   await page.keyboard.press('Enter')
   await expect(dialog(page, 'Delete Deployment shop/catalog')).toBeVisible()
   await expectAccessible(page)
@@ -127,7 +127,7 @@ test('by keyboard: a node is cordoned, drained and uncordoned, and offers what f
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/o/core/v1/nodes/_/mill-b1/summary')
+  await goTo(page, 'o/core/v1/nodes/_/mill-b1/summary')
   await expect(active(page).getByRole('button', { name: 'Cordon' })).toBeVisible()
   await operate(page, 'Cordon')
   await expect(dialog(page, 'Cordon Node mill-b1')).toContainText('spec.unschedulable')
@@ -136,11 +136,11 @@ test('by keyboard: a node is cordoned, drained and uncordoned, and offers what f
   await expect(active(page).getByRole('button', { name: 'Cordon', exact: true })).toHaveCount(0)
 
   await operate(page, 'Drain…')
-  await expect(dialog(page, 'Drain mill-b1')).toContainText('as their disruption budgets allow')
+  await expect(dialog(page, 'Drain mill-b1')).toContainText('respecting PodDisruptionBudgets')
   await expectAccessible(page)
-  await page.getByRole('textbox', { name: 'Time limit in seconds' }).fill('20')
+  await page.getByRole('textbox', { name: 'Timeout (seconds)' }).fill('20')
   await page.keyboard.press('Enter')
-  await expect(dialog(page, 'Drain Node mill-b1')).toContainText('will not move')
+  await expect(dialog(page, 'Drain Node mill-b1')).toContainText('will not be evicted')
   await send(page)
   await expect(results(page)).toContainText(/evict Pod/)
   await expect(results(page).getByRole('listitem').filter({ hasText: 'done' }).nth(1)).toBeVisible()
@@ -153,7 +153,7 @@ test('by keyboard: a node is cordoned, drained and uncordoned, and offers what f
 
 test('by keyboard: a drain waits for a budget, is cancelled, and goes on', async ({ page, open }) => {
   await open()
-  await show(page, '#/c/sample/l/core/v1/nodes')
+  await goTo(page, 'l/core/v1/nodes')
   const rows = page.getByRole('grid', { name: 'Nodes' })
   await expect(rows.getByRole('row')).toHaveCount(4)
   await rows.press('ControlOrMeta+a')
@@ -162,14 +162,16 @@ test('by keyboard: a drain waits for a budget, is cancelled, and goes on', async
   await expect(rows).toBeFocused()
   await page.keyboard.press('Shift+F10')
   await page.getByRole('menuitem', { name: 'Drain…' }).press('Enter')
-  await page.getByLabel('Only pods with these labels').fill('app.kubernetes.io/name=web')
+  await page.getByLabel('Pod selector').fill('app.kubernetes.io/name=web')
   await page.keyboard.press('Enter')
   await send(page)
-  await expect(results(page)).toContainText('Budget web (minAvailable: 2) needs 2 healthy pods')
+  await expect(results(page)).toContainText(
+    'PodDisruptionBudget web (minAvailable: 2) requires 2 healthy Pods',
+  )
   const dock = page.getByRole('region', { name: 'Dock' })
   await dock.getByRole('button', { name: 'Cancel' }).press('Enter')
-  await expect(dock).toContainText('cancelled')
-  await dock.getByRole('button', { name: 'Send the rest' }).press('Enter')
+  await expect(dock).toContainText('canceled')
+  await dock.getByRole('button', { name: 'Resume' }).press('Enter')
   await expect(dock).toContainText('running')
 })
 
@@ -178,9 +180,11 @@ test('by keyboard: a stuck namespace leads to what holds it, and goes with that 
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/o/core/v1/namespaces/_/payments/summary')
+  await goTo(page, 'o/core/v1/namespaces/_/payments/summary')
   await operate(page, 'Delete…')
-  await expect(dialog(page, 'Delete payments')).toContainText('lanternfish.example/archive keeps 1 ConfigMap')
+  await expect(dialog(page, 'Delete payments')).toContainText(
+    'lanternfish.example/archive blocks deletion of 1 ConfigMap',
+  )
   await page.keyboard.press('Enter')
   await page.getByLabel('Type payments to confirm').fill('payments')
   await send(page)
@@ -194,8 +198,10 @@ test('by keyboard: a stuck namespace leads to what holds it, and goes with that 
   await expect(page.getByRole('checkbox', { name: 'lanternfish.example/archive' })).toBeFocused()
   await page.keyboard.press('Space')
   await page.keyboard.press('Control+Enter')
-  await expect(page.getByRole('dialog')).toContainText('What that controller would have cleaned up stays')
-  await expect(page.getByRole('button', { name: /^Send/ })).toBeDisabled()
+  await expect(page.getByRole('dialog')).toContainText(
+    'Resources that the controller would clean up may be left behind',
+  )
+  await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeDisabled()
   await page.keyboard.type('settlement-calendar')
   await send(page)
   await page.goBack()
@@ -207,16 +213,8 @@ const dialog = (page: Page, name: string) => page.getByRole('dialog', { name })
 const results = (page: Page) => page.getByRole('list', { name: 'Results' })
 const wanted = (page: Page) =>
   active(page)
-    .locator('dt', { hasText: /^Wanted$/ })
+    .locator('dt', { hasText: /^Desired$/ })
     .locator('xpath=following-sibling::dd[1]')
-
-/** Goes to an address within the page. */
-async function show(page: Page, hash: string): Promise<void> {
-  await expect(page.getByRole('grid').getByRole('row').nth(2)).toBeVisible()
-  await page.evaluate(to => {
-    location.hash = to
-  }, hash)
-}
 
 /** Chooses an operation on what is in front, from its button or from the menu beside it. */
 async function operate(page: Page, label: string): Promise<void> {
@@ -230,7 +228,7 @@ async function operate(page: Page, label: string): Promise<void> {
 
 /** Sends what is reviewed, and waits until it was taken. */
 async function send(page: Page): Promise<void> {
-  await expect(page.getByRole('button', { name: /^Send/ })).toBeEnabled()
+  await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeEnabled()
   await page.keyboard.press('Control+Enter')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await expect(results(page)).toContainText('done')

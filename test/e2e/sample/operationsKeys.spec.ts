@@ -20,7 +20,7 @@ async function openFirst(page: Page, kind: string, path: string) {
 test('keys take text and files, are renamed, saved byte by byte and reviewed', async ({ page, open }) => {
   await open()
   await openFirst(page, 'ConfigMaps', 'core/v1/configmaps')
-  await page.getByRole('button', { name: 'Keys…' }).click()
+  await page.getByRole('button', { name: 'Edit keys…' }).click()
   const dialog = page.getByRole('dialog', { name: /^Keys of / })
   const added = dialog.getByRole('textbox', { name: 'New key' })
   await expect(added).toBeFocused()
@@ -32,7 +32,7 @@ test('keys take text and files, are renamed, saved byte by byte and reviewed', a
     mimeType: 'text/plain',
     buffer: Buffer.from('one\r\ntwo\nthree'),
   })
-  await expect(dialog.getByText(/line ends are of several kinds/)).toBeVisible()
+  await expect(dialog.getByText(/mixed line endings/)).toBeVisible()
   await dialog.getByLabel('File for a new key').setInputFiles({
     name: 'blob.bin',
     mimeType: 'application/octet-stream',
@@ -48,7 +48,7 @@ test('keys take text and files, are renamed, saved byte by byte and reviewed', a
 
   const there = dialog.getByRole('option').filter({ hasNotText: 'added' }).first()
   await there.click()
-  await dialog.getByRole('button', { name: 'Save as a file…' }).click()
+  await dialog.getByRole('button', { name: 'Save as file…' }).click()
   const folder = await mkdtemp(join(tmpdir(), 'gatehouse-key-'))
   await dialog.getByRole('textbox', { name: 'Folder' }).fill(folder)
   await dialog.getByRole('button', { name: 'Save', exact: true }).click()
@@ -73,14 +73,14 @@ test('variables of containers are changed, added and removed', async ({ page, op
   await open()
   await openFirst(page, 'Deployments', 'apps/v1/deployments')
   await page.getByRole('button', { name: 'More operations' }).click()
-  await page.getByRole('menuitem', { name: 'Images, environment, resources…' }).click()
+  await page.getByRole('menuitem', { name: 'Edit containers…' }).click()
   const dialog = page.getByRole('dialog')
   const environment = dialog.getByText(/^Environment \(/).first()
   await expect(environment).toBeVisible()
   const name = dialog.getByRole('textbox', { name: 'New variable' }).first()
   if (!(await name.isVisible())) await environment.click()
   await name.fill('COLOUR')
-  await dialog.getByRole('textbox', { name: 'Its value' }).first().fill('green')
+  await dialog.getByRole('textbox', { name: 'Value', exact: true }).first().fill('green')
   await page.keyboard.press('Enter')
   await expect(dialog.getByRole('textbox', { name: 'COLOUR' })).toHaveValue('green')
   await expectAccessible(page)
@@ -94,7 +94,7 @@ test('rolling back shows what changes in the pod template', async ({ page, open 
   await page.getByRole('button', { name: 'More operations' }).click()
   await page.getByRole('menuitem', { name: 'Roll back…' }).click()
   const dialog = page.getByRole('dialog', { name: /^Roll back / })
-  await expect(dialog.getByText('Pod template now')).toBeVisible()
+  await expect(dialog.getByText('Current Pod template')).toBeVisible()
   await expectAccessible(page)
 })
 
@@ -107,11 +107,13 @@ test('all that a selector matches is deleted after its count is typed', async ({
   await rows.focus()
   await page.keyboard.press('j')
   await page.getByRole('button', { name: 'More operations' }).click()
-  await page.getByRole('menuitem', { name: 'Delete all that match…' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Delete all deployments that match' })
+  await page.getByRole('menuitem', { name: 'Delete matching…' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Delete matching deployments' })
   await expect(dialog.getByRole('textbox', { name: 'Label selector' })).toBeFocused()
-  await expect(dialog.getByText(/Without a selector all deployments of the namespace match/)).toBeVisible()
+  await expect(
+    dialog.getByText(/Without a selector, all deployments in the namespace will be deleted/),
+  ).toBeVisible()
   await expectAccessible(page)
   await dialog.getByRole('button', { name: 'Review' }).click()
-  await expect(page.getByText(/Type the number of objects that match now/)).toBeVisible()
+  await expect(page.getByText(/number of objects that currently match/)).toBeVisible()
 })

@@ -3,17 +3,10 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goTo } from '../navigation.ts'
 
 const active = (page: Page) => page.locator('[data-view-active]')
 const manifest = (page: Page) => active(page).getByRole('textbox', { name: 'Manifest' })
-
-/** Goes to an address within the page. */
-async function show(page: Page, hash: string): Promise<void> {
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
-  await page.evaluate(to => {
-    location.hash = to
-  }, hash)
-}
 
 async function run(page: Page, action: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
@@ -33,13 +26,13 @@ test('by keyboard: a text is applied after its dry run, is in the journal, and i
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/journal')
+  await goTo(page, 'journal')
   await run(page, 'apply yaml')
   await write(
     page,
     'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: written\n  namespace: shop\ndata:\n  colour: green\n',
   )
-  await expect(active(page).getByText('kept on disk')).toBeVisible()
+  await expect(active(page).getByText('Draft saved')).toBeVisible()
   await expectAccessible(page)
   await page.keyboard.press('Control+s')
   const review = page.getByRole('dialog')
@@ -66,7 +59,7 @@ test('by keyboard: a text is applied after its dry run, is in the journal, and i
   await results.getByRole('link', { name: /delete .*written/ }).press('Enter')
   await expect(
     active(page)
-      .getByText(/deleted|not there|no such|does not exist/i)
+      .getByText(/deleted|not found|does not exist/i)
       .first(),
   ).toBeVisible()
 })
@@ -76,7 +69,7 @@ test('a refused request holds back what needs it, and both are in the run with t
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/journal')
+  await goTo(page, 'journal')
   await run(page, 'apply yaml')
   await write(
     page,
@@ -84,35 +77,36 @@ test('a refused request holds back what needs it, and both are in the run with t
   )
   await page.keyboard.press('Control+s')
   const requests = page.getByRole('list', { name: 'Requests' }).getByRole('listitem')
-  await expect(requests.filter({ hasText: 'Namespace' })).toContainText('refused')
-  await expect(requests.filter({ hasText: 'held' })).toContainText(/held back|refused/)
-  await expect(page.getByRole('dialog').getByRole('button', { name: /^Send 1 request/ })).toBeEnabled()
+  await expect(requests.filter({ hasText: 'Namespace' })).toContainText('rejected')
+  await expect(requests.filter({ hasText: 'held' })).toContainText(/blocked|rejected/)
+  await expect(page.getByRole('dialog')).toContainText('1 of 3 requests selected')
+  await expect(page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })).toBeEnabled()
   await expectAccessible(page)
   await page.keyboard.press('Control+Enter')
   const results = page.getByRole('list', { name: 'Results' }).getByRole('listitem')
   await expect(results.filter({ hasText: 'free' })).toContainText('done')
   await expect(results.filter({ hasText: 'failed' })).toHaveText([
     /is invalid/,
-    /a step that it needs was not done/,
+    /a required request did not succeed/,
   ])
-  await expect(page.getByRole('button', { name: 'Send the rest' })).toHaveCount(0)
-  await expect(page.getByRole('button', { name: 'Try the failed again' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Resume' })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Retry failed' })).toBeVisible()
   await expectAccessible(page)
 })
 
 test('a token is shown once, can be copied, and is gone after that', async ({ page, open }) => {
   await open()
-  await show(page, '#/c/sample/o/core/v1/serviceaccounts/shop/default')
-  await active(page).getByRole('button', { name: 'Request a token…' }).press('Enter')
+  await goTo(page, 'o/core/v1/serviceaccounts/shop/default')
+  await active(page).getByRole('button', { name: 'Create token…' }).press('Enter')
   await page.getByRole('dialog').getByRole('button', { name: 'Review' }).press('Enter')
-  await expect(page.getByRole('dialog').getByRole('button', { name: /^Send to/ })).toBeEnabled()
+  await expect(page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })).toBeEnabled()
   await page.keyboard.press('Control+Enter')
   const results = page.getByRole('list', { name: 'Results' })
-  await results.getByRole('button', { name: 'Show the answer once' }).press('Enter')
+  await results.getByRole('button', { name: 'Show response' }).press('Enter')
   await expect(results.getByRole('button', { name: 'Copy' })).toBeFocused()
   await expectAccessible(page)
-  await results.getByRole('button', { name: 'Hide for good' }).press('Enter')
-  await expect(results.getByRole('button', { name: /answer/ })).toHaveCount(0)
+  await results.getByRole('button', { name: 'Discard' }).press('Enter')
+  await expect(results.getByRole('button', { name: /response/ })).toHaveCount(0)
 })
 
 test('by keyboard: e opens the object of the YAML for editing, and what was typed is there after a reload', async ({
@@ -120,14 +114,14 @@ test('by keyboard: e opens the object of the YAML for editing, and what was type
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/o/apps/v1/deployments/shop/web/yaml')
+  await goTo(page, 'o/apps/v1/deployments/shop/web/yaml')
   await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('kind: Deployment')
   await manifest(page).focus()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.insertText('# a note of mine\n')
-  await expect(active(page).getByText('kept on disk')).toBeVisible()
+  await expect(active(page).getByText('Draft saved')).toBeVisible()
   const method = active(page).getByRole('button', { name: /Method/ })
   await method.press('Enter')
   await page.getByRole('option', { name: /^merge patch/ }).press('Enter')
@@ -141,7 +135,7 @@ test('by keyboard: a field of another manager is asked about, and only what was 
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/journal')
+  await goTo(page, 'journal')
   await run(page, 'apply yaml')
   await write(
     page,
@@ -152,17 +146,17 @@ test('by keyboard: a field of another manager is asked about, and only what was 
   await expect(conflicts).toContainText('spec.replicas')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await expectAccessible(page)
-  await conflicts.getByRole('button', { name: 'Take over spec.replicas' }).press('Enter')
+  await conflicts.getByRole('button', { name: 'Take ownership spec.replicas' }).press('Enter')
   await manifest(page).focus()
   await page.keyboard.press('Control+s')
-  await expect(page.getByRole('dialog')).toContainText('Takes spec.replicas from')
+  await expect(page.getByRole('dialog')).toContainText('Takes ownership of spec.replicas from')
   await page.keyboard.press('Control+Enter')
   await expect(page.getByRole('list', { name: 'Results' })).toContainText('done')
 })
 
 test('several documents are applied together, with a result for each', async ({ page, open }) => {
   await open()
-  await show(page, '#/c/sample/journal')
+  await goTo(page, 'journal')
   await run(page, 'apply yaml')
   await write(
     page,
@@ -185,7 +179,10 @@ test('by keyboard: a file is opened to be applied, and saved with no other byte 
   const text =
     '\ufeffapiVersion: v1 # as PowerShell writes\r\nkind: "ConfigMap"\r\nmetadata:\r\n    name: from-file\r\n'
   await writeFile(file, text, 'utf16le')
-  await show(page, '#/')
+  await expect(page).toHaveURL(/#\/c\//)
+  await page.evaluate(() => {
+    location.hash = '#/'
+  })
   await page.getByRole('button', { name: 'Open YAML or a dump…' }).press('Enter')
   const door = page.getByRole('dialog', { name: 'Open YAML or a dump' })
   await door.getByRole('combobox').or(door.getByRole('textbox')).first().fill(file)
@@ -209,15 +206,15 @@ test('what is typed after the engine has ended is said not to be kept, and the p
   const app = await startApp()
   try {
     await page.goto(app.address)
-    await show(page, '#/c/sample/journal')
+    await goTo(page, 'journal')
     await run(page, 'apply yaml')
     await write(page, '# kept')
-    await expect(active(page).getByText('kept on disk')).toBeVisible()
+    await expect(active(page).getByText('Draft saved')).toBeVisible()
   } finally {
     await app.stop()
   }
   await write(page, '# only here')
-  await expect(active(page).getByText(/^not kept/)).toBeVisible({ timeout: 10_000 })
+  await expect(active(page).getByText(/^Draft not saved/)).toBeVisible({ timeout: 10_000 })
   const [question] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })])
   await question.dismiss()
   await expect(manifest(page)).toContainText('# only here')

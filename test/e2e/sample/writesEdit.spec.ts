@@ -1,18 +1,12 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goTo } from '../navigation.ts'
 
 const active = (page: Page) => page.locator('[data-view-active]')
 const manifest = (page: Page) => active(page).getByRole('textbox', { name: 'Manifest' })
-const kept = (page: Page) => active(page).getByText('kept on disk')
-const object = '#/c/sample/o/apps/v1/deployments/shop/web/yaml'
+const kept = (page: Page) => active(page).getByText('Draft saved')
+const object = 'o/apps/v1/deployments/shop/web/yaml'
 const shared = '#/c/sample/o/core/v1/configmaps/shop/shared/yaml'
-
-async function show(page: Page, hash: string): Promise<void> {
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
-  await page.evaluate(to => {
-    location.hash = to
-  }, hash)
-}
 
 async function write(page: Page, text: string): Promise<void> {
   await manifest(page).focus()
@@ -33,7 +27,9 @@ async function secondWriter(
   await other.goto(`${new URL(page.url()).origin}/#/c/sample/journal`)
   await expect(active(other)).toBeVisible()
   const send = async () => {
-    await expect(other.getByRole('dialog').getByRole('button', { name: /^Send/ })).toBeEnabled()
+    await expect(
+      other.getByRole('dialog').getByRole('button', { name: /^(Apply to|Delete from)/ }),
+    ).toBeEnabled()
     await other.keyboard.press('Control+Enter')
     await expect(other.getByRole('dialog')).toHaveCount(0)
     await expect(other.getByRole('list', { name: 'Results' })).toContainText('done')
@@ -83,19 +79,19 @@ test('by keyboard: what both changed is asked about, again after a reload, and n
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/journal')
+  await goTo(page, 'journal')
   const { apply } = await secondWriter(page)
   await apply(config('  colour: green\n  size: small\n'))
   await editShared(page)
   await apply(config('  colour: blue\n  size: large\n'))
-  const questions = active(page).getByRole('region', { name: 'Changed by both' })
+  const questions = active(page).getByRole('region', { name: 'Merge conflicts' })
   await expect(questions).toContainText('data.colour')
   await expect(manifest(page)).toContainText('size: large')
   await expect(manifest(page)).toContainText('colour: mine')
   await expectAccessible(page)
   await manifest(page).focus()
   await page.keyboard.press('Control+s')
-  await expect(active(page).getByRole('region', { name: 'What changes' })).toContainText('server would store')
+  await expect(active(page).getByRole('region', { name: 'Preview' })).toContainText('Dry run result')
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await page.reload()
   await expect(manifest(page)).toContainText('# mine')
@@ -104,7 +100,7 @@ test('by keyboard: what both changed is asked about, again after a reload, and n
   await expect(manifest(page)).toBeFocused()
   await expect(manifest(page)).toContainText('colour: mine')
   await apply(config('  colour: red\n  size: large\n'))
-  await questions.getByRole('button', { name: 'Take theirs: data.colour' }).press('Enter')
+  await questions.getByRole('button', { name: 'Use theirs: data.colour' }).press('Enter')
   await expect(questions).toHaveCount(0)
   await expect(manifest(page)).toContainText('colour: red')
   await expect(manifest(page)).toContainText('# mine')
@@ -116,7 +112,7 @@ test('a draft is one in two windows; an object that another writer deletes is to
   open,
 }) => {
   await open()
-  await show(page, '#/c/sample/journal')
+  await goTo(page, 'journal')
   const { other, apply, remove } = await secondWriter(page)
   await apply(config('  colour: green\n  size: small\n'))
   await editShared(page)
@@ -126,7 +122,7 @@ test('a draft is one in two windows; an object that another writer deletes is to
   await other.keyboard.insertText('# of the other window')
   await expect(manifest(page)).toContainText('# of the other window')
   await remove()
-  await expect(active(page).getByText('The object was deleted meanwhile')).toBeVisible()
+  await expect(active(page).getByText('The object was deleted from the cluster')).toBeVisible()
   await expect(manifest(page)).toContainText('# mine')
 })
 
@@ -135,7 +131,7 @@ test('by keyboard: Escape leaves the editor, then the view, and the draft stays 
   open,
 }) => {
   await open()
-  await show(page, object)
+  await goTo(page, object)
   await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('kind: Deployment')
@@ -154,8 +150,8 @@ test('by keyboard: Escape leaves the editor, then the view, and the draft stays 
   await active(page)
     .getByRole('button', { name: /^Discard/ })
     .press('Enter')
-  await expect(page.getByRole('button', { name: 'Keep it' })).toBeFocused()
-  await page.getByRole('button', { name: 'Discard the draft' }).press('Enter')
+  await expect(page.getByRole('button', { name: 'Cancel' })).toBeFocused()
+  await page.getByRole('button', { name: 'Discard draft' }).press('Enter')
   await expect(manifest(page)).toHaveCount(0)
 })
 
@@ -166,7 +162,7 @@ test('by keyboard: n and p go through the changes, folds open in one column, and
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open()
-  await show(page, object)
+  await goTo(page, object)
   await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('replicas: 3')
@@ -201,7 +197,7 @@ test('a field that cannot be changed is named with both values, marked at its li
   open,
 }) => {
   await open()
-  await show(page, object)
+  await goTo(page, object)
   await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('kind: Deployment')
@@ -209,7 +205,7 @@ test('a field that cannot be changed is named with both values, marked at its li
     `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  namespace: shop\nspec:\n  selector:\n    matchLabels:\n      app: ${labels}\n`
   await write(page, text('other'))
   await page.keyboard.press('Control+s')
-  const changes = active(page).getByRole('region', { name: 'What changes' })
+  const changes = active(page).getByRole('region', { name: 'Preview' })
   const recreate = changes.getByRole('button', { name: 'Delete and recreate…' })
   await expect(recreate).toBeVisible()
   await expect(changes).toContainText('spec.selector')
@@ -218,15 +214,15 @@ test('a field that cannot be changed is named with both values, marked at its li
   const dialog = page.getByRole('dialog')
   await expect(dialog).toContainText('spec.selector')
   await expectAccessible(page)
-  await expect(dialog).toContainText('The new object would be refused')
-  await expect(dialog.getByRole('button', { name: 'Review the deletion' })).toBeDisabled()
+  await expect(dialog).toContainText('Fix the draft before deleting')
+  await expect(dialog.getByRole('button', { name: 'Review deletion' })).toBeDisabled()
   await page.keyboard.press('Escape')
   await expect(manifest(page)).toContainText('app: other')
 })
 
 test('what the server refuses is marked in the text beside what the schema says', async ({ page, open }) => {
   await open()
-  await show(page, '#/c/sample/journal')
+  await goTo(page, 'journal')
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('apply yaml')
   await page.keyboard.press('Enter')
@@ -234,7 +230,28 @@ test('what the server refuses is marked in the text beside what the schema says'
   await page.keyboard.press('Control+s')
   await expect(
     active(page)
-      .getByText(/The server refuses to/)
+      .getByText(/Cannot apply ConfigMap/)
       .first(),
   ).toBeVisible()
+})
+
+test('explains that status is a subresource and writes it there', async ({ page, open }) => {
+  await open()
+  await goTo(page, 'o/core/v1/namespaces/_/shop/yaml')
+  await active(page).getByRole('button', { name: /^Edit/ }).click()
+  await manifest(page).press('ControlOrMeta+End')
+  await page.keyboard.insertText('status: {conditions: [{type: Checked, status: "True"}]}')
+  await page.keyboard.press('Control+s')
+  const preview = active(page).getByRole('region', { name: 'Preview' })
+  await expect(preview).toContainText('status is a subresource')
+  await expect(preview).not.toContainText('No differences')
+  await expectAccessible(page)
+  await preview.getByRole('button', { name: 'Update status…' }).click()
+  const review = page.getByRole('dialog', { name: /^Update status of Namespace shop/ })
+  await expect(review).toContainText('Checked')
+  await review.getByRole('button', { name: /^Apply to/ }).click()
+  await expect(page.getByRole('list', { name: 'Results' })).toContainText(
+    /done.*patch status of Namespace shop/,
+  )
+  await expect(manifest(page)).toContainText('Checked')
 })
