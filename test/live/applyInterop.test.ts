@@ -347,7 +347,7 @@ describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
     )
     const restart = await operate(ref, { type: 'restart' })
     expect(warningsOf(restart)).not.toContain('will fail')
-    expect(warningsOf(await undo(await send(restart)))).toContain('pods are replaced')
+    expect(warningsOf(await undo(await send(restart)))).toContain('triggers a rollout')
     await upgrade(ref, deployment(ref, { image: 'app:2' }))
   })
 })

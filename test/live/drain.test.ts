@@ -143,13 +143,13 @@ it('what will not move is said before, with the reason, and not waited for', asy
   expect(names(plan).toSorted()).toEqual(['node', 'tight', 'tight', 'web', 'web', 'web'])
   const said = texts(plan)
   const expected = [
-    /danger: 1 pod will not move\. Budget never \(maxUnavailable: 0\) wants its only pod healthy/,
-    /danger: 2 pods will not move\. Budget all \(minAvailable: 2\) wants all 2 of its pods healthy/,
-    /danger: 1 pod will not move\. Budgets twice and twice-too both select it/,
-    /danger: 1 pod will not move: it has no controller/,
-    /danger: 1 pod will not move: it has emptyDir volumes/,
-    /info: 1 pod will not move: it belongs to a DaemonSet/,
-    /info: Budget web \(minAvailable: 2\) lets 1 of 3 pods go at a time/,
+    /danger: 1 Pod cannot be evicted\. PodDisruptionBudget never \(maxUnavailable: 0\) .* its only Pod to be healthy/,
+    /danger: 2 Pods cannot be evicted\. PodDisruptionBudget all \(minAvailable: 2\) .* all 2 Pods to be healthy/,
+    /danger: 1 Pod cannot be evicted\. .*multiple PodDisruptionBudgets: twice and twice-too/,
+    /danger: 1 Pod will not be evicted\. Pods without a controller/,
+    /danger: 1 Pod will not be evicted\. Data in emptyDir volumes/,
+    /info: 1 Pod will not be evicted\. DaemonSet Pods/,
+    /info: PodDisruptionBudget web \(minAvailable: 2\) allows evicting 1 of 3 Pods at a time/,
     /node-1 is cordoned first/,
   ]
   const missing = expected.filter(text => !text.test(said))
@@ -181,7 +181,7 @@ it('a pod that is made anew on the node under its name is not evicted again', as
 
 it('a grace of 0 is refused', async () => {
   await expect(test.plan(drain({ grace: 0 }), node('node-1'))).rejects.toMatchObject({
-    body: { message: expect.stringMatching(/never forces pods out/) },
+    body: { message: expect.stringMatching(/must be at least 1 second/) },
   })
 })
 
@@ -230,7 +230,7 @@ it('what is not gone in time is reported with what holds it, and goes once that 
   const ended = await run.over()
   const [step] = ended.steps.filter(({ phase }) => phase !== 'done')
   expect(step?.error?.message).toMatch(
-    /^Not gone within 3 seconds\. Budget tight .* has 1 of 2\. Pod tight-\S+ has no node/,
+    /^Timed out after 3 seconds\. PodDisruptionBudget tight .* has 1 of 2\. Pod tight-\S+ is not scheduled/,
   )
   await test.cluster.kubectl(['delete', 'pdb', 'tight', '-n', ns])
   const resumed = await run.retry()
@@ -255,7 +255,7 @@ it('only what can never go is left: the plan is refused with the reason', async 
   await expect(test.plan(drain(), node('node-1'))).rejects.toMatchObject({
     body: {
       reason: 'NeverMet',
-      message: expect.stringMatching(/Nothing can be evicted\. Pod drain\/\S+: Budget/),
+      message: expect.stringMatching(/No Pods can be evicted\. Pod drain\/\S+: .*PodDisruptionBudget/),
     },
   })
 })
@@ -281,8 +281,8 @@ it('a pod that came after the review is named, and one that does not end says wh
   await test.cluster.apply(held('second'))
   const { steps } = await (await test.send(plan)).over()
   expect(steps.map(({ error }) => error?.message)).toEqual([
-    expect.stringContaining('1 pod came after the review and will not be evicted: drain/second'),
-    expect.stringContaining('has not ended yet. Finalizer test.dev/hold'),
+    expect.stringContaining('1 Pod scheduled after the review will not be evicted: drain/second'),
+    expect.stringContaining('is still terminating. Waiting for finalizer test.dev/hold'),
   ])
 })
 

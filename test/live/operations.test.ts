@@ -312,7 +312,7 @@ it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
     'a DaemonSet is not scaled',
     () => ({ type: 'scale', replicas: 2 }),
     () => on('daemonsets.apps', 'agent'),
-    /a pod on each node/,
+    /one Pod on each eligible node/,
   ],
   [
     'a Pod is not restarted',
@@ -343,7 +343,7 @@ it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
     'a decision stays',
     () => ({ type: 'deny', reason: '', message: '' }),
     () => test.ref('certificatesigningrequests', 'good'),
-    /approved already/,
+    /already approved/,
   ],
   [
     'a pod never moves',
@@ -398,7 +398,7 @@ it('a number of replicas that another one set meanwhile is not overwritten, and 
     phase: 'failed',
     error: {
       kind: 'conflict',
-      message: expect.stringMatching(/^Somebody else changed (?:the same field|spec\.replicas)/),
+      message: expect.stringMatching(/^Not applied: another client changed (?:the same field|spec\.replicas)/),
     },
   })
   expect(at(await test.get(web()), 'spec', 'replicas')).toBe(1)
@@ -492,7 +492,7 @@ it('revisions tell their cause and images, newest first', async () => {
 it('scaling says what an autoscaler will make of it', async () => {
   const { consequences } = await test.plan({ type: 'scale', replicas: 9 }, web())
   expect(consequences.map(({ text }) => text)).toContain(
-    'The HorizontalPodAutoscaler web will scale back down to at most 4.',
+    'HorizontalPodAutoscaler web will scale back down to at most 4.',
   )
 })
 

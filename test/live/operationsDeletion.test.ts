@@ -122,7 +122,7 @@ it('a Job leaves its pods behind where nothing is said, and that is said', async
   const target = test.ref('jobs.batch', 'leaver', 'default')
   const plan = await test.plan(remove({ propagation: null }), target)
   expect(texts(plan)).toMatch(
-    /1 Pod stays behind without an owner\. Where no propagation is given the server leaves behind what a Job made/,
+    /1 Pod will be orphaned\. The default propagation policy for a Job is Orphan/,
   )
   await (await test.send(plan)).over()
   await eventually('the Job is gone', async () => (await test.find(target)) === null)
@@ -133,10 +133,10 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
   await test.cluster.apply(full)
   const target = test.ref('namespaces', 'full')
   const plan = await test.plan(remove(), target)
-  expect(texts(plan)).toMatch(/Everything in namespace full goes: .*3 ConfigMaps/)
-  expect(texts(plan)).toMatch(/The data of 1 claim is lost: the reclaim policy of its volume is Delete/)
+  expect(texts(plan)).toMatch(/All objects in namespace full will be deleted: .*3 ConfigMaps/)
+  expect(texts(plan)).toMatch(/The data in 1 PVC will be lost because the reclaim policy is Delete/)
   expect(texts(plan)).toMatch(
-    /Finalizer test\.dev\/hold keeps 1 ConfigMap until it is cleared by a controller that Gatehouse does not know/,
+    /Finalizer test\.dev\/hold blocks deletion of 1 ConfigMap until it is removed by an unknown controller/,
   )
   expect(plan.typed?.text).toBe('full')
   await expect(
@@ -145,22 +145,22 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
   expect((await test.carryOut(remove(), target)).phase).toBe('done')
   const stuck = () => test.engine.handlers['operations.stuck']({ context: test.context, ref: target }, signal)
   await eventually('its conditions tell', async () =>
-    /NamespaceFinalizersRemaining|finalizers that nobody/.test(JSON.stringify(await stuck())),
+    /NamespaceFinalizersRemaining|still have finalizers/.test(JSON.stringify(await stuck())),
   )
   const explained = await stuck()
   expect(explained?.finalizers).toMatchObject([
     { name: 'kubernetes', owner: expect.stringContaining('namespace controller') },
   ])
-  const remaining = explained?.causes.find(({ text }) => text.startsWith('Objects in it have finalizers'))
+  const remaining = explained?.causes.find(({ text }) => text.startsWith('Objects in the namespace still have finalizers'))
   expect(remaining?.refs.map(({ ref }) => ref.name)).toContain('held')
-  const broken = explained?.causes.find(({ text }) => text.includes('An API that does not answer'))
+  const broken = explained?.causes.find(({ text }) => text.includes('API discovery failed'))
   expect(broken?.refs.map(({ ref }) => ref.name)).toEqual(['v1.broken.test.dev'])
   const held = await test.engine.handlers['operations.stuck'](
     { context: test.context, ref: test.ref('configmaps', 'held', 'full') },
     signal,
   )
   expect(held?.finalizers).toMatchObject([
-    { name: 'test.dev/hold', owner: expect.stringMatching(/does not know; it was put there by “test”/) },
+    { name: 'test.dev/hold', owner: expect.stringMatching(/unknown controller; field manager: test/) },
   ])
   // The way out: the finalizer, behind its consequences, and the API that does not answer.
   const free = await test.plan(
@@ -168,11 +168,11 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
     test.ref('configmaps', 'held', 'full'),
   )
   expect(free.typed?.text).toBe('held')
-  expect(texts(free)).toMatch(/Without it: What that controller would have cleaned up stays/)
+  expect(texts(free)).toMatch(/If you remove it: Resources that the controller would clean up may be left behind/)
   expect((await (await test.send(free)).over()).phase).toBe('done')
   const service = test.ref('apiservices.apiregistration.k8s.io', 'v1.broken.test.dev')
   const unserved = await test.plan(remove(), service)
-  expect(texts(unserved)).toMatch(/broken\.test\.dev\/v1 is no longer served/)
+  expect(texts(unserved)).toMatch(/broken\.test\.dev\/v1 will no longer be served/)
   expect((await (await test.send(unserved)).over()).phase).toBe('done')
   await eventually('the namespace is gone', async () => (await test.find(target)) === null)
 })
@@ -236,7 +236,7 @@ it('kinds that may not be read are named, and the preview says that it is not co
     )
     expect(preview.isComplete).toBe(false)
     expect(texts(preview)).toMatch(
-      /These kinds could not be read, so that more may go than is said here: .*pods/,
+      /these resources could not be listed: .*pods/,
     )
     expect(texts(preview)).not.toMatch(/configmaps/)
   } finally {
@@ -249,7 +249,7 @@ it('with a definition all its objects go, and they are counted', async () => {
   const target: ObjectRef = test.ref('customresourcedefinitions.apiextensions.k8s.io', 'gadgets.test.dev')
   const plan = await test.plan(remove(), target)
   const total = (await api().list(test.ref('gadgets.test.dev', 'x').resource)).items.length
-  expect(texts(plan)).toContain(`All ${total} Gadgets go, in all namespaces.`)
+  expect(texts(plan)).toContain(`${total} Gadgets will be deleted across all namespaces.`)
   expect(plan.typed?.text).toBe('gadgets.test.dev')
   expect(
     await test.engine.handlers['operations.stuck']({ context: test.context, ref: target }, signal),
@@ -288,7 +288,7 @@ it('data that goes with an owner, or with the definition of that owner, is named
   for (const target of [gadget, gadgetDefinition()]) {
     const plan = await test.plan(remove(), target)
     expect([texts(plan), plan.typed?.text]).toEqual([
-      expect.stringContaining('The data of 1 claim is lost'),
+      expect.stringContaining('The data in 1 PVC will be lost'),
       target.name,
     ])
   }
@@ -299,7 +299,7 @@ it('a namespace that another one owns goes with it, and so do its contents', asy
   await make('Namespace', { name: 'child', ...(await ownedBy(test.ref('namespaces', 'parent'))) })
   await make('Secret', { name: 'inside', namespace: 'child' })
   expect(texts(await test.plan(remove(), test.ref('namespaces', 'parent')))).toMatch(
-    /Everything in namespace child goes: .*1 Secret/,
+    /All objects in namespace child will be deleted: .*1 Secret/,
   )
 })
 
@@ -313,13 +313,13 @@ it('a deletion that is tried again is of what failed only, with what goes with i
   const { id } = await (await test.send(first)).over()
   const plan = await test.engine.handlers['writes.planRetry']({ run: id }, signal)
   expect(plan).toMatchObject({ canSend: true, steps: [{ ref: changed }] })
-  expect(texts(plan)).toContain('1 Secret goes with it')
+  expect(texts(plan)).toContain('1 Secret will also be deleted')
 })
 
 it('objects of a definition that serves no version are not said to be none', async () => {
   await test.cluster.apply(definition.replace('served: true', 'served: false'))
   await eventually('it is not served', () => api().findKind('test.dev', 'Gadget') === null)
-  expect(texts(await test.plan(remove(), gadgetDefinition()))).toContain('How many there are cannot be told')
+  expect(texts(await test.plan(remove(), gadgetDefinition()))).toContain('Could not count them')
 })
 
 const definition = `

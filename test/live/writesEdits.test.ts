@@ -130,7 +130,7 @@ it('an edit of what was deleted after its review makes no new object of its few 
   const draft = await draftOf(ref('gone'))
   const plan = await app.plan(textOf(core('ConfigMap', 'gone', { data: { a: '1', b: '2' } })), { draft })
   await cluster.kubectl(['delete', 'configmap', 'gone'])
-  expect((await sent(plan)).steps[0]?.error?.message).toMatch(/deleted the object meanwhile/)
+  expect((await sent(plan)).steps[0]?.error?.message).toMatch(/deleted the object in the meantime/)
   await expect(app.get(ref('gone'))).rejects.toThrow()
 })
 
@@ -208,7 +208,7 @@ it('an edit under another name says that nothing is renamed, also when it is tri
   await app.write(textOf(core('ConfigMap', 'named')))
   const plan = await app.plan(textOf(core('ConfigMap', 'Other Name')), { draft: await draftOf(ref('named')) })
   for (const { consequences } of [plan, await retryOf(await sent(plan))])
-    expect(consequences).toMatchObject([{ text: expect.stringContaining('is not renamed') }])
+    expect(consequences).toMatchObject([{ text: expect.stringContaining('cannot be renamed') }])
 })
 
 const hook = (name: string, path: string, labels: object) => ({
@@ -281,7 +281,7 @@ it('an undo leaves alone another object of the same name, and finds one that the
   const run = await app.write(version('2'))
   await cluster.kubectl(['delete', 'configmap', 'reborn'])
   await app.write(version('2'))
-  expect((await undoOf(run)).steps[0]?.problem?.message).toMatch(/another one has its name/)
+  expect((await undoOf(run)).steps[0]?.problem?.message).toMatch(/deleted and recreated/)
   const job = `apiVersion: batch/v1
 kind: Job
 metadata: { generateName: made- }

@@ -110,7 +110,7 @@ async function faultOf(thief: AnswerThief, end: End, index: number): Promise<str
       await eventually('the outcome is told', () => (draftsOf(app)[0]?.outcome ?? '') !== '')
       const isWritten = stored.length === 40
       const outcome = draftsOf(app)[0]?.outcome ?? ''
-      return /not carried out/.test(outcome) === isWritten ? `told “${outcome}”, stored ${stored}` : ''
+      return /was not applied/.test(outcome) === isWritten ? `told “${outcome}”, stored ${stored}` : ''
     } finally {
       await app.stop()
     }

@@ -146,7 +146,7 @@ it('a connection cut between sending and the answer: the outcome is found out, a
       'creation',
       made.phase,
       made.note,
-      made.phase === 'done' && made.note.includes('gatehouse wrote it'),
+      made.phase === 'done' && made.note.includes('an update by gatehouse'),
     )
     // Nobody can say which object a lost name belongs to.
     thief.stealNext('/configmaps?')
