@@ -325,7 +325,7 @@ it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
     'there is no revision 99',
     () => ({ type: 'rollBack', revision: 99 }),
     web,
-    /Revision 99 of Deployment ops\/web is not kept/,
+    /Revision 99 of Deployment ops\/web was not found/,
   ],
   [
     'a label breaks a rule',
@@ -349,13 +349,13 @@ it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
     'a pod never moves',
     () => ({ type: 'bind', node: 'node-2' }),
     () => on('pods', 'unscheduled'),
-    /on node node-1 already/,
+    /already bound to node node-1/,
   ],
   [
     'a token lasts ten minutes',
     () => ({ type: 'token', audiences: [], seconds: 60, boundPod: '' }),
     () => on('serviceaccounts', 'robot'),
-    /at least 600 seconds/,
+    /between 600 seconds/,
   ],
   [
     'an immutable ConfigMap stays',
@@ -367,7 +367,7 @@ it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
     'there is no such container',
     () => ({ type: 'containers', containers: { nope: { image: 'x' } } }),
     web,
-    /has no container nope; it has main/,
+    /has no container nope\. Available containers: main/,
   ],
   [
     'a finalizer that is not there',

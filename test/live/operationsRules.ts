@@ -85,7 +85,7 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
         const ref = test.ref('certificatesigningrequests', 'open')
         await expect.poll(() => denial('approve', ref)).toBeNull()
         expect(await denial('evict', test.ref('pods', 'db-0', 'ops'))).toContain(
-          'You may not create pods/eviction in namespace ops',
+          'No permission to create pods/eviction in namespace ops',
         )
         const plan = await viewer.plan({ type: 'approve', reason: '', message: '' }, ref)
         expect(plan.consequences).toMatchObject([

@@ -91,7 +91,7 @@ metadata: { name: g }
     'apply Widget planned/one',
     'write Gadget g',
   ])
-  expect(plan.steps[4]?.problem?.message).toMatch(/no kind Gadget of nowhere.example.com\/v1/)
+  expect(plan.steps[4]?.problem?.message).toMatch(/does not serve kind Gadget in nowhere.example.com\/v1/)
   expect(plan.steps[4]?.at).toEqual({ line: 32, column: 1 })
   expect(plan.steps[3]).toMatchObject({ after: [0, 1], isPreviewed: false })
   const run = await app.over(await app.send(plan))
@@ -224,7 +224,7 @@ it('fields that cannot be changed are named, with what they are and would be', a
   expect(step?.immutable).toEqual([
     { field: 'spec.selector', before: 'matchLabels:\n  app: fixed', after: 'matchLabels:\n  app: other' },
   ])
-  expect(step?.problem?.message).toMatch(/spec.selector cannot be changed/)
+  expect(step?.problem?.message).toMatch(/Cannot change immutable fields: spec.selector/)
 })
 
 it('whole numbers of 64 bits keep every digit through edit, replace and undo, as values and as keys', async () => {
