@@ -80,7 +80,7 @@ describe('a field', () => {
     expect(() => placeOf(set(), ['spec', 'mood'])).toThrow(
       /Field spec\.mood not found.*Fields of spec: labels, mode/,
     )
-    expect(() => placeOf(set(), ['constructor'])).toThrow(/no field/)
+    expect(() => placeOf(set(), ['constructor'])).toThrow(/Field constructor not found/)
   })
 })
 

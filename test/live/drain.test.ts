@@ -150,7 +150,7 @@ it('what will not move is said before, with the reason, and not waited for', asy
     /danger: 1 Pod will not be evicted\. Data in emptyDir volumes/,
     /info: 1 Pod will not be evicted\. DaemonSet Pods/,
     /info: PodDisruptionBudget web \(minAvailable: 2\) allows evicting 1 of 3 Pods at a time/,
-    /node-1 is cordoned first/,
+    /node-1 will be cordoned first/,
   ]
   const missing = expected.filter(text => !text.test(said))
   figure(
@@ -207,7 +207,7 @@ it('budgets are respected, what is held is told with its numbers, and a cancel l
     })
   await looking
   const note = stepsOf(held, 'tight').find(({ phase }) => phase === 'held')?.note
-  expect(note).toContain('Budget tight (minAvailable: 1) needs 1 healthy pod and has 1 of 2.')
+  expect(note).toContain('PodDisruptionBudget tight (minAvailable: 1) requires 1 healthy Pod and has 1 of 2.')
   figure('operations.drainLeastReady', least, 'pods', '>= 2')
   expect(least).toBeGreaterThanOrEqual(2)
   const after = await podsOf('web')

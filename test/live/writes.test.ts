@@ -89,7 +89,7 @@ metadata: { name: g }
     'apply CustomResourceDefinition widgets.example.com',
     'apply ConfigMap planned/settings',
     'apply Widget planned/one',
-    'write Gadget g',
+    'apply Gadget g',
   ])
   expect(plan.steps[4]?.problem?.message).toMatch(/does not serve kind Gadget in nowhere.example.com\/v1/)
   expect(plan.steps[4]?.at).toEqual({ line: 32, column: 1 })
@@ -411,7 +411,7 @@ spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
   )
   const told = await causes()
   expect(told.get('metadata.labels')).toBe('admission: policy team-label')
-  expect(told.get('spec.selector')).toBe('mine: asked for')
+  expect(told.get('spec.selector')).toBe('mine: your change')
   expect(told.get('spec.type')).toMatch(/^defaulting/)
   expect((await app.write(text)).phase).toBe('done')
   // A selector is owned as a whole: who edits one key of it applies all of it.
@@ -428,25 +428,24 @@ spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
 })
 
 it('flags a status edit as ignored, then writes and undoes it through the status subresource', async () => {
-  await app.write(deployment('status-edit', 'nginx:1', 1))
-  const target = ref(deployments, 'status-edit')
+  await app.write('apiVersion: v1\nkind: Namespace\nmetadata: {name: status-edit}\n')
+  const target = ref({ group: '', version: 'v1', resource: 'namespaces' }, 'status-edit', '')
+  const status = 'status: {conditions: [{type: Checked, status: "True"}]}'
   const { handlers } = app.engine
   const { id: draft } = await handlers['writes.openDraft']({ context: app.context, ref: target }, never)
   const { text: opened } = app.draftOf(draft)
   expect((await app.plan(opened, { draft })).steps).toMatchObject([{ isStatusIgnored: false }])
 
-  const text = `${opened}status: {collisionCount: 7}\n`
+  const text = `${opened}${status}\n`
   expect((await app.plan(text, { draft })).steps).toMatchObject([{ isStatusIgnored: true, conflicts: [] }])
   const patch = { draft, method: { type: 'patch', form: 'merge' } } as const
-  expect((await app.plan('status: {collisionCount: 7}', patch)).steps).toMatchObject([
-    { isStatusIgnored: true },
-  ])
+  expect((await app.plan(status, patch)).steps).toMatchObject([{ isStatusIgnored: true }])
 
   const run = await app.write(text, { draft, subresource: 'status' })
-  expect((await app.get(target)).status).toMatchObject({ collisionCount: 7 })
+  expect((await app.get(target)).status).toMatchObject({ conditions: [{ type: 'Checked' }] })
   expect(app.draftOf(draft).state).toBe('open')
 
   const entries = run.steps.flatMap(({ entry }) => entry ?? [])
   await app.over(await app.send(await handlers['writes.undo']({ entries }, never)))
-  expect((await app.get(target)).status).not.toHaveProperty('collisionCount')
+  expect((await app.get(target)).status).toEqual({ phase: 'Active' })
 })

@@ -163,7 +163,12 @@ it('a connection cut between sending and the answer: the outcome is found out, a
       thief.stealNext('cut-gone')
       const run = await behind.over(await behind.send(plan))
       const [step] = run.steps
-      check('deletion', step?.phase, step?.note ?? '', step?.phase === 'done' && /gone/.test(step.note ?? ''))
+      check(
+        'deletion',
+        step?.phase,
+        step?.note ?? '',
+        step?.phase === 'done' && /was deleted/.test(step.note ?? ''),
+      )
     }
     await send(configMap('cut-gone', '  a: "1"\n'))
     await undone()

@@ -180,7 +180,7 @@ function budgetTexts(judged: readonly Sorted[], { unreadable }: Budgets): readon
   return [
     ...[...byText].map(([text, { judgement, pods }]) => {
       const isNever = judgement.type === 'never'
-      const head = `${counted(pods.length, 'pod')} ${isNever ? 'cannot be evicted' : 'must wait for eviction'}.`
+      const head = `${counted(pods.length, 'Pod')} ${isNever ? 'cannot be evicted' : 'must wait for eviction'}.`
       return consequence(isNever ? 'danger' : 'warning', `${head} ${text}`, pods)
     }),
     ...paced(moving),

@@ -36,7 +36,7 @@ export async function rebase(
     })
   const [before, theirs] = [withoutServerFields(base), withoutServerFields(live)]
   const schema = await schemasOf(api)(live)
-  const merged = await work.run({ type: 'merge', text, base: before, theirs, yielded, schema })
+  const merged = await work.run({ type: 'merge', text, base: before, theirs, yielded, schema }, signal)
   if (merged === null)
     throw new AppError({
       kind: 'invalid',

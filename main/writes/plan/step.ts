@@ -246,7 +246,10 @@ async function changesOf(
   }
   const schema = await asking.schemaOf(result)
   const told = (admission: readonly AdmissionChange[] | null) =>
-    asking.work.run({ type: 'changes', live, result, attribution: { ...attribution, admission }, schema })
+    asking.work.run(
+      { type: 'changes', live, result, attribution: { ...attribution, admission }, schema },
+      asking.signal,
+    )
   const changes = await told(null)
   const isOpen = changes.some(
     ({ path }) => path[0] !== 'status' && !isSame(valueAt(intent, path), valueAt(result, path)),

@@ -68,7 +68,7 @@ async function wantedOf(
   const { sources, work } = parts
   const { context, text, method } = asked
   const api = sources.contexts.get(context)
-  const read = await work.run({ type: 'read', text, isPatch: method.type === 'patch' })
+  const read = await work.run({ type: 'read', text, isPatch: method.type === 'patch' }, signal)
   refuseUnreadable(read)
   const name = sources.contextName(context)
   if (method.type === 'patch') {
@@ -202,7 +202,7 @@ async function documentOf(
   const manager = method.type === 'apply' ? method.manager : ownManager
   const edited = ignoresStatus ? { ...object, status: undefined } : object
   const editing = { base, edited, live: released(live, manager, release), manager, left }
-  return { ...document, edit: await work.run({ type: 'edit', ...editing, schema }) }
+  return { ...document, edit: await work.run({ type: 'edit', ...editing, schema }, signal) }
 }
 
 /** All requests in their order, each with the steps that it needs. */
