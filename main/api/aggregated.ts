@@ -52,7 +52,7 @@ function staleFailure(groupVersion: string): DiscoveryFailure {
     groupVersion,
     error: {
       kind: 'serverFault',
-      message: `The API ${groupVersion} is served by another server that does not answer: its kinds are missing or out of date. Look at its APIService.`,
+      message: `The aggregated API ${groupVersion} is not responding, so its resources are missing or out of date. Check its APIService.`,
     },
   }
 }

@@ -17,9 +17,9 @@ export function withConditions(failures: readonly DiscoveryFailure[], list: unkn
     if (why === null) continue
     const { namespace, name } = fieldsOf(service)
     const who =
-      stringOf(name) === '' ? 'another server' : `the service ${stringOf(namespace)}/${stringOf(name)}`
+      stringOf(name) === '' ? 'an extension API server' : `Service ${stringOf(namespace)}/${stringOf(name)}`
     const groupVersion = `${stringOf(group)}/${stringOf(version)}`
-    words.set(groupVersion, `The API ${groupVersion} is served by ${who}, which is not available: ${why}`)
+    words.set(groupVersion, `The API ${groupVersion} is served by ${who}, which is unavailable: ${why}`)
   }
   return failures.map(failure => {
     const message = words.get(failure.groupVersion)
@@ -32,5 +32,5 @@ function unavailability(conditions: unknown): string | null {
     .map(fieldsOf)
     .find(({ type, status }) => type === 'Available' && status === 'False')
   if (condition === undefined) return null
-  return stringOf(condition.message) || stringOf(condition.reason) || 'it gives no reason.'
+  return stringOf(condition.message) || stringOf(condition.reason) || 'no reason reported.'
 }

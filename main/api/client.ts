@@ -66,7 +66,7 @@ function objectOf(value: unknown, context: string): KubeObject {
   throw new AppError({
     kind: 'serverFault',
     context,
-    message: 'The server answered with something that is no Kubernetes object.',
+    message: 'The API server response is not a Kubernetes object.',
   })
 }
 
@@ -143,7 +143,7 @@ export async function isAllowed(
 ): Promise<boolean> {
   const response = await session.request({
     ...(await selfAccessReviewRequest({ resourceAttributes: right })),
-    purpose: `ask whether you may ${right.verb} ${right.resource}${right.namespace && ` in namespace ${right.namespace}`}`,
+    purpose: `check permission to ${right.verb} ${right.resource}${right.namespace && ` in namespace ${right.namespace}`}`,
     ...(signal === undefined ? {} : { signal }),
   })
   return fieldsOf(fieldsOf(await response.json()).status).allowed === true

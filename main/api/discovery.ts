@@ -146,7 +146,7 @@ export class FollowedDiscovery {
       method: 'GET',
       path,
       accept: path === apiServicesPath ? 'application/json' : aggregatedAccept,
-      purpose: path === apiServicesPath ? 'list apiservices' : 'read what the server offers (discovery)',
+      purpose: path === apiServicesPath ? 'list apiservices' : 'read API discovery',
       signal: this.#ended.signal,
       ...(etag === '' ? {} : { headers: { 'if-none-match': etag } }),
     })

@@ -34,7 +34,7 @@ function encodeSegment(segment: string): string {
     throw new AppError({
       kind: 'invalid',
       reason: 'InvalidName',
-      message: `${JSON.stringify(segment)} cannot name anything in a cluster: a name is not empty, \`.\` or \`..\`, and holds neither \`/\` nor \`%\`.`,
+      message: `${JSON.stringify(segment)} is not a valid name. A name cannot be empty, \`.\` or \`..\`, or contain \`/\` or \`%\`.`,
     })
   return encodeURIComponent(segment)
 }

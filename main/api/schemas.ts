@@ -57,7 +57,7 @@ export class OpenApiSchemas {
       path,
       query: Object.fromEntries(new URLSearchParams(search)),
       accept: 'application/json',
-      purpose: 'read the schemas of the API (OpenAPI)',
+      purpose: 'read the OpenAPI schemas',
     })
     return response.json()
   }
@@ -66,7 +66,7 @@ export class OpenApiSchemas {
 function noSchema(group: string, version: string, kind: string): AppError {
   return new AppError({
     kind: 'gone',
-    message: `The server publishes no schema for ${kind} of ${apiVersionOf({ group, version })}.`,
+    message: `The API server has no OpenAPI schema for ${kind} in ${apiVersionOf({ group, version })}.`,
   })
 }
 

@@ -21,9 +21,9 @@ export async function listContexts(options: ContextsOptions, version: string): P
     if (problem !== undefined && from !== 'default') console.error(`${path}: ${problem.message}`)
   }
   if (missingCurrent !== undefined)
-    console.error(`The current context “${missingCurrent}” is in no kubeconfig file.`)
+    console.error(`The current context “${missingCurrent}” was not found in any kubeconfig.`)
   if (entries.length === 0)
-    console.error('There is no context in any kubeconfig file. `gatehouse serve` opens the sample cluster.')
+    console.error('No contexts found in any kubeconfig. Run `gatehouse serve` to try the sample cluster.')
   await engine.close()
 }
 
@@ -40,6 +40,6 @@ function cellsOf(entry: ContextEntry): readonly string[] {
     entry.namespace,
     entry.source,
     entry.problem?.message ??
-      (entry.needsConsent ? 'uses credentials of another file: open it in the app to agree' : ''),
+      (entry.needsConsent ? 'uses credentials from another file; open it in the app to confirm' : ''),
   ]
 }

@@ -32,7 +32,7 @@ export function addGet(program: Command, version: string): void {
       'contexts (comma-separated or repeated; default: the current context)',
       collect,
     )
-    .option('--snapshot <path>', 'read a cluster dump instead of a cluster (repeatable)', repeated)
+    .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', repeated)
     .option('-l, --selector <selector>', 'label selector')
     .option('--field-selector <selector>', 'field selector')
     .addOption(

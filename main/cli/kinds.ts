@@ -31,8 +31,8 @@ export function findKind(api: ApiClient, text: string, isDump = false): Resource
     kind: 'gone',
     context: api.context,
     message: isDump
-      ? `The dump has no resource type "${text}".`
-      : `The server has no resource type "${text}".`,
+      ? `The snapshot has no resource type "${text}".`
+      : `The API server has no resource type "${text}".`,
     causes,
   })
 }

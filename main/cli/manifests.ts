@@ -73,7 +73,7 @@ function printProblems(step: FilesPlan['steps'][number]): void {
   if (problem === undefined) return
   const isContested = problem.kind === 'conflict' && conflicts.length > 0
   console.error(
-    `error: ${placed(isContested ? 'Others manage these fields. Leave them out, or add --force-conflicts.' : problem.message)}`,
+    `error: ${placed(isContested ? 'Other field managers own these fields. Remove them from the manifest, or add --force-conflicts.' : problem.message)}`,
   )
   if (isContested)
     for (const { field, managers } of conflicts) console.error(`  ${field}: ${managers.join(', ')}`)

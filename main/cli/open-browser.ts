@@ -9,6 +9,6 @@ export function openBrowser(address: string): void {
         ? ['cmd', '/c', 'start', '', address]
         : ['xdg-open', address]
   const child = spawn(command ?? '', args, { stdio: 'ignore', detached: true })
-  child.once('error', () => console.error('No browser could be opened; open the address yourself.'))
+  child.once('error', () => console.error('Cannot open a browser. Open the URL manually.'))
   child.unref()
 }

@@ -59,7 +59,7 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
 function withSourceOptions(command: Command): Command {
   return command.option(
     '--snapshot <path...>',
-    'read a cluster dump (files, folders or archives) instead of a cluster',
+    'read a snapshot (files, folders or archives) instead of a cluster',
     [],
   )
 }
@@ -70,7 +70,7 @@ function addServe(program: Command): void {
     .description('open Gatehouse in a browser and print its URL')
     .option('--port <n>', 'loopback port; 0 picks a free port', parsePort, 0)
     .option('--no-open', 'print the URL without opening a browser')
-    .option('--snapshot <path...>', 'open a cluster dump (files, folders or archives) as a context')
+    .option('--snapshot <path...>', 'open a snapshot (files, folders or archives) as a context')
     .action((options: ServeCommandOptions) => serveCommand(options, version))
 }
 

@@ -17,9 +17,7 @@ export function chooseContexts(
   const problems = files.flatMap(({ from, path, problem }) =>
     problem === undefined || (from === 'default' && problem.kind === 'gone')
       ? []
-      : [
-          `${path}: ${problem.kind === 'gone' ? 'There is no such file. Check how it is spelt.' : problem.message}`,
-        ],
+      : [`${path}: ${problem.kind === 'gone' ? 'File not found. Check the path.' : problem.message}`],
   )
   if (names.length > 0) return names.map(name => chooseContext(all, name, problems))
   const current = all.find(({ isCurrent }) => isCurrent)
@@ -29,10 +27,10 @@ export function chooseContexts(
   if (real.length === 0 && sample.length > 0 && problems.length === 0) return sample
   const message =
     real.length === 0
-      ? 'No kubeconfig has a context. Name a file that has one with --kubeconfig, or a dump with --snapshot.'
+      ? 'No contexts found in any kubeconfig. Specify a file with --kubeconfig, or a snapshot with --snapshot.'
       : missingCurrent === undefined
-        ? 'No kubeconfig names a current context. Choose one with --context.'
-        : `The current context “${missingCurrent}” is in no kubeconfig file. Choose one with --context.`
+        ? 'No current context is set. Specify one with --context.'
+        : `The current context “${missingCurrent}” was not found in any kubeconfig. Specify one with --context.`
   throw new WrongCommand(message, problems)
 }
 
@@ -44,10 +42,13 @@ function chooseContext(
   const found = all.filter(entry => entry.name === name || entry.id === name)
   const [first] = found
   if (first === undefined)
-    throw new WrongCommand(`No context is called “${name}”. \`gatehouse contexts\` lists them.`, problems)
+    throw new WrongCommand(
+      `Context “${name}” not found. Run \`gatehouse contexts\` to list contexts.`,
+      problems,
+    )
   if (found.length === 1) return first
   throw new WrongCommand(
-    `${found.length} contexts are called “${name}”. Name one by its id (\`gatehouse contexts -o json\`):`,
+    `${found.length} contexts are named “${name}”. Specify one by ID (\`gatehouse contexts -o json\`):`,
     found.map(entry => `${entry.id} in ${entry.source}`),
   )
 }

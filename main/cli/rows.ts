@@ -47,7 +47,7 @@ export async function readRows(
     if (page === null || (!isList && page.items.length === 0))
       throw new AppError({
         kind: 'serverFault',
-        message: `The server sent an invalid response for ${resource.resource}.`,
+        message: `The API server sent an invalid response for ${resource.resource}.`,
       })
     const columns = page.columns ?? rows[0]?.columns ?? []
     for (const item of page.items) rows.push({ ...item, target, columns })

@@ -54,11 +54,11 @@ export async function serveCommand(options: ServeCommandOptions, version: string
     await engine.close()
     throw new AppError({
       kind: 'badConfig',
-      message: `Gatehouse cannot listen on port ${options.port}: ${error instanceof Error ? error.message : 'unknown'}. Choose another with --port, or leave it out.`,
+      message: `Cannot listen on port ${options.port}: ${error instanceof Error ? error.message : 'unknown'}. Use a different --port, or omit the flag.`,
     })
   }
   const interruption = interrupted()
-  console.log('Gatehouse runs until you press Ctrl+C. Its address works once, for one browser window:')
+  console.log('Gatehouse is running. Press Ctrl+C to stop. This URL can be used only once:')
   const address = `${host.address}${place}`
   console.log(address)
   if (options.open) openBrowser(address)

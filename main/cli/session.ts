@@ -36,7 +36,7 @@ export async function withSource<T>(
   run: (source: OpenedSource) => Promise<T>,
 ): Promise<T> {
   if (options.snapshot.length > 0 && options.context !== undefined)
-    throw new WrongCommand('--snapshot and --context contradict each other.')
+    throw new WrongCommand('--snapshot cannot be used with --context.')
   // Piping into `head` must not interrupt writes or replace the verdict in the exit code.
   const ended = endedFromOutside({ ignoreClosedOutput: true })
   const engine = await createEngine({
@@ -73,7 +73,7 @@ export async function openSource(
 ): Promise<OpenedSource> {
   const entry = await entryOf(engine, options)
   const waited =
-    entry.origin === 'snapshot' ? `Reading ${entry.name} …` : `Waiting for ${entry.name} (${entry.server}) …`
+    entry.origin === 'snapshot' ? `Loading ${entry.name} …` : `Waiting for ${entry.name} (${entry.server}) …`
   const patience = setTimeout(() => {
     // Do not print into a plugin's prompt.
     if (!engine.signIns.running.get().some(({ isInteractive }) => isInteractive)) console.error(waited)
@@ -92,8 +92,8 @@ async function entryOf(engine: Engine, options: SourceOptions): Promise<ContextE
   if (options.snapshot.length > 0) return addSnapshot(engine, options.snapshot)
   const names = options.context === undefined ? [] : [options.context]
   const [entry] = chooseContexts(engine.kubeconfig.list.get(), names)
-  if (entry === undefined) throw new WrongCommand('There is no context to ask.')
+  if (entry === undefined) throw new WrongCommand('No context is available.')
   if (entry.origin === 'sample' && options.context === undefined)
-    console.error('There is no kubeconfig: this is the sample cluster.')
+    console.error('No kubeconfig found. Using the sample cluster.')
   return entry
 }

@@ -8,7 +8,7 @@ export async function addSnapshot(engine: Engine, paths: readonly string[]): Pro
   try {
     const context = await engine.dumps.add(paths, { isRemembered: false })
     const entry = engine.kubeconfig.find(context)
-    if (entry === null) throw new Error('a dump was added and is not listed')
+    if (entry === null) throw new Error('the added snapshot is not in the context list')
     return entry
   } catch (error) {
     if (isAppError(error) && error.body.kind === 'invalid') throw new WrongCommand(error.body.message)

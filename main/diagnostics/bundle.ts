@@ -45,7 +45,7 @@ export class SupportBundles {
   text(id: number, name: string): string {
     const entry = this.#find(id).entries.find(each => each.name === name)
     if (entry === undefined)
-      throw new AppError({ kind: 'gone', message: `The bundle holds no file ${name}.` })
+      throw new AppError({ kind: 'gone', message: `The support bundle has no file named ${name}.` })
     return entry.text
   }
 
@@ -56,12 +56,12 @@ export class SupportBundles {
   async write(id: number, folder: string): Promise<string> {
     const { entries, fileName } = this.#find(id)
     const bytes = await archive(entries, fileName.replace(/\.tar\.gz$/, ''), new Date(this.#now()))
-    return writeNewFile({ folder, name: fileName, content: bytes, what: 'The bundle' })
+    return writeNewFile({ folder, name: fileName, content: bytes, what: 'The support bundle' })
   }
 
   #find(id: number): Prepared {
     if (this.#prepared?.id === id) return this.#prepared
-    throw new AppError({ kind: 'gone', message: 'This bundle is not there any more. Prepare it again.' })
+    throw new AppError({ kind: 'gone', message: 'This support bundle has expired. Create it again.' })
   }
 }
 

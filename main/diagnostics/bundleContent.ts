@@ -52,28 +52,28 @@ export function bundleEntries(sources: BundleSources, hidesNames: boolean): read
   const files: readonly BundleEntry[] = [
     {
       name: 'versions.json',
-      what: 'Versions of Gatehouse, of what it runs on, and of the machine',
+      what: 'Versions of Gatehouse, its runtime and the operating system',
       text: json(versionsOf(info)),
     },
     {
       name: 'settings.json',
-      what: 'Preferences, without pasted or read kubeconfigs',
+      what: 'Settings, without kubeconfig contents',
       text: json(redact(sources.settings)),
     },
     {
       name: 'contexts.json',
-      what: 'Contexts with the state of their connection, what their servers offer in numbers, and kubeconfig files without their content',
+      what: 'Contexts, connection states, API resource counts and kubeconfig paths',
       text: json(
         redact({ contexts: sources.contexts.map(contextSummary), files: sources.files.map(fileSummary) }),
       ),
     },
     {
       name: 'timings.json',
-      what: 'The last requests of each context: method, path, status, duration; no headers, no bodies',
+      what: 'Recent requests: method, path, status and duration, without headers or bodies',
       text: json(redact(sources.timings.map(timings => withoutNames(timings, hiding)))),
     },
-    { name: 'process.json', what: 'Memory and delays of the process', text: json(sources.process) },
-    { name: 'log.jsonl', what: 'The end of the log', text: logText(info.logFile, hiding) },
+    { name: 'process.json', what: 'Memory usage and event loop delay', text: json(sources.process) },
+    { name: 'log.jsonl', what: 'Recent log entries', text: logText(info.logFile, hiding) },
   ]
   const all = [readme(files, hidesNames, info), ...files]
   // Everything once more as a text: what no rule for values saw, the list of known secrets does.
@@ -169,7 +169,7 @@ function printedLine(line: string, hiding: NameHiding | null): string {
     const safe = redact(rest)
     return JSON.stringify({ level, time, ...((hiding?.tree(safe) ?? safe) as object) })
   } catch {
-    return JSON.stringify({ msg: '[a line that is no JSON was left out]' })
+    return JSON.stringify({ msg: '[omitted a line that is not JSON]' })
   }
 }
 
@@ -236,17 +236,17 @@ function hostOf(server: string): string {
 
 function readme(files: readonly BundleEntry[], hidesNames: boolean, info: AppInfo): BundleEntry {
   const names = hidesNames
-    ? 'Names of contexts, clusters, users, servers, files, namespaces and objects stand hidden: equal names have equal stand-ins within this bundle.'
-    : 'Names of contexts, clusters, users, servers, files, namespaces and objects are in it as they are.'
+    ? 'Names of contexts, clusters, users, servers, files, namespaces and objects are replaced with placeholders. The same name always has the same placeholder.'
+    : 'This bundle includes the real names of contexts, clusters, users, servers, files, namespaces and objects.'
   const text = [
-    `Support bundle of Gatehouse ${info.version}`,
+    `Gatehouse ${info.version} support bundle`,
     '',
-    'Made on this machine when a person asked for it, and sent nowhere by Gatehouse.',
-    'It holds no credential, no content of a kubeconfig and no object of a cluster.',
+    'Created locally on request. Gatehouse does not upload it.',
+    'This bundle contains no credentials, kubeconfig contents or cluster objects.',
     names,
     '',
     ...files.map(({ name, what }) => `${name}: ${what}.`),
     '',
   ]
-  return { name: 'README.txt', what: 'What is in here', text: text.join('\n') }
+  return { name: 'README.txt', what: 'Description of this bundle', text: text.join('\n') }
 }

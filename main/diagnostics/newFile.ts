@@ -21,13 +21,13 @@ export async function writeNewFile({ folder, name, content, what }: NewFile): Pr
   const place = absoluteFolder(folder)
   const file = path.basename(name)
   if (['', '.', '..'].includes(file))
-    throw new AppError({ kind: 'invalid', message: `A file cannot be called “${name}”.` })
+    throw new AppError({ kind: 'invalid', message: `“${name}” is not a valid file name.` })
   try {
     await mkdir(place, { recursive: true, mode: 0o700 })
     return await writeNumbered(path.join(place, file), content)
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
-    throw new AppError({ kind: 'badConfig', message: `${what} could not be written: ${reason}.` })
+    throw new AppError({ kind: 'badConfig', message: `${what} could not be saved: ${reason}.` })
   }
 }
 
@@ -36,7 +36,7 @@ function absoluteFolder(folder: string): string {
   if (path.isAbsolute(expanded)) return path.normalize(expanded)
   throw new AppError({
     kind: 'invalid',
-    message: `“${folder}” is no absolute path. Write it from the root, or with ~/ from your home folder.`,
+    message: `“${folder}” is not an absolute path. Start it with / or ~/.`,
   })
 }
 

@@ -141,7 +141,7 @@ function nothing(unreadable: readonly AppErrorBody[], complete = false): Tree {
 function notServed(context: ContextId, { resource }: ObjectRef): AppErrorBody {
   return {
     kind: 'gone',
-    message: `The server does not offer ${resource.resource}${resource.group === '' ? '' : `.${resource.group}`} in version ${resource.version}.`,
+    message: `The API server does not serve ${resource.resource}${resource.group === '' ? '' : `.${resource.group}`} in version ${resource.version}.`,
     context,
     resource: `get ${resource.resource}`,
   }

@@ -57,7 +57,7 @@ export async function pageFile(folder: string, path: string, connect: readonly s
 const notFound: PageFile = {
   status: 404,
   headers: { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' },
-  body: Buffer.from('There is no such file.'),
+  body: Buffer.from('File not found.'),
 }
 
 /** Path of a file below the renderer's folder, or null for what would leave it. */

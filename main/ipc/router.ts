@@ -65,7 +65,7 @@ class Router implements Connection {
       request = parseRequest(message)
     } catch (error) {
       this.close()
-      this.#refuse(`a frame that is no message: ${error instanceof Error ? error.message : 'unreadable'}`)
+      this.#refuse(`invalid frame: ${error instanceof Error ? error.message : 'unreadable'}`)
       return
     }
     this.#dispatch(request)
@@ -107,7 +107,7 @@ class Router implements Connection {
 
   /** Any answer would be taken for one to the first use of the id, which goes on. */
   #usedTwice(id: number, name: string): void {
-    this.#log.error('a renderer used an id twice', { id, name: name.slice(0, 100) })
+    this.#log.error('duplicate request ID from the renderer', { id, name: name.slice(0, 100) })
   }
 
   async #call(id: number, name: string, params: unknown): Promise<void> {
@@ -115,7 +115,7 @@ class Router implements Connection {
     const isOneTooMany = this.#calls.size >= mostOpen
     this.#calls.set(id, controller)
     try {
-      if (isOneTooMany) throw new AppError({ kind: 'invalid', message: 'too many calls at once' })
+      if (isOneTooMany) throw new AppError({ kind: 'invalid', message: 'too many concurrent calls' })
       const parsed = parseParams('method', name, params)
       const handler = this.#handlers[name as keyof Handlers] as (
         p: unknown,
@@ -170,11 +170,11 @@ class Router implements Connection {
 
   #errorBody(error: unknown, name: string): AppErrorBody {
     if (error instanceof AppError) return error.body
-    if (isCancelled(error)) return { kind: 'cancelled', message: 'cancelled' }
+    if (isCancelled(error)) return { kind: 'cancelled', message: 'canceled' }
     this.#log.error('a handler failed', { name, error: error instanceof Error ? error.stack : String(error) })
     return {
       kind: 'internal',
-      message: `Gatehouse could not answer “${name}”: a mistake of ours, written to the log.`,
+      message: `Internal error in “${name}”. See the log in Diagnostics.`,
     }
   }
 }
@@ -184,11 +184,11 @@ function parseParams(what: 'method' | 'stream' | 'update', name: string, params:
   const definition = Object.hasOwn(contract, name) ? contract[name as keyof typeof contract] : undefined
   const type = what === 'method' ? 'method' : 'stream'
   if (definition === undefined || definition.type !== type) {
-    throw new AppError({ kind: 'invalid', message: `there is no ${type} “${name.slice(0, 100)}”` })
+    throw new AppError({ kind: 'invalid', message: `unknown ${type} “${name.slice(0, 100)}”` })
   }
   const schema = what === 'update' && definition.type === 'stream' ? definition.update : definition.params
   const parsed = schema.safeParse(params)
   if (parsed.success) return parsed.data
   const causes = parsed.error.issues.map(issue => `${issue.path.join('.')}: ${issue.message}`)
-  throw new AppError({ kind: 'invalid', message: `“${name}” was asked with wrong parameters`, causes })
+  throw new AppError({ kind: 'invalid', message: `invalid parameters for “${name}”`, causes })
 }

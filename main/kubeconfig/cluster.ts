@@ -49,28 +49,28 @@ export function materialOf(fields: unknown, name: string, folder: string): Mater
 
 /** client-go takes `host:port` too, with https when there is anything about TLS beside it. */
 function readServer(written: string, hasTls: boolean): { readonly server: string; readonly fault: string } {
-  if (written === '') return { server: '', fault: 'names no server' }
+  if (written === '') return { server: '', fault: 'has no server URL' }
   const address = /^[a-z][a-z0-9+.-]*:\/\//i.test(written)
     ? written
     : `${hasTls ? 'https' : 'http'}://${written}`
-  if (!URL.canParse(address)) return { server: written, fault: `has a server that is no address: ${written}` }
+  if (!URL.canParse(address)) return { server: written, fault: `has an invalid server URL: ${written}` }
   const url = new URL(address)
   if (url.protocol !== 'https:' && url.protocol !== 'http:') {
-    return { server: written, fault: `has a server that is neither http nor https: ${written}` }
+    return { server: written, fault: `has a server URL that is not http or https: ${written}` }
   }
   return { server: `${url.origin}${url.pathname}`.replace(/\/+$/, ''), fault: '' }
 }
 
 function tlsFault(insecure: boolean, authority: Material | null): string {
   if (!insecure || authority === null) return ''
-  return 'sets both insecure-skip-tls-verify and a certificate authority, which contradict each other: remove one of them'
+  return 'sets both insecure-skip-tls-verify and a CA certificate. Remove one of them'
 }
 
 function proxyFault(proxyUrl: string): string {
   if (proxyUrl === '') return ''
   const scheme = URL.canParse(proxyUrl) ? new URL(proxyUrl).protocol : ''
   if (['http:', 'https:', 'socks5:', 'socks5h:'].includes(scheme)) return ''
-  return 'has a proxy-url that is not an http, https or socks5 address'
+  return 'has a proxy-url that is not an http, https or socks5 URL'
 }
 
 function execExtension(fields: unknown): unknown {

@@ -98,8 +98,8 @@ export class FileReader {
     const known = this.#read.get(file)
     try {
       const stats = await this.#disk.stat(file)
-      if (stats === null) return failure('It does not exist; it is read as soon as it appears.', 'gone')
-      if (stats.isDirectory()) return failure('It is a folder; only files are read here.')
+      if (stats === null) return failure('File not found. It will be loaded when it is created.', 'gone')
+      if (stats.isDirectory()) return failure('The path is a folder, not a file.')
       if (!stats.isFile()) throw new NotRegular()
       const stamp = `${stats.mtimeMs} ${stats.ctimeMs} ${stats.size} ${stats.ino}`
       if (known?.stamp === stamp) return known.parsed
@@ -125,11 +125,11 @@ function failure(message: string, kind: AppErrorBody['kind'] = 'badConfig') {
 
 /** By the code alone: the message of the system names the file once more. */
 export function unreadable(error: unknown): string {
-  if (error instanceof Stalled) return 'It did not answer in time; it is read as soon as it does.'
-  if (error instanceof NotRegular) return 'It is not a regular file.'
-  if (error instanceof TooLarge) return 'It is too large for a kubeconfig.'
+  if (error instanceof Stalled) return 'Reading the file timed out. It will be loaded when the disk responds.'
+  if (error instanceof NotRegular) return 'The path is not a regular file.'
+  if (error instanceof TooLarge) return 'The file is too large for a kubeconfig.'
   const { code } = error as NodeJS.ErrnoException
   if (code === undefined) throw error
-  if (code === 'EACCES' || code === 'EPERM') return 'It may not be read: permission is denied.'
-  return `It cannot be read (${code}).`
+  if (code === 'EACCES' || code === 'EPERM') return 'Cannot read the file: permission denied.'
+  return `Cannot read the file (${code}).`
 }

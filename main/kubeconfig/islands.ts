@@ -96,7 +96,7 @@ function joinContext(context: NamedEntry, occurrence: number, island: Island, re
   const configured = foundUser ? readUser(foundUser.entry, foundUser.island.path) : anonymousUser
   const user = isPlainHttp ? withoutCredentials(configured) : configured
   const label = (kind: string, name: string, found: Found | null) =>
-    `${kind} "${name}" of ${(found?.island ?? island).path}`
+    `${kind} "${name}" in ${(found?.island ?? island).path}`
   const clusterLabel = label('cluster', clusterName, foundCluster)
   const userLabel = label('user', userName, foundUser)
   const borrowed = [
@@ -133,10 +133,9 @@ function borrowing(kind: string, name: string, found: Found | null, island: Isla
 
 function contextFault(context: NamedEntry, occurrence: number, island: Island): string {
   const where = `${island.path}${context.line > 0 ? `, line ${context.line}` : ''}`
-  if (context.name === '') return `A context of ${where} has no name.`
-  if (!isMapping(context.fields)) return `Context "${context.name}" of ${where} is empty.`
-  if (occurrence > 0)
-    return `The name "${context.name}" occurs more than once among the contexts of ${where}.`
+  if (context.name === '') return `A context in ${where} has no name.`
+  if (!isMapping(context.fields)) return `Context "${context.name}" in ${where} is empty.`
+  if (occurrence > 0) return `Context "${context.name}" is defined more than once in ${where}.`
   return ''
 }
 
@@ -148,15 +147,15 @@ function entryFault(
   fault: string,
   island: Island,
 ): string {
-  if (name === '') return `The context names no ${kind}.`
+  if (name === '') return `The context does not specify a ${kind}.`
   if (found === null) {
     const places =
-      island.from === 'KUBECONFIG' ? `${island.path} and the other files of KUBECONFIG` : island.path
-    return `The context names the ${kind} "${name}", which is not in ${places}.`
+      island.from === 'KUBECONFIG' ? `${island.path} or the other files in KUBECONFIG` : island.path
+    return `The context references ${kind} "${name}", which is not defined in ${places}.`
   }
   if (found.repeated.length > 0) {
     const lines = found.repeated.filter(line => line > 0).join(', ')
-    return `The ${kind} "${name}" occurs more than once in ${found.island.path}${lines && ` (lines ${lines})`}, with different content.`
+    return `The ${kind} "${name}" is defined more than once in ${found.island.path}${lines && ` (lines ${lines})`}, with different content.`
   }
   return fault === '' ? '' : `The ${label} ${fault}.`
 }

@@ -131,14 +131,22 @@ class KubeconfigFiles implements Kubeconfig {
     const context = this.#reading.joined.get(id)
     const entry = this.find(id)
     if (context === undefined || entry === null) {
-      throw new AppError({ kind: 'gone', context: id, message: 'The context is in no kubeconfig any more.' })
+      throw new AppError({
+        kind: 'gone',
+        context: id,
+        message: 'The context no longer exists in any kubeconfig.',
+      })
     }
     if (context.problem !== undefined) throw new AppError({ ...context.problem, context: id })
     if (context.cluster === null) {
-      throw new AppError({ kind: 'badConfig', context: id, message: 'The context names no cluster.' })
+      throw new AppError({
+        kind: 'badConfig',
+        context: id,
+        message: 'The context does not specify a cluster.',
+      })
     }
     if (entry.needsConsent) {
-      const message = `${entry.consentQuestion ?? ''} Agree to it once to open the context.`.trim()
+      const message = `${entry.consentQuestion ?? ''} Confirm this once to open the context.`.trim()
       throw new AppError({ kind: 'badConfig', context: id, message, reason: 'ConsentNeeded' })
     }
     return resolveContext(context, context.cluster, this.#options.impersonate)
@@ -178,7 +186,7 @@ class KubeconfigFiles implements Kubeconfig {
     const refused = (why: string) => new AppError({ kind: 'badConfig', message: `${file}: ${why}` })
     try {
       const stats = await this.#disk.stat(file)
-      if (stats === null) throw refused('It does not exist.')
+      if (stats === null) throw refused('The path does not exist.')
       if (stats.isDirectory()) return
       if (!stats.isFile()) throw new NotRegular()
       await this.#disk.read(file, maximumBytes)

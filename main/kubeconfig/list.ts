@@ -100,12 +100,12 @@ function entryOf(context: JoinedContext, isCurrent: boolean): ContextEntry {
 function consentQuestion(context: JoinedContext): string {
   const { authentication } = context.user
   if (context.mixesFiles) {
-    return `The credentials of ${context.userLabel} would be sent to the server of ${context.clusterLabel}.`
+    return `The credentials of ${context.userLabel} would be sent to ${context.clusterLabel}.`
   }
   const isOwn = context.island.from === 'KUBECONFIG' || context.island.from === 'default'
   if (isOwn || authentication.type !== 'exec') return ''
   const { command, args } = authentication.plugin
-  return `Opening the context runs the program ${[command, ...args].join(' ')}, which ${context.island.path} names.`
+  return `Opening this context runs the command ${[command, ...args].join(' ')}, as configured in ${context.island.path}.`
 }
 
 /**

@@ -49,11 +49,11 @@ const controlCharacter = /[\0-\x08\x0e-\x1f]/
 
 const noText: AppErrorBody = {
   kind: 'badConfig',
-  message: 'This is not a kubeconfig: it is not even text.',
+  message: 'Not a kubeconfig: the file is binary.',
 }
 const notOne: AppErrorBody = {
   kind: 'badConfig',
-  message: 'This is not a kubeconfig: it has none of contexts, clusters and users.',
+  message: 'Not a kubeconfig: it has no contexts, clusters or users.',
 }
 
 function looksLikeKubeconfig(text: string): boolean {
@@ -142,9 +142,9 @@ function unreadable(line: number, column: number, reason: string): AppErrorBody 
 function unexpandable(error: unknown): AppErrorBody {
   const isBomb = error instanceof Error && error.message.startsWith('Excessive alias count')
   const reason = isBomb
-    ? 'they would make it far too large'
-    : 'one has no anchor before it, or an anchor contains itself'
-  return { kind: 'badConfig', message: `The aliases of the file cannot be expanded: ${reason}.` }
+    ? 'the result would be too large'
+    : 'an alias has no anchor before it, or an anchor contains itself'
+  return { kind: 'badConfig', message: `Cannot expand the YAML aliases: ${reason}.` }
 }
 
 /** Lines of the items of the three lists, found by their place in the document. */

@@ -14,7 +14,7 @@ export function keepPasted(text: string, folder: string): void {
   const parsed = parseKubeconfig(text)
   if (parsed.problem !== undefined || parsed.contexts.length === 0) {
     const reason = parsed.problem?.message ?? 'It has no contexts.'
-    throw new AppError({ kind: 'invalid', message: `The pasted text cannot be used. ${reason}` })
+    throw new AppError({ kind: 'invalid', message: `Cannot add the pasted kubeconfig. ${reason}` })
   }
   const file = path.join(folder, `${createHash('sha256').update(text).digest('hex').slice(0, 12)}.yaml`)
   try {
@@ -22,6 +22,6 @@ export function keepPasted(text: string, folder: string): void {
     writeFileAtomic.sync(file, text, { mode: 0o600 })
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
-    throw new AppError({ kind: 'badConfig', message: `The pasted text could not be kept: ${reason}.` })
+    throw new AppError({ kind: 'badConfig', message: `Cannot save the pasted kubeconfig: ${reason}.` })
   }
 }

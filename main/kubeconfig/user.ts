@@ -30,7 +30,7 @@ export function readUser(entry: NamedEntry, file: string): User {
   const key = materialOf(fields, 'client-key', folder)
   const impersonation = readImpersonation(fields)
   const authentication = readAuthentication(entry, file)
-  const pairFault = certificate !== null && key === null ? 'has a client certificate without its key' : ''
+  const pairFault = certificate !== null && key === null ? 'has a client certificate but no client key' : ''
   return {
     // client-go does not run the plugin of a user who has a client certificate.
     authentication:
@@ -120,19 +120,19 @@ function readImpersonation(fields: unknown): Impersonation | null {
 
 function impersonationFault(impersonation: Impersonation | null): string {
   if (impersonation === null || impersonation.user !== '') return ''
-  return 'impersonates a uid, groups or extra fields without a user (as)'
+  return 'impersonates a UID, groups or extra fields without a user (as)'
 }
 
 function authenticationFault(fields: unknown, authentication: Authentication): string {
   const provider = at(fields, 'auth-provider')
   const hasExec = isMapping(at(fields, 'exec'))
   if (isMapping(provider) && hasExec) {
-    return 'has both exec and auth-provider, of which only one may be given: remove one of them'
+    return 'has both exec and auth-provider. Remove one of them'
   }
   if (authentication.type === 'exec') return execFault(authentication.plugin)
   const name = scalarText(at(provider, 'name'))
   if (isMapping(provider) && authentication.type === 'none') {
-    return `uses the auth-provider "${name}", which Kubernetes 1.26 removed: sign in by an exec plugin instead`
+    return `uses the auth-provider "${name}", which was removed in Kubernetes 1.26. Use an exec plugin instead`
   }
   return ''
 }
@@ -141,10 +141,10 @@ function execFault(plugin: ExecPlugin): string {
   if (plugin.command === '') return 'has an exec plugin without a command'
   if (!/^client\.authentication\.k8s\.io\/v1(beta1)?$/.test(plugin.apiVersion)) {
     const version = plugin.apiVersion || 'none'
-    return `has an exec plugin of apiVersion ${version}; supported are client.authentication.k8s.io/v1 and v1beta1`
+    return `has an exec plugin with apiVersion ${version}. Use client.authentication.k8s.io/v1 or v1beta1`
   }
   if (!['Never', 'IfAvailable', 'Always'].includes(plugin.interactiveMode)) {
-    return `has an exec plugin with interactiveMode ${plugin.interactiveMode}; it may be Never, IfAvailable or Always`
+    return `has an exec plugin with interactiveMode ${plugin.interactiveMode}. Use Never, IfAvailable or Always`
   }
   return ''
 }

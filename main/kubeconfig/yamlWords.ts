@@ -5,31 +5,31 @@ import type { ErrorCode } from 'yaml'
  * the text, which holds credentials: they are never shown.
  */
 const words: Readonly<Partial<Record<ErrorCode, string>>> = {
-  ALIAS_PROPS: 'an alias has an anchor or a tag of its own',
-  BAD_ALIAS: 'an anchor or alias has no proper name, or an alias has no anchor before it',
-  BAD_COLLECTION_TYPE: 'a tag does not fit what follows it',
-  BAD_DIRECTIVE: 'a line that begins with % is no directive of YAML',
-  BAD_DQ_ESCAPE: 'a backslash within double quotes begins no escape that YAML knows',
-  BAD_INDENT: 'the indentation does not fit the lines above, or a bracket is not closed',
-  BAD_PROP_ORDER: 'an anchor or a tag stands in the wrong place',
-  BAD_SCALAR_START: 'a value begins with a character that needs quotes around it',
-  BLOCK_AS_IMPLICIT_KEY: 'a list or a mapping begins in the middle of a line; a value may need quotes',
-  BLOCK_IN_FLOW: 'an indented list or mapping stands within brackets',
+  ALIAS_PROPS: 'an alias cannot have an anchor or a tag',
+  BAD_ALIAS: 'invalid anchor or alias name, or an alias without an anchor',
+  BAD_COLLECTION_TYPE: 'the tag does not match the type of the value',
+  BAD_DIRECTIVE: 'invalid YAML directive (a line that starts with %)',
+  BAD_DQ_ESCAPE: 'invalid escape sequence in a double-quoted string',
+  BAD_INDENT: 'wrong indentation or an unclosed bracket',
+  BAD_PROP_ORDER: 'an anchor or tag is in the wrong position',
+  BAD_SCALAR_START: 'the value starts with a reserved character and needs quotes',
+  BLOCK_AS_IMPLICIT_KEY: 'a list or mapping starts in the middle of a line; the value may need quotes',
+  BLOCK_IN_FLOW: 'a block list or mapping is not allowed inside brackets',
   KEY_OVER_1024_CHARS: 'a key is longer than 1,024 characters',
-  MISSING_CHAR: 'a colon, a comma, a quote or a bracket is missing',
-  MULTILINE_IMPLICIT_KEY: 'a key goes over several lines; a colon may be missing',
+  MISSING_CHAR: 'missing colon, comma, quote or bracket',
+  MULTILINE_IMPLICIT_KEY: 'a key spans several lines; a colon may be missing',
   MULTIPLE_ANCHORS: 'a value has several anchors',
   MULTIPLE_TAGS: 'a value has several tags',
-  NON_STRING_KEY: 'a key is no text',
+  NON_STRING_KEY: 'a key is not a string',
   RESOURCE_EXHAUSTION: 'lists and mappings are nested too deeply',
-  TAB_AS_INDENT: 'a tab stands where YAML wants spaces',
-  TAG_RESOLVE_FAILED: 'a tag is unknown or does not fit its value',
-  UNEXPECTED_TOKEN: 'something stands where YAML does not expect it',
+  TAB_AS_INDENT: 'tabs are not allowed for indentation',
+  TAG_RESOLVE_FAILED: 'a tag is unknown or does not match its value',
+  UNEXPECTED_TOKEN: 'unexpected token',
 }
 
 /** The fault in words of ours, without a full stop. */
 export function yamlWords(code: ErrorCode): string {
-  return words[code] ?? 'this is not valid YAML'
+  return words[code] ?? 'invalid YAML'
 }
 
 /** Explains a syntax error on a line that was probably copied from a web page or chat. */

@@ -192,7 +192,7 @@ export class ObjectFeed {
       if (signal.aborted || !limit.signal.aborted) throw error
       throw new AppError({
         kind: 'unreachable',
-        message: 'The server does not answer.',
+        message: 'The API server is not responding.',
         context: this.#context,
       })
     } finally {
@@ -303,7 +303,7 @@ function isFinal(error: AppErrorBody): boolean {
 function createOnly(info: ResourceInfo): AppError {
   return new AppError({
     kind: 'invalid',
-    message: `${info.kind} can only be created: the server answers it at once and keeps no such object, so there is none to show.`,
+    message: `${info.kind} objects are not stored. The API server supports only the create verb for them.`,
     resource: `get ${info.resource}`,
   })
 }
@@ -313,7 +313,7 @@ function notFound(context: ContextId, ref: ObjectRef): AppErrorBody {
   return {
     kind: 'gone',
     status: 404,
-    message: `No ${ref.resource.resource} named "${ref.name}"${where}. Should one be created, it appears here.`,
+    message: `${ref.resource.resource} "${ref.name}" not found${where}. The object will appear here if it is created.`,
     context,
     resource: `get ${ref.resource.resource} ${ref.name}${where}`,
   }

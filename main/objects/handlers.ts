@@ -71,7 +71,7 @@ function objectHandlers(store: FeedStore, sources: ObjectsSources): HandlersOf<'
       throw new AppError({
         kind: 'gone',
         message:
-          'This revision is not remembered any more. Revisions seen are kept for ten minutes after the object was closed.',
+          'This revision is no longer available. Observed revisions are kept for 10 minutes after you close the object.',
         context,
         resource: `revision of ${ref.resource.resource} ${ref.name}`,
       })
@@ -89,7 +89,7 @@ function objectHandlers(store: FeedStore, sources: ObjectsSources): HandlersOf<'
 function unknownKey(context: string, ref: ObjectRef, key: string): AppError {
   return new AppError({
     kind: 'gone',
-    message: `There is no key "${key}" in ${ref.resource.resource} "${ref.name}".`,
+    message: `Key "${key}" not found in ${ref.resource.resource} "${ref.name}".`,
     context,
     resource: `get ${ref.resource.resource} ${ref.name}`,
   })

@@ -91,7 +91,7 @@ function labelOf(object: KubeObject, last: KubeObject | undefined): string {
   const version = object.metadata.resourceVersion
   const label = version === undefined || version === '' ? 'no resourceVersion' : `resourceVersion ${version}`
   const isNew = last !== undefined && last.metadata.uid !== object.metadata.uid
-  return isNew ? `${label}, created again` : label
+  return isNew ? `${label}, recreated` : label
 }
 
 /** Kinds with a generation count every change of their specification; the rest of metadata is small. */

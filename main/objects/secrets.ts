@@ -27,7 +27,7 @@ export function maskSecret(object: KubeObject): KubeObject {
   if (isMapping(annotations) && Object.hasOwn(annotations, lastApplied))
     masked.metadata = {
       ...object.metadata,
-      annotations: { ...annotations, [lastApplied]: '(hidden: repeats the values of the Secret)' },
+      annotations: { ...annotations, [lastApplied]: "(hidden: contains the Secret's values)" },
     }
   return masked as unknown as KubeObject
 }

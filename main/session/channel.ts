@@ -205,9 +205,9 @@ export class Channel implements ChannelSocket {
 }
 
 function lost(): Error {
-  return Object.assign(new Error('the connection ended'), { code: 'CHANNEL_LOST' })
+  return Object.assign(new Error('connection closed'), { code: 'CHANNEL_LOST' })
 }
 
 function silent(): Error {
-  return Object.assign(new Error('no answer to pings'), { code: 'CHANNEL_SILENT' })
+  return Object.assign(new Error('ping timeout'), { code: 'CHANNEL_SILENT' })
 }

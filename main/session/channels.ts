@@ -27,7 +27,7 @@ export class Channels {
   constructor(options: ChannelsOptions) {
     this.#options = options
     this.#unsubscribe = options.settings.value.subscribe(() => {
-      if (options.isProtected()) this.#end('invalid', 'ProtectedContext', 'The context is protected now')
+      if (options.isProtected()) this.#end('invalid', 'ProtectedContext', 'The context is now read-only')
     })
   }
 
@@ -43,7 +43,7 @@ export class Channels {
   }
 
   endForChange(): void {
-    this.#end('cancelled', 'ContextChanged', 'The kubeconfig says something else of the context now')
+    this.#end('cancelled', 'ContextChanged', 'The context changed in the kubeconfig')
   }
 
   close(): void {
@@ -54,7 +54,7 @@ export class Channels {
   #end(kind: AppErrorBody['kind'], reason: string, why: string): void {
     const ending = this.#ending
     this.#ending = new AbortController()
-    const message = `${why}, so the connection was ended.`
+    const message = `${why}, so the connection was closed.`
     ending.abort(new AppError({ kind, reason, message, context: this.#options.context }))
   }
 }

@@ -83,7 +83,7 @@ function refusalOf(
     return new AppError({ ...error.body, message })
   }
   if (status >= 300) return refusal(error, way)
-  const message = `The server, or a proxy in between, does not open WebSockets: it answered ${status} where a connection was asked for.`
+  const message = `The API server or a proxy does not support WebSockets. The upgrade request returned status ${status}.`
   return new AppError({ kind: 'serverFault', context, resource: purpose, status, message })
 }
 
@@ -92,12 +92,12 @@ function otherProtocol(
   { protocols, purpose }: ChannelRequest,
   { context }: ConnectOptions,
 ): AppError {
-  const spoken = protocol === '' ? 'names no protocol' : `speaks ${protocol}`
-  const message = `The server ${spoken} on the connection, where ${protocols.join(' or ')} was asked for.`
+  const spoken = protocol === '' ? 'no subprotocol' : `subprotocol ${protocol}`
+  const message = `The API server selected ${spoken} for the WebSocket. Expected ${protocols.join(' or ')}.`
   return new AppError({ kind: 'serverFault', reason: 'OtherProtocol', context, resource: purpose, message })
 }
 
 function cancelled({ purpose }: ChannelRequest, { context }: ConnectOptions): AppError {
-  const body: AppErrorBody = { kind: 'cancelled', message: 'The request was cancelled.' }
+  const body: AppErrorBody = { kind: 'cancelled', message: 'The request was canceled.' }
   return new AppError({ ...body, context, resource: purpose })
 }

@@ -81,7 +81,7 @@ class TokenFile implements Credential {
   async #read(): Promise<Grant> {
     try {
       const token = (await readFile(this.#file, 'utf8')).trim()
-      if (token === '') throw new Error('it is empty')
+      if (token === '') throw new Error('the file is empty')
       this.#grant = { authorization: `Bearer ${token}`, certificate: null }
     } catch (error) {
       if (this.#grant === null && this.#fallback === '') throw this.#unreadable(error)
@@ -93,7 +93,7 @@ class TokenFile implements Credential {
 
   #unreadable(error: unknown): AppError {
     const reason = error instanceof Error ? error.message : String(error)
-    const message = `The token file ${this.#file} of the ${this.#context.userLabel} cannot be used: ${reason}.`
+    const message = `Cannot use the token file ${this.#file} of the ${this.#context.userLabel}: ${reason}.`
     return new AppError({ kind: 'badConfig', context: this.#context.id, message }, { cause: error })
   }
 }

@@ -121,11 +121,7 @@ export class ExecCredential implements Credential {
     const { authority } = this.#context.tls
     const data =
       provideClusterInfo && authority?.type === 'file'
-        ? await readMaterial(
-            authority,
-            `certificate authority of the ${this.#context.clusterLabel}`,
-            this.#context,
-          )
+        ? await readMaterial(authority, `CA certificate of the ${this.#context.clusterLabel}`, this.#context)
         : null
     const spec = {
       ...(provideClusterInfo && {
@@ -151,8 +147,8 @@ export class ExecCredential implements Credential {
     const fail = (message: string): AppError => this.#failure(message, outcome.stderr)
     if (outcome.type === 'failed')
       throw fail(`The exec plugin ${name} could not be started: ${outcome.reason}.`)
-    if (outcome.code === null) throw fail(`The exec plugin ${name} was ended by ${outcome.signal}.`)
-    if (outcome.code !== 0) throw fail(`The exec plugin ${name} ended with exit code ${outcome.code}.`)
+    if (outcome.code === null) throw fail(`The exec plugin ${name} was terminated by ${outcome.signal}.`)
+    if (outcome.code !== 0) throw fail(`The exec plugin ${name} exited with code ${outcome.code}.`)
     const held = parseExecCredential(outcome.stdout, this.#plugin.apiVersion, this.#options.clock.now())
     if (typeof held === 'string')
       throw fail(`The exec plugin ${name} returned an invalid credential: ${held}.`)

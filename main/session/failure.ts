@@ -52,25 +52,25 @@ function rootOf(error: unknown): { readonly code: string; readonly text: string 
 }
 
 const words: Readonly<Record<string, (server: string, label: string) => string>> = {
-  ENOTFOUND: server => `The name of ${server} is not known to DNS.`,
-  EAI_AGAIN: server => `DNS did not answer for the name of ${server}.`,
-  ECONNREFUSED: server => `${server} refuses connections: nothing listens there.`,
-  EHOSTUNREACH: server => `There is no route to ${server}.`,
-  ENETUNREACH: server => `There is no network that leads to ${server}.`,
+  ENOTFOUND: server => `DNS lookup failed for ${server}: host not found.`,
+  EAI_AGAIN: server => `DNS lookup failed for ${server}: the DNS server did not respond.`,
+  ECONNREFUSED: server =>
+    `Connection to ${server} refused. Check that the server is running and the port is correct.`,
+  EHOSTUNREACH: server => `No route to ${server}. Check your network or VPN.`,
+  ENETUNREACH: server => `Cannot reach ${server}: the network is unreachable. Check your network or VPN.`,
   ENETDOWN: () => 'The network is down.',
-  ETIMEDOUT: server => `${server} did not accept the connection in time.`,
+  ETIMEDOUT: server => `The connection to ${server} timed out.`,
   ECONNRESET: server => `The connection to ${server} was reset.`,
   EPIPE: server => `The connection to ${server} was closed.`,
   ENOENT: server => `The socket ${server} does not exist.`,
   UND_ERR_SOCKET: server => `The connection to ${server} was closed.`,
-  CHANNEL_LOST: server => `The connection to ${server} ended without a word.`,
-  CHANNEL_SILENT: server => `The connection to ${server} is dead: nothing comes back any more.`,
-  UND_ERR_CONNECT_TIMEOUT: server => `${server} did not accept the connection in time.`,
-  UND_ERR_HEADERS_TIMEOUT: server => `${server} took the request but did not answer in time.`,
-  UND_ERR_BODY_TIMEOUT: server => `${server} stopped in the middle of its answer.`,
+  CHANNEL_LOST: server => `The connection to ${server} closed unexpectedly.`,
+  CHANNEL_SILENT: server => `The connection to ${server} stopped responding.`,
+  UND_ERR_CONNECT_TIMEOUT: server => `The connection to ${server} timed out.`,
+  UND_ERR_HEADERS_TIMEOUT: server => `Timed out waiting for a response from ${server}.`,
+  UND_ERR_BODY_TIMEOUT: server => `Timed out reading the response from ${server}.`,
   CERT_HAS_EXPIRED: server => `The certificate of ${server} has expired.`,
-  CERT_NOT_YET_VALID: server =>
-    `The certificate of ${server} is not valid yet; is this machine's clock right?`,
+  CERT_NOT_YET_VALID: server => `The certificate of ${server} is not valid yet. Check your computer's clock.`,
   CERT_WITHOUT_SAN: server =>
     `The certificate of ${server} has no subject alternative names. Reissue it with the server's name as a SAN.`,
   DEPTH_ZERO_SELF_SIGNED_CERT: unknownAuthority,
@@ -80,25 +80,25 @@ const words: Readonly<Record<string, (server: string, label: string) => string>>
   UNABLE_TO_VERIFY_LEAF_SIGNATURE: unknownAuthority,
   CERT_SIGNATURE_FAILURE: unknownAuthority,
   ERR_SSL_WRONG_VERSION_NUMBER: server =>
-    `${server} does not speak TLS: the address may want http instead of https.`,
-  ERR_SSL_PACKET_LENGTH_TOO_LONG: server => `${server} does not speak TLS.`,
+    `${server} does not use TLS. The URL may need http instead of https.`,
+  ERR_SSL_PACKET_LENGTH_TOO_LONG: server => `${server} does not use TLS.`,
 }
 
 function otherName({ server, clusterLabel, tlsServerName }: Destination): string {
   if (tlsServerName !== '') {
-    return `The certificate of ${server} is for another name than ${tlsServerName}, the tls-server-name of the ${clusterLabel}.`
+    return `The certificate of ${server} is not valid for ${tlsServerName}, the tls-server-name of the ${clusterLabel}.`
   }
-  return `The certificate of ${server} is for another name. If that is intended, the ${clusterLabel} needs tls-server-name.`
+  return `The certificate of ${server} is for a different hostname. If this is expected, set tls-server-name for the ${clusterLabel}.`
 }
 
 function unknownAuthority(server: string, label: string): string {
-  return `The certificate of ${server} was not issued by the authority that the ${label} trusts.`
+  return `The certificate of ${server} is not signed by the CA configured for the ${label}.`
 }
 
 function sentence(code: string, text: string, destination: Destination): string {
   const { server, proxyUrl, clusterLabel } = destination
   if (proxyUrl !== '' && isProxyFailure(code, text)) {
-    return `The proxy ${withoutCredentials(proxyUrl)} did not let the connection to ${server} through: ${text}.`
+    return `The proxy ${withoutCredentials(proxyUrl)} could not connect to ${server}: ${text}.`
   }
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return otherName(destination)
   const known = words[code]
@@ -108,11 +108,11 @@ function sentence(code: string, text: string, destination: Destination): string 
     return `${known(server, clusterLabel)}${through}`
   }
   if (/ALERT_CERTIFICATE_EXPIRED/.test(code))
-    return `${server} refuses the client certificate: it has expired.`
+    return `${server} rejected the client certificate because it has expired.`
   if (/ALERT_CERTIFICATE_REQUIRED/.test(code)) {
-    return `${server} wants a client certificate, and the kubeconfig gives none.`
+    return `${server} requires a client certificate, but the kubeconfig has none.`
   }
-  if (/certificate|ALERT_|TLS|SSL/i.test(code)) return `TLS with ${server} failed: ${text}.`
+  if (/certificate|ALERT_|TLS|SSL/i.test(code)) return `The TLS handshake with ${server} failed: ${text}.`
   return `The connection to ${server} failed: ${text}.`
 }
 

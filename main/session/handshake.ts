@@ -81,7 +81,7 @@ function dispatched(way: Way, request: ChannelRequest, signal: AbortSignal): Pro
       const isOurs = headers['sec-websocket-accept'] === acceptOf(key)
       if (isOurs) return resolve({ status, headers, socket, text: '' })
       socket.destroy()
-      reject(new Error('the answer to the handshake of the WebSocket is not one to ours'))
+      reject(new Error('invalid WebSocket handshake response'))
     },
     onResponseStart: (_controller, status, headers) => {
       head = { status, headers }
@@ -90,7 +90,7 @@ function dispatched(way: Way, request: ChannelRequest, signal: AbortSignal): Pro
       text += chunk.toString('utf8')
       if (text.length < maximumErrorBytes) return
       answered()
-      controller.abort(new Error('the answer is longer than anybody reads'))
+      controller.abort(new Error('the response is too large'))
     },
     onResponseEnd: answered,
     onResponseError: (_controller, error) => {

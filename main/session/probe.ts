@@ -22,7 +22,7 @@ export async function readVersion(send: Send): Promise<string> {
 }
 
 async function readJson(send: Send, path: string, whenThrottled: 'wait' | 'fail' = 'wait'): Promise<unknown> {
-  const purpose = 'read the version of the server'
+  const purpose = 'get the API server version'
   const response = await send({ method: 'GET', path, purpose, whenThrottled, idleTimeout: timeoutMillis })
   return response.json()
 }
@@ -46,7 +46,7 @@ export async function readUserName(send: Send): Promise<string> {
     method: 'POST',
     path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
     body: JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' }),
-    purpose: 'ask who the user is',
+    purpose: 'get the current user',
     whenThrottled: 'fail',
     idleTimeout: timeoutMillis,
   })

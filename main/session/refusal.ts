@@ -19,15 +19,15 @@ export function refusedCredentials(
     target.resolved.server.startsWith('http:') &&
     grant.authorization === ''
   ) {
-    const message = `The server requires credentials, which are never sent over plain HTTP. Use an https:// URL for ${target.resolved.clusterLabel}.`
+    const message = `The API server requires credentials, which are never sent over plain HTTP. Use an https:// URL for ${target.resolved.clusterLabel}.`
     return new AppError({ ...body, message, causes: [body.message] })
   }
   const who = target.type === 'socket' ? 'user' : target.resolved.userLabel
   const isLate = clientUntil !== null && clientUntil.getTime() < now
   const message = isLate
-    ? `The client certificate of the ${who} expired on ${dateText(clientUntil)}: a new one is needed.`
+    ? `The client certificate of the ${who} expired on ${dateText(clientUntil)}. Renew it.`
     : grant.authorization === '' && grant.certificate === null
-      ? `The server does not accept the ${who}: it wants other credentials than the kubeconfig gives.`
-      : `The server refused the credentials of the ${who}. Sign in again.`
+      ? `The API server requires credentials, but the ${who} has none.`
+      : `The API server rejected the credentials of the ${who}. Sign in again.`
   return new AppError({ ...body, message, causes: [body.message] })
 }

@@ -21,7 +21,7 @@ export const webPage: AppErrorBody = {
   kind: 'serverFault',
   reason: 'WebPage',
   message:
-    'A web page came instead of an answer of the Kubernetes API: a login page of the network or of a proxy may be in between, or the address is that of a web site.',
+    'Received a web page instead of a Kubernetes API response. Check the server URL, and whether your network or proxy requires a login.',
 }
 
 /** True for HTML where JSON was asked for. */
@@ -79,7 +79,7 @@ export function parseJson(text: string, parse: (text: string) => unknown = JSON.
   try {
     return parse(text)
   } catch {
-    const message = 'The server sent an answer that is not readable as JSON.'
+    const message = 'The API server response is not valid JSON.'
     // The parser's own words quote the answer; they go no further.
     throw new AppError(/^\s*</.test(text) ? webPage : { kind: 'serverFault', message })
   }

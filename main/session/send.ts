@@ -63,7 +63,7 @@ function refuseSecondIdentity(way: Way, { headers, purpose }: ApiRequest): void 
     kind: 'invalid',
     reason: 'ActsAsAnother',
     resource: purpose,
-    message: 'The context itself acts as another user, who cannot act as a third one.',
+    message: 'Cannot impersonate a user, because this context already uses impersonation.',
   })
 }
 

@@ -315,7 +315,7 @@ class Session implements OpenedSession {
     const said = `${reason.kind} ${reason.message}`
     if (said === this.#logged) return
     this.#logged = said
-    this.#options.log.warn('context not reachable', { context: this.context, reason })
+    this.#options.log.warn('context unreachable', { context: this.context, reason })
   }
 
   /** A request was answered: a sign that the server may be back. The delays stay as they are. */
@@ -469,7 +469,7 @@ class Session implements OpenedSession {
   }
 
   #cancelled(request: ApiRequest): AppError {
-    const message = 'The request was cancelled.'
+    const message = 'The request was canceled.'
     return new AppError({ kind: 'cancelled', context: this.context, resource: request.purpose, message })
   }
 }

@@ -60,10 +60,10 @@ function plainMessage({ status, text: body, headers }: FailedAnswer): string {
   if (status >= 300 && status < 400 && headers.location) {
     // The query of a login redirect can hold session state.
     const [target] = headers.location.split(/[?#]/)
-    return `The server redirected the request to ${target} (status ${status}). Gatehouse does not follow redirects that loop, leave the server or alter a write. Check the server URL in the kubeconfig.`
+    return `The API server redirected the request to ${target} (status ${status}). Gatehouse does not follow redirects that loop, go to another host or alter a write request. Check the server URL in the kubeconfig.`
   }
   if (isText) return body.trim()
-  return `The server answered with status ${status}.`
+  return `The API server returned status ${status}.`
 }
 
 /** What `/readyz?verbose` and its like say of each check that failed. */

@@ -32,7 +32,7 @@ export function refuseThrough(
   if (isProtected) throw protectedThrough(purpose)
   const [, namespace, scheme, name, port] = historyRead.exec(path) ?? []
   if (agreed !== undefined && agreed === `${namespace}/${scheme}:${name}:${port}`) return
-  throw refused('NotAgreed', 'Nobody agreed that this service is asked through the API server.')
+  throw refused('NotAgreed', 'You have not allowed queries to this Service through the API server proxy.')
 }
 
 /** What is refused in a protected context, in words. */
@@ -42,7 +42,7 @@ export function protectedThrough(purpose: string): AppError {
     reason: 'ProtectedContext',
     resource: purpose,
     message:
-      'This context is protected, so Gatehouse asks nothing that stands behind the API server. The protection is lifted in the settings.',
+      'This context is read-only, so requests through the API server proxy are blocked. Allow writes in Settings.',
   })
 }
 
@@ -53,7 +53,7 @@ export function behind(error: AppError): AppError {
   return new AppError({
     ...error.body,
     kind: 'denied',
-    message: `What answers behind the API server wants a sign-in of its own (${status ?? 401}). Gatehouse has none for it.`,
+    message: `The proxied service requires its own authentication (status ${status ?? 401}). Gatehouse has no credentials for it.`,
     causes: [message],
   })
 }

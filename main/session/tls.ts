@@ -48,11 +48,9 @@ export async function loadTls(
 ): Promise<TlsSettings> {
   const { authority, insecure, serverName } = context.tls
   const ca =
-    authority &&
-    (await readMaterial(authority, `certificate authority of the ${context.clusterLabel}`, context))
+    authority && (await readMaterial(authority, `CA certificate of the ${context.clusterLabel}`, context))
   const pair = fromPlugin ?? (await readPair(context))
-  if (ca !== undefined)
-    requireCertificate(ca, `certificate authority of the ${context.clusterLabel}`, context)
+  if (ca !== undefined) requireCertificate(ca, `CA certificate of the ${context.clusterLabel}`, context)
   if (pair !== null) requirePair(pair, context)
   const host = new URL(context.server).hostname.replace(/^\[|\]$/g, '')
   const verified = serverName || host
@@ -114,8 +112,8 @@ export async function readMaterial(
   } catch (error) {
     const missing = (error as NodeJS.ErrnoException).code === 'ENOENT'
     const why = missing ? 'does not exist' : `cannot be read (${(error as Error).message})`
-    const written = material.written === material.path ? '' : `, written as ${material.written}`
-    throw badConfig(context.id, `The ${what} is the file ${material.path}${written}, which ${why}.`, error)
+    const written = material.written === material.path ? '' : ` (configured as ${material.written})`
+    throw badConfig(context.id, `Cannot load the ${what}: the file ${material.path}${written} ${why}.`, error)
   }
 }
 
@@ -125,7 +123,7 @@ function requireCertificate(pem: string, what: string, context: ResolvedContext)
     if (!/-----BEGIN (TRUSTED |X509 )?CERTIFICATE-----/.test(pem)) throw new Error('no PEM certificate found')
     new X509Certificate(pem)
   } catch (error) {
-    throw badConfig(context.id, `The ${what} holds no readable certificate.`, error)
+    throw badConfig(context.id, `The ${what} is not a valid PEM certificate.`, error)
   }
 }
 
@@ -136,9 +134,9 @@ function requirePair(pair: CertificatePair, context: ResolvedContext): void {
   try {
     fits = new X509Certificate(pair.certificate).checkPrivateKey(createPrivateKey(pair.key))
   } catch (error) {
-    throw badConfig(context.id, `The client key ${what} is not readable.`, error)
+    throw badConfig(context.id, `The client key ${what} is not a valid private key.`, error)
   }
-  if (!fits) throw badConfig(context.id, `The client certificate and key ${what} do not belong together.`)
+  if (!fits) throw badConfig(context.id, `The client certificate and key ${what} do not match.`)
 }
 
 function badConfig(context: string, message: string, cause?: unknown): AppError {

@@ -111,7 +111,7 @@ export function refuseWrites(request: ApiRequest, isProtected = true): void {
     kind: 'invalid',
     reason: 'ReadOnly',
     resource: request.purpose,
-    message: `Gatehouse only reads: it sends nothing that could change a cluster, only dry runs and what you agreed to. ${why}`,
+    message: `Request blocked: Gatehouse sends only reads, dry runs and changes that you confirmed. ${why}`,
   })
 }
 
@@ -139,7 +139,7 @@ export function refuseChannels({ path, query, purpose }: ChannelRequest, isProte
     kind: 'invalid',
     reason: 'ReadOnly',
     resource: purpose,
-    message: 'Gatehouse connects to processes and ports of pods and to nothing else.',
+    message: 'Request blocked: streaming connections are allowed only to Pods.',
   })
 }
 
@@ -149,7 +149,7 @@ export function protectedContext(purpose: string): AppError {
     kind: 'invalid',
     reason: 'ProtectedContext',
     resource: purpose,
-    message: `This context is protected, so Gatehouse does not ${purpose}: that could change the cluster. The protection is lifted in the settings.`,
+    message: `Cannot ${purpose}: this context is read-only. Allow writes in Settings.`,
   })
 }
 
@@ -191,38 +191,38 @@ function isBodyless(method: Method): boolean {
 function whyRefused(request: ApiRequest): string | null {
   const { method, path, headers = {} } = request
   const strange = Object.keys(headers).find(name => !headerNames.test(name))
-  if (strange !== undefined) return `This request has a header ${strange}.`
+  if (strange !== undefined) return `The header ${strange} is not allowed.`
   if (method === 'GET') {
-    if (request.body !== undefined) return 'This read has a body.'
+    if (request.body !== undefined) return 'A read request cannot have a body.'
     if (isHistoryRead(request)) return null
-    return isConnection(path) ? 'This path leads through the server to something else.' : null
+    return isConnection(path) ? 'This path is a proxy or streaming endpoint.' : null
   }
-  if (isBodyless(method)) return `A ${method} is only for what stands behind the server.`
+  if (isBodyless(method)) return `${method} is supported only on proxy paths.`
   if (method === 'POST' && isReview(path)) return null
   const segments = segmentsOf(path)
-  if (segments === null) return 'This path can be read in more than one way.'
+  if (segments === null) return 'The path is ambiguous.'
   const place = placeOf(segments)
-  if (place === null || isVerb(place)) return 'This path is no resource.'
+  if (place === null || isVerb(place)) return 'The path is not an API resource.'
   return whyNoDryRun(request, place)
 }
 
 function whyNoDryRun(request: ApiRequest, place: ResourcePlace): string | null {
   const { method, query = {} } = request
-  if (query.dryRun !== 'All') return 'This request is none.'
+  if (query.dryRun !== 'All') return 'This request is not a dry run.'
   if (!takesDryRun(method, place)) return noDryRunText(place)
   switch (method) {
     case 'POST':
-      return (place.name === '') === (place.subresource === '') ? null : 'This path takes no POST.'
+      return (place.name === '') === (place.subresource === '') ? null : 'This path does not accept POST.'
     case 'PUT':
     case 'PATCH':
-      return place.name === '' ? `A ${method} is of one object.` : null
+      return place.name === '' ? `${method} requires an object name.` : null
     case 'DELETE':
       // Read as any other form, the same bytes could say something else.
       return isDryRunDeletion(request.body) && (request.contentType ?? json) === json
         ? null
-        : 'A server that finds a body in a DELETE reads no query: the body has to ask for the dry run too.'
+        : 'The API server ignores query parameters when a DELETE has a body, so the body must also set dryRun.'
     default:
-      return `${String(method)} is no method of the API.`
+      return `The Kubernetes API does not support the method ${String(method)}.`
   }
 }
 
@@ -231,6 +231,6 @@ const json = 'application/json'
 /** Why nothing is sent to a subresource, in a sentence. */
 export function noDryRunText({ group, resource, subresource }: Omit<ResourcePlace, 'name'>): string {
   if (group === '' && resource === 'serviceaccounts' && subresource === 'token')
-    return 'A server issues a real token even where it is asked for a dry run, so none is asked for.'
-  return `Servers are not known to look at the dry run of ${resource}/${subresource}, so none is sent.`
+    return 'The API server issues a real token even in a dry run.'
+  return `The API server may ignore dryRun for ${resource}/${subresource}.`
 }

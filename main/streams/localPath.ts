@@ -10,6 +10,6 @@ export function localPath(written: string, home: string): string {
   if (path.isAbsolute(expanded) && !expanded.includes('\0')) return path.normalize(expanded)
   throw new AppError({
     kind: 'invalid',
-    message: `“${written}” is no absolute path. Write it from the root, or with ~/ from your home folder.`,
+    message: `“${written}” is not an absolute path. Start it with / or ~/.`,
   })
 }

@@ -196,7 +196,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
       if (this.#interruption !== null) return this.#interruption
       if (error instanceof LineTooLong) return this.#malformed(error.message)
       // The parser's own words quote the answer, which may be anything.
-      if (error instanceof SyntaxError) return this.#malformed('it is no JSON')
+      if (error instanceof SyntaxError) return this.#malformed('invalid JSON')
       if (!isAppError(error)) throw error
       if (error.body.reason === headerTimeout) {
         if (step === 'stream') return { type: 'endless' }
@@ -267,7 +267,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
       const response = await this.#api.session.request(this.#pageRequest(token))
       this.#openedAt ??= this.#now()
       const page = decoder.page(decoder.parseJson(await response.text()))
-      if (page === null) return this.#malformed('the answer is no list')
+      if (page === null) return this.#malformed('not a list')
       if (page.columns !== null) this.#store.setColumns(page.columns)
       for (const item of page.items) {
         this.#store.put(item)
@@ -380,7 +380,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
   }
 
   #bookmark(version: string, endsInitialEvents: boolean): Outcome | null {
-    if (version === '') return this.#malformed('a bookmark carries no version')
+    if (version === '') return this.#malformed('a bookmark has no resourceVersion')
     if (this.version === '') {
       if (!endsInitialEvents) return null
       this.#store.commit()
@@ -424,7 +424,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
       if (page?.remaining == null || signal.aborted || this.version !== '') return
       this.#phases.progress(this.#received, page.remaining + 1)
     } catch (error) {
-      if (!signal.aborted) this.#environment.log('info', `no count of ${this.#words()}`, error)
+      if (!signal.aborted) this.#environment.log('info', `cannot count ${this.#words()}`, error)
     }
   }
 
@@ -474,15 +474,15 @@ export class CollectionReader implements Pulsing, ProbeSource {
   }
 
   #malformed(why: string): Outcome {
-    const message = `The answer of the server cannot be read (${why}); the list is read again.`
+    const message = `Invalid response from the API server (${why}). Reloading the list.`
     return { type: 'malformed', error: this.#inPlace({ kind: 'serverFault', message }) }
   }
 
   /** @param rest what came after the last line end */
   #ending(rest: Buffer): Outcome {
     if (rest.length === 0) return { type: this.version === '' ? 'endless' : 'ended' }
-    if (rest[0] !== openingBrace) return this.#malformed('it ends with what is no JSON')
-    const message = 'The connection was lost in the middle of a line.'
+    if (rest[0] !== openingBrace) return this.#malformed('invalid JSON at the end of the stream')
+    const message = 'The connection was lost in the middle of a watch event.'
     return { type: 'cut', error: this.#inPlace({ kind: 'unreachable', message }) }
   }
 

@@ -95,7 +95,7 @@ function noAnswer(request: ApiRequest, milliseconds: number, session: ClusterSes
   return {
     kind: 'unreachable',
     reason: headerTimeout,
-    message: `The server did not answer within ${Math.round(milliseconds / 1000)} seconds.`,
+    message: `The API server did not respond within ${Math.round(milliseconds / 1000)} seconds.`,
     context: session.context,
     resource: request.purpose,
   }

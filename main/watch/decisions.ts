@@ -149,7 +149,7 @@ function wentBack(error: AppErrorBody): AppErrorBody {
     ...error,
     kind: 'gone',
     message:
-      'The server has gone back to an older state, as after a restore from a backup: the list is read again.',
+      "The API server's resourceVersion went backward, for example after a restore from backup. Reloading the list.",
     causes: [error.message],
   }
 }

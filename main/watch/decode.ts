@@ -58,7 +58,7 @@ export class Decoder {
   *events(line: Buffer): Generator<WatchEvent> {
     const event = this.#parse(line)
     if (!isFields(event) || typeof event.type !== 'string' || !isFields(event.object)) {
-      yield { type: 'malformed', why: `a line of ${line.length} bytes is no event of a watch` }
+      yield { type: 'malformed', why: `a line of ${line.length} bytes is not a watch event` }
       return
     }
     const { type, object } = event

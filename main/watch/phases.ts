@@ -146,6 +146,6 @@ export class Phases {
 function noReason(kind: 'loginNeeded' | 'unreachable'): AppErrorBody {
   return {
     kind,
-    message: kind === 'loginNeeded' ? 'The server asks for a new login.' : 'The connection is not ready.',
+    message: kind === 'loginNeeded' ? 'Sign in again to continue.' : 'The connection is not ready.',
   }
 }

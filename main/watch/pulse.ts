@@ -116,7 +116,7 @@ export class Pulse {
     if (result === 'alive') return
     const error: AppErrorBody = {
       kind: 'unreachable',
-      message: `The server has not answered for ${responseTimeoutMs / 1000} seconds.`,
+      message: `The API server has not responded for ${responseTimeoutMs / 1000} seconds.`,
       context: this.#session.context,
     }
     if (this.#lastTrafficAt > sentAt) {
@@ -135,7 +135,7 @@ export class Pulse {
       const response = await this.#session.request({
         method: 'GET',
         path: '/version',
-        purpose: 'check that the server responds',
+        purpose: 'check that the API server responds',
         whenThrottled: 'fail',
         signal: timeout.signal,
       })

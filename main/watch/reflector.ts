@@ -225,7 +225,7 @@ export class Reflector {
   }
 
   async #untilListable(): Promise<void> {
-    const message = `The server offers neither list nor watch for ${this.#words()}.`
+    const message = `The API server does not support list or watch for ${this.#words()}.`
     const error = { kind: 'invalid', message, context: this.#api.context } as const
     this.#phases.show({ type: 'failed', error }, null)
     await this.#bell.wait(Number.POSITIVE_INFINITY)
@@ -270,7 +270,7 @@ export class Reflector {
     try {
       this.#phases.readable(await this.#api.allowedNamespaces('list', this.#target.resource, named))
     } catch (error) {
-      this.#environment.log('warn', `cannot ask where ${this.#words()} may be read`, error)
+      this.#environment.log('warn', `cannot check namespace permissions for ${this.#words()}`, error)
     }
   }
 
@@ -287,8 +287,8 @@ export class Reflector {
 
   /** A bug of ours: said where the user looks, and logged. */
   #broke(error: unknown): void {
-    this.#environment.log('error', `watching ${this.#words()} broke`, error)
-    const message = `Watching ${this.#words()} failed within Gatehouse; the log has the details.`
+    this.#environment.log('error', `watch of ${this.#words()} failed`, error)
+    const message = `Cannot watch ${this.#words()} because of an internal error. See the log in Diagnostics.`
     this.#phases.show({ type: 'failed', error: { kind: 'internal', message } }, null)
   }
 }

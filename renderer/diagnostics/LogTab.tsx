@@ -40,7 +40,7 @@ export function LogTab({ isOpen }: { readonly isOpen: boolean }) {
       />
       {live.error !== null && <Banner meaning="bad">{live.error.message}</Banner>}
       {missed > 0 && (
-        <Banner meaning="unknown">{`${missed} lines came faster than they could be shown. They are in the file.`}</Banner>
+        <Banner meaning="unknown">{`${missed} lines arrived too fast to display. They are in the log file.`}</Banner>
       )}
       {shown.length === 0 ? (
         <NoLines hasLines={lines.length > 0} />
@@ -63,10 +63,10 @@ interface LogToolbarProps {
 }
 
 const levelOptions = [
-  { id: 'debug', label: 'everything' },
-  { id: 'info', label: 'info and worse' },
-  { id: 'warn', label: 'warnings and worse' },
-  { id: 'error', label: 'errors' },
+  { id: 'debug', label: 'All levels' },
+  { id: 'info', label: 'Info and above' },
+  { id: 'warn', label: 'Warnings and errors' },
+  { id: 'error', label: 'Errors' },
 ]
 
 function LogToolbar({ lines, filter, onFilter, waiting, onHold, onCopy }: LogToolbarProps) {
@@ -82,20 +82,20 @@ function LogToolbar({ lines, filter, onFilter, waiting, onHold, onCopy }: LogToo
         />
       </div>
       <Select
-        label="Show"
+        label="Level"
         options={levelOptions}
         value={filter.level}
         onChange={level => onFilter({ ...filter, level: level as LogLevel })}
       />
       <Select
-        label="of"
-        options={[{ id: '', label: 'all contexts' }, ...contexts.map(id => ({ id, label: nameOf(id) }))]}
+        label="Context"
+        options={[{ id: '', label: 'All contexts' }, ...contexts.map(id => ({ id, label: nameOf(id) }))]}
         value={filter.context}
         onChange={context => onFilter({ ...filter, context })}
       />
       <span className={styles.gap} />
       <Button isPressed={waiting !== null} onPress={onHold}>
-        {waiting === null ? 'Pause' : waiting === 0 ? 'Go on' : `Go on with ${waiting} new`}
+        {waiting === null ? 'Pause' : waiting === 0 ? 'Resume' : `Resume (${waiting} new)`}
       </Button>
       <Button onPress={onCopy}>Copy</Button>
     </div>
@@ -138,7 +138,9 @@ function LogList({ lines, isFollowing, omitted }: LogListProps) {
       aria-label="Log lines"
     >
       {omitted > 0 && (
-        <p className={styles.omitted}>{`${omitted} earlier lines fit too: narrow the filter.`}</p>
+        <p
+          className={styles.omitted}
+        >{`${omitted} earlier lines also match. Narrow the filter to see them.`}</p>
       )}
       <ol>
         {lines.map(line => (
@@ -191,11 +193,11 @@ const Line = memo(function Line({
 
 function NoLines({ hasLines }: { readonly hasLines: boolean }) {
   return hasLines ? (
-    <EmptyState title="No line fits" detail="Lines are there, but none fits the filter." />
+    <EmptyState title="No matches" detail="No log lines match the filter." />
   ) : (
     <EmptyState
-      title="Nothing was logged yet"
-      detail="Lines appear here as they are written, from the start of this run on. Earlier runs are in the file."
+      title="No log entries yet"
+      detail="This view shows entries since Gatehouse started. Older entries are in the log file."
     />
   )
 }
@@ -206,9 +208,9 @@ function LogPlace() {
     <p className={styles.foot}>
       {value !== null && (
         <>
-          Since the start of this run. The file: <code>{value.logFile}</code>
-          <Button look="quiet" onPress={() => void copyText(value.logFile, 'the path of the log')}>
-            Copy the path
+          Log file: <code>{value.logFile}</code>{' '}
+          <Button look="quiet" onPress={() => void copyText(value.logFile, 'the log path')}>
+            Copy path
           </Button>
         </>
       )}

@@ -12,11 +12,11 @@ const operationsAtFirst = 12
 export function Operations({ operations }: { readonly operations: readonly OperationSummary[] }) {
   const [isWhole, setIsWhole] = useState(false)
   const shown = isWhole ? operations : operations.slice(0, operationsAtFirst)
-  if (operations.length === 0) return <p className={styles.quiet}>Nothing was answered yet.</p>
+  if (operations.length === 0) return <p className={styles.quiet}>No completed requests yet.</p>
   return (
     <>
       <Table
-        label="Requests by kind"
+        label="Requests by type"
         columns={['Request', 'Count', 'Failed', 'p50', 'p95', 'Slowest', 'Bytes']}
       >
         {shown.map(({ operation, count, failed, p50, p95, slowest, bytes }) => (
@@ -46,9 +46,9 @@ export function Operations({ operations }: { readonly operations: readonly Opera
 }
 
 export function Streams({ streams }: { readonly streams: readonly RequestTiming[] }) {
-  if (streams.length === 0) return <p className={styles.quiet}>None is open.</p>
+  if (streams.length === 0) return <p className={styles.quiet}>No open streams.</p>
   return (
-    <Table label="Open streams" columns={['Stream', 'Open for', 'Last event', 'Bytes', 'Retries']}>
+    <Table label="Open streams" columns={['Stream', 'Age', 'Last event', 'Bytes', 'Retries']}>
       {streams.map(stream => (
         <tr key={stream.id}>
           <th scope="row" title={visibleText(stream.path)}>
@@ -86,14 +86,14 @@ export function Requests({ requests }: { readonly requests: readonly RequestTimi
   return (
     <>
       <Checkbox isChecked={isFailedOnly} onChange={setIsFailedOnly}>
-        Only those that failed
+        Failed only
       </Checkbox>
       {shown.length === 0 ? (
-        <p className={styles.quiet}>None of them failed.</p>
+        <p className={styles.quiet}>No failed requests.</p>
       ) : (
         <Table
-          label="Last requests"
-          columns={['Request', 'Answer', 'First byte', 'Whole', 'Bytes', 'Retries', 'Warnings', 'When']}
+          label="Recent requests"
+          columns={['Request', 'Response', 'First byte', 'Duration', 'Bytes', 'Retries', 'Warnings', 'Time']}
         >
           {shown.map(request => (
             <RequestLine key={request.id} request={request} />
@@ -115,7 +115,7 @@ export function Requests({ requests }: { readonly requests: readonly RequestTimi
 function RequestLine({ request }: { readonly request: RequestTiming }) {
   const { method, path, auditId, headMillis, totalMillis, bytes, retries, warnings, startedAt } = request
   const { text, meaning } = outcomeOf(request)
-  const title = `${path}${auditId === '' ? '' : `\naudit id ${auditId}`}`
+  const title = `${path}${auditId === '' ? '' : `\nAudit ID: ${auditId}`}`
   return (
     <tr title={visibleText(title)}>
       <th scope="row">
@@ -126,7 +126,7 @@ function RequestLine({ request }: { readonly request: RequestTiming }) {
         {meaning !== null && <MeaningMark meaning={meaning} />} {text}
       </td>
       <td>{headMillis === null ? '' : millisText(headMillis)}</td>
-      <td>{totalMillis === null ? 'under way' : millisText(totalMillis)}</td>
+      <td>{totalMillis === null ? 'pending' : millisText(totalMillis)}</td>
       <td>{bytesText(bytes)}</td>
       <td>{countText(retries)}</td>
       <td>{countText(warnings)}</td>

@@ -24,10 +24,7 @@ export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
       <div className={styles.scroll}>
         <ProcessLine figures={latest.process} />
         {context === null ? (
-          <EmptyState
-            title="No request yet"
-            detail="Open a context: what is asked of its server is counted here, by kind of request."
-          />
+          <EmptyState title="No requests yet" detail="Open a context to see its API requests." />
         ) : (
           <Detail timings={latest} context={context} onChoose={setChosen} />
         )}
@@ -46,14 +43,14 @@ function useLatest(value: Timings | null): Timings | null {
 function ProcessLine({ figures }: { readonly figures: ProcessFigures }) {
   const facts = [
     ['Memory', bytesText(figures.residentBytes)],
-    ['Heap in use', `${bytesText(figures.heapUsedBytes)} of ${bytesText(figures.heapTotalBytes)}`],
-    ['Outside the heap', bytesText(figures.externalBytes)],
+    ['Heap used', `${bytesText(figures.heapUsedBytes)} of ${bytesText(figures.heapTotalBytes)}`],
+    ['External memory', bytesText(figures.externalBytes)],
     [
-      'Event loop late',
-      `p50 ${millisText(figures.loopDelayP50)}, p99 ${millisText(figures.loopDelayP99)}, at most ${millisText(figures.loopDelayMaximum)}`,
+      'Event loop delay',
+      `p50 ${millisText(figures.loopDelayP50)}, p99 ${millisText(figures.loopDelayP99)}, max ${millisText(figures.loopDelayMaximum)}`,
     ],
-    ['Watches open', countText(figures.openWatches)],
-    ['Running for', formatDuration(figures.uptime * 1000)],
+    ['Open watches', countText(figures.openWatches)],
+    ['Uptime', formatDuration(figures.uptime * 1000)],
   ] as const
   return (
     <dl className={styles.strip}>
@@ -88,13 +85,13 @@ function Detail({ timings, context, onChoose }: DetailProps) {
       </div>
       {detail !== null && detail.context === context && (
         <>
-          <Section title="By kind of request" aside={`of the last ${countText(detail.requests.length)}`}>
+          <Section title="By request type" aside={`last ${countText(detail.requests.length)} requests`}>
             <Operations operations={detail.operations} />
           </Section>
           <Section title="Open streams" aside={countText(detail.streams.length)}>
             <Streams streams={detail.streams} />
           </Section>
-          <Section title="Last requests">
+          <Section title="Recent requests">
             <Requests requests={detail.requests} />
           </Section>
         </>

@@ -14,9 +14,9 @@ export function SupportTab() {
     return (
       <EmptyState
         meaning="bad"
-        title="The bundle could not be prepared"
+        title="Cannot create the support bundle"
         detail={prepared.error.message}
-        actions={<Button onPress={prepared.again}>Try again</Button>}
+        actions={<Button onPress={prepared.again}>Retry</Button>}
       />
     )
   }
@@ -25,9 +25,8 @@ export function SupportTab() {
     <div className={styles.tab}>
       <div className={styles.intro}>
         <p>
-          One file for those who help with a problem. It is made on this machine, and Gatehouse sends it
-          nowhere. No credential, no content of a kubeconfig and no object of a cluster is in it; below stands
-          all that is.
+          A support bundle is one file to attach to a bug report. Gatehouse does not upload it. It contains no
+          credentials, kubeconfig contents or cluster objects. You can review everything below.
         </p>
         <Checkbox isChecked={hidesNames} onChange={setHidesNames}>
           Hide the names of contexts, clusters, servers, users, namespaces, objects and files
@@ -72,22 +71,22 @@ function Writing({ preview, again }: { readonly preview: BundlePreview; readonly
             isMono
             onChange={setFolder}
             onSubmit={() => void write()}
-            description={`The file will be called ${preview.fileName}`}
+            description={`File name: ${preview.fileName}`}
           />
         </div>
         {isDesktop() && <Button onPress={() => void choose(setFolder)}>Choose…</Button>}
         <Button look="primary" isDisabled={isWriting || folder.trim() === ''} onPress={() => void write()}>
-          Save the bundle
+          Save bundle
         </Button>
-        <Button onPress={again}>Gather anew</Button>
+        <Button onPress={again}>Refresh</Button>
       </div>
       {outcome?.type === 'failed' && <Banner meaning="bad">{outcome.message}</Banner>}
       {outcome?.type === 'written' && (
         <Banner
           meaning="good"
           actions={
-            <Button look="quiet" onPress={() => void copyText(outcome.path, 'the path of the bundle')}>
-              Copy the path
+            <Button look="quiet" onPress={() => void copyText(outcome.path, 'the bundle path')}>
+              Copy path
             </Button>
           }
         >
@@ -100,7 +99,7 @@ function Writing({ preview, again }: { readonly preview: BundlePreview; readonly
 
 async function choose(set: (folder: string) => void): Promise<void> {
   try {
-    const paths = await engine.call('host.pickPaths', { title: 'Save the support bundle in', what: 'folder' })
+    const paths = await engine.call('host.pickPaths', { title: 'Save support bundle', what: 'folder' })
     const [first] = paths ?? []
     if (first !== undefined) set(first)
   } catch (error) {
@@ -114,7 +113,7 @@ function Contents({ preview }: { readonly preview: BundlePreview }) {
   const text = useCall('diagnostics.bundleFile', { id: preview.id, name: chosen })
   return (
     <div className={styles.contents}>
-      <ul className={styles.files} aria-label="Files of the bundle">
+      <ul className={styles.files} aria-label="Bundle files">
         {preview.files.map(({ name, what, bytes }) => (
           <li key={name}>
             <button
@@ -157,7 +156,7 @@ function PreviewText({ text }: { readonly text: string }) {
       {isCut && (
         <Button
           onPress={() => setIsWhole(true)}
-        >{`Show the other ${bytesText(text.length - drawnAtFirst)}`}</Button>
+        >{`Show ${bytesText(text.length - drawnAtFirst)} more`}</Button>
       )}
     </>
   )

@@ -33,26 +33,26 @@ export function ForwardActions({ forward }: ForwardActionsProps) {
     <>
       <Button
         look="quiet"
-        label={`${verb} the forward to ${ref.name}`}
+        label={`${verb} port forward to ${ref.name}`}
         isDisabled={isEnding}
-        onPress={() => void run(method, `${done} the forward to ${ref.name}`)}
+        onPress={() => void run(method, `${done} port forward to ${ref.name}`)}
       >
         {verb}
       </Button>
       <Button
         look="quiet"
-        label={`Copy the address of the forward to ${ref.name}`}
+        label={`Copy address of port forward to ${ref.name}`}
         onPress={() => void copyText(addresses, ports.length === 1 ? 'the address' : 'the addresses')}
       >
         Copy
       </Button>
       <Button
         look="quiet"
-        label={`Forget the forward to ${ref.name}`}
+        label={`Remove port forward to ${ref.name}`}
         isDisabled={isEnding}
-        onPress={() => void run('forwards.forget', `Forgot the forward to ${ref.name}`)}
+        onPress={() => void run('forwards.forget', `Removed port forward to ${ref.name}`)}
       >
-        Forget
+        Remove
       </Button>
     </>
   )

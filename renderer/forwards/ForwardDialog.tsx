@@ -23,16 +23,16 @@ export function ForwardDialog({ context, objectRef, onClose }: ForwardDialogProp
   const { namespace, name } = objectRef
   const ref = { resource: { group, version, resource }, namespace, name }
   const { value, error } = useCall('forwards.choices', { context, ref })
-  const title = `Forward a port of ${visibleText(name)}`
+  const title = `Port forward to ${visibleText(name)}`
   if (value === null)
     return (
       <Dialog title={title} isOpen onClose={onClose} actions={<Button onPress={onClose}>Close</Button>}>
         {error === null ? (
-          <EmptyState title="Reading its ports…" />
+          <EmptyState title="Loading ports…" />
         ) : (
           <EmptyState
             meaning={error.kind === 'invalid' ? 'unknown' : 'bad'}
-            title="There is nothing to forward to"
+            title="Cannot forward a port"
             detail={visibleText(error.message)}
             causes={error.causes}
           />
@@ -45,9 +45,9 @@ export function ForwardDialog({ context, objectRef, onClose }: ForwardDialogProp
 type Address = '127.0.0.1' | '::1' | '0.0.0.0'
 
 const addresses: readonly { readonly id: Address; readonly label: string; readonly detail: string }[] = [
-  { id: '127.0.0.1', label: '127.0.0.1', detail: 'Programs on this machine reach it.' },
-  { id: '::1', label: '::1', detail: 'The same over IPv6.' },
-  { id: '0.0.0.0', label: '0.0.0.0', detail: 'Every machine that reaches this one reaches the pod.' },
+  { id: '127.0.0.1', label: '127.0.0.1', detail: 'Local connections only' },
+  { id: '::1', label: '::1', detail: 'Local connections only (IPv6)' },
+  { id: '0.0.0.0', label: '0.0.0.0', detail: 'Connections from any host on your network' },
 ]
 
 interface FormProps extends ForwardDialogProps {
@@ -69,7 +69,9 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
     try {
       const ports = wantedPorts(draft)
       const forward = await engine.call('forwards.start', { context, ref: objectRef, ports, address })
-      announce(`Forwards to ${objectRef.name} on ${forward.ports.map(({ local }) => local).join(', ')}`)
+      announce(
+        `Forwarding local port ${forward.ports.map(({ local }) => local).join(', ')} to ${objectRef.name}`,
+      )
       onClose()
       openInDock({ kind: 'forwards' })
     } catch (problem) {
@@ -113,7 +115,8 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
       </div>
       {address === '0.0.0.0' && (
         <Banner meaning="warning">
-          Whoever reaches this machine over a network reaches the pod too, without signing in to the cluster.
+          Anyone who can reach your computer over the network can connect to the Pod without cluster
+          credentials.
         </Banner>
       )}
       {failure !== null && (
@@ -144,12 +147,13 @@ function Where({ context, namespace, choices }: WhereProps) {
       <span>
         namespace {visibleText(namespace)}.{' '}
         {first === undefined ? (
-          'There is no pod yet; connections wait for one.'
+          'No Pods yet. Connections wait for a ready Pod.'
         ) : (
           <>
-            {first.isReady ? 'Goes to pod' : 'No pod is ready; connections wait, e.g. for'}{' '}
-            <span className={styles.mono}>{visibleText(first.name)}</span>
-            {others.length > 0 && `, one of ${others.length + 1}; when it ends, to another`}.
+            {' '}
+            {first.isReady ? 'Target Pod:' : 'No Pod is ready. Connections wait for one, such as'}{' '}
+            <span className={styles.mono}>{visibleText(first.name)}</span>{' '}
+            {others.length > 0 && ` (1 of ${others.length + 1}, with automatic failover)`}.{' '}
           </>
         )}
       </span>

@@ -39,10 +39,10 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
         </td>
         <td className={`${styles.pod} ${styles.mono}`} title={pod}>
           {visibleText(pod)}
-          {moves > 0 && <span className={styles.quiet}> moved {counted(moves, 'time')}</span>}
+          {moves > 0 && <span className={styles.quiet}>{counted(moves, 'failover')}</span>}
         </td>
         <td className={styles.number}>
-          {connections.open} open of {connections.total}
+          {connections.open} open, {connections.total} total
         </td>
         <td className={styles.number}>
           {bytesText(bytes.sent)}, {bytesText(bytes.received)}
@@ -95,11 +95,12 @@ function Notes({ forward }: ForwardRowsProps) {
         )}
         {lastFailure !== undefined && (
           <p>
-            <MeaningMark meaning="warning" /> {counted(connections.failed, 'connection')} failed, the last{' '}
-            <Age since={lastFailure.at} /> ago: {visibleText(lastFailure.error.message)}{' '}
+            <MeaningMark meaning="warning" /> {counted(connections.failed, 'connection')} failed, most
+            recently <Age since={lastFailure.at} /> ago: {visibleText(lastFailure.error.message)}{' '}
             {lastFailure.error.causes?.map(cause => (
               <span key={cause} className={styles.cause}>
-                {visibleText(cause)}
+                {' '}
+                {visibleText(cause)}{' '}
               </span>
             ))}
           </p>

@@ -2,7 +2,7 @@ import { useForwards } from '../live/index.ts'
 import { DockTable, EmptyState } from '../ui/index.ts'
 import { ForwardRows } from './ForwardRow.tsx'
 
-const columns = ['Target', 'State', 'On this machine', 'Context', 'Pod', 'Connections', 'Sent, received']
+const columns = ['Target', 'State', 'Local address', 'Context', 'Pod', 'Connections', 'Sent, received']
 
 /** All port-forwards, those that run and those that are remembered. */
 export function ForwardsPanel() {
@@ -11,12 +11,12 @@ export function ForwardsPanel() {
   if (forwards.length === 0)
     return (
       <EmptyState
-        title="No port is forwarded"
-        detail="A forward makes a port of a pod, a Service or a workload reachable on this machine. Choose “Forward a port…” on one of them. Forwards stay listed here until you forget them; after a restart each waits to be started."
+        title="No port forwards"
+        detail="Choose “Port forward…” on a Pod, Service or workload. Port forwards stay in this list until you remove them. After a restart, start them manually."
       />
     )
   return (
-    <DockTable label="Port-forwards" columns={columns}>
+    <DockTable label="Port forwards" columns={columns}>
       {forwards.map(forward => (
         <ForwardRows key={forward.id} forward={forward} />
       ))}

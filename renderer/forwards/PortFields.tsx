@@ -24,10 +24,10 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
     <fieldset className={styles.ports}>
       <legend className="visually-hidden">Ports</legend>
       <div className={styles.port} aria-hidden="true">
-        <span className={styles.quiet}>{mayTypeOther ? 'Port of the pod' : 'Port of the Service'}</span>
-        <span className={styles.quiet}>Port of this machine</span>
+        <span className={styles.quiet}>{mayTypeOther ? 'Pod port' : 'Service port'}</span>
+        <span className={styles.quiet}>Local port</span>
       </div>
-      {choices.ports.length === 0 && <p className={styles.quiet}>Its containers declare no port.</p>}
+      {choices.ports.length === 0 && <p className={styles.quiet}>The containers declare no ports.</p>}
       {choices.ports.map((port, index) => {
         const { isChosen = false, local = '' } = draft.ports[index] ?? {}
         const name = portName(port)
@@ -43,7 +43,7 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
             </Checkbox>
             {port.protocol === 'TCP' && (
               <TextField
-                label={`Port of this machine for ${name}`}
+                label={`Local port for ${name}`}
                 isLabelHidden
                 placeholder="any free port"
                 value={local}
@@ -60,9 +60,9 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
       {mayTypeOther && (
         <div className={styles.port}>
           <TextField
-            label="Another port of the pod"
+            label="Other Pod port"
             isLabelHidden
-            placeholder={choices.ports.length === 0 ? 'a port' : 'another port'}
+            placeholder={choices.ports.length === 0 ? 'a port' : 'other port'}
             value={draft.other.remote}
             onChange={remote => typed({ remote })}
             onSubmit={onSubmit}
@@ -71,7 +71,7 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
             isMono
           />
           <TextField
-            label="Port of this machine for it"
+            label="Local port for the other port"
             isLabelHidden
             placeholder="any free port"
             value={draft.other.local}
@@ -94,7 +94,7 @@ function portName({ asked, name, remote }: Port): string {
 }
 
 function detailOf({ protocol, container, remote, asked, name }: Port): string {
-  if (protocol !== 'TCP') return `${protocol}, which cannot be forwarded`
-  const leads = remote !== 0 && String(remote) !== asked && name !== asked ? `leads to ${remote}` : ''
+  if (protocol !== 'TCP') return `${protocol} cannot be forwarded`
+  const leads = remote !== 0 && String(remote) !== asked && name !== asked ? `target port ${remote}` : ''
   return [leads, container === '' ? '' : `in ${container}`].filter(part => part !== '').join(', ')
 }

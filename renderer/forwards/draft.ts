@@ -76,7 +76,7 @@ export function wantedPorts({ ports, other }: Draft): { asked: string; local: nu
   )
 }
 
-const notAPort = 'A port is a number from 1 to 65535.'
+const notAPort = 'Enter a port from 1 to 65535.'
 
 function portOf(text: string): number | null {
   const port = Number(text)

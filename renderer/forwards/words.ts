@@ -9,10 +9,10 @@ export function stateOf({ phase, reason }: Pick<Forward, 'phase' | 'reason'>): {
   switch (phase) {
     case 'open':
       return reason === undefined
-        ? { meaning: 'good', text: 'open' }
-        : { meaning: 'warning', text: 'open, not current' }
+        ? { meaning: 'good', text: 'active' }
+        : { meaning: 'warning', text: 'active, Pod list stale' }
     case 'waiting':
-      return { meaning: 'warning', text: 'waits for a pod' }
+      return { meaning: 'warning', text: 'waiting for Pod' }
     case 'starting':
       return { meaning: 'unknown', text: 'starting' }
     case 'failed':

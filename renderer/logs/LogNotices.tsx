@@ -13,14 +13,14 @@ export function LogNotices({ facts }: { readonly facts: LogFacts | null }) {
     <>
       {since !== null && (
         <Banner meaning="warning">
-          <strong>Not live.</strong> The connection was lost <Age since={since} /> ago and is made anew.{' '}
+          <strong>Not live.</strong> The connection was lost <Age since={since} /> ago. Reconnecting.{' '}
           {reason?.message}
         </Banner>
       )}
       {problem !== undefined && (
         <Banner meaning={problem.kind === 'denied' ? 'unknown' : 'warning'}>
           {problem.message}
-          {others.length > 0 && ` And ${others.length} more like it.`}
+          {others.length > 0 && ` ${others.length} more containers have a similar error.`}
         </Banner>
       )}
     </>

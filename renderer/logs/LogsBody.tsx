@@ -74,7 +74,7 @@ export function LogsBody({ context, place, isActive, change, elsewhere }: LogsBo
       <LogNotices facts={logs.facts} />
       <SplitPane
         direction="columns"
-        label="Size of the detail"
+        label="Resize details"
         share={34}
         first={
           <Lines
@@ -129,7 +129,7 @@ function Lines(props: LinesProps) {
   const [isEmpty, setIsEmpty] = useState(true)
   const density = useSettings()?.density ?? 'compact'
   return (
-    <div className={styles.lines} role="log" aria-live="off" aria-label={`Lines of ${words}`}>
+    <div className={styles.lines} role="log" aria-live="off" aria-label={`Log lines of ${words}`}>
       <LogLines
         grid={props.grid}
         label={`Log of ${words}`}

@@ -21,7 +21,7 @@ export function LogsPanel({ context, target, isActive }: LogsPanelProps) {
       isActive={isActive}
       change={part => keepPanelPlace(context, { ...place, ...part })}
       elsewhere={{
-        label: 'Open in a tab',
+        label: 'Open in tab',
         open: () => navigate(addressOf.logs(context, target, place)),
       }}
     />

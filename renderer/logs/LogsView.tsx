@@ -26,7 +26,7 @@ export function LogsView({ context, place }: LogsViewProps) {
       change={part =>
         navigate(addressOf.logs(context, place.target, { ...place, ...part }), { replace: true })
       }
-      elsewhere={{ label: 'Open in the dock', open: openElsewhere }}
+      elsewhere={{ label: 'Open in dock', open: openElsewhere }}
     />
   )
 }

@@ -44,7 +44,7 @@ export function SaveDialog(props: SaveDialogProps) {
   if (saved !== null) return <Done saved={saved} onClose={onClose} />
   return (
     <Dialog
-      title="Save the lines"
+      title="Save logs"
       isOpen
       onClose={onClose}
       actions={
@@ -61,15 +61,15 @@ export function SaveDialog(props: SaveDialogProps) {
         isChecked={isFiltered}
         onChange={setIsFiltered}
         isDisabled={!props.isFiltered}
-        description={props.isFiltered ? 'Otherwise every line that is held' : 'No filter is in force'}
+        description={props.isFiltered ? 'Clear to save all buffered lines' : 'No filter is active'}
       >
-        Only what the filter lets through
+        Filtered lines only
       </Checkbox>
       <Checkbox isChecked={hasTimes} onChange={setHasTimes}>
-        The time before each line
+        Include timestamps
       </Checkbox>
       <Checkbox isChecked={hasSources} onChange={setHasSources}>
-        Pod and container before each line
+        Include Pod and container names
       </Checkbox>
       <TextField
         label="File"
@@ -77,8 +77,8 @@ export function SaveDialog(props: SaveDialogProps) {
         value={path}
         onChange={setPath}
         onSubmit={() => void save()}
-        placeholder="A new file in your downloads"
-        description="A path of a file that is not there yet. Lines that made room for others are told in the first line."
+        placeholder="New file in Downloads"
+        description="The file must not exist yet. If older lines were dropped from the buffer, the first line reports how many."
       />
     </Dialog>
   )
@@ -93,14 +93,14 @@ function Done({ saved, onClose }: { readonly saved: Saved; readonly onClose: () 
       onClose={onClose}
       actions={
         <>
-          <Button onPress={() => void copyText(path, 'the path')}>Copy the path</Button>
+          <Button onPress={() => void copyText(path, 'the path')}>Copy path</Button>
           <Button look="primary" autoFocus onPress={onClose}>
             Close
           </Button>
         </>
       }
     >
-      <p>{`${counted(lines, 'line')} (${bytesText(bytes)}) are in`}</p>
+      <p>{`Saved ${counted(lines, 'line')} (${bytesText(bytes)}) to`}</p>
       <code>{path}</code>
     </Dialog>
   )

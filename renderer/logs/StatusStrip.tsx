@@ -15,8 +15,8 @@ const phases: readonly { readonly phase: Phase; readonly word: string; readonly 
     { phase: 'live', word: 'live', meaning: 'good' },
     { phase: 'connecting', word: 'connecting', meaning: null },
     { phase: 'waiting', word: 'waiting to start', meaning: 'unknown' },
-    { phase: 'retrying', word: 'connecting again', meaning: 'warning' },
-    { phase: 'failed', word: 'cannot be read', meaning: 'bad' },
+    { phase: 'retrying', word: 'reconnecting', meaning: 'warning' },
+    { phase: 'failed', word: 'failed', meaning: 'bad' },
     { phase: 'ended', word: 'ended', meaning: null },
   ]
 
@@ -24,27 +24,26 @@ const phases: readonly { readonly phase: Phase; readonly word: string; readonly 
 export function StatusStrip(props: LogParts) {
   const { facts, error } = props.logs
   const { selected } = props.cursor
-  if (facts === null)
-    return <div className={styles.strip}>{error === null ? 'reading…' : 'not followed'}</div>
+  if (facts === null) return <div className={styles.strip}>{error === null ? 'reading…' : 'loading…'}</div>
   const { rate, total, held, pending, dropped, bytes, behind } = facts
   return (
-    <fieldset className={styles.strip} aria-label="State of the logs">
+    <fieldset className={styles.strip} aria-label="Log status">
       {error === null ? <Sources {...props} facts={facts} /> : <Stopped />}
       <span>{`${rate.toLocaleString('en')} ${rate === 1 ? 'line' : 'lines'}/s`}</span>
       <span>
         {total >= held
-          ? `${counted(held, 'line')} held`
-          : `${total.toLocaleString('en')} of ${counted(held, 'line')} held`}
+          ? `${counted(held, 'line')}`
+          : `${total.toLocaleString('en')} of ${counted(held, 'line')}`}
       </span>
-      {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} to go`}</span>}
+      {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} left`}</span>}
       {dropped > 0 && (
         <span className={styles.warned}>
           <MeaningMark meaning="warning" />
-          {`${dropped.toLocaleString('en')} older made room`}
+          {`${dropped.toLocaleString('en')} dropped (buffer full)`}
         </span>
       )}
       <span>{bytesText(bytes)}</span>
-      {behind > 0 && <span>{`${behind.toLocaleString('en')} behind`}</span>}
+      {behind > 0 && <span>{`${behind.toLocaleString('en')} new`}</span>}
       <span className={styles.gap} />
       {selected > 1 && <span>{`${selected.toLocaleString('en')} selected`}</span>}
     </fieldset>
@@ -54,8 +53,7 @@ export function StatusStrip(props: LogParts) {
 function Stopped() {
   return (
     <span className={styles.warned}>
-      <MeaningMark meaning="warning" />
-      not followed any more
+      <MeaningMark meaning="warning" /> disconnected
     </span>
   )
 }

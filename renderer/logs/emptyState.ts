@@ -29,16 +29,13 @@ export function emptyState(logs: EmptyLogs): EmptyWords {
   const { facts, error, words } = logs
   const fails = (failed: AppErrorBody, more: readonly AppErrorBody[] = []) => failure(logs, failed, more)
   if (error !== null) return fails(error)
-  if (facts === null) return passing('Reading the logs', `Of ${words}.`)
+  if (facts === null) return passing('Loading logs', `Source: ${words}.`)
   if (facts.pending !== undefined)
-    return passing(
-      'Filtering',
-      `${facts.pending.toLocaleString('en')} lines are still to be held against it.`,
-    )
+    return passing('Filtering', `${facts.pending.toLocaleString('en')} lines left to check.`)
   if (facts.held > 0)
     return {
-      title: 'No line matches',
-      detail: `${facts.held.toLocaleString('en')} are held, and the filter lets none of them through. New ones appear as they come.`,
+      title: 'No matching lines',
+      detail: `None of the ${facts.held.toLocaleString('en')} buffered lines match the filter. New matches will appear here.`,
       isPassing: false,
       canClear: true,
     }
@@ -56,30 +53,29 @@ function withoutLines(logs: EmptyLogs, sources: readonly LogSource[]): EmptyWord
     return lasting(
       'No containers yet',
       isDump
-        ? `No pod of ${words} is in the dump.`
-        : `No pod of ${words} has a container to read from. When one joins, its lines appear here.`,
+        ? `The snapshot has no Pods for ${words}.`
+        : `No Pods found for ${words}. Logs will appear when a Pod starts.`,
     )
   if (options.previous && (are('failed') || are('ended')))
     return lasting(
-      'No previous run',
-      reason?.message ?? 'No container was restarted, or what it wrote before is not kept any more.',
+      'No previous logs',
+      reason?.message ?? 'No container has restarted, or the node removed the previous logs.',
     )
   if (are('failed') && reason !== undefined) return failure(logs, reason)
   if (are('waiting'))
     return lasting(
       'Waiting to start',
-      reason?.message ?? 'No container has begun yet. Its lines appear as soon as it writes any.',
+      reason?.message ?? 'No container has started yet. Logs will appear when one does.',
     )
-  if (are('connecting')) return passing('Reading the logs', `Of ${words}.`)
+  if (are('connecting')) return passing('Loading logs', `Source: ${words}.`)
   if (are('retrying'))
     return {
-      ...lasting('The connection was lost', reason?.message ?? 'It is made anew.'),
+      ...lasting('Connection lost', reason?.message ?? 'Reconnecting.'),
       meaning: 'warning',
     }
-  const since = options.sinceSeconds === null ? '' : ' in the time chosen under Since'
-  if (are('ended'))
-    return lasting('Nothing was written', `The containers are over and wrote no line${since}.`)
-  return lasting('No lines yet', `Nothing was written${since}. Lines appear here as they come.`)
+  const since = options.sinceSeconds === null ? '' : ' in the selected time range'
+  if (are('ended')) return lasting('No logs', `The containers exited and logged nothing${since}.`)
+  return lasting('No logs yet', `Nothing was logged${since}. New lines will appear here.`)
 }
 
 function failure(
@@ -87,19 +83,19 @@ function failure(
   error: AppErrorBody,
   more: readonly AppErrorBody[] = [],
 ): EmptyWords {
-  if (isNotInDump(error)) return lasting('This dump holds no logs', error.message)
+  if (isNotInDump(error)) return lasting('No logs in this snapshot', error.message)
   const others = [...(error.causes ?? []), ...more.map(({ message }) => message)]
   if (error.kind === 'denied')
     return {
       ...lasting(
-        'You may not read these logs',
-        `That takes the right to list pods and to get pods/log in ${scopeOf(place)}. Whoever runs the cluster can grant it.`,
+        'No permission to read logs',
+        `You need permission to list pods and get pods/log in ${scopeOf(place)}. Ask your cluster administrator.`,
       ),
       meaning: 'unknown',
       causes: [error.message, ...others],
     }
   return {
-    ...lasting(error.kind === 'gone' ? `There is no ${words}` : 'The logs cannot be read', error.message),
+    ...lasting(error.kind === 'gone' ? `Not found: ${words}` : 'Cannot load logs', error.message),
     meaning: error.kind === 'gone' ? 'warning' : 'bad',
     causes: others.length === 0 ? undefined : others,
   }

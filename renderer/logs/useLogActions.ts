@@ -170,7 +170,7 @@ function keyAction(
 async function find({ grid, place }: ActionParts, isBackward: boolean): Promise<void> {
   const { text } = place.looks.search
   if (text === '') {
-    announce('Nothing is looked for: / goes to the search')
+    announce('No search text. Press / to search')
     return
   }
   try {
@@ -184,7 +184,7 @@ async function find({ grid, place }: ActionParts, isBackward: boolean): Promise<
 async function copySelected({ feed, grid }: ActionParts): Promise<void> {
   const selection = grid.current?.selection
   if (selection == null) {
-    announce('No line is selected: click one, and Shift click another')
+    announce('No lines selected. Click a line, then Shift-click to extend the selection')
     return
   }
   try {

@@ -8,8 +8,8 @@ export function useTargetWords(context: ContextId, target: LogTarget): string {
   if (target.type === 'selector') {
     const where = target.namespace === '' ? 'all namespaces' : target.namespace
     return target.labelSelector === ''
-      ? `all pods in ${where}`
-      : `pods with ${target.labelSelector} in ${where}`
+      ? `all Pods in ${where}`
+      : `Pods with ${target.labelSelector} in ${where}`
   }
   const { resource, name } = target.ref
   const kind = discovery?.resources.find(

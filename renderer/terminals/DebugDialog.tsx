@@ -74,7 +74,7 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
   const canWrite = plan !== null && plan.problem === undefined
   return (
     <Dialog
-      title={visibleText(`Debug ${isNode ? 'node' : 'pod'} ${objectRef.name}`)}
+      title={visibleText(`Debug ${isNode ? 'node' : 'Pod'} ${objectRef.name}`)}
       isOpen
       isWide
       onClose={onClose}
@@ -83,16 +83,16 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
           <Button onPress={onClose}>Cancel</Button>
           {plan !== null && (
             <Button autoFocus onPress={() => setPlan(null)}>
-              Change
+              Back
             </Button>
           )}
           {plan === null ? (
             <Button look="primary" isDisabled={refusal !== null || wish.image === ''} onPress={makePlan}>
-              Plan
+              Preview
             </Button>
           ) : (
             <Button look="primary" isDisabled={!canWrite} onPress={() => carryOut(plan)}>
-              {`Create it in ${visibleText(name)}`}
+              {`Create in ${visibleText(name)}`}
             </Button>
           )}
         </>

@@ -24,11 +24,11 @@ export interface DebugFieldsProps {
 }
 
 const profiles: Readonly<Record<DebugTarget['profile'], string>> = {
-  general: 'May trace processes; for a node it sees the host’s processes and files.',
-  baseline: 'Nothing beyond what the baseline pod security standard allows.',
-  restricted: 'Runs as no root, without any privilege, as the restricted standard wants.',
-  netadmin: 'May change and watch the network (NET_ADMIN, NET_RAW).',
-  sysadmin: 'Privileged: may do everything on its node.',
+  general: 'Can trace processes (SYS_PTRACE). On a node, can access host processes and files.',
+  baseline: 'Complies with the baseline Pod Security Standard.',
+  restricted: 'Complies with the restricted Pod Security Standard: non-root, no capabilities.',
+  netadmin: 'Can configure and capture network traffic (NET_ADMIN, NET_RAW).',
+  sysadmin: 'Privileged, with full access to the node.',
 }
 
 /** What a debug container is made of. */
@@ -40,7 +40,7 @@ export function DebugFields({ wish, containers, onChange, onSubmit }: DebugField
         value={wish.image}
         isMono
         autoFocus
-        description="With the tools you need. It is pulled by the node, and remembered for the next time."
+        description="An image with your debugging tools. Gatehouse remembers your choice."
         onChange={image => onChange({ image })}
         onSubmit={onSubmit}
       />
@@ -55,7 +55,7 @@ export function DebugFields({ wish, containers, onChange, onSubmit }: DebugField
       </div>
       {containers === null ? (
         <TextField
-          label="Namespace of the pod"
+          label="Pod namespace"
           value={wish.namespace}
           isMono
           onChange={namespace => onChange({ namespace })}
@@ -64,14 +64,14 @@ export function DebugFields({ wish, containers, onChange, onSubmit }: DebugField
       ) : (
         <div>
           <Select
-            label="Sees the processes of"
+            label="Target container"
             options={[
               ...containers.map(({ name, image }) => ({
                 id: name,
                 label: visibleText(name),
                 detail: visibleText(image),
               })),
-              { id: none, label: 'no container' },
+              { id: none, label: 'none' },
             ]}
             value={wish.target === '' ? none : wish.target}
             onChange={id => onChange({ target: id === none ? '' : id })}
@@ -82,7 +82,7 @@ export function DebugFields({ wish, containers, onChange, onSubmit }: DebugField
         label="Command"
         value={wish.command}
         isMono
-        placeholder="what the image runs, a shell in most"
+        placeholder="default command of the image"
         onChange={command => onChange({ command })}
         onSubmit={onSubmit}
       />

@@ -13,7 +13,7 @@ export function DebugPlanView({ plan }: { readonly plan: DebugPlan }) {
       <p>{plan.summary}</p>
       {plan.problem !== undefined && (
         <Banner meaning="bad">
-          The server would refuse it: {plan.problem.message} {(plan.problem.causes ?? []).join(' ')}
+          The API server rejected the dry run: {plan.problem.message} {(plan.problem.causes ?? []).join(' ')}
         </Banner>
       )}
       {plan.warnings.map(warning => (
@@ -21,22 +21,22 @@ export function DebugPlanView({ plan }: { readonly plan: DebugPlan }) {
           {warning}
         </Banner>
       ))}
-      <Section title="What is written">
+      <Section title="Request">
         <p className={styles.quiet}>
           <code>{`${plan.method} ${plan.path}`}</code>
         </p>
         <div className={styles.written}>
-          <CodeBlock label="YAML of it">{printYaml(plan.object)}</CodeBlock>
+          <CodeBlock label="Request YAML">{printYaml(plan.object)}</CodeBlock>
         </div>
       </Section>
       {plan.result !== null && (
-        <Section title="What the server makes of it">
+        <Section title="Dry run result">
           <div className={styles.diff}>
             <DiffView
               rows={rows}
-              beforeLabel="as written"
-              afterLabel="after the dry run"
-              sameDetail="The server would store it as it is written."
+              beforeLabel="request"
+              afterLabel="dry run result"
+              sameDetail="The API server would store the request unchanged."
             />
           </div>
         </Section>

@@ -31,16 +31,14 @@ export function EndBar({ terminal, onReopen, onClose }: EndBarProps) {
             {visibleText(cause)}
           </span>
         ))}
-        {terminal.leftBehind !== undefined && (
-          <span> {visibleText(terminal.leftBehind)} is still there.</span>
-        )}
+        {terminal.leftBehind !== undefined && <span>{visibleText(terminal.leftBehind)} still exists.</span>}
       </div>
       {terminal.leftBehind !== undefined && <RemoveLeft terminal={terminal} />}
       {hasNoShell && <Button onPress={() => openDebug(terminal.context, podRef)}>Debug container…</Button>}
       {canConnectAgain(terminal) && (
         <span data-reopen="">
           <Button look="primary" keys="Enter" onPress={onReopen}>
-            Connect again
+            Reconnect
           </Button>
         </span>
       )}
@@ -62,7 +60,7 @@ function RemoveLeft({ terminal }: { readonly terminal: Terminal }) {
   }
   return (
     <Button isDisabled={isRemoving} onPress={() => void remove()}>
-      Delete it
+      Delete Pod
     </Button>
   )
 }

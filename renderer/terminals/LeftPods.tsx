@@ -23,7 +23,7 @@ function Left({ left }: { readonly left: LeftPod }) {
     setIsRemoving(true)
     try {
       await engine.call('terminals.removeLeft', { id: left.id })
-      announce(`Deleted pod ${place}`)
+      announce(`Deleted Pod ${place}`)
     } catch (error) {
       announce(errorBody(error).message)
       setIsRemoving(false)
@@ -33,14 +33,14 @@ function Left({ left }: { readonly left: LeftPod }) {
     <Banner
       meaning="warning"
       actions={
-        <Button isDisabled={isRemoving} label={`Delete pod ${place}`} onPress={() => void remove()}>
-          Delete it
+        <Button isDisabled={isRemoving} label={`Delete Pod ${place}`} onPress={() => void remove()}>
+          Delete Pod
         </Button>
       }
     >
       {left.isCertain
-        ? `Pod ${place} of an earlier terminal was not deleted.`
-        : `Pod ${place} may have been created: the answer to that was lost.`}
+        ? `Debug Pod ${place} from an earlier terminal was not deleted.`
+        : `Debug Pod ${place} may have been created, but the response was lost.`}
     </Banner>
   )
 }

@@ -19,28 +19,30 @@ export function LinkDialog({ address, onClose }: LinkDialogProps) {
   }
   return (
     <Dialog
-      title="Leave for this address?"
+      title="Open this link?"
       isOpen
       onClose={onClose}
       actions={
         <>
           <Button autoFocus onPress={onClose}>
-            Stay
+            Cancel
           </Button>
           <Button look={isDesktop() ? 'primary' : 'plain'} onPress={copy}>
-            Copy it
+            Copy link
           </Button>
           {!isDesktop() && (
             <Button look="primary" onPress={open}>
-              Open in a new tab
+              Open link
             </Button>
           )}
         </>
       }
     >
       <div className={styles.body}>
-        <p>A process in the cluster wrote this link. Its text on the screen may say something else.</p>
-        <CodeBlock label="Address">{address}</CodeBlock>
+        <p>
+          This link comes from a process in the cluster. The URL may differ from the text in the terminal.
+        </p>
+        <CodeBlock label="URL">{address}</CodeBlock>
       </div>
     </Dialog>
   )

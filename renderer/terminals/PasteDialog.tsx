@@ -23,13 +23,13 @@ export function PasteDialog({ question, terminal, onPaste, onClose }: PasteDialo
   const rest = text.length - mostShown
   return (
     <Dialog
-      title={lines > 1 ? `Paste ${lines} lines?` : 'Paste this?'}
+      title={lines > 1 ? `Paste ${lines} lines?` : 'Paste this text?'}
       isOpen
       isWide
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>Don't paste</Button>
+          <Button onPress={onClose}>Cancel</Button>
           {hasBreak && <Button onPress={() => onPaste(true)}>Paste as one line</Button>}
           <Button look="primary" autoFocus onPress={() => onPaste(false)}>
             Paste
@@ -40,13 +40,12 @@ export function PasteDialog({ question, terminal, onPaste, onClose }: PasteDialo
       <div className={styles.body}>
         <p>
           {visibleText(
-            `It goes to ${terminal.pod}/${terminal.container} of ${entry?.name ?? terminal.context}.`,
+            `The text will be sent to ${terminal.pod}/${terminal.container} in ${entry?.name ?? terminal.context}.`,
           )}
-          {hasBreak && ' A shell may run each line as it comes.'}
-          {hidden > 0 &&
-            ` ${counted(hidden, 'hidden or control character')} ${hidden === 1 ? 'is' : 'are'} marked below and left out of what is pasted.`}
+          {hasBreak && ' The shell may run each line immediately.'}
+          {hidden > 0 && ` ${counted(hidden, 'hidden or control character')} (marked below) will be removed.`}
         </p>
-        <CodeBlock label="What would be pasted">{text.slice(0, mostShown)}</CodeBlock>
+        <CodeBlock label="Text to paste">{text.slice(0, mostShown)}</CodeBlock>
         {rest > 0 && <p className={styles.quiet}>{`And ${bytesText(rest)} more.`}</p>}
       </div>
     </Dialog>

@@ -22,10 +22,10 @@ export function SearchBar({ found, find, onClose }: SearchBarProps) {
   return (
     <search className={styles.search} onKeyDownCapture={onKeyDown}>
       <TextField
-        label="Find in the output"
+        label="Find in terminal"
         isLabelHidden
         value={text}
-        placeholder="Find in the output"
+        placeholder="Find in terminal"
         autoFocus
         onChange={setText}
         onSubmit={() => find(text, false, false)}
@@ -38,7 +38,7 @@ export function SearchBar({ found, find, onClose }: SearchBarProps) {
       <Button look="quiet" label="Next match" onPress={() => find(text, false, false)}>
         <Icon name="arrowDown" />
       </Button>
-      <Button look="quiet" label="Close the search" onPress={onClose}>
+      <Button look="quiet" label="Close search" onPress={onClose}>
         <Icon name="close" />
       </Button>
     </search>

@@ -24,7 +24,7 @@ export interface ShellDialogProps {
   readonly onClose: () => void
 }
 
-const verbs = { shell: 'Open a shell', attach: 'Attach to the process' } as const
+const verbs = { shell: 'Open a shell', attach: 'Attach to process' } as const
 
 /** Opens a terminal at once where nothing is to be chosen; else asks for the pod and the container. */
 export function ShellDialog(props: ShellDialogProps) {
@@ -39,7 +39,7 @@ export function ShellDialog(props: ShellDialogProps) {
   const problem =
     refusal ??
     choices.error?.message ??
-    (choices.value !== null && pods.length === 0 ? `${objectRef.name} has no pod now.` : null)
+    (choices.value !== null && pods.length === 0 ? `${objectRef.name} has no Pods.` : null)
   const title = `${verbs[kind]} in ${objectRef.name}`
   if (problem !== null) return <Refused title={title} problem={problem} onClose={onClose} />
   if (pod === undefined) return <Reading title={title} onClose={onClose} />
@@ -86,7 +86,7 @@ function InPod({
       kind === 'shell' ? { kind, ...target, command: [] } : { kind, ...target },
       kind === 'shell' || to.isTty,
     ).then(
-      () => announce(`${kind === 'shell' ? 'Shell' : 'Attached'} in ${pod}, ${to.name}`),
+      () => announce(`${kind === 'shell' ? 'Opened a shell in' : 'Attached to'} ${pod}, ${to.name}`),
       (failure: unknown) => announce(errorBody(failure).message),
     )
   }
@@ -101,7 +101,7 @@ function InPod({
   if (failure !== null) return <Refused title={title} problem={failure.message} onClose={onClose} />
   if (containers === null) return <Reading title={title} onClose={onClose} />
   if (one === undefined)
-    return <Refused title={title} problem={`No container of ${pod} runs.`} onClose={onClose} />
+    return <Refused title={title} problem={`No container in ${pod} is running.`} onClose={onClose} />
   return (
     <Dialog
       title={title}
@@ -144,7 +144,7 @@ function InPod({
         />
         {!one.isRunning && <Chip meaning="warning">not running</Chip>}
         {kind === 'attach' && !one.hasInput && (
-          <p className={styles.quiet}>It reads no input (stdin is not set): its output is shown alone.</p>
+          <p className={styles.quiet}>This container does not set stdin, so you can only view its output.</p>
         )}
       </div>
     </Dialog>
@@ -191,7 +191,7 @@ function Reading({ title, onClose }: { readonly title: string; readonly onClose:
       onClose={onClose}
       actions={<Button onPress={onClose}>Cancel</Button>}
     >
-      <p>Reading the pod…</p>
+      <p>Loading Pod…</p>
     </Dialog>
   )
 }

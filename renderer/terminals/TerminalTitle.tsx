@@ -30,7 +30,7 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
         {visibleText(entry?.name ?? terminal.context)}
         {entry?.isProtected === true && (
           <span className={styles.lock}>
-            <Icon name="lock" /> protected
+            <Icon name="lock" /> read-only
           </span>
         )}
       </span>
@@ -44,27 +44,27 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
       )}
       {phase === 'connecting' && <span role="status">{visibleText(terminal.progress ?? 'connecting…')}</span>}
       {phase === 'open' && kind !== 'shell' && !hasOutput && (
-        <span role="status">A prompt that came before may be missing: press Enter for another.</span>
+        <span role="status">If you don't see a prompt, press Enter.</span>
       )}
       <span className={styles.gap} />
       <span className={styles.leave}>
-        <KeyHint keys="Mod Shift ↑" /> leaves
+        <KeyHint keys="Mod Shift ↑" /> to leave terminal
       </span>
       {isTty && <span className={styles.size}>{`${size.columns} × ${size.rows}`}</span>}
-      <Button look="quiet" label="Find in the output" onPress={onFind}>
+      <Button look="quiet" label="Find in terminal" onPress={onFind}>
         <Icon name="search" />
       </Button>
       {!isTty && phase === 'open' && (
         <Button look="quiet" onPress={() => void endInput()}>
-          End input
+          Close stdin
         </Button>
       )}
       {terminal.canReopen && phase !== 'open' && phase !== 'connecting' && (
         <Button look="quiet" onPress={onReopen}>
-          Connect again
+          Reconnect
         </Button>
       )}
-      <Button look="quiet" label="Close the terminal" onPress={onClose}>
+      <Button look="quiet" label="Close terminal" onPress={onClose}>
         <Icon name="close" />
       </Button>
     </header>

@@ -17,14 +17,14 @@ export function endWords(terminal: Terminal): EndWords | null {
     case 'ended':
       return { ...exitWords(terminal.exitCode), ...(detail === '' ? {} : { detail }) }
     case 'lost':
-      if (isProtected(terminal)) return { meaning: 'warning', title: 'Ended by Gatehouse.', detail }
+      if (isProtected(terminal)) return { meaning: 'warning', title: 'Closed by Gatehouse.', detail }
       return {
         meaning: 'bad',
-        title: 'The connection was lost.',
-        detail: detail === '' ? 'Whether the process still runs is not known.' : detail,
+        title: 'Connection lost.',
+        detail: detail === '' ? 'The process may still be running.' : detail,
       }
     case 'failed':
-      return { meaning: 'bad', title: 'It could not be opened.', detail }
+      return { meaning: 'bad', title: 'Cannot open the terminal.', detail }
   }
 }
 
@@ -39,23 +39,23 @@ function isProtected({ reason }: Terminal): boolean {
 
 /** Exit codes in the words of shells: 128 and more are signals. */
 function exitWords(code: number | undefined): EndWords {
-  if (code === undefined) return { meaning: 'unknown', title: 'Ended; no exit code was told.', detail: '' }
-  if (code === 0) return { meaning: 'good', title: 'Ended with exit code 0.', detail: '' }
+  if (code === undefined) return { meaning: 'unknown', title: 'Exited with an unknown code.', detail: '' }
+  if (code === 0) return { meaning: 'good', title: 'Exited with code 0.', detail: '' }
   return {
     meaning: 'warning',
-    title: `Ended with exit code ${code}.`,
+    title: `Exited with code ${code}.`,
     detail: codes[code] ?? signalWords(code),
   }
 }
 
 const codes: Readonly<Record<number, string>> = {
-  126: 'The command was found and may not be run.',
+  126: 'The command is not executable.',
   127: 'The command was not found.',
-  130: 'Interrupted, as by Ctrl+C.',
-  137: 'Killed (SIGKILL): by hand, with its pod, or because memory ran out.',
-  143: 'Asked to end (SIGTERM), as when its pod is deleted.',
+  130: 'Interrupted (SIGINT), for example by Ctrl+C.',
+  137: 'Killed (SIGKILL): out of memory, Pod deleted, or killed manually.',
+  143: 'Terminated (SIGTERM), for example because the Pod was deleted.',
 }
 
 function signalWords(code: number): string {
-  return code > 128 && code < 193 ? `Ended by signal ${code - 128}.` : ''
+  return code > 128 && code < 193 ? `Terminated by signal ${code - 128}.` : ''
 }

@@ -61,5 +61,5 @@ export class OutputFlow {
 
 /** Cuts off a command that was begun before the gap. */
 function gapText(bytes: number): string {
-  return `\u0018\u001b[0m\r\n… ${bytesText(bytes)} of output left out …\r\n`
+  return `\u0018\u001b[0m\r\n… ${bytesText(bytes)} of output omitted …\r\n`
 }

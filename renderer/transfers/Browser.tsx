@@ -41,12 +41,12 @@ function Address({ open }: { readonly open: OpenFolder }) {
   const [typed, setTyped] = useState(folder)
   return (
     <div className={styles.address}>
-      <Button label="Folder above" isDisabled={folder === '/'} onPress={up}>
+      <Button label="Parent folder" isDisabled={folder === '/'} onPress={up}>
         <Icon name="arrowUp" />
       </Button>
       <div className={styles.addressField}>
         <TextField
-          label="Folder in the container"
+          label="Container path"
           isLabelHidden
           isMono
           value={typed}
@@ -55,14 +55,14 @@ function Address({ open }: { readonly open: OpenFolder }) {
         />
       </div>
       <Button look="quiet" onPress={again}>
-        Read again
+        Refresh
       </Button>
     </div>
   )
 }
 
 function Reading() {
-  return useLater(200) ? <EmptyState title="Reading the folder…" /> : null
+  return useLater(200) ? <EmptyState title="Loading folder…" /> : null
 }
 
 /** Takes the focus that the list had, so that Backspace goes on working. */
@@ -73,7 +73,7 @@ function Unlisted({ error, onDebug }: { readonly error: AppErrorBody; readonly o
     <div ref={region} className={styles.unlisted} tabIndex={-1}>
       <EmptyState
         meaning={error.kind === 'denied' ? 'warning' : 'bad'}
-        title="The folder cannot be listed"
+        title="Cannot list the folder"
         detail={visibleText(error.message)}
         causes={error.causes}
         actions={error.reason === 'NoShell' ? <Button onPress={onDebug}>Debug container…</Button> : undefined}

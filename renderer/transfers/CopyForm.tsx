@@ -27,14 +27,14 @@ export function CopyForm(props: CopyFormProps) {
       // Whoever chose to copy from here goes on with the path; the other way the folder is chosen above.
       key={isFrom ? 'to' : 'from'}
       autoFocus={!isFrom}
-      label={isFrom ? 'To a path on this machine' : 'A file or folder of this machine'}
+      label={isFrom ? 'Local destination' : 'Local file or folder'}
       value={local}
       completions={completions}
       placeholder={isFrom ? '~/Downloads/' : '~/app.conf'}
       hint={
         isFrom
-          ? 'Into a folder that is there, or under a new name. Tab completes.'
-          : 'It goes into the folder that is shown above. Tab completes.'
+          ? 'An existing folder or a new name. Press Tab to complete.'
+          : 'Uploads to the folder shown above. Press Tab to complete.'
       }
       isCompact
       onChange={onLocal}
@@ -43,9 +43,9 @@ export function CopyForm(props: CopyFormProps) {
   )
   const inContainer = (
     <div className={styles.fact}>
-      <span className={styles.label}>{isFrom ? 'From the container' : 'Into the container'}</span>
+      <span className={styles.label}>{isFrom ? 'Container source' : 'Container destination'}</span>
       {isFrom && source === '' ? (
-        <span className={styles.quiet}>Choose an entry above.</span>
+        <span className={styles.quiet}>Select a file or folder above.</span>
       ) : (
         <code className={styles.path}>{visibleText(isFrom ? source : folder)}</code>
       )}
@@ -78,7 +78,7 @@ function Failure({ failure, onOverwrite, onDebug }: FailureProps) {
         <p>{visibleText(message)}</p>
         {isThere && (
           <p className={styles.quiet}>
-            Overwriting replaces a file. A folder is filled: files of the same name are replaced, others stay.
+            Overwriting replaces files with the same name. Other files in the folder are kept.
           </p>
         )}
         {causes.map(cause => (

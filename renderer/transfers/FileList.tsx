@@ -37,7 +37,7 @@ export function FileList({ open, files }: FileListProps) {
         ref={list}
         className={styles.list}
         role="listbox"
-        aria-label="Entries of the folder"
+        aria-label="Folder contents"
         aria-activedescendant={file === null ? undefined : `${id}${at}`}
         tabIndex={0}
         onKeyDown={onKeyDown}
@@ -59,10 +59,9 @@ export function FileList({ open, files }: FileListProps) {
       </div>
       <p className={styles.count}>
         {isCut
-          ? `${counted(files.length, 'entry', 'entries')} are shown; there are more. Type the path of one that is not.`
-          : counted(files.length, 'entry', 'entries')}
-        <span className={styles.gap} />
-        Enter opens, Backspace goes up
+          ? `Showing the first ${counted(files.length, 'entry', 'entries')}. Type a path to reach the others.`
+          : counted(files.length, 'entry', 'entries')}{' '}
+        <span className={styles.gap} /> Enter opens, Backspace goes up
       </p>
     </>
   )

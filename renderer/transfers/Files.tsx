@@ -20,8 +20,8 @@ export interface FilesProps {
 type Direction = 'fromContainer' | 'toContainer'
 
 const directions = [
-  { id: 'fromContainer', title: 'Copy to this machine' },
-  { id: 'toContainer', title: 'Copy from this machine' },
+  { id: 'fromContainer', title: 'Download' },
+  { id: 'toContainer', title: 'Upload' },
 ] as const
 
 /** A container's folders above, and what is to be copied below. */
@@ -92,7 +92,7 @@ export function Files({ place, firstFolder, objectRef, onClose }: FilesProps) {
           isDisabled={!isReady || starting.isChecking}
           onPress={() => start()}
         >
-          {starting.isChecking ? 'Looking at both sides…' : 'Copy'}
+          {starting.isChecking ? 'Checking paths…' : 'Copy'}
         </Button>
       </div>
     </div>

@@ -20,7 +20,7 @@ export function FilesDialog({ context, objectRef, container, onClose }: FilesDia
   const refusal = streamRefusal(useContextEntry(context))
   const { value, error } = useStream('objects.watch', refusal === null ? { context, ref: objectRef } : null)
   const failure = error ?? (value?.status.phase === 'failed' ? value.status.error : null)
-  const title = `Files of ${objectRef.name}`
+  const title = `Files in ${objectRef.name}`
   const pod = value?.object ?? null
   if (pod !== null && refusal === null)
     return (
@@ -45,11 +45,11 @@ function Reading({ problem, isRefused }: { readonly problem: string | null; read
     return (
       <EmptyState
         meaning={isRefused ? 'unknown' : 'bad'}
-        title={isRefused ? 'No files are shown here' : 'The pod cannot be read'}
+        title={isRefused ? 'Files unavailable' : 'Cannot load the Pod'}
         detail={visibleText(problem)}
       />
     )
-  return isLate ? <EmptyState title="Reading the pod…" /> : null
+  return isLate ? <EmptyState title="Loading Pod…" /> : null
 }
 
 /** Init containers are over in most pods; those that run can be looked into. */
@@ -69,7 +69,7 @@ function InPod({ context, objectRef, container, containers, isGone, onClose }: I
     containers.find(({ isRunning }) => isRunning) ??
     containers[0]
   const entry = useContextEntry(context)
-  if (one === undefined) return <EmptyState title="This pod has no container" />
+  if (one === undefined) return <EmptyState title="This Pod has no containers" />
   const { namespace, name: pod } = objectRef
   return (
     <>
@@ -87,7 +87,7 @@ function InPod({ context, objectRef, container, containers, isGone, onClose }: I
           value={one.name}
           onChange={choose}
         />
-        {isGone && <Chip meaning="bad">the pod was deleted</Chip>}
+        {isGone && <Chip meaning="bad">Pod deleted</Chip>}
       </div>
       {one.isRunning ? (
         <Files
@@ -101,7 +101,7 @@ function InPod({ context, objectRef, container, containers, isGone, onClose }: I
         <EmptyState
           meaning="unknown"
           title={`${one.name} is not running`}
-          detail="Files can be listed and copied while a container runs. Choose another container, or come back when it does."
+          detail="Files are available only while a container is running. Choose another container, or try again later."
         />
       )}
     </>

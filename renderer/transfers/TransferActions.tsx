@@ -29,10 +29,10 @@ export function TransferActions({ transfer }: TransferActionsProps) {
     return (
       <Button
         look="quiet"
-        label={`Cancel the copy of ${name}`}
+        label={`Cancel transfer of ${name}`}
         isDisabled={isBusy}
         onPress={() =>
-          void run(() => engine.call('transfers.cancel', { id }), `Cancelled the copy of ${name}`)
+          void run(() => engine.call('transfers.cancel', { id }), `Canceled transfer of ${name}`)
         }
       >
         Cancel
@@ -58,23 +58,23 @@ export function TransferActions({ transfer }: TransferActionsProps) {
           isDisabled={isBusy}
           onPress={() => void run(again, `Copying ${name}`)}
         >
-          {isThere ? 'Overwrite' : 'Again'}
+          {isThere ? 'Overwrite' : 'Copy again'}
         </Button>
       )}
       <Button
         look="quiet"
-        label={`Copy the path ${destination}`}
+        label={`Copy path ${destination}`}
         onPress={() => void copyText(destination, 'the path')}
       >
         Copy path
       </Button>
       <Button
         look="quiet"
-        label={`Forget the copy of ${name}`}
+        label={`Remove transfer of ${name}`}
         isDisabled={isBusy}
-        onPress={() => void run(() => engine.call('transfers.forget', { id }), `Forgot the copy of ${name}`)}
+        onPress={() => void run(() => engine.call('transfers.forget', { id }), `Removed transfer of ${name}`)}
       >
-        Forget
+        Remove
       </Button>
     </>
   )

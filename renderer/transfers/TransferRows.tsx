@@ -24,7 +24,7 @@ export function TransferRows({ transfer }: TransferRowsProps) {
         <th scope="row" className={styles.paths}>
           <span className={styles.quiet}>
             <Icon name={isFrom ? 'arrowDown' : 'arrowUp'} />
-            {isFrom ? 'to this machine' : 'from this machine'}
+            {isFrom ? 'download' : 'upload'}
           </span>
           <span className={styles.path} title={source}>
             {visibleText(source)}
@@ -41,7 +41,7 @@ export function TransferRows({ transfer }: TransferRowsProps) {
             <Chip meaning={meaning}>{text}</Chip>
             {refusedCount > 0 && (
               <Button look="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>
-                {isOpen ? 'Hide' : 'Show'} {counted(refusedCount, 'entry', 'entries')} left out
+                {isOpen ? 'Hide' : 'Show'} {counted(refusedCount, 'skipped entry', 'skipped entries')}
               </Button>
             )}
           </div>
@@ -78,7 +78,7 @@ function Amount({ transfer }: TransferRowsProps) {
       {phase === 'running' && (
         <progress
           className={styles.meter}
-          aria-label={`Copied of ${source}`}
+          aria-label={`Progress of ${source}`}
           max={Math.max(totalBytes ?? 0, bytes, 1)}
           {...(totalBytes === null ? {} : { value: bytes })}
         />
@@ -114,11 +114,11 @@ function Refused({ transfer }: TransferRowsProps) {
   return (
     <tr>
       <td colSpan={4}>
-        <ul className={styles.refused} aria-label="What was left out">
+        <ul className={styles.refused} aria-label="Skipped entries">
           {refused.map(({ path, why }, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: an archive may hold an entry twice; the list only grows
             <li key={index}>
-              <code>{visibleText(path === '' ? 'an entry' : path)}</code>
+              <code>{visibleText(path === '' ? '(unnamed)' : path)}</code>
               <span>{visibleText(why)}</span>
             </li>
           ))}

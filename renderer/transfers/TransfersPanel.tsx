@@ -2,7 +2,7 @@ import { useTransfers } from '../live/index.ts'
 import { DockTable, EmptyState } from '../ui/index.ts'
 import { TransferRows } from './TransferRows.tsx'
 
-const columns = ['Copy', 'Container', 'Progress']
+const columns = ['Transfer', 'Container', 'Progress']
 
 /** All copies of this run, the newest first. */
 export function TransfersPanel() {
@@ -11,12 +11,12 @@ export function TransfersPanel() {
   if (transfers.length === 0)
     return (
       <EmptyState
-        title="No files were copied"
-        detail="Choose “Files…” on a pod to browse its containers and to copy files and folders from and to this machine. Copies go on while you work elsewhere, and are listed here until Gatehouse ends."
+        title="No file transfers"
+        detail="Choose “Files…” on a Pod to download or upload files. Transfers run in the background and stay in this list until you quit Gatehouse."
       />
     )
   return (
-    <DockTable label="Copies of files" columns={columns}>
+    <DockTable label="File transfers" columns={columns}>
       {transfers.map(transfer => (
         <TransferRows key={transfer.id} transfer={transfer} />
       ))}

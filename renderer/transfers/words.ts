@@ -16,12 +16,12 @@ export function stateOf({ phase, refusedCount }: Transfer): {
       return { text: 'copying' }
     case 'done':
       return refusedCount > 0
-        ? { meaning: 'warning', text: 'done in part' }
+        ? { meaning: 'warning', text: 'partly done' }
         : { meaning: 'good', text: 'done' }
     case 'failed':
       return { meaning: 'bad', text: 'failed' }
     case 'cancelled':
-      return { meaning: 'unknown', text: 'cancelled' }
+      return { meaning: 'unknown', text: 'canceled' }
   }
 }
 
@@ -29,7 +29,7 @@ export function stateOf({ phase, refusedCount }: Transfer): {
 export function amountText({ bytes, totalBytes }: Pick<Transfer, 'bytes' | 'totalBytes'>): string {
   if (totalBytes === null || totalBytes < bytes) return bytesText(bytes)
   const percent = totalBytes === 0 ? 100 : Math.floor((100 * bytes) / totalBytes)
-  return `${bytesText(bytes)} of ${bytesText(totalBytes)}, ${percent} %`
+  return `${bytesText(bytes)} of ${bytesText(totalBytes)}, ${percent}%`
 }
 
 /** Its pace while it runs, and what it came to afterwards. @param now milliseconds since the epoch */
@@ -37,7 +37,7 @@ export function paceText(transfer: Transfer, now: number): string {
   const { phase, bytes, totalBytes, bytesPerSecond, files, startedAt, endedAt } = transfer
   if (phase !== 'running')
     return `${counted(files, 'entry', 'entries')} in ${spentText((endedAt ?? now) - startedAt)}`
-  if (bytesPerSecond === 0) return now - startedAt > patience ? 'nothing moves just now' : 'starting'
+  if (bytesPerSecond === 0) return now - startedAt > patience ? 'stalled' : 'starting'
   const left = totalBytes === null || totalBytes <= bytes ? null : (totalBytes - bytes) / bytesPerSecond
   const rate = `${bytesText(bytesPerSecond)}/s`
   return left === null ? rate : `${rate}, ${formatDuration(Math.ceil(left) * 1000)} left`

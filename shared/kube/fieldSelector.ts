@@ -65,8 +65,7 @@ function splitUnescaped(text: string): readonly FieldTerm[] {
 
 function readFieldTerm(term: string, at: number): FieldRequirement {
   const match = /^([^=!]*)(!=|==|=)([\s\S]*)$/.exec(term)
-  if (match === null)
-    throw new Refusal(`"${term}" is no field requirement: field=value or field!=value is expected`, at)
+  if (match === null) throw new Refusal(`"${term}" is invalid: expected field=value or field!=value`, at)
   const [, field = '', operator = '', raw = ''] = match
   if (field === '') throw new Refusal('a field name is missing', at)
   return { field, negated: operator === '!=', value: unescapeField(raw, at + field.length + operator.length) }
@@ -76,7 +75,7 @@ function unescapeField(text: string, at: number): string {
   let value = ''
   for (let index = 0; index < text.length; index++) {
     const character = text[index]
-    if (character === '=') throw new Refusal('"=" in a value must be written "\\="', at + index)
+    if (character === '=') throw new Refusal('escape "=" in a value as "\\="', at + index)
     if (character !== '\\') {
       value += character
       continue

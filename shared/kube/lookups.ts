@@ -60,7 +60,7 @@ export function listObjects(source: ObjectSource, wanted: LookedFor, namespace: 
     case 'notServed':
       return { state: 'known', items: [] }
     case 'loading':
-      return { state: 'unknown', why: `${wanted.kind} objects${placed(namespace)} are still being read.` }
+      return { state: 'unknown', why: `Loading ${wanted.kind} objects${placed(namespace)}.` }
     case 'unreadable':
       return { state: 'unknown', why: known.error.message, gap: known.error }
   }
@@ -112,7 +112,7 @@ export function findObject(
     case 'notServed':
       return { state: 'absent' }
     case 'loading':
-      return { state: 'unknown', why: `${wanted.kind} ${name}${placed(namespace)} is still being read.` }
+      return { state: 'unknown', why: `Loading ${wanted.kind} ${name}${placed(namespace)}.` }
     case 'unreadable':
       return { state: 'unknown', why: known.error.message, gap: known.error }
   }

@@ -161,11 +161,11 @@ function readKey(reader: Reader): string {
   const prefix = slash < 0 ? null : key.slice(0, slash)
   if (name.length > 63 || !/^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/.test(name))
     throw new Refusal(
-      `"${name}" is no label name: up to 63 letters, digits, "-", "_" and ".", a letter or digit at both ends`,
+      `"${name}" is not a valid label name: use up to 63 letters, digits, "-", "_" or ".", starting and ending with a letter or digit`,
       at,
     )
   if (prefix !== null && (prefix.length > 253 || !isSubdomain(prefix)))
-    throw new Refusal(`"${prefix}" is no label prefix: it must be a lower-case DNS name`, at)
+    throw new Refusal(`"${prefix}" is not a valid label prefix: use a lowercase DNS name`, at)
   return key
 }
 
@@ -179,7 +179,7 @@ function readValue(reader: Reader): string {
   const value = reader.take()
   if (value.length > 63 || !/^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$/.test(value))
     throw new Refusal(
-      `"${value}" is no label value: up to 63 letters, digits, "-", "_" and ".", a letter or digit at both ends`,
+      `"${value}" is not a valid label value: use up to 63 letters, digits, "-", "_" or ".", starting and ending with a letter or digit`,
       at,
     )
   return value
@@ -188,7 +188,7 @@ function readValue(reader: Reader): string {
 function readInteger(reader: Reader): string {
   const at = reader.at
   const value = reader.word('an integer')
-  if (!isInteger(value)) throw new Refusal(`"${value}" is no integer`, at)
+  if (!isInteger(value)) throw new Refusal(`"${value}" is not an integer`, at)
   return value
 }
 

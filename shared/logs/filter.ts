@@ -58,7 +58,7 @@ function compiled(pattern: string, isCaseSensitive: boolean): RE2JS {
       {
         kind: 'invalid',
         reason: 'InvalidPattern',
-        message: `This is no pattern: ${faultOf(pattern, error)}. Patterns are written in the syntax of RE2; to look for the text itself, turn patterns off.`,
+        message: `Invalid regular expression: ${faultOf(pattern, error)}. Use RE2 syntax, or turn off Regex to search for plain text.`,
       },
       { cause: error },
     )
@@ -68,7 +68,7 @@ function compiled(pattern: string, isCaseSensitive: boolean): RE2JS {
 /** What is wrong and at which character, counted from 1. */
 function faultOf(pattern: string, error: unknown): string {
   const fault = error as { readonly error?: unknown; readonly input?: unknown }
-  const why = typeof fault.error === 'string' ? fault.error : 'it cannot be read'
+  const why = typeof fault.error === 'string' ? fault.error : 'syntax error'
   const part = typeof fault.input === 'string' ? fault.input.replace(/^\(\?i\)/, '') : ''
   if (part === '' || part === pattern) return `${why}${unclosed(pattern, why)}`
   const at = pattern.indexOf(part)
@@ -85,7 +85,7 @@ function unclosed(pattern: string, why: string): string {
     else if (character === ')' && open.pop() === undefined) return ` at character ${at + 1}`
   }
   const last = open.at(-1)
-  return last === undefined || !why.includes(')') ? '' : `, for the one at character ${last + 1}`
+  return last === undefined || !why.includes(')') ? '' : `, opened at character ${last + 1}`
 }
 
 type FieldTerm = LogFilter['fields'][number]

@@ -6,5 +6,5 @@ export function omittedWords(totals: {
   const { findings, omitted } = totals
   if (omitted === 0) return []
   const [kept, left] = [findings - omitted, omitted].map(each => each.toLocaleString('en'))
-  return [`Files hold the first ${kept} findings; ${left} more are counted and no more.`]
+  return [`Exports include only the first ${kept} findings. ${left} more are counted but not listed.`]
 }

@@ -24,14 +24,14 @@ async function withinLimit(close: () => Promise<void>, log: RouterLog): Promise<
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<void>(resolve => {
     timer = setTimeout(() => {
-      log.error('the engine did not close in time', { milliseconds: closingLimit })
+      log.error('engine shutdown timed out', { milliseconds: closingLimit })
       resolve()
     }, closingLimit)
   })
   try {
     await Promise.race([close(), late])
   } catch (error) {
-    log.error('the engine did not close well', { error: String(error) })
+    log.error('engine shutdown failed', { error: String(error) })
   } finally {
     clearTimeout(timer)
   }

@@ -63,7 +63,7 @@ export function runDesktop(options: DesktopOptions): void {
     ask: request => requests.add(request),
     refuse: detail =>
       void shown.promise.then(() =>
-        showMessage({ type: 'warning', message: 'Gatehouse cannot open that', detail }),
+        showMessage({ type: 'warning', message: 'Cannot open the file or link', detail }),
       ),
   })
   const show = (): void => {

@@ -40,7 +40,7 @@ export class Handover {
   #takeLink(link: string): void {
     const address = addressOfLink(link)
     if (address !== null) this.#options.ask({ type: 'link', address })
-    else this.#refused.push(`“${shortened(link)}” is no link to something in Gatehouse.`)
+    else this.#refused.push(`“${shortened(link)}” is not a valid Gatehouse link.`)
   }
 
   async #takePaths(): Promise<void> {
@@ -54,7 +54,7 @@ export class Handover {
     }
     for (const [index, kind] of kinds.entries()) {
       if (kind instanceof Error)
-        this.#refused.push(`“${shortened(paths[index] ?? '')}” cannot be opened: ${kind.message}`)
+        this.#refused.push(`Cannot open “${shortened(paths[index] ?? '')}”: ${kind.message}`)
     }
     this.#sayRefused()
   }
@@ -64,7 +64,7 @@ export class Handover {
     const said = this.#refused.slice(0, mostSaid)
     const others = this.#refused.length - said.length
     this.#refused = []
-    if (others > 0) said.push(`${others} more cannot be opened either.`)
+    if (others > 0) said.push(`${others} more could not be opened.`)
     if (said.length > 0) this.#options.refuse(said.join('\n'))
   }
 }
@@ -74,7 +74,7 @@ async function kindOf(path: string): Promise<'kubeconfig' | 'objects' | Error> {
     const status = await stat(path)
     if (status.isDirectory()) return 'objects'
     // Reading a pipe or a device could wait for ever.
-    if (!status.isFile()) return new Error('it is neither a file nor a folder.')
+    if (!status.isFile()) return new Error('not a file or folder.')
     const file = await open(path, 'r')
     try {
       const head = new Uint8Array(headSize)
@@ -90,8 +90,8 @@ async function kindOf(path: string): Promise<'kubeconfig' | 'objects' | Error> {
 
 function reasonOf(error: unknown): string {
   const code = (error as NodeJS.ErrnoException).code
-  if (code === 'ENOENT') return 'there is no such file.'
-  if (code === 'EACCES' || code === 'EPERM') return 'you may not read it.'
+  if (code === 'ENOENT') return 'file not found.'
+  if (code === 'EACCES' || code === 'EPERM') return 'permission denied.'
   return error instanceof Error ? error.message : String(error)
 }
 

@@ -112,10 +112,10 @@ const macApplication: readonly MenuEntry[] = [
 function fileEntries(isMac: boolean): readonly MenuEntry[] {
   return [
     command('openKubeconfig', 'Open Kubeconfig…', { accelerator: 'CmdOrCtrl+Shift+O' }),
-    command('openDump', 'Open YAML or a Dump…', { accelerator: 'CmdOrCtrl+O' }),
+    command('openDump', 'Open YAML or Snapshot…', { accelerator: 'CmdOrCtrl+O' }),
     separator,
     command('contexts', 'All Contexts', { accelerator: 'CmdOrCtrl+Shift+C' }),
-    command('copyLink', 'Copy Link to This View'),
+    command('copyLink', 'Copy Link'),
     separator,
     command('closeTab', 'Close Tab', { accelerator: 'CmdOrCtrl+W', isKeyOfPage: true }),
     // Its own keys would be those of closing a tab.
@@ -140,7 +140,7 @@ function viewEntries(isPackaged: boolean): readonly MenuEntry[] {
     command('palette', 'Command Palette…', { accelerator: 'CmdOrCtrl+K', isKeyOfPage: true }),
     separator,
     submenu('Theme', [
-      command('themeSystem', 'Follow the System', { isChoice: true }),
+      command('themeSystem', 'System', { isChoice: true }),
       command('themeLight', 'Light', { isChoice: true }),
       command('themeDark', 'Dark', { isChoice: true }),
     ]),
@@ -175,7 +175,7 @@ function goEntries(isMac: boolean): readonly MenuEntry[] {
 function helpEntries(isMac: boolean, extra: readonly MenuEntry[]): readonly MenuEntry[] {
   return [
     command('shortcuts', 'Keyboard Shortcuts'),
-    { type: 'logFolder', label: 'Show the Log Folder' },
+    { type: 'logFolder', label: 'Show Log Folder' },
     ...extra,
     ...(isMac ? [] : [separator, role('about')]),
   ]

@@ -3,8 +3,8 @@ import { isOurPage } from './origin.ts'
 
 /** The answer of `app://gatehouse/…`: one file of the built renderer, or words why not. */
 export async function answerPage(folder: string, url: string, method: string): Promise<PageFile> {
-  if (method !== 'GET' && method !== 'HEAD') return refused(405, 'Only GET is answered.')
-  if (!isOurPage(url)) return refused(404, 'There is no such page.')
+  if (method !== 'GET' && method !== 'HEAD') return refused(405, 'Only GET is allowed.')
+  if (!isOurPage(url)) return refused(404, 'Page not found.')
   return pageFile(folder, new URL(url).pathname, [])
 }
 

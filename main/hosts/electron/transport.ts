@@ -30,7 +30,7 @@ export function connectWindow(
         if (!contents.isDestroyed()) contents.send(channel, frame)
       },
       log,
-      reason => log.error('the page broke the protocol', { reason }),
+      reason => log.error('protocol error from the renderer', { reason }),
     )
   }
   const heard = (event: IpcMainEvent, frame: unknown): void => {

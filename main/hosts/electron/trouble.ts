@@ -12,7 +12,7 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
   let isAsking = false
   contents.on('render-process-gone', (_event, { reason, exitCode }) => {
     if (reason === 'clean-exit' || isReloading || isAsking || window.isDestroyed()) return
-    log.error('the page ended', { reason, exitCode })
+    log.error('renderer process exited', { reason, exitCode })
     isAsking = true
     void askAfterCrash(reason).then(answer => {
       isAsking = false
@@ -23,7 +23,7 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
   let waiting: AbortController | null = null
   window.on('unresponsive', () => {
     if (waiting !== null) return
-    log.error('the page does not answer', {})
+    log.error('renderer is not responding', {})
     waiting = new AbortController()
     void askWhetherToWait(waiting.signal).then(answer => {
       waiting = null
@@ -40,12 +40,12 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
 }
 
 async function askAfterCrash(reason: string): Promise<'reload' | 'quit'> {
-  const why = reason === 'oom' ? 'It ran out of memory.' : `The system says: ${reason}.`
+  const why = reason === 'oom' ? 'The window ran out of memory.' : `Reason: ${reason}.`
   const response = await showMessage({
     type: 'error',
-    message: 'The page of Gatehouse crashed',
-    detail: `${why} It was written to the log. Your tabs come back when it is loaded again.`,
-    buttons: ['Load again', 'Quit'],
+    message: 'The Gatehouse window crashed',
+    detail: `${why} Details are in the log. Reload to restore your tabs.`,
+    buttons: ['Reload', 'Quit'],
     cancelId: 0,
   })
   return response === 1 ? 'quit' : 'reload'
@@ -54,9 +54,9 @@ async function askAfterCrash(reason: string): Promise<'reload' | 'quit'> {
 async function askWhetherToWait(signal: AbortSignal): Promise<'wait' | 'reload'> {
   const response = await showMessage({
     type: 'warning',
-    message: 'The page of Gatehouse does not answer',
-    detail: 'It may be busy for a while yet. Loading it again brings your tabs back.',
-    buttons: ['Wait', 'Load again'],
+    message: 'Gatehouse is not responding',
+    detail: 'You can wait, or reload the window. Reloading restores your tabs.',
+    buttons: ['Wait', 'Reload'],
     cancelId: 0,
     signal,
   })
@@ -77,14 +77,14 @@ export function reportUncaught(log: () => RouterLog | null): void {
       fail(error)
       return
     }
-    known.error('an error that nothing caught', { error: stack })
+    known.error('uncaught exception', { error: stack })
     if (isShowing) return
     isShowing = true
     void showMessage({
       type: 'error',
-      message: 'Something in Gatehouse failed',
-      detail: `That is a mistake of Gatehouse, not of a cluster. It was written to the log. What you see may be incomplete until you start it again.\n\n${stack.slice(0, 600)}`,
-      buttons: ['Go on', 'Quit'],
+      message: 'Internal error',
+      detail: `This is a bug in Gatehouse, not a cluster problem. Details are in the log. Data may be incomplete until you restart Gatehouse.\n\n${stack.slice(0, 600)}`,
+      buttons: ['Continue', 'Quit'],
       cancelId: 0,
     }).then(response => {
       isShowing = false

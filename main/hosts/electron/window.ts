@@ -59,7 +59,7 @@ function rememberPlace(window: BrowserWindow, file: string, log: RouterLog): voi
     try {
       writeWindowState(file, { bounds: window.getNormalBounds(), isMaximised: window.isMaximized() })
     } catch (error) {
-      log.error('the place of the window could not be written down', { error: String(error) })
+      log.error('cannot save the window position', { error: String(error) })
     }
   }
   const soon = (): void => {

@@ -31,8 +31,7 @@ export function browserHostHandlers(wake: Pick<Paced, 'ask'>): HandlersOf<'host'
     'host.pickPaths': async () => {
       throw new AppError({
         kind: 'invalid',
-        message:
-          'Gatehouse runs in a browser, which cannot choose paths on this machine. Type or paste the path instead.',
+        message: 'The file picker is unavailable in a browser. Type or paste the path instead.',
       })
     },
   }

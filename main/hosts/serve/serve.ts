@@ -83,9 +83,8 @@ async function answer(
 ): Promise<void> {
   // A foreign Host is a page of elsewhere that resolved its name to loopback (DNS rebinding).
   const host = request.headers.host ?? ''
-  if (!hosts.has(host)) return end(response, 403, 'This server answers to its own address only.')
-  if (request.method !== 'GET' && request.method !== 'HEAD')
-    return end(response, 405, 'Only GET is answered.')
+  if (!hosts.has(host)) return end(response, 403, 'Invalid Host header.')
+  if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405, 'Only GET is allowed.')
   const path = (request.url ?? '/').split(/[?#]/, 1)[0] ?? '/'
   const file = await pageFile(page, path, [`ws://${host}`])
   response.writeHead(file.status, file.headers)

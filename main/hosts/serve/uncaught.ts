@@ -7,8 +7,10 @@ import type { RouterLog } from '../../ipc/index.ts'
 export function reportUncaught(log: RouterLog): void {
   const report = (error: unknown): void => {
     const stack = error instanceof Error ? (error.stack ?? error.message) : String(error)
-    log.error('an error that nothing caught', { error: stack })
-    console.error('Something in Gatehouse failed and was written to the log. What you see may be incomplete.')
+    log.error('uncaught exception', { error: stack })
+    console.error(
+      'Internal error. Details are in the log. Data may be incomplete until you restart Gatehouse.',
+    )
   }
   process.on('uncaughtException', report)
   process.on('unhandledRejection', report)

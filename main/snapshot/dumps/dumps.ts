@@ -114,7 +114,7 @@ class ListedDumps implements Dumps {
       throw new AppError({
         kind: 'gone',
         context,
-        message: 'This dump is not listed any more. Open its files again.',
+        message: 'This snapshot was removed from the list. Open its files again.',
       })
     const known = this.#open.get(context)
     const open = known ?? this.#opened(found)
@@ -212,7 +212,9 @@ async function existingPath(written: string, home: string): Promise<string> {
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? error.code : ''
     const why =
-      code === 'EACCES' || code === 'EPERM' ? 'may not be read by you' : 'is not there. Check how it is spelt'
+      code === 'EACCES' || code === 'EPERM'
+        ? 'cannot be read: permission denied'
+        : 'does not exist. Check the path'
     throw new AppError({ kind: 'invalid', message: `${absolute} ${why}.` }, { cause: error })
   }
   return absolute

@@ -146,7 +146,7 @@ export class OpenDump {
 
   #cancelled(): AppError {
     const { context, name } = this.#options
-    return new AppError({ kind: 'cancelled', context, message: `The dump ${name} was closed.` })
+    return new AppError({ kind: 'cancelled', context, message: `The snapshot ${name} was closed.` })
   }
 }
 
@@ -163,11 +163,11 @@ function heapBound(): number {
 function tooLarge(name: string): AppErrorBody {
   return {
     kind: 'badConfig',
-    message: `The dump ${name} needs more memory than this machine has to spare. Open a part of it: one folder, or fewer files.`,
+    message: `Not enough memory to open the snapshot ${name}. Open one folder or fewer files.`,
   }
 }
 
 function unexpected(error: unknown, name: string): AppErrorBody {
   const why = error instanceof Error ? error.message : String(error)
-  return { kind: 'internal', message: `The dump ${name} could not be opened: ${why}.` }
+  return { kind: 'internal', message: `Cannot open the snapshot ${name}: ${why}.` }
 }

@@ -29,12 +29,10 @@ export class Expansion {
       expanded += chunk.length
       this.#bytes += chunk.length
       if (expanded > ratioFrom && expanded > compressed() * ratio)
-        throw new Refused(
-          `It grows to more than ${ratio} times its size when it is unpacked, which no dump does. The rest is not read.`,
-        )
+        throw new Refused(`The archive expands to more than ${ratio} times its size. The rest was skipped.`)
       if (this.#bytes > expandedBytes)
         throw new Refused(
-          `The archives hold more than ${Math.round(expandedBytes / 2 ** 30)} GB. The rest is not read.`,
+          `The archives contain more than ${Math.round(expandedBytes / 2 ** 30)} GB. The rest was skipped.`,
         )
       yield asBuffer(chunk)
     }
@@ -96,7 +94,7 @@ const zipOptions = {
 export function openZip(from: string | Buffer): Promise<ZipFile> {
   return new Promise((resolve, reject) => {
     const opened = (error: Error | null, zip: ZipFile | undefined): void => {
-      if (zip === undefined) reject(error ?? new Error('it is no zip file'))
+      if (zip === undefined) reject(error ?? new Error('not a zip file'))
       else resolve(zip)
     }
     if (typeof from === 'string') yauzl.open(from, zipOptions, opened)

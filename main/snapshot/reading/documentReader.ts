@@ -111,7 +111,7 @@ export class DocumentReader implements SplitSink {
     const kind = stringOf(head.kind)
     // kubectl writes it behind the items.
     if (kind === '' && this.#options.format === 'yaml')
-      this.problem(line, 'The list that begins here has no kind at its end: the text may be cut off.')
+      this.problem(line, 'The list that starts here has no kind field. The file may be truncated.')
     this.#options.intake.listEnded(head)
     if (unnamed.length === 0) return
     const itemOf = ({ bytes }: Unnamed): unknown => parseExact(bytes.toString('utf8'))
@@ -123,7 +123,7 @@ export class DocumentReader implements SplitSink {
     // An object that has a field `items` of its own.
     else if (kind !== '')
       this.#options.intake.document({ ...head, items: unnamed.map(itemOf) }, this.#place(line))
-    else this.problem(unnamed[0]?.line ?? line, 'The items have no kind, and neither has what they are in.')
+    else this.problem(unnamed[0]?.line ?? line, 'Neither the list nor its items have a kind field.')
   }
 
   #place(line: number) {

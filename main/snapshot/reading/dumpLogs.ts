@@ -33,11 +33,11 @@ async function* readDumped(files: LogFiles, request: LogRequest): AsyncGenerator
 }
 
 function noLog({ pod, container, isPrevious }: LogRequest): StatusError {
-  const what = isPrevious ? 'log of an earlier run' : 'log'
+  const what = isPrevious ? 'previous log' : 'log'
   return new StatusError(
     404,
     notInDump,
-    `The dump holds no ${what} of container ${container} in pod ${pod.metadata.name}. Whether the cluster has one cannot be told.`,
+    `The snapshot has no ${what} for container ${container} in Pod ${pod.metadata.name}.`,
   )
 }
 
@@ -68,7 +68,7 @@ async function readerOf(bytes: LogBytes): Promise<Reader> {
     throw new StatusError(
       500,
       'InternalError',
-      `The log cannot be read from the dump: ${failureWords(error)}.`,
+      `Cannot read the log from the snapshot: ${failureWords(error)}.`,
     )
   }
   const { size } = await handle.stat()

@@ -84,7 +84,7 @@ export class FileReader {
     } catch (error) {
       if (error instanceof DumpTooLarge) throw error
       const words =
-        error instanceof Refused ? error.message : `Cannot be read to its end: ${failureWords(error)}.`
+        error instanceof Refused ? error.message : `Cannot read the whole file: ${failureWords(error)}.`
       this.#options.problems.add(label, 0, words)
     }
   }
@@ -103,7 +103,7 @@ export class FileReader {
   #deeper(from: Source, label: string): Source {
     const depth = from.depth + 1
     if (depth > this.#options.limits.nesting + 1)
-      throw new Refused('It is packed into archives within archives, deeper than is read here.')
+      throw new Refused('Archives are nested too deeply. Extract the archive first.')
     return { label, name: label, isNamed: false, depth, diskPath: null }
   }
 
@@ -124,7 +124,7 @@ export class FileReader {
     for await (const entry of zipEntries(zip, this.#expansion)) {
       if (from.diskPath !== null) figures.bytes += entry.compressedBytes
       const label = `${from.label} » ${entry.name}`
-      if (entry.isEncrypted) problems.add(label, 0, 'It is encrypted. Unpack the archive first.')
+      if (entry.isEncrypted) problems.add(label, 0, 'The file is encrypted. Extract the archive first.')
       else await this.#readEntry({ name: entry.name, bytes: entry.open() }, from)
     }
   }
@@ -133,7 +133,7 @@ export class FileReader {
     const { figures, limits } = this.#options
     if (++figures.inner.count > limits.files)
       throw new Refused(
-        `The archives hold more than ${limits.files.toLocaleString('en')} files. The rest is not read.`,
+        `The archives contain more than ${limits.files.toLocaleString('en')} files. The rest were skipped.`,
       )
     if (isHiddenEntry(name)) return
     if (fileUse(`/${name}`) === 'log') {
@@ -156,13 +156,9 @@ export class FileReader {
     if (head.length === 0 || !isRead || compression !== '' || isBinary(head, encoding)) {
       await bytes.return(undefined)
       if (compression !== '')
-        problems.add(
-          label,
-          0,
-          `This is compressed with ${compression}, which is not read here. Unpack it first.`,
-        )
+        problems.add(label, 0, `${compression} compression is not supported. Extract the file first.`)
       else if (head.length === 0) this.#empty(from, use === 'objects')
-      else if (isRead) problems.add(label, 0, 'This is no text: it holds zero bytes.')
+      else if (isRead) problems.add(label, 0, 'Not a text file: it contains null bytes.')
       else figures.others++
       return
     }
@@ -221,7 +217,7 @@ async function whole(source: AsyncIterable<Buffer>, limit: number): Promise<Buff
     size += chunk.length
     if (size > limit)
       throw new Refused(
-        `A zip within another archive may have ${Math.round(limit / 2 ** 20)} MB at most. Unpack it first.`,
+        `A zip file inside another archive is limited to ${Math.round(limit / 2 ** 20)} MB. Extract it first.`,
       )
     chunks.push(asBuffer(chunk))
   }

@@ -34,7 +34,7 @@ export async function listFiles(
     // Links lead in circles, and two paths may name one file.
     const real = await realPathOf(file)
     if (real === null || !roots.some(root => isWithin(real, root))) {
-      problems.add(file, 0, 'This link leads out of what was opened; it is not followed.')
+      problems.add(file, 0, 'Skipped a symlink that points outside the opened folder.')
       return
     }
     if (seen.has(real)) return
@@ -43,11 +43,11 @@ export async function listFiles(
       found.push({ path: file, bytes: status.size, isNamed })
       if (found.length > limits.files)
         throw new Refused(
-          `There are more than ${limits.files.toLocaleString('en')} files. Open a part of the folder.`,
+          `The folder has more than ${limits.files.toLocaleString('en')} files. Open a subfolder.`,
         )
     } else if (status.isDirectory()) {
       for (const name of await entriesOf(file, problems)) await visit(path.join(file, name), false)
-    } else if (isNamed) problems.add(file, 0, 'This is neither a file nor a folder.')
+    } else if (isNamed) problems.add(file, 0, 'Not a file or folder.')
   }
   for (const one of paths) await visit(one, true)
   return found
@@ -78,7 +78,7 @@ async function statusOf(file: string, isNamed: boolean, problems: Problems): Pro
         link => link.isSymbolicLink(),
         () => false,
       ))
-    if (!isDeadLink) problems.add(file, 0, `Cannot be read: ${failureWords(error)}.`)
+    if (!isDeadLink) problems.add(file, 0, `Cannot read the file: ${failureWords(error)}.`)
     return null
   }
 }
@@ -88,7 +88,7 @@ async function entriesOf(folder: string, problems: Problems): Promise<readonly s
     const names = await readdir(folder)
     return names.filter(name => !name.startsWith('.')).sort()
   } catch (error) {
-    problems.add(folder, 0, `Cannot be read: ${failureWords(error)}.`)
+    problems.add(folder, 0, `Cannot read the file: ${failureWords(error)}.`)
     return []
   }
 }

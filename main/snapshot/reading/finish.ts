@@ -138,7 +138,7 @@ function addNamespaces(store: SnapshotStore, named: ReadonlySet<string>, intake:
         resourceVersion: '1',
         annotations: {
           'gatehouse/not-in-dump':
-            'Objects of the dump are in this namespace; the namespace itself is not in it.',
+            'The snapshot has objects in this namespace, but not the Namespace object itself.',
         },
       },
       status: { phase: 'NotInDump' },

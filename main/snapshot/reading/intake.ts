@@ -110,25 +110,20 @@ export class Intake {
       return
     }
     if (kind === 'Config' && ('clusters' in value || 'contexts' in value || 'users' in value)) {
-      this.#problems.add(
-        file,
-        line,
-        'This is a kubeconfig. It holds credentials and no objects, and is not loaded.',
-      )
+      this.#problems.add(file, line, 'Skipped: this file is a kubeconfig, not a manifest.')
       return
     }
     const { group, version } = parseApiVersion(apiVersion)
     const metadata = fieldsOf(value.metadata)
     const name = nameOf(metadata)
     if (name === '' || /[/%]/.test(version) || version === '' || /[/%\s]/.test(group)) {
-      const what =
-        name === '' ? 'has no name (metadata.name)' : `has an apiVersion that is none: ${apiVersion}`
+      const what = name === '' ? 'has no name (metadata.name)' : `has an invalid apiVersion: ${apiVersion}`
       this.#problems.add(file, line, `This ${kind} ${what}.`)
       return
     }
     const tooLong = overlong({ group, version, name, namespace: stringOf(metadata.namespace) })
     if (tooLong !== undefined) {
-      this.#problems.add(file, line, `This ${kind} has a ${tooLong} that is longer than any of a cluster.`)
+      this.#problems.add(file, line, `The ${tooLong} of this ${kind} is too long.`)
       return
     }
     const known = this.#builtIn.find(group, version, kind)
@@ -192,7 +187,7 @@ export class Intake {
     this.#problems.add(
       older.file,
       older.line,
-      `${kind} ${shown} is there twice and differs. This one ${age === 0 ? 'came later' : 'is older'} and is left out; the other: ${where}.`,
+      `${kind} ${shown} appears twice with different content. This copy ${age === 0 ? 'came later' : 'is older'} and was skipped. Using the one at ${where}.`,
       true,
     )
     return false

@@ -37,17 +37,17 @@ export function failureWords(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   switch (code) {
     case 'ENOENT':
-      return 'it is not there any more'
+      return 'the file no longer exists'
     case 'EACCES':
     case 'EPERM':
-      return 'you may not read it (permission denied)'
+      return 'permission denied'
     case 'EISDIR':
-      return 'it is a folder'
+      return 'the path is a folder'
     case 'Z_BUF_ERROR':
-      return 'it ends too early: the compressed data is cut off'
+      return 'the compressed data is truncated'
     case 'Z_DATA_ERROR':
     case 'ERR__ERROR_FORMAT_PADDING':
-      return 'its compressed data is damaged'
+      return 'the compressed data is corrupt'
     default:
       return error instanceof Error ? error.message : String(error)
   }

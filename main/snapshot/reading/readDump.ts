@@ -75,21 +75,23 @@ function notesOf(
   return [
     ...(kept.size === 0
       ? []
-      : [`${count(kept.size, 'log is shown with its pod', 'logs are shown with their pods')}.`]),
+      : [`${count(kept.size, 'log is available on its Pod', 'logs are available on their Pods')}.`]),
     ...(kept.cut === 0
       ? []
       : [
-          `Of ${count(kept.cut, 'packed log', 'packed logs')} only the last megabyte is kept; unpack the archive to read all.`,
+          `Only the last 1 MB of ${count(kept.cut, 'archived log', 'archived logs')} was loaded. Extract the archive to see everything.`,
         ]),
     ...(kept.left === 0
       ? []
       : [
-          `${count(kept.left, 'packed log is', 'packed logs are')} left out for want of room; unpack the archive to read all.`,
+          `${count(kept.left, 'archived log was', 'archived logs were')} skipped to limit memory use. Extract the archive to see everything.`,
         ]),
     ...(logs === 0 ? [] : [`${count(logs, 'log was', 'logs were')} skipped.`]),
-    ...(others === 0 ? [] : [`${count(others, 'other file holds', 'other files hold')} no objects.`]),
+    ...(others === 0 ? [] : [`${count(others, 'other file contains', 'other files contain')} no objects.`]),
     ...(addedNamespaces === 0
       ? []
-      : [`${count(addedNamespaces, 'namespace is', 'namespaces are')} known by objects in them only.`]),
+      : [
+          `${count(addedNamespaces, 'namespace was', 'namespaces were')} inferred from the metadata of other objects.`,
+        ]),
   ]
 }

@@ -35,8 +35,8 @@ export async function serveDump(
       versionAnswer: versionOf(dump),
       logs: dumpPodLogs(dump.logs),
       user: { username: '', groups: [] },
-      readOnlyReason: `${name} is a dump: it can be read, and nothing in it can be changed`,
-      noDryRunReason: `${name} is a dump and no server: there is nobody who could try a write`,
+      readOnlyReason: `${name} is an offline snapshot and cannot be changed`,
+      noDryRunReason: `dry run is unavailable because ${name} is an offline snapshot`,
       log: text => tell({ kind: 'log', text }),
     })
     await server.listen(socketPath)
@@ -59,11 +59,11 @@ export async function serveDump(
 function nothingFound(name: string, problems: Problems): AppErrorBody {
   const why =
     problems.count === 0
-      ? 'Its files hold no object of Kubernetes. Choose the output of `kubectl get -o yaml`, a must-gather, or manifests.'
-      : 'What its files hold could not be read; the list of problems says why.'
+      ? 'The files contain no Kubernetes objects. Open the output of `kubectl get -o yaml`, a must-gather, or manifests.'
+      : 'The files could not be parsed. See the list of problems.'
   return {
     kind: 'badConfig',
-    message: `There is nothing to show in ${name}. ${why}`,
+    message: `No objects found in ${name}. ${why}`,
     causes: problems.kept
       .slice(0, 3)
       .map(({ file, line, message }) => `${file}${line === undefined ? '' : `:${line}`}: ${message}`),
@@ -71,12 +71,11 @@ function nothingFound(name: string, problems: Problems): AppErrorBody {
 }
 
 function wordsFor(error: unknown, name: string): AppErrorBody | null {
-  if (error instanceof Refused)
-    return { kind: 'badConfig', message: `${name} is not opened. ${error.message}` }
+  if (error instanceof Refused) return { kind: 'badConfig', message: `Cannot open ${name}. ${error.message}` }
   if (!(error instanceof DumpTooLarge)) return null
   return {
     kind: 'badConfig',
-    message: `The objects of ${name} take more memory than this machine has to spare for one dump. Open a part of it: one folder, or fewer files.`,
+    message: `Not enough memory to open the snapshot ${name}. Open one folder or fewer files.`,
   }
 }
 

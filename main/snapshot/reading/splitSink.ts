@@ -18,4 +18,4 @@ export interface Splitter {
 }
 
 export const tooLargeWords = (bytes: number): string =>
-  `larger than ${Math.round(bytes / (1024 * 1024))} MB, which no object of a cluster is; it is left out`
+  `larger than the limit of ${Math.round(bytes / (1024 * 1024))} MB`

@@ -147,7 +147,11 @@ export class YamlSplitter implements Splitter {
   }
 
   #tell(part: Part, take: (text: Buffer, line: number) => void): void {
-    if (part.isTooLarge) this.#sink.problem(part.line, `What begins here is ${tooLargeWords(this.#limit)}.`)
+    if (part.isTooLarge)
+      this.#sink.problem(
+        part.line,
+        `Skipped the document that starts here: it is ${tooLargeWords(this.#limit)}.`,
+      )
     else take(part.text(), part.line)
   }
 }

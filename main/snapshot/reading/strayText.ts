@@ -56,7 +56,7 @@ export class StrayText {
       this.#sink.log()
     } else if (!this.#isTold) {
       this.#isTold = true
-      this.#sink.problem(this.#line, 'This is no JSON: a value begins with { or [.')
+      this.#sink.problem(this.#line, 'Invalid JSON: expected { or [.')
     }
   }
 }

@@ -26,7 +26,7 @@ const status = z.object({
  */
 export function outcomeOf(text: string, place: ProcessPlace): { readonly code: number } | AppError {
   const read = status.safeParse(parsed(text))
-  if (!read.success) return unknownOutcome(place, 'The server’s last word on it cannot be read.')
+  if (!read.success) return unknownOutcome(place, 'The API server sent an invalid exit status.')
   const { status: word, message, reason, details } = read.data
   if (word === 'Success') return { code: 0 }
   if (reason === 'NonZeroExitCode') {
@@ -38,7 +38,7 @@ export function outcomeOf(text: string, place: ProcessPlace): { readonly code: n
 
 /** The error of a process of which nobody knows how it ended. */
 export function unknownOutcome(place: ProcessPlace, why: string): AppError {
-  const message = `Whether the process in container ${place.container} of pod ${place.pod} still runs, and how it ended, is not known. ${why}`
+  const message = `The state of the process in container ${place.container} of Pod ${place.pod} is unknown. It may still be running. ${why}`
   return new AppError({ ...where(place), kind: 'unreachable', reason: 'OutcomeUnknown', message })
 }
 
@@ -68,14 +68,14 @@ const usual: readonly Usual[] = [
     kind: 'gone',
     reason: 'CommandNotFound',
     say: ({ program, container, pod }) =>
-      `There is no ${program || 'such program'} in container ${container} of pod ${pod}.`,
+      `${program || 'The command'} was not found in container ${container} of Pod ${pod}.`,
   },
   {
     form: /exec.*permission denied|exec format error/i,
     kind: 'invalid',
     reason: 'CommandNotRunnable',
     say: ({ program, container, pod }) =>
-      `${program || 'The program'} in container ${container} of pod ${pod} cannot be run.`,
+      `${program || 'The command'} in container ${container} of Pod ${pod} is not executable.`,
   },
   {
     form: /container .*(?:is not valid for|not found in) pod/i,
@@ -87,13 +87,13 @@ const usual: readonly Usual[] = [
     form: /container not found|container .*(?:not running|is not created|has exited|stopped)|cannot exec (?:in|into) a (?:stopped|paused) container|completed pod|not running/i,
     kind: 'gone',
     reason: 'ContainerNotRunning',
-    say: ({ container, pod }) => `Container ${container} of pod ${pod} is not running.`,
+    say: ({ container, pod }) => `Container ${container} of Pod ${pod} is not running.`,
   },
   {
     form: /does not have a host assigned/i,
     kind: 'gone',
     reason: 'NotScheduled',
-    say: ({ pod }) => `Pod ${pod} is on no node yet, so nothing runs in it.`,
+    say: ({ pod }) => `Pod ${pod} is not scheduled to a node yet.`,
   },
 ]
 

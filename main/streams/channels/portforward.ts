@@ -132,13 +132,13 @@ class PortStream extends Duplex {
     const { namespace, pod, port } = this.#place
     const isRefused = /connection refused/i.test(this.#said)
     const message = isRefused
-      ? `Nothing listens on port ${port} in pod ${namespace}/${pod}.`
-      : `The node ended the connection to port ${port} of pod ${namespace}/${pod}.`
+      ? `Connection refused: no process is listening on port ${port} in Pod ${namespace}/${pod}.`
+      : `The kubelet closed the connection to port ${port} of Pod ${namespace}/${pod}.`
     return { ...this.#body('unreachable', message), causes: [this.#said.trim()] }
   }
 
   #otherPort(): AppErrorBody {
-    return this.#body('serverFault', `The node answered for port ${this.#number} instead.`)
+    return this.#body('serverFault', `The kubelet responded for a different port (${this.#number}).`)
   }
 
   #body(kind: AppErrorBody['kind'], message: string): AppErrorBody {

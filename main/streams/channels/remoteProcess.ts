@@ -117,7 +117,7 @@ class SocketProcess implements RemoteProcess {
     else this.#ended.resolve(outcome)
   }
 
-  #lost(why = 'The connection ended before it did.'): AppError {
+  #lost(why = 'The connection closed before the process exited.'): AppError {
     if (!this.#isClosed) return unknownOutcome(this.#place, why)
     return new AppError({
       kind: 'cancelled',
@@ -127,13 +127,13 @@ class SocketProcess implements RemoteProcess {
   }
 
   #noInput(): AppError {
-    const message = `The standard input of the process in pod ${this.#place.pod} is not open.`
+    const message = `Standard input of the process in Pod ${this.#place.pod} is not open.`
     return new AppError({ kind: 'invalid', reason: 'NoInput', context: this.#place.context, message })
   }
 
   #noHalfClose(): AppError {
     const message =
-      'This cluster cannot close the input of a process and leave its output open: it speaks v4.channel.k8s.io, and v5 came with Kubernetes 1.30.'
+      'Cannot close standard input: this requires v5.channel.k8s.io (Kubernetes 1.30 or later), but the cluster uses v4.'
     return new AppError({ kind: 'invalid', reason: 'NoHalfClose', context: this.#place.context, message })
   }
 }

@@ -76,7 +76,7 @@ export class Connections {
     this.#fail({
       kind: 'unreachable',
       reason: 'NotAccepted',
-      message: 'This machine could not take a connection to the forwarded port.',
+      message: 'Cannot accept a connection on the local port.',
       causes: [error.message],
     })
     this.#options.changed()
@@ -151,7 +151,7 @@ export class Connections {
     this.#options.onBug(error)
     return {
       kind: 'internal',
-      message: 'A mistake of Gatehouse ended the connection; the log has the details.',
+      message: 'The connection closed because of an internal error. See the log in Diagnostics.',
     }
   }
 }

@@ -81,16 +81,16 @@ async function explained(
   switch (code) {
     case 'EADDRINUSE': {
       const holder = ownHolder(port) ?? (await holderOf(port)) ?? 'another program'
-      const message = `Port ${port} of this machine is taken by ${holder}. Choose another local port.`
+      const message = `Local port ${port} is in use by ${holder}. Choose another port.`
       return new AppError({ kind: 'conflict', reason: 'PortTaken', resource, message })
     }
     case 'EACCES': {
-      const message = `This user may not open port ${port} of this machine: ports below 1024 are kept for the system. Choose another local port.`
+      const message = `No permission to listen on local port ${port}. Choose port 1024 or higher.`
       return new AppError({ kind: 'invalid', reason: 'PortNotAllowed', resource, message })
     }
     case 'EADDRNOTAVAIL':
     case 'EAFNOSUPPORT': {
-      const message = `This machine has no address ${address}. Choose another address.`
+      const message = `The local address ${address} is not available. Choose another address.`
       return new AppError({ kind: 'invalid', reason: 'NoAddress', resource, message })
     }
     default:

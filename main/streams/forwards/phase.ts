@@ -27,7 +27,7 @@ export function phaseOf(
 
 /** Why there is no pod, and what happens to connections meanwhile. */
 function waitingFor(target: Target, candidates: readonly Candidate[]): AppErrorBody {
-  return { kind: 'gone', message: `${whyNone(target, candidates)} New connections wait for one.` }
+  return { kind: 'gone', message: `${whyNone(target, candidates)} New connections wait for a ready Pod.` }
 }
 
 /** Why a connection was given up that waited for a pod. */
@@ -35,7 +35,7 @@ export function stillNone(target: Target, candidates: readonly Candidate[], wait
   return {
     kind: 'gone',
     reason: 'NoPod',
-    message: `${whyNone(target, candidates)} The connection waited ${waited} and was ended.`,
+    message: `${whyNone(target, candidates)} The connection timed out after ${waited}.`,
   }
 }
 
@@ -44,7 +44,7 @@ export function podOver(target: Target): AppErrorBody {
   return {
     kind: 'gone',
     reason: 'PodOver',
-    message: `The pod of ${targetName(target)} that the connection led to is gone.`,
+    message: `The connection closed because its Pod of ${targetName(target)} terminated.`,
   }
 }
 
@@ -55,10 +55,10 @@ export function seconds(milliseconds: number): string {
 function whyNone(target: Target, candidates: readonly Candidate[]): string {
   const name = targetName(target)
   if (target.pods.type === 'pod')
-    return candidates.length === 0 ? `${name} is not there.` : `${name} does not run.`
-  if (candidates.length === 1) return `The pod of ${name} is not ready.`
-  if (candidates.length > 1) return `None of the ${candidates.length} pods of ${name} is ready.`
+    return candidates.length === 0 ? `${name} was not found.` : `${name} is not running.`
+  if (candidates.length === 1) return `The Pod of ${name} is not ready.`
+  if (candidates.length > 1) return `None of the ${candidates.length} Pods of ${name} is ready.`
   return target.pods.type === 'slices'
-    ? `${name} selects no pods, and its EndpointSlices name none.`
-    : `${name} has no pods.`
+    ? `${name} has no selector, and its EndpointSlices reference no Pods.`
+    : `${name} has no Pods.`
 }

@@ -64,7 +64,7 @@ export function checkedPort(target: Target, asked: string, podSpec: unknown): Of
   const [other] = found
   if (other !== undefined && (target.service !== null || !isPortNumber(asked)))
     throw refused(
-      `Port ${asked} of ${targetName(target)} is one of ${other.protocol}. The cluster carries nothing but TCP to a pod.`,
+      `Port ${asked} of ${targetName(target)} uses ${other.protocol}. Port forwarding supports only TCP.`,
     )
   // A container may listen on a port that it does not declare.
   if (target.service === null && isPortNumber(asked))
@@ -83,7 +83,7 @@ function whatItHas(offered: readonly OfferedPort[]): string {
   const ports = offered.map(({ asked, name }) =>
     name === '' || name === asked ? asked : `${asked} (${name})`,
   )
-  return ports.length === 0 ? 'It declares none.' : `It has ${ports.join(', ')}.`
+  return ports.length === 0 ? 'No ports are declared.' : `Available ports: ${ports.join(', ')}.`
 }
 
 function refused(message: string): AppError {

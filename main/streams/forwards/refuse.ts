@@ -17,11 +17,10 @@ export function refuseForwards(entry: ContextEntry | null, context: ContextId): 
 }
 
 function whyNot({ origin, isProtected, name }: ContextEntry): string | null {
-  if (origin === 'snapshot')
-    return `${name} is a dump: what is in it does not run, so there is no port to forward to.`
+  if (origin === 'snapshot') return `Port forwarding is unavailable because ${name} is an offline snapshot.`
   if (origin === 'sample')
-    return 'The sample cluster exists in memory alone: its pods do not run, so there is no port to forward to.'
+    return 'Port forwarding is unavailable in the sample cluster, because its Pods are simulated.'
   return isProtected
-    ? `${name} is protected, and what is sent through a forwarded port may change it. Take the protection off in the settings first.`
+    ? `Port forwarding is blocked because ${name} is read-only. Allow writes in Settings.`
     : null
 }

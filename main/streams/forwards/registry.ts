@@ -220,7 +220,7 @@ export class ForwardRegistry {
   #remembered(id: string): RememberedForward {
     const found = this.#options.settings.value.get().forwards.find(one => one.id === id)
     if (found !== undefined) return found
-    throw new AppError({ kind: 'gone', message: 'This forward is not remembered any more.' })
+    throw new AppError({ kind: 'gone', message: 'This port forward was removed.' })
   }
 
   #remember(forward: Forward): void {
@@ -245,7 +245,7 @@ export class ForwardRegistry {
     for (const { forward } of this.#running.values()) {
       if (!forward.holds(port)) continue
       const { context } = forward
-      return `the forward to ${targetName(forward.target)} in ${this.#options.entryOf(context)?.name ?? context}`
+      return `the port forward to ${targetName(forward.target)} in ${this.#options.entryOf(context)?.name ?? context}`
     }
     return null
   }
@@ -271,18 +271,18 @@ export class ForwardRegistry {
 
 const contextClosed: AppErrorBody = {
   kind: 'notOpen',
-  message: 'Its context was closed. Starting it opens the context again.',
+  message: 'The context was closed. Start the port forward to reopen it.',
 }
 
 function notStarted(): AppError {
-  return new AppError({ kind: 'cancelled', message: 'The forward was not started.' })
+  return new AppError({ kind: 'cancelled', message: 'The port forward was not started.' })
 }
 
 function protectedNow(name: string): AppErrorBody {
   return {
     kind: 'invalid',
     reason: 'ProtectedContext',
-    message: `${name} is protected now, so nothing is forwarded to it.`,
+    message: `The port forward stopped because ${name} is now read-only.`,
   }
 }
 

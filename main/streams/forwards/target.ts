@@ -62,7 +62,7 @@ function podsOfService(api: ApiClient, ref: ObjectRef, service: KubeObject): Pod
     throw refused(
       api,
       ref,
-      `Service ${ref.name} is another name for ${external}, outside of the cluster: there is no pod to forward to.`,
+      `Service ${ref.name} is an ExternalName for ${external}, so it has no Pods to forward to.`,
     )
   }
   const selector = mapSelector(service, 'spec', 'selector')
@@ -101,8 +101,8 @@ async function scaleSelector(api: ApiClient, ref: ObjectRef, signal?: AbortSigna
 
 function whyNoPods(kind: string, name: string): string {
   return kind === 'CronJob'
-    ? `CronJob ${name} has no pods of its own. Forward to one of its Jobs, or to a pod.`
-    : `${kind} ${name} selects no pods, so there is nothing to forward to.`
+    ? `CronJob ${name} does not run Pods directly. Forward to one of its Jobs or Pods.`
+    : `Cannot forward a port: ${kind} ${name} has no Pod selector.`
 }
 
 function refused(api: ApiClient, ref: ObjectRef, message: string): AppError {

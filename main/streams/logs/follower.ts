@@ -201,7 +201,7 @@ export class Follower {
         const isAnew = this.#uid !== run.uid
         const unseen = (record.run ?? 0) - run.number - 1
         this.#mark(
-          isAnew ? `Pod ${place.pod} was made anew.` : restartText(place, record.end, unseen),
+          isAnew ? `Pod ${place.pod} was recreated.` : restartText(place, record.end, unseen),
           isAnew || record.end?.exitCode === 0 ? 'unknown' : 'warning',
         )
         return true

@@ -35,12 +35,12 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
   const find = (id: string): LogSession => {
     const session = sessions.get(id)
     if (session !== undefined) return session
-    throw new AppError({ kind: 'gone', message: 'This log is not open any more. Open it again.' })
+    throw new AppError({ kind: 'gone', message: 'This log session has closed. Open the logs again.' })
   }
   const handlers: HandlersOf<'logs'> = {
     'logs.follow': (params, notify) => {
       if (sessions.has(params.session))
-        throw new AppError({ kind: 'invalid', message: 'This log is open already, under the same name.' })
+        throw new AppError({ kind: 'invalid', message: 'A log session with this ID is already open.' })
       const session = new LogSession(params, sources, notify)
       sessions.set(params.session, session)
       return {
@@ -58,7 +58,7 @@ export function createLogs({ random = Math.random, limits = storeLimits, ...opti
       if (line !== null) return line
       throw new AppError({
         kind: 'gone',
-        message: 'This line made room for others and is not held any more.',
+        message: 'This line was dropped because the log buffer is full.',
       })
     },
     'logs.save': async ({ session: id, path, ...wanted }, signal) => {

@@ -120,5 +120,5 @@ function waitingText(value: unknown): string {
 function unscheduledText(status: Fields): string {
   const condition = listOf(status.conditions).find(({ type }) => type === 'PodScheduled')
   if (condition === undefined || condition.status !== 'False') return ''
-  return `the pod is not scheduled: ${stringOf(condition.message) || stringOf(condition.reason)}`
+  return `the Pod is not scheduled: ${stringOf(condition.message) || stringOf(condition.reason)}`
 }

@@ -39,7 +39,7 @@ export async function saveText(
   } catch (error) {
     if (isAppError(error) || isCancelled(error)) throw error
     const why = error instanceof Error ? error.message : String(error)
-    throw new AppError({ kind: 'badConfig', message: `The log could not be saved: ${why}.` })
+    throw new AppError({ kind: 'badConfig', message: `Cannot save the log: ${why}.` })
   } finally {
     await rm(draft, { force: true })
   }
@@ -78,7 +78,7 @@ async function settle(draft: string, file: string): Promise<void> {
 function isThere(file: string): AppError {
   return new AppError({
     kind: 'conflict',
-    message: `${file} is there already and stays as it is. Choose another name.`,
+    message: `${file} already exists. Choose another name.`,
   })
 }
 
@@ -90,7 +90,7 @@ function checkedPath(wanted: string, home: string): string {
   if (path.basename(file).startsWith('.') || /[/\\]$/.test(file))
     throw new AppError({
       kind: 'invalid',
-      message: `“${wanted}” cannot be written to. Give a path that names a file, whose name does not begin with a dot.`,
+      message: `Cannot write to “${wanted}”. Enter a file path whose name does not start with a dot.`,
     })
   return extension.test(file) ? file : `${file}.log`
 }

@@ -105,8 +105,7 @@ export class SeenLines {
     const bucket = this.#bucket(second)
     this.#lastHash = hash
     if (bucket.count >= mostRemembered) {
-      this.#doubt =
-        'More lines came in one second than are remembered: after a lost connection some of them may come twice.'
+      this.#doubt = 'The log rate is too high to detect duplicates. Some lines may repeat after reconnecting.'
       return
     }
     if (bucket.count === bucket.hashes.length) {
@@ -126,7 +125,7 @@ export class SeenLines {
       return this.#before
     }
     if (last !== null && second < last.second)
-      this.#doubt = `The clock of the node went back by ${last.second - second} s: after a lost connection lines may come twice.`
+      this.#doubt = `The node's clock moved back by ${last.second - second} s. Some lines may repeat after reconnecting.`
     this.#before = last
     this.#last = bucketOf(second)
     return this.#last

@@ -84,7 +84,7 @@ export class Sources {
       {
         kind: 'throttled',
         context: this.#options.api.context,
-        message: `The logs of ${mostFollowed} containers are followed; ${counted(this.#leftOut, 'more is', 'more are')} left out. Choose a pod, a container or a narrower selector.`,
+        message: `Showing logs from ${mostFollowed} containers; ${counted(this.#leftOut, 'more is', 'more are')} not shown. Choose a Pod, a container or a narrower selector.`,
       },
     ]
   }
@@ -209,7 +209,7 @@ export class Sources {
     source.phase = 'failed'
     source.reason = {
       kind: 'internal',
-      message: 'Reading this log failed: a mistake of ours, written to the log.',
+      message: 'Cannot read this log because of an internal error. See the log in Diagnostics.',
     }
     this.#options.changed()
   }
@@ -223,7 +223,7 @@ export class Sources {
     const isAnew = wanted !== undefined && wanted.pod.uid !== source.uid
     if (wanted !== undefined) source.uid = wanted.pod.uid
     if (isAnew && isOver(source.phase)) {
-      this.#options.mark({ source: source.id, meaning: 'unknown', text: `Pod ${source.pod} was made anew.` })
+      this.#options.mark({ source: source.id, meaning: 'unknown', text: `Pod ${source.pod} was recreated.` })
       this.#follow(source, wanted.container, null)
     } else source.follower?.update(wanted?.container ?? null, source.uid)
   }
@@ -237,7 +237,7 @@ export class Sources {
     this.#options.mark({
       source: null,
       meaning: 'good',
-      text: `${names.length === 1 ? 'Pod' : 'Pods'} ${shown}${more} joined.`,
+      text: `Now following ${names.length === 1 ? 'Pod' : 'Pods'} ${shown}${more}.`,
     })
   }
 

@@ -123,7 +123,7 @@ export class TargetPods {
     return {
       kind: 'gone',
       context: this.#sources.api.context,
-      message: `There is no object named ${name} any more, so nothing says which pods are meant.`,
+      message: `${name} was not found, so its Pods are unknown.`,
     }
   }
 
@@ -163,7 +163,7 @@ function selectorOf(object: KubeObject): string | AppErrorBody {
   }
   return {
     kind: 'invalid',
-    message: `${object.kind} ${object.metadata.name} selects no pods: it has no label selector. Open the logs of one of its pods instead.`,
+    message: `${object.kind} ${object.metadata.name} has no label selector. Open the logs of one of its Pods instead.`,
   }
 }
 

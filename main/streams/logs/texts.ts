@@ -37,7 +37,7 @@ export async function* savedTexts(
   let text =
     snapshot.dropped === 0
       ? ''
-      : `# ${counted(snapshot.dropped, 'earlier line was', 'earlier lines were')} dropped to make room and ${snapshot.dropped === 1 ? 'is' : 'are'} not in this file.\n`
+      : `# ${counted(snapshot.dropped, 'earlier line was', 'earlier lines were')} dropped because the log buffer was full.\n`
   for (const { block, number } of entriesOf(snapshot, numbers)) {
     if (block.code(number) === markCode) text += `# ${marks.get(number) ?? ''}\n`
     else {

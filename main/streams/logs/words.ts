@@ -45,12 +45,12 @@ export function waitingError(
   return {
     ...error,
     kind: 'invalid',
-    message: `Container ${container} of pod ${pod} has not started${reason}.`.replace(/\.\.$/, '.'),
+    message: `Container ${container} of Pod ${pod} has not started${reason}.`.replace(/\.\.$/, '.'),
   }
 }
 
 function noPrevious({ pod, container }: SourcePlace): string {
-  return `There is no earlier run of container ${container} in pod ${pod}: it was not restarted, or its node has removed that log.`
+  return `No previous logs for container ${container} in Pod ${pod}. The container has not restarted, or the node removed the log.`
 }
 
 const unreachableKubelet =
@@ -61,7 +61,7 @@ function kubeletFault(error: AppErrorBody, { pod }: SourcePlace): AppErrorBody {
     return error
   return {
     ...error,
-    message: `The API server cannot reach the kubelet on the node of pod ${pod}, which holds its logs. It is tried again.`,
+    message: `The API server cannot reach the kubelet on the node of Pod ${pod} to read its logs. Retrying.`,
     causes: [error.message],
   }
 }
@@ -78,27 +78,27 @@ export function troubleText(line: string, { pod, container }: SourcePlace): stri
   if (!inPlaceOfLog.test(line)) return null
   const said = line.slice(0, 300)
   if (/fsnotify/.test(line))
-    return `The node cannot follow the log of container ${container} in pod ${pod}: it has run out of inotify watches. It said: ${said}`
-  return `The node has no log of container ${container} in pod ${pod} any more: it was removed or rotated away. It said: ${said}`
+    return `Cannot follow the log of container ${container} in Pod ${pod}: the node is out of inotify watches. Kubelet message: ${said}`
+  return `The log of container ${container} in Pod ${pod} was removed or rotated on the node. Kubelet message: ${said}`
 }
 
 /** How a run ended, in a part of a sentence. */
 export function endWords(end: RunEnd | null): string {
-  if (end === null) return 'ended'
+  if (end === null) return 'exited'
   const reason = end.reason === '' || end.reason === 'Error' ? '' : ` (${end.reason})`
-  return end.exitCode === 0 ? `ended${reason}` : `ended with exit code ${end.exitCode}${reason}`
+  return end.exitCode === 0 ? `exited${reason}` : `exited with code ${end.exitCode}${reason}`
 }
 
 /** @param unseen runs that began and ended while nobody could read */
 export function restartText({ container }: SourcePlace, end: RunEnd | null, unseen: number): string {
-  const told = `Container ${container} ${endWords(end)} and was started again.`
+  const told = `Container ${container} ${endWords(end)} and restarted.`
   if (unseen <= 0) return told
-  return `${told} ${counted(unseen, 'run')} in between came and went unread: ${unseen === 1 ? 'its' : 'their'} lines are missing here.`
+  return `${told} Logs from ${counted(unseen, 'other run')} in between are missing.`
 }
 
 export const gapText =
-  'Lines may be missing here: the connection was lost, and the node’s log no longer reaches back to the last line that was read. It was rotated, or removed.'
+  'Lines may be missing here: the log was rotated or removed while the connection was down.'
 
 export function goneText({ pod }: SourcePlace): string {
-  return `The connection was lost and pod ${pod} is gone: its last lines may be missing.`
+  return `Pod ${pod} was deleted while the connection was down. Its last lines may be missing.`
 }

@@ -61,7 +61,7 @@ export class LiveTerminal {
     if (this.#waiting + bytes.byteLength > mostInput)
       throw this.#refusal(
         'TooMuchInput',
-        'The process takes no input now, and too much waits for it already.',
+        'The input buffer is full because the process is not reading its input.',
       )
     this.#waiting += bytes.byteLength
     try {
@@ -90,10 +90,7 @@ export class LiveTerminal {
   reopen(size: Size): void {
     if (!this.isOver) throw this.#refusal('StillOpen', 'This terminal is still open.')
     if (!this.#terminal.canReopen)
-      throw this.#refusal(
-        'CannotReopen',
-        'What this terminal was opened in is over, so it cannot be opened again.',
-      )
+      throw this.#refusal('CannotReopen', "Cannot reconnect: the terminal's container has terminated.")
     this.#size = size
     this.#ending = new AbortController()
     this.#process = Promise.withResolvers()
@@ -170,7 +167,7 @@ export class LiveTerminal {
   }
 
   #requireLife(): void {
-    if (this.isOver) throw this.#refusal('NotOpen', 'The process of this terminal is over.')
+    if (this.isOver) throw this.#refusal('NotOpen', "The terminal's process has exited.")
   }
 
   #refusal(reason: string, message: string): AppError {

@@ -76,7 +76,12 @@ export async function readPod({ session }: ApiClient, place: PodPlace, signal: A
   const purpose = `read pod ${place.pod} in namespace ${place.namespace}`
   const response = await session.request({ method: 'GET', path: podPath(place), purpose, signal })
   const pod = readPodForm(await response.json())
-  if (pod === null) throw new AppError({ kind: 'serverFault', resource: purpose, message: 'This is no pod.' })
+  if (pod === null)
+    throw new AppError({
+      kind: 'serverFault',
+      resource: purpose,
+      message: 'The API server response is not a Pod.',
+    })
   return pod
 }
 
@@ -139,15 +144,15 @@ function statusOf({ status }: Pod, name: string): ContainerStatus | undefined {
 export function whyNotRunning(pod: Pod, name: string): AppErrorBody | null {
   const { running, waiting, terminated } = stateOf(pod, name)
   if (running !== undefined) return null
-  const who = `Container ${name} of pod ${pod.metadata.name}`
+  const who = `Container ${name} of Pod ${pod.metadata.name}`
   const body = { kind: 'gone', reason: 'ContainerNotRunning' } as const
   if (terminated !== undefined) {
     const how = terminated.reason === '' ? '' : ` (${terminated.reason})`
-    return { ...body, message: `${who} has ended with exit code ${terminated.exitCode}${how}.` }
+    return { ...body, message: `${who} exited with code ${terminated.exitCode}${how}.` }
   }
   if (waiting !== undefined) return { ...body, ...waitingInWords(who, waiting) }
-  const phase = pod.status.phase === '' ? '' : ` The pod is ${pod.status.phase}.`
-  return { ...body, message: `${who} does not run yet.${phase}` }
+  const phase = pod.status.phase === '' ? '' : ` The Pod is ${pod.status.phase}.`
+  return { ...body, message: `${who} is not running yet.${phase}` }
 }
 
 /** What a container waits for, with what the node says of it beside. */

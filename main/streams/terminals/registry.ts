@@ -41,7 +41,7 @@ export class Registry {
 
   #requireRoom(): void {
     if (this.#terminals.size + this.#reserved < mostTerminals) return
-    const message = `There are ${mostTerminals} terminals already. Close one to open another.`
+    const message = `The limit of ${mostTerminals} terminals is reached. Close one first.`
     throw new AppError({ kind: 'invalid', reason: 'TooManyTerminals', message })
   }
 

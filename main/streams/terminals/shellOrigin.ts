@@ -93,6 +93,6 @@ async function tryOne(
 }
 
 function noShell({ container, name }: Search, tried: string): AppError {
-  const message = `Container ${container} of pod ${name} has no shell: none of ${tried} is there. A debug container can look into it.`
+  const message = `Container ${container} of Pod ${name} has no shell (tried ${tried}). Use a debug container instead.`
   return new AppError({ kind: 'gone', reason: 'NoShell', message })
 }

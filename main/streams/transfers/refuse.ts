@@ -12,12 +12,11 @@ export function refuseTransfers(entry: ContextEntry | null, context: ContextId):
 }
 
 function whyNot({ origin, isProtected, name }: ContextEntry): string | null {
-  if (origin === 'snapshot')
-    return `${name} is a dump: its containers do not run, so there are no files to list or copy.`
+  if (origin === 'snapshot') return `Container files are unavailable because ${name} is an offline snapshot.`
   if (origin === 'sample')
-    return 'The sample cluster exists in memory alone: its containers do not run, so there are no files to list or copy.'
+    return 'Container files are unavailable in the sample cluster, because its Pods are simulated.'
   return isProtected
-    ? `${name} is protected. Listing and copying files runs commands in its containers, which could change something. The protection is lifted in the settings.`
+    ? `Listing and copying files runs commands in the container, which is blocked because ${name} is read-only. Allow writes in Settings.`
     : null
 }
 
@@ -29,6 +28,6 @@ export function containerPath(written: string): string {
   }
   throw new AppError({
     kind: 'invalid',
-    message: `“${written}” is no absolute path. Paths in a container are written from the root, like /etc/hosts.`,
+    message: `“${written}” is not an absolute path. Start it with /, as in /etc/hosts.`,
   })
 }

@@ -75,7 +75,7 @@ export class TransferRegistry {
   /** @throws AppError `gone`, or `invalid` for one that is under way */
   forget(id: string): void {
     if (this.#find(id).state.phase === 'running')
-      throw new AppError({ kind: 'invalid', message: 'This copy is under way. Cancel it first.' })
+      throw new AppError({ kind: 'invalid', message: 'This transfer is in progress. Cancel it first.' })
     this.#transfers.delete(id)
     this.#refresh()
   }
@@ -92,8 +92,7 @@ export class TransferRegistry {
 
   #find(id: string): RunningTransfer {
     const transfer = this.#transfers.get(id)
-    if (transfer === undefined)
-      throw new AppError({ kind: 'gone', message: 'This copy is not listed any more.' })
+    if (transfer === undefined) throw new AppError({ kind: 'gone', message: 'This transfer was removed.' })
     return transfer
   }
 
@@ -116,6 +115,6 @@ function containerDestination(written: string): string {
 }
 
 function tooMany(): AppError {
-  const message = `${mostRunning} copies are under way already. Wait for one of them, or cancel it.`
+  const message = `${mostRunning} transfers are already in progress. Wait for one to finish, or cancel one.`
   return new AppError({ kind: 'throttled', message })
 }

@@ -59,14 +59,14 @@ export class RunningTransfer {
     return this.#state
   }
 
-  cancel(message = 'The copy was cancelled.'): void {
+  cancel(message = 'The transfer was canceled.'): void {
     this.#ending.abort(new AppError({ kind: 'cancelled', context: this.#state.context, message }))
   }
 
   async #run(): Promise<void> {
     const { session, work, onBug } = this.#options
     const closed = session.state.subscribe(({ phase }) => {
-      if (phase === 'closed') this.cancel('The context was closed, so the copy was ended.')
+      if (phase === 'closed') this.cancel('The transfer was canceled because the context was closed.')
     })
     try {
       await work({ signal: this.#ending.signal, progress: this.#progress })
@@ -138,6 +138,6 @@ export class RunningTransfer {
 
 function bodyOf(error: unknown) {
   if (isAppError(error)) return error.body
-  const message = 'The copy failed by a mistake of Gatehouse; its log has the details.'
+  const message = 'The transfer failed because of an internal error. See the log in Diagnostics.'
   return { kind: 'internal', message } as const
 }

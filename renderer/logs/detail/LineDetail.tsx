@@ -15,16 +15,16 @@ export function LineDetail(props: LogParts) {
   const { cursor, actions } = props
   const { entry } = cursor
   return (
-    <section className={styles.detail} aria-label="Line in full">
+    <section className={styles.detail} aria-label="Line details">
       <div className={styles.head}>
-        <h2 className={styles.title}>Line in full</h2>
-        <Button look="quiet" label="Close the details" onPress={actions.closeDetail}>
+        <h2 className={styles.title}>Line details</h2>
+        <Button look="quiet" label="Close details" onPress={actions.closeDetail}>
           <Icon name="close" />
         </Button>
       </div>
       <div className={styles.content}>
         {entry === undefined ? (
-          <EmptyState title="No line is chosen" detail="Click one, or go to it with the arrow keys." />
+          <EmptyState title="No line selected" detail="Click a line, or use the arrow keys." />
         ) : entry.type === 'mark' ? (
           <p>{entry.text}</p>
         ) : (
@@ -73,10 +73,10 @@ function Line({ line, logs, place, actions }: LogParts & { readonly line: PodLog
         actions={
           <>
             {isCut && !wants && (
-              <Button onPress={() => setWants(true)}>{`Show whole (${bytesText(whole)})`}</Button>
+              <Button onPress={() => setWants(true)}>{`Show all (${bytesText(whole)})`}</Button>
             )}
             {!wants && (
-              <Button onPress={() => void copyText(line.text, isCut ? 'the begin of the line' : 'the line')}>
+              <Button onPress={() => void copyText(line.text, isCut ? 'the start of the line' : 'the line')}>
                 Copy
               </Button>
             )}
@@ -118,16 +118,16 @@ function Fields({ fields, columns, actions }: FieldsProps) {
             <dd className={styles.entry}>
               <span className={styles.value}>{value}</span>
               <Menu
-                label={`Menu of ${key}`}
+                label={`Menu for ${key}`}
                 trigger={
-                  <Button look="quiet" label={`What to do with ${key}`}>
+                  <Button look="quiet" label={`Actions for ${key}`}>
                     <Icon name="chevronDown" />
                   </Button>
                 }
                 entries={[
                   {
                     id: 'copy',
-                    label: 'Copy the value',
+                    label: 'Copy value',
                     run: () => void copyText(value, `the value of ${key}`),
                   },
                   ...termsOf(key, value).map(({ label, term }) => ({
@@ -137,7 +137,7 @@ function Fields({ fields, columns, actions }: FieldsProps) {
                   })),
                   {
                     id: 'column',
-                    label: columns.includes(key) ? 'Has a column' : 'Show as a column',
+                    label: columns.includes(key) ? 'Shown as column' : 'Show as column',
                     isDisabled: columns.includes(key),
                     run: () => actions.addColumn(key),
                   },

@@ -16,19 +16,19 @@ export function WholeLine({ session, number }: WholeLineProps) {
     return (
       <EmptyState
         meaning="warning"
-        title="The line could not be read"
+        title="Cannot load the line"
         detail={error.message}
-        actions={<Button onPress={again}>Try again</Button>}
+        actions={<Button onPress={again}>Retry</Button>}
       />
     )
-  if (value === null) return isLate ? <p>Reading the line…</p> : null
+  if (value === null) return isLate ? <p>Loading…</p> : null
   return (
     <>
       <div>
         <Button onPress={() => void copyText(value, 'the whole line')}>Copy all</Button>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
-      <section className={styles.whole} aria-label="The whole line" tabIndex={0}>
+      <section className={styles.whole} aria-label="Full line" tabIndex={0}>
         {chunksOf(value).map((chunk, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: pieces of one text, in order
           <pre key={index} className={styles.chunk}>

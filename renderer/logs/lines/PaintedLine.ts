@@ -152,7 +152,7 @@ export class PaintedLine {
     const cut = document.createElement('span')
     cut.className = styles.cut ?? ''
     cut.dataset.cut = ''
-    cut.textContent = `show whole (${bytesText(entry.text.length + entry.cut)})`
+    cut.textContent = `show all (${bytesText(entry.text.length + entry.cut)})`
     this.#text.append(cut)
   }
 

@@ -22,7 +22,7 @@ export function LineMenu({ point, columns, tags, actions, onClose }: LineMenuPro
     'entry' in point
       ? lineEntries(point.entry, point.column, columns, tags, actions)
       : columnEntries(point.column, columns, actions)
-  const label = 'entry' in point ? 'Menu of the line' : `Menu of the column ${point.column}`
+  const label = 'entry' in point ? 'Line menu' : `Menu for column ${point.column}`
   return <PointMenu label={label} at={point.at} entries={entries} onClose={onClose} />
 }
 
@@ -35,7 +35,7 @@ function lineEntries(
 ): readonly MenuEntry[] {
   const common: readonly MenuEntry[] = [
     { id: 'copy', label: 'Copy selected lines', keys: 'c', run: actions.copySelected },
-    { id: 'detail', label: 'Line in full', keys: 'Enter', run: actions.openDetail },
+    { id: 'detail', label: 'Line details', keys: 'Enter', run: actions.openDetail },
   ]
   if (entry.type === 'mark') return common
   const meant = column === null ? columns : [column]
@@ -43,7 +43,7 @@ function lineEntries(
     ...common,
     ...meant.flatMap(key => fieldEntries(entry, key, actions)),
     ...sourceEntries(entry, tags, actions),
-    { id: 'around', label: 'Show it among all lines', run: actions.clearFilter },
+    { id: 'around', label: 'Show in context', run: actions.clearFilter },
   ]
 }
 
@@ -72,7 +72,7 @@ export function termsOf(
   const name = visibleText(key)
   return [
     { label: `Only ${name} = ${shown}`, term: { key, how: 'is', value } },
-    { label: `Not ${name} = ${shown}`, term: { key, how: 'differs', value } },
+    { label: `Exclude ${name} = ${shown}`, term: { key, how: 'differs', value } },
     { label: `${name} contains ${shown}`, term: { key, how: 'contains', value } },
   ]
 }
@@ -104,14 +104,14 @@ function columnEntries(
       label: `Only lines with ${visibleText(column)}`,
       run: () => actions.addTerm({ key: column, how: 'exists', value: '' }),
     },
-    { id: 'left', label: 'Move to the left', isDisabled: index === 0, run: () => moveTo(index - 1) },
+    { id: 'left', label: 'Move left', isDisabled: index === 0, run: () => moveTo(index - 1) },
     {
       id: 'right',
-      label: 'Move to the right',
+      label: 'Move right',
       isDisabled: index === columns.length - 1,
       run: () => moveTo(index + 1),
     },
-    { id: 'copy', label: 'Copy the name', run: () => void copyText(column, 'the name of the column') },
-    { id: 'remove', label: 'Remove the column', run: () => actions.setColumns(rest) },
+    { id: 'copy', label: 'Copy name', run: () => void copyText(column, 'the column name') },
+    { id: 'remove', label: 'Remove column', run: () => actions.setColumns(rest) },
   ]
 }

@@ -20,7 +20,7 @@ export function LogToolbar(props: LogParts) {
   const { options } = place
   const setOptions = (part: Partial<LogPlace['options']>) => change({ options: { ...options, ...part } })
   return (
-    <div className={styles.toolbar} role="toolbar" aria-label="Logs: what is followed">
+    <div className={styles.toolbar} role="toolbar" aria-label="Log sources and filters">
       <SourceMenu words={words} options={options} facts={logs.facts} change={setOptions} />
       <Select
         label="Tail"
@@ -63,7 +63,7 @@ function Filter({ place, logs, change, actions }: LogParts) {
         label="Filter lines"
         isLabelHidden
         isMono
-        placeholder={filter.isInverted ? 'Lines without…' : 'Lines with…'}
+        placeholder={filter.isInverted ? 'Exclude…' : 'Filter…'}
         value={filter.text}
         onChange={text => set({ text })}
         onSubmit={actions.focusLines}
@@ -84,21 +84,21 @@ function Filter({ place, logs, change, actions }: LogParts) {
               />
             )}
             <Flag
-              label="Match case of the filter"
+              label="Match case in filter"
               isOn={filter.isCaseSensitive}
               onPress={() => set({ isCaseSensitive: !filter.isCaseSensitive })}
             >
               Aa
             </Flag>
             <Flag
-              label="Filter by a pattern"
+              label="Regex filter"
               isOn={filter.isPattern}
               onPress={() => set({ isPattern: !filter.isPattern })}
             >
               .*
             </Flag>
             <Flag
-              label="Lines without a match"
+              label="Invert filter"
               isOn={filter.isInverted}
               onPress={() => set({ isInverted: !filter.isInverted })}
             >
@@ -112,7 +112,7 @@ function Filter({ place, logs, change, actions }: LogParts) {
 }
 
 function aroundWords(lines: number): string {
-  return lines === 0 ? 'only lines that match' : `${lines} before and after each`
+  return lines === 0 ? 'matching lines only' : `${lines} lines of context`
 }
 
 function Search({ place, logs, change, actions }: LogParts) {
@@ -148,14 +148,14 @@ function Search({ place, logs, change, actions }: LogParts) {
               </span>
             )}
             <Flag
-              label="Match case of the search"
+              label="Match case in search"
               isOn={search.isCaseSensitive}
               onPress={() => set({ isCaseSensitive: !search.isCaseSensitive })}
             >
               Aa
             </Flag>
             <Flag
-              label="Search by a pattern"
+              label="Regex search"
               isOn={search.isPattern}
               onPress={() => set({ isPattern: !search.isPattern })}
             >
@@ -163,10 +163,10 @@ function Search({ place, logs, change, actions }: LogParts) {
             </Flag>
             {search.text !== '' && (
               <>
-                <Flag label="Earlier hit (N)" onPress={() => actions.find(true)}>
+                <Flag label="Previous match (N)" onPress={() => actions.find(true)}>
                   <Icon name="arrowUp" />
                 </Flag>
-                <Flag label="Later hit (n)" onPress={() => actions.find(false)}>
+                <Flag label="Next match (n)" onPress={() => actions.find(false)}>
                   <Icon name="arrowDown" />
                 </Flag>
               </>
@@ -180,7 +180,7 @@ function Search({ place, logs, change, actions }: LogParts) {
 
 function hitWords(hits: number | null): string {
   if (hits === null) return ''
-  return hits === 1 ? '1 hit' : `${hits.toLocaleString('en')} hits`
+  return hits === 1 ? '1 match' : `${hits.toLocaleString('en')} matches`
 }
 
 interface FlagProps {

@@ -13,7 +13,7 @@ export function ShownBar(props: LogParts) {
   const { place, logs, hidden, reading, change, actions } = props
   const { fields } = place.filter
   return (
-    <div className={styles.shown} role="toolbar" aria-label="Logs: what is shown">
+    <div className={styles.shown} role="toolbar" aria-label="Log display">
       <LevelChips place={place} facts={logs.facts} change={change} />
       {fields.map((term, index) => (
         <TermChip
@@ -101,7 +101,7 @@ function shortCount(count: number): string {
 function More({ elsewhere, cursor, isDetailed, actions }: LogParts) {
   return (
     <Menu
-      label="More for these logs"
+      label="More log actions"
       trigger={
         <Button>
           More
@@ -119,13 +119,13 @@ function More({ elsewhere, cursor, isDetailed, actions }: LogParts) {
         },
         {
           id: 'detail',
-          label: isDetailed ? 'Close the details' : 'Line in full',
+          label: isDetailed ? 'Close details' : 'Line details',
           keys: 'Enter',
           run: isDetailed ? actions.closeDetail : actions.openDetail,
         },
-        { id: 'clear', label: 'Clear the view', keys: 'x', run: actions.clear },
-        { id: 'begin', label: 'To the beginning', keys: 'g', run: actions.toBegin },
-        { id: 'end', label: 'To the end', keys: 'G', run: actions.toEnd },
+        { id: 'clear', label: 'Clear', keys: 'x', run: actions.clear },
+        { id: 'begin', label: 'Go to start', keys: 'g', run: actions.toBegin },
+        { id: 'end', label: 'Go to end', keys: 'G', run: actions.toEnd },
         { id: 'elsewhere', label: elsewhere.label, run: elsewhere.open },
       ]}
     />

@@ -20,13 +20,13 @@ export function SourceMenu(props: SourceMenuProps) {
   const { words, options, facts } = props
   return (
     <DialogTrigger>
-      <Button label={`Followed: ${words}, ${sourceWords(options, facts)}`}>
+      <Button label={`Log sources: ${words}, ${sourceWords(options, facts)}`}>
         <span className={styles.source}>{words}</span>
         <span className={styles.sourceMore}>{sourceWords(options, facts)}</span>
         <Icon name="chevronDown" />
       </Button>
       <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="bottom start">
-        <Dialog aria-label="What is followed" className={styles.choices ?? ''}>
+        <Dialog aria-label="Log sources" className={styles.choices ?? ''}>
           <Choices {...props} />
         </Dialog>
       </Popover>
@@ -39,7 +39,7 @@ function sourceWords({ containers, isAll, previous }: LogOptions, facts: LogFact
   const parts = [
     pods.size > 1 ? counted(pods.size, 'pod') : '',
     isAll ? 'all containers' : containers === null ? '' : containers.join(', '),
-    previous ? 'previous run' : '',
+    previous ? 'previous logs' : '',
   ]
   return parts.filter(part => part !== '').join(' · ')
 }
@@ -58,18 +58,18 @@ function Choices({ options, facts, change }: SourceMenuProps) {
         <Checkbox
           isChecked={!isSome && !options.isAll}
           onChange={() => change({ containers: null, isAll: false })}
-          description="All but init and debug containers"
+          description="Excludes init and debug containers"
         >
-          The usual ones
+          App containers
         </Checkbox>
         <Checkbox
           isChecked={options.isAll}
           onChange={isAll => change({ isAll, containers: null })}
-          description="Init and debug containers too"
+          description="Includes init and debug containers"
         >
           All
         </Checkbox>
-        {names.length > 0 && <p className={styles.choicesTitle}>Only these</p>}
+        {names.length > 0 && <p className={styles.choicesTitle}>Select containers</p>}
         {names.map(name => (
           <Checkbox
             key={name}
@@ -80,20 +80,20 @@ function Choices({ options, facts, change }: SourceMenuProps) {
           </Checkbox>
         ))}
       </Section>
-      <Section title="Run">
+      <Section title="Options">
         <Checkbox
           isChecked={options.previous}
           onChange={previous => change({ previous })}
-          description="What was written before the last restart"
+          description="Logs from before the last restart"
         >
-          Previous run
+          Previous logs
         </Checkbox>
         <Checkbox
           isChecked={options.follow}
           onChange={follow => change({ follow })}
-          description="Off: what there is now, and no more"
+          description="Turn off to load existing lines only"
         >
-          Read on as lines are written
+          Stream new lines
         </Checkbox>
       </Section>
     </>

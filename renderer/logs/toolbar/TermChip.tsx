@@ -15,7 +15,7 @@ const ways = [
   { id: 'is', label: 'is' },
   { id: 'differs', label: 'is not' },
   { id: 'contains', label: 'contains' },
-  { id: 'exists', label: 'is there' },
+  { id: 'exists', label: 'exists' },
 ] as const
 
 /** One condition on a key of JSON lines; pressed it can be changed. */
@@ -24,7 +24,7 @@ export function TermChip({ term, onChange, onRemove }: TermChipProps) {
   return (
     <span className={styles.term}>
       <DialogTrigger>
-        <Button label={`Change the condition ${words}`}>
+        <Button label={`Edit condition ${words}`}>
           <span className={styles.termText}>{words}</span>
         </Button>
         <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="bottom start">
@@ -33,7 +33,7 @@ export function TermChip({ term, onChange, onRemove }: TermChipProps) {
           </Dialog>
         </Popover>
       </DialogTrigger>
-      <Button label={`Remove the condition ${words}`} onPress={onRemove}>
+      <Button label={`Remove condition ${words}`} onPress={onRemove}>
         <Icon name="close" />
       </Button>
     </span>

@@ -9,8 +9,8 @@ import { Choices } from './Choices.tsx'
 const timeWords: Readonly<Record<LogTime, string>> = {
   off: 'off',
   time: 'time of day',
-  relative: 'ago',
-  full: 'date and time in UTC',
+  relative: 'relative',
+  full: 'relative',
 }
 
 /** How lines are drawn: their time, whether they are wrapped, and columns. */
@@ -23,7 +23,7 @@ export function ViewMenu(props: LogParts) {
         <Icon name="chevronDown" />
       </Button>
       <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="bottom end">
-        <Dialog aria-label="How lines are drawn" className={styles.choices ?? ''}>
+        <Dialog aria-label="Display options" className={styles.choices ?? ''}>
           <Looks {...props} />
         </Dialog>
       </Popover>
@@ -51,7 +51,7 @@ function Looks({ place, logs, change }: LogParts) {
           isChecked={looks.isWrapped}
           isDisabled={isTabular}
           onChange={isWrapped => setLooks({ isWrapped })}
-          description={isTabular ? 'Lines in columns have one row each' : 'Otherwise they go on to the right'}
+          description={isTabular ? 'Unavailable when columns are shown' : 'Turn off to scroll horizontally'}
         >
           Wrap long lines
         </Checkbox>
@@ -62,7 +62,7 @@ function Looks({ place, logs, change }: LogParts) {
         actions={
           isTabular && (
             <Button look="quiet" onPress={() => setLooks({ columns: [] })}>
-              Whole lines
+              Reset columns
             </Button>
           )
         }
@@ -96,9 +96,7 @@ function Columns({ chosen, keys, onChange }: ColumnsProps) {
   }
   return (
     <>
-      <p className={styles.choicesTitle}>
-        Keys of JSON lines, each in a column of its own. Other lines stay as they are.
-      </p>
+      <p className={styles.choicesTitle}>Show JSON keys as columns. Lines that are not JSON are unchanged.</p>
       <div className={styles.keys}>
         {all.map(key => (
           <Checkbox key={key} isChecked={chosen.includes(key)} onChange={isChosen => toggle(key, isChosen)}>
@@ -107,10 +105,10 @@ function Columns({ chosen, keys, onChange }: ColumnsProps) {
         ))}
       </div>
       <TextField
-        label="Another key"
+        label="Add key"
         isLabelHidden
         isMono
-        placeholder="Another key, Enter adds it"
+        placeholder="Type a key and press Enter"
         value={other}
         onChange={setOther}
         onSubmit={add}

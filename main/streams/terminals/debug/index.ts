@@ -104,8 +104,8 @@ function mayBeDone(error: unknown): error is AppError {
 function inDoubt(body: AppErrorBody, { target, namespace, pod, container }: Planned): AppErrorBody {
   const what =
     target.kind === 'node'
-      ? `Pod ${namespace}/${pod} may have been created; “Debug shell…” on node ${target.node} offers to delete it.`
-      : `Container ${container} may have been added to pod ${namespace}/${pod}.`
+      ? `Pod ${namespace}/${pod} may have been created. To delete it, choose “Debug shell…” on node ${target.node}.`
+      : `Container ${container} may have been added to Pod ${namespace}/${pod}.`
   return { ...body, message: `${body.message} ${what}` }
 }
 
@@ -152,6 +152,6 @@ async function remove(
 }
 
 function noPlan(): AppError {
-  const message = 'This plan was used already or is too old. Plan again.'
+  const message = 'This preview has expired or was already used. Preview again.'
   return new AppError({ kind: 'gone', reason: 'NoPlan', message })
 }

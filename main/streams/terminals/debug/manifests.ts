@@ -96,16 +96,16 @@ function interactive({ image, command }: DebugTarget, name: string): V1Container
 /** In a sentence or two: what is written where, and what of it stays. */
 export function summaryOf(target: DebugTarget, name: string): string {
   if (target.kind === 'container') {
-    const sees = target.target === '' ? '' : ` that sees the processes of container ${target.target}`
-    return `Adds container ${name} with image ${target.image} to pod ${target.pod} in namespace ${target.namespace}${sees}. An ephemeral container cannot be removed: it ends with its process, and its entry stays in the pod.`
+    const sees = target.target === '' ? '' : `, sharing the process namespace of container ${target.target}`
+    return `Adds ephemeral container ${name} with image ${target.image} to Pod ${target.pod} in namespace ${target.namespace}${sees}. Ephemeral containers cannot be removed: the entry stays in the Pod after the process exits.`
   }
   const { sharesHost, mountsRoot } = profiles[target.profile]
   const gets = [
-    ...(sharesHost ? ['the network, the processes and the IPC of the node'] : []),
-    ...(mountsRoot ? ['its file system at /host'] : []),
+    ...(sharesHost ? ["the node's network, PID and IPC namespaces"] : []),
+    ...(mountsRoot ? ["the node's file system at /host"] : []),
   ]
-  const has = gets.length === 0 ? '' : ` It has ${gets.join(', and ')}.`
-  return `Creates pod ${name} with image ${target.image} on node ${target.node}, in namespace ${target.namespace}.${has} The pod stays until it is deleted, which the terminal offers, also when it is closed.`
+  const has = gets.length === 0 ? '' : ` The Pod can access ${gets.join(', and ')}.`
+  return `Creates Pod ${name} with image ${target.image} on node ${target.node}, in namespace ${target.namespace}.${has} You will be asked whether to delete the Pod when you close the terminal.`
 }
 
 /** Letters that make no words and no doubt. Source: apimachinery, pkg/util/rand. */

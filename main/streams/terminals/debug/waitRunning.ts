@@ -42,7 +42,7 @@ export async function waitRunning({ api, place, container, clock, report, signal
     const { running, waiting } = stateOf(pod, container)
     if (running !== undefined) return pod
     const { message, causes } = waitingInWords(
-      `Container ${container} of pod ${place.pod}`,
+      `Container ${container} of Pod ${place.pod}`,
       waiting ?? { reason: '', message: '' },
     )
     if (message !== said) report(message)
@@ -53,14 +53,14 @@ export async function waitRunning({ api, place, container, clock, report, signal
 }
 
 function whyHopeless(pod: Pod, container: string): AppErrorBody | null {
-  const who = `Container ${container} of pod ${pod.metadata.name}`
+  const who = `Container ${container} of Pod ${pod.metadata.name}`
   const { waiting, terminated } = stateOf(pod, container)
   if (terminated !== undefined) {
-    const message = `${who} has ended with exit code ${terminated.exitCode} before the terminal was there.`
+    const message = `${who} exited with code ${terminated.exitCode} before the terminal connected.`
     return { kind: 'gone', reason: 'ContainerEnded', message, ...causesOf(terminated.message) }
   }
   if (waiting !== undefined && hopeless.has(waiting.reason)) {
-    const message = `${who} does not start: ${waiting.reason}.`
+    const message = `${who} cannot start: ${waiting.reason}.`
     return { kind: 'invalid', reason: waiting.reason, message, ...causesOf(waiting.message) }
   }
   if (pod.status.phase !== 'Failed') return null
@@ -82,7 +82,7 @@ function tooLate(message: string, causes: readonly string[] | undefined): AppErr
   return {
     kind: 'unreachable',
     reason: 'NotStarted',
-    message: `${message} It did not start within two minutes.`,
+    message: `${message} Timed out after 2 minutes.`,
     ...(causes === undefined ? {} : { causes }),
   }
 }

@@ -37,17 +37,17 @@ export function localFailure(error: unknown): unknown {
   const { code } = error as NodeJS.ErrnoException
   if (isAppError(error) || code === undefined) return error
   const kind = code === 'EACCES' || code === 'EPERM' ? 'denied' : 'badConfig'
-  const message = `This machine did not take part: ${words[code] ?? `${(error as Error).message}.`}`
+  const message = `Local file error: ${words[code] ?? `${(error as Error).message}.`}`
   return new AppError({ kind, message }, { cause: error })
 }
 
 const words: Readonly<Record<string, string>> = {
-  ENOSPC: 'its disk is full.',
-  EDQUOT: 'your share of its disk is used up.',
-  EROFS: 'its disk may only be read.',
-  EACCES: 'permission is denied.',
-  EPERM: 'permission is denied.',
-  ENOENT: 'a file or folder is not there any more.',
+  ENOSPC: 'the disk is full.',
+  EDQUOT: 'disk quota exceeded.',
+  EROFS: 'the file system is read-only.',
+  EACCES: 'permission denied.',
+  EPERM: 'permission denied.',
+  ENOENT: 'a file or folder no longer exists.',
 }
 
 /** A program of the container that ended with a failure. */
@@ -59,10 +59,10 @@ export function remoteFailure(
   const isFull = errors.some(({ why }) => /no space left/i.test(why))
   const isDenied = errors.some(({ why }) => /permission denied|read-only file system/i.test(why))
   const why = isFull
-    ? 'The disk of the container is full.'
+    ? "The container's disk is full."
     : isDenied
-      ? 'Its user is not allowed to.'
-      : `It ended with code ${code}.`
+      ? "Permission denied for the container's user."
+      : `The command exited with code ${code}.`
   return new AppError({
     kind: isDenied ? 'denied' : 'serverFault',
     context: container.session.context,
@@ -82,7 +82,7 @@ export function wrongPath({ container }: Pick<Copy, 'container'>, path: string, 
 }
 
 export function alreadyInContainer(copy: Pick<Copy, 'container'>, path: string): AppError {
-  const { body } = wrongPath(copy, path, 'is there already. Choose another name, or allow to overwrite it')
+  const { body } = wrongPath(copy, path, 'already exists. Choose another name, or overwrite it')
   return new AppError({ ...body, kind: 'conflict', reason: 'AlreadyExists' })
 }
 
@@ -90,7 +90,7 @@ export function otherKindInContainer(copy: Pick<Copy, 'container'>, path: string
   const { body } = wrongPath(
     copy,
     path,
-    'is there already, and a folder and a file do not take each other’s place',
+    'already exists, and a file and a folder cannot overwrite each other',
   )
   return new AppError({ ...body, kind: 'conflict' })
 }

@@ -23,7 +23,7 @@ export async function withoutDraft(container: Container, draft: string, error: u
       if (!isAppError(failure)) throw failure
     }
   }
-  const left = `What was copied so far may still be in ${draft}.`
+  const left = `A partial copy may remain in ${draft}.`
   if (!isAppError(error)) return error
   return new AppError({ ...error.body, causes: [...(error.body.causes ?? []), left] }, { cause: error })
 }

@@ -55,9 +55,9 @@ async function wayTo(copy: Copy): Promise<Way> {
         ? { command: byShell('tar', 'chf', '-', '-C', parent, '--', name), top: name, size: null }
         : { command: ['sh', '-c', 'exec cat < "$1"', 'sh', source], top: null, size: sizeOf(source) }
     case 'other':
-      throw wrongPath(copy, source, 'is a device, a pipe or a link to nowhere')
+      throw wrongPath(copy, source, 'is a device, a pipe or a broken symlink')
     default:
-      throw wrongPath(copy, source, 'does not exist, or its user may not see it')
+      throw wrongPath(copy, source, 'does not exist, or the container’s user cannot access it')
   }
 }
 
@@ -133,6 +133,6 @@ function nothingCopied({ container, source }: Copy): AppError {
   return new AppError({
     kind: 'invalid',
     context: container.session.context,
-    message: `Nothing of “${source}” was copied; what was refused says why.`,
+    message: `No files from “${source}” were copied. See the skipped entries.`,
   })
 }

@@ -72,15 +72,19 @@ async function target(copy: Copy, name: string, status: Stats) {
   const parent = posix.dirname(destination)
   const within = posix.join(destination, name)
   const found = await look(container, [destination, parent, within], signal)
-  if (found === null) throw noShell(container, 'take files in')
+  if (found === null) throw noShell(container, 'upload files')
   if (status.isDirectory() && !found.hasTar) throw noTar(container)
   const [atDestination, atParent, atWithin] = found.paths as [Looked, Looked, Looked]
   const isInto = atDestination.kind === 'folder'
   const [folder, folderPath] = isInto ? [atDestination, destination] : [atParent, parent]
   const [there, final] = isInto ? [atWithin, within] : [atDestination, posix.normalize(destination)]
   if (folder.kind !== 'folder' || (destination.endsWith('/') && !isInto))
-    throw wrongPath(copy, isInto ? folderPath : parent, 'is no folder; make it first, or choose another')
-  if (!folder.mayWrite) throw wrongPath(copy, folderPath, 'may not be written to by the container’s user')
+    throw wrongPath(
+      copy,
+      isInto ? folderPath : parent,
+      'is not a folder. Create it first, or choose another path',
+    )
+  if (!folder.mayWrite) throw wrongPath(copy, folderPath, 'is not writable by the container’s user')
   if (there.kind !== 'nothing' && !mayOverwrite) throw alreadyInContainer(copy, final)
   if (there.kind !== 'nothing' && (there.kind === 'folder') !== status.isDirectory())
     throw otherKindInContainer(copy, final)
@@ -141,7 +145,7 @@ async function pour(content: AsyncIterable<Uint8Array>, process: RemoteProcess):
 async function statusOf(source: string): Promise<Stats> {
   const status = await stat(source).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw localFailure(error)
-    throw new AppError({ kind: 'invalid', message: `“${source}” does not exist on this machine.` })
+    throw new AppError({ kind: 'invalid', message: `The local path “${source}” does not exist.` })
   })
   if (status.isFile() || status.isDirectory()) return status
   throw new AppError({ kind: 'invalid', message: `“${source}” is neither a file nor a folder.` })
@@ -153,6 +157,5 @@ async function finish(draft: string, final: string, copy: Copy): Promise<void> {
   const { code, errors } = await run(container, ['sh', '-c', place, 'sh', draft, final, may], { signal })
   if (code === 17) throw alreadyInContainer(copy, final)
   if (code === 18) throw otherKindInContainer(copy, final)
-  if (code !== 0)
-    throw remoteFailure(copy, 'Moving the copy to its name', { code, errors: tarErrors(errors) })
+  if (code !== 0) throw remoteFailure(copy, 'Renaming the copy', { code, errors: tarErrors(errors) })
 }

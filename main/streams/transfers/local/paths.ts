@@ -30,15 +30,14 @@ export async function localTarget(
 ): Promise<LocalTarget> {
   const asked = localPath(written, places.home)
   const isInto = await isFolder(asked)
-  if (isInto && name === '')
-    throw invalid(`Name the copy: “${asked}” is a folder, and what is copied has no name.`)
+  if (isInto && name === '') throw invalid(`“${asked}” is a folder. Add a name for the copy to the path.`)
   if (!isInto && /[/\\]$/.test(written)) throw invalid(`The folder “${asked}” does not exist.`)
   const parent = isInto ? asked : path.dirname(asked)
   const folder = await writableFolder(parent)
   const file = path.join(folder, isInto ? name : path.basename(asked))
   const guard = await guardOf(places.guarded())
   const why = guard.whyGuarded(file)
-  if (why !== '') throw invalid(`“${file}” is not written to. ${why}`)
+  if (why !== '') throw invalid(`Cannot write to “${file}”. ${why}`)
   if (!mayOverwrite && (await kindAt(file)) !== null) throw alreadyThere(file)
   return { file, folder, ...guard }
 }
@@ -53,14 +52,14 @@ async function isFolder(file: string): Promise<boolean> {
 async function writableFolder(folder: string): Promise<string> {
   try {
     const real = await realpath(folder)
-    if (!(await isFolder(real))) throw invalid(`“${folder}” is no folder.`)
+    if (!(await isFolder(real))) throw invalid(`“${folder}” is not a folder.`)
     await access(real, constants.W_OK | constants.X_OK)
     return real
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (code === 'ENOENT' || code === 'ENOTDIR') throw invalid(`The folder “${folder}” does not exist.`)
     if (code === 'EACCES' || code === 'EPERM' || code === 'EROFS')
-      throw invalid(`The folder “${folder}” may not be written to.`, 'denied')
+      throw invalid(`The folder “${folder}” is not writable.`, 'denied')
     throw error
   }
 }
@@ -74,7 +73,7 @@ async function guardOf(
   return {
     whyGuarded: file =>
       all.some(each => isWithin(file, each))
-        ? 'Settings of Gatehouse or a kubeconfig are kept there; copies leave them alone.'
+        ? 'This location contains Gatehouse settings or a kubeconfig.'
         : '',
     holdsGuarded: folder => all.some(each => isWithin(each, folder)),
   }

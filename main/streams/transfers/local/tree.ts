@@ -51,7 +51,7 @@ export async function* tarOfTree(top: string, options: TreeOptions): AsyncGenera
       if (handle === null) continue
       yield* contentOf(handle, size => tarHeader({ ...head, type: 'file', size }), at, options)
     } else {
-      onRefused(at, 'It is a device, a pipe or a socket.')
+      onRefused(at, 'Devices, pipes and sockets are not copied.')
       continue
     }
     onEntry()
@@ -123,7 +123,7 @@ async function* bytesOf(
     const chunk = Buffer.allocUnsafe(Math.min(chunkBytes, size - position))
     const { bytesRead } = await handle.read(chunk, 0, chunk.length, position)
     if (bytesRead === 0) {
-      onRefused(at, 'It became shorter while it was read; its end is sent as zeros.')
+      onRefused(at, 'The file shrank during the copy, so its end was filled with zeros.')
       yield* zeros(size - position)
       return
     }
@@ -148,7 +148,10 @@ async function tried<T>(
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (code === undefined || at === '') throw error
-    onRefused?.(at, code === 'EACCES' ? 'It may not be read.' : `It cannot be read (${code}).`)
+    onRefused?.(
+      at,
+      code === 'EACCES' ? 'Cannot read the file: permission denied.' : `Cannot read the file (${code}).`,
+    )
     return null
   }
 }

@@ -79,17 +79,17 @@ async function tried(container: Container, folder: string, signal: AbortSignal) 
 }
 
 const reasons: Readonly<Record<number, readonly [AppErrorBody['kind'], string]>> = {
-  20: ['gone', 'It does not exist, or the container’s user may not see it.'],
-  21: ['invalid', 'It is no folder.'],
-  22: ['denied', 'The container’s user may not enter it.'],
+  20: ['gone', 'The folder does not exist, or the container’s user cannot access it.'],
+  21: ['invalid', 'The path is not a folder.'],
+  22: ['denied', 'Permission denied for the container’s user.'],
 }
 
 function cannotList({ session, container }: Container, folder: string, { code, errors }: Ran): AppError {
-  const [kind, why] = reasons[code] ?? ['serverFault', `The shell ended with code ${code}.`]
+  const [kind, why] = reasons[code] ?? ['serverFault', `The shell exited with code ${code}.`]
   return new AppError({
     kind,
     context: session.context,
-    message: `The folder ${folder} of container ${container} cannot be listed. ${why}`,
+    message: `Cannot list ${folder} in container ${container}. ${why}`,
     ...(errors === '' ? {} : { causes: errors.split('\n').slice(0, 5) }),
   })
 }

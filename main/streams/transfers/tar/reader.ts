@@ -99,11 +99,11 @@ export class TarReader {
     await this.#bytes.skip(paddingAfter(size))
     // A header for all entries names no path that is worth having.
     if (type === 'g') return known
-    if (content === null) return { ...known, problem: `Its header is ${size} bytes long.` }
+    if (content === null) return { ...known, problem: `The tar header is too large (${size} bytes).` }
     if (type === 'L') return { ...known, name: upToZero(content) }
     if (type === 'K') return { ...known, target: upToZero(content) }
     const pax = readPax(content)
-    return pax === null ? { ...known, problem: 'Its header is damaged.' } : { ...known, pax }
+    return pax === null ? { ...known, problem: 'The tar header is corrupt.' } : { ...known, pax }
   }
 
   async *#entry(header: Header, announced: Announced): AsyncGenerator<TarEntry> {
@@ -132,10 +132,10 @@ function entryOf(
   const link = textOf(pax?.get('linkpath') ?? target ?? header.target)
   const problems = [
     problem,
-    size === null && 'Its header says no size that can be.',
-    !path.isWhole && 'Its name is no UTF-8.',
-    !link.isWhole && 'Where it leads is no UTF-8.',
-    isSparse(header.type, pax) && 'It is stored as a sparse file, which is not read here.',
+    size === null && 'The tar header has an invalid size.',
+    !path.isWhole && 'The file name is not valid UTF-8.',
+    !link.isWhole && 'The link target is not valid UTF-8.',
+    isSparse(header.type, pax) && 'Sparse files are not supported.',
   ]
   return {
     type: types[header.type] ?? 'other',

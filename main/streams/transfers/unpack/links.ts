@@ -7,13 +7,13 @@
  * @param depth how many folders below the top of the copy the link is; -1 for the top itself
  */
 export function whyNoLink(target: string, depth: number, isWindows: boolean): string {
-  if (target === '' || target.includes('\0')) return 'It is a link to nowhere.'
+  if (target === '' || target.includes('\0')) return 'The symlink has an invalid target.'
   const parts = target.split('/').filter(part => part !== '' && part !== '.')
   const ups = parts.findIndex(part => part !== '..')
   const isBelow = (ups < 0 ? parts.length : ups) <= depth
   if (target.startsWith('/') || !isBelow || (isWindows && /[\\:]/.test(target)))
-    return `It is a link out of the destination, to “${target.slice(0, 200)}”.`
+    return `The symlink points outside the destination, to “${target.slice(0, 200)}”.`
   return parts.includes('..', ups < 0 ? parts.length : ups)
-    ? `It is a link that goes down and up again, to “${target.slice(0, 200)}”, which could lead out of the destination.`
+    ? `The symlink target “${target.slice(0, 200)}” contains “..” and could point outside the destination.`
     : ''
 }

@@ -11,19 +11,19 @@ const longestPart = 255
  * @param top name of the entry that is the copy itself; empty where entries are named from it on
  */
 export function placeOf(path: string, top: string, rules: Pick<DiskRules, 'isWindows'>): EntryPlace {
-  if (path === '') return { why: 'It has no name.' }
-  if (path.includes('\0')) return { why: 'Its name holds a zero byte.' }
+  if (path === '') return { why: 'The entry has no name.' }
+  if (path.includes('\0')) return { why: 'The name contains a null byte.' }
   if (path.startsWith('/') || (rules.isWindows && /^[A-Za-z]:|^\\/.test(path)))
-    return { why: 'Its path is absolute and leads out of the destination.' }
-  if (Buffer.byteLength(path) > longestPath) return { why: 'Its path is longer than systems take.' }
+    return { why: 'The path is absolute and points outside the destination.' }
+  if (Buffer.byteLength(path) > longestPath) return { why: 'The path is too long.' }
   const parts = path.split('/').filter(part => part !== '' && part !== '.')
-  if (parts.includes('..')) return { why: 'Its path goes up with “..”, out of the destination.' }
+  if (parts.includes('..')) return { why: 'The path contains “..” and points outside the destination.' }
   const wrong = parts.map(part => whyNoName(part, rules)).find(why => why !== '')
   if (wrong !== undefined) return { why: wrong }
   if (top === '') return { parts }
   return parts[0] === top
     ? { parts: parts.slice(1) }
-    : { why: `It is not part of what was asked for, “${top}”.` }
+    : { why: `The entry is outside the requested path “${top}”.` }
 }
 
 /** Source: Microsoft, “Naming Files, Paths, and Namespaces”. */
@@ -31,9 +31,9 @@ const devices = /^(?:con|prn|aux|nul|conin\$|conout\$|(?:com|lpt)[0-9¹²³])(?:
 const unusable = /[\u0000-\u001f<>:"\\|?*]/
 
 function whyNoName(part: string, { isWindows }: Pick<DiskRules, 'isWindows'>): string {
-  if (Buffer.byteLength(part) > longestPart) return 'Its name is longer than systems take.'
+  if (Buffer.byteLength(part) > longestPart) return 'The file name is too long.'
   if (!isWindows) return ''
-  if (devices.test(part)) return `Windows keeps the name “${part}” for a device.`
-  if (unusable.test(part)) return 'Its name has characters that Windows takes in none.'
-  return /[. ]$/.test(part) ? 'Its name ends in a dot or a space, which Windows drops.' : ''
+  if (devices.test(part)) return `“${part}” is a reserved name on Windows.`
+  if (unusable.test(part)) return 'The name contains characters that Windows does not allow.'
+  return /[. ]$/.test(part) ? 'The name ends with a dot or a space, which Windows does not allow.' : ''
 }

@@ -46,7 +46,7 @@ async function fill(from: string, to: string, at: string, placing: Placing): Pro
     const why = placing.whyGuarded(target)
     if (why !== '') placing.onRefused(shown, why)
     else if (there !== null && (kind === 'folder') !== (there === 'folder'))
-      placing.onRefused(shown, `A ${there} of this name is there already.`)
+      placing.onRefused(shown, `A ${there} with this name already exists.`)
     else await move({ source, target, shown, isFolder: kind === 'folder' }, there, placing)
   }
 }
@@ -65,7 +65,7 @@ export function alreadyThere(destination: string): AppError {
   return new AppError({
     kind: 'conflict',
     reason: 'AlreadyExists',
-    message: `“${destination}” is there already. Choose another name, or allow to overwrite it.`,
+    message: `“${destination}” already exists. Choose another name, or overwrite it.`,
   })
 }
 
@@ -73,6 +73,6 @@ export function otherKind(destination: string, kind: 'folder' | 'file'): AppErro
   const other = kind === 'folder' ? 'file' : 'folder'
   return new AppError({
     kind: 'conflict',
-    message: `“${destination}” is a ${kind}, and a ${other} does not take its place. Choose another name.`,
+    message: `Cannot overwrite the ${kind} “${destination}” with a ${other}. Choose another name.`,
   })
 }

@@ -78,8 +78,8 @@ export class Unpacking {
       if (last.file === this.#path([])) this.#hasFile = false
     }
     this.#options.onRefused(
-      last?.path ?? 'after an entry',
-      'It holds more than its header says, or the archive is damaged here.',
+      last?.path ?? '(unknown entry)',
+      'The entry is larger than its tar header specifies, or the archive is corrupt.',
     )
   }
 
@@ -96,7 +96,7 @@ export class Unpacking {
 
   /** Makes what an entry is; answers why not. */
   async #make(entry: TarEntry, parts: readonly string[]): Promise<string> {
-    if (entry.type === 'other') return 'It is a device, a pipe or of a kind that is not copied.'
+    if (entry.type === 'other') return 'Devices, pipes and other special files are not copied.'
     if (entry.type === 'folder') return await this.#makeFolder(parts, entry)
     const why = parts.length === 0 ? '' : await this.#makeFolder(parts.slice(0, -1), null)
     if (why !== '') return why
@@ -117,12 +117,12 @@ export class Unpacking {
       const at = parts.slice(0, length).join('/')
       if (this.#links.has(at))
         return length === parts.length
-          ? 'It is in the archive twice.'
-          : `It would be written through the link “${at || '.'}”.`
+          ? 'The entry appears twice in the archive.'
+          : `The entry would be written through the symlink “${at || '.'}”.`
       if (!isCaseBlind) continue
       const folded = at.normalize('NFC').toLowerCase()
       const spelled = this.#spelled.get(folded) ?? at
-      if (spelled !== at) return `This disk takes its name and “${spelled}” for the same.`
+      if (spelled !== at) return `The name conflicts with “${spelled}” on this file system.`
       this.#spelled.set(folded, at)
       refuseTooMany(this.#spelled.size)
     }
@@ -153,11 +153,11 @@ export class Unpacking {
   async #makeHardLink(file: string, target: string): Promise<string> {
     const { top, rules } = this.#options
     const place = placeOf(target, top, rules)
-    if ('why' in place) return `It is a hard link out of the destination, to “${target.slice(0, 200)}”.`
+    if ('why' in place) return `The hard link points outside the destination, to “${target.slice(0, 200)}”.`
     // No link is followed on the way: none is there yet.
     const found = await lstat(this.#path(place.parts)).catch(() => null)
     if (found?.isFile() !== true)
-      return `It is a hard link to “${target.slice(0, 200)}”, which was not copied.`
+      return `The hard link points to “${target.slice(0, 200)}”, which was not copied.`
     await link(this.#path(place.parts), file)
     return ''
   }
@@ -189,15 +189,15 @@ export class Unpacking {
 
 /** What the system says of one name alone; anything else ends the copy. */
 const ofThisEntry: Readonly<Record<string, string>> = {
-  EEXIST: 'It is in the archive twice, or this disk takes two names for the same.',
-  EISDIR: 'A folder of this name is in the archive too.',
-  ENOTDIR: 'A file stands where its folder would be.',
-  ENAMETOOLONG: 'Its name is longer than this disk takes.',
-  EINVAL: 'This disk takes no such name.',
-  EILSEQ: 'This disk takes no such name.',
-  EMLINK: 'There are more links to this file than this disk takes.',
+  EEXIST: 'The entry appears twice in the archive, or its name conflicts with another on this file system.',
+  EISDIR: 'The archive also has a folder with this name.',
+  ENOTDIR: 'The parent path is a file, not a folder.',
+  ENAMETOOLONG: 'The name is too long for this file system.',
+  EINVAL: 'The name is not valid on this file system.',
+  EILSEQ: 'The name is not valid on this file system.',
+  EMLINK: 'The file has too many hard links for this file system.',
   // Of links: Windows makes them for administrators and developers alone.
-  EPERM: 'This system does not allow to make it.',
+  EPERM: 'The operating system does not permit creating this entry.',
 }
 
 function partsOf(at: string): readonly string[] {
