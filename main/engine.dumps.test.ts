@@ -94,7 +94,7 @@ it('a dump that cannot be read is out of reach with the reason, and a retry read
   const context = await add(await write('a.json', 'nothing'))
   await call('contexts.open', context)
   await until(() => stateOf(context)?.phase === 'unreachable')
-  expect(stateOf(context)?.reason?.message).toContain('nothing to show in a.json')
+  expect(stateOf(context)?.reason?.message).toContain('No objects found in a.json')
   await write('a.json', configMap('one'))
   await call('contexts.retry', context)
   await until(() => stateOf(context)?.phase === 'ready')

@@ -111,6 +111,6 @@ test('what is stored tells of drafts and journal, and clearing them leaves nothi
   expect(drafts.take()).toEqual([])
   drafts.close()
   expect((await journal()).total).toBe(0)
-  await expect(handlers['writes.undo']({ entries: [entry!.id] }, none)).rejects.toThrow('not kept any more')
+  await expect(handlers['writes.undo']({ entries: [entry!.id] }, none)).rejects.toThrow('no longer')
   for (const value of Object.values(planted)) expect(onDisk()).not.toContain(value)
 })

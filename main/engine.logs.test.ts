@@ -188,7 +188,7 @@ describe('the sample cluster', () => {
       },
     })
     const frame = await service.until(({ problems }) => problems.length > 0)
-    expect(frame.problems[0]?.message).toMatch(/selects no pods|no object named/)
+    expect(frame.problems[0]?.message).toMatch(/has no label selector|was not found/)
     const none = follow(sampleEntry.id, deployment('shop', 'none'))
     expect((await none.until(({ problems }) => problems.length > 0)).problems[0]?.message).toContain('none')
   })
@@ -206,7 +206,7 @@ describe('the sample cluster', () => {
         },
         () => undefined,
       ),
-    ).toThrow('This is no pattern')
+    ).toThrow('Invalid regular expression')
   })
 })
 
@@ -264,7 +264,7 @@ describe('a dump', () => {
       reason: {
         reason: 'NotInDump',
         message:
-          'The dump holds no log of container sidecar in pod web. Whether the cluster has one cannot be told.',
+          'The snapshot has no log for container sidecar in Pod web.',
       },
     })
     const previous = follow(context, selected('shop', 'app=web'), { previous: true, containers: ['app'] })

@@ -448,7 +448,7 @@ test('no planted credential reaches the log, the timings or a support bundle, in
   const texts = await everythingThatLeaves()
   // What was to be logged was logged: an empty log would prove nothing.
   const log = texts.get('gatehouse.log') ?? ''
-  expect(log.match(/context not reachable/g)?.length).toBeGreaterThan(8)
+  expect(log.match(/context unreachable/g)?.length).toBeGreaterThan(8)
   expect(log).toContain('renderer')
   expect(log).toContain('refused')
   const found: string[] = []

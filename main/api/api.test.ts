@@ -288,7 +288,7 @@ test.each([
   [{ name: 'b', subresource: 'proxy/x' }],
 ])('there is no path of %j: a server would read it as another one', place => {
   const of = { group: '', version: 'v1', resource: 'services' }
-  expect(() => resourcePath(of, place)).toThrow(/cannot name anything/)
+  expect(() => resourcePath(of, place)).toThrow(/is not a valid name/)
 })
 
 test('an object whose name is no name is not asked for', async () => {

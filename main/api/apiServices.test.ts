@@ -20,7 +20,7 @@ test.each([
   ],
   ['the reason stands in for a message', service([{ ...down, message: '' }]), /MissingEndpoints/],
   ['nothing at all is said to be nothing', service([{ type: 'Available', status: 'False' }]), /no reason/],
-  ['without a service there is another server', service([down], null), /another server/],
+  ['without a service there is another server', service([down], null), /an extension API server/],
   ['what is available explains nothing', service([{ ...down, status: 'True' }]), /^stale$/],
   ['another condition explains nothing', service([{ ...down, type: 'Other' }]), /^stale$/],
   ['odd shapes explain nothing', service('none'), /^stale$/],

@@ -62,14 +62,14 @@ describe('what is wrong with the command or its input ends with 2, and says wher
     [
       'a context that is not there',
       ['trace', '-f', deployment, '--context', 'nope'],
-      'No context is called “nope”',
+      'Context “nope” not found',
     ],
-    ['the same of an audit', ['audit', '--context', 'nope'], 'No context is called “nope”'],
-    ['the same of findings', ['findings', '--context', 'nope'], 'No context is called “nope”'],
+    ['the same of an audit', ['audit', '--context', 'nope'], 'Context “nope” not found'],
+    ['the same of findings', ['findings', '--context', 'nope'], 'Context “nope” not found'],
     [
       'a kubeconfig that is not there',
       ['audit', '--kubeconfig', '/nowhere/config'],
-      '/nowhere/config: There is no such file',
+      '/nowhere/config: File not found',
     ],
     ['a file that is not there', ['trace', '-f', '/nowhere.yaml'], '/nowhere.yaml: There is no such file'],
     ['an empty folder', ['trace', '-f', inner], `${inner}: The folder has no`],
@@ -83,7 +83,7 @@ describe('what is wrong with the command or its input ends with 2, and says wher
     [
       'a kind by its name',
       ['trace', '--resource', 'nopes', '--name', 'a'],
-      'The server has no resource type "nopes".',
+      'The API server has no resource type "nopes".',
     ],
     [
       'another namespace',

@@ -156,7 +156,7 @@ describe('an open tree', () => {
     pods?.phase.set({ phase: 'loading', received: 0, total: null })
     pods?.tell()
     expect(tree.take()?.complete).toBe(false)
-    const error = { kind: 'denied', message: 'You may not list pods in namespace n.' } as const
+    const error = { kind: 'denied', message: 'No permission to list pods in namespace n.' } as const
     pods?.phase.set({ phase: 'denied', error, readableNamespaces: [] })
     pods?.tell()
     expect(tree.take()).toMatchObject({ complete: true, unreadable: [error] })

@@ -74,5 +74,5 @@ test('contexts of a file that stops answering stay, with the reason', async () =
   await stall(file)
   const { contexts, problem } = await reader.read(file)
   expect(contexts).toHaveLength(1)
-  expect(problem?.message).toMatch(/did not answer in time/)
+  expect(problem?.message).toMatch(/timed out/)
 })

@@ -107,7 +107,7 @@ test('what a file lacks comes from another of KUBECONFIG, told, and after a cons
   expect(entry.borrowed).toEqual([`user "u" comes from ${b}`])
   expect(entry.needsConsent).toBe(true)
   expect(entry.consentQuestion).toContain(b)
-  expect(() => kubeconfig.resolve(entry.id)).toThrow(/Agree to it once/)
+  expect(() => kubeconfig.resolve(entry.id)).toThrow(/Confirm this once/)
   settings.change({ consents: [entry.id] })
   expect(named(kubeconfig, 'x').needsConsent).toBe(false)
   expect(kubeconfig.resolve(entry.id).authentication).toEqual({ type: 'token', token: 'of-b' })
@@ -127,7 +127,7 @@ test('added files lend nothing and borrow nothing', async () => {
   settings.change({
     kubeconfigPaths: [write('added', 'contexts:\n- {name: x, context: {cluster: c, user: u}}\n')],
   })
-  expect(named(await open([a]), 'x').problem?.message).toMatch(/names the cluster "c", which is not in/)
+  expect(named(await open([a]), 'x').problem?.message).toMatch(/references cluster "c", which is not defined in/)
 })
 
 test('relative paths start at the file that holds the entry', async () => {
@@ -158,16 +158,16 @@ test.each([
   [
     'insecure in YAML 1.1 with a CA',
     { cluster: '{server: "https://c", insecure-skip-tls-verify: yes, certificate-authority-data: eA==}' },
-    /contradict/,
+    /sets both insecure-skip-tls-verify and a CA/,
   ],
-  ['no server', { cluster: '{}' }, /names no server/],
+  ['no server', { cluster: '{}' }, /has no server URL/],
   ['a server that is no address', { cluster: '{server: "https://a b"}' }, /no address/],
-  ['a server of another scheme', { cluster: '{server: "ftp://a"}' }, /neither http nor https/],
+  ['a server of another scheme', { cluster: '{server: "ftp://a"}' }, /not http or https/],
   ['a proxy of another scheme', { cluster: '{server: "https://c", proxy-url: "ftp://p"}' }, /proxy-url/],
   [
     'a certificate without its key',
     { user: '{client-certificate-data: eA==}' },
-    /certificate without its key/,
+    /no client key/,
   ],
   [
     'exec without a command',
@@ -185,7 +185,7 @@ test.each([
   [
     'a user that occurs twice',
     { more: '- {name: u, user: {token: other}}\n' },
-    /user "u" occurs more than once.*lines/,
+    /user "u" is defined more than once.*lines/,
   ],
 ])('an entry with %s stays in the list with the reason', async (_what, options, message) => {
   const kubeconfig = await open([write('broken', config(options))])
@@ -195,9 +195,9 @@ test.each([
 })
 
 test.each([
-  ['without a cluster', '{name: a, context: {user: u}}', /names no cluster/],
-  ['with a cluster nobody has', '{name: a, context: {cluster: zz, user: u}}', /"zz", which is not in/],
-  ['with a user nobody has', '{name: a, context: {cluster: c, user: zz}}', /"zz", which is not in/],
+  ['without a cluster', '{name: a, context: {user: u}}', /does not specify a cluster/],
+  ['with a cluster nobody has', '{name: a, context: {cluster: zz, user: u}}', /"zz", which is not defined in/],
+  ['with a user nobody has', '{name: a, context: {cluster: c, user: zz}}', /"zz", which is not defined in/],
   ['that is empty', '{name: a}', /is empty/],
   ['without a name', '{context: {cluster: c}}', /has no name/],
 ])('a context %s stays in the list with the reason', async (_what, context, message) => {
@@ -335,7 +335,7 @@ test.each([
     () => '/proc/kmsg',
     /cannot be read|may not be read|does not exist/,
   ],
-  ['a file that may not be read', () => '/proc/self/mem', /cannot be read|does not exist/],
+  ['Could not list a file that', () => '/proc/self/mem', /cannot be read|does not exist/],
 ])('%s is not added, and not remembered', async (_what, place, message) => {
   const kubeconfig = await open()
   await expect(kubeconfig.addPath(place())).rejects.toThrow(message)
@@ -370,8 +370,8 @@ test('pasted text is kept for its owner alone and can be removed', async () => {
   expect(contexts(kubeconfig)).toHaveLength(1)
   expect(statSync(entry!.source).mode & 0o777).toBe(0o600)
   expect(statSync(path.dirname(entry!.source)).mode & 0o777).toBe(0o700)
-  await expect(kubeconfig.paste('a: [')).rejects.toThrow(/pasted text .*Line 1, column \d+/)
-  await expect(kubeconfig.paste('hello')).rejects.toThrow(/not a kubeconfig/)
+  await expect(kubeconfig.paste('a: [')).rejects.toThrow(/pasted kubeconfig.*Line 1, column \d+/)
+  await expect(kubeconfig.paste('hello')).rejects.toThrow(/Not a kubeconfig/)
   await kubeconfig.removePath(entry!.source)
   expect(contexts(kubeconfig)).toEqual([])
   expect(existsSync(entry!.source)).toBe(false)

@@ -142,7 +142,7 @@ test('an alias bomb is refused quickly', () => {
       .join(',')}]\n`
   const began = performance.now()
   const { problem } = parseKubeconfig(`${bomb}contexts: *a8\n`)
-  expect(problem?.message).toMatch(/cannot be expanded/)
+  expect(problem?.message).toMatch(/Cannot expand the YAML aliases/)
   reportBudget('kubeconfig.parse', performance.now() - began, 'ms', 2000)
 })
 

@@ -64,7 +64,7 @@ export function liveView<Value>(setup: LiveViewSetup<Value>): OpenState<unknown,
   const unsubscribe = api.discovery.subscribe(changed)
   const detach = setup.attach?.(changed)
   state.flush()
-  return state
+  return { take: () => state.take(), update: () => undefined, close: () => state.close() }
 }
 
 /** What can be read now; whatever is read is watched by the set. */

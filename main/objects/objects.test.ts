@@ -282,7 +282,7 @@ describe('an object that is shown', () => {
     expect(state()?.object?.data).toEqual({ a: '1' })
     stage.put(configMap('x', { a: '2' }, { uid: 'u2' }))
     await until(() => state()?.status.phase === 'live')
-    expect(state()?.revisions[0]?.label).toContain('created again')
+    expect(state()?.revisions[0]?.label).toContain('recreated')
   })
 
   it('keeps integers beyond 2^53 exact in watch events', async () => {
@@ -365,7 +365,7 @@ describe('what may not or cannot be', () => {
     const stage = new Stage()
     const { state } = await open(stage, info('tokenreviews', 'TokenReview', ['create']), 'x')
     await until(() => state()?.status.phase === 'failed')
-    expect(state()?.status).toMatchObject({ error: { message: expect.stringContaining('only be created') } })
+    expect(state()?.status).toMatchObject({ error: { message: expect.stringContaining('only the create verb') } })
     expect(stage.requests).toEqual([])
   })
 

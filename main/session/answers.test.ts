@@ -71,8 +71,8 @@ test('a date to come back at is held against this machine where the server names
 })
 
 test.each([
-  ['<html><body>502</body></html>', 'The server answered with status 502.'],
-  ['', 'The server answered with status 502.'],
+  ['<html><body>502</body></html>', 'The API server returned status 502.'],
+  ['', 'The API server returned status 502.'],
   ['upstream is gone', 'upstream is gone'],
   ['{"kind":"Other"}', '{"kind":"Other"}'],
   ['{"kind":"Status","message":5,"details":[]}', '{"kind":"Status","message":5,"details":[]}'],

@@ -113,7 +113,7 @@ describe('opening', () => {
     [404, { reason: 'NotFound', message: 'pods "x" not found' }, 'gone', 'pods "x" not found'],
     [400, { reason: 'BadRequest', message: 'container y is not valid' }, 'invalid', 'container y'],
     [500, { reason: 'InternalError', message: 'dial tcp: no' }, 'serverFault', 'dial tcp: no'],
-    [200, {}, 'serverFault', 'does not open WebSockets'],
+    [200, {}, 'serverFault', 'does not support WebSockets'],
   ])('an answer %d is told as the server says it', async (code, more, kind, message) => {
     server.answer = (seen, response) =>
       seen.url.includes('exec') && json(response, code, { kind: 'Status', code, ...more })

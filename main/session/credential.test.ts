@@ -185,7 +185,7 @@ test('a plugin is told of the cluster when it wants to be, and of its own enviro
 })
 
 test.each([
-  ['fails', 'echo "no access for you" >&2; exit 3', {}, /plugin ended with exit code 3/, /no access for you/],
+  ['fails', 'echo "no access for you" >&2; exit 3', {}, /plugin exited with code 3/, /no access for you/],
   ['prints nothing', 'true', {}, /output is empty/, null],
   ['prints no JSON', 'echo hello', {}, /not a JSON/, null],
   ['prints another kind', 'echo "{\\"kind\\":\\"Pod\\"}"', {}, /kind is Pod/, null],

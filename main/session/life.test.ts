@@ -167,7 +167,7 @@ test('a server that was found silent is connected to anew, and what hung on the 
   const watch = await session.request(reading('/watch', { idleTimeout: null }))
   const ended = failure(watch.text())
   const { connections } = server
-  const reason: AppErrorBody = { kind: 'unreachable', message: 'The server has not answered for 3 seconds.' }
+  const reason: AppErrorBody = { kind: 'unreachable', message: 'The API server has not responded for 3 seconds.' }
   isSilent = true
   session.suspect(reason)
   expect(session.state.get()).toMatchObject({ phase: 'connecting', reason })
@@ -239,7 +239,7 @@ test('a client certificate that has expired is told with its date, and taken ane
     phase: 'loginNeeded',
     reason: {
       message:
-        'The client certificate of the user "u" of /home/me/config expired on 2 January 2020 at 00:00 UTC: a new one is needed.',
+        'The client certificate of the user "u" of /home/me/config expired on 2 January 2020 at 00:00 UTC. Renew it.',
     },
   })
   const fresh = authority.issue('', { subject: '/CN=new' })

@@ -232,7 +232,7 @@ test('a silent server ends a request after its idle time', async () => {
   await stateWhen(session)
   expect(await failure(session.request(reading('/x', { idleTimeout: 300 })))).toMatchObject({
     kind: 'unreachable',
-    message: expect.stringContaining('did not answer in time'),
+    message: expect.stringContaining('Timed out waiting for a response'),
   })
 })
 
@@ -266,7 +266,7 @@ test('a server that is not there is unreachable, in words, and found when it com
   const state = await stateWhen(session)
   expect(state).toMatchObject({
     phase: 'unreachable',
-    reason: { kind: 'unreachable', message: expect.stringContaining('refuses connections') },
+    reason: { kind: 'unreachable', message: expect.stringContaining('refused. Check that the server is running') },
   })
   await serve(port)
   expect(await stateWhen(session, ({ phase }) => phase === 'ready')).not.toHaveProperty('reason')

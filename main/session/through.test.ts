@@ -18,7 +18,7 @@ it.each([
 ])('values and labels of a Prometheus are read through the server: %s', path => {
   expect(() => refuseWrites(sent({ path }), false)).not.toThrow()
   expect(() => refuseWrites(sent({ path }), true)).toThrow(/is protected/)
-  expect(() => refuseWrites(sent({ path, through: undefined }))).toThrow(/leads through the server/)
+  expect(() => refuseWrites(sent({ path, through: undefined }))).toThrow(/proxy or streaming endpoint/)
 })
 
 describe('nothing else passes, though it says that it reads from Prometheus:', () => {
@@ -45,7 +45,7 @@ it('only the service that the user agreed to is asked, and none in a protected c
   expect(() => refuseThrough(request, false, agreed)).not.toThrow()
   expect(() => refuseThrough(request, true, agreed)).toThrow(/is protected/)
   for (const other of [undefined, '', 'monitoring/https:prometheus:9090', 'a/http:prometheus:9090'])
-    expect(() => refuseThrough(request, false, other)).toThrow(/Nobody agreed/)
+    expect(() => refuseThrough(request, false, other)).toThrow(/have not allowed queries/)
 })
 
 it('a sign-in that the service wants is not taken for one of the server', () => {

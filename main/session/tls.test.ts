@@ -81,7 +81,7 @@ function open(
 
 test.each([
   ['that fits', 'host', '', 'ready', undefined],
-  ['for another name', 'name', '', 'unreachable', /is for another name.*tls-server-name/],
+  ['for another name', 'name', '', 'unreachable', /is for a different hostname.*tls-server-name/],
   ['that fits tls-server-name', 'name', 'kube.example.com', 'ready', undefined],
   [
     'that fits the address but not tls-server-name',
@@ -107,7 +107,7 @@ test('an unknown authority is refused, told with the entry, before any token is 
   for (const tls of [{ authority: text(other.pair.cert) }, {}]) {
     const { reason } = await stateWhen(open(server, tls))
     expect(reason?.message).toMatch(
-      /not issued by the authority that the cluster "c" of \/home\/me\/config trusts/,
+      /not signed by the CA configured for the cluster "c" of \/home\/me\/config/,
     )
   }
   expect(server.seen).toEqual([])
@@ -127,15 +127,15 @@ test.each([
   [
     'an authority that is no certificate',
     { tls: { authority: text('hello') } },
-    /certificate authority of the cluster "c".*no readable certificate/,
+    /CA certificate of the cluster "c".*not a valid PEM certificate/,
   ],
-  ['an authority that is empty', { tls: { authority: text('') } }, /no readable certificate/],
+  ['an authority that is empty', { tls: { authority: text('') } }, /not a valid PEM certificate/],
   [
     'a key that is no key',
     { pair: { certificate: 'jane', key: 'hello' } },
-    /client key of the user "u".*not readable/,
+    /client key of the user "u".*not a valid private key/,
   ],
-  ['a key of another certificate', { pair: { certificate: 'jane', key: 'joe' } }, /do not belong together/],
+  ['a key of another certificate', { pair: { certificate: 'jane', key: 'joe' } }, /do not match/],
 ] as const)('%s is told with its path or entry', async (_what, broken, message) => {
   const server = await serve(pairs.host)
   const tls =
@@ -197,7 +197,7 @@ test('plain HTTP where TLS is expected is told', async () => {
   const plain = await new TestServer().listen()
   servers.push(plain)
   const { reason } = await stateWhen(open(plain, { authority: text(authority.pair.cert) }))
-  expect(reason?.message).toMatch(/does not speak TLS|TLS with/)
+  expect(reason?.message).toMatch(/does not use TLS|TLS handshake with/)
 })
 
 /** What comes back over a WebSocket of a session. */

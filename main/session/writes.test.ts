@@ -146,7 +146,7 @@ it.each([
 
 it('why a token is not asked for is said', () => {
   expect(() => refuseWrites(sent({ method: 'POST', path: `${account}/token`, query: all }))).toThrow(
-    /issues a real token even where it is asked for a dry run/,
+    /issues a real token even in a dry run/,
   )
 })
 

@@ -119,7 +119,7 @@ test.each([
     true,
   ],
   ['a Table row without the annotation', table({ resourceVersion: '9' }), '9', false],
-  ['an object', { kind: 'Deployment', metadata: { resourceVersion: '9' } }, '9', false],
+  ['Live object', { kind: 'Deployment', metadata: { resourceVersion: '9' } }, '9', false],
   ['nothing', {}, '', false],
 ])('a bookmark carries its version in %s', (_place, object, version, endsInitialEvents) => {
   expect(decode({ type: 'BOOKMARK', object })).toEqual([{ type: 'bookmark', version, endsInitialEvents }])

@@ -134,7 +134,7 @@ describe('getting current', () => {
     return eventually(() =>
       expect(watch.phase.get()).toMatchObject({
         phase: 'failed',
-        error: { message: expect.stringContaining('neither list nor watch for pods') },
+        error: { message: expect.stringContaining('does not support list or watch for pods') },
       }),
     )
   })

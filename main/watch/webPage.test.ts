@@ -71,7 +71,7 @@ test.each([
     expect(phase).toMatchObject({ phase: 'failed', error: { kind: 'serverFault' } })
     expect(logged.length).toBeLessThan(6)
     expect(logged.join()).not.toContain('Log in')
-    if (page.startsWith('<')) expect(state.reason?.message).toMatch(/^A web page came instead of/)
+    if (page.startsWith('<')) expect(state.reason?.message).toMatch(/^Received a web page instead of/)
   },
   10_000,
 )

@@ -45,47 +45,47 @@ const denied: AppErrorBody = { kind: 'denied', message: 'You may not get pods/lo
 const previous = { ...logs({}).place, options: { ...plainLogOptions, previous: true } }
 
 it.each<[string, Partial<EmptyLogs>, string, RegExp]>([
-  ['nothing is known yet', { facts: null }, 'Reading the logs', /Deployment web/],
-  ['no pod has joined', {}, 'No containers yet', /When one joins/],
-  ['a dump has no such pod', { isDump: true }, 'No containers yet', /in the dump/],
+  ['nothing is known yet', { facts: null }, 'Loading logs', /Deployment web/],
+  ['no pod has joined', {}, 'No containers yet', /when a Pod starts/],
+  ['a dump has no such pod', { isDump: true }, 'No containers yet', /snapshot has no Pods/],
   [
     'a dump holds no logs',
     { error: { kind: 'gone', reason: 'NotInDump', message: 'It holds none.' } },
-    'This dump holds no logs',
+    'No logs in this snapshot',
     /none/,
   ],
-  ['it is denied', { facts: { ...facts, problems: [denied] } }, 'You may not read these logs', /pods\/log/],
+  ['it is denied', { facts: { ...facts, problems: [denied] } }, 'No permission to read logs', /pods\/log/],
   [
     'each container is denied',
     { facts: { ...facts, sources: [source('failed', denied)] } },
-    'You may not read these logs',
+    'No permission to read logs',
     /shop/,
   ],
   [
     'what is followed is gone',
     { error: { kind: 'gone', message: 'Gone.' } },
-    'There is no Deployment web',
+    'Not found: Deployment web',
     /Gone/,
   ],
   ['nothing has begun', { facts: { ...facts, sources: [source('waiting')] } }, 'Waiting to start', /not|No/],
   [
     'the connection is lost',
     { facts: { ...facts, sources: [source('retrying')] } },
-    'The connection was lost',
+    'Connection lost',
     /./,
   ],
-  ['nothing was written', { facts: { ...facts, sources: [source('ended')] } }, 'Nothing was written', /over/],
-  ['nothing was written yet', { facts: { ...facts, sources: [source('live')] } }, 'No lines yet', /appear/],
+  ['nothing was written', { facts: { ...facts, sources: [source('ended')] } }, 'No logs', /exited/],
+  ['nothing was written yet', { facts: { ...facts, sources: [source('live')] } }, 'No logs yet', /appear/],
   [
     'there was no run before',
     {
       place: previous,
       facts: { ...facts, sources: [source('failed', { kind: 'gone', message: 'It was not restarted.' })] },
     },
-    'No previous run',
+    'No previous logs',
     /restarted/,
   ],
-  ['the filter lets nothing through', { facts: { ...facts, held: 1234 } }, 'No line matches', /^1,234 /],
+  ['the filter lets nothing through', { facts: { ...facts, held: 1234 } }, 'No matching lines', /^1,234 /],
 ])('where %s', (_case, change, title, detail) => {
   const state = emptyState(logs(change))
   expect(state.title).toBe(title)

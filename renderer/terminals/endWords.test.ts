@@ -26,32 +26,32 @@ it.each([
   [0, 'good', ''],
   [1, 'warning', ''],
   [127, 'warning', 'The command was not found.'],
-  [137, 'warning', 'Killed (SIGKILL): by hand, with its pod, or because memory ran out.'],
-  [139, 'warning', 'Ended by signal 11.'],
+  [137, 'warning', 'Killed (SIGKILL): out of memory, Pod deleted, or killed manually.'],
+  [139, 'warning', 'Terminated by signal 11.'],
   [255, 'warning', ''],
 ])('exit code %i is said in words', (exitCode, meaning, detail) => {
   expect(endWords({ ...terminal, phase: 'ended', exitCode })).toEqual({
     meaning,
-    title: `Ended with exit code ${exitCode}.`,
+    title: `Exited with code ${exitCode}.`,
     detail,
   })
 })
 
 it('of a lost connection nobody claims that the process ended', () => {
   expect(endWords({ ...terminal, phase: 'lost' })?.detail).toBe(
-    'Whether the process still runs is not known.',
+    'The process may still be running.',
   )
-  expect(endWords({ ...terminal, phase: 'ended' })?.title).toContain('no exit code')
+  expect(endWords({ ...terminal, phase: 'ended' })?.title).toContain('unknown code')
 })
 
 it('a terminal that protection ended is not called lost, and cannot be connected again', () => {
   const reason = {
     kind: 'invalid',
     reason: 'ProtectedContext',
-    message: 'The context is protected now.',
+    message: 'The context is now read-only.',
   } as const
   const ended = { ...terminal, phase: 'lost', canReopen: true, reason } as const
-  expect(endWords(ended)?.title).toBe('Ended by Gatehouse.')
+  expect(endWords(ended)?.title).toBe('Closed by Gatehouse.')
   expect(canConnectAgain(ended)).toBe(false)
   expect(canConnectAgain({ ...ended, reason: { kind: 'unreachable', message: 'x' } })).toBe(true)
 })

@@ -43,7 +43,7 @@ describe('a copy in words', () => {
 
   it('says its pace, that nothing moves, and what it came to', () => {
     expect(paceText(transfer({}), 1000)).toBe('starting')
-    expect(paceText(transfer({ bytes: 1e6 }), 5000)).toBe('nothing moves just now')
+    expect(paceText(transfer({ bytes: 1e6 }), 5000)).toBe('stalled')
     expect(paceText(transfer({ bytes: 1e6, totalBytes: 11e6, bytesPerSecond: 2e6 }), 5000)).toBe(
       '2 MB/s, 5s left',
     )

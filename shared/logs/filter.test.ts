@@ -32,7 +32,7 @@ describe('a text', () => {
   ])('%j meets %s: %s', (filter, line, expected) => expect(meets(filter, line)).toBe(expected))
 
   it.each([
-    ['a(b', 'missing closing ), for the one at character 2'],
+    ['a(b', 'missing closing ), opened at character 2'],
     ['a)b', 'at character 2'],
     ['x[z-a]', 'at character 3 (z-a)'],
     ['a**', 'at character'],

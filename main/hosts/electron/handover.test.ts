@@ -61,7 +61,7 @@ it('the same file twice is one', async () => {
 it('a file that is not there is said, and the others are opened', async () => {
   const { asked, refused } = await take({ paths: ['none.yaml', 'a.yaml'] })
   expect(asked).toHaveLength(1)
-  expect(refused).toEqual([`“${join(folder, 'none.yaml')}” cannot be opened: there is no such file.`])
+  expect(refused).toEqual([`Cannot open “${join(folder, 'none.yaml')}”: file not found.`])
 })
 
 it.each([
@@ -71,11 +71,11 @@ it.each([
   const { refused } = await take(handed)
   expect(refused).toHaveLength(1)
   expect(refused[0]?.split('\n')).toHaveLength(6)
-  expect(refused[0]).toContain('45 more cannot be opened either.')
+  expect(refused[0]).toContain('45 more could not be opened.')
 })
 
 it('a link goes to the page as its address; what is no link is refused in words', async () => {
   const { asked, refused } = await take({ links: ['gatehouse://c/prod', 'gatehouse://evil'] })
   expect(asked).toEqual([{ type: 'link', address: '#/c/prod' }])
-  expect(refused).toEqual(['“gatehouse://evil” is no link to something in Gatehouse.'])
+  expect(refused).toEqual(['“gatehouse://evil” is not a valid Gatehouse link.'])
 })

@@ -15,7 +15,7 @@ it.each([
     encoding: 'utf8',
   })
   expect(status).toBe(0)
-  expect(stdout).toContain('an error that nothing caught Error: lost')
+  expect(stdout).toContain('uncaught exception Error: lost')
   expect(stdout).toContain('still here')
   expect(stderr).toContain('written to the log')
   expect(stderr).not.toContain('lost')

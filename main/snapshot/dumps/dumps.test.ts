@@ -70,7 +70,7 @@ it('paths are listed as one context with a name of its own, read only when it is
 
 it('a path that is not there is refused with the path', async () => {
   await expect(dumpsHere().add([`${folder.path}/nothing`], { isRemembered: true })).rejects.toMatchObject({
-    body: { kind: 'invalid', message: `${folder.path}/nothing is not there. Check how it is spelt.` },
+    body: { kind: 'invalid', message: `${folder.path}/nothing does not exist. Check the path.` },
   })
 })
 
@@ -121,7 +121,7 @@ it('an opened dump is an API server that changes nothing and says whose it is', 
   const refused = await ask(socket, '/api/v1/namespaces/a/configmaps/one', { method: 'DELETE' })
   expect(JSON.parse(refused.text)).toMatchObject({
     code: 405,
-    message: 'd.yaml is a dump: it can be read, and nothing in it can be changed',
+    message: 'd.yaml is an offline snapshot and cannot be changed',
   })
   const review = await ask(socket, '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
     method: 'POST',
@@ -172,13 +172,13 @@ it('what cannot be opened says why, and is read again on demand and on the next 
   const file = await folder.write('a.yaml', configMapYaml('one'))
   const { id, ready } = await opened(dumps, [await folder.write('a.yaml', '')])
   await expect(ready).rejects.toMatchObject({
-    body: { kind: 'badConfig', context: id, message: expect.stringContaining('nothing to show in a.yaml') },
+    body: { kind: 'badConfig', context: id, message: expect.stringContaining('No objects found in a.yaml') },
   })
   expect(dumps.list.get()).toMatchObject([
     { status: { phase: 'failed' }, problemCount: 1, problems: [{ file, message: 'The file is empty.' }] },
   ])
   const again = await dumps.target(id)
-  await expect(again.ready()).rejects.toThrow('nothing to show')
+  await expect(again.ready()).rejects.toThrow('No objects found')
   await folder.write('a.yaml', configMapYaml('two'))
   dumps.retry(id)
   await again.ready()
@@ -186,9 +186,9 @@ it('what cannot be opened says why, and is read again on demand and on the next 
   dumps.close(id)
   await rm(file)
   const gone = await dumps.target(id)
-  await expect(gone.ready()).rejects.toThrow('nothing to show')
+  await expect(gone.ready()).rejects.toThrow('No objects found')
   expect(dumps.list.get()[0]?.problems).toEqual([
-    { file, message: 'Cannot be read: it is not there any more.' },
+    { file, message: 'Cannot read the file: the file no longer exists.' },
   ])
 })
 
@@ -203,7 +203,7 @@ it('a dump that needs more memory than there is fails with a sentence, and the p
     changed: () => undefined,
     heapMegabytes: 24,
   })
-  await expect(dump.ready()).rejects.toThrow('needs more memory')
+  await expect(dump.ready()).rejects.toThrow('Not enough memory')
   expect(dump.reading.status.phase).toBe('failed')
   await dump.end()
 })

@@ -111,7 +111,7 @@ it('links are followed within what was opened, and told where they lead out of i
   const alone = await folder.read([path.join(folder.path, 'in')])
   expect(alone.all).toEqual([both[0], '/namespaces /a'])
   expect(alone.problems).toEqual(
-    told.map(name => `in/${name} This link leads out of what was opened; it is not followed.`),
+    told.map(name => `in/${name} Skipped a symlink that points outside the opened folder.`),
   )
   // What was opened too is within, whichever way leads there; a path that is a link itself was meant.
   await symlink('secret', path.join(folder.path, 'meant'))
@@ -146,12 +146,12 @@ it('several paths are one dump', async () => {
 
 it.each([
   ['an empty file', 'a.yaml', '', 'a.yaml The file is empty.'],
-  ['zero bytes', 'a.json', Buffer.alloc(100), 'a.json This is no text: it holds zero bytes.'],
+  ['zero bytes', 'a.json', Buffer.alloc(100), 'a.json Not a text file: it contains null bytes.'],
   [
     'an image',
     'a',
     Buffer.from('89504e470d0a1a0a0000000d', 'hex'),
-    'a This is no text: it holds zero bytes.',
+    'a Not a text file: it contains null bytes.',
   ],
   [
     'a text of something else',
@@ -176,7 +176,7 @@ it.each([
     'a kubeconfig',
     'config',
     'apiVersion: v1\nkind: Config\nclusters: []\nusers: []\n',
-    'config:1 This is a kubeconfig. It holds credentials and no objects, and is not loaded.',
+    'config:1 Skipped: this file is a kubeconfig, not a manifest.',
   ],
   [
     'a template of Helm',
@@ -224,7 +224,7 @@ it.each([
     'JSON that is cut off',
     'a.json',
     '{"kind": "List",\n "items": [\n{"a":',
-    'a.json:3 The text ends in the middle of what begins here: it is cut off, or a bracket is missing.',
+    'a.json:3 The JSON value that starts here is incomplete. The file is truncated, or a bracket is missing.',
   ],
   [
     'Latin-1',
@@ -254,13 +254,13 @@ it.each([
     'an encrypted zip',
     'a.zip',
     zipOf({ 'a.yaml': configMapYaml('x') }, 1),
-    'a.zip » a.yaml It is encrypted. Unpack the archive first.',
+    'a.zip » a.yaml The file is encrypted. Extract the archive first.',
   ],
   [
     'xz',
     'a.tar.xz',
     Buffer.from('fd377a585a000004', 'hex'),
-    'a.tar.xz This is compressed with xz, which is not read here. Unpack it first.',
+    'a.tar.xz xz compression is not supported. Extract the file first.',
   ],
 ])('tells of %s', async (_what, name, content, problem) => {
   const { problems, objects } = await folder.read([await folder.write(name, content)])
@@ -326,24 +326,24 @@ it.each([
   [
     'grows beyond measure',
     async () => gzipSync(Buffer.alloc(3_000_000, 'a: b\n')),
-    /grows to more than 50 times/,
+    /expands to more than 50 times/,
   ],
   [
     'holds zeros without end',
     async () => tgzOf({ 'a.yaml': Buffer.alloc(3_000_000) }),
-    /grows to more than 50 times/,
+    /expands to more than 50 times/,
   ],
   [
     'is a zip that grows',
     async () => zipOf({ 'a.yaml': Buffer.alloc(3_000_000, 'a: b\n') }),
-    /grows to more than 50 times/,
+    /expands to more than 50 times/,
   ],
   ['holds too many files', async () => tarOf(many), /more than 5 files/],
   ['is a zip with too many files', async () => zipOf(many), /more than 5 files/],
   [
     'is packed over and over',
     async () => gzipSync(gzipSync(gzipSync(gzipSync(gzipSync('a: 1'))))),
-    /archives within archives/,
+    /nested too deeply/,
   ],
   [
     'has a large zip within',
@@ -353,7 +353,7 @@ it.each([
           'a.yaml': randomBytes(3000),
         }),
       }),
-    /Unpack it first/,
+    /Extract it first/,
   ],
   [
     'has an object beyond all size',

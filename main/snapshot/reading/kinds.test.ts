@@ -93,7 +93,7 @@ it.each([
       folder.read([await folder.write('a.json', JSON.stringify(object('v'.repeat(length))))])
     expect((await read(most)).problems).toEqual([])
     expect((await read(most + 1)).problems).toEqual([
-      expect.stringContaining(`has a ${what} that is longer than any of a cluster`),
+      expect.stringContaining(`The ${what} of this`),
     ])
   },
 )
@@ -249,7 +249,7 @@ it('the newer of two is shown, and told of when they differ', async () => {
   ])
   expect(read.object('one')).toMatchObject({ data: { a: '2' } })
   expect(read.problems).toEqual([
-    `b.yaml:1 ConfigMap a/one is there twice and differs. This one is older and is left out; the other: ${folder.path}/a.yaml.`,
+    `b.yaml:1 ConfigMap a/one appears twice with different content. This copy is older and was skipped. Using the one at ${folder.path}/a.yaml.`,
   ])
   const same = await folder.read([
     await folder.write('c.json', JSON.stringify(old)),
@@ -311,7 +311,7 @@ it('reads a must-gather: its places give plurals, logs of containers are kept an
     'farm.example/v1/oxen shop/berta',
   ])
   expect(notes).toEqual([
-    '1 log is shown with its pod.',
+    '1 log is available on its Pod.',
     '1 log was skipped.',
     '1 other file holds no objects.',
   ])
@@ -348,7 +348,7 @@ it('reads what kubectl cluster-info dump writes, in folders and in one stream', 
       problems: [],
       kubeletVersion: 'v1.30.2',
     })
-    expect(notes[0]).toBe(dump.endsWith('tree') ? '1 log is shown with its pod.' : '1 log was skipped.')
+    expect(notes[0]).toBe(dump.endsWith('tree') ? '1 log is available on its Pod.' : '1 log was skipped.')
   }
 })
 

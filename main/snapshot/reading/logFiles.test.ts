@@ -57,8 +57,8 @@ it('logs in archives are served; of a long one the end is kept, from a line’s 
     }),
   })
   const { logs, notes } = await folder.read([await folder.write('m.tgz', packed)])
-  expect(notes).toContain('2 logs are shown with their pods.')
-  expect(notes).toContain('Of 1 packed log only the last megabyte is kept; unpack the archive to read all.')
+  expect(notes).toContain('2 logs are available on their Pods.')
+  expect(notes).toContain('Only the last 1 MB of 1 archived log was loaded. Extract the archive to see everything.')
   expect(await text(logs, 'app')).toBe('one\ntwo\n')
   const kept = await text(logs, 'long')
   expect(kept.length).toBeLessThanOrEqual(1024 * 1024)
@@ -79,5 +79,5 @@ it('the last lines are found from the end, those since a time by their times, wh
   expect(await text(files, 'app', { tailLines: 1, hasTimes: false })).toBe('line 19999\n')
   const since = await text(files, 'app', { since: Date.parse('2026-01-02T03:33:00Z'), hasTimes: false })
   expect(since.split('\n')[0]).toBe('line 19800')
-  await expect(text(files, 'none')).rejects.toThrow('The dump holds no log of container none in pod web.')
+  await expect(text(files, 'none')).rejects.toThrow('The snapshot has no log for container none in Pod web.')
 })

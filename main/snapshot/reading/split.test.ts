@@ -22,7 +22,7 @@ function split(format: 'json' | 'yaml', text: string, chunk: number, limit = 100
   return found
 }
 
-const cut = 'The text ends in the middle of what begins here'
+const cut = 'The JSON value that starts here is incomplete'
 
 const cases: readonly (readonly [
   rule: string,
@@ -89,7 +89,7 @@ const cases: readonly (readonly [
     '{"a":1}\nrubbish\nmore\n{"b":1}\n',
     [
       ['value', '{"a":1}', 1],
-      ['problem', 'This is no JSON', 2],
+      ['problem', 'Invalid JSON', 2],
       ['value', '{"b":1}', 4],
     ],
   ],
@@ -186,7 +186,7 @@ it.each([
       const found = split(format, text, chunk, 100)
       expect(found[0]).toEqual([
         'problem',
-        'What begins here is larger than 0 MB, which no object of a cluster is',
+        'Skipped the document that starts here',
         expect.any(Number),
       ])
       expect(found[1]?.[1]).toBe(next)

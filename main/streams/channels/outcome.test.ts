@@ -36,7 +36,7 @@ it.each([
   [
     'Internal error occurred: error executing command in container: exec failed: "bash": permission denied',
     'CommandNotRunnable',
-    'bash in container main of pod p cannot be run.',
+    'bash in container main of Pod p is not executable.',
   ],
   [
     'Internal error occurred: unable to upgrade connection: container not found ("main")',
@@ -49,7 +49,7 @@ it.each([
     'Container main of pod p is not running.',
   ],
   ['container main is not valid for pod p', 'ContainerNotFound', 'Pod p has no container main.'],
-  ['pod p does not have a host assigned', 'NotScheduled', 'Pod p is on no node yet, so nothing runs in it.'],
+  ['pod p does not have a host assigned', 'NotScheduled', 'Pod p is not scheduled to a node yet.'],
 ])('%s', (message, reason, words) => {
   const { body } = inWords({ kind: 'serverFault', message }, place)
   expect(body).toMatchObject({ reason, message: words, causes: [message], context: 'c' })

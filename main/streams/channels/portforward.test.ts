@@ -70,9 +70,9 @@ it.each([
   [
     'nothing listens',
     'dial tcp4 127.0.0.1:8080: connect: connection refused',
-    /Nothing listens on port 8080/,
+    /no process is listening on port 8080/,
   ],
-  ['the node gives up', 'lost the container', /The node ended the connection/],
+  ['the node gives up', 'lost the container', /The kubelet closed the connection/],
 ])('where %s the stream fails with what the node said', async (_rule, said, message) => {
   const { open } = scripted([port(0), port(1), text(0, 'x'), text(1, said)])
   const failure = await read(await open()).catch((error: AppError) => error.body)

@@ -31,7 +31,7 @@ describe('new connections go to', () => {
     ['no pod that is not ready', pod(unready), own, false],
     ['one that is not, where it was asked for by name', pod(unready), { ...own, takesUnready: true }, true],
     [
-      'no pod that is being deleted',
+      'no pod that is Terminating',
       pod({ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } }),
       own,
       false,

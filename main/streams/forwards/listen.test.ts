@@ -28,11 +28,11 @@ async function listening(
 describe('a port that is taken', () => {
   it('is told with the forward of ours that holds it', async () => {
     const { port } = await listening(0)
-    await expect(listening(port, () => 'the forward to Service shop/web in prod')).rejects.toMatchObject({
+    await expect(listening(port, () => 'the port forward to Service shop/web in prod')).rejects.toMatchObject({
       body: {
         kind: 'conflict',
         reason: 'PortTaken',
-        message: `Port ${port} of this machine is taken by the forward to Service shop/web in prod. Choose another local port.`,
+        message: `Local port ${port} is in use by port forward to Service shop/web in prod. Choose another port.`,
       },
     })
   })
@@ -44,7 +44,7 @@ describe('a port that is taken', () => {
     const [printed] = (await once(child.stdout, 'data')) as [Buffer]
     const port = Number(printed.toString())
     await expect(listening(port)).rejects.toMatchObject({
-      body: { message: expect.stringMatching(new RegExp(`taken by \\S.* \\(process ${child.pid}\\)`)) },
+      body: { message: expect.stringMatching(new RegExp(`in use by \\S.* \\(process ${child.pid}\\)`)) },
     })
   })
 

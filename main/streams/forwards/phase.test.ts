@@ -31,22 +31,22 @@ it.each([
     null,
     { phase: 'waiting', reason },
   ],
-  ['failed where the pods may not be read', { state: 'lost', reason }, null, { phase: 'failed', reason }],
+  ['Could not list failed where the pods', { state: 'lost', reason }, null, { phase: 'failed', reason }],
   ['starting before the first list', { state: 'reading' }, null, { phase: 'starting' }],
 ] as const)('a forward is %s', (_rule, following, chosen, expected) => {
   expect(phaseOf(following, chosen, [], deployment)).toEqual(expected)
 })
 
 it.each([
-  [deployment, [], 'Deployment shop/web has no pods.'],
-  [deployment, [pod], 'The pod of Deployment shop/web is not ready.'],
-  [deployment, [pod, pod, pod], 'None of the 3 pods of Deployment shop/web is ready.'],
-  [target('Pod', { type: 'pod', name: 'web' }), [], 'Pod shop/web is not there.'],
-  [target('Pod', { type: 'pod', name: 'web' }), [pod], 'Pod shop/web does not run.'],
+  [deployment, [], 'Deployment shop/web has no Pods.'],
+  [deployment, [pod], 'The Pod of Deployment shop/web is not ready.'],
+  [deployment, [pod, pod, pod], 'None of the 3 Pods of Deployment shop/web is ready.'],
+  [target('Pod', { type: 'pod', name: 'web' }), [], 'Pod shop/web was not found.'],
+  [target('Pod', { type: 'pod', name: 'web' }), [pod], 'Pod shop/web is not running.'],
   [
     target('Service', { type: 'slices', service: 'web' }),
     [],
-    /selects no pods, and its EndpointSlices name none/,
+    /has no selector, and its EndpointSlices reference no Pods/,
   ],
 ])('what is waited for is told', (of, candidates, message) => {
   const { phase, reason: why } = phaseOf(current, null, candidates, of)

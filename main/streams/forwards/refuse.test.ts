@@ -7,8 +7,8 @@ const entry = (over: Partial<ContextEntry>): ContextEntry =>
 
 it.each([
   ['a protected context', entry({ isProtected: true }), 'ProtectedContext', /^prod is protected/],
-  ['a dump', entry({ origin: 'snapshot', name: 'dump.tgz' }), 'NoCluster', /^dump\.tgz is a dump/],
-  ['the sample cluster', entry({ origin: 'sample' }), 'NoCluster', /in memory alone/],
+  ['a dump', entry({ origin: 'snapshot', name: 'dump.tgz' }), 'NoCluster', /dump\.tgz is an offline snapshot/],
+  ['the sample cluster', entry({ origin: 'sample' }), 'NoCluster', /Pods are simulated/],
 ])('%s is refused in words', (_rule, of, reason, message) => {
   expect(() => refuseForwards(of, 'c')).toThrow(message)
   expect(() => refuseForwards(of, 'c')).toThrow(

@@ -233,7 +233,7 @@ describe('a run that ends', () => {
     log.write('run 1')
     following.update({ ...running, run: 1, end: { exitCode: 2, reason: 'Error' } }, 'uid-1')
     await untilLines('run 0', 'last words', 'run 1')
-    expect(marks).toEqual(['Container app ended with exit code 2 and was started again.'])
+    expect(marks).toEqual(['Container app exited with code 2 and restarted.'])
   })
 
   it('while the connection is lost is made up from the log of the run before', async () => {
@@ -248,7 +248,7 @@ describe('a run that ends', () => {
     log.write('run 1')
     following.update({ ...running, run: 1, end: { exitCode: 137, reason: 'OOMKilled' } }, 'uid-1')
     await untilLines('run 0', 'unseen end', 'run 1')
-    expect(marks).toEqual(['Container app ended with exit code 137 (OOMKilled) and was started again.'])
+    expect(marks).toEqual(['Container app exited with code 137 (OOMKilled) and restarted.'])
   })
 
   it('and others after it, all unseen, are told', async () => {
@@ -261,7 +261,7 @@ describe('a run that ends', () => {
     log.write('run 3')
     following.update({ ...running, run: 3, end: { exitCode: 1, reason: 'Error' } }, 'uid-1')
     await untilLines('run 0', 'run 3')
-    expect(marks.join(' ')).toContain('2 runs in between came and went unread')
+    expect(marks.join(' ')).toContain('Logs from 2 other runs in between are missing')
     expect(marks.join(' ')).toContain('may be missing')
   })
 
@@ -338,7 +338,7 @@ describe('what a server or a node says in place of a log', () => {
       ),
     )
     follow()
-    await until(() => expect(reason).toContain('cannot reach the kubelet on the node of pod web'))
+    await until(() => expect(reason).toContain('cannot reach the kubelet on the node of Pod web'))
     log.write('back')
     await untilLines('back')
   })
@@ -360,7 +360,7 @@ describe('what a server or a node says in place of a log', () => {
     await done
     expect(lines).toEqual([])
     expect(marks).toEqual([
-      'The node has no log of container app in pod web any more: it was removed or rotated away. It said: unable to retrieve container logs for containerd://1234',
+      'The log of container app in Pod web was removed or rotated on the node. Kubelet message: unable to retrieve container logs for containerd://1234',
     ])
   })
 

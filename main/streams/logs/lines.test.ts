@@ -231,7 +231,7 @@ describe('after a lost connection', () => {
     const { seen, take } = taker()
     take(line(50, 'a'))
     take(line(10, 'b'))
-    expect(seen.takeDoubt()).toContain('went back by 40 s')
+    expect(seen.takeDoubt()).toContain('moved back by 40 s')
   })
 
   it('another run is another log: it need not join on', () => {

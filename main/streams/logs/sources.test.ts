@@ -173,7 +173,7 @@ it('a pod that joins is read from its first line, and told; one made anew under 
   const anew = pod('two')
   sources.take([podRecord(pod('one')), { ...podRecord(anew), uid: 'another' } satisfies PodRecord])
   await until(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('live'))
-  expect(marks).toContain('Pod two was made anew.')
+  expect(marks).toContain('Pod two was recreated.')
   expect(sources.list).toHaveLength(2)
 })
 
@@ -183,7 +183,7 @@ it('a hundred are followed at once; those left out are told, and join when there
   take(...pods)
   await until(() => expect(open.size).toBe(100))
   expect(sources.problems[0]?.message).toBe(
-    'The logs of 100 containers are followed; 30 more are left out. Choose a pod, a container or a narrower selector.',
+    'Showing logs from 100 containers; 30 more are not shown. Choose a Pod, a container or a narrower selector.',
   )
   take(...pods.slice(40))
   for (const response of [...open].slice(0, 40)) response.end()

@@ -68,14 +68,14 @@ describe('why a container does not run', () => {
     [
       'it ended',
       state({ terminated: { exitCode: 137, reason: 'OOMKilled' } }),
-      'Container a of pod p has ended with exit code 137 (OOMKilled).',
+      'Container a of Pod p exited with code 137 (OOMKilled).',
     ],
     [
       'nothing is known of it',
       { status: { phase: 'Pending' } },
-      'Container a of pod p does not run yet. The pod is Pending.',
+      'Container a of Pod p is not running yet. The Pod is Pending.',
     ],
-    ['there is no status', {}, 'Container a of pod p does not run yet.'],
+    ['there is no status', {}, 'Container a of Pod p is not running yet.'],
   ])('%s', (_what, more, message) => {
     expect(whyNotRunning(pod(more), 'a')?.message ?? null).toBe(message)
   })

@@ -28,6 +28,6 @@ it('a pattern that would take for ever elsewhere is soon done', () => {
 })
 
 it('a pattern that cannot be read is told', () => {
-  expect(patternProblem(search('(a', { isPattern: true }))).toMatch(/^This is no pattern: .+/)
+  expect(patternProblem(search('(a', { isPattern: true }))).toMatch(/^Invalid regular expression: .+/)
   expect(patternProblem(search('(a'))).toBeNull()
 })

@@ -10,7 +10,7 @@ const timeWords: Readonly<Record<LogTime, string>> = {
   off: 'off',
   time: 'time of day',
   relative: 'relative',
-  full: 'relative',
+  full: 'date and time in UTC',
 }
 
 /** How lines are drawn: their time, whether they are wrapped, and columns. */

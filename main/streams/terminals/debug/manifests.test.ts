@@ -81,10 +81,10 @@ it('a debug container is merged into the very pod that was read, and sees whom i
 
 it('the summary says what is written where and what stays', () => {
   expect(summaryOf(inPod, 'debugger-x')).toBe(
-    'Adds container debugger-x with image busybox to pod p in namespace n that sees the processes of container main. An ephemeral container cannot be removed: it ends with its process, and its entry stays in the pod.',
+    'Adds ephemeral container debugger-x with image busybox to Pod p in namespace n, sharing the process namespace of container main. Ephemeral containers cannot be removed: the entry stays in the Pod after the process exits.',
   )
   expect(summaryOf(onNode, 'node-debugger-x')).toBe(
-    'Creates pod node-debugger-x with image busybox on node worker-1, in namespace n. It has the network, the processes and the IPC of the node, and its file system at /host. The pod stays until it is deleted, which the terminal offers, also when it is closed.',
+    'Creates Pod node-debugger-x with image busybox on node worker-1, in namespace n. The Pod can access the node\'s network, PID and IPC namespaces, and the node\'s file system at /host. You will be asked whether to delete the Pod when you close the terminal.',
   )
 })
 

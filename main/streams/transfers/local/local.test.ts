@@ -28,7 +28,7 @@ const target = (written: string, name = 'app', mayOverwrite = false) =>
 it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])(
   '“%s” is no path that can be written to',
   written => {
-    expect(() => localPath(written, '/home/me')).toThrow('is no absolute path')
+    expect(() => localPath(written, '/home/me')).toThrow('is not an absolute path')
   },
 )
 
@@ -65,7 +65,7 @@ describe('where a copy goes', () => {
     symlinkSync(path.join(home, '.kube'), path.join(home, 'kube-link'))
     if (written === '~/.KUBE/new' && process.platform === 'linux') mkdirSync(path.join(home, '.KUBE'))
     await expect(target(written, written === '~/.config' ? 'gatehouse' : 'config', true)).rejects.toThrow(
-      'copies leave them alone',
+      'contains Gatehouse settings or a kubeconfig',
     )
   })
 })
@@ -91,7 +91,7 @@ describe('a tree as a tar', () => {
     execFileSync('tar', ['xf', '-', '-C', home], { input: Buffer.concat(chunks) })
     rmSync(path.join(top, 'pipe'))
     const differences = execFileSync('diff', ['-r', '--no-dereference', top, path.join(home, 'copy')])
-    expect([differences.toString(), refused]).toEqual(['', ['pipe: It is a device, a pipe or a socket.']])
+    expect([differences.toString(), refused]).toEqual(['', ['pipe: Devices, pipes and sockets are not copied.']])
     expect(await sizeOfTree(top, options.signal)).toBe(100_000 + 'kubeconfig'.length)
   })
 })
