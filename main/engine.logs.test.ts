@@ -121,7 +121,7 @@ describe('the sample cluster', () => {
         tail: null,
       })
       const frame = await until(
-        ({ sources }) => sources.length > 0 && sources.every(({ phase }) => phase === 'ended'),
+        ({ sources, keys }) => keys.length > 0 && sources.every(({ phase }) => phase === 'ended'),
       )
       stream.close()
       open.delete(stream)
@@ -263,8 +263,7 @@ describe('a dump', () => {
       phase: 'failed',
       reason: {
         reason: 'NotInDump',
-        message:
-          'The snapshot has no log for container sidecar in Pod web.',
+        message: 'The snapshot has no log for container sidecar in Pod web.',
       },
     })
     const previous = follow(context, selected('shop', 'app=web'), { previous: true, containers: ['app'] })

@@ -16,7 +16,7 @@ test.each([
   [
     'the condition and the service are named',
     service([down]),
-    /service kube-system\/metrics.*: no endpoints/,
+    /Service kube-system\/metrics.*: no endpoints/,
   ],
   ['the reason stands in for a message', service([{ ...down, message: '' }]), /MissingEndpoints/],
   ['nothing at all is said to be nothing', service([{ type: 'Available', status: 'False' }]), /no reason/],

@@ -28,7 +28,9 @@ it('a name leads to no other folder, and a folder has to be told from the root',
   const written = await writeNewFile({ folder, name: '../../x.csv', content: '', what: 'It' })
   expect(written).toBe(path.join(folder, 'x.csv'))
   for (const name of ['..', '../..', '.', ''])
-    await expect(writeNewFile({ folder, name, content: '', what: 'It' })).rejects.toThrow(/called/)
+    await expect(writeNewFile({ folder, name, content: '', what: 'It' })).rejects.toThrow(
+      /not a valid file name/,
+    )
   await expect(writeNewFile({ folder: 'here', name: 'x', content: '', what: 'It' })).rejects.toThrow(
     /absolute/,
   )

@@ -127,7 +127,9 @@ test('added files lend nothing and borrow nothing', async () => {
   settings.change({
     kubeconfigPaths: [write('added', 'contexts:\n- {name: x, context: {cluster: c, user: u}}\n')],
   })
-  expect(named(await open([a]), 'x').problem?.message).toMatch(/references cluster "c", which is not defined in/)
+  expect(named(await open([a]), 'x').problem?.message).toMatch(
+    /references cluster "c", which is not defined in/,
+  )
 })
 
 test('relative paths start at the file that holds the entry', async () => {
@@ -153,7 +155,7 @@ test.each([
   [
     'insecure with a CA',
     { cluster: '{server: "https://c", insecure-skip-tls-verify: true, certificate-authority: x}' },
-    /cluster "c" of .*broken.* contradict/,
+    /cluster "c" in .*broken sets both/,
   ],
   [
     'insecure in YAML 1.1 with a CA',
@@ -161,14 +163,10 @@ test.each([
     /sets both insecure-skip-tls-verify and a CA/,
   ],
   ['no server', { cluster: '{}' }, /has no server URL/],
-  ['a server that is no address', { cluster: '{server: "https://a b"}' }, /no address/],
+  ['a server that is no address', { cluster: '{server: "https://a b"}' }, /invalid server URL/],
   ['a server of another scheme', { cluster: '{server: "ftp://a"}' }, /not http or https/],
   ['a proxy of another scheme', { cluster: '{server: "https://c", proxy-url: "ftp://p"}' }, /proxy-url/],
-  [
-    'a certificate without its key',
-    { user: '{client-certificate-data: eA==}' },
-    /no client key/,
-  ],
+  ['a certificate without its key', { user: '{client-certificate-data: eA==}' }, /no client key/],
   [
     'exec without a command',
     { user: '{exec: {apiVersion: client.authentication.k8s.io/v1}}' },
@@ -179,7 +177,7 @@ test.each([
     { user: '{exec: {command: x, apiVersion: client.authentication.k8s.io/v1alpha1}}' },
     /v1alpha1/,
   ],
-  ['exec and auth-provider', { user: '{exec: {command: x}, auth-provider: {name: oidc}}' }, /only one/],
+  ['exec and auth-provider', { user: '{exec: {command: x}, auth-provider: {name: oidc}}' }, /Remove one/],
   ['a removed auth-provider', { user: '{auth-provider: {name: gcp}}' }, /"gcp".*1\.26/],
   ['impersonated groups without a user', { user: '{token: t, as-groups: [g]}' }, /without a user/],
   [
@@ -196,7 +194,11 @@ test.each([
 
 test.each([
   ['without a cluster', '{name: a, context: {user: u}}', /does not specify a cluster/],
-  ['with a cluster nobody has', '{name: a, context: {cluster: zz, user: u}}', /"zz", which is not defined in/],
+  [
+    'with a cluster nobody has',
+    '{name: a, context: {cluster: zz, user: u}}',
+    /"zz", which is not defined in/,
+  ],
   ['with a user nobody has', '{name: a, context: {cluster: c, user: zz}}', /"zz", which is not defined in/],
   ['that is empty', '{name: a}', /is empty/],
   ['without a name', '{context: {cluster: c}}', /has no name/],
@@ -330,12 +332,8 @@ test.each([
   ['what is not there', () => '/no/such/file', /does not exist/],
   ['a device', () => '/dev/null', /not a regular file/],
   ['a pipe that nobody writes to', () => pipe('pipe'), /not a regular file/],
-  [
-    'a file that answers only now and then',
-    () => '/proc/kmsg',
-    /cannot be read|may not be read|does not exist/,
-  ],
-  ['Could not list a file that', () => '/proc/self/mem', /cannot be read|does not exist/],
+  ['a file that answers only now and then', () => '/proc/kmsg', /Cannot read the file|does not exist/],
+  ['an unreadable file', () => '/proc/self/mem', /Cannot read the file|does not exist/],
 ])('%s is not added, and not remembered', async (_what, place, message) => {
   const kubeconfig = await open()
   await expect(kubeconfig.addPath(place())).rejects.toThrow(message)

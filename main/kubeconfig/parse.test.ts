@@ -116,7 +116,7 @@ test.each([
 })
 
 test.each([
-  ['an alias without an anchor', 'a: *b\n', /aliases .* no anchor/],
+  ['an alias without an anchor', 'a: *b\n', /aliases: .* no anchor/],
   ['a value that needs quotes', 'a: @b\n', /^Line 1, column 4: .*needs quotes/],
   ['quotes that do not end', 'a: "b\n', /^Line \d+, column \d+: .*missing/],
 ])('%s is told in words of ours', (_what, text, message) => {

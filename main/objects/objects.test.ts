@@ -365,7 +365,9 @@ describe('what may not or cannot be', () => {
     const stage = new Stage()
     const { state } = await open(stage, info('tokenreviews', 'TokenReview', ['create']), 'x')
     await until(() => state()?.status.phase === 'failed')
-    expect(state()?.status).toMatchObject({ error: { message: expect.stringContaining('only the create verb') } })
+    expect(state()?.status).toMatchObject({
+      error: { message: expect.stringContaining('only the create verb') },
+    })
     expect(stage.requests).toEqual([])
   })
 
@@ -433,7 +435,7 @@ describe('Secrets', () => {
     )
     await expect(
       objects.handlers['objects.reveal']({ context: 'c', ref, key: '__proto__' }, signal),
-    ).rejects.toThrow('no key')
+    ).rejects.toThrow('not found in secrets')
   })
 
   it('show a changed value of the same size as changed', async () => {

@@ -228,7 +228,7 @@ describe('opening', () => {
     expect(await failure(session.connect(exec))).toMatchObject({
       kind: 'invalid',
       reason: 'ProtectedContext',
-      message: expect.stringContaining('protected'),
+      message: expect.stringContaining('read-only'),
     })
     expect(server.seen.length).toBe(before)
   })

@@ -205,7 +205,7 @@ test.each([
     /no-such-plugin.*was not found/,
     /Get it at example\.com/,
   ],
-  ['is killed', 'kill -9 $$', {}, /ended by SIGKILL/, null],
+  ['is killed', 'kill -9 $$', {}, /terminated by SIGKILL/, null],
 ] as const)('a plugin that %s is told so', async (_what, script, more, message, cause) => {
   const { phase, reason } = await stateWhen(open(plugin(script, more)))
   expect(phase).toBe('loginNeeded')
@@ -248,7 +248,7 @@ test.each(['IfAvailable', 'Always'])(
 
 test('interactiveMode Never gets no input', async () => {
   const { reason } = await stateWhen(open(plugin('read code || exit 7', { interactiveMode: 'Never' })))
-  expect(reason?.message).toContain('exit code 7')
+  expect(reason?.message).toContain('exited with code 7')
 })
 
 test('a canceled renewal does not restart, even if no request was waiting for it', async () => {

@@ -167,7 +167,10 @@ test('a server that was found silent is connected to anew, and what hung on the 
   const watch = await session.request(reading('/watch', { idleTimeout: null }))
   const ended = failure(watch.text())
   const { connections } = server
-  const reason: AppErrorBody = { kind: 'unreachable', message: 'The API server has not responded for 3 seconds.' }
+  const reason: AppErrorBody = {
+    kind: 'unreachable',
+    message: 'The API server has not responded for 3 seconds.',
+  }
   isSilent = true
   session.suspect(reason)
   expect(session.state.get()).toMatchObject({ phase: 'connecting', reason })

@@ -266,7 +266,10 @@ test('a server that is not there is unreachable, in words, and found when it com
   const state = await stateWhen(session)
   expect(state).toMatchObject({
     phase: 'unreachable',
-    reason: { kind: 'unreachable', message: expect.stringContaining('refused. Check that the server is running') },
+    reason: {
+      kind: 'unreachable',
+      message: expect.stringContaining('refused. Check that the server is running'),
+    },
   })
   await serve(port)
   expect(await stateWhen(session, ({ phase }) => phase === 'ready')).not.toHaveProperty('reason')

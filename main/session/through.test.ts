@@ -17,7 +17,7 @@ it.each([
   `${service}/select/0/prometheus/api/v1/query_range`,
 ])('values and labels of a Prometheus are read through the server: %s', path => {
   expect(() => refuseWrites(sent({ path }), false)).not.toThrow()
-  expect(() => refuseWrites(sent({ path }), true)).toThrow(/is protected/)
+  expect(() => refuseWrites(sent({ path }), true)).toThrow(/is read-only/)
   expect(() => refuseWrites(sent({ path, through: undefined }))).toThrow(/proxy or streaming endpoint/)
 })
 
@@ -43,7 +43,7 @@ describe('nothing else passes, though it says that it reads from Prometheus:', (
 it('only the service that the user agreed to is asked, and none in a protected context', () => {
   const request = sent({ path: `${service}/api/v1/query_range` })
   expect(() => refuseThrough(request, false, agreed)).not.toThrow()
-  expect(() => refuseThrough(request, true, agreed)).toThrow(/is protected/)
+  expect(() => refuseThrough(request, true, agreed)).toThrow(/is read-only/)
   for (const other of [undefined, '', 'monitoring/https:prometheus:9090', 'a/http:prometheus:9090'])
     expect(() => refuseThrough(request, false, other)).toThrow(/have not allowed queries/)
 })

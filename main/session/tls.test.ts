@@ -88,7 +88,7 @@ test.each([
     'host',
     'kube.example.com',
     'unreachable',
-    /another name/,
+    /different hostname/,
   ],
   ['that fits an IP as tls-server-name', 'host', '127.0.0.1', 'ready', undefined],
   ['that has expired', 'expired', '', 'unreachable', /has expired/],
@@ -122,7 +122,7 @@ test.each([
   [
     'an authority that is missing',
     { tls: { authority: { type: 'file', path: '/no/ca.crt', written: 'ca.crt' } } },
-    /\/no\/ca\.crt, written as ca\.crt, which does not exist/,
+    /\/no\/ca\.crt \(configured as ca\.crt\) does not exist/,
   ],
   [
     'an authority that is no certificate',
@@ -268,7 +268,7 @@ test.each([
     expect(await echoed(session)).toBe('through')
     const named = await serve(pairs.name)
     expect((await stateWhen(open(named, tls, { proxyUrl: proxy.url }))).reason?.message).toMatch(
-      /another name/,
+      /different hostname/,
     )
     expect(
       (await stateWhen(open(named, { ...tls, serverName: 'kube.example.com' }, { proxyUrl: proxy.url })))
@@ -327,7 +327,7 @@ test.each(['socks5', 'socks5h'])('a %s proxy tunnels and the name is verified al
   expect(proxy.tunnels).toContain(server.port)
   expect(await echoed(session)).toBe('through')
   const named = await serve(pairs.name)
-  expect((await stateWhen(open(named, tls, { proxyUrl }))).reason?.message).toMatch(/another name/)
+  expect((await stateWhen(open(named, tls, { proxyUrl }))).reason?.message).toMatch(/different hostname/)
   expect((await stateWhen(open(named, { ...tls, serverName: 'kube.example.com' }, { proxyUrl }))).phase).toBe(
     'ready',
   )

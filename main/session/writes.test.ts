@@ -186,7 +186,7 @@ describe('a write that the user agreed to', () => {
 
   it.each(allowed)('leaves once it was agreed to, and not in a protected context: %o', request => {
     const agreed = sent({ ...request, consent: consentTo(request, 'p') })
-    expect(() => refuseWrites(agreed, true)).toThrow(/is protected/)
+    expect(() => refuseWrites(agreed, true)).toThrow(/is read-only/)
     expect(() => refuseWrites(agreed, false)).not.toThrow()
     expect(() => refuseWrites(sent(request), false)).toThrow(/only reads/)
   })
@@ -261,7 +261,7 @@ describe('connections', () => {
     { path: `${pods}/x/portforward`, query: [['ports', '80']] },
   ])('lead to processes and ports of pods, and nowhere in a protected context: %o', change => {
     expect(() => refuseChannels(asked(change), false)).not.toThrow()
-    expect(() => refuseChannels(asked(change), true)).toThrow(/is protected/)
+    expect(() => refuseChannels(asked(change), true)).toThrow(/is read-only/)
   })
 
   it.each([
@@ -291,6 +291,6 @@ describe('connections', () => {
     },
     { path: `${pods}/x/attach`, query: [['command', 'sh']] },
   ])('lead to nothing else: %o', change => {
-    expect(() => refuseChannels(asked(change), false)).toThrow(/nothing else/)
+    expect(() => refuseChannels(asked(change), false)).toThrow(/only to Pods/)
   })
 })

@@ -68,12 +68,7 @@ it.each<[string, Partial<EmptyLogs>, string, RegExp]>([
     /Gone/,
   ],
   ['nothing has begun', { facts: { ...facts, sources: [source('waiting')] } }, 'Waiting to start', /not|No/],
-  [
-    'the connection is lost',
-    { facts: { ...facts, sources: [source('retrying')] } },
-    'Connection lost',
-    /./,
-  ],
+  ['the connection is lost', { facts: { ...facts, sources: [source('retrying')] } }, 'Connection lost', /./],
   ['nothing was written', { facts: { ...facts, sources: [source('ended')] } }, 'No logs', /exited/],
   ['nothing was written yet', { facts: { ...facts, sources: [source('live')] } }, 'No logs yet', /appear/],
   [
@@ -85,7 +80,7 @@ it.each<[string, Partial<EmptyLogs>, string, RegExp]>([
     'No previous logs',
     /restarted/,
   ],
-  ['the filter lets nothing through', { facts: { ...facts, held: 1234 } }, 'No matching lines', /^1,234 /],
+  ['the filter lets nothing through', { facts: { ...facts, held: 1234 } }, 'No matching lines', / 1,234 /],
 ])('where %s', (_case, change, title, detail) => {
   const state = emptyState(logs(change))
   expect(state.title).toBe(title)

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type RefObject, useMemo, useRef } from 'react'
 import { counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
-import { shortcutKey } from '../keys/index.ts'
+import { commandOf, shortcutKey } from '../keys/index.ts'
 import { errorBody } from '../live/index.ts'
 import { type LogPlace, type LogPlaceFilter, logTimes } from '../routing/index.ts'
 import { announce, copyText } from '../ui/index.ts'
@@ -130,34 +130,35 @@ function keyAction(
   actions: LogActions,
   { looks, setLooks, isDetailed }: LookKeys,
 ): (() => void) | null {
-  const { target, key } = event
-  if (!(target instanceof HTMLElement) || event.altKey) return null
+  const { target } = event
+  const command = commandOf(event)
+  if (!(target instanceof HTMLElement)) return null
   // Menus and dialogs stand elsewhere in the document, but here for React.
   if (root?.contains(target) !== true || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName)) return null
-  if (event.ctrlKey || event.metaKey) {
+  if (command === '' && !event.altKey) {
     const hasOwn = getSelection()?.isCollapsed === false
     return shortcutKey(event) === 'c' && !hasOwn ? actions.copySelected : null
   }
   const field = (name: string) => () =>
     root.querySelector<HTMLElement>(`[data-log-field="${name}"] input`)?.focus()
-  switch (key) {
-    case '/':
+  switch (command) {
+    case 'filter':
       return field('search')
-    case '&':
+    case 'filterLines':
       return field('filter')
-    case 'n':
+    case 'nextHit':
       return () => actions.find(false)
-    case 'N':
+    case 'previousHit':
       return () => actions.find(true)
-    case 'c':
+    case 'copyLines':
       return actions.copySelected
-    case 'x':
+    case 'clearLines':
       return actions.clear
-    case 'p':
+    case 'previousRun':
       return actions.togglePrevious
-    case 'w':
+    case 'wrapLines':
       return () => setLooks({ isWrapped: !looks.isWrapped })
-    case 'T':
+    case 'lineTimes':
       return () =>
         setLooks({ time: logTimes[(logTimes.indexOf(looks.time) + 1) % logTimes.length] ?? 'time' })
     case 'Escape':

@@ -38,9 +38,7 @@ it.each([
 })
 
 it('of a lost connection nobody claims that the process ended', () => {
-  expect(endWords({ ...terminal, phase: 'lost' })?.detail).toBe(
-    'The process may still be running.',
-  )
+  expect(endWords({ ...terminal, phase: 'lost' })?.detail).toBe('The process may still be running.')
   expect(endWords({ ...terminal, phase: 'ended' })?.title).toContain('unknown code')
 })
 

@@ -36,8 +36,8 @@ const transfer = (change: Partial<Transfer>): Transfer => ({
 describe('a copy in words', () => {
   it('says how far it is, and no more than all', () => {
     expect(amountText({ bytes: 1e6, totalBytes: null })).toBe('1 MB')
-    expect(amountText({ bytes: 1e6, totalBytes: 4e6 })).toBe('1 MB of 4 MB, 25 %')
-    expect(amountText({ bytes: 0, totalBytes: 0 })).toBe('0 B of 0 B, 100 %')
+    expect(amountText({ bytes: 1e6, totalBytes: 4e6 })).toBe('1 MB of 4 MB, 25%')
+    expect(amountText({ bytes: 0, totalBytes: 0 })).toBe('0 B of 0 B, 100%')
     expect(amountText({ bytes: 5e6, totalBytes: 4e6 })).toBe('5 MB')
   })
 

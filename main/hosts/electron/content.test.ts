@@ -37,7 +37,7 @@ describe('a kubeconfig is told by its content', () => {
 
 describe('everything else is objects', () => {
   it.each([
-    ['Live object', 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n'],
+    ['an object', 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n'],
     ['a List', 'apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Config\nkind: List\n'],
     ['a Config of another group', 'apiVersion: config.gatekeeper.sh/v1alpha1\nkind: Config\n'],
     ['an object with data named like a kubeconfig', 'kind: ConfigMap\nclusters: []\ncontexts: []\n'],

@@ -17,6 +17,6 @@ it.each([
   expect(status).toBe(0)
   expect(stdout).toContain('uncaught exception Error: lost')
   expect(stdout).toContain('still here')
-  expect(stderr).toContain('written to the log')
+  expect(stderr).toContain('Details are in the log')
   expect(stderr).not.toContain('lost')
 })

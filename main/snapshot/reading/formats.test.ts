@@ -90,7 +90,10 @@ it('reads folders with all that is in them, archives too, each file once', async
   expect(problems).toEqual([])
   expect(all.map(text => text.split('/').at(-1))).toEqual(['five', 'one', 'six', 'three', 'two', 'a'])
   expect(files).toBe(5)
-  expect(notes).toEqual(['1 other file holds no objects.', '1 namespace is known by objects in them only.'])
+  expect(notes).toEqual([
+    '1 other file contains no objects.',
+    '1 namespace was inferred from the metadata of other objects.',
+  ])
 })
 
 it('links are followed within what was opened, and told where they lead out of it', async () => {
@@ -236,19 +239,19 @@ it.each([
     'gzip that is cut off',
     'a.yaml.gz',
     gzipSync(configMapYaml('x').repeat(50)).subarray(0, 40),
-    expect.stringMatching(/^a\.yaml\.gz Cannot be read to its end: it ends too early/),
+    expect.stringMatching(/^a\.yaml\.gz Cannot read the whole file: the compressed data is truncated/),
   ],
   [
     'gzip of rubbish',
     'a.gz',
     Buffer.from('1f8b08ffffffffffffffffff', 'hex'),
-    expect.stringContaining('a.gz Cannot be read to its end'),
+    expect.stringContaining('a.gz Cannot read the whole file'),
   ],
   [
     'a zip that is cut off',
     'a.zip',
     zipOf({ 'a.yaml': configMapYaml('x') }).subarray(0, 60),
-    expect.stringContaining('a.zip Cannot be read to its end'),
+    expect.stringContaining('a.zip Cannot read the whole file'),
   ],
   [
     'an encrypted zip',
@@ -358,7 +361,7 @@ it.each([
   [
     'has an object beyond all size',
     async () => Buffer.from(JSON.stringify(configMap('x', { data: { a: 'x'.repeat(20_000) } }))),
-    /larger than 0 MB/,
+    /larger than the limit of 0 MB/,
   ],
 ])('refuses what %s, and says so', async (_what, make, words) => {
   const { problems } = await folder.read([await folder.write('bomb', await make())], bounded)

@@ -92,9 +92,7 @@ it.each([
     const read = async (length: number) =>
       folder.read([await folder.write('a.json', JSON.stringify(object('v'.repeat(length))))])
     expect((await read(most)).problems).toEqual([])
-    expect((await read(most + 1)).problems).toEqual([
-      expect.stringContaining(`The ${what} of this`),
-    ])
+    expect((await read(most + 1)).problems).toEqual([expect.stringContaining(`The ${what} of this`)])
   },
 )
 
@@ -313,7 +311,7 @@ it('reads a must-gather: its places give plurals, logs of containers are kept an
   expect(notes).toEqual([
     '1 log is available on its Pod.',
     '1 log was skipped.',
-    '1 other file holds no objects.',
+    '1 other file contains no objects.',
   ])
   expect(kubeletVersion).toBe('v1.32.1')
   expect(kinds.inferred.map(({ resource }) => resource).sort()).toEqual(['oxen', 'proxies'])

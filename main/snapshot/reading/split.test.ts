@@ -184,11 +184,7 @@ it.each([
   (format, text, next) => {
     for (const chunk of [1, 50, 1000]) {
       const found = split(format, text, chunk, 100)
-      expect(found[0]).toEqual([
-        'problem',
-        'Skipped the document that starts here',
-        expect.any(Number),
-      ])
+      expect(found[0]).toEqual(['problem', 'Skipped the document that starts here', expect.any(Number)])
       expect(found[1]?.[1]).toBe(next)
     }
   },

@@ -26,12 +26,12 @@ it.each([
   [
     'Internal error occurred: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec "1f": OCI runtime exec failed: exec failed: unable to start container process: exec: "bash": executable file not found in $PATH: unknown',
     'CommandNotFound',
-    'There is no bash in container main of pod p.',
+    'bash was not found in container main of Pod p.',
   ],
   [
     'Internal error occurred: error executing command in container: exec failed: exec: "/bin/bash": stat /bin/bash: no such file or directory',
     'CommandNotFound',
-    'There is no bash in container main of pod p.',
+    'bash was not found in container main of Pod p.',
   ],
   [
     'Internal error occurred: error executing command in container: exec failed: "bash": permission denied',
@@ -41,12 +41,12 @@ it.each([
   [
     'Internal error occurred: unable to upgrade connection: container not found ("main")',
     'ContainerNotRunning',
-    'Container main of pod p is not running.',
+    'Container main of Pod p is not running.',
   ],
   [
     'cannot exec into a container in a completed pod; current phase is Succeeded',
     'ContainerNotRunning',
-    'Container main of pod p is not running.',
+    'Container main of Pod p is not running.',
   ],
   ['container main is not valid for pod p', 'ContainerNotFound', 'Pod p has no container main.'],
   ['pod p does not have a host assigned', 'NotScheduled', 'Pod p is not scheduled to a node yet.'],

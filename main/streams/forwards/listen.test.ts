@@ -28,13 +28,15 @@ async function listening(
 describe('a port that is taken', () => {
   it('is told with the forward of ours that holds it', async () => {
     const { port } = await listening(0)
-    await expect(listening(port, () => 'the port forward to Service shop/web in prod')).rejects.toMatchObject({
-      body: {
-        kind: 'conflict',
-        reason: 'PortTaken',
-        message: `Local port ${port} is in use by port forward to Service shop/web in prod. Choose another port.`,
+    await expect(listening(port, () => 'the port forward to Service shop/web in prod')).rejects.toMatchObject(
+      {
+        body: {
+          kind: 'conflict',
+          reason: 'PortTaken',
+          message: `Local port ${port} is in use by the port forward to Service shop/web in prod. Choose another port.`,
+        },
       },
-    })
+    )
   })
 
   it.runIf(process.platform === 'linux')('is told with the program and its number on Linux', async () => {

@@ -31,7 +31,7 @@ it.each([
     null,
     { phase: 'waiting', reason },
   ],
-  ['Could not list failed where the pods', { state: 'lost', reason }, null, { phase: 'failed', reason }],
+  ['failed when listing Pods is forbidden', { state: 'lost', reason }, null, { phase: 'failed', reason }],
   ['starting before the first list', { state: 'reading' }, null, { phase: 'starting' }],
 ] as const)('a forward is %s', (_rule, following, chosen, expected) => {
   expect(phaseOf(following, chosen, [], deployment)).toEqual(expected)

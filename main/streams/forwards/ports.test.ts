@@ -68,14 +68,19 @@ it.each([
 })
 
 it.each([
-  ['a name that no container has', workload, 'grpc', /has no port grpc. It has web, 5432, 53, admin/],
+  [
+    'a name that no container has',
+    workload,
+    'grpc',
+    /has no port grpc. Available ports: web, 5432, 53, admin/,
+  ],
   [
     'a port that a Service does not have',
     service,
     '80',
-    /Service shop\/web has no port 80. It has 443 \(secure\)/,
+    /Service shop\/web has no port 80. Available ports: 443 \(secure\)/,
   ],
-  ['a port of UDP', service, '53', /one of UDP/],
+  ['a port of UDP', service, '53', /uses UDP/],
 ])('%s is refused with what there is', (_rule, of, asked, message) => {
   expect(() => checkedPort(of, asked, template.spec)).toThrow(message)
 })

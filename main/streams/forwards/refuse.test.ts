@@ -6,8 +6,13 @@ const entry = (over: Partial<ContextEntry>): ContextEntry =>
   ({ id: 'c', name: 'prod', origin: 'kubeconfig', isProtected: false, ...over }) as ContextEntry
 
 it.each([
-  ['a protected context', entry({ isProtected: true }), 'ProtectedContext', /^prod is protected/],
-  ['a dump', entry({ origin: 'snapshot', name: 'dump.tgz' }), 'NoCluster', /dump\.tgz is an offline snapshot/],
+  ['a protected context', entry({ isProtected: true }), 'ProtectedContext', /prod is read-only/],
+  [
+    'a dump',
+    entry({ origin: 'snapshot', name: 'dump.tgz' }),
+    'NoCluster',
+    /dump\.tgz is an offline snapshot/,
+  ],
   ['the sample cluster', entry({ origin: 'sample' }), 'NoCluster', /Pods are simulated/],
 ])('%s is refused in words', (_rule, of, reason, message) => {
   expect(() => refuseForwards(of, 'c')).toThrow(message)

@@ -226,7 +226,7 @@ describe('a run that ends', () => {
     await until(() =>
       expect([phase, reason]).toEqual([
         'waiting',
-        'Container app of pod web has not started: CrashLoopBackOff.',
+        'Container app of Pod web has not started: CrashLoopBackOff.',
       ]),
     )
     log.lines = []
@@ -323,7 +323,7 @@ describe('what a server or a node says in place of a log', () => {
     await until(() =>
       expect([phase, reason]).toEqual([
         'waiting',
-        'Container app of pod web has not started: ContainerCreating.',
+        'Container app of Pod web has not started: ContainerCreating.',
       ]),
     )
     log.write('begun')

@@ -33,7 +33,7 @@ it('writes a file that only its owner may read, and leaves nothing beside it', a
 it('never writes over what is there', async () => {
   const file = path.join(folder, 'a.log')
   await writeFile(file, 'mine')
-  await expect(save(file, texts('other'))).rejects.toThrow('is there already')
+  await expect(save(file, texts('other'))).rejects.toThrow('already exists')
   expect(await readFile(file, 'utf8')).toBe('mine')
   // Not even what came while it wrote.
   const late = path.join(folder, 'b.log')
@@ -41,7 +41,7 @@ it('never writes over what is there', async () => {
     yield 'other'
     await writeFile(late, 'mine')
   }
-  await expect(save(late, meanwhile())).rejects.toThrow('is there already')
+  await expect(save(late, meanwhile())).rejects.toThrow('already exists')
   expect(await readFile(late, 'utf8')).toBe('mine')
   expect((await readdir(folder)).sort()).toEqual(['a.log', 'b.log'])
 })
@@ -51,7 +51,7 @@ it('a failure on the way leaves nothing', async () => {
     yield 'begun'
     throw new Error('no more')
   }
-  await expect(save(path.join(folder, 'a.log'), failing())).rejects.toThrow('could not be saved: no more')
+  await expect(save(path.join(folder, 'a.log'), failing())).rejects.toThrow('Cannot save the log: no more')
   expect(await readdir(folder)).toEqual([])
 })
 

@@ -165,7 +165,7 @@ it('a pod that joins is read from its first line, and told; one made anew under 
   await until(() => expect(lines).toHaveLength(1))
   take(pod('one'), pod('two'))
   await until(() => expect(open.size).toBe(2))
-  expect(marks).toEqual(['Pod two joined.'])
+  expect(marks).toEqual(['Now following Pod two.'])
   expect(server.seen.at(-1)?.url).not.toContain('tailLines')
   take(pod('one'))
   for (const response of [...open]) response.end()

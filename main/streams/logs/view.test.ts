@@ -129,7 +129,9 @@ describe('a filter', () => {
   it('that is no pattern is refused, and what is shown stays', async () => {
     const { view, put, texts } = shown()
     put('a')
-    expect(() => view.update(viewOf({}, { text: '(', isPattern: true }))).toThrow('Invalid regular expression')
+    expect(() => view.update(viewOf({}, { text: '(', isPattern: true }))).toThrow(
+      'Invalid regular expression',
+    )
     expect(texts()).toEqual(['a'])
   })
 })

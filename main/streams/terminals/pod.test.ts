@@ -63,7 +63,7 @@ describe('why a container does not run', () => {
     [
       'it waits',
       state({ waiting: { reason: 'ImagePullBackOff', message: 'no such image' } }),
-      'Container a of pod p is waiting: ImagePullBackOff.',
+      'Container a of Pod p is waiting: ImagePullBackOff.',
     ],
     [
       'it ended',

@@ -1,6 +1,6 @@
 import { startTransition } from 'react'
 import type { LogEntry } from '../../../shared/ipc/index.ts'
-import { shortcutKey } from '../../keys/index.ts'
+import { commandOf, shortcutKey } from '../../keys/index.ts'
 import type { LogFeed } from '../feed/LogFeed.ts'
 import { keyTarget, type LineCursor, type Marked, selectedOf, shifted } from './cursor.ts'
 import { afterEvent, type Reading, type ReadingEvent } from './follow.ts'
@@ -94,12 +94,12 @@ export class LogGrid {
 
   /** True when the key was the lines' own. */
   key(event: KeyboardEvent): boolean {
-    const { key, shiftKey } = event
-    if (event.altKey) return false
-    if (event.ctrlKey || event.metaKey) return shortcutKey(event) === 'a' && this.#selectAll()
+    const { shiftKey } = event
+    const key = commandOf(event)
+    if (key === '') return !event.altKey && shortcutKey(event) === 'a' && this.#selectAll()
     if (key === ' ') return this.togglePause()
     if (key === 'Escape') return this.#unmark()
-    if (key === 'G' || (key === 'End' && !shiftKey)) return this.toEnd()
+    if (key === 'lastRow' || (key === 'End' && !shiftKey)) return this.toEnd()
     const target = keyTarget(key, this.#base(), this.#page, this.#lines.total)
     return target !== null && this.#moveTo(target, shiftKey)
   }

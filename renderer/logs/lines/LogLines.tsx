@@ -1,5 +1,6 @@
 // biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold lines that are placed by hand
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid has the focus and names its active line
+
 import {
   type KeyboardEvent,
   type MouseEvent,
@@ -10,6 +11,7 @@ import {
   useRef,
 } from 'react'
 import type { LogEntry } from '../../../shared/ipc/index.ts'
+import { commandOf } from '../../keys/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import styles from './Lines.module.css'
 import { type LinesView, LogGrid } from './LogGrid.ts'
@@ -64,9 +66,10 @@ export function LogLines(props: LogLinesProps) {
       return
     }
     const active = grid.current?.active
-    if (active == null || event.ctrlKey || event.metaKey || event.altKey) return
-    if (event.key === 'Enter') props.onOpen()
-    else if (event.key === 'm' || event.key === 'ContextMenu')
+    if (active == null) return
+    const command = commandOf(event)
+    if (command === 'Enter') props.onOpen()
+    else if (command === 'menu' || command === 'ContextMenu')
       props.onMenu({
         entry: active.entry,
         column: null,

@@ -34,11 +34,11 @@ export function shifted(cursor: LineCursor, by: number): LineCursor {
 export function keyTarget(key: string, place: number, page: number, total: number): number | null {
   switch (key) {
     case 'ArrowDown':
-    case 'j':
+    case 'nextRow':
     case 'J':
       return place + 1
     case 'ArrowUp':
-    case 'k':
+    case 'previousRow':
     case 'K':
       return place - 1
     case 'PageDown':
@@ -46,10 +46,10 @@ export function keyTarget(key: string, place: number, page: number, total: numbe
     case 'PageUp':
       return place - page
     case 'Home':
-    case 'g':
+    case 'firstRow':
       return 0
     case 'End':
-    case 'G':
+    case 'lastRow':
       return total - 1
     default:
       return null

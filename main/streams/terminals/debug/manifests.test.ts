@@ -84,7 +84,7 @@ it('the summary says what is written where and what stays', () => {
     'Adds ephemeral container debugger-x with image busybox to Pod p in namespace n, sharing the process namespace of container main. Ephemeral containers cannot be removed: the entry stays in the Pod after the process exits.',
   )
   expect(summaryOf(onNode, 'node-debugger-x')).toBe(
-    'Creates Pod node-debugger-x with image busybox on node worker-1, in namespace n. The Pod can access the node\'s network, PID and IPC namespaces, and the node\'s file system at /host. You will be asked whether to delete the Pod when you close the terminal.',
+    "Creates Pod node-debugger-x with image busybox on node worker-1, in namespace n. The Pod can access the node's network, PID and IPC namespaces, and the node's file system at /host. You will be asked whether to delete the Pod when you close the terminal.",
   )
 })
 

@@ -49,7 +49,7 @@ describe('where a copy goes', () => {
     await expect(target('~/nothing/')).rejects.toThrow('does not exist')
     await expect(target('~/.kube/config/new')).rejects.toThrow()
     writeFileSync(path.join(home, 'copies/app'), 'x')
-    await expect(target('~/copies')).rejects.toThrow('is there already')
+    await expect(target('~/copies')).rejects.toThrow('already exists')
     expect((await target('~/copies', 'app', true)).file).toBe(path.join(home, 'copies/app'))
   })
 
@@ -91,7 +91,10 @@ describe('a tree as a tar', () => {
     execFileSync('tar', ['xf', '-', '-C', home], { input: Buffer.concat(chunks) })
     rmSync(path.join(top, 'pipe'))
     const differences = execFileSync('diff', ['-r', '--no-dereference', top, path.join(home, 'copy')])
-    expect([differences.toString(), refused]).toEqual(['', ['pipe: Devices, pipes and sockets are not copied.']])
+    expect([differences.toString(), refused]).toEqual([
+      '',
+      ['pipe: Devices, pipes and sockets are not copied.'],
+    ])
     expect(await sizeOfTree(top, options.signal)).toBe(100_000 + 'kubeconfig'.length)
   })
 })

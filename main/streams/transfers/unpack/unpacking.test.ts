@@ -104,21 +104,29 @@ const last: Made = { path: 'c/last', content: 'the rest goes on' }
 /** Every kind of entry that must not be taken, with the words that say why. */
 const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][] = [
   ['an absolute path', [{ path: '/outside', content: 'x' }], /absolute/],
-  ['a path that goes up', [{ path: 'c/../../outside', content: 'x' }], /goes up/],
-  ['/contains “\.\.”/', [{ path: 'c/../c/file', content: 'x' }], /goes up/],
-  ['a path that is nothing but up', [{ path: '..', type: '5' }], /goes up/],
+  ['a path that goes up', [{ path: 'c/../../outside', content: 'x' }], /contains “..”/],
+  ['a path that goes up and down again', [{ path: 'c/../c/file', content: 'x' }], /contains “..”/],
+  ['a path that is nothing but up', [{ path: '..', type: '5' }], /contains “..”/],
   ['a path beside what was asked for', [{ path: 'other', content: 'x' }], /outside the requested path/],
   ['no name', [{ path: '', content: 'x' }], /no name/],
   ['a zero byte in a PAX name', [{ path: 'c/x', before: pax('path', 'c/a\0b') }], /null byte/],
-  ['a PAX name that goes up', [{ path: 'c/x', before: pax('path', '../outside') }], /goes up/],
+  ['a PAX name that goes up', [{ path: 'c/x', before: pax('path', '../outside') }], /contains “..”/],
   [
     'a long name of GNU that is absolute',
     [{ path: 'c/x', before: announcement('L', Buffer.from('/outside\0')) }],
     /absolute/,
   ],
-  ['a link to an absolute path', [{ path: 'c/link', type: '2', target: '/etc/passwd' }], /symlink points outside/],
+  [
+    'a link to an absolute path',
+    [{ path: 'c/link', type: '2', target: '/etc/passwd' }],
+    /symlink points outside/,
+  ],
   ['a link that goes up', [{ path: 'c/link', type: '2', target: '../outside' }], /symlink points outside/],
-  ['a link that goes up from below', [{ path: 'c/a/b/link', type: '2', target: '../../../x' }], /symlink points outside/],
+  [
+    'a link that goes up from below',
+    [{ path: 'c/a/b/link', type: '2', target: '../../../x' }],
+    /symlink points outside/,
+  ],
   [
     'a PAX link that goes up',
     [{ path: 'c/l', type: '2', before: pax('linkpath', '../outside') }],
@@ -166,7 +174,11 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     ],
     /twice/,
   ],
-  ['a hard link to outside', [{ path: 'c/link', type: '1', target: '../outside' }], /hard link points outside/],
+  [
+    'a hard link to outside',
+    [{ path: 'c/link', type: '1', target: '../outside' }],
+    /hard link points outside/,
+  ],
   [
     'a hard link to an absolute path',
     [{ path: 'c/link', type: '1', target: '/etc/passwd' }],
@@ -181,10 +193,10 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     ],
     /not copied/,
   ],
-  ['a character device', [{ path: 'c/null', type: '3' }], /device/],
-  ['a block device', [{ path: 'c/sda', type: '4' }], /device/],
+  ['a character device', [{ path: 'c/null', type: '3' }], /Devices/],
+  ['a block device', [{ path: 'c/sda', type: '4' }], /Devices/],
   ['a pipe', [{ path: 'c/pipe', type: '6' }], /pipe/],
-  ['an unknown type', [{ path: 'c/what', type: 'Z', content: 'x' }], /of a kind/],
+  ['an unknown type', [{ path: 'c/what', type: 'Z', content: 'x' }], /special files/],
   [
     'a file twice',
     [
@@ -215,7 +227,7 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
   [
     'a long name beyond all measure',
     [{ path: 'c/x', before: announcement('L', Buffer.alloc(100_000, 'a')) }],
-    /header is 100000 bytes/,
+    /too large \(100000 bytes/,
   ],
   [
     'a PAX header beyond all measure',
@@ -267,7 +279,12 @@ const hostile: readonly [string, readonly Made[], RegExp, Partial<DiskRules>?][]
     { isWindows: true },
   ],
   ['a drive of Windows', [{ path: 'C:/outside', content: 'x' }], /absolute/, { isWindows: true }],
-  ['a dot at the end on Windows', [{ path: 'c/file.', content: 'x' }], /drops/, { isWindows: true }],
+  [
+    'a dot at the end on Windows',
+    [{ path: 'c/file.', content: 'x' }],
+    /ends with a dot/,
+    { isWindows: true },
+  ],
   [
     'a link with a drive of Windows',
     [{ path: 'c/link', type: '2', target: 'C:\\x' }],
