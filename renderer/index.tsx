@@ -13,7 +13,7 @@ window.addEventListener('error', event => reportFault(event.error ?? event.messa
 window.addEventListener('unhandledrejection', event => reportFault(event.reason))
 
 const place = document.getElementById('root')
-if (place === null) throw new Error('index.html has no place for the app')
+if (place === null) throw new Error('index.html has no #root element')
 createRoot(place).render(
   <StrictMode>
     <Fault isWhole>

@@ -70,11 +70,11 @@ test('a file that broke while it was in use is set aside; what was in use stays,
   settings.change({ density: 'comfortable' })
   expect(settings.value.get()).toMatchObject({ theme: 'dark', density: 'comfortable' })
   expect(settings.problem.get()?.message).toMatch(
-    /not readable as JSON\. Those of before stay in use; .*kept as/,
+    /not valid JSON\. Keeping the current settings\. .*saved as/,
   )
   expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable' })
   writeFileSync(file, '{"theme": ')
-  expect(open().problem.get()?.message).toMatch(/Defaults are used; .*kept as/)
+  expect(open().problem.get()?.message).toMatch(/Using the defaults\. .*saved as/)
 })
 
 test('a wrong value costs only its own key', () => {
@@ -143,6 +143,6 @@ test('what is kept is measured, and what is cleared is empty', async () => {
   expect(await stored('pasted')).toMatchObject({ files: 0 })
   expect(await stored('journal')).toMatchObject({ files: 0 })
   const refused = handlers['settings.clear']({ what: 'drafts' }, signal)
-  await expect(refused).rejects.toThrow(`${places.draftsFolder} could not be cleared: EACCES.`)
+  await expect(refused).rejects.toThrow(`Could not clear ${places.draftsFolder}: EACCES.`)
   expect(settings.value.get().theme).toBe('system')
 })

@@ -53,14 +53,14 @@ function load(file: string, fallback: Settings, clock: Clock): Content {
   try {
     text = readText(file)
   } catch (error) {
-    const problem = badSettings(`The settings in ${file} could not be read: ${reasonOf(error)}.`)
+    const problem = badSettings(`Could not read the settings file ${file}: ${reasonOf(error)}.`)
     return { ...nothing, problem, mayWrite: false }
   }
   if (text === null) return { ...nothing, problem: null, mayWrite: true }
   const parsed = parseObject(text)
   if (parsed !== null) return sort(parsed, file, clock)
-  const instead = fallback === defaultSettings ? 'Defaults are used' : 'Those of before stay in use'
-  const what = `The settings in ${file} are not readable as JSON. ${instead}`
+  const instead = fallback === defaultSettings ? 'Using the defaults.' : 'Keeping the current settings.'
+  const what = `The settings file ${file} is not valid JSON. ${instead}`
   return { ...nothing, ...setAside(file, clock, what) }
 }
 
@@ -77,7 +77,7 @@ function sort(parsed: ReadonlyMap<string, unknown>, file: string, clock: Clock):
   const settings: Settings = { ...defaultSettings, ...Object.fromEntries(known) }
   if (wrong.length === 0) return { settings, unknown, problem: null, mayWrite: true }
   const names = wrong.join(', ')
-  const what = `Some settings in ${file} have values that do not fit (${names}). Defaults are used for them`
+  const what = `The settings file ${file} has invalid values for ${names}. Using the defaults for them.`
   const aside = setAside(file, clock, what)
   const failure = aside.mayWrite ? write(file, Object.fromEntries([...unknown, ...known])) : null
   return { settings, unknown, ...aside, problem: failure ?? aside.problem }
@@ -86,10 +86,10 @@ function sort(parsed: ReadonlyMap<string, unknown>, file: string, clock: Clock):
 function setAside(file: string, clock: Clock, what: string): Pick<Content, 'problem' | 'mayWrite'> {
   try {
     const kept = moveAside(file, clock.now())
-    return { problem: badSettings(`${what}; the old file is kept as ${kept}.`), mayWrite: true }
+    return { problem: badSettings(`${what} The old file was saved as ${kept}.`), mayWrite: true }
   } catch (error) {
-    const why = `it could not be set aside (${reasonOf(error)}) and is left as it is`
-    return { problem: badSettings(`${what}; ${why}.`), mayWrite: false }
+    const why = `Could not back up the file, so it was left unchanged: ${reasonOf(error)}`
+    return { problem: badSettings(`${what} ${why}.`), mayWrite: false }
   }
 }
 
@@ -99,7 +99,7 @@ function write(file: string, content: object): AppErrorBody | null {
     writeAtomically(file, `${JSON.stringify(content, null, 2)}\n`)
     return null
   } catch (error) {
-    return badSettings(`The settings could not be written to ${file}: ${reasonOf(error)}.`)
+    return badSettings(`Could not save the settings to ${file}: ${reasonOf(error)}.`)
   }
 }
 

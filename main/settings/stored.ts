@@ -86,5 +86,5 @@ function orRefused(what: string, clear: () => void): void {
 
 function notCleared(what: string, error: unknown): AppError {
   const reason = error instanceof Error ? error.message : String(error)
-  return new AppError({ kind: 'badConfig', message: `${what} could not be cleared: ${reason}.` })
+  return new AppError({ kind: 'badConfig', message: `Could not clear ${what}: ${reason}.` })
 }

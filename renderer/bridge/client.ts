@@ -215,7 +215,7 @@ export class EngineClient {
       call.reject(
         new AppError({
           kind: 'unreachable',
-          message: 'The connection to the engine was lost before it answered. Try again.',
+          message: 'Lost the connection to Gatehouse before the request finished. Retry the action.',
         }),
       )
     }
@@ -301,5 +301,5 @@ export class EngineClient {
 }
 
 function cancelled(): AppError {
-  return new AppError({ kind: 'cancelled', message: 'cancelled' })
+  return new AppError({ kind: 'cancelled', message: 'Canceled' })
 }

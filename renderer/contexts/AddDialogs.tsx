@@ -14,7 +14,7 @@ export function AddPathDialog({ onClose }: DialogProps) {
   const [error, setError] = useState<string>()
   const add = async () => {
     const wanted = path.trim()
-    if (wanted === '') return setError('Enter the path of a file or a folder.')
+    if (wanted === '') return setError('Enter a file or folder path.')
     try {
       await engine.call('contexts.addPath', { path: wanted })
       announce(`Added ${wanted}`)
@@ -25,7 +25,7 @@ export function AddPathDialog({ onClose }: DialogProps) {
   }
   return (
     <Dialog
-      title="Add a file or folder"
+      title="Add kubeconfig"
       isOpen
       onClose={onClose}
       actions={
@@ -38,7 +38,7 @@ export function AddPathDialog({ onClose }: DialogProps) {
       }
     >
       <TextField
-        label="Path of a kubeconfig file, or of a folder that holds some"
+        label="Kubeconfig file or folder"
         placeholder="~/.kube/clusters"
         value={path}
         onChange={value => {
@@ -47,7 +47,7 @@ export function AddPathDialog({ onClose }: DialogProps) {
         }}
         onSubmit={() => void add()}
         error={error}
-        description="Gatehouse watches the path for changes and writes only refreshed OIDC tokens."
+        description="Gatehouse watches this path for changes. It writes to a kubeconfig only to save refreshed OIDC tokens."
         isMono
         autoFocus
       />
@@ -61,7 +61,7 @@ export function PasteDialog({ onClose }: DialogProps) {
   const [text, setText] = useState('')
   const [error, setError] = useState<string>()
   const add = async () => {
-    if (text.trim() === '') return setError('Paste the text of a kubeconfig first.')
+    if (text.trim() === '') return setError('Paste a kubeconfig first.')
     try {
       await engine.call('contexts.paste', { text })
       announce('Added the pasted kubeconfig')
@@ -72,7 +72,7 @@ export function PasteDialog({ onClose }: DialogProps) {
   }
   return (
     <Dialog
-      title="Paste a kubeconfig"
+      title="Paste kubeconfig"
       isOpen
       isWide
       onClose={onClose}
@@ -86,7 +86,7 @@ export function PasteDialog({ onClose }: DialogProps) {
       }
     >
       <label htmlFor={id} className={styles.note}>
-        The text is kept in a file of Gatehouse's own that only you can read.
+        Kubeconfig YAML. It is saved to a file that only you can read.
       </label>
       <textarea
         id={id}

@@ -29,7 +29,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
     )
   const retry = (
     <Button look="primary" autoFocus onPress={again}>
-      Try again
+      Retry
     </Button>
   )
   switch (session?.phase) {
@@ -39,11 +39,11 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
         <>
           <EmptyState
             title={`${entry.name} is not open`}
-            detail={`${entry.origin === 'kubeconfig' ? `Nothing has been sent to ${entry.server || 'its server'}. ` : ''}It is opened only when you ask for it.`}
+            detail={`${entry.origin === 'kubeconfig' ? `No requests have been sent to ${entry.server || 'the API server'}. ` : ''}Open the context to connect.`}
             actions={
               <>
                 <Button look="primary" autoFocus onPress={() => opening.open(entry)}>
-                  Open it
+                  Open
                 </Button>
                 <Button onPress={() => navigate(addressOf.contexts())}>All contexts</Button>
               </>
@@ -58,7 +58,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
       return (
         <EmptyState
           meaning="warning"
-          title={`${entry.name} needs a login`}
+          title={`Sign in to ${entry.name}`}
           detail={session.reason?.message}
           causes={session.reason?.causes}
           actions={retry}
@@ -68,7 +68,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
       return (
         <EmptyState
           meaning="bad"
-          title={`${entry.name} cannot be reached`}
+          title={`Cannot connect to ${entry.name}`}
           detail={session.reason?.message}
           causes={session.reason?.causes}
           actions={retry}
@@ -88,13 +88,13 @@ function Connecting({ entry, session }: { readonly entry: ContextEntry; readonly
       title={`Connecting to ${entry.name}`}
       detail={
         <>
-          {entry.server}, for <Age since={session.since} />.{' '}
-          {entry.signIn.type === 'exec' && `${entry.signIn.command} was started for the credentials.`}{' '}
+          Waiting <Age since={session.since} /> for {entry.server}.{' '}
+          {entry.signIn.type === 'exec' && `Started the credential plugin ${entry.signIn.command}.`}{' '}
           {session.reason?.message}
         </>
       }
       actions={
-        <Button onPress={() => void engine.call('contexts.close', { context: entry.id })}>Give up</Button>
+        <Button onPress={() => void engine.call('contexts.close', { context: entry.id })}>Cancel</Button>
       }
     />
   )
@@ -118,22 +118,20 @@ function PhaseBanner({ entry, session }: ConnectionViewProps) {
   }
   if (session === null || session.phase === 'ready') return null
   const text: Record<Exclude<SessionState['phase'], 'ready'>, string> = {
-    closed: 'is closed.',
-    connecting: 'is being connected again.',
-    loginNeeded: 'needs a new login.',
-    unreachable: 'cannot be reached.',
+    closed: `Disconnected from ${entry.name}.`,
+    connecting: `Reconnecting to ${entry.name}.`,
+    loginNeeded: `Sign in to ${entry.name} again.`,
+    unreachable: `Cannot connect to ${entry.name}.`,
   }
   return (
     <Banner
       meaning={session.phase === 'unreachable' ? 'bad' : 'warning'}
       actions={
-        <Button onPress={() => void engine.call('contexts.retry', { context: entry.id })}>
-          Try again now
-        </Button>
+        <Button onPress={() => void engine.call('contexts.retry', { context: entry.id })}>Retry now</Button>
       }
     >
-      <strong>{`${entry.name} ${text[session.phase]}`}</strong> {ended(session.reason?.message ?? '')} It has
-      been so for <Age since={session.since} />; what is shown may be old.
+      <strong>{text[session.phase]}</strong> {ended(session.reason?.message ?? '')} Data has not been updated
+      for <Age since={session.since} />.
     </Banner>
   )
 }
@@ -155,12 +153,12 @@ function TroubleBanner({
   return (
     <Banner meaning="warning">
       <strong>
+        {' '}
         {isThrottled
-          ? `${entry.name} asks to be left alone for a while.`
-          : `${entry.name} answers with errors.`}
+          ? `The API server of ${entry.name} is throttling requests.`
+          : `The API server of ${entry.name} is returning errors.`}{' '}
       </strong>{' '}
-      {ended(trouble.reason.message)} It has been so for <Age since={trouble.since} />; Gatehouse asks again
-      by itself.
+      {ended(trouble.reason.message)} Started <Age since={trouble.since} /> ago. Retrying automatically.
     </Banner>
   )
 }

@@ -1,10 +1,10 @@
 import type { ContextEntry, Row } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
+import { useSession } from '../live/index.ts'
 import { CellContent, type ShownColumn } from '../table/index.ts'
 import { Chip, Icon } from '../ui/index.ts'
 import styles from './Contexts.module.css'
-import { betweenStates, borrowedText, shortPath } from './rows.ts'
-import { meaningOf } from './stateMeaning.ts'
+import { shortPath, statusChips } from './rows.ts'
 
 export interface ContextCellProps {
   readonly entry: ContextEntry
@@ -19,18 +19,10 @@ export function ContextCell({ entry, row, column }: ContextCellProps) {
   switch (column.name) {
     case 'File':
       return <span title={entry.source}>{visibleText(shortPath(String(cell)))}</span>
-    case 'Protected':
+    case 'Read-only':
       return entry.isProtected ? <Lock /> : null
-    case 'State': {
-      const words = String(cell ?? '').split(betweenStates)
-      return words
-        .filter(text => text !== '')
-        .map(text => (
-          <Chip key={text} meaning={meaningOf(entry, text)} title={titleOf(entry, text)}>
-            {text}
-          </Chip>
-        ))
-    }
+    case 'Status':
+      return <StatusCell entry={entry} />
     default:
       return <CellContent column="" cell={cell} />
   }
@@ -47,15 +39,18 @@ function NameCell({ entry }: { readonly entry: ContextEntry }) {
   )
 }
 
-function titleOf(entry: ContextEntry, text: string): string {
-  return text === borrowedText ? entry.borrowed.join('\n') : text
+function StatusCell({ entry }: { readonly entry: ContextEntry }) {
+  return statusChips(entry, useSession(entry.id) ?? undefined).map(({ text, meaning, tooltip }) => (
+    <Chip key={text} meaning={meaning} title={tooltip ?? text}>
+      {text}
+    </Chip>
+  ))
 }
 
 function Lock() {
   return (
-    <span className={styles.lock} title="Nothing can be changed through this context">
-      <Icon name="lock" />
-      protected
+    <span className={styles.lock} title="Writes to this context are blocked">
+      <Icon name="lock" /> read-only
     </span>
   )
 }

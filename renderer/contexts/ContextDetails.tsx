@@ -17,8 +17,7 @@ import {
 import styles from './ContextDetails.module.css'
 import { ContextOptions } from './ContextOptions.tsx'
 import { contextActions } from './contextActions.ts'
-import { originText, signInText, stateText } from './rows.ts'
-import { meaningOf } from './stateMeaning.ts'
+import { originText, signInText, statusOf } from './rows.ts'
 
 export interface ContextDetailsProps {
   readonly entry: ContextEntry | undefined
@@ -31,35 +30,32 @@ export interface ContextDetailsProps {
 export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextDetailsProps) {
   if (entry === undefined) {
     return (
-      <aside className={styles.details} aria-label="Details of the context">
-        <p className={styles.hint}>Choose a context to see its details here.</p>
+      <aside className={styles.details} aria-label="Context details">
+        <p className={styles.hint}>Select a context to see its details.</p>
       </aside>
     )
   }
   const isOpen = session !== undefined && session.phase !== 'closed'
-  const state = stateText(entry, session)
+  const state = statusOf(entry, session)
   const origin = originText(entry)
   return (
-    <aside className={styles.details} aria-label="Details of the context" data-context-colour={entry.colour}>
+    <aside className={styles.details} aria-label="Context details" data-context-colour={entry.colour}>
       <div className={styles.head}>
         <h2 className={styles.title}>{visibleText(entry.name)}</h2>
         <div className={styles.chips}>
           {origin !== null && <Chip>{origin}</Chip>}
           {entry.isProtected && (
             <Chip>
-              <Icon name="lock" />
-              protected
+              <Icon name="lock" /> read-only
             </Chip>
           )}
           {entry.isCurrent && <Chip>current</Chip>}
-          {state !== '' && entry.problem === undefined && (
-            <Chip meaning={meaningOf(entry, state)}>{state}</Chip>
-          )}
+          {state !== null && entry.problem === undefined && <Chip meaning={state.meaning}>{state.text}</Chip>}
         </div>
       </div>
       <div className={styles.actions}>
         <Button look="primary" keys="↵" onPress={() => onOpen(entry)}>
-          {isOpen ? 'Go to it' : entry.problem === undefined ? 'Open' : 'Why it cannot be opened'}
+          {isOpen ? 'Switch to context' : entry.problem === undefined ? 'Open' : 'Show error'}
         </Button>
         {isOpen && <Button onPress={() => requestClose(entry.id)}>Close</Button>}
         <Menu
@@ -85,7 +81,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
         </Section>
       )}
       {entry.origin === 'snapshot' && <DumpFacts entry={entry} />}
-      <Section title="For this context">
+      <Section title="Context settings">
         <ContextOptions entry={entry} />
       </Section>
     </aside>
@@ -97,14 +93,14 @@ function factsOf(entry: ContextEntry): readonly Definition[] {
   const facts: readonly (Definition | null)[] = [
     entry.server === ''
       ? null
-      : { term: 'Server', description: <Copied text={entry.server} what="the server" /> },
+      : { term: 'API server', description: <Copied text={entry.server} what="API server URL" /> },
     isKubeconfig ? { term: 'Cluster', description: <code>{visibleText(entry.cluster)}</code> } : null,
     isKubeconfig ? { term: 'User', description: <code>{visibleText(entry.user)}</code> } : null,
-    isKubeconfig ? { term: 'Signs in with', description: signInText(entry) } : null,
+    isKubeconfig ? { term: 'Authentication', description: signInText(entry) } : null,
     entry.namespace === '' ? null : { term: 'Namespace', description: <code>{entry.namespace}</code> },
-    isKubeconfig ? { term: 'File', description: <Copied text={entry.source} what="the path" /> } : null,
+    isKubeconfig ? { term: 'File', description: <Copied text={entry.source} what="path" /> } : null,
     entry.needsConsent && entry.consentQuestion !== undefined
-      ? { term: 'Asks first', description: entry.consentQuestion }
+      ? { term: 'Needs confirmation', description: entry.consentQuestion }
       : null,
     {
       term: 'Last opened',
@@ -125,7 +121,7 @@ function DumpFacts({ entry }: { readonly entry: ContextEntry }) {
   const snapshot = useSnapshot(entry.id)
   if (snapshot === null) return null
   return (
-    <Section title="Read from">
+    <Section title="Source files">
       <ul className={styles.lines}>
         {snapshot.paths.map(path => (
           <li key={path}>{visibleText(path)}</li>

@@ -21,12 +21,12 @@ export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
       <DefaultNamespaces entry={entry} />
       {settings.consents.includes(entry.id) && (
         <div className={styles.option}>
-          <span className={styles.label}>Consent</span>
+          <span className={styles.label}>Confirmation</span>
           <p className={styles.note}>
-            {visibleText(entry.consentQuestion ?? 'Its opening was agreed to.')} You agreed to this once.
+            {visibleText(entry.consentQuestion ?? '')} You allowed this context to be opened.
           </p>
           <div>
-            <Button onPress={() => forgetConsent(entry.id)}>Forget the consent</Button>
+            <Button onPress={() => forgetConsent(entry.id)}>Revoke confirmation</Button>
           </div>
         </div>
       )}
@@ -44,7 +44,7 @@ function ColourChoice({ entry, chosen }: ColourChoiceProps) {
   const name = useId()
   return (
     <fieldset className={styles.option}>
-      <legend className={styles.label}>Colour</legend>
+      <legend className={styles.label}>Color</legend>
       <div className={styles.swatches}>
         {colours.map(colour => (
           <label key={colour} className={styles.swatch} data-context-colour={colour}>
@@ -53,7 +53,7 @@ function ColourChoice({ entry, chosen }: ColourChoiceProps) {
               name={name}
               className={styles.radio}
               checked={chosen === colour}
-              aria-label={`Colour ${colour + 1}`}
+              aria-label={`Color ${colour + 1}`}
               onChange={() => chooseColour(entry.id, colour)}
             />
             <span className={styles.paint}>{chosen === colour && <Icon name="check" />}</span>
@@ -67,7 +67,7 @@ function ColourChoice({ entry, chosen }: ColourChoiceProps) {
             checked={chosen === null}
             onChange={() => chooseColour(entry.id, null)}
           />
-          <span className={styles.derivedText}>from the name</span>
+          <span className={styles.derivedText}>Automatic</span>
         </label>
       </div>
     </fieldset>
@@ -84,19 +84,19 @@ function Protection({ entry, pattern }: ProtectionProps) {
   const isAlone = useSettings()?.protectedIds.includes(entry.id) ?? false
   return (
     <div className={styles.option}>
-      <span className={styles.label}>Protection</span>
+      <span className={styles.label}>Writes</span>
       <Checkbox
         isChecked={entry.isProtected}
         isDisabled={pattern !== undefined}
         onChange={isProtected => protect(entry, isProtected)}
       >
-        Nothing can be changed through this context
+        Read-only
       </Checkbox>
       {pattern !== undefined && (
         <p className={styles.note}>
-          Its name matches the pattern <code>{visibleText(pattern)}</code>
-          {isAlone && ', and it is protected by itself'}.{' '}
-          <a href={addressOf.settings('contexts')}>Change the patterns</a>
+          The name matches the read-only pattern <code>{visibleText(pattern)}</code>.{' '}
+          {isAlone && 'The context is also marked read-only individually. '}{' '}
+          <a href={addressOf.settings('contexts')}>Edit patterns</a>
         </p>
       )}
     </div>
@@ -113,7 +113,7 @@ function DefaultNamespaces({ entry }: { readonly entry: ContextEntry }) {
   const known = [...new Set([...own, ...named, ...used, ...(value?.names ?? [])])].sort()
   return (
     <div className={styles.option}>
-      <span className={styles.label}>Lists begin with</span>
+      <span className={styles.label}>Default namespaces</span>
       <div>
         <MultiSelect
           label="Namespaces"
@@ -122,11 +122,7 @@ function DefaultNamespaces({ entry }: { readonly entry: ContextEntry }) {
           selected={defaultNamespacesOf(entry.id)}
           onChange={namespaces => chooseNamespaces(entry.id, namespaces)}
           allowsOthers
-          note={
-            isReady
-              ? undefined
-              : 'While the context is not open, these are the ones known from its file and from earlier use. Type another to add it.'
-          }
+          note={isReady ? undefined : 'Open the context to list all namespaces, or type a name to add it.'}
         />
       </div>
     </div>

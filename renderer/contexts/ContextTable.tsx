@@ -63,7 +63,7 @@ export function ContextTable({
     <>
       <SplitPane
         direction="columns"
-        label="Width of the details"
+        label="Resize details"
         share={25}
         first={
           <div className={styles.table}>
@@ -148,16 +148,16 @@ function NoContexts({ hasFilter, onClear }: { readonly hasFilter: boolean; reado
   if (hasFilter) {
     return (
       <EmptyState
-        title="No context matches the filter"
-        detail="The words are looked for in every column."
-        actions={<Button onPress={onClear}>Clear the filter</Button>}
+        title="No contexts match the filter"
+        detail="The filter searches every column."
+        actions={<Button onPress={onClear}>Clear filter</Button>}
       />
     )
   }
   return (
     <EmptyState
-      title="There is no kubeconfig yet"
-      detail="Neither KUBECONFIG nor the default place names a file with contexts. Add a file or folder, paste one, open a dump, or look around in the sample cluster, which needs nothing installed."
+      title="No kubeconfig found"
+      detail="No contexts were found in KUBECONFIG or ~/.kube/config. Add or paste a kubeconfig, open a snapshot, or try the sample cluster."
     />
   )
 }

@@ -61,10 +61,6 @@ function useSettledRow() {
   return { hasRow, onRow }
 }
 
-function listed(parts: readonly string[]): string {
-  return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`
-}
-
 function Head({ list, filter, onFilter, hasDetails, onDetails, opening }: PartProps) {
   const sample = list.contexts.find(({ origin }) => origin === 'sample')
   const own = list.contexts.filter(({ origin }) => origin === 'kubeconfig').length
@@ -73,7 +69,7 @@ function Head({ list, filter, onFilter, hasDetails, onDetails, opening }: PartPr
     ...(own > 0 || dumps === 0
       ? [`${counted(own, 'context')} in ${counted(list.files.length, 'file')}`]
       : []),
-    ...(dumps > 0 ? [counted(dumps, 'dump')] : []),
+    ...(dumps > 0 ? [counted(dumps, 'snapshot')] : []),
     ...(sample === undefined ? [] : ['the sample cluster']),
   ]
   return (
@@ -81,16 +77,15 @@ function Head({ list, filter, onFilter, hasDetails, onDetails, opening }: PartPr
       <div className={styles.titles}>
         <h1 className={styles.title}>Contexts</h1>
         <p className={styles.promise}>
-          {`${listed(counts)}. Nothing is contacted and no plugin runs until you open one.`}
+          {`${new Intl.ListFormat('en-GB').format(counts)}. Gatehouse connects and runs credential plugins only when you open a context.`}
         </p>
       </div>
       <div className={styles.actions}>
         <Button onPress={() => showDoor('path')}>
-          <Icon name="plus" />
-          Add a file or folder
+          <Icon name="plus" /> Add kubeconfig
         </Button>
-        <Button onPress={() => showDoor('paste')}>Paste a kubeconfig</Button>
-        <Button onPress={() => showDoor('dump')}>Open YAML or a dump…</Button>
+        <Button onPress={() => showDoor('paste')}>Paste kubeconfig</Button>
+        <Button onPress={() => showDoor('dump')}>Open snapshot…</Button>
         {sample !== undefined && (
           <Button look={own === 0 ? 'primary' : 'plain'} onPress={() => opening.open(sample)}>
             Sample cluster

@@ -27,7 +27,7 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
     setError(undefined)
   }
   const go = async (how: (paths: readonly string[]) => Promise<void>) => {
-    if (all.length === 0) return setError('Enter the path of a file, a folder or an archive.')
+    if (all.length === 0) return setError('Enter the path of a file, folder or archive.')
     setIsBusy(true)
     try {
       await how(all)
@@ -47,7 +47,7 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
   }
   return (
     <Dialog
-      title="Open YAML or a dump"
+      title="Open snapshot or YAML"
       isOpen
       isWide
       onClose={onClose}
@@ -64,7 +64,7 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
             isDisabled={isBusy || all.length === 0}
             onPress={() => void open()}
           >
-            {all.length > 1 ? `Open ${all.length} together` : 'Open'}
+            {all.length > 1 ? `Open ${all.length} paths` : 'Open'}
           </Button>
         </>
       }
@@ -72,18 +72,18 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
       {/* biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the button below, not a control of its own */}
       <div className={styles.form} onKeyDown={onKeyDown}>
         <p className={styles.note}>
-          Files, folders, tar.gz and zip of <code>kubectl get -o yaml</code> or <code>-o json</code>,
-          must-gather and <code>cluster-info dump</code>. Opened as a dump they are only read, and nothing
-          leaves this machine; applied they go into the editor first.
+          Open the output of <code>kubectl get -o yaml</code>, <code>-o json</code>, must-gather or{' '}
+          <code>cluster-info dump</code> from files, folders, tar.gz or zip. A snapshot is read-only and stays
+          on this computer. Apply opens the files in the editor first.
         </p>
         {paths.length > 0 && (
-          <ul className={styles.paths} aria-label="Opened together">
+          <ul className={styles.paths} aria-label="Paths to open">
             {paths.map(path => (
               <li key={path} className={styles.path}>
                 <code>{visibleText(path)}</code>
                 <Button
                   look="quiet"
-                  label={`Leave out ${path}`}
+                  label={`Remove ${path}`}
                   onPress={() => setPaths(paths.filter(other => other !== path))}
                 >
                   <Icon name="close" />
@@ -94,14 +94,14 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
         )}
         <div className={styles.entry}>
           <PathField
-            label={paths.length === 0 ? 'Path' : 'Another path to open with it'}
+            label={paths.length === 0 ? 'Path' : 'Additional path'}
             value={typed}
             completions={completions}
-            placeholder="~/dumps/must-gather.tar.gz"
+            placeholder="~/Downloads/must-gather.tar.gz"
             hint={
               <>
-                A path on this machine; <code>~/</code> is your home folder. Tab completes it as in a shell,
-                the arrow keys choose among the entries, Enter adds it.
+                A local path; <code>~/</code> is your home folder. Press Tab to complete, the arrow keys to
+                select, and Enter to add.
               </>
             }
             error={error}

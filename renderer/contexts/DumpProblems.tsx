@@ -30,7 +30,7 @@ export function DumpBanner({ snapshot }: { readonly snapshot: Snapshot }) {
       }
     >
       <strong>{sentence}.</strong>{' '}
-      {isOnlyTwice(snapshot) ? 'The newer one is shown.' : 'What they hold may be missing here.'}{' '}
+      {isOnlyTwice(snapshot) ? 'Showing the newest version.' : 'Some objects may be missing.'}{' '}
       {snapshot.notes?.join(' ')}
     </Banner>
   )
@@ -42,7 +42,7 @@ export function DumpProblemsButton({ snapshot }: { readonly snapshot: Snapshot }
   if (snapshot.problems.length === 0) return null
   return (
     <>
-      <Button onPress={() => setIsOpen(true)}>Show what</Button>
+      <Button onPress={() => setIsOpen(true)}>Show details</Button>
       {isOpen && <ProblemsDialog snapshot={snapshot} onClose={() => setIsOpen(false)} />}
     </>
   )
@@ -65,8 +65,8 @@ function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
     <Dialog
       title={
         isOnlyTwice(snapshot)
-          ? `What is there twice in ${visibleText(snapshot.name)}`
-          : `What could not be read of ${visibleText(snapshot.name)}`
+          ? `Duplicate objects in ${visibleText(snapshot.name)}`
+          : `Read errors in ${visibleText(snapshot.name)}`
       }
       isOpen
       isWide
@@ -108,5 +108,5 @@ function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
 function countText(shown: number, kept: number, all: number): string {
   const { format } = new Intl.NumberFormat()
   if (shown < kept) return `${format(shown)} of ${format(kept)}`
-  return kept < all ? `the first ${format(kept)} of ${format(all)}` : `${format(all)}`
+  return kept < all ? `First ${format(kept)} of ${format(all)}` : `${format(all)}`
 }

@@ -72,7 +72,7 @@ function Reconnect({ entry }: { readonly entry: ContextEntry }) {
   }
   return (
     <>
-      <Button onPress={() => void reconnect()}>Reconnect with it</Button>
+      <Button onPress={() => void reconnect()}>Reconnect</Button>
       <OpenDialog opening={opening} />
     </>
   )

@@ -22,13 +22,15 @@ export function FileDrop({ children }: { readonly children: ReactNode }) {
     setIsOver(false)
     const paths = droppedPaths(event.dataTransfer, pathOfFile)
     if (paths.length > 0) showDoor('dump', paths)
-    else announce('Here a browser does not tell where dropped files lie: name their path instead')
+    else announce('The browser does not provide the paths of dropped files. Enter the path instead.')
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: dropping is a second way; the button is the first
     <div className={styles.place} onDragOver={onDragOver} onDragLeave={onDragLeave} onDrop={onDrop}>
       {children}
-      {isOver && <div className={styles.sign}>Drop YAML, a folder or an archive to open or to apply it</div>}
+      {isOver && (
+        <div className={styles.sign}>Drop YAML files, a folder or an archive to open or apply them</div>
+      )}
     </div>
   )
 }

@@ -12,7 +12,7 @@ export function FileProblems({ files }: { readonly files: readonly KubeconfigFil
   return (
     // biome-ignore lint/a11y/useSemanticElements: a group that may scroll, no set of fields
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <div className={styles.problems} role="group" aria-label="Files that cannot be read" tabIndex={0}>
+    <div className={styles.problems} role="group" aria-label="Unreadable files" tabIndex={0}>
       {broken.map(file => (
         <Banner
           key={file.path}

@@ -23,13 +23,13 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
       return (
         <EmptyState
           meaning="bad"
-          title={`${entry.name} cannot be read`}
+          title={`Could not load ${entry.name}`}
           detail={status.error.message}
           causes={status.error.causes ?? snapshot.paths}
           actions={
             <>
               <Button look="primary" onPress={onOpen}>
-                Read it again
+                Retry
               </Button>
               <DumpProblemsButton snapshot={snapshot} />
               <Button onPress={() => navigate(addressOf.contexts())}>All contexts</Button>
@@ -39,7 +39,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
                   navigate(addressOf.contexts())
                 }}
               >
-                Remove it from the list
+                Remove snapshot
               </Button>
             </>
           }
@@ -50,12 +50,12 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
       return (
         <EmptyState
           title={`${entry.name} is not open`}
-          detail="A dump: its files are read once it is opened. They are only read, and nothing is sent anywhere."
+          detail="Open the snapshot to load its files. They are not changed or uploaded."
           causes={snapshot.paths}
           actions={
             <>
               <Button look="primary" onPress={onOpen}>
-                Read it
+                Open
               </Button>
               <Button onPress={() => navigate(addressOf.contexts())}>All contexts</Button>
             </>
@@ -78,12 +78,12 @@ function Reading({ entry, status }: ReadingProps) {
   const size = bytesTotal === null ? megabytes(bytes) : `${megabytes(bytes)} of ${megabytes(bytesTotal)}`
   return (
     <EmptyState
-      title={`Reading ${entry.name}`}
+      title={`Loading ${entry.name}`}
       detail={
         <div className={styles.progress}>
           <progress
             className={styles.meter}
-            aria-label={`Reading ${entry.name}`}
+            aria-label={`Loading ${entry.name}`}
             max={1}
             {...(bytesTotal === null || bytesTotal === 0 ? {} : { value: Math.min(1, bytes / bytesTotal) })}
           />

@@ -24,14 +24,14 @@ export function contextActions(sources: ContextActionSources): readonly MenuEntr
   const canProtect = entry.origin === 'kubeconfig'
   const byName = entry.isProtected && !(settings?.protectedIds.includes(entry.id) ?? false)
   return [
-    { id: 'open', label: isOpen ? 'Go to it' : 'Open', keys: '↵', run: () => open(entry) },
-    { id: 'close', label: 'Close the connection', isDisabled: !isOpen, run: () => requestClose(entry.id) },
-    { id: 'configure', label: 'Colour, protection, namespaces…', run: () => configure(entry) },
+    { id: 'open', label: isOpen ? 'Switch to context' : 'Open', keys: '↵', run: () => open(entry) },
+    { id: 'close', label: 'Close context', isDisabled: !isOpen, run: () => requestClose(entry.id) },
+    { id: 'configure', label: 'Context settings…', run: () => configure(entry) },
     ...(canProtect
       ? [
           {
             id: 'protect',
-            label: entry.isProtected ? 'Stop protecting it' : 'Protect it',
+            label: entry.isProtected ? 'Allow writes' : 'Make read-only',
             // Protected by a pattern: that is taken back in the settings, as it holds for others too.
             isDisabled: byName,
             run: () => protect(entry, !entry.isProtected),
@@ -39,30 +39,30 @@ export function contextActions(sources: ContextActionSources): readonly MenuEntr
         ]
       : []),
     ...(hasConsent
-      ? [{ id: 'forget', label: 'Forget the consent', run: () => forgetConsent(entry.id) }]
+      ? [{ id: 'forget', label: 'Revoke confirmation', run: () => forgetConsent(entry.id) }]
       : []),
     {
       id: 'address',
-      label: 'Copy the address of the context',
+      label: 'Copy link',
       run: () => copyLink(addressOf.context(entry.id)),
     },
     {
       id: 'server',
-      label: 'Copy the address of the server',
+      label: 'Copy API server URL',
       isDisabled: entry.server === '',
-      run: () => void copyText(entry.server, 'the address of the server'),
+      run: () => void copyText(entry.server, 'API server URL'),
     },
     ...(entry.origin === 'kubeconfig'
       ? [
           {
             id: 'file',
-            label: 'Copy the path of its file',
-            run: () => void copyText(entry.source, 'the path'),
+            label: 'Copy kubeconfig path',
+            run: () => void copyText(entry.source, 'path'),
           },
         ]
       : []),
     ...(entry.origin === 'snapshot'
-      ? [{ id: 'remove', label: 'Remove the dump from the list', run: () => removeDump(entry) }]
+      ? [{ id: 'remove', label: 'Remove snapshot', run: () => removeDump(entry) }]
       : []),
   ]
 }
@@ -74,18 +74,18 @@ export function closeContext(context: ContextId): void {
 export function removeDump(entry: ContextEntry): void {
   engine
     .call('snapshots.remove', { context: entry.id })
-    .then(() => announce(`Removed ${entry.name}; its files stay where they are`), tell)
+    .then(() => announce(`Removed ${entry.name} from the list. Its files were not deleted.`), tell)
 }
 
 export function protect(entry: ContextEntry, isProtected: boolean): void {
   const others = (currentSettings()?.protectedIds ?? []).filter(id => id !== entry.id)
   save({ protectedIds: isProtected ? [...others, entry.id] : others })
-  announce(isProtected ? `${entry.name} is protected` : `${entry.name} is not protected any more`)
+  announce(isProtected ? `${entry.name} is read-only` : `Writes to ${entry.name} are allowed`)
 }
 
 export function forgetConsent(context: ContextId): void {
   save({ consents: (currentSettings()?.consents ?? []).filter(id => id !== context) })
-  announce('The consent is forgotten: opening asks again')
+  announce('Confirmation revoked. You will be asked again when you open the context.')
 }
 
 /** @param colour null: derived from the name */

@@ -38,7 +38,7 @@ async function chooseDump(): Promise<void> {
       openDoor.setState({ door: 'dump', paths: [] })
       return
     }
-    const title = 'Open YAML or a dump'
+    const title = 'Open snapshot or YAML'
     const paths = await engine.call('host.pickPaths', { title, what: 'filesOrFolders' })
     // What was chosen is shown once more, where further paths can be added to it.
     if (paths !== null && paths.length > 0) openDoor.setState({ door: 'dump', paths })

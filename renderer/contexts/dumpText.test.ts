@@ -18,11 +18,11 @@ const twice = (snapshot: Snapshot): Snapshot => ({
 
 it.each([
   [dump([]), null],
-  [dump(['a', 'a', 'b']), '2 of 340 files could not be read in full'],
-  [dump(['a', 'b'], 5000), '5,000 things in it could not be read'],
-  [{ ...dump(['a']), status: { phase: 'closed' } as const }, '1 file could not be read in full'],
-  [twice(dump(['a', 'b'])), '2 objects are there twice and differ'],
-  [twice(dump(['a'])), '1 object is there twice and differs'],
+  [dump(['a', 'a', 'b']), '2 of 340 files could not be read completely'],
+  [dump(['a', 'b'], 5000), '5,000 problems occurred while loading the snapshot'],
+  [{ ...dump(['a']), status: { phase: 'closed' } as const }, '1 file could not be read completely'],
+  [twice(dump(['a', 'b'])), '2 objects appear more than once with different content'],
+  [twice(dump(['a'])), '1 object appears more than once with different content'],
 ])('problems in one sentence', (snapshot, expected) => expect(problemSentence(snapshot)).toBe(expected))
 
 it.each([

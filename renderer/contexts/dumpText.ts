@@ -15,14 +15,15 @@ export function problemSentence({ status, problems, problemCount }: Snapshot): s
   const unread = problems.filter(({ isDuplicate }) => !isDuplicate)
   if (problems.length === problemCount && unread.length === 0)
     return problemCount === 1
-      ? '1 object is there twice and differs'
-      : `${whole.format(problemCount)} objects are there twice and differ`
+      ? '1 object appears more than once with different content'
+      : `${whole.format(problemCount)} objects appear more than once with different content`
   const files = new Set(unread.map(problem => problem.file)).size
   // Problems beyond those at hand may lie in further files: then only their number is known.
-  if (problems.length < problemCount) return `${whole.format(problemCount)} things in it could not be read`
+  if (problems.length < problemCount)
+    return `${whole.format(problemCount)} problems occurred while loading the snapshot`
   const read = status.phase === 'ready' ? ` of ${whole.format(Math.max(files, status.files))}` : ''
   const noun = read === '' && files === 1 ? 'file' : 'files'
-  return `${whole.format(files)}${read} ${noun} could not be read in full`
+  return `${whole.format(files)}${read} ${noun} could not be read completely`
 }
 
 /** True where all was read, and only some of it is there twice. */

@@ -11,23 +11,23 @@ export function entryChangeText(
   switch (change.type) {
     case 'taken':
       return {
-        title: `The ${list.format(change.parts)} of ${entry.name} changed in its file.`,
-        detail: 'The connection uses them already.',
+        title: `The ${list.format(change.parts)} of ${entry.name} changed in the kubeconfig.`,
+        detail: 'The connection already uses the new values.',
       }
     case 'changed':
       return {
-        title: `The entry of ${entry.name} changed in its file (${list.format(change.parts)}).`,
-        detail: 'The connection goes on as it was opened. Reconnecting takes the new entry.',
+        title: `Context ${entry.name} changed in the kubeconfig (${list.format(change.parts)}).`,
+        detail: 'The connection still uses the old values. Reconnect to use the new ones.',
       }
     case 'gone':
       return {
-        title: `${entry.name} is gone from ${entry.source}.`,
-        detail: 'The connection goes on until it is closed.',
+        title: `Context ${entry.name} was removed from ${entry.source}.`,
+        detail: 'The connection stays open until you close the context.',
       }
     case 'broken':
       return {
-        title: `The entry of ${entry.name} cannot be used as it is in its file now.`,
-        detail: `${change.reason.message} The connection goes on as it was opened, until it is closed.`,
+        title: `The kubeconfig entry for ${entry.name} is now invalid.`,
+        detail: `${change.reason.message} The connection uses the old values until you close the context.`,
       }
     default:
       return assertNever(change)

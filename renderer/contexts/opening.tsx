@@ -68,21 +68,21 @@ function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
   const mixes = entry.borrowed.length > 0
   return (
     <Dialog
-      title={mixes ? 'Send credentials of another file?' : 'Run the program that this file names?'}
+      title={mixes ? 'Use credentials from another file?' : 'Run the credential plugin in this kubeconfig?'}
       isOpen
       onClose={onCancel}
       actions={
         <>
-          <Button onPress={onCancel}>Don't open</Button>
+          <Button onPress={onCancel}>Cancel</Button>
           <Button look="primary" onPress={onAgree}>
-            {mixes ? 'Open and send them' : 'Open and run it'}
+            {mixes ? 'Allow and open' : 'Allow and open'}
           </Button>
         </>
       }
     >
       <p>
-        The context <strong>{visibleText(entry.name)}</strong> is in <code>{visibleText(entry.source)}</code>
-        {mixes ? ', but part of it comes from elsewhere. ' : '. '}
+        Context <strong>{visibleText(entry.name)}</strong> is defined in{' '}
+        <code>{visibleText(entry.source)}</code>. {mixes && 'It uses entries from another file. '}{' '}
         {visibleText(entry.consentQuestion ?? '')}
       </p>
       {mixes && (
@@ -93,8 +93,8 @@ function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
         </ul>
       )}
       <p className={styles.note}>
-        You are asked once, and can take it back under the context's details or in the settings. A file that
-        someone sent you should not get this.
+        Allow this only if you trust the file, and not for a file that someone sent you. Your choice is saved.
+        You can revoke it in the context details or in Settings.
       </p>
     </Dialog>
   )
@@ -109,7 +109,7 @@ interface ProblemProps {
 function ProblemDialog({ entry, problem, onClose }: ProblemProps) {
   return (
     <Dialog
-      title={`${entry.name} cannot be opened`}
+      title={`Cannot open ${entry.name}`}
       isOpen
       onClose={onClose}
       actions={
@@ -121,8 +121,8 @@ function ProblemDialog({ entry, problem, onClose }: ProblemProps) {
       <p>{visibleText(problem.message)}</p>
       {problem.causes !== undefined && <CodeBlock label="Details">{problem.causes.join('\n')}</CodeBlock>}
       <p className={styles.note}>
-        It stands in <code>{visibleText(entry.source)}</code>. The file is watched: once it is put right, the
-        entry can be opened.
+        Fix the context in <code>{visibleText(entry.source)}</code>, then open it again. The file is reloaded
+        automatically.
       </p>
     </Dialog>
   )

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ContextEntry, SessionState } from '../../shared/ipc/index.ts'
-import { contextRows, shortPath, signInText, stateText, withOpenOnes } from './rows.ts'
+import { contextRows, shortPath, signInText, statusOf, withOpenOnes } from './rows.ts'
 
 const entry = (name: string, more: Partial<ContextEntry> = {}): ContextEntry => ({
   id: `/home/me/config#${name}`,
@@ -35,7 +35,7 @@ describe('contexts as rows', () => {
     expect(names([entry('other')], 'ready')).toEqual(['other', 'gone'])
     expect(names([entry('other')], 'closed')).toEqual(['other'])
     expect(names([entry('gone')], 'ready')).toEqual(['gone'])
-    expect(stateText(gone, session('ready'))).toBe('open · left its file')
+    expect(statusOf(gone, session('ready'))?.text).toBe('open · removed from kubeconfig')
   })
 
   it('are found by all words, in any column', () => {
@@ -70,7 +70,7 @@ it('what a row shows as a sign is found by its word', () => {
     entry('c', { origin: 'snapshot' }),
   ]
   const found = (filter: string) => contextRows(entries, [], filter, byName).rows.map(row => row?.name)
-  expect(found('protected')).toEqual(['a'])
+  expect(found('read-only')).toEqual(['a'])
   expect(found('current')).toEqual(['b'])
   expect(found('dump')).toEqual(['c'])
 })
@@ -88,21 +88,21 @@ it('five hundred contexts of twenty files are filtered by the words of their row
 it('an entry that changed or left is said of an open context', () => {
   const session: SessionState = { context: '', phase: 'ready', since: 0 }
   const gone = { type: 'gone', entry: entry('x'), since: 1 } as const
-  expect(stateText(entry('x'), { ...session, entryChange: gone })).toBe('open · left its file')
+  expect(statusOf(entry('x'), { ...session, entryChange: gone })?.text).toBe('open · removed from kubeconfig')
   expect(
-    stateText(entry('x'), { ...session, entryChange: { type: 'changed', parts: ['server'], since: 1 } }),
-  ).toBe('open · its entry changed')
+    statusOf(entry('x'), { ...session, entryChange: { type: 'changed', parts: ['server'], since: 1 } })?.text,
+  ).toBe('open · kubeconfig changed')
 })
 
 it('a broken entry says why before anything else', () => {
   const problem = { kind: 'badConfig', message: 'the cluster "x" is not in the file' } as const
   const session: SessionState = { context: '', phase: 'ready', since: 0 }
-  expect(stateText(entry('x', { problem }), session)).toBe(problem.message)
-  expect(stateText(entry('x'), { ...session, serverVersion: 'v1.36.3' })).toBe('open · v1.36.3')
+  expect(statusOf(entry('x', { problem }), session)?.text).toBe(problem.message)
+  expect(statusOf(entry('x'), { ...session, serverVersion: 'v1.36.3' })?.text).toBe('open · v1.36.3')
 })
 
 it('a plugin is named by its command', () => {
-  expect(signInText(entry('x'))).toBe('runs aws')
+  expect(signInText(entry('x'))).toBe('exec: aws')
 })
 
 it('a long path keeps its end', () => {

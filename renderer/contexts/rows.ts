@@ -1,12 +1,13 @@
 import type { ContextEntry, Row, SessionState } from '../../shared/ipc/index.ts'
 import type { ShownColumn, Sort, TableSnapshot } from '../table/index.ts'
+import type { Meaning } from '../ui/index.ts'
 
 const cells: readonly (readonly [name: string, widest: number])[] = [
-  ['Protected', 9],
-  ['State', 22],
-  ['Server', 32],
+  ['Read-only', 9],
+  ['Status', 22],
+  ['API server', 32],
   ['User', 24],
-  ['Sign-in', 24],
+  ['Authentication', 24],
   ['Namespace', 18],
   ['File', 26],
   ['Last opened', 12],
@@ -14,7 +15,7 @@ const cells: readonly (readonly [name: string, widest: number])[] = [
 const names = cells.map(([name]) => name)
 
 export const contextColumns: readonly ShownColumn[] = [
-  { type: 'name', name: 'Name', description: 'Name of the context in its file', widest: 34, isMarked: true },
+  { type: 'name', name: 'Name', description: 'Context name in the kubeconfig', widest: 34, isMarked: true },
   ...cells.map(
     ([name, widest], index) =>
       ({ type: 'cell', name, description: '', index, isNumber: false, widest }) as const,
@@ -31,13 +32,13 @@ export function signInText({ signIn }: ContextEntry): string {
     case 'tokenFile':
       return 'token file'
     case 'exec':
-      return `runs ${signIn.command}`
+      return `exec: ${signIn.command}`
     case 'oidc':
       return 'OIDC'
     case 'basic':
-      return 'user and password'
+      return 'username and password'
     case 'none':
-      return 'nothing'
+      return 'none'
   }
 }
 
@@ -49,7 +50,7 @@ export function originText({ origin }: ContextEntry): string | null {
     case 'sample':
       return 'sample'
     case 'snapshot':
-      return 'dump, read only'
+      return 'snapshot, read-only'
   }
 }
 
@@ -63,39 +64,30 @@ export function shortPath(path: string, longest = 26): string {
   return `…/${tail}`
 }
 
-/** What is to be said of an entry, in a few words; empty when nothing is. */
-export function stateText(entry: ContextEntry, session: SessionState | undefined): string {
-  if (entry.problem !== undefined) return entry.problem.message
-  if (session !== undefined && session.phase !== 'closed' && session.entryChange !== undefined) {
-    if (session.entryChange.type === 'changed') return 'open · its entry changed'
-    if (session.entryChange.type === 'gone') return 'open · left its file'
-  }
-  if (entry.origin === 'snapshot') return dumpStateText(session)
-  switch (session?.phase) {
-    case 'ready':
-      return `open · ${session.serverVersion ?? 'connected'}`
-    case 'connecting':
-      return 'connecting'
-    case 'loginNeeded':
-      return 'login needed'
-    case 'unreachable':
-      return 'unreachable'
-    default:
-      return entry.needsConsent ? 'asks before it opens' : ''
-  }
+export interface ContextStatus {
+  readonly text: string
+  readonly meaning?: Meaning
+  readonly tooltip?: string
 }
 
-/** A dump is read or not; no server of it could be reached. */
-function dumpStateText(session: SessionState | undefined): string {
+/** The connection status of a context; null if there is nothing to report. */
+export function statusOf(entry: ContextEntry, session: SessionState | undefined): ContextStatus | null {
+  if (entry.problem !== undefined) return { text: entry.problem.message, meaning: 'bad' }
+  const change = session?.phase === 'closed' ? undefined : session?.entryChange?.type
+  if (change === 'changed') return { text: 'open · kubeconfig changed', meaning: 'warning' }
+  if (change === 'gone') return { text: 'open · removed from kubeconfig', meaning: 'warning' }
+  const isSnapshot = entry.origin === 'snapshot'
   switch (session?.phase) {
     case 'ready':
-      return 'open'
+      return { text: isSnapshot ? 'open' : `open · ${session.serverVersion ?? 'connected'}`, meaning: 'good' }
     case 'connecting':
-      return 'reading'
+      return { text: isSnapshot ? 'loading' : 'connecting' }
+    case 'loginNeeded':
+      return { text: 'sign-in required', meaning: 'warning' }
     case 'unreachable':
-      return 'could not be read'
+      return { text: isSnapshot ? 'failed to load' : 'unreachable', meaning: 'bad' }
     default:
-      return ''
+      return entry.needsConsent ? { text: 'needs confirmation', meaning: 'warning' } : null
   }
 }
 
@@ -162,20 +154,17 @@ function searchedText(entry: ContextEntry, row: Row): string {
   return [row.name, entry.cluster, ...cells].join(' ').toLowerCase()
 }
 
-/** Stands between the states of a context in one cell, each of which is drawn by itself. */
-export const betweenStates = '\u2003'
-export const borrowedText = 'from two files'
-
-function statesOf(entry: ContextEntry, session: SessionState | undefined): readonly string[] {
-  const state = stateText(entry, session)
-  const origin = entry.origin === 'snapshot' ? originText(entry) : null
-  const states = [
-    state,
-    origin,
-    entry.isCurrent ? 'current' : null,
-    entry.borrowed.length > 0 ? borrowedText : null,
-  ]
-  return states.filter((text): text is string => text !== null && text !== '')
+/** The chips in the Status column. */
+export function statusChips(
+  entry: ContextEntry,
+  session: SessionState | undefined,
+): readonly ContextStatus[] {
+  return [
+    statusOf(entry, session),
+    entry.origin === 'snapshot' ? { text: 'snapshot, read-only' } : null,
+    entry.isCurrent ? { text: 'current' } : null,
+    entry.borrowed.length > 0 ? { text: 'uses multiple files', tooltip: entry.borrowed.join('\n') } : null,
+  ].filter(chip => chip !== null)
 }
 
 /** Where a context comes from, for the column of files. */
@@ -184,9 +173,9 @@ function sourceText({ origin, source }: ContextEntry): string {
     case 'kubeconfig':
       return source
     case 'sample':
-      return 'comes with Gatehouse'
+      return 'built in'
     case 'snapshot':
-      return `dump: ${source}`
+      return `snapshot: ${source}`
   }
 }
 
@@ -199,8 +188,10 @@ function rowOf(entry: ContextEntry, session: SessionState | undefined): Row {
     name: entry.name,
     uid: '',
     cells: [
-      entry.isProtected ? 'protected' : '',
-      statesOf(entry, session).join(betweenStates),
+      entry.isProtected ? 'read-only' : '',
+      statusChips(entry, session)
+        .map(({ text }) => text)
+        .join('\u2003'),
       entry.server,
       entry.user,
       signInText(entry),

@@ -64,7 +64,7 @@ test('hints show the keys of now', () => {
 test('a key that is taken names who has it; ranges count', () => {
   expect(holderOf('t', 'yaml', {})?.id).toBe('tree')
   expect(holderOf('t', 'yaml', { tree: ['x'] })).toBeNull()
-  expect(holderOf('Mod 3', 'yaml', {})?.what).toBe('Go to an open context')
+  expect(holderOf('Mod 3', 'yaml', {})?.what).toBe('Switch to an open context')
   expect(holderOf('4', 'yaml', {})?.id).toBeNull()
   expect(holderOf('9', 'yaml', {})).toBeNull()
   expect(holderOf('y', 'yaml', {})).toBeNull()

@@ -53,7 +53,7 @@ export interface EditorPlace {
 /** Opens an object for editing, or says why not. */
 export function editObject(context: ContextId, ref: ObjectRef): void {
   const entry = currentContexts().find(({ id }) => id === context)
-  if (entry?.origin === 'snapshot') announce('A dump is data alone: nothing in it can be changed.')
+  if (entry?.origin === 'snapshot') announce('Snapshots are read-only.')
   else openEditor({ context, ref }).catch((error: unknown) => announce(errorBody(error).message))
 }
 

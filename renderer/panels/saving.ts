@@ -20,13 +20,13 @@ export function savingInFolder(write: (folder: string) => Promise<{ readonly pat
       }
     },
     choose: isDesktop() ? choose : undefined,
-    onCopy: (path: string) => void copyText(path, 'the path'),
+    onCopy: (path: string) => void copyText(path, 'path'),
   }
 }
 
 async function choose(): Promise<string | null> {
   try {
-    const paths = await engine.call('host.pickPaths', { title: 'Save in', what: 'folder' })
+    const paths = await engine.call('host.pickPaths', { title: 'Select a folder', what: 'folder' })
     return paths?.[0] ?? null
   } catch (error) {
     announce(errorBody(error).message)

@@ -4,10 +4,10 @@ import type { ContextEntry } from '../../shared/ipc/index.ts'
 export function streamRefusal(
   entry: Pick<ContextEntry, 'name' | 'origin' | 'isProtected'> | null,
 ): string | null {
-  if (entry === null) return 'The context is not known any more.'
-  if (entry.origin === 'sample') return 'The sample cluster is data alone: no container runs in it.'
-  if (entry.origin === 'snapshot') return 'A dump is data alone: no container runs in it.'
+  if (entry === null) return 'The context no longer exists.'
+  if (entry.origin === 'sample') return 'The sample cluster has no running containers.'
+  if (entry.origin === 'snapshot') return 'Snapshots have no running containers.'
   return entry.isProtected
-    ? `${entry.name} is protected: nothing is run, copied or forwarded in it. Settings say which contexts are.`
+    ? `${entry.name} is read-only, so shells, file transfers and port forwards are disabled. You can allow writes in the context settings.`
     : null
 }

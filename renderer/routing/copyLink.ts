@@ -9,7 +9,7 @@ export function copyLink(hash: string): void {
   const address = isDesktop() ? parseAddress(hash) : null
   const link =
     address === null ? `${location.origin}${location.pathname}${hash}` : linkOf(address, currentContexts())
-  void copyText(link, 'the address')
+  void copyText(link, 'link')
 }
 
 /** The deep link to a view. It uses the context's name if that is unique, so that it works on other machines. */

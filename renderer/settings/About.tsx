@@ -10,26 +10,26 @@ export function About() {
   const { value, error } = useCall('diagnostics.info', {})
   if (error !== null) return <p role="alert">{error.message}</p>
   if (value === null) return null
-  const host = value.host === 'electron' ? 'its own window' : 'the browser, served on this machine'
+  const host = value.host === 'electron' ? 'Desktop app' : 'Browser (local server)'
   const facts = [
     { term: 'Version', description: `Gatehouse ${value.version}` },
-    { term: 'Runs in', description: host },
-    { term: 'Node', description: value.node },
+    { term: 'Mode', description: host },
+    { term: 'Node.js', description: value.node },
     { term: 'Platform', description: value.platform },
     { term: 'Browser', description: navigator.userAgent },
   ]
   const text = facts.map(({ term, description }) => `${term}: ${description}`).join('\n')
   return (
-    <Section title="This program">
+    <Section title="About Gatehouse">
       <DefinitionList items={facts} />
       <div className={styles.buttons}>
-        <Button onPress={() => void copyText(`${text}\n`, 'what runs here')}>Copy</Button>
-        <Button onPress={() => navigate(addressOf.diagnostics())}>Log, requests and support bundle</Button>
+        <Button onPress={() => void copyText(`${text}\n`, 'version details')}>Copy</Button>
+        <Button onPress={() => navigate(addressOf.diagnostics())}>Open diagnostics</Button>
       </div>
       <Licences />
       <Note>
-        Gatehouse connects only to the contexts you open and the services their kubeconfigs name. It sends no
-        telemetry and never checks for updates unless you ask it to.
+        Gatehouse connects only to the contexts you open and to services specified in their kubeconfigs. It
+        sends no telemetry and checks for updates only when you ask.
       </Note>
     </Section>
   )
@@ -43,16 +43,16 @@ function Licences() {
     <>
       <div className={styles.buttons}>
         <Button isPressed={isShown} onPress={() => setIsShown(!isShown)}>
-          Licences of what it is made of
+          Third-party licenses
         </Button>
       </div>
       {error !== null && <p role="alert">{error.message}</p>}
       {isShown && !isLoading && value === null && error === null && (
-        <Note>It runs from its sources: the licences lie with the packages in node_modules.</Note>
+        <Note>Gatehouse is running from source. See node_modules for the licenses.</Note>
       )}
       {value !== null && (
         <div className={styles.long}>
-          <CodeBlock label="Licences">{value}</CodeBlock>
+          <CodeBlock label="Licenses">{value}</CodeBlock>
         </div>
       )}
     </>

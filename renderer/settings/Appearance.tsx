@@ -5,14 +5,14 @@ import { Choice } from './Choice.tsx'
 import { save } from './save.ts'
 
 const themes = [
-  { id: 'system', label: 'As the system', detail: 'follows it, also when it changes by the time of day' },
+  { id: 'system', label: 'System', detail: 'follows the operating system' },
   { id: 'light', label: 'Light', detail: '' },
   { id: 'dark', label: 'Dark', detail: '' },
 ] as const
 
 const densities = [
-  { id: 'compact', label: 'Compact', detail: 'rows of 26 pixels' },
-  { id: 'comfortable', label: 'Comfortable', detail: 'rows of 32 pixels' },
+  { id: 'compact', label: 'Compact', detail: '26 px rows' },
+  { id: 'comfortable', label: 'Comfortable', detail: '32 px rows' },
 ] as const
 
 /** Theme and density. */

@@ -14,8 +14,8 @@ export function CompareChoices() {
   const leftOut = leftOutPaths(compare.paths)
   return (
     <>
-      <Section title="What is overlooked">
-        <Note>Holds for all comparisons at once, and can be switched above each of them too.</Note>
+      <Section title="Hidden fields">
+        <Note>These options apply to all comparisons. You can also change them above a comparison.</Note>
         <Checkbox isChecked={compare.serverFields} onChange={serverFields => choose({ serverFields })}>
           Hide status and server fields
         </Checkbox>
@@ -23,13 +23,13 @@ export function CompareChoices() {
           Hide defaults
         </Checkbox>
       </Section>
-      <Section title="Paths that are left out" aside={String(leftOut.length)}>
+      <Section title="Ignored fields" aside={String(leftOut.length)}>
         <Note>
           {leftOut.length === 0
-            ? 'No path is left out. Leave out… above a comparison adds one.'
-            : 'Differences at these paths are not shown. Leave out… above a comparison adds more.'}
+            ? 'No fields are ignored. Add one with “Ignored fields…” above a comparison.'
+            : 'Differences in these fields are hidden. Add more with “Ignored fields…” above a comparison.'}
         </Note>
-        <Lines label="Paths that are left out">
+        <Lines label="Ignored fields">
           {leftOut.map(one => {
             const kind = one.kind === '' ? 'all kinds' : one.kind
             return (
@@ -37,7 +37,7 @@ export function CompareChoices() {
                 key={JSON.stringify(one)}
                 action={
                   <Button
-                    label={`Remove ${one.path} of ${kind}`}
+                    label={`Remove ${one.path} for ${kind}`}
                     onPress={() => choose({ paths: withoutPath(compare.paths, one) })}
                   >
                     Remove

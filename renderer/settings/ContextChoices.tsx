@@ -16,23 +16,22 @@ export function ContextChoices() {
   return (
     <>
       <Patterns
-        title="Protected by name"
-        labels={{ field: 'Pattern', list: 'Patterns' }}
+        title="Read-only contexts"
+        labels={{ field: 'Read-only pattern', list: 'Read-only patterns' }}
         patterns={settings.protectedContexts}
         contexts={contexts}
         onChange={protectedContexts => save({ protectedContexts })}
       >
-        Through contexts whose name matches one of these patterns nothing can be changed; they carry a lock.
+        Writes are blocked in contexts whose name matches one of these patterns.
       </Patterns>
       <Patterns
-        title="Name typed before writing"
-        labels={{ field: 'Names to be typed', list: 'Names to be typed' }}
+        title="Typed confirmation"
+        labels={{ field: 'Typed confirmation pattern', list: 'Typed confirmation patterns' }}
         patterns={settings.confirmTyping}
         contexts={contexts}
         onChange={confirmTyping => save({ confirmTyping })}
       >
-        Before anything is written to contexts whose name matches one of these patterns, the review asks for
-        that name to be typed.
+        To apply a change to a context that matches one of these patterns, you must type the context name.
       </Patterns>
       <SingleContexts settings={settings} contexts={contexts} />
     </>
@@ -56,12 +55,12 @@ function SingleContexts({ settings, contexts }: SingleContextsProps) {
   const order = new Intl.Collator(undefined, { numeric: true })
   const sorted = [...ids].sort((a, b) => order.compare(nameOf(a), nameOf(b)))
   return (
-    <Section title="Chosen for single contexts" aside={String(ids.size)}>
+    <Section title="Per-context settings" aside={String(ids.size)}>
       <Note>
-        Colours, protection, default namespaces and consents are chosen in the details of a context, on the{' '}
-        <a href={addressOf.contexts()}>page of all contexts</a>.
+        Set a context's color, read-only mode and default namespaces in its details on the{' '}
+        <a href={addressOf.contexts()}>Contexts page</a>.
       </Note>
-      <Lines label="Chosen for single contexts">
+      <Lines label="Per-context settings">
         {sorted.map(id => (
           <ContextLine key={id} id={id} entry={entries.get(id)} settings={settings} />
         ))}
@@ -94,10 +93,10 @@ function ContextLine({ id, entry, settings }: ContextLineProps) {
         <>
           {consents.includes(id) && (
             <Button
-              label={`Forget the consent of ${name}`}
+              label={`Revoke confirmation for ${name}`}
               onPress={() => save({ consents: consents.filter(other => other !== id) })}
             >
-              Forget the consent
+              Revoke confirmation
             </Button>
           )}
           <Button label={`Reset ${name}`} onPress={reset}>
@@ -110,11 +109,11 @@ function ContextLine({ id, entry, settings }: ContextLineProps) {
       <span className={styles.name} title={entry?.source}>
         {visibleText(name)}
       </span>
-      {entry === undefined && <span className={styles.note}>not listed any more</span>}
-      {colour !== undefined && <Chip>{`colour ${colour + 1}`}</Chip>}
-      {protectedIds.includes(id) && <Chip>protected</Chip>}
+      {entry === undefined && <span className={styles.note}>context not found</span>}
+      {colour !== undefined && <Chip>{`color ${colour + 1}`}</Chip>}
+      {protectedIds.includes(id) && <Chip>read-only</Chip>}
       {namespaces !== undefined && <Chip title={namespaces}>{`Namespaces: ${namespaces || 'all'}`}</Chip>}
-      {consents.includes(id) && <Chip>consent given</Chip>}
+      {consents.includes(id) && <Chip>confirmed</Chip>}
     </Line>
   )
 }

@@ -14,8 +14,8 @@ export function EditorChoices() {
   if (editor === undefined) return null
   const choose = (change: Partial<EditorSettings>) => save({ editor: { ...editor, ...change } })
   return (
-    <Section title="YAML of an object">
-      <Note>Holds for all YAML at once, also where it is open.</Note>
+    <Section title="YAML editor">
+      <Note>These settings apply to all YAML views, including open ones.</Note>
       <div className={styles.line}>
         <Select
           label="Font size"
@@ -30,12 +30,12 @@ export function EditorChoices() {
         Wrap long lines
       </Checkbox>
       <Checkbox isChecked={editor.indentGuides} onChange={indentGuides => choose({ indentGuides })}>
-        Lines that show the indentation
+        Show indentation guides
       </Checkbox>
       <Checkbox
         isChecked={editor.showsManagedFields}
         onChange={showsManagedFields => choose({ showsManagedFields })}
-        description="From the next object on. They can be shown and hidden above each YAML too."
+        description="Applies to objects that you open next. You can also change this in each YAML view."
       >
         Show managedFields and the last-applied annotation
       </Checkbox>

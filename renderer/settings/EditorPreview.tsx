@@ -8,7 +8,7 @@ const lines = [
   '  template:',
   '    metadata:',
   '      annotations:',
-  '        example.com/note: A sentence that is long enough to reach the right edge of a narrow editor, and a little further than that',
+  '        example.com/note: This example annotation is long enough to reach the right edge of the editor, so that you can see how lines wrap',
   '    spec:',
   '      containers:',
   '        - name: web',
@@ -25,7 +25,7 @@ export function EditorPreview({ editor }: { readonly editor: EditorSettings }) {
       role="group"
       className={look.join(' ')}
       style={{ fontSize: editor.fontSize }}
-      aria-label="How it looks"
+      aria-label="Editor preview"
       tabIndex={0}
     >
       {shown.map(line => (

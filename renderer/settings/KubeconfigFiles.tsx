@@ -12,7 +12,7 @@ export type AddDoor = 'path' | 'paste'
 
 const from = {
   KUBECONFIG: 'from KUBECONFIG',
-  default: 'default place',
+  default: 'default location',
   added: 'added',
   pasted: 'pasted',
 } as const
@@ -25,26 +25,27 @@ export function KubeconfigFiles({ onDoor }: { readonly onDoor: (door: AddDoor) =
     <>
       <div className={styles.buttons}>
         <Button onPress={() => onDoor('path')}>
-          <Icon name="plus" />
-          Add a file or folder
+          <Icon name="plus" /> Add kubeconfig
         </Button>
-        <Button onPress={() => onDoor('paste')}>Paste a kubeconfig</Button>
+        <Button onPress={() => onDoor('paste')}>Paste kubeconfig</Button>
       </div>
-      <Section title="Files that are read" aside={String(files.length)}>
-        <Note>Gatehouse watches these files for changes and writes only refreshed OIDC tokens.</Note>
-        <Lines label="Files that are read">
+      <Section title="Loaded files" aside={String(files.length)}>
+        <Note>
+          Gatehouse watches these files for changes. It writes to them only to save refreshed OIDC tokens.
+        </Note>
+        <Lines label="Loaded files">
           {files.map(file => (
             <FileLine key={file.path} file={file} />
           ))}
         </Lines>
       </Section>
-      <Section title="Added by you" aside={String(added.length)}>
+      <Section title="Added paths" aside={String(added.length)}>
         <Note>
           {added.length === 0
-            ? 'Nothing is added. Files of KUBECONFIG and of the default place are read in any case.'
-            : 'Files and folders besides those of KUBECONFIG. Of a folder, every kubeconfig in it is read.'}
+            ? 'No paths added. Gatehouse always loads the files in KUBECONFIG, or ~/.kube/config.'
+            : 'Loaded in addition to KUBECONFIG. For a folder, every kubeconfig in it is loaded.'}
         </Note>
-        <Lines label="Added by you">
+        <Lines label="Added paths">
           {added.map(path => (
             <Line
               key={path}
@@ -72,11 +73,7 @@ function FileLine({ file }: { readonly file: KubeconfigFile }) {
     <Line
       action={
         <>
-          <Button
-            look="quiet"
-            label={`Copy ${file.path}`}
-            onPress={() => void copyText(file.path, 'the path')}
-          >
+          <Button look="quiet" label={`Copy ${file.path}`} onPress={() => void copyText(file.path, 'path')}>
             <Icon name="copy" />
           </Button>
           {file.from === 'pasted' && (
@@ -100,10 +97,10 @@ function FileState({ file }: { readonly file: KubeconfigFile }) {
     return <span className={styles.note}>{contexts === 1 ? '1 context' : `${contexts} contexts`}</span>
   // Having no file at the default place is how most machines without a cluster look.
   if (file.from === 'default' && problem.kind === 'gone')
-    return <span className={styles.note}>not there</span>
+    return <span className={styles.note}>not found</span>
   return (
     <span className={styles.problem}>
-      <Chip meaning="bad">cannot be read</Chip> {visibleText(problem.message)}
+      <Chip meaning="bad">unreadable</Chip> {visibleText(problem.message)}
     </span>
   )
 }

@@ -27,11 +27,11 @@ export function Patterns({ title, children, labels, patterns, contexts, onChange
     onChange([...patterns, pattern])
     setText('')
   }
-  const preview = isKnown ? 'This pattern is there already.' : matchText(namesMatching(pattern, contexts))
+  const preview = isKnown ? 'This pattern already exists.' : matchText(namesMatching(pattern, contexts))
   return (
     <Section title={title} aside={String(patterns.length)}>
       <Note>
-        {children} <code>*</code> stands for any text, <code>?</code> for one character.
+        {children} <code>*</code> matches any text and <code>?</code> matches one character.
       </Note>
       <Lines label={labels.list}>
         {patterns.map(one => (
@@ -61,8 +61,8 @@ export function Patterns({ title, children, labels, patterns, contexts, onChange
           onChange={setText}
           onSubmit={add}
         />
-        <Button label={`Add the pattern to ${title}`} onPress={add} isDisabled={pattern === '' || isKnown}>
-          Add the pattern
+        <Button label={`Add pattern to ${title}`} onPress={add} isDisabled={pattern === '' || isKnown}>
+          Add pattern
         </Button>
       </div>
       <p className={styles.preview} role="status">

@@ -24,9 +24,7 @@ export function Shortcuts() {
   return (
     <>
       <div className={styles.head}>
-        <Note>
-          Press Change and then the new key. A key that does something already is told and not taken.
-        </Note>
+        <Note>Select Change, then press the new key. If the key is in use, you can reassign it.</Note>
         <Button isDisabled={changed === 0} onPress={() => save({ shortcuts: {} })}>
           Reset all
         </Button>
@@ -75,7 +73,7 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
     <li className={styles.line}>
       <span className={styles.what}>{what}</span>
       <span className={styles.keys}>
-        {keys.length === 0 && <span className={styles.none}>no key</span>}
+        {keys.length === 0 && <span className={styles.none}>Unassigned</span>}
         <span className="visually-hidden">{keys.map(keyLabel).join(' or ')}</span>
         {keys.map(key => (
           <KeyHint key={key} keys={key} isLiteral />
@@ -83,12 +81,12 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
       </span>
       <span className={styles.actions}>
         {id === null ? (
-          <span className={styles.none}>stays as it is</span>
+          <span className={styles.none}>Fixed</span>
         ) : (
           <>
             <Button
               ref={change}
-              label={`Change the key of ${what}`}
+              label={`Change shortcut: ${what}`}
               isPressed={attempt !== null}
               onPress={() => onRecord(id)}
             >
@@ -96,7 +94,7 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
             </Button>
             {isChanged && (
               <Button
-                label={`Reset the key of ${what}`}
+                label={`Reset shortcut: ${what}`}
                 onPress={() => save({ shortcuts: lists(without(chosen, id)) })}
               >
                 Reset
@@ -167,19 +165,19 @@ function Recorder({ id, what, chosen, onDone }: RecorderProps) {
         className={styles.field}
         // biome-ignore lint/a11y/noAutofocus: it was asked for by the button before it
         autoFocus
-        aria-label={`New key of ${what}`}
+        aria-label={`New shortcut: ${what}`}
         onKeyDown={onKeyDown}
       >
-        Press the new key, Esc to leave
+        Press the new key, or Esc to cancel
       </button>
-      <Button onPress={onDone}>Leave it</Button>
+      <Button onPress={onDone}>Cancel</Button>
       {refused !== null && (
         <p className={styles.conflict} role="alert">
           {holder === null
-            ? `${keyLabel(refused.chord)} belongs to the browser or the system and does not arrive here.`
-            : `${keyLabel(refused.chord)} means “${holder.what}” already. Press another key.`}{' '}
+            ? `${keyLabel(refused.chord)} is reserved by the browser or operating system.`
+            : `${keyLabel(refused.chord)} is already assigned to “${holder.what}”. Press another key.`}{' '}
           {holder !== null && holder.id !== null && (
-            <Button onPress={() => take(refused.chord, holder)}>Use it here instead</Button>
+            <Button onPress={() => take(refused.chord, holder)}>Reassign</Button>
           )}
         </p>
       )}

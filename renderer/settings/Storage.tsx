@@ -16,8 +16,8 @@ export function Storage() {
   return (
     <>
       <Note>
-        Of a cluster’s content only drafts and the journal of writes are kept, without values of Secrets. No
-        credential reaches the log. Everything stands in files that only you can read.
+        Drafts and the change history are the only cluster content saved to disk. They contain no Secret
+        values, and the log contains no credentials. Only you can read these files.
       </Note>
       <StoredFiles />
       <Dumps />
@@ -32,24 +32,24 @@ function Dumps() {
   const remove = (context: string) => engine.call('snapshots.remove', { context })
   return (
     <Section
-      title="Dumps that are remembered"
+      title="Snapshots"
       aside={String(dumps.length)}
       actions={
         dumps.length > 1 ? (
           <Button onPress={() => void Promise.all(dumps.map(({ context }) => remove(context))).catch(tell)}>
-            Forget all
+            Remove all
           </Button>
         ) : undefined
       }
     >
-      <Note>Only where they lie is kept. Their files are never copied or changed.</Note>
-      <Lines label="Dumps that are remembered">
+      <Note>Only the paths are saved. Snapshot files are never copied or changed.</Note>
+      <Lines label="Snapshots">
         {dumps.map(({ context, name, paths }) => (
           <Line
             key={context}
             action={
-              <Button label={`Forget ${name}`} onPress={() => void remove(context).catch(tell)}>
-                Forget
+              <Button label={`Remove ${name}`} onPress={() => void remove(context).catch(tell)}>
+                Remove
               </Button>
             }
           >
@@ -69,32 +69,32 @@ function Remembered({ settings }: { readonly settings: Settings }) {
     readonly count: number
     readonly empty: Partial<Settings>
   }[] = [
-    { title: 'When contexts were opened', count: count(settings.lastOpened), empty: { lastOpened: {} } },
+    { title: 'Last opened times', count: count(settings.lastOpened), empty: { lastOpened: {} } },
     {
-      title: 'Namespaces of earlier use',
+      title: 'Recently used namespaces',
       count: count(settings.usedNamespaces),
       empty: { usedNamespaces: {} },
     },
-    { title: 'Namespaces that were typed in', count: count(settings.namespaces), empty: { namespaces: {} } },
-    { title: 'Consents', count: settings.consents.length, empty: { consents: [] } },
+    { title: 'Manually added namespaces', count: count(settings.namespaces), empty: { namespaces: {} } },
+    { title: 'Context confirmations', count: settings.consents.length, empty: { consents: [] } },
     { title: 'Pinned kinds', count: settings.pinned.length, empty: { pinned: [] } },
   ]
   return (
-    <Section title="Remembered in the settings">
-      <Lines label="Remembered in the settings">
+    <Section title="Other saved data">
+      <Lines label="Other saved data">
         {kept.map(({ title, count: many, empty }) => (
           <Line
             key={title}
             action={
               <Button
-                label={`Forget: ${title}`}
+                label={`Clear: ${title}`}
                 isDisabled={many === 0}
                 onPress={() => {
                   save(empty)
-                  announce(`${title}: forgotten`)
+                  announce(`${title}: cleared`)
                 }}
               >
-                Forget
+                Remove
               </Button>
             }
           >

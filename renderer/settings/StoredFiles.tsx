@@ -21,30 +21,30 @@ const words: Readonly<Record<StoredWhat, Words>> = {
   settings: {
     title: 'Settings',
     clear: 'Reset…',
-    ask: 'Bring all settings back to how they come?',
+    ask: 'Reset all settings?',
     consequence:
-      'Theme, colours, protection, names to be typed, added files, listed dumps, consents, shortcuts and pinned kinds go. The files themselves stay where they are.',
+      'This resets the theme, colors, read-only contexts, confirmations, added kubeconfig paths, snapshot list, shortcuts and pinned kinds. Kubeconfig and snapshot files are not deleted.',
   },
   log: { title: 'Log', clear: 'Clear', ask: null, consequence: '' },
   pasted: {
     title: 'Pasted kubeconfigs',
     clear: 'Delete…',
     ask: 'Delete the pasted kubeconfigs?',
-    consequence: 'Their contexts leave the list, and what was pasted is not kept anywhere else.',
+    consequence: 'Their contexts are removed. Gatehouse has no other copy of these kubeconfigs.',
   },
   drafts: {
     title: 'Drafts',
     clear: 'Delete…',
     ask: 'Delete all drafts?',
     consequence:
-      'Texts of every context that are not written yet are lost, also those that are in memory only because they hold a Secret. Drafts whose run is under way stay.',
+      'Unapplied drafts in all contexts are deleted, including drafts of Secrets that are only in memory. Drafts that are being applied are kept.',
   },
   journal: {
-    title: 'Journal of writes',
+    title: 'Change history',
     clear: 'Delete…',
-    ask: 'Delete the journal of writes?',
+    ask: 'Delete the change history?',
     consequence:
-      'The record of what was written to every context is lost, and with it the undo of these writes. Nothing changes in a cluster.',
+      'The change history of all contexts is deleted, so you can no longer undo those changes. Clusters are not affected.',
   },
 }
 
@@ -107,11 +107,7 @@ function StoredLine({ item, counts, onCleared }: StoredLineProps) {
     >
       <strong className={styles.term}>{title}</strong>
       <code>{visibleText(path)}</code>
-      <Button
-        look="quiet"
-        label={`Copy the path of ${title}`}
-        onPress={() => void copyText(path, 'the path')}
-      >
+      <Button look="quiet" label={`Copy path: ${title}`} onPress={() => void copyText(path, 'path')}>
         <Icon name="copy" />
       </Button>
       <span className={styles.note}>{storedText(item, counts)}</span>

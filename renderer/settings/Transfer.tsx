@@ -10,14 +10,13 @@ import { exportedText, parseImport } from './transferText.ts'
 export function Transfer({ settings }: { readonly settings: Settings }) {
   const [isImporting, setIsImporting] = useState(false)
   return (
-    <Section title="Take the settings elsewhere">
+    <Section title="Export and import">
       <Note>
-        As JSON, without open tabs, what was agreed to and what was merely remembered. They hold no
-        credential.
+        The JSON contains preferences only: no credentials, confirmations, open tabs or recently used items.
       </Note>
       <div className={styles.buttons}>
-        <Button onPress={() => void copyText(exportedText(settings), 'the settings')}>Copy as JSON</Button>
-        <Button onPress={() => setIsImporting(true)}>Paste settings…</Button>
+        <Button onPress={() => void copyText(exportedText(settings), 'settings')}>Copy as JSON</Button>
+        <Button onPress={() => setIsImporting(true)}>Import settings…</Button>
       </div>
       {isImporting && <ImportDialog onClose={() => setIsImporting(false)} />}
     </Section>
@@ -33,7 +32,7 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
     if (typeof parsed === 'string') return setError(parsed)
     try {
       await changeSettings(parsed)
-      announce('The pasted settings are in use')
+      announce('Settings imported')
       onClose()
     } catch (problem) {
       setError(errorBody(problem).message)
@@ -41,7 +40,7 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   }
   return (
     <Dialog
-      title="Paste settings"
+      title="Import settings"
       isOpen
       isWide
       onClose={onClose}
@@ -49,13 +48,13 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         <>
           <Button onPress={onClose}>Cancel</Button>
           <Button look="primary" onPress={() => void take()}>
-            Use them
+            Import
           </Button>
         </>
       }
     >
       <label htmlFor={id} className={styles.note}>
-        What is named in the text replaces the setting of that name; all others stay.
+        Settings JSON. Settings that it does not contain stay unchanged.
       </label>
       <textarea
         id={id}

@@ -15,5 +15,5 @@ it.each([
 test('many names are counted, not all named', () => {
   expect(matchText(['a', 'b', 'c'], 2)).toBe('3 contexts: a, b and 1 more')
   expect(matchText(['a'])).toBe('1 context: a')
-  expect(matchText([])).toBe('No context has such a name.')
+  expect(matchText([])).toBe('No contexts match.')
 })

@@ -10,7 +10,7 @@ export function namesMatching(pattern: string, contexts: readonly ContextEntry[]
 
 /** `12 contexts: a, b, c and 9 more` */
 export function matchText(names: readonly string[], most = 6): string {
-  if (names.length === 0) return 'No context has such a name.'
+  if (names.length === 0) return 'No contexts match.'
   const shown = names.slice(0, most).join(', ')
   const more = names.length > most ? ` and ${names.length - most} more` : ''
   return `${names.length === 1 ? '1 context' : `${names.length} contexts`}: ${shown}${more}`

@@ -14,8 +14,8 @@ it.each([
     'drafts that are in no file',
     item('drafts', 0, 0),
     { ...counts, draftsInMemory: 2 },
-    /^nothing, 2 in memory only$/,
+    /^empty, 2 in memory only$/,
   ],
   ['entries', item('journal', 12, 2), counts, /^12 B in 12 entries$/],
-  ['nothing of what is not there', item('journal', 0, 0), { ...counts, entries: 0 }, /^nothing$/],
+  ['nothing of what is not there', item('journal', 0, 0), { ...counts, entries: 0 }, /^empty$/],
 ] as const)('tells %s', (_what, stored, of, text) => expect(storedText(stored, of)).toMatch(text))

@@ -14,7 +14,7 @@ export interface Counts {
 
 /** `2.1 KB in 3 drafts, 1 in memory only` */
 export function storedText(item: StoredItem, counts: Counts): string {
-  const size = item.bytes === 0 ? 'nothing' : bytesText(item.bytes)
+  const size = item.bytes === 0 ? 'empty' : bytesText(item.bytes)
   const inWhat = countText(item, counts)
   const kept = inWhat === '' || item.bytes === 0 ? size : `${size} in ${inWhat}`
   if (item.what !== 'drafts' || counts.draftsInMemory === 0) return kept

@@ -9,9 +9,9 @@ test('what was chosen goes along, what belongs to this machine stays', () => {
 })
 
 it.each([
-  ['', /not JSON/],
-  ['[]', /no object/],
-  ['null', /no object/],
+  ['', /Invalid JSON/],
+  ['[]', /must be a JSON object/],
+  ['null', /must be a JSON object/],
   ['{"consents": ["x"]}', /consents/],
 ])('%j is refused with a reason', (text, reason) => expect(parseImport(text)).toMatch(reason))
 

@@ -43,12 +43,12 @@ export function parseImport(text: string): Partial<Settings> | string {
   try {
     value = JSON.parse(text)
   } catch (error) {
-    return `This is not JSON: ${error instanceof Error ? error.message : String(error)}`
+    return `Invalid JSON: ${error instanceof Error ? error.message : String(error)}`
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    return 'This is JSON, but no object of settings.'
+    return 'The settings must be a JSON object.'
   const refused = Object.keys(value).filter(stays)
-  if (refused.length > 0) return `These are not taken over from elsewhere: ${refused.join(', ')}.`
+  if (refused.length > 0) return `These settings cannot be imported: ${refused.join(', ')}.`
   return value
 }
 

@@ -18,7 +18,7 @@ export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
       onClose={onClose}
       actions={
         <>
-          <Button onPress={change}>Change them</Button>
+          <Button onPress={change}>Customize</Button>
           <Button look="primary" autoFocus onPress={onClose}>
             Close
           </Button>
@@ -45,7 +45,7 @@ function Line({ shortcut }: { readonly shortcut: Shortcut }) {
   return (
     <div className={styles.line}>
       <dt className={styles.keys}>
-        <span className="visually-hidden">{keys.length === 0 ? 'no key' : keys.join(' or ')}</span>
+        <span className="visually-hidden">{keys.length === 0 ? 'Unassigned' : keys.join(' or ')}</span>
         {keys.map(key => (
           <KeyHint key={key} keys={key} isLiteral />
         ))}

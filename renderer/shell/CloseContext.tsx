@@ -33,15 +33,15 @@ function Question({ context }: { readonly context: ContextId }) {
       actions={
         <>
           <Button autoFocus onPress={endClosing}>
-            Keep it open
+            Cancel
           </Button>
           <Button look="primary" onPress={close}>
-            Close and end them
+            Close context
           </Button>
         </>
       }
     >
-      <p>{`With the connection end: ${running.join(', ')}.`}</p>
+      <p>{`Closing the context stops ${running.join(', ')}.`}</p>
     </Dialog>
   )
 }
@@ -55,14 +55,12 @@ function useRunning(context: ContextId): readonly string[] | null {
   if (terminals === null || forwards === null || transfers === null || runs === null) return null
   const kinds = [
     ['terminal', terminals.filter(each => each.phase === 'open' || each.phase === 'connecting')],
-    ['port-forward', forwards.filter(each => each.phase !== 'stopped' && each.phase !== 'failed')],
-    ['copy', transfers.filter(each => each.phase === 'running')],
-    ['run of changes', runs.filter(each => each.phase === 'running')],
+    ['port forward', forwards.filter(each => each.phase !== 'stopped' && each.phase !== 'failed')],
+    ['file transfer', transfers.filter(each => each.phase === 'running')],
+    ['running change', runs.filter(each => each.phase === 'running')],
   ] as const
   return kinds.flatMap(([word, all]) => {
     const here = all.filter(each => each.context === context).length
-    return here === 0 ? [] : [counted(here, word, plurals[word])]
+    return here === 0 ? [] : [counted(here, word)]
   })
 }
-
-const plurals: Readonly<Record<string, string>> = { copy: 'copies', 'run of changes': 'runs of changes' }

@@ -99,7 +99,7 @@ function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
     const count = places.length
     if (to < 0 || to >= count) return
     moveOnRail(contextsOf(places), context, to)
-    announce(`${name} is now ${to + 1} of ${count}`)
+    announce(`Moved ${name} to position ${to + 1} of ${count}`)
   }
   const close = () => requestClose(context)
   const onKeyDown = (event: KeyboardEvent) => {
@@ -119,7 +119,7 @@ function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
   const hint = index < 9 ? ` · ${keyLabel(`Mod ${index + 1}`)}` : ''
   return (
     <>
-      <Tooltip text={`${name} · ${state}${entry?.isProtected ? ' · protected' : ''}${hint}`}>
+      <Tooltip text={`${name} · ${state}${entry?.isProtected ? ' · read-only' : ''}${hint}`}>
         <button
           type="button"
           className={tileClass(session !== null, isCurrent, isTarget)}
@@ -194,11 +194,11 @@ function menuEntries(
 ): readonly MenuEntry[] {
   const retry: MenuEntry = {
     id: 'retry',
-    label: 'Connect again',
+    label: 'Reconnect',
     run: () => ask('contexts.retry', context),
   }
   return [
-    { id: 'go', label: 'Go to it', run: () => navigate(addressOfContext(context)) },
+    { id: 'go', label: 'Switch to context', run: () => navigate(addressOfContext(context)) },
     ...(session === null ? [] : [retry]),
     { id: 'up', label: 'Move up', keys: 'Alt ↑', isDisabled: index === 0, run: () => move(index - 1) },
     {
@@ -210,7 +210,7 @@ function menuEntries(
     },
     {
       id: 'close',
-      label: session === null ? 'Take it off the rail' : 'Close this context',
+      label: session === null ? 'Remove from switcher' : 'Close context',
       keys: 'Delete',
       run: close,
     },

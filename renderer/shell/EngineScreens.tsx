@@ -9,9 +9,8 @@ export function EngineRefused() {
       title="This page needs a new link"
       detail={
         <>
-          The link has been used, or the page was opened without one: each link of Gatehouse opens one page,
-          so that nobody else on this machine can use it. Start again with <code>npx gatehouse serve</code>{' '}
-          and open the link that it prints, here or in another tab.
+          The link is missing or was already used. Each link works only once, so that other users of this
+          computer cannot use it. Run <code>npx gatehouse serve</code> again and open the new link.
         </>
       }
     />
@@ -22,9 +21,9 @@ export function EngineRefused() {
 export function EngineLost({ since }: { readonly since: number }) {
   return (
     <Banner meaning="bad">
-      <strong>The connection to the engine is lost</strong> since <Age since={since} />. What is shown may be
-      old. It is tried again by itself. If it was stopped, start it again: <code>npx gatehouse serve</code>{' '}
-      then prints a new link, to be opened in place of this page.
+      <strong>Lost the connection to Gatehouse</strong> <Age since={since} /> ago. Data may be out of date.
+      Reconnecting automatically. If Gatehouse has stopped, run <code>npx gatehouse serve</code> and open the
+      new link.
     </Banner>
   )
 }

@@ -33,10 +33,10 @@ export class Fault extends Component<FaultProps, FaultState> {
     return (
       <EmptyState
         meaning="bad"
-        title="This view failed"
-        detail="That is a mistake of Gatehouse, not of the cluster. It was written to the log; the other views go on."
+        title="Could not display this view"
+        detail="An internal error occurred. See the log in Diagnostics. The cluster and other views are not affected."
         causes={[message]}
-        actions={<Button onPress={() => this.setState({ message: null })}>Show the view again</Button>}
+        actions={<Button onPress={() => this.setState({ message: null })}>Retry</Button>}
       />
     )
   }
@@ -50,13 +50,13 @@ function WholeFault({ message, show }: { readonly message: string; readonly show
   return (
     <EmptyState
       meaning="bad"
-      title="The page failed"
-      detail="That is a mistake of Gatehouse, not of a cluster. It was written to the log; the connections go on."
+      title="Could not display this page"
+      detail="An internal error occurred. See the log in Diagnostics. Your contexts are still connected."
       causes={[message]}
       actions={
         <>
-          <Button onPress={show}>Show the page again</Button>
-          <Button onPress={leave}>Show all contexts</Button>
+          <Button onPress={show}>Retry</Button>
+          <Button onPress={leave}>All contexts</Button>
         </>
       }
     />

@@ -30,13 +30,13 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
   }
   return (
     <Dialog
-      title="Open a context by a link?"
+      title="Open context from link?"
       isOpen
       onClose={onClose}
       actions={
         <>
           <Button autoFocus onPress={onClose}>
-            Don't open
+            Cancel
           </Button>
           <Button look="primary" onPress={accept}>
             {`Open ${visibleText(entry.name)}`}
@@ -46,11 +46,10 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
     >
       <div className={styles.body}>
         <p>
-          A link from outside Gatehouse leads to something in{' '}
           {candidates.length === 1
-            ? 'this context, which is not open'
-            : 'a context of this name; choose which'}
-          . Opening it connects to its server with its credentials.
+            ? 'An external link points to a context that is not open.'
+            : 'An external link matches several contexts. Select one.'}{' '}
+          Opening the context connects to its API server with your credentials.
         </p>
         {candidates.length > 1 && (
           <Select
@@ -64,7 +63,7 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
           />
         )}
         <DefinitionList items={factsOf(entry, placeWords(address))} />
-        <p className={styles.note}>If you did not follow a link just now, do not open it.</p>
+        <p className={styles.note}>If you did not just click a link, cancel.</p>
       </div>
     </Dialog>
   )
@@ -73,10 +72,10 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
 function factsOf(entry: ContextEntry, place: string) {
   return [
     { term: 'Context', description: <strong>{visibleText(entry.name)}</strong> },
-    { term: 'Server', description: <code>{visibleText(entry.server || 'none')}</code> },
-    { term: 'From', description: <code>{visibleText(entry.source)}</code> },
-    { term: 'Leads to', description: visibleText(place) },
-    ...(entry.isProtected ? [{ term: 'Protection', description: 'protected' }] : []),
+    { term: 'API server', description: <code>{visibleText(entry.server || 'none')}</code> },
+    { term: 'Source', description: <code>{visibleText(entry.source)}</code> },
+    { term: 'Destination', description: visibleText(place) },
+    ...(entry.isProtected ? [{ term: 'Mode', description: 'read-only' }] : []),
   ]
 }
 
@@ -115,19 +114,14 @@ export function NowhereDialog({
   readonly onClose: () => void
 }) {
   return (
-    <Dialog
-      title="The link leads nowhere here"
-      isOpen
-      onClose={onClose}
-      actions={<CloseButton {...{ onClose }} />}
-    >
+    <Dialog title="Cannot open link" isOpen onClose={onClose} actions={<CloseButton {...{ onClose }} />}>
       <p>
         {name === null ? (
-          'It names no view of this version of Gatehouse.'
+          'This version of Gatehouse does not have the linked view.'
         ) : (
           <>
-            No kubeconfig file that Gatehouse knows has a context <strong>{visibleText(name)}</strong>. Add
-            the file that has it, then follow the link again.
+            Context <strong>{visibleText(name)}</strong> was not found. Add its kubeconfig, then open the link
+            again.
           </>
         )}
       </p>
@@ -159,7 +153,7 @@ export function AddFilesDialog({
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>Don't add</Button>
+          <Button onPress={onClose}>Cancel</Button>
           <Button look="primary" onPress={() => void add()}>
             Add
           </Button>
@@ -175,9 +169,9 @@ export function AddFilesDialog({
           ))}
         </ul>
         <p>
-          Its contexts are listed from now on, and it is read again whenever it changes. Nothing is contacted
-          and no program runs until you open one of them. Gatehouse writes only refreshed OIDC tokens to the
-          file.
+          The contexts are added to your list and reloaded when the file changes. Gatehouse connects and runs
+          credential plugins only when you open a context. It writes to the file only to save refreshed OIDC
+          tokens.
         </p>
         {error !== null && (
           <p role="alert" className={styles.error}>
@@ -199,7 +193,7 @@ export function OpenFailedDialog({
 }) {
   return (
     <Dialog
-      title="That could not be opened"
+      title="Could not open the file"
       isOpen
       onClose={onClose}
       actions={<CloseButton {...{ onClose }} />}

@@ -63,12 +63,12 @@ function Search({ onClose, ...source }: PaletteProps) {
         <input
           className={styles.input}
           role="combobox"
-          aria-label="Go to a kind, object, context or action"
+          aria-label="Search kinds, objects, contexts and commands"
           aria-expanded={shown.length > 0}
           aria-controls={`${id}list`}
           aria-activedescendant={current >= 0 ? `${id}${current}` : undefined}
           aria-autocomplete="list"
-          placeholder="Go to a kind, object, context or action"
+          placeholder="Search kinds, objects, contexts and commands"
           autoComplete="off"
           spellCheck={false}
           // biome-ignore lint/a11y/noAutofocus: the one field of a dialog that was asked for
@@ -104,7 +104,7 @@ function Search({ onClose, ...source }: PaletteProps) {
       </div>
       {shown.length === 0 && (
         <p className={styles.none} role="status">
-          {`Nothing is called “${text}”. Objects are found once their kind was opened.`}
+          {`No results for “${text}”. Object search covers only lists that you opened recently.`}
         </p>
       )}
     </>

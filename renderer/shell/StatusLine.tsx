@@ -40,9 +40,9 @@ export function StatusLine({ address }: { readonly address: Address }) {
 function Guard({ context }: { readonly context: ContextId }) {
   const entry = useContextEntry(context)
   if (entry === null) return null
-  if (entry.origin === 'snapshot') return <span>read only</span>
-  if (entry.origin === 'sample') return <span>simulated: changes end with Gatehouse</span>
-  return entry.isProtected ? <span>protected</span> : null
+  if (entry.origin === 'snapshot') return <span>read-only</span>
+  if (entry.origin === 'sample') return <span>simulated: changes are lost on exit</span>
+  return entry.isProtected ? <span>read-only</span> : null
 }
 
 /** What runs in the dock, wherever one is; each count opens it there. */
@@ -60,13 +60,12 @@ function DockCounts() {
       )}
       {forwards > 0 && (
         <button type="button" className={styles.opener} onClick={() => showInDock('forwards')}>
-          {counted(forwards, 'port-forward')}
+          {counted(forwards, 'port forward')}
         </button>
       )}
       {news > 0 && !isOpen && (
         <button type="button" className={styles.opener} onClick={toggleDock}>
-          <span className={styles.news} />
-          new in the dock
+          <span className={styles.news} /> new dock activity
         </button>
       )}
     </>
@@ -81,7 +80,7 @@ function AllContexts() {
   const open = (useSessions() ?? []).filter(
     ({ phase, context }) => phase !== 'closed' && !unread.has(context),
   ).length
-  return <span>{open === 0 ? 'no context is open' : `${open} open`}</span>
+  return <span>{open === 0 ? 'no open contexts' : counted(open, 'open context')}</span>
 }
 
 function OneContext({ context, address }: { readonly context: ContextId; readonly address: Address }) {
@@ -166,7 +165,7 @@ interface LivenessWordsProps {
 
 function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
   if (isDump && (liveness.state === 'live' || liveness.state === 'absent'))
-    return <span>{liveness.state === 'live' ? 'from a dump' : 'not in the dump'}</span>
+    return <span>{liveness.state === 'live' ? 'from snapshot' : 'not in snapshot'}</span>
   if ('fallback' in liveness) return <Fallback fallback={liveness.fallback} />
   switch (liveness.state) {
     case 'live':
@@ -181,22 +180,21 @@ function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
       return (
         <span className={styles.warning}>
           <MeaningMark meaning="warning" />
-          {liveness.state === 'stale' ? 'stale' : 'reading anew'} · <Age since={liveness.since} />
+          {liveness.state === 'stale' ? 'stale' : 'reloading'} · <Age since={liveness.since} />
         </span>
       )
     case 'loading':
-      return <span>{`reading ${progressText(liveness.received, liveness.total)}`}</span>
+      return <span>{`loading ${progressText(liveness.received, liveness.total)}`}</span>
     case 'waiting':
-      return <span>waiting for the connection</span>
+      return <span>waiting for connection</span>
     case 'absent':
       return (
         <span className={styles.warning}>
-          <MeaningMark meaning="warning" />
-          not readable
+          <MeaningMark meaning="warning" /> unavailable{' '}
           {liveness.since !== undefined && (
             <>
-              {' · '}
-              <Age since={liveness.since} />
+              {' '}
+              {' · '} <Age since={liveness.since} />{' '}
             </>
           )}
         </span>
@@ -204,8 +202,7 @@ function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
     case 'partial':
       return (
         <span className={styles.warning}>
-          <MeaningMark meaning="warning" />
-          live in part
+          <MeaningMark meaning="warning" /> partially live
         </span>
       )
   }
@@ -218,10 +215,10 @@ function Figures({ context }: { readonly context: ContextId }) {
   return (
     <>
       <span>{counted(watches, 'watch', 'watches')}</span>
-      <span>
-        {requestsUnderWay === 0 ? 'no request' : counted(requestsUnderWay, 'request')} under way
-        {medianMillis !== null && ` · answers take ${Math.round(medianMillis)} ms`}
-      </span>
+      {requestsUnderWay > 0 && <span>{counted(requestsUnderWay, 'active request')}</span>}
+      {medianMillis !== null && (
+        <span title="Median API response time">{`${Math.round(medianMillis)} ms`}</span>
+      )}
     </>
   )
 }

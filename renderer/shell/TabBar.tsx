@@ -71,7 +71,7 @@ function Tab({ context, address, index, count, isActive, isPreview, title: { tit
   const move = (to: number) => {
     if (to < 0 || to >= count) return
     moveTabTo(context, index, to)
-    announce(`${title} is now tab ${to + 1} of ${count}`)
+    announce(`Moved ${title} to position ${to + 1} of ${count}`)
     // Moving an element takes the focus from it in some browsers.
     requestAnimationFrame(() => link.current?.focus())
   }
@@ -160,26 +160,26 @@ function tabEntries(
     { id: 'close', label: 'Close', keys: 'Delete', run: () => closeTabAt(context, index) },
     {
       id: 'others',
-      label: 'Close the others',
+      label: 'Close other tabs',
       isDisabled: count === 1,
       run: () => closeTabsBeside(context, index, 'others'),
     },
     {
       id: 'right',
-      label: 'Close those to the right',
+      label: 'Close tabs to the right',
       isDisabled: index === count - 1,
       run: () => closeTabsBeside(context, index, 'right'),
     },
-    { id: 'left', label: 'Move to the left', isDisabled: index === 0, run: () => move(index - 1) },
+    { id: 'left', label: 'Move left', isDisabled: index === 0, run: () => move(index - 1) },
     {
       id: 'moveRight',
-      label: 'Move to the right',
+      label: 'Move right',
       isDisabled: index === count - 1,
       run: () => move(index + 1),
     },
     {
       id: 'reopen',
-      label: 'Reopen the tab that was closed last',
+      label: 'Reopen closed tab',
       keys: 'Alt Shift T',
       run: () => reopenClosedTab(context),
     },
@@ -218,14 +218,14 @@ function AllTabs({ context, addresses, active, titleOf }: AllTabsProps) {
           ...entries,
           {
             id: 'close others',
-            label: 'Close the other tabs',
+            label: 'Close other tabs',
             isDisabled: addresses.length < 2,
             icon: <span className={styles.mark} />,
             run: () => closeTabsBeside(context, active, 'others'),
           },
           {
             id: 'reopen closed',
-            label: 'Reopen the tab that was closed last',
+            label: 'Reopen closed tab',
             icon: <span className={styles.mark} />,
             run: () => reopenClosedTab(context),
           },

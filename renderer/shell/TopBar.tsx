@@ -33,11 +33,11 @@ export function TopBar({ context, onSearch }: TopBarProps) {
         type="button"
         className={styles.search}
         aria-keyshortcuts="Control+K Meta+K"
-        aria-label={`Go to a kind, object, context or action (${keyLabel('Mod+K')})`}
+        aria-label={`Search kinds, objects, contexts and commands (${keyLabel('Mod+K')})`}
         onClick={onSearch}
       >
         <Icon name="search" />
-        <span className={styles.searchText}>Go to a kind, object, context or action</span>
+        <span className={styles.searchText}>Search kinds, objects, contexts and commands</span>
         <KeyHint keys="Mod K" />
       </button>
       <div className={styles.end}>{context !== null && <Connection context={context} />}</div>
@@ -67,17 +67,16 @@ function ContextTitle({ context }: { readonly context: ContextId }) {
           </Button>
         }
         entries={[
-          { id: 'retry', label: 'Connect again', run: () => ask('contexts.retry', context) },
-          { id: 'kinds', label: 'Read the kinds again', run: () => ask('resources.refresh', context) },
-          { id: 'address', label: 'Copy the address of this view', run: copyAddress },
+          { id: 'retry', label: 'Reconnect', run: () => ask('contexts.retry', context) },
+          { id: 'kinds', label: 'Refresh API resources', run: () => ask('resources.refresh', context) },
+          { id: 'address', label: 'Copy link', run: copyAddress },
           { id: 'all', label: 'All contexts', run: () => navigate(addressOf.contexts()) },
-          { id: 'close', label: 'Close this context', run: () => requestClose(context) },
+          { id: 'close', label: 'Close context', run: () => requestClose(context) },
         ]}
       />
       {entry?.isProtected && (
         <span className={styles.lock}>
-          <Icon name="lock" />
-          protected
+          <Icon name="lock" /> read-only
         </span>
       )}
     </>
@@ -106,22 +105,17 @@ interface ConnectionWords {
   readonly meaning: Meaning | undefined
 }
 
-const engineAway: ConnectionWords = { text: 'engine away', meaning: 'bad' }
+const engineAway: ConnectionWords = { text: 'disconnected from Gatehouse', meaning: 'bad' }
 
 /** A dump is no connection: it is there, or it is not. */
 function dumpWords(session: SessionState | null): ConnectionWords {
   switch (session?.phase) {
-    case 'ready': {
-      const version = session.serverVersion ?? ''
-      return {
-        text: version.startsWith('nodes ') ? `dump, read only · ${version}` : 'dump, read only',
-        meaning: undefined,
-      }
-    }
+    case 'ready':
+      return { text: 'snapshot, read-only', meaning: undefined }
     case 'connecting':
-      return { text: 'reading', meaning: undefined }
+      return { text: 'loading', meaning: undefined }
     case 'unreachable':
-      return { text: 'could not be read', meaning: 'bad' }
+      return { text: 'failed to load', meaning: 'bad' }
     default:
       return { text: 'not open', meaning: undefined }
   }
@@ -134,7 +128,7 @@ function connectionWords(session: SessionState | null): ConnectionWords {
     case 'connecting':
       return { text: 'connecting', meaning: undefined }
     case 'loginNeeded':
-      return { text: 'login needed', meaning: 'warning' }
+      return { text: 'sign-in required', meaning: 'warning' }
     case 'unreachable':
       return { text: 'unreachable', meaning: 'bad' }
     default:

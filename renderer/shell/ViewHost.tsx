@@ -109,14 +109,14 @@ function NoSuchContext({ context }: { readonly context: ContextId }) {
   return (
     <EmptyState
       meaning="warning"
-      title="There is no such context"
-      detail={`No kubeconfig file names ${context} any more. The files are watched: when one names it again, this tab goes on by itself.`}
+      title="Context not found"
+      detail={`Context ${context} is no longer in any kubeconfig. This tab reloads automatically if the context is added again.`}
       actions={
         <>
           <Button look="primary" onPress={() => navigate(addressOf.contexts())}>
             All contexts
           </Button>
-          <Button onPress={forget}>Close its tabs</Button>
+          <Button onPress={forget}>Close tabs</Button>
         </>
       }
     />

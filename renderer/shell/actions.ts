@@ -24,29 +24,29 @@ import { defaultAddress, navViews, type View } from './viewRegistry.ts'
 /** Actions of the palette that hold for the frame, and those for the context in front. */
 export function actionItems(context: ContextId | null, showKeys: () => void): readonly PaletteItem[] {
   const general = [
-    action('Go to the contexts', ['home', 'ctx'], () => navigate(addressOf.contexts())),
-    action('Open YAML or a dump…', ['dump', 'snapshot', 'must-gather', 'file', 'zip'], () =>
+    action('All contexts', ['home', 'ctx'], () => navigate(addressOf.contexts())),
+    action('Open snapshot or YAML…', ['dump', 'snapshot', 'must-gather', 'file', 'zip'], () =>
       showDoor('dump'),
     ),
-    action('Add a kubeconfig file or folder…', ['kubeconfig'], () => showDoor('path')),
-    action('Paste a kubeconfig…', ['kubeconfig'], () => showDoor('paste')),
+    action('Add kubeconfig…', ['kubeconfig'], () => showDoor('path')),
+    action('Paste kubeconfig…', ['kubeconfig'], () => showDoor('paste')),
     action('Settings', ['preferences'], () => navigate(addressOf.settings())),
     action('Diagnostics', ['log', 'requests', 'timings'], () => navigate(addressOf.diagnostics())),
-    action('Make a support bundle…', ['support', 'report', 'problem'], () =>
+    action('Create support bundle…', ['support', 'report', 'problem'], () =>
       navigate(addressOf.diagnostics('support')),
     ),
     action('Keyboard shortcuts', ['help', 'keys'], showKeys),
-    action('Use the light theme', [], () => save({ theme: 'light' })),
-    action('Use the dark theme', [], () => save({ theme: 'dark' })),
-    action('Use the theme of the system', [], () => save({ theme: 'system' })),
+    action('Use light theme', [], () => save({ theme: 'light' })),
+    action('Use dark theme', [], () => save({ theme: 'dark' })),
+    action('Use system theme', [], () => save({ theme: 'system' })),
     action('Compact rows', ['density'], () => save({ density: 'compact' })),
     action('Comfortable rows', ['density'], () => save({ density: 'comfortable' })),
     action('Show or hide the dock', ['panel', 'terminals', 'logs'], toggleDock),
-    action('Make the dock large, or as it was', ['maximise', 'maximize'], maximiseDock),
-    action('Port-forwards', ['pf', 'forward', 'ports'], () => showInDock('forwards')),
-    action('Writes under way', ['runs', 'apply', 'progress'], () => showInDock('runs')),
-    action('Copies of files', ['transfers', 'cp', 'copy files'], () => showInDock('transfers')),
-    action('Copy the address of this view', ['link', 'url'], copyAddress),
+    action('Maximize or restore the dock', ['maximise', 'maximize'], maximiseDock),
+    action('Port forwards', ['pf', 'port-forwards', 'forward', 'ports'], () => showInDock('forwards')),
+    action('Show change progress', ['runs', 'apply', 'progress'], () => showInDock('runs')),
+    action('File transfers', ['transfers', 'cp', 'copy files'], () => showInDock('transfers')),
+    action('Copy link', ['link', 'url'], copyAddress),
   ]
   if (context === null) return general
   return [
@@ -59,14 +59,14 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
     action('Pin or unpin this kind', ['pin'], togglePinOfView),
     ...rowActions(),
     action('Keep tab open', ['pin tab', 'preview'], () => keepTabOpen(context)),
-    action('Close this tab', [], () => closeActiveTab(context)),
-    action('Close the other tabs', [], () => closeOtherTabs(context)),
-    action('Reopen the tab that was closed last', ['undo'], () => reopenClosedTab(context)),
-    action('Move this tab to the left', [], () => moveActiveTab(context, -1)),
-    action('Move this tab to the right', [], () => moveActiveTab(context, 1)),
-    action('Connect again', ['retry', 'reconnect'], () => ask('contexts.retry', context)),
-    action('Read the kinds again', ['discovery', 'refresh'], () => ask('resources.refresh', context)),
-    action('Close this context', ['disconnect'], () => requestClose(context)),
+    action('Close tab', [], () => closeActiveTab(context)),
+    action('Close other tabs', [], () => closeOtherTabs(context)),
+    action('Reopen closed tab', ['undo'], () => reopenClosedTab(context)),
+    action('Move tab left', [], () => moveActiveTab(context, -1)),
+    action('Move tab right', [], () => moveActiveTab(context, 1)),
+    action('Reconnect', ['retry', 'reconnect'], () => ask('contexts.retry', context)),
+    action('Refresh API resources', ['discovery', 'refresh'], () => ask('resources.refresh', context)),
+    action('Close context', ['disconnect'], () => requestClose(context)),
     ...general,
   ]
 }

@@ -11,11 +11,11 @@ it.each([
   [session('closed'), entry, 'not open', null],
   [session('connecting'), entry, 'connecting', null],
   [{ ...session('ready'), serverVersion: 'v1.36.3' }, entry, 'connected, v1.36.3', null],
-  [session('loginNeeded'), entry, 'login needed', 'warning'],
+  [session('loginNeeded'), entry, 'sign-in required', 'warning'],
   [session('unreachable'), entry, 'unreachable', 'bad'],
   [session('ready'), null, 'connected', 'warning'],
   [{ ...session('ready'), serverVersion: 'nodes v1.36.3' }, dump, 'dump', null],
-  [session('unreachable'), dump, 'could not be read', 'bad'],
+  [session('unreachable'), dump, 'failed to load', 'bad'],
 ] as const)('a tile tells the state of its context: %#', (from, of, state, badge) => {
   expect(tileWords(from, of)).toEqual({ state, badge })
 })

@@ -13,17 +13,17 @@ export function tileWords(session: SessionState | null, entry: ContextEntry | nu
   const isDump = entry?.origin === 'snapshot'
   switch (session?.phase) {
     case 'ready':
-      if (isDump) return { state: 'dump', badge: null }
+      if (isDump) return { state: 'snapshot', badge: null }
       return {
         state: session.serverVersion === undefined ? 'connected' : `connected, ${session.serverVersion}`,
         badge: entry === null ? 'warning' : null,
       }
     case 'connecting':
-      return { state: isDump ? 'reading' : 'connecting', badge: null }
+      return { state: isDump ? 'loading' : 'connecting', badge: null }
     case 'loginNeeded':
-      return { state: 'login needed', badge: 'warning' }
+      return { state: 'sign-in required', badge: 'warning' }
     case 'unreachable':
-      return { state: isDump ? 'could not be read' : 'unreachable', badge: 'bad' }
+      return { state: isDump ? 'failed to load' : 'unreachable', badge: 'bad' }
     default:
       return { state: 'not open', badge: null }
   }

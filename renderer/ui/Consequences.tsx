@@ -27,7 +27,7 @@ export function Consequences({ consequences, addressOf }: ConsequencesProps) {
           </li>
         )
       })}
-      {unnamed > 0 && <li>{`and ${unnamed.toLocaleString()} not named here`}</li>}
+      {unnamed > 0 && <li>{`and ${unnamed.toLocaleString()} more`}</li>}
     </ul>
   )
   return (

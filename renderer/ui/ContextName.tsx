@@ -11,7 +11,7 @@ export function ContextName({ entry }: ContextNameProps) {
   return (
     <span className={styles.context}>
       <span className={styles.dot} data-context-colour={entry?.colour ?? 11} />
-      {visibleText(entry?.name ?? 'a context that is gone')}
+      {visibleText(entry?.name ?? 'Unknown context')}
     </span>
   )
 }

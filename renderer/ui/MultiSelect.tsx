@@ -42,15 +42,7 @@ export function MultiSelect(props: MultiSelectProps) {
   )
 }
 
-function Choices({
-  label,
-  options,
-  selected,
-  onChange,
-  noneText,
-  note,
-  allowsOthers = false,
-}: MultiSelectProps) {
+function Choices({ label, options, selected, onChange, note, allowsOthers = false }: MultiSelectProps) {
   const [text, setText] = useState('')
   const list = useRef<HTMLDivElement>(null)
   const field = useRef<HTMLInputElement>(null)
@@ -70,9 +62,9 @@ function Choices({
       <div className={styles.search}>
         <TextField
           ref={field}
-          label={`Find in ${label.toLowerCase()}`}
+          label={`Search ${label.toLowerCase()}`}
           isLabelHidden
-          placeholder="Find…"
+          placeholder="Search…"
           value={text}
           onChange={setText}
           onSubmit={submit}
@@ -89,7 +81,7 @@ function Choices({
         items={shown}
         selectedKeys={[...selected]}
         onSelectionChange={keys => onChange(keys === 'all' ? all.map(({ id }) => id) : [...keys].map(String))}
-        renderEmptyState={() => <div className={styles.none}>Nothing matches “{text}”.</div>}
+        renderEmptyState={() => <div className={styles.none}>No results for “{text}”.</div>}
       >
         {option => (
           <ListBoxItem id={option.id} textValue={option.label} className={styles.item ?? ''}>
@@ -108,7 +100,7 @@ function Choices({
             field.current?.focus()
           }}
         >
-          {`Clear: ${noneText}`}
+          {'Clear selection'}
         </Button>
         {canAdd && <Button onPress={submit}>{`Add “${text.trim()}”`}</Button>}
       </div>

@@ -35,14 +35,14 @@ export function SaveInFolder({ title, folder: first, save, choose, onCopy, onClo
       actions={
         isSaved ? (
           <>
-            <Button onPress={() => onCopy(outcome.path)}>Copy the path</Button>
+            <Button onPress={() => onCopy(outcome.path)}>Copy path</Button>
             <Button look="primary" onPress={onClose} autoFocus>
               Close
             </Button>
           </>
         ) : (
           <>
-            {choose !== undefined && <Button onPress={() => void ask()}>Choose…</Button>}
+            {choose !== undefined && <Button onPress={() => void ask()}>Browse…</Button>}
             <Button look="primary" isDisabled={folder.trim() === ''} onPress={() => void submit()}>
               Save
             </Button>
@@ -60,7 +60,7 @@ export function SaveInFolder({ title, folder: first, save, choose, onCopy, onClo
           value={folder}
           onChange={setFolder}
           onSubmit={() => void submit()}
-          description="On the machine that runs Gatehouse. A folder that is not there is made; a file that is there already is not replaced."
+          description="A folder on the computer that runs Gatehouse. It is created if needed. Existing files are not overwritten."
           error={outcome !== null && 'failure' in outcome ? outcome.failure : undefined}
           isMono
           autoFocus

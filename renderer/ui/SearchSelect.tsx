@@ -83,9 +83,9 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
     <>
       <div className={styles.search}>
         <TextField
-          label={`Find: ${label}`}
+          label={`Search: ${label}`}
           isLabelHidden
-          placeholder={allowsOthers ? 'Find or type…' : 'Find…'}
+          placeholder={allowsOthers ? 'Search or enter a value…' : 'Search…'}
           value={text}
           onChange={type}
           onSubmit={submit}
@@ -112,12 +112,12 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
         )}
       </ListBox>
       {found.length > mostDrawn && (
-        <div className={styles.note}>{`${found.length - mostDrawn} more: type to narrow them.`}</div>
+        <div className={styles.note}>{`${found.length - mostDrawn} more. Type to filter.`}</div>
       )}
       {note !== undefined && <div className={styles.note}>{note}</div>}
       {canTake && (
         <div className={styles.foot}>
-          <Button onPress={() => choose(wanted)}>{`Take “${wanted}”`}</Button>
+          <Button onPress={() => choose(wanted)}>{`Use “${wanted}”`}</Button>
         </div>
       )}
     </>
@@ -125,8 +125,8 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
 }
 
 function noneOf(text: string, canTake: boolean): string {
-  if (text.trim() === '') return 'Nothing to choose from yet.'
-  return canTake ? `Enter takes “${text.trim()}”.` : `Nothing matches “${text}”.`
+  if (text.trim() === '') return 'No options.'
+  return canTake ? `Press Enter to use “${text.trim()}”.` : `No results for “${text}”.`
 }
 
 function matching(options: readonly SearchOption[], text: string): readonly SearchOption[] {

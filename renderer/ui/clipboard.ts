@@ -6,7 +6,7 @@ export async function copyText(text: string, what: string): Promise<void> {
     await navigator.clipboard.writeText(text)
     announce(`Copied ${what}`)
   } catch {
-    announce(copyBySelection(text) ? `Copied ${what}` : 'The clipboard may not be written here')
+    announce(copyBySelection(text) ? `Copied ${what}` : 'Could not copy: clipboard access was denied')
   }
 }
 

@@ -1,10 +1,12 @@
 // Smoke test of the app that `npm run package` left in release/: `node test/electron/smoke.ts`.
+
 import { execSync, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect as baseExpect, chromium } from '@playwright/test'
 import { root } from '../../build/root.ts'
+import { openPods } from '../e2e/navigation.ts'
 import { isolatedEnv } from '../support/cli.ts'
 import { displayEnv } from './real.ts'
 
@@ -35,6 +37,7 @@ export async function smokeTest(
     const page = findPage()
     if (page === undefined) throw new Error('The window closed.')
     // Rows need the preload script, IPC and a worker thread loaded from the archive.
+    await openPods(page)
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
     await page.getByRole('link', { name: 'Webhooks' }).click()
     await expect(page.getByRole('grid', { name: 'Webhooks in calling order' })).toBeVisible()

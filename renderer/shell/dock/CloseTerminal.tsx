@@ -45,24 +45,24 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
   if (isOver) return null
   return (
     <Dialog
-      title={runs ? 'End this terminal?' : 'Close this terminal?'}
+      title={runs ? 'Close this running terminal?' : 'Close this terminal?'}
       isOpen
       onClose={onDone}
       actions={
         <>
           <Button autoFocus onPress={onDone}>
-            Keep it
+            Cancel
           </Button>
           <Button
             look={leftBehind === undefined ? 'primary' : 'plain'}
             isDisabled={isRemoving}
             onPress={close}
           >
-            {leftBehind === undefined ? 'Close and end' : 'Close, keep the pod'}
+            {leftBehind === undefined ? 'Close terminal' : 'Keep Pod'}
           </Button>
           {leftBehind !== undefined && (
             <Button look="primary" isDisabled={isRemoving} onPress={() => void closeAndDelete()}>
-              Close and delete the pod
+              Delete Pod
             </Button>
           )}
         </>
@@ -76,7 +76,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
       {runs && (
         <p>
           {visibleText(
-            `${terminal.command[0] ?? 'The process'} runs in ${terminal.pod}/${terminal.container} of ${name}. Closing ends its connection; what it was doing may stop.`,
+            `${terminal.command[0] ?? 'A process'} is running in ${terminal.pod}/${terminal.container} in ${name}. Closing the terminal disconnects it and may stop the process.`,
           )}
         </p>
       )}
@@ -87,5 +87,5 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
 
 /** @param left e.g. `Pod debug/node-debugger-x` */
 function leftWords(left: string, node: string, context: string): string {
-  return `${left} was created for it in ${context}, and stays with all it may do on node ${node} until it is deleted. If you keep it, “Debug shell…” on that node lists it and deletes it, until Gatehouse is quit. Later it is found among the pods by its label app.kubernetes.io/managed-by=gatehouse.`
+  return `${left} was created for this terminal in ${context}. It keeps its access to node ${node} until it is deleted. To delete it later, open “Debug shell…” on that node before you quit Gatehouse, or find it by the label app.kubernetes.io/managed-by=gatehouse.`
 }

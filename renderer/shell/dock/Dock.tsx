@@ -11,8 +11,8 @@ import { dockTitle, runningForwards, runningTransfers } from './dockTitles.ts'
 
 /** Pixels. */
 const leastHeight = 80
-/** What stays of the view above, in pixels. */
-const leastView = 120
+/** Pixels reserved for the view, the top bar and the status line. Matches `--most` in the CSS. */
+const leastView = 344
 const keyStep = 24
 
 /** Logs, terminals, forwards and transfers below the views. */
@@ -46,8 +46,8 @@ export function Dock() {
       </div>
       {items.length === 0 && (
         <EmptyState
-          title="Nothing is open here"
-          detail="On a pod or a row of a list, l follows its logs and s opens a shell; both come here, with port-forwards and copies of files."
+          title="The dock is empty"
+          detail="Select a Pod and press l for logs or s for a shell. Port forwards and file transfers also appear here."
         />
       )}
       {items
@@ -88,13 +88,13 @@ function Buttons({ isMaximised }: { readonly isMaximised: boolean }) {
     <div className={styles.buttons}>
       <Button
         look="quiet"
-        label={isMaximised ? 'Make the dock as it was' : 'Make the dock large'}
+        label={isMaximised ? 'Restore dock' : 'Maximize dock'}
         isPressed={isMaximised}
         onPress={maximiseDock}
       >
         <Icon name={isMaximised ? 'chevronDown' : 'chevronUp'} />
       </Button>
-      <Button look="quiet" label="Hide the dock" onPress={hideDock}>
+      <Button look="quiet" label="Hide dock" onPress={hideDock}>
         <Icon name="close" />
       </Button>
     </div>
@@ -103,7 +103,7 @@ function Buttons({ isMaximised }: { readonly isMaximised: boolean }) {
 
 /** The line above the dock: dragging or the arrows change how high it is. */
 function Edge({ height }: { readonly height: number }) {
-  const most = () => Math.max(leastHeight, window.innerHeight - leastView)
+  const most = () => Math.max(Math.round(window.innerHeight / 2), window.innerHeight - leastView)
   const set = (wanted: number) =>
     changeDock({ height: Math.round(Math.min(most(), Math.max(leastHeight, wanted))) })
   const onPointerMove = (event: PointerEvent) => {
@@ -123,7 +123,7 @@ function Edge({ height }: { readonly height: number }) {
     <div
       className={styles.edge}
       role="separator"
-      aria-label="Height of the dock"
+      aria-label="Resize dock"
       aria-orientation="horizontal"
       aria-valuenow={height}
       aria-valuemin={leastHeight}

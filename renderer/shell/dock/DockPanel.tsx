@@ -111,8 +111,8 @@ function WhenConnected({
     return (
       <EmptyState
         meaning="warning"
-        title="There is no such context"
-        detail={`No kubeconfig file names ${context} any more.`}
+        title="Context not found"
+        detail={`Context ${context} is no longer in any kubeconfig.`}
       />
     )
   if (session !== null && session.phase !== 'closed')
@@ -120,12 +120,12 @@ function WhenConnected({
   return (
     <EmptyState
       title={`${entry.name} is not open`}
-      detail="Its logs are read once it is. It is opened only when you ask for it."
+      detail="Open the context to load these logs."
       actions={<Button onPress={() => open(entry)}>{`Open ${entry.name}`}</Button>}
     />
   )
 }
 
 function Loading() {
-  return useLater(200) ? <EmptyState title="Opening…" /> : null
+  return useLater(200) ? <EmptyState title="Loading…" /> : null
 }

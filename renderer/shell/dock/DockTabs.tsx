@@ -63,7 +63,7 @@ interface TabProps extends Pick<DockTabsProps, 'onSelect' | 'onClose'> {
 function Tab({ tab, isFront, onSelect, onClose }: TabProps) {
   const entry = useContextEntry(tab.context ?? '')
   const name = tab.context === null ? '' : (entry?.name ?? tab.context)
-  const words = [tab.title, tab.detail, name, tab.mark?.words ?? '', tab.hasNews ? 'something new' : '']
+  const words = [tab.title, tab.detail, name, tab.mark?.words ?? '', tab.hasNews ? 'new activity' : '']
     .filter(word => word !== '')
     .join(', ')
   return (

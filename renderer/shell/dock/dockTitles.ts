@@ -23,11 +23,11 @@ export function dockTitle(
     case 'logs':
       return { icon: 'lines', title: item.title, detail: 'logs', context: item.context }
     case 'forwards':
-      return { icon: 'port', title: 'Port-forwards', detail: countText(running.forwards), context: null }
+      return { icon: 'port', title: 'Port forwards', detail: countText(running.forwards), context: null }
     case 'transfers':
       return { icon: 'transfer', title: 'Files', detail: countText(running.transfers), context: null }
     case 'runs':
-      return { icon: 'transfer', title: 'Writes', detail: '', context: null }
+      return { icon: 'transfer', title: 'Changes', detail: '', context: null }
     case 'terminal': {
       const terminal = terminals?.find(({ id }) => id === item.terminal)
       if (terminal === undefined) return { icon: 'terminal', title: 'Terminal', detail: '', context: null }
@@ -50,8 +50,8 @@ function markOf({ phase, exitCode = 0 }: Terminal): NonNullable<DockTitle['mark'
       return null
     case 'ended':
       return exitCode === 0
-        ? { meaning: 'good', words: 'ended' }
-        : { meaning: 'warning', words: `ended with ${exitCode}` }
+        ? { meaning: 'good', words: 'exited' }
+        : { meaning: 'warning', words: `exited with code ${exitCode}` }
     case 'lost':
       return { meaning: 'bad', words: 'connection lost' }
     case 'failed':

@@ -6,6 +6,7 @@ import { expect, type Page, test } from '@playwright/test'
 import { settingsFolder } from '../../../main/settings/folder.ts'
 import type { Desktop, DesktopOptions, StartDesktop } from '../../electron/desktop.ts'
 import { isolatedEnv } from '../../support/cli.ts'
+import { keepTab, openPods } from '../navigation.ts'
 
 const screenshots = join(import.meta.dirname, '../../../test-results/electron')
 
@@ -50,7 +51,11 @@ function isEnabled(desktop: Desktop, id: string): Promise<boolean> {
 }
 
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' }).getByRole('row')
-const sampleIsShown = (page: Page) => expect(pods(page).nth(3)).toBeVisible()
+
+async function sampleIsShown(page: Page): Promise<void> {
+  await openPods(page)
+  await expect(pods(page).nth(3)).toBeVisible()
+}
 
 export async function quitClean(desktop: Desktop, expected: readonly RegExp[] = []): Promise<void> {
   const { left, faults } = await desktop.quit()
@@ -126,6 +131,7 @@ async function worksByMenu(start: StartDesktop): Promise<void> {
   await page.keyboard.type('deploy')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('grid', { name: 'Deployments' }).getByRole('row').nth(3)).toBeVisible()
+  await keepTab(page)
   await page.getByRole('row', { name: /web/ }).first().click()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tab', { name: 'YAML' })).toBeVisible()
@@ -177,7 +183,7 @@ async function asksBeforeLinks(start: StartDesktop): Promise<void> {
   await expect(dialog).toContainText(rude.server)
   await expect(dialog).toContainText('deployments in shop')
   await page.screenshot({ path: join(screenshots, 'link.png') })
-  await dialog.getByRole('button', { name: "Don't open" }).click()
+  await dialog.getByRole('button', { name: 'Cancel' }).click()
   await expect(dialog).toHaveCount(0)
   expect(rude.connections()).toBe(0)
 
@@ -194,7 +200,7 @@ async function asksBeforeLinks(start: StartDesktop): Promise<void> {
   await openUrl(desktop, link)
   await dialog.getByRole('button', { name: 'Open payments' }).click()
   await expect.poll(() => rude.connections()).toBeGreaterThan(0)
-  await expect(page.getByRole('main')).toContainText(/cannot be reached/)
+  await expect(page.getByRole('main')).toContainText('Cannot connect to payments')
   // The context is open: the next link goes there unasked.
   await openUrl(desktop, 'gatehouse://c/payments/webhooks')
   await expect.poll(() => page.url()).toContain('/webhooks')
@@ -224,7 +230,7 @@ async function takesFilesOfSecondStart(start: StartDesktop): Promise<void> {
   const dialog = page.getByRole('dialog', { name: 'Add this kubeconfig?' })
   await expect(dialog).toContainText('cluster-b')
   await page.screenshot({ path: join(screenshots, 'add-kubeconfig.png') })
-  await dialog.getByRole('button', { name: "Don't add" }).click()
+  await dialog.getByRole('button', { name: 'Cancel' }).click()
   await expect(dialog).toHaveCount(0)
   await desktop.startAgain([file])
   await dialog.getByRole('button', { name: 'Add', exact: true }).click()
@@ -282,7 +288,8 @@ async function staysAlone(start: StartDesktop): Promise<void> {
   const { page } = desktop
   await sampleIsShown(page)
   const before = page.url()
-  const tries = await page.evaluate(async () => {
+  const other = await rudeServer()
+  const tries = await page.evaluate(async foreign => {
     const outcome = async (run: () => unknown) => {
       try {
         return String(await run())
@@ -295,12 +302,12 @@ async function staysAlone(start: StartDesktop): Promise<void> {
     const permission = (name: string) =>
       outcome(async () => (await navigator.permissions.query({ name: name as PermissionName })).state)
     const link = document.createElement('a')
-    link.href = 'https://example.org/'
+    link.href = foreign
     document.body.append(link)
     link.click()
-    location.href = 'https://example.org/'
+    location.href = foreign
     const frame = document.createElement('iframe')
-    frame.src = 'https://example.org/'
+    frame.src = foreign
     document.body.append(frame)
     const download = document.createElement('a')
     download.href = URL.createObjectURL(new Blob(['x']))
@@ -308,8 +315,8 @@ async function staysAlone(start: StartDesktop): Promise<void> {
     download.click()
     return {
       copying,
-      opened: await outcome(() => window.open('https://example.org/')),
-      fetched: await outcome(() => fetch('https://example.org/')),
+      opened: await outcome(() => window.open(foreign)),
+      fetched: await outcome(() => fetch(foreign)),
       // Later, since what a test evaluates may itself use eval.
       evaluated: await new Promise(resolve => {
         setTimeout(() => resolve(outcome(() => new Function('return 2')())), 0)
@@ -319,7 +326,7 @@ async function staysAlone(start: StartDesktop): Promise<void> {
       camera: await permission('camera'),
       reading: await outcome(() => navigator.clipboard.readText()),
     }
-  })
+  }, `${other.server}/`)
   expect(tries).toEqual({
     opened: 'null',
     fetched: 'TypeError',
@@ -334,19 +341,22 @@ async function staysAlone(start: StartDesktop): Promise<void> {
   expect(page.url()).toBe(before)
   await isStillLive(page)
   expect(await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length, null)).toBe(1)
+  other.close()
   // What was tried is reported, and nothing else.
-  await quitClean(desktop, [/Content Security Policy|Refused to|example\.org|ERR_BLOCKED|ERR_ABORTED/])
+  await quitClean(desktop, [
+    /Content Security Policy|Refused to|https:\/\/127\.0\.0\.1|ERR_BLOCKED|ERR_ABORTED/,
+  ])
 }
 
 /** What the page had open goes on. */
 async function isStillLive(page: Page): Promise<void> {
-  await sampleIsShown(page)
+  await expect(pods(page).nth(3)).toBeVisible()
   const filter = page.getByRole('textbox', { name: 'Filter Pods' })
   // By the stream that was open before: main answers it with other rows.
   await filter.fill('called like no pod')
   await expect(pods(page).nth(1)).toBeHidden()
   await filter.fill('')
-  await sampleIsShown(page)
+  await expect(pods(page).nth(3)).toBeVisible()
 }
 
 async function survivesCrash(start: StartDesktop): Promise<void> {

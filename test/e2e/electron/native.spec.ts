@@ -1,9 +1,11 @@
 // Native menus, dialogs and the app's life cycle, as far as the stand-in models them.
+
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { smokeTest } from '../../electron/smoke.ts'
 import { recorded, standInArgs, standInEnv, startOnStandIn } from '../../electron/standIn.ts'
+import { openPods } from '../navigation.ts'
 import { answerDialogs, choose, quitClean, saidBy, withKubeconfig } from './journeys.ts'
 
 test('passes the smoke test for packaged apps with --no-sandbox', async () => {
@@ -40,6 +42,7 @@ test('native menus and dialogs', async () => {
   })
 
   await test.step('text fields have a context menu', async () => {
+    await openPods(page)
     await page.getByRole('textbox', { name: 'Filter Pods' }).click({ button: 'right' })
     await poll(async () => (await recorded(desktop)).popups).toEqual([['paste', 'selectAll']])
   })
@@ -55,7 +58,7 @@ test('native menus and dialogs', async () => {
     await page.getByRole('menuitem', { name: 'Address of this page' }).click()
     await choose(desktop, 'contexts')
     await page.getByRole('row', { name: /Sample cluster/ }).click({ button: 'right' })
-    await page.getByRole('menuitem', { name: 'Copy the address of the context' }).click()
+    await page.getByRole('menuitem', { name: 'Copy link' }).click()
     await poll(() => copied.jsonValue()).toEqual([
       expect.stringMatching(/^gatehouse:\/\/c\/.*pods/),
       expect.stringMatching(/^gatehouse:\/\/c\//),

@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { startFleet } from '../fleet.ts'
+import { goTo, keepTab, openInSidebar, openPods, openTabs } from '../navigation.ts'
 
 const kubeconfig = (contexts: readonly { name: string; server: string; namespace?: string }[]): string =>
   JSON.stringify({
@@ -44,7 +46,7 @@ test('every context is listed and none is contacted before it is opened', async 
   await open({ kubeconfig: join(folder, 'config') })
   const grid = page.getByRole('grid', { name: 'Contexts' })
   await expect(grid.getByRole('row', { name: /^cluster-0 / })).toBeVisible()
-  await expect(page.getByText(/Nothing is contacted/)).toBeVisible()
+  await expect(page.getByText(/only when you open a context/)).toBeVisible()
   await page.getByRole('textbox', { name: 'Filter contexts' }).fill('cluster-59')
   await expect(grid.getByRole('row', { name: /cluster-59/ })).toBeVisible()
   await expectAccessible(page)
@@ -56,18 +58,18 @@ test('a context that cannot be reached says why and what can be done, and anothe
   page,
   open,
 }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
-  const file = join(folder, 'config')
-  await writeFile(file, kubeconfig([{ name: 'gone', server: 'https://127.0.0.1:1' }]))
-  await open({ kubeconfig: file })
+  const fleet = await startFleet([{ name: 'gone', ailment: 'refusing' }])
+  await open({ kubeconfig: fleet.kubeconfig })
   const grid = page.getByRole('grid', { name: 'Contexts' })
   await grid.getByRole('row', { name: /^gone/ }).dblclick()
-  await expect(page.getByRole('main')).toContainText(/refused|cannot be reached|unreachable/i)
-  await expect(page.getByRole('button', { name: /Try again|Retry/ }).first()).toBeVisible()
+  await expect(page.getByRole('main')).toContainText('Cannot connect to gone')
+  await expect(page.getByRole('button', { name: 'Retry' }).first()).toBeVisible()
   await expectAccessible(page)
   await page.getByRole('button', { name: 'All contexts' }).first().click()
   await page.getByRole('button', { name: 'Sample cluster' }).first().click()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
+  await fleet.stop()
 })
 
 test('a broken file and a broken entry stay in the list with their reason', async ({ page, open }) => {
@@ -134,13 +136,13 @@ test('five hundred contexts of twenty files are filtered at once and gone throug
   // The menu of the context by its key; the settings of it change the row.
   await page.keyboard.press('m')
   await page.getByRole('menuitem', { name: 'Protect it' }).press('Enter')
-  await expect(grid.getByRole('row', { name: /^c-19-24 protected/ })).toBeVisible()
+  await expect(grid.getByRole('row', { name: /^c-19-24 read-only/ })).toBeVisible()
   const details = page.getByRole('complementary', { name: 'Details of the context' })
   await expect(details).toContainText(join(folder, 'team-19'))
-  await details.getByRole('radio', { name: 'Colour 10' }).press('Space')
+  await details.getByRole('radio', { name: 'Color 10' }).press('Space')
   await expect(details).toHaveAttribute('data-context-colour', '9')
   await details.getByRole('button', { name: /Namespaces/ }).click()
-  await page.getByRole('textbox', { name: 'Find in namespaces' }).fill('shop')
+  await page.getByRole('textbox', { name: 'Search namespaces' }).fill('shop')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('option', { name: 'shop' })).toHaveAttribute('aria-selected', 'true')
   await page.keyboard.press('Escape')
@@ -174,18 +176,20 @@ test('an open context survives its entry, and what became of it is said', async 
   await expect(banner).toContainText('v1.36.0')
   await writeFile(file, kubeconfig([{ name: 'mine', server: elsewhere.server }]))
   const view = page.getByRole('main').locator('[data-view-active]')
-  await expect(view.getByText('The entry of mine changed in its file (server).')).toBeVisible()
+  await expect(view.getByText('Context mine changed in the kubeconfig (server).')).toBeVisible()
   await expect(banner).toContainText('v1.36.0')
   await view.getByRole('button', { name: 'Reconnect with it' }).click()
-  await expect(view.getByText('changed in its file')).toHaveCount(0)
+  await expect(view.getByText('changed in the kubeconfig')).toHaveCount(0)
   await expect(banner).toContainText('v1.36.0')
   await writeFile(file, kubeconfig([{ name: 'other', server: 'https://127.0.0.1:1' }]))
-  await expect(view.getByText(/mine is gone from/)).toBeVisible()
+  await expect(view.getByText(/mine was removed from/)).toBeVisible()
   await expect(banner).toContainText('v1.36.0')
   // It stays in the list too, as long as it is open.
   await page.getByRole('button', { name: 'All contexts' }).click()
   await expect(
-    page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^mine .*open · left its file/ }),
+    page
+      .getByRole('grid', { name: 'Contexts' })
+      .getByRole('row', { name: /^mine .*open · removed from kubeconfig/ }),
   ).toBeVisible()
   here.close()
   elsewhere.close()
@@ -194,37 +198,37 @@ test('an open context survives its entry, and what became of it is said', async 
 test('tabs come back after a restart', async ({ page, open }) => {
   const dataFolder = await mkdtemp(join(tmpdir(), 'restart-'))
   const first = await open({ dataFolder })
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
-  await page.getByRole('link', { name: 'Webhooks' }).click()
+  await openPods(page)
+  await keepTab(page)
+  await openInSidebar(page, 'Webhooks')
   await expect(page.getByRole('grid', { name: 'Webhooks in calling order' })).toBeVisible()
   await page.waitForTimeout(800)
   await page.goto('about:blank')
   await first.stop()
   await open({ dataFolder })
-  await expect(
-    page.getByRole('navigation', { name: 'Tabs' }).getByRole('link', { name: 'Webhooks' }),
-  ).toBeVisible()
+  await expect(openTabs(page).getByRole('link', { name: 'Pods' })).not.toHaveAttribute('data-preview')
+  await expect(openTabs(page).getByRole('link', { name: 'Webhooks' })).toHaveAttribute('data-preview')
 })
 
 test('the address works once; a second window is told what to do', async ({ page, open, context }) => {
   const app = await open()
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
+  await openPods(page)
   const second = await context.newPage()
   await second.goto(app.address)
   await expect(second.getByText(/used|gatehouse serve/i).first()).toBeVisible()
   await second.close()
   // The first window keeps its session over a reload.
   await page.reload()
-  await expect(page.getByRole('contentinfo')).toContainText(/live|read only/)
+  await expect(page.getByRole('contentinfo')).toContainText('live')
 })
 
 test('a new link that is pasted over the old address is taken', async ({ page }) => {
   const first = await startApp()
   await page.goto(first.address)
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
+  await openPods(page)
   const { port } = new URL(first.address)
   await first.stop()
-  await expect(page.getByText('The connection to the engine is lost')).toBeVisible()
+  await expect(page.getByText('Lost the connection to Gatehouse')).toBeVisible()
   const second = await startApp({ args: ['--port', port] })
   try {
     await expect(page.getByText('This page needs a new link')).toBeVisible()
@@ -232,6 +236,7 @@ test('a new link that is pasted over the old address is taken', async ({ page })
     await page.evaluate(address => {
       location.href = address
     }, second.address)
+    await openPods(page)
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
     expect(page.url()).not.toContain('token')
   } finally {
@@ -264,6 +269,7 @@ test('contexts of one name are told apart by what differs: on the rail, in the t
   expect((await tiles.allInnerTexts()).sort()).toEqual(['T1', 'T2'])
   const colours = await tiles.evaluateAll(all => all.map(tile => tile.getAttribute('data-context-colour')))
   expect(new Set(colours).size).toBe(2)
+  await goTo(page, 'l/core/v1/pods')
   await page.getByRole('button', { name: /^Contexts: team/ }).press('Enter')
   for (const { server } of [one, other])
     await expect(page.getByRole('option', { name: `team ${new URL(server).host}` })).toBeVisible()

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 
 const dock = (page: Page) => page.getByRole('region', { name: 'Dock' })
 const tabs = (page: Page) => dock(page).getByRole('tab')
@@ -7,6 +8,7 @@ const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 
 test('the dock opens, grows, gives the focus back and stays, by keyboard', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(pods(page).getByRole('row').nth(2)).toBeVisible()
   await expect(dock(page)).toHaveCount(0)
   await pods(page).focus()
@@ -53,7 +55,7 @@ test('the dock opens, grows, gives the focus back and stays, by keyboard', async
 
   // What runs nowhere is not offered, and its key says why.
   await page.keyboard.press('s')
-  await expect(page.getByRole('contentinfo')).toContainText('no container runs in it')
+  await expect(page.getByRole('contentinfo')).toContainText('has no running containers')
 
   await page.keyboard.press('ControlOrMeta+j')
   await expect(dock(page)).toBeHidden()
@@ -72,6 +74,7 @@ test('the dock opens, grows, gives the focus back and stays, by keyboard', async
 
 test('what the palette leads to has the focus, wherever it was before', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(pods(page).getByRole('row').nth(2)).toBeVisible()
   await pods(page).focus()
   await page.keyboard.press('g')

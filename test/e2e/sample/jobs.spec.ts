@@ -1,7 +1,9 @@
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { openInSidebar, openPods } from '../navigation.ts'
 
 test('without a kubeconfig the sample cluster opens at once and lists its pods', async ({ page, open }) => {
   await open()
+  await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row').nth(10)).toBeVisible()
   await expect(page.getByText('connected · v1.36.3-sample')).toBeVisible()
@@ -11,6 +13,7 @@ test('without a kubeconfig the sample cluster opens at once and lists its pods',
 
 test('a list filters, sorts, selects and opens an object by keyboard alone', async ({ page, open }) => {
   await open()
+  await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row').nth(5)).toBeVisible()
   await page.keyboard.press('/')
@@ -31,6 +34,7 @@ const tabs = ['Summary', 'YAML', 'Tree', 'History', 'Fields', 'Events'] as const
 
 test('an object has six tabs, each reachable, filled and accessible', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
   await page.evaluate(() => {
     location.hash = '#/c/sample/o/apps/v1/deployments/shop/web/summary'
@@ -51,6 +55,7 @@ test('an object has six tabs, each reachable, filled and accessible', async ({ p
 
 test('a Secret shows no value until one is asked for', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
   await page.evaluate(() => {
     location.hash = '#/c/sample/l/core/v1/secrets'
@@ -65,7 +70,7 @@ test('a Secret shows no value until one is asked for', async ({ page, open }) =>
 
 test('policies, bindings and parameters are joined, and what is wrong is named', async ({ page, open }) => {
   await open()
-  await page.getByRole('link', { name: 'Policies' }).click()
+  await openInSidebar(page, 'Policies')
   const policies = page.getByRole('listbox', { name: 'Policies' })
   await expect(policies.getByRole('option', { name: /no-host-network .*not bound/ })).toBeVisible()
   await expect(
@@ -91,7 +96,7 @@ test('policies, bindings and parameters are joined, and what is wrong is named',
 
 test('webhooks stand in calling order with certificate, endpoint and problems', async ({ page, open }) => {
   await open()
-  await page.getByRole('link', { name: 'Webhooks' }).click()
+  await openInSidebar(page, 'Webhooks')
   const grid = page.getByRole('grid', { name: 'Webhooks in calling order' })
   await expect(grid.getByRole('row', { name: /tenant-quota .*expired/ })).toBeVisible()
   await expect(grid.getByRole('row', { name: /ledger-guard .*no service/ })).toBeVisible()
@@ -114,6 +119,7 @@ test('webhooks stand in calling order with certificate, endpoint and problems', 
 
 test('the palette goes to a kind by a short name and to an object by its name', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
   await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
@@ -130,6 +136,7 @@ test('the palette goes to a kind by a short name and to an object by its name', 
 
 test('the cheat sheet lists the keys and leaves with Escape', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
   await page.keyboard.press('?')
   await expect(page.getByRole('dialog')).toContainText('Filter the view')
@@ -142,7 +149,7 @@ test('every kind of the sample opens as a list without a fault', async ({ page, 
   await open()
   const nav = page.getByRole('navigation', { name: 'Cluster' })
   await expect(nav.getByRole('link', { name: /^Pods/ })).toBeVisible()
-  for (const group of ['Networking', 'Storage', 'Config', 'Access', 'Scheduling', 'Cluster']) {
+  for (const group of ['Workloads', 'Networking', 'Storage', 'Config', 'RBAC', 'Cluster', 'More']) {
     await nav.getByRole('button', { name: group, exact: true }).click()
   }
   const addresses = await nav
@@ -169,6 +176,7 @@ for (const scheme of ['light', 'dark'] as const) {
     await page.setViewportSize({ width: 1024, height: 700 })
     await page.emulateMedia({ colorScheme: scheme })
     await open()
+    await openPods(page)
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
     await expectAccessible(page)
     for (const view of ['policies', 'webhooks', 'o/apps/v1/deployments/shop/web/yaml']) {
@@ -200,6 +208,7 @@ test('finding in the YAML begins on arrival, and the palette does nothing that w
   open,
 }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
   await page.keyboard.press('j')
   await page.keyboard.press('y')

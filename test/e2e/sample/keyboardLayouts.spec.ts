@@ -1,4 +1,5 @@
 import { expect, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 
 test('macOS leaves Option and Control to text fields, and shortcuts work in Cyrillic', async ({
   page,
@@ -6,6 +7,7 @@ test('macOS leaves Option and Control to text fields, and shortcuts work in Cyri
 }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }))
   await open()
+  await openPods(page)
   const filter = page.getByRole('textbox', { name: 'Filter Pods' })
   await filter.fill('web')
   const handled = await page.evaluateHandle(() => {

@@ -12,6 +12,7 @@ import { runCommand } from '../../cluster/harness/command.ts'
 import { standInArgs } from '../../electron/standIn.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 
 let folder: string
 let packed: readonly Packed[]
@@ -57,6 +58,7 @@ test('what was packed runs by itself, away from the project, and shows the sampl
   const away = join(folder, 'away')
   await extract(packed, away)
   await open({ cli: join(away, 'dist/main/cli.js') })
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
 })
 

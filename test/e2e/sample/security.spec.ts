@@ -4,6 +4,7 @@ import { test as plain, expect as plainExpect } from '@playwright/test'
 import { startApp } from '../app.ts'
 import { watchFaults } from '../faults.ts'
 import { expect, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 
 /** Another origin of this machine: what a page of ours has no business with. */
 let foreign: Server
@@ -136,6 +137,7 @@ plain(
     const app = await startApp()
     try {
       await page.goto(app.address)
+      await openPods(page)
       await plainExpect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
       plainExpect(faults).toEqual([])
       for (const [name, attempt, expected] of attempts) {
@@ -164,6 +166,7 @@ plain('a request that the policy would let pass is noticed all the same', async 
 
 test('the page has no Node, no engine object and no secret in its address', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
   const names = ['require', 'process', 'module', 'Buffer', 'global', '__dirname', 'gatehouse', 'electron']
   expect(await page.evaluate(all => all.filter(name => name in window), names)).toEqual([])
@@ -174,6 +177,7 @@ test('the page has no Node, no engine object and no secret in its address', asyn
 test('no permission is given, and none was asked for', async ({ page, open, context }) => {
   await context.clearPermissions()
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
   const states = await page.evaluate(() =>
     Promise.all(
@@ -207,6 +211,7 @@ test('the page cannot be framed by another', async ({ page, open }) => {
 
 test('a page of elsewhere gets nothing: no file to read, no connection', async ({ page, open, browser }) => {
   const app = await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
   const other = await browser.newPage()
   await other.goto(elsewhere())

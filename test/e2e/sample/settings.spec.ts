@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test'
 import { settingsFolder } from '../../../main/settings/folder.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 
 async function kubeconfigWith(names: readonly string[]): Promise<string> {
   const file = join(await mkdtemp(join(tmpdir(), 'settings-')), 'config')
@@ -56,8 +57,8 @@ test('every section is reached by keyboard, has an address and nothing that axe 
     await expect(page.getByRole('heading', { level: 2, name: title, exact: true })).toBeVisible()
     await expectAccessible(page)
   }
-  await page.getByRole('button', { name: /^Licences/ }).press('Enter')
-  await expect(page.getByRole('region', { name: 'Licences' })).toContainText('react')
+  await page.getByRole('button', { name: 'Third-party licenses' }).press('Enter')
+  await expect(page.getByRole('region', { name: 'Licenses' })).toContainText('react')
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Back', exact: true }).click()
   await expect(page.getByRole('heading', { level: 2, name: 'Storage' })).toBeVisible()
@@ -92,18 +93,19 @@ test('a pattern shows whom it would protect before it is added, and then protect
 }) => {
   await open({ kubeconfig: await kubeconfigWith(['eu-prod', 'us-prod', 'dev']) })
   await goTo(page, 'contexts')
-  await page.getByRole('textbox', { name: 'Pattern' }).fill('*prod')
+  await page.getByRole('textbox', { name: 'Read-only pattern' }).fill('*prod')
   await expect(page.getByText('2 contexts: eu-prod, us-prod')).toBeVisible()
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('list', { name: 'Patterns' })).toContainText('*prod')
+  await expect(page.getByRole('list', { name: 'Read-only patterns' })).toContainText('*prod')
   await page.getByRole('button', { name: 'All contexts' }).click()
   const grid = page.getByRole('grid', { name: 'Contexts' })
-  await expect(grid.getByRole('row', { name: /^eu-prod protected/ })).toBeVisible()
-  await expect(grid.getByRole('row', { name: /^dev protected/ })).toHaveCount(0)
+  await expect(grid.getByRole('row', { name: /^eu-prod read-only/ })).toBeVisible()
+  await expect(grid.getByRole('row', { name: /^dev read-only/ })).toHaveCount(0)
 })
 
 test('what is chosen for the editor acts on the YAML', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await openYaml(page)
   const content = page.locator('.cm-content')
   await expect(content).not.toContainText('managedFields')
@@ -134,25 +136,26 @@ test('a shortcut that is moved acts, its old key does not, and a taken key is re
   open,
 }) => {
   await open()
+  await openPods(page)
   await page.getByRole('grid', { name: 'Pods' }).waitFor()
   await goTo(page, 'shortcuts')
-  await page.getByRole('button', { name: 'Change the key of YAML' }).press('Enter')
+  await page.getByRole('button', { name: 'Change shortcut: YAML' }).press('Enter')
   await page.keyboard.press('t')
-  await expect(page.getByRole('alert')).toContainText('means “Tree” already')
+  await expect(page.getByRole('alert')).toContainText('already assigned to “Tree”')
   await expectAccessible(page)
   // Esc leaves from the offer too, and Change asks anew.
   await page.keyboard.press('Tab')
   await page.keyboard.press('Tab')
   await expect(page.getByRole('button', { name: 'Use it here instead' })).toBeFocused()
   await page.keyboard.press('Escape')
-  const change = page.getByRole('button', { name: 'Change the key of YAML' })
+  const change = page.getByRole('button', { name: 'Change shortcut: YAML' })
   await expect(change).toBeFocused()
   await page.keyboard.press('Enter')
   await change.press('Enter')
-  await expect(page.getByRole('button', { name: 'New key of YAML' })).toBeFocused()
+  await expect(page.getByRole('button', { name: 'New shortcut: YAML' })).toBeFocused()
   await page.keyboard.press('b')
   await expect(change).toBeFocused()
-  await expect(page.getByRole('button', { name: 'Reset the key of YAML' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Reset shortcut: YAML' })).toBeVisible()
   await page.goBack()
   const pods = page.getByRole('grid', { name: 'Pods' })
   await pods.focus()
@@ -165,7 +168,7 @@ test('a shortcut that is moved acts, its old key does not, and a taken key is re
   await page.keyboard.press('Escape')
   await goTo(page, 'shortcuts')
   await page.getByRole('button', { name: 'Reset all' }).click()
-  await expect(page.getByRole('button', { name: 'Reset the key of YAML' })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Reset shortcut: YAML' })).toHaveCount(0)
 })
 
 test('what is stored is measured, cleared, and taken elsewhere', async ({ page, open }) => {
@@ -181,7 +184,7 @@ test('what is stored is measured, cleared, and taken elsewhere', async ({ page, 
   await expect(files).toContainText(/Pasted kubeconfigs.*B in 1 kubeconfigs?/)
   await page.getByRole('button', { name: 'Delete Pasted kubeconfigs' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click()
-  await expect(files).toContainText(/Pasted kubeconfigs.*nothing/)
+  await expect(files).toContainText(/Pasted kubeconfigs.*empty/)
   await page.getByRole('button', { name: 'Paste settings…' }).click()
   const dialog = page.getByRole('dialog', { name: 'Paste settings' })
   await dialog.getByRole('textbox').fill('{"theme": "purple"}')
@@ -205,12 +208,13 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   open,
 }) => {
   const app = await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
   await goTo(page, 'contexts')
-  await page.getByRole('textbox', { name: 'Names to be typed' }).fill('*')
-  await expect(page.getByRole('region', { name: 'Name typed before writing' })).toContainText(/1 context:/)
+  await page.getByRole('textbox', { name: 'Typed confirmation pattern' }).fill('*')
+  await expect(page.getByRole('region', { name: 'Typed confirmation' })).toContainText(/1 context:/)
   await page.keyboard.press('Enter')
-  const typed = page.getByRole('list', { name: 'Names to be typed' })
+  const typed = page.getByRole('list', { name: 'Typed confirmation patterns' })
   await expect(typed).toContainText('*')
   await page.evaluate(() => {
     location.hash = '#/c/sample/journal'
@@ -226,17 +230,17 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   await expect(page.getByRole('dialog').getByRole('textbox')).toBeVisible()
   await page.keyboard.press('Escape')
   await goTo(page, 'contexts')
-  await page.getByRole('button', { name: 'Remove * from Name typed before writing' }).click()
+  await page.getByRole('button', { name: 'Remove * from Typed confirmation' }).click()
   await expect(typed.getByRole('listitem')).toHaveCount(0)
   await goTo(page, 'storage')
   const files = page.getByRole('list', { name: 'Files', exact: true })
   await expect(files).toContainText(/Drafts.*B in 1 draft/)
   await page.getByRole('button', { name: 'Delete Drafts' }).press('Enter')
   const dialog = page.getByRole('dialog', { name: 'Delete all drafts?' })
-  await expect(dialog).toContainText('not written yet are lost')
+  await expect(dialog).toContainText('Unapplied drafts in all contexts are deleted')
   await expectAccessible(page)
   await dialog.getByRole('button', { name: 'Delete' }).click()
-  await expect(files).toContainText(/Drafts.*nothing/)
+  await expect(files).toContainText(/Drafts.*empty/)
   await expect
     .poll(() => readdir(join(settingsFolder(isolatedEnv(app.dataFolder), process.platform), 'drafts')))
     .toEqual([])
@@ -248,7 +252,7 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   const leftOut = page.getByRole('list', { name: 'Paths that are left out' })
   await expect(leftOut).toContainText('spec.nodeName')
   await page.getByRole('checkbox', { name: 'Hide defaults' }).press('Space')
-  await page.getByRole('button', { name: 'Remove spec.nodeName of pods' }).press('Enter')
+  await page.getByRole('button', { name: 'Remove spec.nodeName for pods' }).press('Enter')
   await expect(leftOut.getByRole('listitem')).toHaveCount(0)
   await expect(page.getByRole('checkbox', { name: 'Hide defaults' })).not.toBeChecked()
 })

@@ -5,6 +5,7 @@ import type { Locator, Page } from '@playwright/test'
 import { startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { type Fleet, startFleet } from '../fleet.ts'
+import { keepTab, openPods } from '../navigation.ts'
 
 let fleet: Fleet
 
@@ -23,6 +24,8 @@ async function openByName(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('option', { name: new RegExp(`^${name}`) }).first()).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(rail(page).getByRole('button', { name: new RegExp(`^${name}`) })).toBeVisible()
+  await expect(page.getByRole('heading', { name, level: 1 })).toBeVisible()
+  await openPods(page)
 }
 
 async function go(page: Page, words: string): Promise<void> {
@@ -77,8 +80,11 @@ test('a context is found as it was left: filter, scroll, selection and focus', a
 
 test('tabs are moved, closed, closed together and opened again by keyboard', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+  await keepTab(page)
   await go(page, 'svc')
+  await go(page, 'keep tab open')
   await go(page, 'cm')
   await expect(page.getByRole('grid', { name: 'ConfigMaps' })).toBeVisible()
   expect(await titles(page)).toEqual(['Pods', 'Services', 'ConfigMaps'])
@@ -90,7 +96,7 @@ test('tabs are moved, closed, closed together and opened again by keyboard', asy
   await expect.poll(() => titles(page)).toEqual(['Pods', 'Services'])
   await page.keyboard.press('Alt+Shift+T')
   await expect(page.getByRole('grid', { name: 'ConfigMaps' })).toBeVisible()
-  await go(page, 'close the other tabs')
+  await go(page, 'close other tabs')
   await expect.poll(() => titles(page)).toEqual(['ConfigMaps'])
   await page.getByRole('button', { name: /^All tabs/ }).press('Enter')
   await expect(page.getByRole('menu', { name: 'All tabs' })).toBeVisible()
@@ -142,6 +148,7 @@ test('after a restart tabs, order and scroll are back, and nothing is contacted 
     for (let press = 0; press < 8; press++) await page.keyboard.press('PageDown')
     await expect(page).toHaveURL(/row=\d+/)
     const top = await pods(page).evaluate(grid => grid.scrollTop)
+    await keepTab(page)
     await go(page, 'svc')
     await page.keyboard.press('{')
     await expect(pods(page)).toBeVisible()
@@ -228,10 +235,10 @@ test('the focus follows to where one went', async ({ page, open }) => {
   await open({ kubeconfig: fleet.kubeconfig })
   await expect(listed(page)).toBeVisible()
   const view = page.locator('[data-view-active]')
-  await go(page, 'Make a support bundle')
+  await go(page, 'Create support bundle')
   await expect(page).toHaveURL(/diagnostics/)
   await expect(view).toBeFocused()
-  await go(page, 'Go to the contexts')
+  await go(page, 'All contexts')
   // What is not open has its one button under the finger.
   await openByName(page, 'north')
   await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
@@ -240,7 +247,7 @@ test('the focus follows to where one went', async ({ page, open }) => {
   await page.evaluate(hash => {
     location.hash = hash
   }, address)
-  await expect(page.getByRole('button', { name: 'Open it' })).toBeFocused()
+  await expect(page.getByRole('button', { name: 'Open', exact: true })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
 })

@@ -1,0 +1,164 @@
+import { readFile, writeFile } from 'node:fs/promises'
+import type { Page } from '@playwright/test'
+import { expect, expectAccessible, test } from '../fixtures.ts'
+import { startFleet } from '../fleet.ts'
+import {
+  goTo,
+  keepTab,
+  openInSidebar,
+  openPods,
+  openSection,
+  openTabs,
+  sectionTabs,
+  sidebar,
+} from '../navigation.ts'
+
+const tabs = (page: Page) => openTabs(page).getByRole('link')
+
+async function runInPalette(page: Page, text: string): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.keyboard.type(text)
+  await page.keyboard.press('Enter')
+}
+
+test('lands on Overview with a sidebar that fits 1440×900', async ({ page, open }) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await open()
+  await expect(page).toHaveURL(/#\/c\/sample\/overview$/)
+  await expect(sidebar(page).getByRole('link')).toHaveText([
+    'Overview',
+    'Policies',
+    'Webhooks',
+    'Trace',
+    /^Findings/,
+    'Pods',
+    'Deployments',
+  ])
+  await expect(sidebar(page).getByRole('button', { expanded: true })).toHaveCount(0)
+  expect(await sidebar(page).evaluate(nav => nav.scrollHeight - nav.clientHeight)).toBe(0)
+  await expectAccessible(page)
+})
+
+test('views are grouped under their sidebar entry and keep their old addresses', async ({ page, open }) => {
+  await open()
+  for (const [entry, paths] of Object.entries({
+    Overview: { Overview: 'overview', Events: 'events', Usage: 'usage' },
+    Policies: { Policies: 'policies', Violations: 'audit', Playground: 'scratchpad', Clusters: 'fleet' },
+    Trace: { Trace: 'whatif', Pipeline: 'pipeline' },
+    Changes: { Drafts: 'drafts', History: 'journal' },
+  })) {
+    await openInSidebar(page, ...(entry === 'Changes' ? ['Tools', entry] : [entry]))
+    await expect(sectionTabs(page).getByRole('link')).toHaveText(Object.keys(paths))
+    for (const [title, path] of Object.entries(paths)) {
+      await openSection(page, title)
+      await expect(page).toHaveURL(new RegExp(`/${path}($|\\?)`))
+      await expect(sidebar(page).locator('[aria-current]')).toHaveText(entry)
+      await expect(tabs(page)).toHaveText([new RegExp(`^${title}`)])
+    }
+  }
+})
+
+test('reuses the preview tab until it is kept', async ({ page, open }) => {
+  await open()
+  await openInSidebar(page, 'Pods')
+  await page.getByRole('textbox', { name: 'Filter Pods' }).fill('ledger')
+  await expect(page).toHaveURL(/q=ledger/)
+  await openInSidebar(page, 'Networking', 'Services')
+  await expect(tabs(page)).toHaveText(['Services'])
+  await openInSidebar(page, 'Pods')
+  await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('ledger')
+
+  await keepTab(page)
+  await sidebar(page).getByRole('link', { name: 'Webhooks' }).dblclick()
+  await openInSidebar(page, 'Findings')
+  await runInPalette(page, 'pin tab')
+  await openInSidebar(page, 'Overview')
+  await expect(tabs(page)).toHaveText(['Pods', 'Webhooks', 'Findings', 'Overview'])
+  await expect(openTabs(page).locator('[data-preview]')).toHaveText(['Overview'])
+})
+
+test('editing keeps a tab', async ({ page, open }) => {
+  await open()
+  await goTo(page, 'scratchpad')
+  await page.locator('[data-view-active] .cm-content[contenteditable=true]').first().click()
+  await page.keyboard.type('1 + 1')
+  await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
+  await expect(page.getByRole('heading', { name: 'web', level: 1 })).toBeVisible()
+  await page.keyboard.press('e')
+  await expect(tabs(page)).toHaveText(['Playground', /^web.*Deployment$/, /edit$/])
+  await expect(openTabs(page).locator('[data-preview]')).toHaveCount(0)
+})
+
+test("lists start in the kubeconfig's namespace unless the user chose otherwise", async ({ page, open }) => {
+  const fleet = await startFleet([{ name: 'team', pods: 20 }])
+  try {
+    const config = JSON.parse(await readFile(fleet.kubeconfig, 'utf8'))
+    config.contexts[0].context.namespace = 'shop'
+    await writeFile(fleet.kubeconfig, JSON.stringify(config))
+    await open({ kubeconfig: fleet.kubeconfig })
+    const row = page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^team/ })
+    await row.dblclick()
+    await openInSidebar(page, 'Pods')
+    await expect(page).toHaveURL(/\/pods\?ns=shop$/)
+    await runInPalette(page, 'svc')
+    await expect(page).toHaveURL(/\/services\?ns=shop$/)
+    await openInSidebar(page, 'Cluster', 'Nodes')
+    await expect(page).toHaveURL(/\/nodes$/)
+
+    await page.getByRole('button', { name: 'All contexts' }).click()
+    await row.click()
+    await page.getByRole('button', { name: 'Namespaces: shop' }).click()
+    await page.getByRole('button', { name: 'Clear selection' }).click()
+    await page.keyboard.press('Escape')
+    await row.dblclick()
+    await openInSidebar(page, 'Deployments')
+    await expect(page).toHaveURL(/\/deployments$/)
+  } finally {
+    await fleet.stop()
+  }
+})
+
+test('kinds with the same name show their API group', async ({ page, open }) => {
+  const file = test.info().outputPath('clusters.yaml')
+  const groups = ['cluster.x-k8s.io', 'postgresql.cnpg.io']
+  const objects = groups.map(group => `apiVersion: ${group}/v1\nkind: Cluster\nmetadata: { name: main }\n`)
+  await writeFile(file, objects.join('---\n'))
+  await open()
+  await expect(page).toHaveURL(/overview$/)
+  await runInPalette(page, 'open snapshot')
+  await page.getByRole('dialog').getByRole('combobox').fill(file)
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(page.getByRole('heading', { name: 'clusters.yaml', level: 1 })).toBeAttached()
+  for (const group of groups) {
+    await openInSidebar(page, 'Custom resources', group, `Clusters · ${group}`)
+    await expect(tabs(page).last()).toHaveText(`Clusters${group}`)
+    await expect(page.getByRole('row', { name: /main/ })).toBeVisible()
+    await keepTab(page)
+  }
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.keyboard.type('main')
+  for (const group of groups)
+    await expect(page.getByRole('option', { name: `main Cluster · ${group}` })).toBeVisible()
+})
+
+test('the view and the dock both show log lines at 1024×700', async ({ page, open }) => {
+  await page.setViewportSize({ width: 1024, height: 700 })
+  await open()
+  await openPods(page)
+  await page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1).click()
+  await page.keyboard.press('l')
+  const dock = page.getByRole('region', { name: 'Dock' })
+  await goTo(page, 'o/apps/v1/deployments/shop/web/logs')
+  for (const part of [page.locator('[data-view-active]'), dock]) {
+    const lines = part.getByRole('grid')
+    await expect(lines).toBeInViewport({ ratio: 1 })
+    // Six lines of 20 pixels.
+    await expect.poll(() => lines.evaluate(grid => grid.clientHeight)).toBeGreaterThanOrEqual(120)
+  }
+  await runInPalette(page, 'port forwards')
+  const hasMarker = () =>
+    dock
+      .getByRole('tab')
+      .evaluateAll(all => all.map(tab => getComputedStyle(tab.parentElement ?? tab).boxShadow !== 'none'))
+  await expect.poll(hasMarker).toEqual([false, true])
+})
