@@ -14,7 +14,7 @@ it.each([
   [session('loginNeeded'), entry, 'sign-in required', 'warning'],
   [session('unreachable'), entry, 'unreachable', 'bad'],
   [session('ready'), null, 'connected', 'warning'],
-  [{ ...session('ready'), serverVersion: 'nodes v1.36.3' }, dump, 'dump', null],
+  [{ ...session('ready'), serverVersion: 'nodes v1.36.3' }, dump, 'snapshot', null],
   [session('unreachable'), dump, 'failed to load', 'bad'],
 ] as const)('a tile tells the state of its context: %#', (from, of, state, badge) => {
   expect(tileWords(from, of)).toEqual({ state, badge })

@@ -178,7 +178,7 @@ async function asksBeforeLinks(start: StartDesktop): Promise<void> {
   const link = 'gatehouse://c/payments/l/apps/v1/deployments?ns=shop'
   const desktop = await start({ ...options, args: [link] })
   const { page } = desktop
-  const dialog = page.getByRole('dialog', { name: 'Open a context by a link?' })
+  const dialog = page.getByRole('dialog', { name: 'Open context from link?' })
   await expect(dialog).toContainText('payments')
   await expect(dialog).toContainText(rude.server)
   await expect(dialog).toContainText('deployments in shop')
@@ -188,14 +188,14 @@ async function asksBeforeLinks(start: StartDesktop): Promise<void> {
   expect(rude.connections()).toBe(0)
 
   await openUrl(desktop, 'gatehouse://c/nowhere/policies')
-  await expect(page.getByRole('dialog', { name: 'The link leads nowhere here' })).toContainText('nowhere')
+  await expect(page.getByRole('dialog', { name: 'Cannot open link' })).toContainText('nowhere')
   await page.getByRole('button', { name: 'Close' }).click()
 
   await answerDialogs(desktop, 0)
   await openUrl(desktop, 'gatehouse://evil/<script>')
   await expect
     .poll(async () => (await saidBy(desktop)).map(({ message }) => message))
-    .toEqual(['Gatehouse cannot open that'])
+    .toEqual(['Cannot open the file or link'])
 
   await openUrl(desktop, link)
   await dialog.getByRole('button', { name: 'Open payments' }).click()
@@ -250,7 +250,7 @@ async function takesFilesOfSecondStart(start: StartDesktop): Promise<void> {
   await desktop.startAgain(['none.yaml'])
   await expect
     .poll(async () => (await saidBy(desktop)).map(({ detail }) => detail))
-    .toEqual([expect.stringContaining('there is no such file')])
+    .toEqual([expect.stringContaining('file not found')])
   await quitClean(desktop)
 }
 
@@ -371,7 +371,7 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
   }, null)
   await expect
     .poll(async () => (await saidBy(desktop)).map(({ message }) => message))
-    .toEqual(['The page of Gatehouse crashed'])
+    .toEqual(['The Gatehouse window crashed'])
   // Playwright gives up a page that crashed: main is asked what the new one shows.
   const shown = () =>
     desktop.evaluate(
@@ -383,9 +383,7 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
     )
   await expect.poll(shown, { timeout: 15_000 }).toBe('Webhooks in calling order')
   await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.emit('unresponsive'), null)
-  await expect
-    .poll(async () => (await saidBy(desktop)).at(-1)?.message)
-    .toBe('The page of Gatehouse does not answer')
+  await expect.poll(async () => (await saidBy(desktop)).at(-1)?.message).toBe('Gatehouse is not responding')
 
   await desktop.evaluate(() => {
     setTimeout(() => {
@@ -395,7 +393,7 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
   await expect
     .poll(async () => (await saidBy(desktop)).at(-1))
     .toMatchObject({
-      message: 'Something in Gatehouse failed',
+      message: 'Internal error',
       detail: expect.stringContaining('planted in main'),
     })
   await quitClean(desktop)

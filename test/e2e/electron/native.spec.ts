@@ -55,7 +55,7 @@ test('native menus and dialogs', async () => {
     })
     await page.getByRole('row', { name: /web/ }).first().dblclick()
     await page.getByRole('button', { name: 'Copy', exact: true }).click()
-    await page.getByRole('menuitem', { name: 'Address of this page' }).click()
+    await page.getByRole('menuitem', { name: 'Link' }).click()
     await choose(desktop, 'contexts')
     await page.getByRole('row', { name: /Sample cluster/ }).click({ button: 'right' })
     await page.getByRole('menuitem', { name: 'Copy link' }).click()

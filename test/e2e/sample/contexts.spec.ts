@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { startFleet } from '../fleet.ts'
 import { goTo, keepTab, openInSidebar, openPods, openTabs } from '../navigation.ts'
 
 const kubeconfig = (contexts: readonly { name: string; server: string; namespace?: string }[]): string =>
@@ -22,11 +21,14 @@ const kubeconfig = (contexts: readonly { name: string; server: string; namespace
   })
 
 /** A listener that counts connections and never answers. */
-async function silentServer(): Promise<{ server: string; connections: () => number; close: () => void }> {
+async function silentServer({
+  hangsUp = false,
+} = {}): Promise<{ server: string; connections: () => number; close: () => void }> {
   let connections = 0
   const listener = createServer(socket => {
     connections += 1
     socket.on('error', () => socket.destroy())
+    if (hangsUp) socket.destroy()
   })
   await new Promise<void>(resolve => listener.listen(0, '127.0.0.1', () => resolve()))
   const address = listener.address()
@@ -58,8 +60,10 @@ test('a context that cannot be reached says why and what can be done, and anothe
   page,
   open,
 }) => {
-  const fleet = await startFleet([{ name: 'gone', ailment: 'refusing' }])
-  await open({ kubeconfig: fleet.kubeconfig })
+  const file = join(await mkdtemp(join(tmpdir(), 'contexts-')), 'config')
+  const broken = await silentServer({ hangsUp: true })
+  await writeFile(file, kubeconfig([{ name: 'gone', server: broken.server }]))
+  await open({ kubeconfig: file })
   const grid = page.getByRole('grid', { name: 'Contexts' })
   await grid.getByRole('row', { name: /^gone/ }).dblclick()
   await expect(page.getByRole('main')).toContainText('Cannot connect to gone')
@@ -69,7 +73,7 @@ test('a context that cannot be reached says why and what can be done, and anothe
   await page.getByRole('button', { name: 'Sample cluster' }).first().click()
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
-  await fleet.stop()
+  broken.close()
 })
 
 test('a broken file and a broken entry stay in the list with their reason', async ({ page, open }) => {
@@ -99,7 +103,7 @@ test('a pasted kubeconfig is listed, and a file that changes is read again', asy
     kubeconfig(['first', 'second'].map(name => ({ name, server: 'https://127.0.0.1:1' }))),
   )
   await expect(grid.getByRole('row', { name: /^second/ })).toBeVisible()
-  await page.getByRole('button', { name: 'Paste a kubeconfig' }).click()
+  await page.getByRole('button', { name: 'Paste kubeconfig' }).click()
   await expectAccessible(page)
   await page
     .getByRole('dialog')
@@ -135,9 +139,9 @@ test('five hundred contexts of twenty files are filtered at once and gone throug
   await expect(grid).toBeFocused()
   // The menu of the context by its key; the settings of it change the row.
   await page.keyboard.press('m')
-  await page.getByRole('menuitem', { name: 'Protect it' }).press('Enter')
+  await page.getByRole('menuitem', { name: 'Make read-only' }).press('Enter')
   await expect(grid.getByRole('row', { name: /^c-19-24 read-only/ })).toBeVisible()
-  const details = page.getByRole('complementary', { name: 'Details of the context' })
+  const details = page.getByRole('complementary', { name: 'Context details' })
   await expect(details).toContainText(join(folder, 'team-19'))
   await details.getByRole('radio', { name: 'Color 10' }).press('Space')
   await expect(details).toHaveAttribute('data-context-colour', '9')
@@ -178,7 +182,7 @@ test('an open context survives its entry, and what became of it is said', async 
   const view = page.getByRole('main').locator('[data-view-active]')
   await expect(view.getByText('Context mine changed in the kubeconfig (server).')).toBeVisible()
   await expect(banner).toContainText('v1.36.0')
-  await view.getByRole('button', { name: 'Reconnect with it' }).click()
+  await view.getByRole('button', { name: 'Reconnect' }).click()
   await expect(view.getByText('changed in the kubeconfig')).toHaveCount(0)
   await expect(banner).toContainText('v1.36.0')
   await writeFile(file, kubeconfig([{ name: 'other', server: 'https://127.0.0.1:1' }]))

@@ -20,7 +20,7 @@ test('the dock opens, grows, gives the focus back and stays, by keyboard', async
   await expectAccessible(page)
 
   const height = async () => Math.round((await dock(page).boundingBox())?.height ?? 0)
-  const edge = page.getByRole('separator', { name: 'Height of the dock' })
+  const edge = page.getByRole('separator', { name: 'Resize dock' })
   const before = await height()
   await edge.focus()
   await page.keyboard.press('ArrowUp')
@@ -69,7 +69,7 @@ test('the dock opens, grows, gives the focus back and stays, by keyboard', async
   expect(await height()).toBe(grown)
   await tabs(page).first().focus()
   await page.keyboard.press('Delete')
-  await expect(dock(page)).toContainText('Nothing is open here')
+  await expect(dock(page)).toContainText('The dock is empty')
 })
 
 test('what the palette leads to has the focus, wherever it was before', async ({ page, open }) => {

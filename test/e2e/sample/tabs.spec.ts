@@ -141,7 +141,7 @@ test('after a restart tabs, order and scroll are back, and nothing is contacted 
     await openByName(page, 'west')
     await expect(page.getByRole('contentinfo')).toContainText('300 rows')
     await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
-    await page.getByRole('button', { name: 'All that are open' }).press('Enter')
+    await page.getByRole('button', { name: 'Select all open' }).press('Enter')
     await page.keyboard.press('Escape')
     await expect(page.getByRole('contentinfo')).toContainText('700 rows')
     await pods(page).focus()
@@ -164,7 +164,7 @@ test('after a restart tabs, order and scroll are back, and nothing is contacted 
       await expectAccessible(page)
       await page.keyboard.press('ControlOrMeta+2')
       expect(await titles(page)).toEqual(['Pods\n2 contexts', 'Services'])
-      const strip = page.getByRole('region', { name: 'Contexts of this list' })
+      const strip = page.getByRole('region', { name: 'Context status' })
       await expect(strip).toContainText('0 of 2 contexts live')
       await strip.getByRole('button', { name: 'Open west' }).press('Enter')
       await strip.getByRole('button', { name: 'Open east' }).press('Enter')
@@ -195,8 +195,8 @@ test('a context that leaves its kubeconfig says so in its tab', async ({ page, o
     await page.evaluate(hash => {
       location.hash = hash
     }, address)
-    await expect(page.getByRole('heading', { name: 'There is no such context' })).toBeVisible()
-    await page.getByRole('button', { name: 'Close its tabs' }).press('Enter')
+    await expect(page.getByRole('heading', { name: 'Context not found' })).toBeVisible()
+    await page.getByRole('button', { name: 'Close tabs' }).press('Enter')
     await expect(page.getByRole('grid', { name: 'Contexts' })).toBeVisible()
   } finally {
     await small.stop()
@@ -218,7 +218,7 @@ test('going to a kind again finds its list as it was left, and the first j its f
   const active = await pods(page).getAttribute('aria-activedescendant')
   await expect(page.locator(`[id="${active}"]`)).toHaveAttribute('aria-rowindex', '2')
   await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
-  await page.getByRole('button', { name: 'All that are open' }).press('Enter')
+  await page.getByRole('button', { name: 'Select all open' }).press('Enter')
   await page.keyboard.press('Escape')
   await page.keyboard.press('/')
   await page.keyboard.type('running')
