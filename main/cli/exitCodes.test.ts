@@ -71,7 +71,7 @@ describe('what is wrong with the command or its input ends with 2, and says wher
       ['audit', '--kubeconfig', '/nowhere/config'],
       '/nowhere/config: File not found',
     ],
-    ['a file that is not there', ['trace', '-f', '/nowhere.yaml'], '/nowhere.yaml: There is no such file'],
+    ['a file that is not there', ['trace', '-f', '/nowhere.yaml'], '/nowhere.yaml: No such file'],
     ['an empty folder', ['trace', '-f', inner], `${inner}: The folder has no`],
     ['a key that stands twice', ['trace', '-f', broken], `${broken}:4:3: Duplicate key`],
     ['a binary file', ['trace', '-f', binary], `${binary}:2:12: YAML does not allow this control character`],

@@ -88,7 +88,7 @@ test.each([
     'host',
     'kube.example.com',
     'unreachable',
-    /different hostname/,
+    /is not valid for kube/,
   ],
   ['that fits an IP as tls-server-name', 'host', '127.0.0.1', 'ready', undefined],
   ['that has expired', 'expired', '', 'unreachable', /has expired/],
