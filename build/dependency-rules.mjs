@@ -52,7 +52,7 @@ export default {
     ...base.map(folder => inShared(folder, ...base)),
     ...['kinds', 'printing', 'diff', 'cel'].map(folder => inShared(folder, ...base)),
     ...['rbac', 'quantity'].map(folder => inShared(folder, ...base, 'cel')),
-    inShared('admission', ...base, 'kinds', 'diff', 'cel', 'rbac', 'quantity'),
+    inShared('admission', ...base, 'kinds', 'printing', 'diff', 'cel', 'rbac', 'quantity'),
     inShared('manifest', ...base, 'diff'),
     inShared('apply', ...base, 'diff', 'admission', 'manifest'),
     inShared('ipc', ...base, 'kinds', 'printing', 'diff', 'cel', 'admission'),

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache'
 import { X509Certificate } from 'node:crypto'
 import type { Certificate, CertificateBundle } from '../../shared/admission/index.ts'
 
@@ -79,13 +80,6 @@ const kept = 1000
 
 /** Decodes each bundle once: configurations change far more often than their bundles. */
 export function bundleDecoder(): (caBundle: string) => CertificateBundle {
-  const decoded = new Map<string, CertificateBundle>()
-  return caBundle => {
-    const known = decoded.get(caBundle)
-    if (known !== undefined) return known
-    const bundle = decodeBundle(caBundle)
-    if (decoded.size >= kept) decoded.clear()
-    decoded.set(caBundle, bundle)
-    return bundle
-  }
+  const decoded = new LRUCache<string, CertificateBundle>({ max: kept, memoMethod: text => decodeBundle(text) })
+  return caBundle => decoded.memo(caBundle)
 }

@@ -71,7 +71,7 @@ function stepJson(step: TraceStep) {
     round,
     outcome,
     certainty,
-    reason: reasonOf(step),
+    reason: step.reason,
     ...(field === undefined ? {} : { field }),
     ...(step.isNotReached === true ? { isNotReached: true } : {}),
     ...(step.status === undefined ? {} : { status: step.status }),
@@ -211,21 +211,12 @@ function linesOf(step: TraceStep): readonly string[] {
     outcome === 'denied' || outcome === 'warned' || outcome === 'audited' || outcome === 'error'
   return [
     `    ${head}${seen}`,
-    `       ${reasonOf(step).replaceAll('\n', '\n       ')}`,
+    `       ${step.reason.replaceAll('\n', '\n       ')}`,
     ...(isTelling
       ? deciding.map(({ explanation = '' }) => `       ${explanation.replaceAll('\n', ' ')}`)
       : []),
     ...(step.branches ?? []).map(({ when, then }) => `       if ${when}: ${then}`),
   ]
-}
-
-/** Of authorization a sentence with a verb: `jane may create pods in namespace shop: …`. */
-function reasonOf({ reason, access, outcome }: TraceStep): string {
-  if (access === undefined) return reason
-  const asked = `${access.user} ${access.action}: `
-  if (!reason.startsWith(asked)) return reason
-  const may = outcome === 'denied' ? 'may not' : 'may'
-  return `${access.user} ${may} ${access.action}: ${reason.slice(asked.length)}`
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {

@@ -45,6 +45,8 @@ export interface Problem {
   readonly title: string
   /** What follows from it, in one to three sentences. */
   readonly detail: string
+  /** For `notServed`: no rule at all can match a request. */
+  readonly matchesNothing?: true
 }
 
 const weight: Readonly<Record<Severity, number>> = { bad: 0, warning: 1, unknown: 2 }

@@ -46,6 +46,7 @@ export function notServedProblem(
     ? {
         code: 'notServed',
         severity: 'warning',
+        matchesNothing: true,
         label: 'acts on nothing',
         title: 'It acts on nothing that the server offers',
         detail: `The server does not offer ${names}. No request can match a rule.`,

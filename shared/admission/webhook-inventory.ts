@@ -19,7 +19,7 @@ import { slowChains } from './chains.ts'
 import { coversOf } from './policy-inventory.ts'
 import { bySeverity, type Problem } from './problem.ts'
 import { type Reach, reachOf, type Surroundings, surroundingsOf } from './reach.ts'
-import type { Labels } from './selectors.ts'
+import { isEmptySelector, type Labels } from './selectors.ts'
 import { notServedProblem, type Served } from './served.ts'
 import {
   problemsOfBundle,
@@ -29,7 +29,7 @@ import {
   slowChainProblem,
 } from './webhook-problems.ts'
 import { inCallingOrder, readWebhooks, type Webhook, type WebhookPhase } from './webhooks.ts'
-import { rulesInWords, scopeInWords } from './words.ts'
+import { rulesInWords } from './words.ts'
 
 /** A value with its meaning, as a chip shows it. */
 interface Verdict {
@@ -133,7 +133,7 @@ function webhookEntry(
     ...(unserved === null ? [] : [unserved]),
     ...(slow === null ? [] : [slow]),
   ]
-  const actsOnNothing = webhook.rules.length === 0 || unserved?.label === 'acts on nothing'
+  const actsOnNothing = webhook.rules.length === 0 || unserved?.matchesNothing === true
   const found = actsOnNothing ? problems.map(harmless) : problems
   return {
     id: `${webhook.phase}/${webhook.configuration}/${webhook.index}`,
@@ -171,9 +171,11 @@ function refOf(webhook: Webhook): ObjectRef {
 }
 
 function whereInWords(webhook: Webhook, reach: Reach, blocking: Problem | null): string {
-  const scope = scopeInWords(webhook.rules)
-  const own = blocking !== null && reach.where === 'every namespace' ? ', its own too' : ''
-  return scope === 'namespaced only' ? `${reach.where}${own}; ${scope}` : `${reach.where}${own}`
+  const { rules, namespaceSelector, objectSelector } = webhook
+  const isEverywhere = reach.namespacedKinds && [namespaceSelector, objectSelector].every(isEmptySelector)
+  const where = blocking !== null && isEverywhere ? 'all namespaces, including its own' : reach.where
+  const isNamespacedOnly = rules.length > 0 && rules.every(({ scope }) => scope === 'Namespaced')
+  return isNamespacedOnly ? `${where}; namespaced only` : where
 }
 
 function certificateVerdict(

@@ -2,6 +2,8 @@ import { operations, type Rule } from './rules.ts'
 
 /** How many resources a line names before it counts the rest. */
 const namedResources = 3
+const anyOperation = 'any operation'
+const everything = 'everything'
 
 /**
  * Rules as one line: `create, update pods`, `everything`, `create pods, services +4`.
@@ -26,18 +28,18 @@ export function resourcesInWords(rules: readonly Rule[]): string {
 function sentence(verbs: string, things: readonly string[]): string {
   const named = shortened(things)
   if (verbs === '') return named
-  if (verbs === 'any operation') return named === 'everything' ? named : `any operation on ${named}`
+  if (verbs === anyOperation) return named === everything ? named : `any operation on ${named}`
   return `${verbs} ${named}`
 }
 
 function shortened(things: readonly string[]): string {
-  if (things.includes('everything')) return 'everything'
+  if (things.includes(everything)) return everything
   const shown = things.slice(0, namedResources).join(', ')
   return things.length > namedResources ? `${shown} +${things.length - namedResources}` : shown
 }
 
 function operationsInWords(list: readonly string[]): string {
-  if (list.includes('*') || operations.every(each => list.includes(each))) return 'any operation'
+  if (list.includes('*') || operations.every(each => list.includes(each))) return anyOperation
   const known = operations.filter(each => list.includes(each)) as readonly string[]
   const others = list.filter(each => !known.includes(each))
   return [...known.map(each => each.toLowerCase()), ...others].join(', ')
@@ -49,7 +51,7 @@ function thingsOf(rule: Rule): readonly string[] {
   const groups = `${first || 'the core group'}${others.length > 0 ? ` +${others.length}` : ''}`
   return rule.resources.map(resource => {
     const names = rule.resourceNames.length > 0 ? ` named ${rule.resourceNames.join(', ')}` : ''
-    if (resource === '*/*') return everyGroup ? `everything${names}` : `everything in ${groups}${names}`
+    if (resource === '*/*') return everyGroup ? `${everything}${names}` : `everything in ${groups}${names}`
     if (resource === '*') {
       return everyGroup ? `everything but subresources${names}` : `every resource of ${groups}${names}`
     }
@@ -58,14 +60,6 @@ function thingsOf(rule: Rule): readonly string[] {
     if (resource.endsWith('/*')) return `${resource.slice(0, -2)} with subresources${names}`
     return `${resource}${names}`
   })
-}
-
-/** The scope of rules where it narrows: `cluster-scoped only`, `namespaced only`, else empty. */
-export function scopeInWords(rules: readonly Rule[]): string {
-  const scopes = new Set(rules.map(rule => rule.scope))
-  if (scopes.size !== 1) return ''
-  if (scopes.has('Cluster')) return 'cluster-scoped only'
-  return scopes.has('Namespaced') ? 'namespaced only' : ''
 }
 
 /** One line of the rule matrix. */

@@ -63,6 +63,8 @@ export type TraceView =
       readonly error: AppErrorBody
       readonly line?: number
       readonly column?: number
+      /** The field of the object that is at fault, e.g. `kind`. */
+      readonly field?: string
     }
   | {
       readonly state: 'traced'

@@ -1,3 +1,4 @@
+import { textAt } from '../../../shared/kube/index.ts'
 import { type AuditRemarks, allOf } from '../../../shared/admission/audit/index.ts'
 import { staleText } from '../../../shared/admission/trace/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../../shared/errors/index.ts'
@@ -224,9 +225,9 @@ export class Auditing {
     const added = missingBindings(this.#draft, bindings)
     if (added.length === 0) return
     this.#draft = [...this.#draft, ...added]
-    for (const { metadata } of added)
+    for (const binding of added)
       this.#assumptions.push(
-        `No binding names the policy of ${metadata.name.replace(/-trial$/, '')}: one is taken for granted that applies it everywhere.`,
+        `Policy ${textAt(binding, 'spec', 'policyName')} has no binding, so it is assumed to apply everywhere.`,
       )
     await this.#beginRun()
   }

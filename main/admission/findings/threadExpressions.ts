@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache'
 import {
   type Expressions,
   type ExpressionTexts,
@@ -28,8 +29,8 @@ export class ThreadExpressions implements Expressions {
   readonly #thread: ComputingThread
   readonly #changed: () => void
   readonly #ended = new AbortController()
-  readonly #seen = new Map<string, SeenExpressions>()
-  readonly #held = new Map<string, boolean>()
+  readonly #seen = new LRUCache<string, SeenExpressions>({ max: kept })
+  readonly #held = new LRUCache<string, boolean>({ max: kept })
   readonly #asked = new Set<string>()
   #fault: unknown = null
   #toldAt = performance.now()
@@ -73,7 +74,7 @@ export class ThreadExpressions implements Expressions {
 
   /** The answer where it is known; else it is asked for, once. */
   #answer<J extends FindingJob>(
-    known: Map<string, FindingAnswers[J['type']]>,
+    known: LRUCache<string, FindingAnswers[J['type']]>,
     job: J,
     givenUp: () => FindingAnswers[J['type']],
   ): FindingAnswers[J['type']] | undefined {
@@ -85,7 +86,7 @@ export class ThreadExpressions implements Expressions {
   }
 
   async #ask<J extends FindingJob>(
-    known: Map<string, FindingAnswers[J['type']]>,
+    known: LRUCache<string, FindingAnswers[J['type']]>,
     job: J,
     givenUp: () => FindingAnswers[J['type']],
     key: string,
@@ -93,7 +94,6 @@ export class ThreadExpressions implements Expressions {
     this.#asked.add(key)
     try {
       const answer = await this.#thread.run({ job, world }, { signal: this.#ended.signal })
-      if (known.size >= kept) known.clear()
       known.set(key, answer as FindingAnswers[J['type']])
     } catch (error) {
       if (isCancelled(error)) return

@@ -1,5 +1,4 @@
 import type { Trace, TraceStep } from '../../../shared/admission/index.ts'
-import { onlyACall } from '../../../shared/admission/trace/index.ts'
 import { type Attribution, attributionOf, inWords, isBy, whoRefused } from './attribution.ts'
 import type { Observation } from './dryRun.ts'
 
@@ -13,7 +12,7 @@ export function stepsOfAllowed(
     differences.push(
       `The server allows the request (${observation.code}), and it was predicted to be refused${ofStatus(trace)}.`,
     )
-  return trace.steps.map(step => passedBy(step, 'the server allows it'))
+  return trace.steps.map(step => passedBy(step, 'The API server allowed the request.'))
 }
 
 /**
@@ -47,8 +46,8 @@ export function stepsOfRefused(
   const steps = trace.steps.map((step, index) => {
     if (index === at) return { ...observed(step, 'denied', deniedReason(step, message)), status }
     if (isBeside(step, from)) return beside(step)
-    if (index < near) return passedBy(step, 'something after it refused it')
-    return step.outcome === 'notMatched' ? step : { ...step, reason: withoutDoubt(step), isNotReached: true }
+    if (index < near) return passedBy(step, 'A later step denied the request.')
+    return step.outcome === 'notMatched' ? step : { ...step, reason: step.matchReason ?? step.reason, isNotReached: true }
   })
   return at >= 0 ? steps : [...steps, addedStep(who, status)]
 }
@@ -103,7 +102,7 @@ function tellDifference(trace: Trace, { who, refused, message }: Refused, differ
   )
   if (predicted !== undefined && !isBy(predicted, who))
     differences.push(
-      `${capital(inWords(who))} refuses it, and ${inWords(attributionOf(predicted))} was predicted to.`,
+      `Denied by ${inWords(who)}, but the prediction was ${inWords(attributionOf(predicted))}.`,
     )
 }
 
@@ -133,51 +132,32 @@ function beside(step: TraceStep): TraceStep {
   return rest.outcome === 'skipped' ? { ...rest, outcome: 'unknown', certainty: 'unknown', reason } : rest
 }
 
-/** A step that let the request pass, by what the server did with it. */
-function passedBy(step: TraceStep, because: string): TraceStep {
+/** Marks a step as passed. `evidence` is a sentence that says how the dry run shows this. */
+function passedBy(step: TraceStep, evidence: string): TraceStep {
   if (step.isNotReached === true) {
     const { isNotReached: _, ...rest } = step
     if (rest.outcome === 'notMatched') return rest
-    return observed(
-      rest,
-      'passed',
-      `It was predicted not to be reached, and let the request pass: ${because}.`,
-    )
+    return observed(rest, 'passed', `Passed, although this step was predicted not to run. ${evidence}`)
   }
   switch (step.outcome) {
-    case 'called':
-      return observed(step, 'passed', calledReason(step, because))
+    case 'called': {
+      const result = step.failurePolicy === 'Ignore' ? 'Passed, or the call failed and was ignored.' : 'Passed.'
+      return observed(step, 'passed', `${result} ${evidence} ${step.matchReason ?? step.reason}`)
+    }
     case 'unknown':
-      return observed(step, 'passed', `It let the request pass, or does not apply to it: ${because}.`)
-    case 'denied':
-      return observed(
-        step,
-        'passed',
-        step.certainty === 'unknown'
-          ? `It let the request pass: ${because}.`
-          : `It was predicted to refuse the request, and let it pass: ${because}.`,
-      )
+      return observed(step, 'passed', `Passed or did not match. ${evidence}`)
+    case 'denied': {
+      const result = step.certainty === 'unknown' ? 'Passed.' : 'Passed, although a denial was predicted.'
+      return observed(step, 'passed', `${result} ${evidence}`)
+    }
     case 'error':
-      return observed(step, 'error', `It let the request pass: ${because}. ${step.reason}`)
+      return observed(step, 'error', `${step.reason} ${evidence}`)
     case 'passed':
     case 'warned':
       return { ...step, certainty: 'observed' }
     default:
       return step
   }
-}
-
-/** The reason of a step without what it leaves open. */
-function withoutDoubt({ reason }: Pick<TraceStep, 'reason'>): string {
-  const end = reason.indexOf(onlyACall)
-  return end < 0 ? reason : reason.slice(0, end).trim()
-}
-
-function calledReason({ reason, failurePolicy }: TraceStep, because: string): string {
-  const why = withoutDoubt({ reason })
-  const isIgnored = failurePolicy === 'Ignore'
-  const open = isIgnored ? ', or could not be called, which its failure policy ignores' : ''
-  return `It let the request pass${open}: ${because}. ${why}`
 }
 
 /** A step as the server showed it; what was left open of it is so no more. */
@@ -219,5 +199,3 @@ function unattributed({ code, reason, message }: Observation): TraceStep {
 function ofStatus({ status }: Trace): string {
   return status === null ? '' : ` (${status.code}: ${status.message})`
 }
-
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache'
 import type { Trace, TraceRequest } from '../../../shared/admission/index.ts'
 import { staleText, type Wish } from '../../../shared/admission/trace/index.ts'
 import type { Subject } from '../../../shared/cel/kubernetes/index.ts'
@@ -78,7 +79,7 @@ export class Tracing {
   readonly #setup: TracingSetup
   readonly #closing = new AbortController()
   readonly #unsubscribe: () => void
-  readonly #parsed = new Map<string, Manifest>()
+  readonly #parsed = new LRUCache<string, Manifest>({ max: 4 })
   #question: TraceQuestion
   #state: TracingState = { state: 'reading', done: 0, wanted: 0 }
   #feed: WorldFeed | null = null
@@ -310,7 +311,6 @@ export class Tracing {
     if (manifest === undefined) {
       const job = { type: 'parse', text, isOutline } as const
       manifest = await this.#setup.thread.run({ job, world: this.world }, { signal: this.#closing.signal })
-      if (this.#parsed.size > 3) this.#parsed.clear()
       this.#parsed.set(key, manifest)
     }
     return oneObject(manifest)

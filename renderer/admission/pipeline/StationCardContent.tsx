@@ -7,7 +7,7 @@ import { BreakableName } from '../parts/BreakableName.tsx'
 import { outcomeInWords } from './outcomes.ts'
 import styles from './StationCardContent.module.css'
 import type { StationCard } from './stations.ts'
-import { clampedAtWord, reasonInWords, sourceInWords } from './stepWords.ts'
+import { clampedAtWord, sourceInWords } from './stepWords.ts'
 
 /** How a webhook is doing, beside what it does with the request. */
 export interface CardHealth {
@@ -46,7 +46,7 @@ export const StationCardContent = memo(function StationCardContent({
       )}
       {step.reason !== '' && (
         <div className={styles.reason}>
-          <BreakableName name={clampedAtWord(reasonInWords(step), mostReason)} />
+          <BreakableName name={clampedAtWord(step.reason, mostReason)} />
         </div>
       )}
       {facts.length > 0 && <div className={styles.facts}>{facts.join(' · ')}</div>}

@@ -34,8 +34,8 @@ export function invalidInWords(
   asked: RequestState['asked'],
   view: Extract<TraceView, { readonly state: 'invalid' }>,
 ): string {
-  // The engine was asked about some kind, since there is none: what it says of that is about another.
-  const isAboutKind = /^The object (?:is|does not say what it is)/.test(view.error.message)
+  // Without a known kind the request used a placeholder, so a kind mismatch would name the wrong kind.
+  const isAboutKind = view.field === 'apiVersion' || view.field === 'kind'
   const lack = asked.type === 'question' ? asked.lacksKind : undefined
   if (lack !== undefined && isAboutKind) return visibleText(lack)
   return `${view.error.message}${placeOf(view)}`

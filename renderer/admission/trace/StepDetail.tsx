@@ -5,7 +5,7 @@ import { BreakableName } from '../parts/BreakableName.tsx'
 import { CelExpression } from '../parts/CelExpression.tsx'
 import { ObjectLink } from '../parts/ObjectLink.tsx'
 import { lookOf, outcomeInWords } from '../pipeline/outcomes.ts'
-import { sentenceOf, sourceInWords, titleOf } from '../pipeline/stepWords.ts'
+import { sourceInWords, titleOf } from '../pipeline/stepWords.ts'
 import type { ComparedStep } from './comparison.ts'
 import side from './Side.module.css'
 import styles from './StepDetail.module.css'
@@ -22,7 +22,6 @@ export interface StepDetailProps {
 /** One step: what decided, by which field, with the values of its expressions. */
 export function StepDetail({ context, compared: { step, predicted, differs }, target }: StepDetailProps) {
   const look = lookOf(step)
-  const words = sentenceOf(step)
   return (
     <section className={side.block} aria-label="The chosen step">
       <div className={styles.head}>
@@ -38,8 +37,7 @@ export function StepDetail({ context, compared: { step, predicted, differs }, ta
           </span>
         )}
       </div>
-      {words !== '' && <p className={styles.reason}>{visibleText(words)}</p>}
-      {words !== step.reason && <p className={styles.exact}>{visibleText(step.reason)}</p>}
+      {step.reason !== '' && <p className={styles.reason}>{visibleText(step.reason)}</p>}
       {differs && (
         <p className={side.line}>
           <MeaningMark meaning="warning" />

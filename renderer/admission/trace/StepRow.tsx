@@ -5,7 +5,7 @@ import { takesRowKeys } from '../../table/index.ts'
 import { Chip, type Meaning, meaningColour } from '../../ui/index.ts'
 import { BreakableName } from '../parts/BreakableName.tsx'
 import { type Look, lookOf, outcomeInWords } from '../pipeline/outcomes.ts'
-import { clampedAtWord, sentenceOf, titleOf } from '../pipeline/stepWords.ts'
+import { clampedAtWord, titleOf } from '../pipeline/stepWords.ts'
 import type { ComparedStep } from './comparison.ts'
 import styles from './StepList.module.css'
 import { codeText } from './verdict.ts'
@@ -91,8 +91,7 @@ function signOf(step: TraceStep): string {
 }
 
 const StepWords = memo(function StepWords({ step }: { readonly step: TraceStep }) {
-  const { binding, round } = step
-  const reason = sentenceOf(step)
+  const { binding, round, reason } = step
   return (
     <>
       <span className={styles.name}>

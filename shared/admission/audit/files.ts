@@ -1,3 +1,4 @@
+import { csvLine } from '../../printing/index.ts'
 import { omittedWords } from '../../words/index.ts'
 import { sarifLog, sarifText } from '../sarif.ts'
 import type { AuditEffect, AuditFinding, AuditRemarks, AuditTotals } from './types.ts'
@@ -34,26 +35,14 @@ export function auditCsv(report: AuditReport): string {
       namespace: object.namespace,
       name: object.name,
     }
-    return csvLine(fields)
+    return row(fields)
   })
-  const gaps = gapsOf(report).map(message => csvLine({ effect: 'incomplete', message }))
-  return `${[columns.join(','), ...lines, ...gaps].join('\r\n')}\r\n`
+  const gaps = gapsOf(report).map(message => row({ effect: 'incomplete', message }))
+  return [csvLine(columns), ...lines, ...gaps].join('')
 }
 
-const csvLine = (fields: Readonly<Record<string, unknown>>): string =>
-  columns.map(column => cell(String(fields[column] ?? ''))).join(',')
-
-/**
- * Spreadsheets take a cell that begins so for a formula, some of them also in full width or behind a line
- * break, and messages come from a cluster.
- */
-const formula = /^[=+\-@＝＋－＠\t\r\n]/
-
-function cell(text: string): string {
-  const plain = formula.test(text) ? `'${text}` : text
-  // Some take a semicolon or a tab for the end of a cell.
-  return /[",;\t\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain
-}
+const row = (fields: Readonly<Record<string, unknown>>): string =>
+  csvLine(columns.map(column => String(fields[column] ?? '')))
 
 /** All that an audit found, as far as it is kept. */
 export interface AuditReport extends AuditRemarks {

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache'
 import { PolicyCompiler } from '../../cel/kubernetes/index.ts'
 import type { Policy } from '../policies.ts'
 import type { Webhook } from '../webhooks.ts'
@@ -17,9 +18,9 @@ const kept = 20_000
 
 /** Compiles each policy and webhook once: they change far more seldom than what is around them. */
 export class ExpressionCache implements Expressions {
-  readonly #known = new Map<string, CompiledExpressions>()
+  readonly #known = new LRUCache<string, CompiledExpressions>({ max: kept })
   readonly #compilers = new Map<string, PolicyCompiler>()
-  readonly #held = new Map<string, boolean>()
+  readonly #held = new LRUCache<string, boolean>({ max: kept })
 
   ofPolicy(policy: Policy, minor: number): CompiledExpressions {
     return this.ofTexts(textsOfPolicy(policy), minor)
@@ -33,7 +34,6 @@ export class ExpressionCache implements Expressions {
     const key = JSON.stringify([minor, hasParams, texts])
     const known = this.#known.get(key)
     if (known !== undefined) return known
-    if (this.#known.size >= kept) this.#known.clear()
     const compiled = compile(texts, this.#compilerFor({ texts, hasParams }, minor))
     this.#known.set(key, compiled)
     return compiled
@@ -44,7 +44,6 @@ export class ExpressionCache implements Expressions {
     const key = JSON.stringify([probe, texts, minor])
     const known = this.#held.get(key)
     if (known !== undefined) return known
-    if (this.#held.size >= kept) this.#held.clear()
     const holds = conditionsHold(this.ofTexts(texts, minor), probe)
     this.#held.set(key, holds)
     return holds

@@ -27,12 +27,12 @@ function streamText(request: TraceRequest, world: World): string {
   const { answer } = decide(questionOf(request, other, request.name), world)
   const right =
     answer === undefined
-      ? 'whether the user has that right is not known'
-      : `the user ${answer.decision === 'allow' ? 'has' : 'does not have'} that right`
+      ? `The user’s ${other} permission is unknown.`
+      : `The user ${answer.decision === 'allow' ? 'has' : 'does not have'} ${other} permission.`
   if (other === 'get')
-    return `The stream is opened by a POST, as kubectl did before 1.31. A client that opens it by a GET needs get: ${right}.`
-  const asked = world.minor >= firstOfBothVerbs ? 'get and, since 1.35, for create as well' : 'get'
-  return `The stream is opened by a GET, as kubectl does since 1.31, which asks for ${asked}. A client that opens it by a POST, to which kubectl falls back, needs create alone: ${right}.`
+    return `The stream is opened with POST, as in kubectl before 1.31. Clients that use GET need the get verb. ${right}`
+  const verbs = world.minor >= firstOfBothVerbs ? 'the get verb and, since 1.35, also create' : 'the get verb'
+  return `The stream is opened with GET, as in kubectl 1.31 and later, which requires ${verbs}. Clients that use POST (kubectl’s fallback) need only create. ${right}`
 }
 
 /** The questions that the server asks its authorizer of a request, in their order. */
@@ -136,33 +136,30 @@ function stepOf(question: AuthorizationQuestion, decided: Decided): TraceStep {
     name: decided.decidedBy?.name ?? '',
     round: 0,
     certainty: certaintyOf(answer, isLocal),
-    access: { user: nameOf(question), action: `${question.verb} ${targetOf(question)}` },
+    access: { user: nameOf(question) },
     ...(decided.decidedBy?.field ? { field: decided.decidedBy.field } : {}),
   }
-  const asked = `${nameOf(question)} ${question.verb} ${targetOf(question)}`
+  const user = nameOf(question)
+  const action = `${question.verb} ${targetOf(question)}`
   if (answer === undefined)
-    return { ...base, outcome: 'unknown', reason: `Whether ${asked} is allowed is not known: ${decided.why}` }
+    return { ...base, outcome: 'unknown', reason: `Cannot determine whether ${user} can ${action}. ${decided.why}` }
   if (answer.decision === 'allow')
-    return { ...base, outcome: 'passed', reason: `${asked}: ${allowedReason(answer, isLocal)}` }
-  const by = isLocal ? 'No role bound to the user allows it' : 'A review of the server says no'
+    return { ...base, outcome: 'passed', reason: `${user} can ${action}. ${allowedReason(answer, isLocal)}` }
+  const why = isLocal ? 'No role bound to the user allows it.' : 'Denied by an access review.'
   const status = forbiddenAccess(question, answer)
-  return { ...base, outcome: 'denied', reason: `${asked}: ${by}.`, status }
+  return { ...base, outcome: 'denied', reason: `${user} cannot ${action}. ${why}`, status }
 }
 
-/** Only somebody of whom no name is known has none. */
 function nameOf({ subject }: AuthorizationQuestion): string {
-  return subject.username === '' ? 'who asks' : subject.username
+  return subject.username === '' ? 'current user' : subject.username
 }
 
 const certaintyOf = (answer: AuthorizationAnswer | undefined, isLocal: boolean): Certainty =>
   answer === undefined ? 'unknown' : isLocal ? 'predicted' : 'observed'
 
 function allowedReason(answer: AuthorizationAnswer, isLocal: boolean): string {
-  if (!isLocal)
-    return answer.reason === ''
-      ? 'A review of the server allows it.'
-      : `A review of the server allows it: ${answer.reason}`
-  return answer.reason === '' ? 'Members of group system:masters may do anything.' : answer.reason
+  if (answer.reason !== '') return answer.reason
+  return isLocal ? 'Members of system:masters have full access.' : 'Allowed by an access review.'
 }
 
 function targetOf(question: AuthorizationQuestion): string {

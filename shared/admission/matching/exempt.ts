@@ -18,7 +18,7 @@ export function exemptFromWebhooks({ kind }: TraceRequest, minor: number): strin
   const isExempt =
     configurationKinds.has(kind.kind) ||
     (minor >= mutatingPoliciesSince && mutatingPolicyKinds.has(kind.kind))
-  return isExempt ? `no webhook is called for a ${kind.kind}` : null
+  return isExempt ? `Webhooks are never called for a ${kind.kind}.` : null
 }
 
 const policyResources = new Set([
@@ -43,5 +43,5 @@ export function exemptFromPolicies({ resource }: TraceRequest): string | null {
   const isExempt =
     (resource.group === 'admissionregistration.k8s.io' && policyResources.has(resource.resource)) ||
     reviewResources.has(`${resource.group}/${resource.resource}`)
-  return isExempt ? `no policy is evaluated for ${resource.resource}` : null
+  return isExempt ? `Policies are never evaluated for ${resource.resource}.` : null
 }

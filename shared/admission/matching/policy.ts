@@ -12,12 +12,12 @@ const mutatingOperations: readonly string[] = ['CREATE', 'UPDATE', 'CONNECT']
 /** Whether a policy's definition takes a request, match conditions aside. */
 export function matchPolicy(policy: Policy, request: TraceRequest, world: World): Match {
   const exempt = exemptFromPolicies(request)
-  if (exempt !== null) return { type: 'notMatched', field: '', reason: `exempt: ${exempt}` }
+  if (exempt !== null) return { type: 'notMatched', field: '', reason: exempt }
   if (policy.flavour === 'mutating' && !mutatingOperations.includes(request.operation))
     return {
       type: 'notMatched',
       field: '',
-      reason: `operations: mutating policies are not evaluated for ${request.operation}`,
+      reason: `Mutating policies are not evaluated for ${request.operation}.`,
     }
   return matchResources(policy.match, request, world)
 }
@@ -29,7 +29,7 @@ export function matchBinding(binding: Binding, request: TraceRequest, world: Wor
 }
 
 function everything({ resource, kind }: TraceRequest): Match {
-  const reason = 'it takes whatever the policy takes'
+  const reason = 'Matches everything that the policy matches.'
   return { type: 'matched', resource, kind, isEquivalent: false, dependsOnContent: false, field: '', reason }
 }
 
@@ -43,7 +43,7 @@ function matchResources(match: MatchResources, request: TraceRequest, world: Wor
   )
   if (excluded.type === 'matched') {
     const field = `excludeResourceRules[${excluded.index}]`
-    const reason = `${field}: it leaves out ${request.resource.resource}`
+    const reason = `${field} excludes ${request.resource.resource}.`
     return { type: 'notMatched', field, reason }
   }
   const ruled =

@@ -4,7 +4,7 @@ import type { TraceStatus } from '../trace/types.ts'
 /** Why a request is not taken. */
 export interface NotMatched {
   readonly type: 'notMatched'
-  /** One sentence that begins with the deciding field, e.g. `namespaceSelector: team=web is not on namespace shop`. */
+  /** One sentence that names the deciding field. */
   readonly reason: string
   /** The deciding field, e.g. `rules[0].resources`. */
   readonly field: string

@@ -45,7 +45,7 @@ export function matchRules(
     )
     if (other !== undefined) return { type: 'matched', index, ...other, isEquivalent: true }
   }
-  return why === '' ? whyNot(rules, field, request) : { type: 'unknown', field, reason: `${field}: ${why}` }
+  return why === '' ? whyNot(rules, field, request) : { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${why}.` }
 }
 
 // Only events are stored as one with a resource of another group.
@@ -72,11 +72,11 @@ function whyNot(rules: readonly Rule[], field: string, request: TraceRequest): N
   const rule = nearest === null ? undefined : rules[nearest.index]
   const part = nearest === null ? undefined : parts[nearest.depth]
   if (nearest === null || rule === undefined || part === undefined)
-    return { type: 'notMatched', field, reason: `${field}: there are none` }
+    return { type: 'notMatched', field, reason: `No ${field} are defined.` }
   const at = `${field}[${nearest.index}].${part.name}`
   const values = part.name === 'scope' ? [rule.scope] : rule[part.name]
-  const listed = values.length === 0 ? 'nothing' : values.map(value => value || '""').join(', ')
-  return { type: 'notMatched', field: at, reason: `${at}: ${listed} does not include ${part.value(request)}` }
+  const listed = values.length === 0 ? 'empty' : values.map(value => value || '""').join(', ')
+  return { type: 'notMatched', field: at, reason: `${at} (${listed}) does not include ${part.value(request)}.` }
 }
 
 interface Part {
@@ -118,7 +118,7 @@ const parts: readonly Part[] = [
     name: 'scope',
     fits: (rule, request) => ruleMatches(rule, shapeOf(request)),
     value: request =>
-      `${target(request)}${request.namespace === '' ? '' : ` of namespace ${request.namespace}`}`,
+      `${target(request)}${request.namespace === '' ? '' : ` in namespace ${request.namespace}`}`,
   },
   {
     name: 'resourceNames',

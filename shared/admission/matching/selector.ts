@@ -30,7 +30,7 @@ function brokenSelector(selector: LabelSelector, field: string): MatchError | nu
   const broken = selector.requirements.find(({ operator }) => !known.includes(operator))
   if (broken === undefined) return null
   const message = `"${broken.operator}" is not a valid label selector operator`
-  return { type: 'error', status: internalError(message), reason: `${field}: ${message}`, field }
+  return { type: 'error', status: internalError(message), reason: `Invalid ${field}: ${message}.`, field }
 }
 
 /** Status of a failure inside the server. */
@@ -64,10 +64,10 @@ export function passesNamespaceSelector(
         type: 'error',
         status: found.status,
         field,
-        reason: `${field}: namespace ${namespace} is not there`,
+        reason: `Cannot evaluate ${field}: namespace ${namespace} does not exist.`,
       }
     case 'unknown':
-      return { type: 'unknown', field, reason: `${field}: ${found.reason}` }
+      return { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${found.reason}.` }
     default:
       return judge(selector, identityOf(found.namespace).labels, {
         field,
@@ -88,9 +88,9 @@ function passesByNewNamespace(selector: LabelSelector, request: TraceRequest): P
     return {
       type: 'unknown',
       field,
-      reason: `${field}: it depends on the labels of the Namespace that is written`,
+      reason: `The result of ${field} depends on the labels of the submitted Namespace.`,
     }
-  const on = `the Namespace that is written`
+  const on = 'the submitted Namespace'
   return judge(selector, labelsOf(request.object), { field, on, dependsOnContent: true })
 }
 
@@ -106,7 +106,7 @@ function judge(selector: LabelSelector, labels: Labels, { field, on, dependsOnCo
   return {
     type: 'notMatched',
     field,
-    reason: `${field}: ${unmet === null ? 'it' : describeRequirement(unmet)} is not on ${on}`,
+    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${on}.`,
     ...(dependsOnContent ? { dependsOnContent } : {}),
   }
 }
@@ -121,20 +121,20 @@ export function passesObjectSelector(selector: LabelSelector, request: TraceRequ
   if (broken !== null) return broken
   if (isEmptySelector(selector)) return passes
   if (request.operation === 'CONNECT')
-    return { type: 'notMatched', field, reason: `${field}: what a connection is asked with has no labels` }
+    return { type: 'notMatched', field, reason: `${field} never matches CONNECT requests, which have no labels.` }
   if (!request.isObjectKnown)
-    return { type: 'unknown', field, reason: `${field}: it depends on the labels of the object` }
+    return { type: 'unknown', field, reason: `The result of ${field} depends on the object’s labels.` }
   const objects = [request.object, request.oldObject].filter(object => object !== null)
   if (objects.some(object => selectorMatches(selector, labelsOf(object)) === true)) return passesByContent
   const [first] = objects
   if (first === undefined)
-    return { type: 'notMatched', field, reason: `${field}: there is no object to match` }
+    return { type: 'notMatched', field, reason: `${field} does not match because the request has no object.` }
   const unmet = unmetRequirement(selector, labelsOf(first))
-  const on = objects.length > 1 ? 'the new object nor on the old one' : 'the object'
+  const on = objects.length > 1 ? 'the new or the old object' : 'the object'
   return {
     type: 'notMatched',
     field,
-    reason: `${field}: ${unmet === null ? 'it' : describeRequirement(unmet)} is not on ${on}`,
+    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${on}.`,
     // Nothing on the way changes the old object, of which a delete has no other.
     ...(request.object === null ? {} : { dependsOnContent: true }),
   }

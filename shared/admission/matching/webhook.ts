@@ -14,7 +14,7 @@ import { matchRules, type RuleMatch } from './rule.ts'
  */
 export function matchWebhook(webhook: Webhook, request: TraceRequest, world: World): Match {
   const exempt = exemptFromWebhooks(request, world.minor)
-  if (exempt !== null) return { type: 'notMatched', field: '', reason: `exempt: ${exempt}` }
+  if (exempt !== null) return { type: 'notMatched', field: '', reason: exempt }
   const { rules } = webhook
   const ruled = matchRules({ rules, field: 'rules', matchPolicy: webhook.matchPolicy.value }, request, world)
   return decide(matchOf(ruled, 'rules'), webhook, request, world)
@@ -25,7 +25,7 @@ export function matchOf(ruled: RuleMatch, list: string): Match {
   if (ruled.type !== 'matched') return ruled
   const { index, resource, kind, isEquivalent } = ruled
   const field = `${list}[${index}]`
-  const as = isEquivalent ? `, as ${apiVersionOf(resource)}, which is the same resource` : ''
+  const as = isEquivalent ? `, converted to ${apiVersionOf(resource)}` : ''
   return {
     type: 'matched',
     resource,
@@ -33,6 +33,6 @@ export function matchOf(ruled: RuleMatch, list: string): Match {
     isEquivalent,
     dependsOnContent: false,
     field,
-    reason: `${field} takes ${resource.resource}${as}`,
+    reason: `Matches ${field} (${resource.resource}${as}).`,
   }
 }

@@ -1,3 +1,5 @@
+import { counted } from '../../words/index.ts'
+import { namesInWords } from '../words.ts'
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
 import { type Change, changesOf, compare } from '../../diff/index.ts'
 import { formatPath } from '../../kube/index.ts'
@@ -6,30 +8,26 @@ import { sameJson } from '../patch/index.ts'
 /** Fields that a sentence names; the rest is counted. */
 const named = 3
 
-/** What a mutation did, in a sentence: `It adds metadata.labels.team and changes spec.replicas.` */
+/** What a mutation did, in a sentence: `Adds metadata.labels.team. Changes spec.replicas.` */
 export function changeWords(before: JsonObject, after: JsonObject): string {
   const changes = changesOf(compare(before, after)).filter(isDifference)
-  if (changes.length === 0) return 'It changes the object.'
+  if (changes.length === 0) return 'Changes the object.'
   const shown = changes.slice(0, named)
   const parts = (['added', 'changed', 'removed', 'moved'] as const).flatMap(kind => {
     const paths = shown.filter(change => change.kind === kind).map(({ path }) => formatPath(path))
-    return paths.length === 0 ? [] : [`${verbs[kind]} ${listed(paths)}`]
+    return paths.length === 0 ? [] : [`${verbs[kind]} ${namesInWords(paths)}.`]
   })
   const more = changes.length - shown.length
-  return `It ${parts.join('; ')}${more > 0 ? `; and ${more} more` : ''}.`
+  return [...parts, ...(more > 0 ? [`Makes ${counted(more, 'more change')}.`] : [])].join(' ')
 }
 
 const verbs: Readonly<Record<Change['kind'], string>> = {
-  added: 'adds',
-  changed: 'changes',
-  removed: 'removes',
-  moved: 'reorders',
+  added: 'Adds',
+  changed: 'Changes',
+  removed: 'Removes',
+  moved: 'Reorders',
 }
 
 /** Whole numbers come in two types, which are equal by value. */
 const isDifference = (change: Change): boolean =>
   change.kind !== 'changed' || !sameJson(change.before, change.after)
-
-function listed(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
-}

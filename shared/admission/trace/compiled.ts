@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache'
 import type { Compiled } from '../../cel/index.ts'
 import { type DeclaredVariables, PolicyCompiler } from '../../cel/kubernetes/index.ts'
 import type { KubeObject } from '../../kube/index.ts'
@@ -27,7 +28,7 @@ export interface CompiledWebhook {
   readonly matchConditions: () => readonly Compiled[]
 }
 
-/** How many objects are kept compiled; the oldest go first. */
+/** How many objects are kept compiled; the least recently used go first. */
 const kept = 12_000
 
 /**
@@ -44,7 +45,7 @@ export class CompiledPolicies {
   readonly #bindings = new Kept<Binding>()
   readonly #webhooks = new Kept<readonly CompiledWebhook[]>()
   /** By release and text: webhooks leave out the same requests in the same words. */
-  readonly #conditions = new Map<string, Compiled>()
+  readonly #conditions = new LRUCache<string, Compiled>({ max: kept })
   readonly #compilers = new Map<number, PolicyCompiler>()
 
   policy(object: KubeObject, minor: number): CompiledPolicy {
@@ -89,24 +90,17 @@ export class CompiledPolicies {
   }
 
   #condition(expression: string, minor: number): Compiled {
-    const compiled = from(this.#conditions, `${minor} ${expression}`, () =>
+    return from(this.#conditions, `${minor} ${expression}`, () =>
       from(this.#compilers, minor, () => new PolicyCompiler({ minor, hasParams: false })).compile(
         'webhookMatchCondition',
         expression,
       ),
     )
-    dropOldest(this.#conditions)
-    return compiled
   }
 }
 
-function dropOldest(known: Map<string, unknown>): void {
-  const [oldest] = known.size > kept ? known.keys() : []
-  if (oldest !== undefined) known.delete(oldest)
-}
-
-class Kept<Made> {
-  readonly #byVersion = new Map<string, Made>()
+class Kept<Made extends object> {
+  readonly #byVersion = new LRUCache<string, Made>({ max: kept })
   /** For the release that was asked for last: an audit asks for each policy with each object. */
   readonly #byObject = new WeakMap<KubeObject, { readonly minor: number; readonly made: Made }>()
 
@@ -115,13 +109,12 @@ class Kept<Made> {
     if (last !== undefined && last.minor === minor) return last.made
     const key = versionKey(object)
     const made = key === null ? make() : from(this.#byVersion, `${minor} ${key}`, make)
-    dropOldest(this.#byVersion)
     this.#byObject.set(object, { minor, made })
     return made
   }
 }
 
-function from<Key, Made>(known: Map<Key, Made>, key: Key, make: () => Made): Made {
+function from<Key extends string | number, Made extends object>(known: Map<Key, Made> | LRUCache<Key, Made>, key: Key, make: () => Made): Made {
   const found = known.get(key)
   if (found !== undefined) return found
   const made = make()

@@ -10,7 +10,7 @@ import type { Run } from './run.ts'
 import { internalError, structJson } from './statuses.ts'
 import type { Certainty, TraceStatus, TraceStep, WebhookAnswer } from './types.ts'
 import { kindOf, redecoded } from './versions.ts'
-import { branchesOf, type Called, call } from './webhookCall.ts'
+import { branchesOf, type Called, call, unknownResponse } from './webhookCall.ts'
 import { asOf, select, webhookStep, webhooksOf, wordsOf } from './webhookSteps.ts'
 
 /** One pass through the mutating webhooks, one after the other. Source: apiserver, webhook/mutating/dispatcher.go. */
@@ -103,8 +103,8 @@ class Turn {
     const called = call(webhook, match, round, run)
     switch (called.type) {
       case 'unknown': {
-        const reason = `${match.reason}; it is called${this.#isCertain ? '' : ' unless the object was changed before'}. ${called.why}`
-        this.#tell({ outcome: 'called', reason, branches: branchesOf(webhook, run) })
+        const reasons = unknownResponse(match, this.#isCertain, called.why)
+        this.#tell({ outcome: 'called', ...reasons, branches: branchesOf(webhook, run) })
         run.wait(webhook.timeoutSeconds.value)
         this.#doubt()
         run.assume(

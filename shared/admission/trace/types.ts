@@ -146,8 +146,10 @@ export interface TraceStep {
   readonly certainty: Certainty
   /** A sentence: what decided and why. */
   readonly reason: string
-  /** Of authorization: who asks to do what; `reason` says both before its first colon. */
-  readonly access?: { readonly user: string; readonly action: string }
+  /** For a webhook with an unknown response: why it is called. Stays true after a dry run. */
+  readonly matchReason?: string
+  /** For authorization: the user who makes the request. */
+  readonly access?: { readonly user: string }
   /** Field that decided, of the configuration or policy, e.g. `webhooks[0].namespaceSelector`. */
   readonly field?: string
   /** The status with which it ended the request. */

@@ -2,7 +2,7 @@ import type { CompiledWebhook } from './compiled.ts'
 import type { Run } from './run.ts'
 import { internalError } from './statuses.ts'
 import type { Certainty, TraceStatus, TraceStep } from './types.ts'
-import { branchesOf, call } from './webhookCall.ts'
+import { branchesOf, call, unknownResponse } from './webhookCall.ts'
 import { asOf, type Selection, select, webhookStep, webhooksOf, wordsOf } from './webhookSteps.ts'
 
 type Chosen = Extract<Selection, { type: 'call' }>
@@ -63,8 +63,8 @@ function callOne(hook: CompiledWebhook, selection: Chosen, position: number, run
   }
   switch (called.type) {
     case 'unknown': {
-      const reason = `${match.reason}; it is called${selection.isCertain ? '' : ' unless the object was changed before'}. ${called.why}`
-      tell({ outcome: 'called', reason, branches: branchesOf(webhook, run) })
+      const reasons = unknownResponse(match, selection.isCertain, called.why)
+      tell({ outcome: 'called', ...reasons, branches: branchesOf(webhook, run) })
       return []
     }
     case 'rejected':

@@ -27,8 +27,17 @@ export type Called =
   | { readonly type: 'failed'; readonly message: string; readonly isAnswered: boolean }
   | { readonly type: 'unknown'; readonly why: string }
 
-/** How a reason ends that leaves open what a webhook answers. */
-export const onlyACall = 'Only a call could tell what it answers'
+const suggestDryRun = 'Run a dry run to see the response.'
+
+/** The reason of a step whose webhook is called but whose response is unknown. */
+export function unknownResponse(
+  match: Pick<Match, 'reason'>,
+  isCertain: boolean,
+  why: string,
+): { readonly reason: string; readonly matchReason: string } {
+  const matchReason = isCertain ? match.reason : `${match.reason} An earlier mutation could change this.`
+  return { reason: `${matchReason} ${why}`, matchReason }
+}
 
 /** Calls a webhook, or tells why it cannot be. Source: apiserver, admission/plugin/webhook/{mutating,validating}. */
 export function call(
@@ -50,11 +59,11 @@ export function call(
       'could not create admission objects: webhook does not accept known AdmissionReview versions (v1, v1beta1)'
     return { type: 'failed', message, isAnswered: false }
   }
-  if (!request.isObjectKnown) return unanswered(webhook, run, `${onlyACall}.`)
+  if (!request.isObjectKnown) return unanswered(webhook, run, suggestDryRun)
   const object = convertedTo(request.object, match.kind, request, world)
   const oldObject = convertedTo(request.oldObject, match.kind, request, world)
   for (const each of [object, oldObject])
-    if (each.type === 'unknown') return unanswered(webhook, run, `${onlyACall}: ${each.why}.`)
+    if (each.type === 'unknown') return unanswered(webhook, run, `The response is unknown: ${each.why}.`)
   const asked: WebhookCall = {
     phase: webhook.phase,
     configuration: webhook.configuration,
@@ -70,7 +79,7 @@ export function call(
 }
 
 function judge(webhook: Webhook, answer: WebhookAnswer | null, object: JsonObject | null, run: Run): Called {
-  if (answer === null) return unanswered(webhook, run, `${onlyACall}.`)
+  if (answer === null) return unanswered(webhook, run, suggestDryRun)
   if (answer.type === 'failed') return { type: 'failed', message: callText(answer.message), isAnswered: true }
   for (const [key, value] of Object.entries(answer.auditAnnotations ?? {}))
     run.annotate(`${webhook.name}/${key}`, value)

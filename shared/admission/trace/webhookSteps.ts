@@ -88,7 +88,7 @@ export function select(hook: CompiledWebhook, run: Run): Selection {
     return { type: 'step', step: webhookStep(hook, { outcome: 'unknown', reason: match.reason, ...field }) }
   if (match.type === 'error') {
     const { status } = match
-    const reason = `${match.reason}, which ends the request whatever the failure policy`
+    const reason = `${match.reason} The request fails regardless of failurePolicy.`
     return {
       type: 'ended',
       status,
