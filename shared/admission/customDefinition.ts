@@ -29,7 +29,7 @@ export function customDefinition(
   const definition = itemsOf(known).find(item => identityOf(item).name === name)
   if (definition !== undefined) return { name, definition, isAbsent: false, why: '' }
   const isAbsent = known.state === 'known' && known.partial === undefined
-  const what = known.state === 'loading' ? 'is being read' : 'cannot be read'
-  const why = isAbsent ? '' : `CustomResourceDefinition ${name} ${what}`
+  const what = known.state === 'loading' ? 'is still loading' : 'could not be loaded'
+  const why = isAbsent ? '' : `CRD ${name} ${what}`
   return { name, definition, isAbsent, why }
 }

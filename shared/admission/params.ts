@@ -44,15 +44,15 @@ export function paramQuery(policy: Policy, binding: Binding, served: readonly Re
   if (resource === null) return { type: 'kindNotServed', kind: paramKind }
   if (paramRef === null) return { type: 'null' }
   if ((paramRef.name === '') === (paramRef.selector === null)) {
-    const what = paramRef.name === '' ? 'neither a name nor a selector' : 'a name and a selector'
-    return { type: 'invalid', reason: `The reference has ${what}; it must have exactly one.` }
+    const what = paramRef.name === '' ? 'neither a name nor a selector' : 'both a name and a selector'
+    return { type: 'invalid', reason: `paramRef has ${what}; exactly one is required.` }
   }
   if (!resource.namespaced && paramRef.namespace !== '') {
-    const reason = `${paramKind.kind} is cluster-scoped, but the reference names namespace ${paramRef.namespace}.`
+    const reason = `${paramKind.kind} is cluster-scoped, but paramRef specifies namespace ${paramRef.namespace}.`
     return { type: 'invalid', reason }
   }
   if (paramRef.selector !== null && selectorQuery(paramRef.selector) === null) {
-    return { type: 'invalid', reason: 'The selector has an operator that the server does not know.' }
+    return { type: 'invalid', reason: 'The selector has an invalid operator.' }
   }
   return {
     type: 'lookup',

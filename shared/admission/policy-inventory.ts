@@ -231,7 +231,7 @@ function narrowingInWords(match: MatchResources | null): string {
   if (match === null) return 'everything the policy matches'
   const parts: string[] = []
   if (match.rules.length > 0) parts.push(resourcesInWords(match.rules))
-  if (match.excludeRules.length > 0) parts.push(`not ${resourcesInWords(match.excludeRules)}`)
+  if (match.excludeRules.length > 0) parts.push(`except ${resourcesInWords(match.excludeRules)}`)
   if (!isEmptySelector(match.namespaceSelector)) parts.push(namespacesInWords(match.namespaceSelector))
   if (!isEmptySelector(match.objectSelector)) parts.push(objectsInWords(match.objectSelector))
   return parts.length === 0 ? 'everything the policy matches' : parts.join('; ')
@@ -265,7 +265,7 @@ function parameterTargets(params: ParamResolution, problem: Problem | null): rea
   const prefix = `param/${apiVersionOf(lookup.resource)}/${kind}`
   const name = lookup.name || (lookup.selector === null ? '' : objectsInWords(lookup.selector))
   const id = `${prefix}/${lookup.namespace}/${name}`
-  const note = lookup.perNamespace ? 'in the namespace of each request' : ''
+  const note = lookup.perNamespace ? 'in each request’s namespace' : ''
   const card = {
     type: 'parameter',
     id,

@@ -15,8 +15,8 @@ export function problemsOfPolicy(policy: Policy): readonly Problem[] {
       code: 'noRules',
       severity: 'warning',
       label: 'no rules',
-      title: 'The policy matches nothing',
-      detail: 'matchConstraints names no resource.',
+      title: 'No rules defined',
+      detail: 'matchConstraints lists no resources, so the policy never matches.',
     })
   }
   if (policy.typeChecking.state === 'warnings') {
@@ -25,10 +25,10 @@ export function problemsOfPolicy(policy: Policy): readonly Problem[] {
       code: 'typeWarnings',
       severity: 'warning',
       label: counted(count, 'type warning'),
-      title: `The server's type check has ${counted(count, 'warning')}`,
-      detail: `The expression was accepted all the same. When it runs on such an object it fails, and ${
+      title: `Policy has ${counted(count, 'type-check warning')}`,
+      detail: `The API server accepted the expression, but it fails at run time on objects of that kind, and ${
         policy.failurePolicy.value === 'Ignore'
-          ? 'the object is let through.'
+          ? 'the request is allowed.'
           : 'the binding’s actions apply.'
       }`,
     })
@@ -50,14 +50,14 @@ function objectOnDelete(policy: Policy): Problem | null {
   if (!expressions.some(readsObjectUnguarded)) return null
   const outcome =
     policy.failurePolicy.value === 'Ignore'
-      ? 'Under Ignore every delete passes unchecked.'
-      : 'Under Fail every matching delete counts as a violation.'
+      ? 'With failurePolicy Ignore, every DELETE is allowed unchecked.'
+      : 'With failurePolicy Fail, every matching DELETE counts as a violation.'
   return {
     code: 'objectNullOnDelete',
     severity: 'warning',
-    label: 'DELETE: no object',
-    title: 'On DELETE there is no object',
-    detail: `The rules match DELETE, where object is null, and an expression reads its fields. It fails there. ${outcome}`,
+    label: 'fails on DELETE',
+    title: 'Expression reads object on DELETE',
+    detail: `The rules match DELETE, where object is null, so an expression that reads its fields fails. ${outcome}`,
   }
 }
 
@@ -65,8 +65,8 @@ export const notBound: Problem = {
   code: 'notBound',
   severity: 'warning',
   label: 'not bound',
-  title: 'No binding names this policy',
-  detail: 'A policy without a binding does nothing.',
+  title: 'Policy has no binding',
+  detail: 'A policy without a binding has no effect.',
 }
 
 /** @param gap why the bindings are not all known; null where no more is known of it */
@@ -75,22 +75,22 @@ export function bindingsUnreadable(gap: AppErrorBody | null): Problem {
   return {
     code: 'bindingsUnreadable',
     severity: 'unknown',
-    label: away ? 'bindings not in the dump' : 'bindings may not be read',
-    title: 'Whether it is bound cannot be told',
+    label: away ? 'bindings not in snapshot' : 'bindings unknown',
+    title: 'Bindings are unknown',
     detail: away
-      ? 'The dump holds no binding of it. The policy may well be in force.'
-      : 'You may not read the bindings. The policy may well be in force.',
+      ? 'The snapshot has no binding for this policy. The policy may still be enforced in the cluster.'
+      : 'No permission to list bindings. The policy may still be enforced.',
   }
 }
 
 export function bindsNothing(binding: Binding): Problem {
-  const named = binding.policyName === '' ? 'no policy' : `policy ${binding.policyName}, which does not exist`
+  const named = binding.policyName === '' ? 'The binding has no policyName.' : `Policy ${binding.policyName} does not exist.`
   return {
     code: 'bindsNothing',
     severity: 'bad',
-    label: 'binds nothing',
-    title: 'The binding has no policy',
-    detail: `It names ${named}. A binding without its policy does nothing.`,
+    label: 'policy missing',
+    title: 'Binding references a missing policy',
+    detail: `${named} A binding without a policy has no effect.`,
   }
 }
 
@@ -99,18 +99,18 @@ export function policyUnreadable(gap: AppErrorBody): Problem {
   return {
     code: 'policyUnreadable',
     severity: 'unknown',
-    label: away ? 'policy not in the dump' : 'policy may not be read',
-    title: 'Whether its policy exists cannot be told',
-    detail: away ? 'The dump does not hold the policy.' : 'You may not read the policies.',
+    label: away ? 'policy not in snapshot' : 'policy unknown',
+    title: 'Cannot check that the policy exists',
+    detail: away ? 'The policy is not in the snapshot.' : 'No permission to list policies.',
   }
 }
 
 export const reachesNothing: Problem = {
   code: 'reachesNothing',
   severity: 'warning',
-  label: 'reaches nothing today',
-  title: 'No namespace of today is reached',
-  detail: 'No namespace has the labels that the selectors ask for.',
+  label: 'no matching namespace',
+  title: 'No namespace matches',
+  detail: 'No existing namespace has the labels that the selectors require.',
 }
 
 /** What the state of its parameters means for a binding. */
@@ -134,39 +134,39 @@ function paramProblem(policy: Policy, binding: Binding, params: ParamResolution)
         code: 'parameterIgnored',
         severity: 'warning',
         label: 'parameter ignored',
-        title: 'The parameter is ignored',
-        detail: 'The binding gives a parameter, but the policy has no paramKind.',
+        title: 'Parameter is ignored',
+        detail: 'The binding has a paramRef, but the policy has no paramKind.',
       }
     case 'null':
       return {
         code: 'parameterNull',
         severity: 'warning',
         label: 'params is null',
-        title: 'The binding gives no parameter',
-        detail: `The policy takes a ${policy.paramKind?.kind ?? 'parameter'}; here params is null. Expressions that read it fail.`,
+        title: 'Binding has no parameter',
+        detail: `The policy expects a ${policy.paramKind?.kind ?? 'parameter'}, but params is null. Expressions that read params fail.`,
       }
     case 'kindNotServed':
       return configurationError(
         policy,
         'parameterKindNotServed',
         'kind not served',
-        'The kind of the parameter is not served',
-        `The server offers no ${params.kind.kind} in ${params.kind.apiVersion || '(no apiVersion)'}.`,
+        'Parameter kind is not served',
+        `The API server does not serve ${params.kind.kind} in ${params.kind.apiVersion || '(no apiVersion)'}.`,
       )
     case 'invalid':
       return configurationError(
         policy,
         'parameterInvalid',
         'param invalid',
-        'The parameter cannot be looked up',
+        'Invalid parameter reference',
         params.reason,
       )
     case 'unreadable':
       return {
         code: 'parameterUnreadable',
         severity: 'unknown',
-        label: 'param may not be read',
-        title: 'Whether the parameter exists cannot be told',
+        label: 'param unknown',
+        title: 'Cannot check that the parameter exists',
         detail: params.error.message,
       }
     case 'resolved':
@@ -196,27 +196,27 @@ function missingProblem(
       policy,
       'parameterMissing',
       'param missing',
-      'A parameter is missing',
+      'Parameter not found',
       text,
-      'parameterNotFoundAction: Deny. ',
+      'parameterNotFoundAction is Deny. ',
     )
   }
   return {
     code: 'parameterMissing',
     severity: 'warning',
     label: 'param missing',
-    title: 'A parameter is missing',
+    title: 'Parameter not found',
     detail: `${text} ${
       binding.paramRef?.notFoundAction === 'Allow'
-        ? 'parameterNotFoundAction: Allow.'
-        : 'No parameterNotFoundAction is set, which acts as Allow.'
-    } The binding passes without a word; nothing is checked.`,
+        ? 'parameterNotFoundAction is Allow'
+        : 'parameterNotFoundAction is not set and defaults to Allow'
+    }, so requests are allowed unchecked.`,
   }
 }
 
 function selectedInWords(selector: Parameters<typeof selectorQuery>[0] | null): string {
   const query = selector === null ? '' : selectorQuery(selector)
-  return query === '' || query === null ? 'of any label' : `with ${query}`
+  return query === '' || query === null ? 'with any labels' : `with ${query}`
 }
 
 // A configuration error goes by failurePolicy alone; validationActions do not soften it.
@@ -234,16 +234,16 @@ function configurationError(
       severity: 'warning',
       label,
       title,
-      detail: `${what} ${because}With failurePolicy Ignore the policy is skipped; nothing is checked.`,
+      detail: `${what} ${because}With failurePolicy Ignore, the policy is skipped and nothing is checked.`,
     }
   }
-  const softened = policy.flavour === 'validating' ? ', whatever validationActions say' : ''
+  const softened = policy.flavour === 'validating' ? ', regardless of validationActions' : ''
   return {
     code,
     severity: 'bad',
     label,
     title,
-    detail: `${what} ${because}With failurePolicy Fail every matching request is refused${softened}.`,
+    detail: `${what} ${because}With failurePolicy Fail, every matching request is denied${softened}.`,
   }
 }
 
@@ -255,6 +255,6 @@ function actionUnset(binding: Binding, params: ParamResolution): Problem | null 
     severity: 'warning',
     label: 'no parameterNotFoundAction',
     title: 'parameterNotFoundAction is not set',
-    detail: 'Today’s servers refuse such a binding; older ones take it as Allow.',
+    detail: 'Current API servers reject such a binding. Older versions default to Allow.',
   }
 }

@@ -15,7 +15,7 @@ import { resourcesInWords } from './words.ts'
 
 /** What a policy with a binding, or a webhook, gets to see. */
 export interface Reach {
-  /** Namespaces and objects in words, e.g. `namespaces team ∈ shop, payments; objects app = web`. */
+  /** Namespaces and objects in words, e.g. `namespaces team in (shop, payments); objects app = web`. */
   readonly where: string
   /** Resources in words. */
   readonly what: string
@@ -46,8 +46,8 @@ export function surroundingsOf(namespaces: Known, served: Served): Surroundings 
   return {
     namespaces: identities,
     namespacesAway: isNotInDump(gapOf(namespaces))
-      ? 'namespaces are not in the dump'
-      : 'namespaces may not be read',
+      ? 'namespaces not in snapshot'
+      : 'namespaces unknown',
     served,
     selected: selector => {
       const key = JSON.stringify(selector)
@@ -84,7 +84,7 @@ export function reachOf(matchers: readonly Matcher[], cluster: Surroundings): Re
   const rules = matchers.map(each => each.rules).filter(each => each.length > 0)
   const reach = {
     where: whereInWords(matchers, namespacedKinds),
-    what: rules.length === 0 ? 'nothing' : rules.map(resourcesInWords).join(', of those '),
+    what: rules.length === 0 ? 'nothing' : rules.map(resourcesInWords).join(', limited to '),
     namespaces,
     everyNamespace,
     namespacedKinds,
@@ -96,7 +96,7 @@ export function reachOf(matchers: readonly Matcher[], cluster: Surroundings): Re
     matchers.every(each => servesAny(each.rules, cluster.served.resources))
   return {
     ...reach,
-    today: isServed ? todayInWords(reach, cluster.namespacesAway) : 'no kind that is served',
+    today: isServed ? todayInWords(reach, cluster.namespacesAway) : 'no served resources',
   }
 }
 
@@ -107,8 +107,8 @@ function whereInWords(matchers: readonly Matcher[], namespacedKinds: boolean): s
   const namespaces = !namespacedKinds
     ? 'cluster-scoped objects'
     : selectors.length === 0
-      ? 'every namespace'
-      : selectors.join(', of those ')
+      ? 'all namespaces'
+      : selectors.join(', limited to ')
   const objects = matchers.map(each => each.objectSelector).filter(each => !isEmptySelector(each))
   return [namespaces, ...new Set(objects.map(objectsInWords))].join('; ')
 }
@@ -119,7 +119,7 @@ function todayInWords(reach: Omit<Reach, 'today'>, namespacesAway: string): stri
   if (reach.namespaces === null) return `${namespacesAway}${also}`
   const count = reach.namespaces.length
   if (count === 0)
-    return reach.clusterScopedKinds ? 'no namespace, cluster-scoped objects only' : 'no namespace today'
+    return reach.clusterScopedKinds ? 'cluster-scoped objects only' : 'no matching namespace'
   return `${reach.everyNamespace ? 'all ' : ''}${counted(count, 'namespace')}${also}`
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { expandRule, patternInWords, type Rule, readRules, resourceMatches, ruleMatches } from './rules.ts'
-import { resourcesInWords, ruleMatrix, rulesInWords, scopeInWords } from './words.ts'
+import { resourcesInWords, ruleMatrix, rulesInWords } from './words.ts'
 
 const rule = (resources: string[], over: Partial<Rule> = {}): Rule => ({
   operations: ['CREATE'],
@@ -99,10 +99,7 @@ describe('rules in words', () => {
     expect(rulesInWords(rules)).toBe(words)
   })
 
-  it('tells the scope only where it narrows', () => {
-    expect(scopeInWords([rule(['pods'])])).toBe('')
-    expect(scopeInWords([rule(['pods'], { scope: 'Cluster' })])).toBe('cluster-scoped only')
-    expect(scopeInWords([rule(['pods'], { scope: 'Namespaced' }), rule(['x'])])).toBe('')
+  it('lists each resource once', () => {
     expect(resourcesInWords([rule(['pods']), rule(['pods'])])).toBe('pods')
   })
 })

@@ -77,14 +77,14 @@ export function resourceMatches(pattern: string, resource: string, subresource: 
 
 /** What a pattern with a wildcard stands for, in words; empty for a plain name. */
 export function patternInWords(pattern: string): string {
-  if (pattern === '*/*') return 'every resource and subresource'
-  if (pattern === '*') return 'every resource, no subresources'
+  if (pattern === '*/*') return 'all resources and subresources'
+  if (pattern === '*') return 'all resources, no subresources'
   const slash = pattern.indexOf('/')
   if (slash < 0) return ''
   const main = pattern.slice(0, slash)
   const sub = pattern.slice(slash + 1)
-  if (sub === '*') return `${main} and all subresources of it`
-  return main === '*' ? `${sub} of every resource` : ''
+  if (sub === '*') return `${main} and all its subresources`
+  return main === '*' ? `${sub} subresource of all resources` : ''
 }
 
 /** Served resources and subresources that a rule covers, e.g. `pods`, `pods/exec`; sorted, each once. */

@@ -98,12 +98,12 @@ export function selectorQuery(selector: LabelSelector): string | null {
 /** The label that every namespace carries with its own name. */
 const nameLabel = 'kubernetes.io/metadata.name'
 
-/** e.g. `every namespace`, `namespaces team ∈ shop, payments`, `all but kube-system`. */
+/** e.g. `all namespaces`, `namespaces team in (shop, payments)`. */
 export function namespacesInWords(selector: LabelSelector): string {
-  if (isEmptySelector(selector)) return 'every namespace'
+  if (isEmptySelector(selector)) return 'all namespaces'
   const [only] = selector.requirements
   if (selector.requirements.length === 1 && only !== undefined && only.key === nameLabel) {
-    if (only.operator === 'NotIn') return `all but ${only.values.join(', ')}`
+    if (only.operator === 'NotIn') return `all namespaces except ${only.values.join(', ')}`
     if (only.operator === 'In' || only.operator === '=') {
       return `${only.values.length === 1 ? 'namespace' : 'namespaces'} ${only.values.join(', ')}`
     }
@@ -111,9 +111,9 @@ export function namespacesInWords(selector: LabelSelector): string {
   return `namespaces ${selector.requirements.map(requirementInWords).join(' and ')}`
 }
 
-/** e.g. `every object`, `objects app = web and without skip`. */
+/** e.g. `all objects`, `objects app = web and without skip`. */
 export function objectsInWords(selector: LabelSelector): string {
-  if (isEmptySelector(selector)) return 'every object'
+  if (isEmptySelector(selector)) return 'all objects'
   return `objects ${selector.requirements.map(requirementInWords).join(' and ')}`
 }
 
@@ -123,9 +123,9 @@ function requirementInWords({ key, operator, values }: LabelRequirement): string
     case '=':
       return `${name} = ${values[0] === '' ? '""' : values[0]}`
     case 'In':
-      return values.length === 1 ? `${name} = ${values[0]}` : `${name} ∈ ${values.join(', ')}`
+      return values.length === 1 ? `${name} = ${values[0]}` : `${name} in (${values.join(', ')})`
     case 'NotIn':
-      return values.length === 1 ? `${name} ≠ ${values[0]}` : `${name} ∉ ${values.join(', ')}`
+      return values.length === 1 ? `${name} ≠ ${values[0]}` : `${name} notin (${values.join(', ')})`
     case 'Exists':
       return `with ${name}`
     case 'DoesNotExist':

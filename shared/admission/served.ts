@@ -39,7 +39,7 @@ export function notServedProblem(
       }
     }
   }
-  if (live === 0 && absent.size > 0) for (const group of absent) missing.add(`anything of ${group}`)
+  if (live === 0 && absent.size > 0) for (const group of absent) missing.add(`API group ${group}`)
   if (missing.size === 0) return null
   const names = namesInWords([...missing])
   return live === 0
@@ -47,16 +47,16 @@ export function notServedProblem(
         code: 'notServed',
         severity: 'warning',
         matchesNothing: true,
-        label: 'acts on nothing',
-        title: 'It acts on nothing that the server offers',
-        detail: `The server does not offer ${names}. No request can match a rule.`,
+        label: 'never matches',
+        title: 'Rules list only resources that are not served',
+        detail: `The API server does not serve ${names}. No request can match.`,
       }
     : {
         code: 'notServed',
         severity: 'warning',
         label: 'not served',
-        title: 'Some rules name what the server does not offer',
-        detail: `The server does not offer ${names}. Those rules never match.`,
+        title: 'Some rules list resources that are not served',
+        detail: `The API server does not serve ${names}. Those rules never match.`,
       }
 }
 

@@ -27,7 +27,7 @@ export function readTypeChecking(
   rules: readonly Rule[],
 ): TypeChecking {
   if (!hasStatus) {
-    return { state: 'notChecked', reason: 'The server type-checks validating policies only.' }
+    return { state: 'notChecked', reason: 'The API server type-checks only validating policies.' }
   }
   const status = fieldsOf(object.status)
   const observed = numberOf(status.observedGeneration)
@@ -37,8 +37,8 @@ export function readTypeChecking(
     return {
       state: 'notChecked',
       reason: isFromServer
-        ? 'The server has not type-checked this policy yet.'
-        : 'This is a manifest; only a server that has the policy type-checks it.',
+        ? 'The API server has not type-checked this policy yet.'
+        : 'This policy comes from a manifest. The API server type-checks it after it is applied.',
     }
   }
   if (observed !== generation) return { state: 'stale', observed, generation }
@@ -75,7 +75,7 @@ function gapsOf(rules: readonly Rule[]): Gaps {
     ...(overflowing ? [`only the first ${checkedKinds} kinds of a rule are checked`] : []),
   ]
   const text = reasons.join('; ')
-  return { everything, text: everything && text === '' ? 'the policy names no resource' : text }
+  return { everything, text: everything && text === '' ? 'the policy lists no resources' : text }
 }
 
 function kindsOf(rule: Rule): number {

@@ -188,12 +188,12 @@ function certificateVerdict(
   switch (bundleState(bundle, now)) {
     case 'missing':
       if (webhook.client.type === 'url') return { meaning: 'unknown', label: 'system roots' }
-      if (canBeFilled) return { meaning: 'unknown', label: 'not in the dump' }
+      if (canBeFilled) return { meaning: 'unknown', label: 'not in snapshot' }
       return webhook.caInjector === ''
         ? { meaning: 'bad', label: 'no CA' }
-        : { meaning: 'warning', label: `awaits ${webhook.caInjector}` }
+        : { meaning: 'warning', label: `waiting for ${webhook.caInjector}` }
     case 'undecodable':
-      return { meaning: 'bad', label: 'unreadable' }
+      return { meaning: 'bad', label: 'invalid' }
     case 'expired':
       return { meaning: 'bad', label: `expired ${spanInWords(now, end)}` }
     case 'notYetValid':
@@ -219,8 +219,8 @@ function endpointVerdict(path: CallPath): Verdict {
   const { name } = service.ref
   if (service.state === 'loading') return { meaning: 'unknown', label: `${name} …` }
   if (service.state === 'unreadable')
-    return { meaning: 'unknown', label: isNotInDump(service.error) ? 'not in the dump' : 'not readable' }
-  if (service.state === 'missing') return { meaning: 'bad', label: 'no service' }
+    return { meaning: 'unknown', label: isNotInDump(service.error) ? 'not in snapshot' : 'unknown' }
+  if (service.state === 'missing') return { meaning: 'bad', label: 'no Service' }
   if (service.servicePort === null) return { meaning: 'bad', label: `no port ${service.port}` }
   if (service.externalName !== '') return { meaning: 'unknown', label: service.externalName }
   if (service.slicesState === 'unreadable') return { meaning: 'unknown', label: `${name} ?` }

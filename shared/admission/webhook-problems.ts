@@ -17,8 +17,8 @@ export interface Callee extends Pick<Webhook, 'client' | 'caInjector' | 'failure
 function whenCallsFail(webhook: Callee): string {
   if (webhook.consequence !== undefined) return webhook.consequence
   return webhook.failurePolicy.value === 'Ignore'
-    ? 'With Ignore requests pass as if it were not there.'
-    : 'With Fail every request it matches is refused.'
+    ? 'With failurePolicy Ignore, requests skip the webhook.'
+    : 'With failurePolicy Fail, every matching request is denied.'
 }
 
 function failing(webhook: Callee, code: ProblemCode, label: string, title: string, what: string): Problem {
@@ -34,7 +34,7 @@ export function problemsOfPath(webhook: Callee, path: CallPath): readonly Proble
         webhook,
         'noTarget',
         'no target',
-        'It names no target',
+        'Webhook has no Service or URL',
         'clientConfig has neither a Service nor a URL.',
       ),
     ]
@@ -50,8 +50,8 @@ function problemsOfService(webhook: Callee, service: ServicePath): readonly Prob
       {
         code: 'serviceUnreadable',
         severity: 'unknown',
-        label: isNotInDump(service.error) ? 'not in the dump' : 'not readable',
-        title: 'Whether its Service exists cannot be told',
+        label: isNotInDump(service.error) ? 'not in snapshot' : 'Service unknown',
+        title: 'Cannot check that the Service exists',
         detail,
       },
     ]
@@ -61,9 +61,9 @@ function problemsOfService(webhook: Callee, service: ServicePath): readonly Prob
       failing(
         webhook,
         'serviceMissing',
-        'no service',
-        'Its Service does not exist',
-        `There is no Service ${name}.`,
+        'no Service',
+        'Service not found',
+        `Service ${name} does not exist.`,
       ),
     ]
   }
@@ -74,9 +74,9 @@ function problemsOfService(webhook: Callee, service: ServicePath): readonly Prob
           failing(
             webhook,
             'portMissing',
-            'no such port',
-            'The Service has no such port',
-            `Service ${name} does not offer port ${service.port}${service.portGiven ? '' : ' (the default)'}.`,
+            'port not found',
+            'Service port not found',
+            `Service ${name} does not expose port ${service.port}${service.portGiven ? '' : ' (the default)'}.`,
           ),
         ]
       : []
@@ -86,15 +86,15 @@ function problemsOfService(webhook: Callee, service: ServicePath): readonly Prob
 function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string): readonly Problem[] {
   if (service.externalName !== '') return []
   if (service.slicesState === 'missing') {
-    const what = `No EndpointSlice in namespace ${service.ref.namespace} belongs to Service ${service.ref.name}.`
-    return [failing(webhook, 'noEndpointSlice', 'no endpoints', 'Nothing stands behind its Service', what)]
+    const what = `Service ${service.ref.name} has no EndpointSlice in namespace ${service.ref.namespace}.`
+    return [failing(webhook, 'noEndpointSlice', 'no endpoints', 'Service has no endpoints', what)]
   }
   if (service.slicesState !== 'exists' || service.ready > 0) return []
   const what =
     service.total === 0
-      ? `Service ${name} has no endpoint.`
+      ? `Service ${name} has no endpoints.`
       : `None of the ${service.total} endpoints of Service ${name} is ready.`
-  return [failing(webhook, 'noReadyEndpoint', 'none ready', 'No endpoint is ready', what)]
+  return [failing(webhook, 'noReadyEndpoint', 'none ready', 'Service has no ready endpoints', what)]
 }
 
 /**
@@ -120,8 +120,8 @@ export function problemsOfBundle(
         failing(
           webhook,
           'bundleUndecodable',
-          'CA unreadable',
-          'The CA bundle cannot be decoded',
+          'CA invalid',
+          'CA bundle is invalid',
           undecodable(bundle),
         ),
       ]
@@ -131,8 +131,8 @@ export function problemsOfBundle(
           webhook,
           'bundleExpired',
           'CA expired',
-          'The CA bundle has expired',
-          `${subject} ended ${spanInWords(end, now)}. No certificate it signed is trusted any more.`,
+          'CA bundle has expired',
+          `${subject} expired ${spanInWords(end, now)}. Certificates that it signed are no longer trusted.`,
         ),
       ]
     case 'notYetValid':
@@ -141,8 +141,8 @@ export function problemsOfBundle(
           webhook,
           'bundleNotYetValid',
           'CA not yet valid',
-          'The CA bundle is not valid yet',
-          `${subject} is not valid yet by this computer’s clock.`,
+          'CA bundle is not valid yet',
+          `${subject} is not valid yet according to this computer’s clock.`,
         ),
       ]
     case 'notAuthority':
@@ -151,8 +151,8 @@ export function problemsOfBundle(
           code: 'bundleNotAuthority',
           severity: 'warning',
           label: 'not a CA',
-          title: 'No certificate of the bundle is a CA',
-          detail: `${subject} may not sign others. Only a server that presents this very certificate is trusted.`,
+          title: 'CA bundle contains no CA certificate',
+          detail: `${subject} is not a CA. The webhook is trusted only if it presents this exact certificate.`,
         },
       ]
     case 'expiresWithinWeek':
@@ -164,11 +164,11 @@ export function problemsOfBundle(
 function undecodable(bundle: CertificateBundle | null): string {
   switch (bundle?.failure) {
     case 'notBase64':
-      return 'caBundle is not base64.'
+      return 'caBundle is not valid base64.'
     case 'notPem':
-      return 'caBundle holds no PEM block.'
+      return 'caBundle contains no PEM block.'
     default:
-      return 'caBundle holds PEM blocks, but none of them is a certificate.'
+      return 'caBundle contains PEM blocks, but no certificate.'
   }
 }
 
@@ -178,23 +178,23 @@ function expiring(webhook: Callee, subject: string, end: number, now: number): P
     code: 'bundleExpires',
     severity: isSoon && webhook.failurePolicy.value !== 'Ignore' ? 'bad' : 'warning',
     label: `expires in ${spanInWords(end, now)}`,
-    title: 'The CA bundle expires soon',
-    detail: `${subject} ends in ${spanInWords(end, now)}. From then on calls fail. ${whenCallsFail(webhook)}`,
+    title: 'CA bundle expires soon',
+    detail: `${subject} expires in ${spanInWords(end, now)}. After that, calls will fail. ${whenCallsFail(webhook)}`,
   }
 }
 
 function missingBundle(webhook: Callee, canBeFilled: boolean): readonly Problem[] {
   if (canBeFilled && webhook.client.type === 'service') {
-    const detail = 'The manifest leaves it out; a controller may fill it in once it is applied.'
-    const title = 'Whether it gets a CA bundle cannot be told'
-    return [{ code: 'bundleMissing', severity: 'unknown', label: 'CA not in the dump', title, detail }]
+    const detail = 'The manifest has no caBundle. A controller may inject one after it is applied.'
+    const title = 'CA bundle is unknown'
+    return [{ code: 'bundleMissing', severity: 'unknown', label: 'CA not in snapshot', title, detail }]
   }
   // A URL may well be served with a certificate of a public authority; a Service's name cannot.
   if (webhook.client.type !== 'service') return []
   const awaited =
-    webhook.caInjector === '' ? '' : ` ${webhook.caInjector} is asked to fill it in and has not.`
-  const what = `There is no caBundle, and no public authority vouches for the name of a Service.${awaited}`
-  return [failing(webhook, 'bundleMissing', 'no CA', 'It has no CA bundle', what)]
+    webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected it yet.`
+  const what = `caBundle is not set, and public CAs do not issue certificates for Service names.${awaited}`
+  return [failing(webhook, 'bundleMissing', 'no CA', 'CA bundle is missing', what)]
 }
 
 /** Problems of the declaration itself. */
@@ -205,18 +205,18 @@ export function problemsOfDeclaration(webhook: Webhook): readonly Problem[] {
       code: 'noRules',
       severity: 'warning',
       label: 'no rules',
-      title: 'It matches nothing',
-      detail: 'The webhook has no rules. Some controllers fill them in when they start.',
+      title: 'No rules defined',
+      detail: 'The webhook has no rules. Some controllers add them at startup.',
     })
   }
   if (webhook.sideEffects.value !== 'None' && webhook.sideEffects.value !== 'NoneOnDryRun') {
-    const said = webhook.sideEffects.value === '' ? 'not given' : webhook.sideEffects.value
+    const said = webhook.sideEffects.value === '' ? 'not set' : webhook.sideEffects.value
     problems.push({
       code: 'blocksDryRun',
       severity: 'warning',
       label: 'no dry run',
-      title: 'It makes dry runs fail',
-      detail: `sideEffects is ${said}. The server refuses every dry run that it matches, whatever its failurePolicy.`,
+      title: 'Webhook blocks dry runs',
+      detail: `sideEffects is ${said}. The API server rejects every matching dry run regardless of failurePolicy.`,
     })
   }
   return [...problems, ...problemsOfVersions(webhook)]
@@ -226,8 +226,8 @@ export function problemsOfDeclaration(webhook: Webhook): readonly Problem[] {
 export function problemsOfVersions(webhook: Callee, reviews = 'AdmissionReview'): readonly Problem[] {
   const versions = webhook.reviewVersions.value
   if (versions.includes('v1') || versions.includes('v1beta1')) return []
-  const what = `The server speaks ${reviews} v1 and v1beta1; the webhook takes ${versions.join(', ') || 'none'}.`
-  return [failing(webhook, 'reviewVersions', 'no common version', 'It speaks no version of the server', what)]
+  const what = `The API server sends ${reviews} v1 or v1beta1, but the webhook accepts ${versions.join(', ') || 'no version'}.`
+  return [failing(webhook, 'reviewVersions', 'unsupported version', 'No supported AdmissionReview version', what)]
 }
 
 /**
@@ -259,7 +259,7 @@ export function selfBlocking(
   ) {
     return null
   }
-  const conditions = webhook.matchConditions.length > 0 ? ' unless a match condition lets them pass' : ''
+  const conditions = webhook.matchConditions.length > 0 ? ', unless a match condition excludes them' : ''
   const isDown =
     path.service.slicesState === 'missing' ||
     (path.service.slicesState === 'exists' && path.service.ready === 0)
@@ -268,16 +268,16 @@ export function selfBlocking(
       code: 'deadlock',
       severity: 'bad',
       label: 'deadlock',
-      title: 'It blocks its own Pods',
-      detail: `It acts on Pods in its own namespace ${service.namespace} with Fail, and none of its endpoints is ready: no Pod it matches, its own included, can be created${conditions}.`,
+      title: 'Webhook blocks its own Pods',
+      detail: `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail, and has no ready endpoints. Matching Pods, including its own, cannot be created${conditions}.`,
     }
   }
   return {
     code: 'blocksItself',
     severity: 'warning',
     label: 'own namespace',
-    title: 'It can lock itself out',
-    detail: `It acts on Pods in its own namespace ${service.namespace} with Fail. Once all its Pods are gone none can be created${conditions}.`,
+    title: 'Webhook could block its own Pods',
+    detail: `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail. If all its Pods stop, they cannot be recreated${conditions}.`,
   }
 }
 
@@ -291,8 +291,8 @@ export function slowChainProblem(chain: SlowChain): Problem {
     code: 'slowChain',
     severity: 'warning',
     label: `up to ${chain.seconds} s`,
-    title: `A request may wait ${chain.seconds} s`,
-    detail: `To ${chain.request}, ${chain.webhooks.length} webhooks are called one after another: ${sum} s = ${chain.seconds} s at worst. The API server gives a request ${requestLimitSeconds} s, whatever failurePolicy says. In order: ${namesInWords(
+    title: `Requests can wait up to ${chain.seconds} s`,
+    detail: `A request to ${chain.request} calls ${chain.webhooks.length} webhooks in sequence, which can take ${sum} s = ${chain.seconds} s. The API server times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${namesInWords(
       chain.webhooks.map(each => each.name),
       6,
     )}.`,

@@ -53,7 +53,7 @@ function thingsOf(rule: Rule): readonly string[] {
     const names = rule.resourceNames.length > 0 ? ` named ${rule.resourceNames.join(', ')}` : ''
     if (resource === '*/*') return everyGroup ? `${everything}${names}` : `everything in ${groups}${names}`
     if (resource === '*') {
-      return everyGroup ? `everything but subresources${names}` : `every resource of ${groups}${names}`
+      return everyGroup ? `all resources (no subresources)${names}` : `all resources in ${groups}${names}`
     }
     if (resource.startsWith('*/'))
       return `${resource.slice(2)} of ${everyGroup ? 'everything' : groups}${names}`

@@ -114,7 +114,7 @@ export class Auditor {
             policy: configuration.metadata.name,
             webhook: webhook.name,
             effect: isCalled ? 'called' : 'unknown',
-            message: isCalled ? 'It would be called.' : match.reason,
+            message: isCalled ? 'The webhook would be called.' : match.reason,
             field: match.field,
             object: named(object),
           })
@@ -223,7 +223,7 @@ function validated(invocation: Invocation, run: Run, object: KubeObject): readon
   }
   const found = requestNamespace(run.request, run.world)
   if (found.type === 'missing')
-    return [{ ...about, effect: 'unknown', message: 'The namespace of the object is not there.' }]
+    return [{ ...about, effect: 'unknown', message: 'The object’s namespace does not exist.' }]
   const { variables } = compiled.expressions()
   const known = withNamespace(surroundingsOf(run, invocation, variables, param.object), found)
   const surroundings = { ...known, isBrief: true }
@@ -233,7 +233,7 @@ function validated(invocation: Invocation, run: Run, object: KubeObject): readon
   return [
     ...refusals.map(({ message, field }) => ({ ...about, effect, message, field })),
     ...ignored.map(({ message, field }) => ({ ...about, effect: 'error' as const, message, field })),
-    ...(why === null ? [] : [{ ...about, effect: 'unknown' as const, message: `It is not known: ${why}.` }]),
+    ...(why === null ? [] : [{ ...about, effect: 'unknown' as const, message: `Result unknown: ${why}.` }]),
   ]
 }
 
@@ -264,7 +264,7 @@ function mutated(
           : fieldsBetween(objects[change.before] ?? null, objects[change.after] ?? null)
       return fields.length === 0
         ? []
-        : [{ ...about, effect: 'mutated', message: `It changes ${listed(fields)}.` }]
+        : [{ ...about, effect: 'mutated', message: `Changes ${listed(fields)}.` }]
     }
     case 'denied':
       return [{ ...about, effect: 'denied', message: afterColon(status?.message ?? reason) }]

@@ -62,7 +62,7 @@ function signOf(object: KubeObject): Sign | null {
   const tests: readonly ((signature: Signature) => string)[] = [
     ({ sources = [] }) => {
       const { group } = parseApiVersion(owner)
-      return owner !== '' && sources.some(each => each.group === group) ? `owner of ${group}` : ''
+      return owner !== '' && sources.some(each => each.group === group) ? `owns API group ${group}` : ''
     },
     ({ webhook }) => {
       const hit = webhooks.map(each => stringOf(each.name)).find(each => webhook?.test(each))
@@ -77,7 +77,7 @@ function signOf(object: KubeObject): Sign | null {
     ({ service }) => {
       const names = webhooks.map(each => stringOf(fieldsOf(fieldsOf(each.clientConfig).service).name))
       const hit = names.find(each => each !== '' && service?.test(each))
-      return hit === undefined ? '' : `service ${hit}`
+      return hit === undefined ? '' : `Service ${hit}`
     },
     ({ object: named }) => (named?.test(name) ? `name ${name}` : ''),
   ]

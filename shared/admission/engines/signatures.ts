@@ -28,7 +28,7 @@ export const signatures: readonly Signature[] = [
     id: 'kyverno',
     name: 'Kyverno',
     purpose:
-      'Its policies validate, change and generate objects; it writes its webhooks itself, from the policies.',
+      'Validates, mutates and generates objects. Creates its webhooks from its policies.',
     labels: { 'webhook.kyverno.io/managed-by': /./, ...partOf(/^kyverno$/) },
     object: /^kyverno-|^kpol-/,
     webhook: /\.kyverno\.svc(-|$)/,
@@ -42,7 +42,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'gatekeeper',
     name: 'Gatekeeper',
-    purpose: 'Constraints of its templates validate objects; its mutators change them.',
+    purpose: 'Validates objects with constraints and changes them with mutators.',
     labels: { 'gatekeeper.sh/system': /^yes$/, ...partOf(/^gatekeeper$/) },
     object: /^gatekeeper-/,
     webhook: /\.gatekeeper\.sh$/,
@@ -56,7 +56,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'kubewarden',
     name: 'Kubewarden',
-    purpose: 'Each of its policies is a WebAssembly module with a webhook of its own.',
+    purpose: 'Runs each policy as a WebAssembly module with its own webhook.',
     labels: { kubewarden: /./, ...partOf(/^kubewarden$/) },
     object: /^kubewarden-|^clusterwide-|^namespaced-/,
     webhook: /\.kubewarden\.admission$/,
@@ -66,7 +66,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'istio',
     name: 'Istio',
-    purpose: 'Puts its proxy into Pods, and validates its own configuration.',
+    purpose: 'Injects the Istio proxy into Pods and validates Istio configuration.',
     labels: {
       'istio.io/rev': /./,
       'operator.istio.io/component': /./,
@@ -79,7 +79,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'linkerd',
     name: 'Linkerd',
-    purpose: 'Puts its proxy into Pods, and validates its own configuration.',
+    purpose: 'Injects the Istio proxy into Pods and validates Istio configuration.',
     labels: { 'linkerd.io/control-plane-ns': /./, 'linkerd.io/extension': /./ },
     object: /^linkerd-/,
     webhook: /\.linkerd\.io$/,
@@ -88,7 +88,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'cert-manager',
     name: 'cert-manager',
-    purpose: 'Defaults and validates certificates and issuers, and injects CA bundles for others.',
+    purpose: 'Sets defaults for and validates certificates and issuers. Injects CA bundles.',
     labels: partOf(/^(cert-manager|webhook)$/),
     object: /^cert-manager-/,
     webhook: /\.cert-manager\.io$/,
@@ -97,7 +97,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'vault',
     name: 'Vault Agent Injector',
-    purpose: 'Puts an agent into Pods that fetches secrets.',
+    purpose: 'Injects an agent that fetches Vault secrets into Pods.',
     labels: partOf(/^vault-agent-injector$/),
     object: /^vault-agent-injector|vault-secrets-webhook/,
     webhook: /^vault\.hashicorp\.com$/,
@@ -106,7 +106,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'consul',
     name: 'Consul',
-    purpose: 'Puts its proxy into Pods, and validates its own configuration.',
+    purpose: 'Injects the Istio proxy into Pods and validates Istio configuration.',
     labels: partOf(/^consul$/),
     object: /^consul-/,
     webhook: /\.consul\.hashicorp\.com$/,
@@ -114,7 +114,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'datadog',
     name: 'Datadog',
-    purpose: 'Sets the environment and libraries of its agent in Pods.',
+    purpose: 'Injects Datadog environment variables and libraries into Pods.',
     labels: partOf(/^datadog/),
     object: /^datadog-/,
     webhook: /datadog/,
@@ -123,7 +123,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'opa',
     name: 'OPA',
-    purpose: 'Asks an Open Policy Agent, whose rules are in ConfigMaps or bundles.',
+    purpose: 'Queries Open Policy Agent, which loads rules from ConfigMaps or bundles.',
     labels: partOf(/^(opa|kube-mgmt)$/),
     object: /^opa(-|$)/,
     webhook: /openpolicyagent\.org$/,
@@ -132,21 +132,21 @@ export const signatures: readonly Signature[] = [
   {
     id: 'knative',
     name: 'Knative',
-    purpose: 'Defaults and validates its own kinds; fills in the rules of its webhooks when it starts.',
+    purpose: 'Sets defaults for and validates Knative resources. Adds its webhook rules at startup.',
     labels: partOf(/^knative/),
     webhook: /\.knative\.dev$/,
   },
   {
     id: 'tekton',
     name: 'Tekton',
-    purpose: 'Defaults and validates its own kinds.',
+    purpose: 'Sets defaults for and validates Tekton resources.',
     labels: partOf(/^tekton/),
     webhook: /\.tekton\.dev$/,
   },
   {
     id: 'aws-load-balancer-controller',
     name: 'AWS Load Balancer Controller',
-    purpose: 'Adds readiness gates to Pods and a class to Services, and validates its own kinds.',
+    purpose: 'Adds readiness gates to Pods and a load balancer class to Services. Validates its custom resources.',
     labels: partOf(/^aws-load-balancer-controller$/),
     object: /^aws-load-balancer-/,
     webhook: /\.elbv2\.k8s\.aws$/,
@@ -155,14 +155,14 @@ export const signatures: readonly Signature[] = [
   {
     id: 'eks-pod-identity',
     name: 'EKS Pod Identity',
-    purpose: 'Gives Pods the credentials of an AWS role.',
+    purpose: 'Injects AWS IAM role credentials into Pods.',
     object: /^pod-identity-webhook$/,
     webhook: /\.iam-for-pods\.amazonaws\.com$|^pod-identity-webhook/,
   },
   {
     id: 'azure-workload-identity',
     name: 'Azure Workload Identity',
-    purpose: 'Gives Pods the token of an Azure identity.',
+    purpose: 'Injects Azure identity tokens into Pods.',
     labels: { 'azure-workload-identity.io/system': /./ },
     object: /^azure-wi-webhook/,
     webhook: /azure-workload-identity\.io$/,
@@ -178,7 +178,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'ingress-nginx',
     name: 'Ingress NGINX',
-    purpose: 'Validates Ingresses by writing a configuration of them.',
+    purpose: 'Validates Ingresses by generating an NGINX configuration from them.',
     labels: partOf(/^ingress-nginx$/),
     object: /^ingress-nginx-admission/,
     webhook: /\.nginx\.ingress\.kubernetes\.io$/,
@@ -186,7 +186,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'cluster-api',
     name: 'Cluster API',
-    purpose: 'Defaults and validates its own kinds.',
+    purpose: 'Sets defaults for and validates Tekton resources.',
     labels: { 'cluster.x-k8s.io/provider': /./ },
     object: /^cap[a-z]+-(mutating|validating)-webhook-configuration$/,
     webhook: /\.cluster\.x-k8s\.io$/,
@@ -194,7 +194,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'metallb',
     name: 'MetalLB',
-    purpose: 'Validates its own kinds.',
+    purpose: 'Validates its custom resources.',
     labels: partOf(/^metallb/),
     object: /^metallb-webhook/,
     webhook: /\.metallb\.io$/,
@@ -202,7 +202,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'external-secrets',
     name: 'External Secrets',
-    purpose: 'Validates its own kinds.',
+    purpose: 'Validates its custom resources.',
     labels: partOf(/^external-secrets/),
     object: /^(externalsecret|secretstore)-validate$/,
     webhook: /\.external-secrets\.io$/,
@@ -210,7 +210,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'keda',
     name: 'KEDA',
-    purpose: 'Validates its own kinds.',
+    purpose: 'Validates its custom resources.',
     labels: partOf(/^keda-/),
     object: /^keda-admission/,
     webhook: /\.keda\.sh$/,
@@ -218,7 +218,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'opentelemetry-operator',
     name: 'OpenTelemetry Operator',
-    purpose: 'Puts collectors and instrumentation into Pods, and validates its own kinds.',
+    purpose: 'Injects collectors and instrumentation into Pods. Validates its custom resources.',
     labels: partOf(/^opentelemetry-operator$/),
     object: /^opentelemetry-operator-/,
     webhook: /opentelemetry|\.kb\.io$(?<=instrumentation\.kb\.io)/,
@@ -226,7 +226,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'dapr',
     name: 'Dapr',
-    purpose: 'Puts its sidecar into Pods.',
+    purpose: 'Injects the Dapr sidecar into Pods.',
     labels: partOf(/^dapr/),
     object: /^dapr-sidecar-injector/,
     webhook: /\.dapr\.io$/,
@@ -234,7 +234,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'longhorn',
     name: 'Longhorn',
-    purpose: 'Defaults and validates its own kinds.',
+    purpose: 'Sets defaults for and validates Tekton resources.',
     labels: partOf(/^longhorn/),
     object: /^longhorn-webhook/,
     webhook: /\.longhorn\.io$/,
@@ -242,7 +242,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'crossplane',
     name: 'Crossplane',
-    purpose: 'Validates compositions and protects what is in use.',
+    purpose: 'Validates Compositions and prevents deletion of resources that are in use.',
     labels: partOf(/^crossplane$/),
     object: /^crossplane/,
     webhook: /\.crossplane\.io$/,
@@ -250,14 +250,14 @@ export const signatures: readonly Signature[] = [
   {
     id: 'authorino',
     name: 'Authorino',
-    purpose: 'Validates its own kinds.',
+    purpose: 'Validates its custom resources.',
     labels: partOf(/^authorino/),
     webhook: /authorino|\.kuadrant\.io$/,
   },
   {
     id: 'kubeflow',
     name: 'Kubeflow',
-    purpose: 'Sets defaults of Pods in its namespaces.',
+    purpose: 'Sets Pod defaults in Kubeflow namespaces.',
     labels: partOf(/^kubeflow|poddefaults/),
     webhook: /\.kubeflow\.org$/,
   },

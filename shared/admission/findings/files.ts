@@ -16,13 +16,13 @@ export interface FindingsGap {
 /** What could not be looked at: of it nothing is found, which says nothing about it. */
 export function gapsOfFindings({ sources, loading, trials }: FindingsView): readonly FindingsGap[] {
   const unread = sources.flatMap(({ kind, state, error }): readonly FindingsGap[] => {
-    if (state === 'unreadable') return [{ kind, message: error?.message ?? `${kind} may not be read.` }]
-    return state === 'loading' ? [{ kind, message: `${kind} was not read in time.` }] : []
+    if (state === 'unreadable') return [{ kind, message: error?.message ?? `No permission to list ${kind}.` }]
+    return state === 'loading' ? [{ kind, message: `Timed out loading ${kind}.` }] : []
   })
   const others = [
-    ...(loading > 0 ? [`${loading} readings were not answered in time.`] : []),
+    ...(loading > 0 ? [`Timed out waiting for data (pending requests: ${loading}).`] : []),
     ...(trials.done < trials.wanted
-      ? [`Expressions of ${trials.wanted - trials.done} policies and webhooks were not tried in time.`]
+      ? [`Timed out testing the expressions of ${trials.wanted - trials.done} policies and webhooks.`]
       : []),
   ]
   return [...unread, ...others.map(message => ({ kind: '', message }))]
@@ -70,7 +70,7 @@ export function findingsSarif(view: FindingsView, toolVersion: string): string {
   }))
   const gaps = gapsOfFindings(view).map(({ message }) => message)
   const left =
-    omitted > 0 ? [`${omitted} more findings, none graver than the last one here, are left out.`] : []
+    omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []
   return sarifLog({ toolVersion, rules, results, gaps, notes: [...left, ...notes] })
 }
 

@@ -159,7 +159,7 @@ export function serviceObject(ref: ObjectRef): FindingObject {
 
 /** e.g. `webhook a.acme.io of acme`. */
 export function namedWebhook({ webhook }: WebhookEntry): string {
-  return `Webhook ${webhook.name || `number ${webhook.index + 1}`} of ${webhook.configuration}`
+  return `Webhook ${webhook.name || `#${webhook.index + 1}`} in ${webhook.configuration}`
 }
 
 /** Refuses when it fails: Fail, which is the default. */

@@ -32,11 +32,11 @@ function servingVerdicts(serving: ServingCertificate, now: number): readonly Ver
   if (serving.state !== 'known') return []
   const [fault] = serving.faults
   if (fault !== undefined)
-    return [{ meaning: 'bad', label: fault.type === 'name' ? 'wrong name' : 'not trusted' }]
+    return [{ meaning: 'bad', label: fault.type === 'name' ? 'wrong DNS name' : 'not trusted' }]
   const { notAfter } = serving.certificate
-  if (notAfter <= now) return [{ meaning: 'bad', label: `certificate ended ${spanInWords(notAfter, now)}` }]
+  if (notAfter <= now) return [{ meaning: 'bad', label: `certificate expired ${spanInWords(notAfter, now)}` }]
   return notAfter - now < 7 * day
-    ? [{ meaning: 'warning', label: `certificate ends in ${spanInWords(notAfter, now)}` }]
+    ? [{ meaning: 'warning', label: `certificate expires in ${spanInWords(notAfter, now)}` }]
     : []
 }
 

@@ -11,12 +11,12 @@ export function servingFaults(
   if (!isTrusted)
     faults.push({
       type: 'untrusted',
-      text: `${certificate.subject || 'The certificate'} was issued by ${certificate.issuer || 'nobody'}, which is none of the bundle.`,
+      text: `${certificate.subject || 'The certificate'} was issued by ${certificate.issuer || 'an unnamed issuer'}, which is not in the CA bundle.`,
     })
   if (!certificate.names.some(name => isNameFor(name, serverName)))
     faults.push({
       type: 'name',
-      text: `The API server calls ${serverName}; the certificate is for ${certificate.names.slice(0, 6).join(', ') || 'no name'}.`,
+      text: `The API server calls ${serverName}, but the certificate is valid for ${certificate.names.slice(0, 6).join(', ') || 'no DNS names'}.`,
     })
   return faults
 }

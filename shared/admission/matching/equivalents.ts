@@ -40,7 +40,7 @@ export function equivalentsOf(request: TraceRequest, world: World): Equivalents 
   if (definition !== undefined)
     return { others: definedEquivalents(definition, resource, subresource), why: '' }
   const others = servedEquivalents(request, world)
-  return { others, why: why === '' ? '' : `${why}, whose versions count as one` }
+  return { others, why: why === '' ? '' : `${why}, so its equivalent versions are unknown` }
 }
 
 function servedEquivalents({ resource, subresource }: TraceRequest, world: World): readonly Equivalent[] {

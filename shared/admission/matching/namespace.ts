@@ -13,9 +13,9 @@ export function namespaceOf(name: string, world: World): NamespaceFound {
   const known = world.objects({ group: '', version: 'v1', kind: 'Namespace', namespace: '', name })
   const namespace = itemsOf(known).find(item => fieldsOf(item.metadata).name === name)
   if (namespace !== undefined) return { type: 'found', namespace }
-  if (known.state === 'loading') return { type: 'unknown', reason: `namespace ${name} is being read` }
+  if (known.state === 'loading') return { type: 'unknown', reason: `namespace ${name} is still loading` }
   if (gapOf(known) !== null || known.state === 'notServed')
-    return { type: 'unknown', reason: `namespace ${name} cannot be read` }
+    return { type: 'unknown', reason: `namespace ${name} could not be loaded` }
   const message = `namespaces "${name}" not found`
   return { type: 'missing', status: { code: 404, reason: 'NotFound', message } }
 }

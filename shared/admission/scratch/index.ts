@@ -203,12 +203,12 @@ function paramsOf(
   )
   const [first] = invocations
   if (first === undefined)
-    return { object: null, assumptions: ['No parameter is found for the request: `params` is null.'] }
+    return { object: null, assumptions: ['No parameter matches the request, so `params` is null.'] }
   const named = first.param.name === '' ? 'null' : first.param.name
   return {
     object: first.param.object,
     assumptions: [
-      `\`params\` is ${named}, by binding ${first.binding.name}${invocations.length > 1 ? `; there are ${invocations.length - 1} more` : ''}.`,
+      `\`params\` is ${named}, from binding ${first.binding.name}${invocations.length > 1 ? ` (${invocations.length - 1} more not used)` : ''}.`,
     ],
   }
 }
@@ -259,12 +259,12 @@ function resultOf(outcome: Outcome, telling: Telling): EvaluatedExpression['resu
       return { type: 'error', message: telling.message(outcome.message) }
     case 'unanswered': {
       if (telling.isHidden)
-        return { type: 'unknown', why: 'Whether a user whom a Secret may name has the right is not known.' }
+        return { type: 'unknown', why: 'The result of an authorizer check is unknown. Details are hidden because they may come from a Secret.' }
       const { question } = outcome
       const about = question.kind === 'path' ? question.path : question.resource.resource
       return {
         type: 'unknown',
-        why: `Whether ${question.subject.username} may ${question.verb} ${about} is not known.`,
+        why: `Cannot determine whether ${question.subject.username} can ${question.verb} ${about}.`,
       }
     }
   }

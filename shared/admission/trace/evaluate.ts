@@ -108,12 +108,12 @@ function evaluated(outcome: Outcome, compiled: Compiled, telling: Telling, field
     }
     default: {
       if (telling.isHidden) {
-        const why = 'whether a user whom a Secret may name has the right is not known'
+        const why = 'an authorizer check has no result (details hidden because they may come from a Secret)'
         return { type: 'unknown', why, trace: { field, source, result: { type: 'unknown', why } } }
       }
       const { question } = outcome
       const about = question.kind === 'path' ? question.path : question.resource.resource
-      const why = `whether ${question.subject.username} may ${question.verb} ${about} is not known`
+      const why = `cannot determine whether ${question.subject.username} can ${question.verb} ${about}`
       return { type: 'unknown', why, trace: { field, source, result: { type: 'unknown', why } } }
     }
   }

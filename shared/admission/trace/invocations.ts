@@ -88,9 +88,9 @@ export function matchPolicies(flavour: PolicyFlavour, run: Run): readonly Item[]
 
 /** Why there may be bindings that are not known; null where all are. */
 function missingOf(known: Known): string | null {
-  if (known.state === 'loading') return 'its bindings are not read yet'
+  if (known.state === 'loading') return 'the bindings are still loading'
   const gap = gapOf(known)
-  return gap === null ? null : `not all bindings could be read (${gap.message})`
+  return gap === null ? null : `some bindings could not be loaded (${gap.message})`
 }
 
 interface Bindings {
@@ -102,13 +102,13 @@ function matchOne(compiled: CompiledPolicy, { bindings, missing }: Bindings, run
   const { policy } = compiled
   const { world, request } = run
   if (bindings.length === 0 && missing === null) {
-    const reason = 'No binding names it, and a policy without a binding does nothing.'
+    const reason = 'The policy has no binding, so it has no effect.'
     return [{ type: 'step', step: policyStep(policy, null, { outcome: 'notMatched', reason }) }]
   }
   const match = matchPolicy(policy, request, world)
   if (match.type !== 'matched') return [unmatched(policy, null, match, run)]
   if (bindings.length === 0) {
-    const reason = `It is not known whether a binding puts it to use: ${missing ?? 'none is known'}.`
+    const reason = `Cannot determine whether the policy has a binding: ${missing ?? 'none was found'}.`
     return [{ type: 'step', step: policyStep(policy, null, { outcome: 'unknown', reason }) }]
   }
   const kind = paramKindOf(policy, world)
@@ -135,7 +135,7 @@ function matchOneBinding({ compiled, binding, match, kind }: Bound, run: Run): r
     case 'error':
       return [configured(policy, binding, found.message, dependsOnContent)]
     case 'unknown': {
-      const reason = `It is not known what it decides: ${found.why}.`
+      const reason = `Result unknown: ${found.why}.`
       return [
         {
           type: 'step',
@@ -145,7 +145,7 @@ function matchOneBinding({ compiled, binding, match, kind }: Bound, run: Run): r
     }
     default: {
       if (found.params.length === 0) {
-        const reason = 'No parameter is found, and its parameterNotFoundAction lets the request pass.'
+        const reason = 'No parameter was found, and parameterNotFoundAction allows the request.'
         return [
           {
             type: 'step',

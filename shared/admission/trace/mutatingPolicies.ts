@@ -40,7 +40,7 @@ export function runMutatingPolicies(run: Run, passes: Passes, round: 0 | 1): voi
   const invocations = items.flatMap(item => (item.type === 'invocation' ? [item.invocation] : []))
   if (round === 0) for (const item of items) if (item.type === 'step') pass.note(item.step)
   if (invocations.length > 1)
-    run.assume('The server evaluates policies in no specified order; here mutating policies go by name.')
+    run.assume('Mutating policies are shown in name order. The API server does not guarantee an order.')
   pass.invoke(invocations)
   pass.end()
 }
@@ -108,7 +108,7 @@ class Pass {
     })
     if (this.#run.ended !== null) return
     const field = binding === null ? 'spec.paramKind' : 'spec.paramRef'
-    const reason = `It is not configured properly: ${text}.`
+    const reason = `The policy is misconfigured: ${text}.`
     this.note(policyStep(policy, binding, { ...outcome, reason, field }))
   }
 
@@ -155,7 +155,7 @@ class Pass {
     if (left !== null && !sameJson(run.object, left)) run.change(left)
     if ([...this.#views.values()].some(view => view !== last && view.isChanged))
       run.assume(
-        'Mutating policies match through different versions of the kind, of which the server takes over the last alone: what was changed through others is lost.',
+        'Mutating policies match different API versions of this kind. The API server keeps only the changes made in the last version used.',
       )
     if (!last.isChanged) return
     this.#passes.policies.requireAll()
@@ -201,7 +201,7 @@ class Pass {
       return
     }
     if (found.type === 'missing') {
-      const reason = 'The namespace of the request is not there, which ends it whatever the failure policy.'
+      const reason = 'The namespace does not exist, so the request fails regardless of failurePolicy.'
       this.note(stepOf({ outcome: 'denied', reason, status: found.status }))
       run.end(found.status, byPolicy(policy.policy))
       return
@@ -238,7 +238,7 @@ class Pass {
       return stepOf({
         ...outcome,
         ...sure,
-        reason: `A match condition cannot be evaluated: ${conditions.message}`,
+        reason: `Failed to evaluate a match condition: ${conditions.message}`,
         field,
         expressions: traces,
       })
@@ -250,7 +250,7 @@ class Pass {
       return stepOf({
         outcome: 'skipped',
         ...sure,
-        reason: `Its match condition ${conditions.name} is false.`,
+        reason: `Match condition ${conditions.name} is false.`,
         field,
         expressions: traces,
       })
@@ -259,7 +259,7 @@ class Pass {
       const field = `spec.matchConditions[${conditions.index}].expression`
       return stepOf({
         outcome: 'unknown',
-        reason: `It is not known whether it applies: ${conditions.why}.`,
+        reason: `Cannot determine whether the policy applies: ${conditions.why}.`,
         field,
         expressions: traces,
       })
@@ -282,8 +282,8 @@ class Pass {
     const { policy: compiled, binding, kind, param } = invocation
     const { policy } = compiled
     const run = this.#run
-    if (view === null) return { outcome: 'skipped', reason: 'There is no object to change.' }
-    if (!run.request.isObjectKnown) return unknownChange('the object is not given')
+    if (view === null) return { outcome: 'skipped', reason: 'The request has no object to mutate.' }
+    if (!run.request.isObjectKnown) return unknownChange('no object was provided')
     if (typeof view === 'string') return unknownChange(view)
     this.#last = view
     const before = view.object
@@ -305,7 +305,7 @@ class Pass {
       if (taken?.type === 'failed') failures.push({ message: taken.message, field })
       if (taken?.type !== 'ended') continue
       run.end(taken.status, byPolicy(policy), isCertain)
-      const reason = `It ends the request whatever its failure policy: ${taken.status.message}`
+      const reason = `The request fails regardless of failurePolicy: ${taken.status.message}`
       return { outcome: 'denied', reason, field, status: taken.status, expressions }
     }
     return { ...this.#summary(policy, binding.name, { before, view, failures, isCertain }), expressions }
@@ -346,16 +346,16 @@ class Pass {
     if (first === undefined)
       return isChanged
         ? { outcome: 'mutated', reason: changeWords(before, view.object), ...change }
-        : { outcome: 'passed', reason: 'It runs and changes nothing.' }
+        : { outcome: 'passed', reason: 'The policy makes no changes.' }
     const statuses = failures.map(({ message }) =>
       this.#fail(policy, binding, { message, reason: 'Invalid', isCertain }),
     )
     const { outcome, status } = statuses[0] ?? { outcome: 'error' as const }
-    const kept = isChanged ? ' What other mutations of it changed stays.' : ''
-    const ignored = outcome === 'error' ? ', which its failure policy ignores' : ''
+    const kept = isChanged ? ' Changes from the policy’s other mutations are kept.' : ''
+    const ignored = outcome === 'error' ? ' (ignored by failurePolicy)' : ''
     return {
       outcome,
-      reason: `A mutation fails${ignored}: ${first.message}.${kept}`,
+      reason: `A mutation failed${ignored}: ${first.message}.${kept}`,
       field: first.field,
       ...(status === undefined ? {} : { status }),
       ...change,
@@ -377,7 +377,7 @@ class Pass {
 
 const unknownChange = (why: string): Pick<TraceStep, 'outcome' | 'reason'> => ({
   outcome: 'unknown',
-  reason: `It runs; what it changes is not known: ${why}.`,
+  reason: `The policy runs, but its changes are unknown: ${why}.`,
 })
 
 function reads({ policy }: Invocation): boolean {

@@ -108,7 +108,7 @@ class Turn {
         run.wait(webhook.timeoutSeconds.value)
         this.#doubt()
         run.assume(
-          `What follows ${wordsOf(this.#hook)} is told as if it left the object as it is and let it pass.`,
+          `Later steps assume that ${wordsOf(this.#hook)} allows the request without changing the object.`,
         )
         return false
       }
@@ -145,7 +145,7 @@ class Turn {
       `failed-open.mutation.webhook.admission.k8s.io/round_${round}_index_${position}`,
       webhook.name,
     )
-    const reason = `Its failure policy ignores that the call fails: ${text}`
+    const reason = `The call fails, but failurePolicy is Ignore: ${text}`
     this.#tell({ outcome: 'error', reason, certainty: this.#certainty(isAnswered) })
     return false
   }
@@ -174,14 +174,14 @@ class Turn {
     if (result.type === 'failed') {
       this.#end(
         internalError(result.message),
-        `Its patch does not apply, whatever its failure policy: ${result.message}`,
+        `The webhook’s patch cannot be applied, so the request fails regardless of failurePolicy: ${result.message}`,
         true,
       )
       return false
     }
     const { document } = result
     if (typeof document !== 'object' || document === null || !isJsonObject(document)) {
-      const text = 'the patched document is no object'
+      const text = 'the patched document is not an object'
       this.#end(internalError(text), text, true)
       return false
     }
@@ -189,7 +189,7 @@ class Turn {
     if (decoded.type === 'failed') {
       this.#end(
         internalError(decoded.message),
-        `What its patch makes cannot be decoded: ${decoded.message}`,
+        `The patched object cannot be decoded: ${decoded.message}`,
         true,
       )
       return false
@@ -199,7 +199,7 @@ class Turn {
     if (back === null) {
       this.#tell({
         outcome: 'unknown',
-        reason: 'What it changed is not known: it was handed over in another version.',
+        reason: 'The webhook’s changes are unknown because it received a different API version.',
       })
       this.#doubt()
       return false
@@ -225,7 +225,7 @@ class Turn {
 
   #passed(mutated: boolean): boolean {
     this.#annotate('mutation', { mutated })
-    this.#tell({ outcome: 'passed', reason: 'It lets the request pass.', certainty: this.#certainty(true) })
+    this.#tell({ outcome: 'passed', reason: 'The webhook allows the request.', certainty: this.#certainty(true) })
     return mutated
   }
 

@@ -81,7 +81,7 @@ function applyPatch(value: Value, { object, schema }: Mutating, { kind }: Reques
   const result = applyJsonPatch(object, operations, { testFailureIsNoError: true })
   if (result.type !== 'patched') return failed(`JSON Patch: ${result.message}`)
   if (!isJsonObject(result.document))
-    return { type: 'ended', status: internalError('the patched document is no object') }
+    return { type: 'ended', status: internalError('the patched document is not an object') }
   // A custom resource has no type that fields could be missing from.
   const isTyped = schema.state === 'known' && !isCustomGroup(kind.group)
   const unknown = isTyped ? unknownField(schema, object, result.document) : null
@@ -90,7 +90,7 @@ function applyPatch(value: Value, { object, schema }: Mutating, { kind }: Reques
 }
 
 const panicText =
-  'The API server panics and drops the connection without an answer: the value of a JSONPatch is a list or map with an Object in it that stands in no other Object (kubernetes/kubernetes#142181).'
+  'The API server panics and drops the connection: a JSONPatch value is a list or map of Object values that is not inside another Object (kubernetes/kubernetes#142181).'
 
 function unknownField(
   schema: Extract<SchemaKnown, { state: 'known' }>,
@@ -141,7 +141,7 @@ function applyConfiguration(value: Value, { object, schema }: Mutating, request:
       `error applying patch: failed to convert patch object to typed object: no corresponding type for ${kindText(request.kind)}`,
     )
   if (schema.state !== 'known')
-    return { type: 'unknown', why: 'the schema that it is merged by is not there' }
+    return { type: 'unknown', why: 'the schema needed for the merge is unavailable' }
   const { apiVersion = '', kind = '' } = object
   const result = mergeApplyConfiguration(object, { ...configuration, apiVersion, kind }, schema)
   if (result.type === 'merged') return { type: 'mutated', object: result.document }

@@ -45,12 +45,12 @@ export function paramKindOf({ paramKind }: Policy, world: World): ParamKindFound
   if (resource !== undefined) return { type: 'served', resource }
   const { group, version } = parseApiVersion(paramKind.apiVersion)
   if (failedGroups.has(group) || isPartial === true)
-    return { type: 'unknown', why: `it is not known whether the server offers ${kindWords(paramKind)}` }
+    return { type: 'unknown', why: `cannot determine whether the API server serves ${kindWords(paramKind)}` }
   const kind = kindText({ group, version, kind: paramKind.kind })
   return { type: 'error', message: `failed to find resource referenced by paramKind: '${kind}'` }
 }
 
-const kindWords = ({ apiVersion, kind }: ParamKind): string => `${kind} of ${apiVersion}`
+const kindWords = ({ apiVersion, kind }: ParamKind): string => `${kind} (${apiVersion})`
 
 const onlyNull: ParamsFound = { type: 'params', params: [{ object: null, name: '' }] }
 
@@ -96,7 +96,7 @@ function lookedUp(resource: ResourceInfo, { paramRef, namespace }: Lookup, world
   }
   const known = world.objects({ group, version, kind, namespace, name })
   if (known.state === 'loading')
-    return { type: 'unknown', why: `the ${kind} of its parameters is being read` }
+    return { type: 'unknown', why: `the ${kind} parameters are still loading` }
   const found = itemsOf(known).filter(item => {
     const identity = identityOf(item)
     if (identity.namespace !== namespace) return false
@@ -104,7 +104,7 @@ function lookedUp(resource: ResourceInfo, { paramRef, namespace }: Lookup, world
     return isEmptySelector(selector) || selectorMatches(selector, identity.labels) === true
   })
   const isWhole = known.state === 'notServed' || gapOf(known) === null || (name !== '' && found.length > 0)
-  if (!isWhole) return { type: 'unknown', why: `the ${kind} of its parameters cannot be read` }
+  if (!isWhole) return { type: 'unknown', why: `the ${kind} parameters could not be loaded` }
   if (found.length === 0 && paramRef.notFoundAction === 'Deny')
     return {
       type: 'error',
@@ -125,5 +125,5 @@ const byName = (one: Param, other: Param): number =>
 /** What is taken for granted of parameters of a built-in kind; null for others. */
 export function paramAssumption(kind: ParamKindFound): string | null {
   if (kind.type !== 'served' || isCustomGroup(kind.resource.group)) return null
-  return `The server’s own copy of each ${kind.resource.kind} is up to date: once no binding has used a built-in kind for parameters, the server follows it no more until it starts again.`
+  return `The API server’s cache of ${kind.resource.kind} parameters is assumed to be current. If the last binding that uses a built-in kind is removed, the API server stops watching that kind until it restarts.`
 }

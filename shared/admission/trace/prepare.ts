@@ -19,7 +19,7 @@ export function prepareObject(run: Run): void {
   const prepared = prepare(named, run)
   if (sameJson(object, prepared)) return
   const change = run.change(prepared)
-  const reason = 'Its strategy fills in what the server itself decides, before anything validating is asked.'
+  const reason = 'The API server sets system-managed fields before validation.'
   run.add({ ...schemaStep, kind: request.kind.kind, outcome: 'mutated', reason, change })
 }
 
@@ -34,12 +34,12 @@ export function storeObject(run: Run): void {
   const common = { ...schemaStep, kind: request.kind.kind }
   if (problem !== undefined) {
     const status = { code: 500, reason: '', message: problem.message }
-    const reason = `It cannot be converted to the version that is stored: ${problem.message}`
+    const reason = `The object cannot be converted to the storage version: ${problem.message}`
     run.add({ ...common, outcome: 'denied', reason, status })
-    run.end(status, 'the storage')
+    run.end(status, 'storage conversion')
   } else if (!sameJson(object, stored)) {
     const reason =
-      'It is stored without what its kind does not have and without what is empty in its metadata.'
+      'Unknown fields and empty metadata fields are removed before the object is stored.'
     run.add({ ...common, outcome: 'mutated', reason, change: run.change(stored) })
   }
 }
@@ -79,7 +79,7 @@ function withName(object: JsonObject, run: Run): JsonObject {
   if (prefix === '' || stringOf(metadata.name) !== '') return object
   const name = `${prefix}xxxxx`
   run.rename(name)
-  run.assume('The server makes up the last five characters of the name; they are shown as xxxxx.')
+  run.assume('The API server generates the last five characters of the name, shown here as xxxxx.')
   return withMetadata(object, { name })
 }
 

@@ -146,7 +146,7 @@ export class Run {
 
   /** What a step says that is not reached any more. */
   notReached(): string {
-    return `It is not reached: ${this.#ended?.by ?? 'something before it'} ended the request.`
+    return `Not reached: the request was stopped by ${this.#ended?.by ?? 'an earlier step'}.`
   }
 
   finish(): Trace {
@@ -220,7 +220,7 @@ export function unlessChanged(
 ): Pick<TraceStep, 'reason'> & Partial<Pick<TraceStep, 'certainty'>> {
   if (!dependsOnContent || contentDoubt === null) return { reason }
   const sentence = reason.endsWith('.') ? reason : `${reason}.`
-  return { reason: `${sentence} It may be otherwise: ${contentDoubt}.`, certainty: 'unknown' }
+  return { reason: `${sentence} The result could differ because ${contentDoubt}.`, certainty: 'unknown' }
 }
 
 /** What may follow from a webhook whose answer is not known. */

@@ -55,10 +55,10 @@ export function decodeObject(run: Run): void {
   if (known.type === 'custom') decodeCustom(known.custom, object, run)
   else if (known.type === 'builtIn') decodeBuiltIn(object, run)
   else {
-    run.assume(`Defaults of ${request.kind.kind} are not filled in: ${known.why}.`)
+    run.assume(`Defaults for ${request.kind.kind} are not applied: ${known.why}.`)
     if (known.isAggregated)
       run.assume(
-        `${request.kind.kind} is served by an API server of its own, whose admission is taken to be configured by the same objects.`,
+        `${request.kind.kind} is served by an aggregated API server, which is assumed to use the same admission configuration.`,
       )
   }
 }
@@ -107,7 +107,7 @@ function decoded(object: JsonObject, run: Run): void {
   run.add(
     stepOf(run, {
       outcome: 'mutated',
-      reason: 'It is decoded: defaults are filled in, and fields that its kind does not have are dropped.',
+      reason: 'Defaults are applied and unknown fields are dropped.',
       change,
     }),
   )
@@ -126,7 +126,7 @@ function refuse(problems: readonly FieldProblem[], run: Run): boolean {
   run.add(
     stepOf(run, { outcome: 'denied', reason: first?.message ?? status.message, status, certainty, ...field }),
   )
-  run.end(status, `the schema of ${kind.kind}`, certainty === 'predicted')
+  run.end(status, `the ${kind.kind} schema`, certainty === 'predicted')
   return true
 }
 
@@ -140,7 +140,7 @@ export function validateObject(run: Run): void {
     run.add(
       stepOf(run, {
         outcome: 'unknown',
-        reason: 'Whether the object is valid depends on its content, which is not given.',
+        reason: 'Provide an object to validate it against the schema.',
       }),
     )
     return
@@ -151,7 +151,7 @@ export function validateObject(run: Run): void {
   else if (known.type === 'builtIn') validateBuiltIn(object, run)
   else
     run.add(
-      stepOf(run, { outcome: 'unknown', reason: `Whether the object is valid is not known: ${known.why}.` }),
+      stepOf(run, { outcome: 'unknown', reason: `Cannot validate the object: ${known.why}.` }),
     )
 }
 
@@ -160,7 +160,7 @@ function validateCustom(custom: CustomKind, object: JsonObject, run: Run): void 
   const { errors, warnings } = custom.validateAll(object, oldObject, subresource)
   for (const warning of warnings) run.warn(warning)
   if (refuse(errors, run)) return
-  const reason = 'The object is valid by the schema of its definition and the rules in it.'
+  const reason = 'The object passes the CRD’s schema and validation rules.'
   run.add(stepOf(run, { outcome: 'passed', reason }))
 }
 
@@ -179,20 +179,20 @@ function validateBuiltIn(object: JsonObject, run: Run): void {
       run.add(
         stepOf(run, {
           outcome: 'passed',
-          reason: 'The object is valid by the schema that the server publishes.',
+          reason: 'The object passes the API server’s OpenAPI schema.',
         }),
       )
       return
     }
     case 'none':
-      run.assume(`The server publishes no schema of ${request.kind.kind}: the object is taken as valid.`)
+      run.assume(`The API server publishes no schema for ${request.kind.kind}, so the object is assumed to be valid.`)
       return
     default: {
-      const why = schema.state === 'loading' ? 'is being read' : 'cannot be read'
+      const why = schema.state === 'loading' ? 'is still loading' : 'could not be loaded'
       run.add(
         stepOf(run, {
           outcome: 'unknown',
-          reason: `Whether the object is valid is not known: the schema of ${request.kind.kind} ${why}.`,
+          reason: `Cannot validate the object: the ${request.kind.kind} schema ${why}.`,
         }),
       )
     }

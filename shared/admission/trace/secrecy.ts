@@ -26,7 +26,7 @@ export interface Telling {
 /** Stands in brackets behind a part of an expression. */
 const hidden = 'hidden'
 /** Stands for a text that was made of a Secret. */
-export const hiddenText = '(hidden: it may hold a value of a Secret)'
+export const hiddenText = '(hidden: may contain a Secret value)'
 /** Digits of a number that is told all the same: no size of a Secret has more. */
 const mostDigits = 7
 

@@ -32,14 +32,14 @@ export function serviceFault(webhook: Webhook, world: World): ServiceFault | nul
   const url = `${callAddress(webhook)}${path === '' ? '/' : ''}?timeout=${webhook.timeoutSeconds.value}s`
   const faultOf = (why: string, what: string): ServiceFault => ({
     message: `Post "${url}": ${why}`,
-    assumption: `Calls of webhook ${webhook.name} fail for as long as Service ${namespace}/${name} ${what}.`,
+    assumption: `Calls to webhook ${webhook.name} fail while Service ${namespace}/${name} ${what}.`,
   })
-  if (service.state === 'missing') return faultOf(`service "${name}" not found`, 'is not there')
+  if (service.state === 'missing') return faultOf(`service "${name}" not found`, 'does not exist')
   if (service.state !== 'exists' || service.externalName !== '') return null
   if (service.servicePort === null)
     return faultOf(`no service port ${port.value} found for service "${name}"`, `has no port ${port.value}`)
   const isUnread =
     service.slicesError !== null || service.slicesState === 'loading' || service.slicesState === 'unreadable'
   if (isUnread || service.ready > 0) return null
-  return faultOf(`no endpoints available for service "${name}"`, 'has no ready endpoint')
+  return faultOf(`no endpoints available for service "${name}"`, 'has no ready endpoints')
 }

@@ -10,7 +10,7 @@ export function staleText(stale: ReadonlyMap<string, number>): string {
   const more = kinds.length - mostNamed
   const named = `${kinds.slice(0, mostNamed).join(', ')}${more > 0 ? ` and ${more} more kinds` : ''}`
   const since = Math.min(...stale.values())
-  return `The connection is lost: ${named} ${kinds.length === 1 ? 'is' : 'are'} as of ${clockText(since)}, and may have changed since.`
+  return `Connection lost. Data for ${named} is from ${clockText(since)} and may be out of date.`
 }
 
 /** `2026-03-01 17:03:22 UTC`; of what is no time only that. */

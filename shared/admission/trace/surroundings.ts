@@ -34,7 +34,7 @@ export function surroundingsOf(
   const object = converted ?? handedOver('object', request.object, as, request, world, unknowns)
   const oldObject = handedOver('oldObject', request.oldObject, as, request, world, unknowns)
   if (!request.isObjectKnown) {
-    const why = 'it depends on the content of the object, which is not given'
+    const why = 'no object was provided'
     unknowns.set('object', why).set('oldObject', why)
   }
   const input: AdmissionInput = {

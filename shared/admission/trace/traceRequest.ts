@@ -41,7 +41,7 @@ export function traceRequest(request: TraceRequest, world: World, options: Trace
   storeObject(run)
   for (const assumption of assumedPlugins(request)) run.assume(assumption)
   run.assume(
-    'The server knows all objects as they are here: of changed policies it learns within about a second, of webhooks sooner.',
+    'The API server is assumed to have the configuration shown here. Policy changes take about a second to apply, and webhook changes less.',
   )
   return run.finish()
 }
@@ -51,7 +51,7 @@ function refusesConnection(run: Run): boolean {
   const { operation, dryRun } = run.request
   if (operation !== 'CONNECT' || !dryRun || run.ended !== null) return false
   const status = { code: 400, reason: 'BadRequest', message: 'dryRun is not supported' }
-  const reason = 'A connection cannot be tried by a dry run.'
+  const reason = 'CONNECT requests do not support dry run.'
   run.add({
     phase: 'builtIn',
     kind: 'dryRun',

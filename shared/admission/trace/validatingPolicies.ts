@@ -58,7 +58,7 @@ function end(denials: readonly Denial[], run: Run): void {
   const messages = new Set(denials.map(each => each.status.message))
   if (messages.size > 1)
     run.assume(
-      'Several policies deny the request. The server reports the first that it evaluated, in no specified order; here it is the first by name.',
+      'Several policies deny the request. The first by name is shown, but the API server may report any of them.',
     )
   const certain = denials.find(each => each.isCertain)
   const shown = certain ?? first
@@ -72,13 +72,13 @@ function configurationDenial(error: ConfigurationError, run: Run): Denial | null
   const text = configurationText(error)
   const field = binding === null ? 'spec.paramKind' : 'spec.paramRef'
   if (policy.failurePolicy.value === 'Ignore') {
-    const reason = `It is not configured properly (${text}), which its failure policy ignores.`
+    const reason = `The policy is misconfigured (${text}), but failurePolicy is Ignore.`
     run.add(policyStep(policy, binding, { outcome: 'error', reason, field }))
     return null
   }
   const status = statusOf(policy, binding?.name ?? null, { message: text, reason: 'Invalid' }, run)
   const isCertain = run.contentDoubt === null || !error.dependsOnContent
-  const reason = `It is not configured properly, which denies the request whatever the binding’s actions: ${text}.`
+  const reason = `The policy is misconfigured, so the request is denied regardless of validationActions: ${text}.`
   run.add(
     policyStep(policy, binding, {
       outcome: 'denied',
@@ -114,7 +114,7 @@ function evaluateInvocation(
   const found = requestNamespace(run.request, run.world)
   const param_ = param.name === '' ? {} : { param: param.name }
   if (found.type === 'missing') {
-    const reason = 'The namespace of the request is not there, which ends it whatever the failure policy.'
+    const reason = 'The namespace does not exist, so the request fails regardless of failurePolicy.'
     run.add(policyStep(policy, binding, { outcome: 'denied', reason, status: found.status, ...param_ }))
     run.end(found.status, byPolicy(policy))
     return []
@@ -164,7 +164,7 @@ function judged(
   const stepOf = (rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): TraceStep =>
     policyStep(policy, binding, { expressions, ...matchedAs, ...rest })
   if (conditions.type === 'false') {
-    const reason = `Its match condition ${conditions.name} is false.`
+    const reason = `Match condition ${conditions.name} is false.`
     const field = `spec.matchConditions[${conditions.index}].expression`
     return { step: stepOf({ outcome: 'skipped', reason, field }), denials: [] }
   }
@@ -173,7 +173,7 @@ function judged(
     return {
       step: stepOf({
         outcome: 'unknown',
-        reason: `It is not known whether it applies: ${conditions.why}.`,
+        reason: `Cannot determine whether the policy applies: ${conditions.why}.`,
         field,
       }),
       denials: [],
@@ -190,18 +190,18 @@ function judged(
   }
   if (decided.unknown !== null)
     return {
-      step: stepOf({ outcome: 'unknown', reason: `It is not known what it decides: ${decided.unknown}.` }),
+      step: stepOf({ outcome: 'unknown', reason: `Result unknown: ${decided.unknown}.` }),
       denials: [],
     }
   const [refusal] = refusals
   if (refusal !== undefined) {
     const outcome = binding.validationActions.includes('Warn') ? 'warned' : 'audited'
-    const reason = `${sentenceOf(refusal.message)} The binding’s actions (${binding.validationActions.join(', ')}) let the request pass.`
+    const reason = `${sentenceOf(refusal.message)} The binding’s actions (${binding.validationActions.join(', ')}) allow the request.`
     return { step: stepOf({ outcome, reason, field: refusal.field }), denials: [] }
   }
   const [error] = ignored
   if (error !== undefined) {
-    const reason = `It cannot be evaluated, which its failure policy ignores: ${error.message}`
+    const reason = `Evaluation failed, but failurePolicy is Ignore: ${error.message}`
     return { step: stepOf({ outcome: 'error', reason, field: error.field }), denials: [] }
   }
   return { step: stepOf({ outcome: 'passed', reason: passedReason(policy) }), denials: [] }
@@ -211,10 +211,10 @@ function judged(
 const sentenceOf = (text: string): string => (/[.!?…:]$/.test(text) ? text : `${text}.`)
 
 function passedReason({ validations }: Policy): string {
-  if (validations.length === 0) return 'It has no validations.'
+  if (validations.length === 0) return 'The policy has no validations.'
   return validations.length === 1
-    ? 'Its validation is true.'
-    : `All ${validations.length} validations are true.`
+    ? 'The validation passes.'
+    : `All ${validations.length} validations pass.`
 }
 
 interface OneDenial {

@@ -39,7 +39,7 @@ export function runValidatingWebhooks(run: Run): void {
   if (first === undefined) return
   if (rejections.length > 1)
     run.assume(
-      'Several validating webhooks reject the request. The server reports the one that answers first; here it is the first in order.',
+      'Several validating webhooks deny the request. The first in order is shown, but the API server reports whichever responds first.',
     )
   const certain = rejections.find(each => each.isCertain)
   const shown = certain ?? first
@@ -74,12 +74,12 @@ function callOne(hook: CompiledWebhook, selection: Chosen, position: number, run
       if (webhook.failurePolicy.value !== 'Ignore')
         return reject(internalError(text), text, called.isAnswered)
       run.annotate(`failed-open.validating.webhook.admission.k8s.io/round_0_index_${position}`, webhook.name)
-      const reason = `Its failure policy ignores that the call fails: ${text}`
+      const reason = `The call fails, but failurePolicy is Ignore: ${text}`
       tell({ outcome: 'error', reason, certainty: certaintyOf(called.isAnswered) })
       return []
     }
     default:
-      tell({ outcome: 'passed', reason: 'It lets the request pass.', certainty: certaintyOf(true) })
+      tell({ outcome: 'passed', reason: 'The webhook allows the request.', certainty: certaintyOf(true) })
       return []
   }
 }

@@ -19,12 +19,12 @@ export function kindOf({ resource, kind }: TraceRequest, world: World): KindKnow
   if (!isCustomGroup(resource.group) || !isCustomGroup(kind.group)) return { type: 'builtIn' }
   const { name, definition, isAbsent, why: notKnown } = customDefinition(resource, world)
   if (definition === undefined) {
-    const why = isAbsent ? `${kind.kind} is served by an API server of its own` : notKnown
+    const why = isAbsent ? `${kind.kind} is served by an aggregated API server` : notKnown
     return { type: 'unknown', why, isAggregated: isAbsent }
   }
   const custom = readDefinition(definition, kind.version, { minor: world.minor })
   if (custom !== null) return { type: 'custom', custom, definition: name }
-  const why = `CustomResourceDefinition ${name} has no usable version ${kind.version}`
+  const why = `CRD ${name} has no usable version ${kind.version}`
   return { type: 'unknown', why, isAggregated: false }
 }
 
@@ -51,8 +51,8 @@ export function convertedTo(
         ? convertible(known.custom, object, to.version)
         : null
   if (found !== null) return { type: 'converted', object: found }
-  const why = known.type === 'unknown' ? known.why : 'what it is converted to is not known here'
-  return { type: 'unknown', why: `the object is handed over as ${to.group}/${to.version}, and ${why}` }
+  const why = known.type === 'unknown' ? known.why : 'the result of the conversion is unknown'
+  return { type: 'unknown', why: `the object is converted to ${to.group}/${to.version}, and ${why}` }
 }
 
 /**

@@ -51,7 +51,7 @@ export function call(
   const hasSideEffects = webhook.sideEffects.value !== 'None' && webhook.sideEffects.value !== 'NoneOnDryRun'
   if (request.dryRun && hasSideEffects) {
     const status = badRequest(`admission webhook ${JSON.stringify(name)} does not support dry run`)
-    const reason = `It has side effects (${webhook.sideEffects.value || 'not said'}), which a dry run may not cause; its failure policy does not matter.`
+    const reason = `sideEffects is ${webhook.sideEffects.value || 'not set'}, so dry runs are rejected regardless of failurePolicy.`
     return { type: 'rejected', status, reason, isAnswered: false }
   }
   if (!webhook.reviewVersions.value.some(version => version === 'v1' || version === 'v1beta1')) {
@@ -127,8 +127,8 @@ function rejection(
 const requestSeconds = 34
 
 const late = branch(
-  'it and the webhooks before it take all their time',
-  `After ${requestSeconds} seconds the request ends with 504, whatever their failure policies: Timeout: request did not complete within requested timeout - context deadline exceeded`,
+  'this and earlier webhooks use their full timeouts',
+  `After ${requestSeconds} seconds, the request fails with 504 regardless of failurePolicy: Timeout: request did not complete within requested timeout - context deadline exceeded`,
 )
 
 /** What follows from each answer that a webhook may give. */
@@ -137,23 +137,23 @@ export function branchesOf(
   run: Run,
 ): readonly Branch[] {
   const isChangeable = phase === 'mutating' && run.request.operation !== 'DELETE'
-  const again = reinvocationPolicy?.value === 'IfNeeded' ? ', and it may be called again' : ''
+  const again = reinvocationPolicy?.value === 'IfNeeded' ? ' This webhook may be called again.' : ''
   const changes = branch(
-    'it changes the object',
-    `What follows sees the changed object, and the mutating chain runs a second time${again}.`,
+    'the webhook mutates the object',
+    `Later steps see the mutated object, and mutating admission runs a second time.${again}`,
   )
   const unreachable =
     failurePolicy.value === 'Ignore'
-      ? 'The request goes on, and the audit log notes that it failed open.'
-      : `The request ends with 500: failed calling webhook "${name}".`
+      ? 'The request continues, and the audit log records that the webhook failed open.'
+      : `The request fails with 500: failed calling webhook "${name}".`
   return [
-    branch('it allows', 'The request goes on.'),
+    branch('the webhook allows the request', 'The request continues.'),
     ...(isChangeable ? [changes] : []),
     branch(
-      'it denies',
-      `The request ends with 400 or the status that it gives: admission webhook "${name}" denied the request.`,
+      'the webhook denies the request',
+      `The request fails with 400 or the webhook’s status code: admission webhook "${name}" denied the request.`,
     ),
-    branch('it cannot be reached', unreachable),
+    branch('the webhook is unreachable', unreachable),
     ...(run.waited + timeoutSeconds.value > requestSeconds ? [late] : []),
   ]
 }

@@ -52,7 +52,7 @@ export function webhookStep(
 
 /** Describes a webhook to a person: `webhook a.example.com of configuration a`. */
 export const wordsOf = ({ webhook }: CompiledWebhook): string =>
-  `webhook ${webhook.name} of ${webhook.configuration}`
+  `webhook ${webhook.name} in ${webhook.configuration}`
 
 type Matched = Extract<Match, { type: 'matched' }>
 
@@ -140,11 +140,11 @@ function byConditions(
       return { type: 'call', match, expressions, isCertain }
     case 'false': {
       const rest = { field: at(conditions.index), expressions, ...matchedAs }
-      const reason = told(`Its match condition ${conditions.name} is false.`)
+      const reason = told(`Match condition ${conditions.name} is false.`)
       return { type: 'step', step: webhookStep(hook, { outcome: 'skipped', ...rest, ...reason }) }
     }
     case 'unknown': {
-      const reason = `It is not known whether it is called: ${conditions.why}.`
+      const reason = `Cannot determine whether the webhook is called: ${conditions.why}.`
       const field = at(conditions.index)
       return {
         type: 'step',
@@ -155,11 +155,11 @@ function byConditions(
       const field = at(conditions.index)
       const rest = { field, expressions, ...matchedAs, ...sure }
       if (webhook.failurePolicy.value === 'Ignore') {
-        const reason = `A match condition cannot be evaluated, for which its failure policy skips it: ${conditions.message}`
+        const reason = `Skipped because a match condition failed to evaluate and failurePolicy is Ignore: ${conditions.message}`
         return { type: 'step', step: webhookStep(hook, { outcome: 'skipped', reason, ...rest }) }
       }
       const status = forbiddenNamed(run.request, conditions.message)
-      const reason = `A match condition cannot be evaluated: ${conditions.message}`
+      const reason = `Failed to evaluate a match condition: ${conditions.message}`
       return {
         type: 'ended',
         status,

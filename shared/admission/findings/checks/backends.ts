@@ -56,7 +56,7 @@ function conversion(scene: Scene, object: KubeObject): readonly Draft[] {
     client,
     {
       reviewVersions: { value: stringsOf(webhook.conversionReviewVersions), given: true },
-      consequence: `Objects of ${name} that are stored in another version can neither be read nor written (${versions.join(', ')}).`,
+      consequence: `${name} objects stored in a different version cannot be read or written (${versions.join(', ')}).`,
     },
     object,
   )
@@ -81,7 +81,7 @@ function aggregated(scene: Scene, object: KubeObject): readonly Draft[] {
   const service = fieldsOf(spec.service)
   // Without a Service the API server answers itself.
   if (stringOf(service.name) === '') return []
-  const consequence = `No kind of ${name} can be used, and deleting a namespace waits for it.`
+  const consequence = `The resources of ${name} are unavailable, which also blocks namespace deletion.`
   const callee = calleeOf(spec, { reviewVersions: { value: ['v1'], given: true }, consequence }, object)
   const own: FindingObject = {
     kind: 'APIService',

@@ -83,8 +83,8 @@ function everything(entry: WebhookEntry): readonly Draft[] {
       severity: isEmptySelector(webhook.namespaceSelector) ? 'high' : 'medium',
       objects: [objectOfWebhook(entry, `rules[${at}]`)],
       evidence: [
-        `${namedWebhook(entry)} takes ${only === '*' ? 'every operation' : (webhook.rules[at]?.operations ?? []).join(', ')} on every resource of every group, with failurePolicy Fail.`,
-        `Namespaces: ${entry.reach.where}. Cluster-scoped objects pass every namespaceSelector.`,
+        `${namedWebhook(entry)} matches ${only === '*' ? 'all operations' : (webhook.rules[at]?.operations ?? []).join(', ')} on all resources in all API groups, with failurePolicy Fail.`,
+        `Namespaces: ${entry.reach.where}. namespaceSelector does not exclude cluster-scoped objects.`,
       ],
     },
   ]
@@ -115,7 +115,7 @@ function systemPods(scene: Scene, entry: WebhookEntry): readonly Draft[] {
     {
       id: 'kube-system-not-excluded',
       objects: [objectOfWebhook(entry, 'namespaceSelector')],
-      evidence: [`${namedWebhook(entry)} is called for new Pods of kube-system, with failurePolicy Fail.`],
+      evidence: [`${namedWebhook(entry)} matches new Pods in kube-system, with failurePolicy Fail.`],
       change: { of, operations: excludingNamespaces(of, path, ['kube-system']) },
     },
   ]
@@ -131,7 +131,7 @@ function taken(
   if (seen.length === 0) return []
   const words = seen.map(({ operation, kind, namespace }) => {
     const where = namespace === '' ? '' : ` in namespace ${namespace}`
-    return `${namedWebhook(entry)} is called to ${operation.toLowerCase()} a ${kind.kind}${where}, with failurePolicy Fail.`
+    return `${namedWebhook(entry)} matches ${operation} of a ${kind.kind}${where}, with failurePolicy Fail.`
   })
   return [{ id, objects: [objectOfWebhook(entry, 'rules')], evidence: words }]
 }

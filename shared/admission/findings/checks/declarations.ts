@@ -35,7 +35,7 @@ function duplicates(webhooks: readonly WebhookEntry[]): readonly Draft[] {
     const [first] = entries
     if (configurations.size < 2 || first === undefined || first.webhook.name === '') return []
     const evidence = [
-      `${webhookKind(first.webhook.phase)}s ${[...configurations].slice(0, 8).join(', ')} each have a webhook ${first.webhook.name}.`,
+      `${webhookKind(first.webhook.phase)}s ${[...configurations].slice(0, 8).join(', ')} each have a webhook named ${first.webhook.name}.`,
     ]
     return [
       {
@@ -55,20 +55,20 @@ function refused(faults: readonly string[], object: FindingObject): readonly Dra
 function faultsOfWebhook({ webhook }: WebhookEntry, named: ReadonlyMap<string, number>): readonly string[] {
   const faults: string[] = []
   if (webhook.name.split('.').length < 3 || !/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(webhook.name))
-    faults.push(`The name “${webhook.name}” is no domain name of three or more parts.`)
+    faults.push(`The name “${webhook.name}” must be a domain name with at least three segments.`)
   const timeout = webhook.timeoutSeconds.value
   if (timeout < 1 || timeout > 30) faults.push(`timeoutSeconds is ${timeout}; it must be from 1 to 30.`)
   const twins = named.get(`${webhook.phase}/${webhook.configuration}/${webhook.name}`) ?? 0
-  if (twins > 1 && webhook.name !== '') faults.push(`${twins} webhooks of it are called ${webhook.name}.`)
+  if (twins > 1 && webhook.name !== '') faults.push(`The configuration has ${twins} webhooks named ${webhook.name}.`)
   if (webhook.matchConditions.length > 64)
-    faults.push(`It has ${webhook.matchConditions.length} match conditions; 64 are the most.`)
+    faults.push(`The webhook has ${webhook.matchConditions.length} match conditions; the maximum is 64.`)
   return [...faults, ...faultsOfConditions(webhook.matchConditions), ...faultsOfRules(webhook.rules)]
 }
 
 function faultsOfConditions(conditions: readonly { readonly name: string }[]): readonly string[] {
   const names = conditions.map(({ name }) => name)
   const twice = names.find((name, at) => names.indexOf(name) !== at)
-  return twice === undefined ? [] : [`Two match conditions are called “${twice}”.`]
+  return twice === undefined ? [] : [`Two match conditions are named “${twice}”.`]
 }
 
 function faultsOfRules(rules: readonly Rule[]): readonly string[] {
@@ -83,7 +83,7 @@ function faultsOfRules(rules: readonly Rule[]): readonly string[] {
       ([, values]) => values.length === 0,
     )
     return [
-      ...wild.map(([name]) => `Rule ${at + 1}: * must stand alone in ${name}.`),
+      ...wild.map(([name]) => `Rule ${at + 1}: * cannot be combined with other values in ${name}.`),
       ...empty.map(([name]) => `Rule ${at + 1}: ${name} is empty.`),
     ]
   })
@@ -92,12 +92,12 @@ function faultsOfRules(rules: readonly Rule[]): readonly string[] {
 function faultsOfPolicy({ policy }: PolicyEntry): readonly string[] {
   const faults = [...faultsOfConditions(policy.matchConditions), ...faultsOfRules(policy.match.rules)]
   if (policy.flavour === 'validating' && policy.validations.length + policy.auditAnnotations.length === 0)
-    faults.push('It has neither validations nor auditAnnotations.')
-  if (policy.flavour === 'mutating' && policy.mutations.length === 0) faults.push('It has no mutations.')
+    faults.push('The policy has no validations and no auditAnnotations.')
+  if (policy.flavour === 'mutating' && policy.mutations.length === 0) faults.push('The policy has no mutations.')
   for (const [at, { message, reason }] of policy.validations.entries()) {
-    if (message.trim().includes('\n')) faults.push(`The message of validation ${at + 1} has a line break.`)
+    if (message.trim().includes('\n')) faults.push(`The message of validation ${at + 1} contains a line break.`)
     if (!['Invalid', 'Forbidden', 'RequestEntityTooLarge'].includes(reason.value))
-      faults.push(`The reason of validation ${at + 1} is ${reason.value}.`)
+      faults.push(`Validation ${at + 1} has an unsupported reason: ${reason.value}.`)
   }
   return faults
 }
@@ -105,9 +105,9 @@ function faultsOfPolicy({ policy }: PolicyEntry): readonly string[] {
 function faultsOfBinding({ binding }: BindingEntry): readonly string[] {
   if (binding.flavour === 'mutating') return []
   const actions = binding.validationActions
-  if (actions.length === 0) return ['It has no validationActions.']
+  if (actions.length === 0) return ['The binding has no validationActions.']
   const faults =
-    actions.includes('Deny') && actions.includes('Warn') ? ['Deny and Warn exclude each other.'] : []
+    actions.includes('Deny') && actions.includes('Warn') ? ['Deny and Warn cannot be used together.'] : []
   const other = actions.find(each => !['Deny', 'Warn', 'Audit'].includes(each))
-  return other === undefined ? faults : [...faults, `“${other}” is no action.`]
+  return other === undefined ? faults : [...faults, `“${other}” is not a valid validation action.`]
 }

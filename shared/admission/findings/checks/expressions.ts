@@ -47,7 +47,7 @@ function ownersOf(scene: Scene): readonly Owner[] {
 /** Fields of expressions that were not looked at, for the notes. */
 export function notLookedAt(scene: Scene): readonly string[] {
   return ownersOf(scene).flatMap(({ name, compiled }) =>
-    compiled.tooLong.map(field => `${field} of ${name} is too long to be looked at.`),
+    compiled.tooLong.map(field => `${field} of ${name} is too long to analyze.`),
   )
 }
 
@@ -66,15 +66,15 @@ function constant(
   // What refuses everything that its rules and conditions match may well be meant so.
   if (decides ? value !== false : value !== true) return []
   const evidence = decides
-    ? [`“${compiled.source}” is never true: ${owner.name} is never asked.`]
-    : [`“${compiled.source}” is always true: it refuses nothing.`]
+    ? [`“${compiled.source}” is always false, so ${owner.name} never runs.`]
+    : [`“${compiled.source}” is always true, so it never denies a request.`]
   const severity = decides ? 'medium' : 'low'
   return [{ id: 'condition-constant', severity, objects: [owner.at(field)], evidence }]
 }
 
 function namespaceInCondition(owner: Owner, { place, field, compiled }: PlacedExpression): readonly Draft[] {
   if (!isCondition(place) || !rootsOf(compiled.expr).has('namespaceObject')) return []
-  const evidence = [`“${compiled.source.trim().slice(0, 300)}” of ${owner.name} reads namespaceObject.`]
+  const evidence = [`“${compiled.source.trim().slice(0, 300)}” in ${owner.name} reads namespaceObject.`]
   return [{ id: 'condition-namespace-object', objects: [owner.at(field)], evidence }]
 }
 
@@ -92,9 +92,9 @@ function checks(owner: Owner, { field, compiled }: PlacedExpression): readonly D
   }
   if (!inLoop && count * checkCost <= expressionLimit) return []
   const evidence = inLoop
-    ? ['It asks the authorizer within a loop; after the second question of one expression it is stopped.']
+    ? ['The expression calls the authorizer in a loop. A third call exceeds the cost limit.']
     : [
-        `It asks the authorizer ${count} times: up to ${(count * checkCost).toLocaleString('en')} of 1,000,000.`,
+        `The expression calls the authorizer ${count} times, which costs up to ${(count * checkCost).toLocaleString('en')} of the 1,000,000 limit.`,
       ]
   return [{ id: 'cost-near-limit', objects: [owner.at(field)], evidence }]
 }
@@ -111,7 +111,7 @@ function squares(owner: Owner, { field, compiled }: PlacedExpression): readonly 
       const [outerText, innerText] = [node, inner].map(({ range }) =>
         compiled.source.slice(range.start, range.end),
       )
-      const evidence = [`For each of ${outerText} it goes through ${innerText}.`]
+      const evidence = [`The expression iterates over ${innerText} for each item of ${outerText}.`]
       return [{ id: 'cost-grows', objects: [owner.at(field)], evidence }]
     }
   }

@@ -55,16 +55,16 @@ function dodged(selector: LabelSelector, object: FindingObject, who: string): re
   const optsOut = own.find(each => each.operator === 'NotIn' || each.operator === 'DoesNotExist')
   const way =
     optsOut === undefined
-      ? `An object without the label ${first.key} is not looked at.`
+      ? `Objects without the label ${first.key} are not checked.`
       : optsOut.operator === 'NotIn'
-        ? `An object with the label ${optsOut.key}: ${optsOut.values[0] ?? ''} is not looked at.`
-        : `An object with any label ${optsOut.key} is not looked at.`
+        ? `Objects with the label ${optsOut.key}: ${optsOut.values[0] ?? ''} are not checked.`
+        : `Objects with the label ${optsOut.key} are not checked.`
   return [
     {
       id: 'object-selector-dodgeable',
       severity: optsOut === undefined ? 'info' : 'low',
       objects: [object],
-      evidence: [`${who} takes ${objectsInWords(selector)}.`, way],
+      evidence: [`${who} matches ${objectsInWords(selector)}.`, way],
     },
   ]
 }
@@ -82,7 +82,7 @@ function scale(scene: Scene, entry: PolicyEntry): readonly Draft[] {
   const missed = scaled.filter(each => takes(rules, 'apps', each, '') && !takes(rules, 'apps', each, 'scale'))
   if (missed.length === 0 || !reads(scene, entry, 'replicas')) return []
   const evidence = [
-    `It reads replicas, and its rules do not name ${missed.map(each => `${each}/scale`).join(', ')}.`,
+    `An expression reads replicas, but the rules do not include ${missed.map(each => `${each}/scale`).join(', ')}.`,
   ]
   const object = objectOfPolicy(entry, 'spec.matchConstraints.resourceRules')
   return [{ id: 'scale-not-covered', objects: [object], evidence }]
@@ -92,7 +92,7 @@ function debugContainers(scene: Scene, entry: PolicyEntry): readonly Draft[] {
   const { rules } = entry.policy.match
   const missed = takesPods(rules) && !takes(rules, '', 'pods', 'ephemeralcontainers')
   if (!missed || !reads(scene, entry, 'containers')) return []
-  const evidence = ['It reads containers of Pods, and its rules do not name pods/ephemeralcontainers.']
+  const evidence = ['An expression reads Pod containers, but the rules do not include pods/ephemeralcontainers.']
   const object = objectOfPolicy(entry, 'spec.matchConstraints.resourceRules')
   return [{ id: 'ephemeral-containers-not-covered', objects: [object], evidence }]
 }

@@ -12,7 +12,7 @@ export function measured(scene: Scene): readonly Draft[] {
     const objects = [objectOfWebhook(entry)]
     const found: Draft[] = []
     const failed = measures.rejectionsByErrorType.calling_webhook_error ?? 0
-    const of = `of ${measures.calls.toLocaleString('en')} calls since the replica of the API server that answered was started`
+    const of = `out of ${measures.calls.toLocaleString('en')} calls since this API server replica started`
     // Counts go back to the start, so that what is repaired since still shows: never more than medium.
     if (failed > 0 && fails(entry))
       found.push({
@@ -20,7 +20,7 @@ export function measured(scene: Scene): readonly Draft[] {
         severity: isDown(entry) ? 'high' : 'medium',
         objects,
         evidence: [
-          `${namedWebhook(entry)}: ${failed.toLocaleString('en')} requests refused because the call failed, ${of}.`,
+          `${namedWebhook(entry)}: ${failed.toLocaleString('en')} requests were rejected because the call failed, ${of}.`,
         ],
       })
     if (measures.failedOpen > 0)
@@ -28,7 +28,7 @@ export function measured(scene: Scene): readonly Draft[] {
         id: 'webhook-failing-open',
         objects,
         evidence: [
-          `${namedWebhook(entry)}: ${measures.failedOpen.toLocaleString('en')} failed calls were let through, ${of}.`,
+          `${namedWebhook(entry)}: ${measures.failedOpen.toLocaleString('en')} failed calls were ignored, ${of}.`,
         ],
       })
     const limit = webhook.timeoutSeconds.value / 2
@@ -38,7 +38,7 @@ export function measured(scene: Scene): readonly Draft[] {
         id: 'webhook-slow',
         objects,
         evidence: [
-          `${namedWebhook(entry)}: 99 of 100 calls take ${measures.p99 === null ? 'longer than any bound that is measured' : `up to ${measures.p99} s`}; timeoutSeconds is ${webhook.timeoutSeconds.value}.`,
+          `${namedWebhook(entry)}: p99 latency is ${measures.p99 === null ? 'above the largest histogram bucket' : `up to ${measures.p99} s`}; timeoutSeconds is ${webhook.timeoutSeconds.value}.`,
         ],
       })
     return found

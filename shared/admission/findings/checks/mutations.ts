@@ -64,7 +64,7 @@ function atomic(scene: Scene, entry: PolicyEntry): readonly Draft[] {
       }
       if (hits.size === 0) return []
       const severity = entry.policy.failurePolicy.value === 'Ignore' ? 'medium' : 'high'
-      const evidence = [`It writes ${[...hits].join(', ')}, which can be replaced as a whole only.`]
+      const evidence = [`The mutation sets atomic fields, which can only be replaced as a whole: ${[...hits].join(', ')}.`]
       return [{ id: 'mutation-atomic', severity, objects: [objectOfPolicy(entry, field)], evidence } as const]
     })
 }
@@ -93,7 +93,7 @@ function repeated(scene: Scene, entry: PolicyEntry): readonly Draft[] {
         id: 'mutation-not-idempotent',
         objects: [object],
         evidence: [
-          `It appends at ${appended.map(({ path }) => path).join(', ')}; reinvocationPolicy is IfNeeded.`,
+          `The mutation appends to ${appended.map(({ path }) => path).join(', ')}, and reinvocationPolicy is IfNeeded.`,
         ],
         change: { of, operations: [setting(of, ['spec', 'reinvocationPolicy'], 'Never')] },
       } as const,
@@ -144,7 +144,7 @@ function clashing(path: string, all: readonly Writing[]): readonly Draft[] {
     )
   if (rival === undefined) return []
   const objects = [objectOfPolicy(first.entry, first.field), objectOfPolicy(rival.entry, rival.field)]
-  const evidence = [`Policies ${first.entry.policy.name} and ${rival.entry.policy.name} both write ${path}.`]
+  const evidence = [`Policies ${first.entry.policy.name} and ${rival.entry.policy.name} both set ${path}.`]
   return [{ id: 'mutation-two-writers', objects, evidence, about: path }]
 }
 
@@ -173,10 +173,10 @@ function mutual(scene: Scene): readonly Draft[] {
     id: 'reinvocation-mutual',
     objects: group.slice(0, 20).map(each => objectOfWebhook(each, 'reinvocationPolicy')),
     evidence: [
-      `IfNeeded is set for ${group
+      `These webhooks match the same requests and use reinvocationPolicy IfNeeded: ${group
         .slice(0, 8)
         .map(({ webhook }) => webhook.name)
-        .join(', ')}, which take the same requests.`,
+        .join(', ')}.`,
     ],
   }))
 }

@@ -63,7 +63,7 @@ function deadlock(
       id: 'parameter-deadlock',
       objects: [objectOfPolicy(policy, 'spec.matchConstraints.resourceRules'), objectOfBinding(entry)],
       evidence: [
-        `Policy ${policy.policy.name} matches the creation of ${resource.resource}, and binding ${entry.binding.name} takes ${what} as its parameter with parameterNotFoundAction Deny.`,
+        `Policy ${policy.policy.name} matches CREATE of ${resource.resource}, and binding ${entry.binding.name} uses ${what} as its parameter with parameterNotFoundAction Deny.`,
       ],
     },
   ]
@@ -78,13 +78,13 @@ function newNamespaces(
   if (!lookup.perNamespace || !takesNewNamespaces(policy, entry)) return []
   const object = objectOfBinding(entry, 'spec.paramRef')
   const of = scene.content(object.kind, entry.binding.name)
-  const what = lookup.name === '' ? 'one that fits the selector' : lookup.name
+  const what = lookup.name === '' ? 'one that matches the selector' : lookup.name
   return [
     {
       id: 'parameter-locks-new-namespaces',
       objects: [object, objectOfPolicy(policy)],
       evidence: [
-        `Every namespace needs a ${lookup.resource.kind}: ${what}. Reached: ${entry.reach?.where ?? ''}.`,
+        `Every namespace needs a ${lookup.resource.kind}: ${what}. Applies to: ${entry.reach?.where ?? ''}.`,
       ],
       change: { of, operations: [setting(of, ['spec', 'paramRef', 'parameterNotFoundAction'], 'Allow')] },
     },
@@ -110,13 +110,13 @@ function onlyUse(scene: Scene): readonly Draft[] {
     if (lookup === null) continue
     const { group, resource } = lookup.resource
     if (!isBuiltIn(group, resource)) continue
-    const key = `${lookup.resource.kind} of ${group === '' ? 'the core group' : group}`
+    const key = `${lookup.resource.kind} (${group === '' ? 'core' : group})`
     users.set(key, [...(users.get(key) ?? []), entry])
   }
   return [...users].flatMap(([kind, entries]) => {
     const [only] = entries
     if (only === undefined || entries.length > 1) return []
-    const evidence = [`Binding ${only.binding.name} alone takes its parameters from kind ${kind}.`]
+    const evidence = [`${only.binding.name} is the only binding with parameters of kind ${kind}.`]
     return [
       { id: 'parameter-builtin-kind', objects: [objectOfBinding(only, 'spec.paramRef')], evidence } as const,
     ]

@@ -96,14 +96,14 @@ function exempt(
       rule.resources.every(resource => (never.get(group) ?? []).includes(resource.split('/')[0] ?? '')),
     ),
   )
-  const what = `${who} names ${[...new Set(named)].join(', ')}, which it never gets to see.`
-  const evidence = isAll ? [what, 'It names nothing else, so it does nothing.'] : [what]
+  const what = `${who} lists ${[...new Set(named)].join(', ')}, which the API server never sends to it.`
+  const evidence = isAll ? [what, 'The rules list no other resources, so they never match.'] : [what]
   return [{ id: 'rules-exempt', severity: isAll ? 'high' : 'medium', objects: [object], evidence }]
 }
 
 function onlyDeletes(list: readonly Rule[], object: FindingObject): readonly Draft[] {
   if (!list.some(rule => rule.operations.includes('DELETE'))) return []
-  const evidence = ['A rule names DELETE; mutating policies are never asked about one.']
+  const evidence = ['A rule lists DELETE, but mutating policies never run on DELETE.']
   return [{ id: 'rules-exempt', objects: [object], evidence, about: 'DELETE' }]
 }
 
@@ -118,7 +118,7 @@ function redundant(
       (other, otherAt) => otherAt !== at && covers(other, rule) && (otherAt < at || !covers(rule, other)),
     )
     if (by < 0 || rule.operations.length === 0) return []
-    const evidence = [`Rule ${at + 1} takes nothing that rule ${by + 1} does not take.`]
+    const evidence = [`Rule ${by + 1} already matches everything that rule ${at + 1} matches.`]
     const operations = [{ op: 'remove', path: pointer(...path, at) } as const]
     const field = `${object.field}[${at}]`
     return [
@@ -135,7 +135,7 @@ function redundant(
 function connects(list: readonly Rule[], selectsAll: boolean, object: FindingObject): readonly Draft[] {
   const at = list.findIndex(rule => rule.operations.includes('CONNECT'))
   if (selectsAll || at < 0) return []
-  const evidence = [`Rule ${at + 1} names CONNECT, and the objectSelector is not empty.`]
+  const evidence = [`Rule ${at + 1} lists CONNECT, and objectSelector is not empty.`]
   return [
     { id: 'connect-never-matches', objects: [{ ...object, field: `${object.field}[${at}]` }], evidence },
   ]
@@ -144,7 +144,7 @@ function connects(list: readonly Rule[], selectsAll: boolean, object: FindingObj
 function reachesNothing(entry: WebhookEntry): readonly Draft[] {
   const { reach } = entry
   if (reach.namespaces === null || reach.namespaces.length > 0 || reach.clusterScopedKinds) return []
-  const evidence = [`No namespace of today fits: ${reach.where}.`]
+  const evidence = [`No existing namespace matches: ${reach.where}.`]
   return [{ id: 'reaches-nothing', objects: [objectOfWebhook(entry, 'namespaceSelector')], evidence }]
 }
 
@@ -156,7 +156,7 @@ function excluded(entry: PolicyEntry): readonly Draft[] {
     {
       id: 'rules-excluded',
       objects: [object],
-      evidence: [`It matches ${entry.matches}, and excludes all of it.`],
+      evidence: [`The policy matches ${entry.matches}, but excludes all of them.`],
     },
   ]
 }
@@ -168,6 +168,6 @@ function ofBinding(scene: Scene, entry: BindingEntry): readonly Draft[] {
   const taken = policy.policy.match.rules
   if (taken.length === 0 || taken.some(rule => list.some(other => canMeet(rule, other)))) return []
   const objects = [objectOfBinding(entry, 'spec.matchResources.resourceRules'), objectOfPolicy(policy)]
-  const evidence = [`The policy matches ${policy.matches}; the binding asks for ${entry.where}.`]
+  const evidence = [`The policy matches ${policy.matches}, but the binding selects ${entry.where}.`]
   return [{ id: 'rules-disjoint', objects, evidence }]
 }

@@ -16,7 +16,7 @@ export function tried(scene: Scene): readonly Draft[] {
         severity: trial.failed === trial.tried && refuses(scene, trial.expression) ? 'high' : 'medium',
         objects: [trial.expression, object],
         evidence: [
-          `It failed on ${trial.failed} of ${counted(trial.tried, 'object')} that it was tried on, as if they were sent again unchanged (${trial.operation}).`,
+          `The expression failed on ${trial.failed} of ${counted(trial.tried, 'object')}, evaluated as unchanged ${trial.operation} requests.`,
           `${named(object)}: ${message}`,
         ],
       })
@@ -26,7 +26,7 @@ export function tried(scene: Scene): readonly Draft[] {
         id: 'cost-near-limit',
         objects: [trial.expression, trial.costliest],
         evidence: [
-          `On ${named(trial.costliest)} it spends ${trial.highestCost.toLocaleString('en')} of ${limit.toLocaleString('en')}.`,
+          `On ${named(trial.costliest)}, the cost is ${trial.highestCost.toLocaleString('en')}; the limit is ${limit.toLocaleString('en')}.`,
         ],
       })
     return found

@@ -86,7 +86,7 @@ function missed(
   if (all.length === 0) return []
   const evidence = all.map(
     ({ group, resource, named, others }) =>
-      `It names ${inWords(group, named, resource)}; requests for ${inWords(group, others, resource)} pass it by.`,
+      `The rules list ${inWords(group, named, resource)}; requests for ${inWords(group, others, resource)} do not match.`,
   )
   return [{ id: 'exact-misses-versions', objects: [object], evidence, change: { of, operations } }]
 }
@@ -96,7 +96,7 @@ function converted(rules: readonly Rule[], served: Served, object: FindingObject
   if (older.length === 0) return []
   const evidence = older.map(
     ({ group, resource, named, preferred }) =>
-      `It names ${inWords(group, named, resource)}; the preferred version is ${preferred}.`,
+      `The rules list ${inWords(group, named, resource)}; the preferred version is ${preferred}.`,
   )
   return [{ id: 'equivalent-converts', objects: [object], evidence }]
 }
@@ -121,7 +121,7 @@ function mutatedThroughOther(
       .filter(({ group, resource }) => isBuiltIn(group, resource))
       .map(
         ({ group, resource, named, others }) =>
-          `It names ${inWords(group, named, resource)}; it fails on requests for ${inWords(group, others, resource)}.`,
+          `The rules list ${inWords(group, named, resource)}; the policy fails on requests for ${inWords(group, others, resource)}.`,
       ),
     ...twinsMissed(policy.match.rules, served),
   ]
@@ -143,7 +143,7 @@ function twinsMissed(rules: readonly Rule[], served: Served): readonly string[] 
     if (twin === undefined || named.has(`${twin}|${resource}`)) return []
     if (!served.resources.some(kind => kind.group === twin && kind.resource === resource)) return []
     return [
-      `It names ${resource} of ${group || 'the core group'}; it fails on requests for those of ${twin || 'the core group'}.`,
+      `The rules list ${resource} in ${group || 'the core group'}; the policy fails on requests for ${resource} in ${twin || 'the core group'}.`,
     ]
   })
 }
@@ -161,7 +161,7 @@ function old(scene: Scene): readonly Draft[] {
       const resource = { group, version, resource: pluralOf(content.kind) }
       const { name } = identityOf(content)
       const object = { kind: content.kind, ref: { resource, namespace: '', name } }
-      const evidence = [`${content.kind} ${name} is written in ${content.apiVersion}.`]
+      const evidence = [`${content.kind} ${name} uses ${content.apiVersion}.`]
       return [{ id: 'deprecated-version', objects: [object], evidence } as const]
     }),
   )

@@ -29,24 +29,24 @@ function address(entry: WebhookEntry): readonly Draft[] {
   const { client } = entry.webhook
   if (client.type !== 'url' && client.type !== 'both') return []
   const faults: string[] = []
-  if (client.type === 'both') faults.push('It has a URL and a Service; there must be exactly one.')
+  if (client.type === 'both') faults.push('clientConfig has both a URL and a Service; exactly one is allowed.')
   const url = partsOf(client.url)
-  if (url === null) faults.push(`“${client.url.slice(0, 200)}” is no address.`)
+  if (url === null) faults.push(`“${client.url.slice(0, 200)}” is not a valid URL.`)
   else {
-    if (url.scheme !== 'https') faults.push(`The URL begins with ${url.scheme}://; only https is called.`)
-    if (url.user !== '') faults.push('The URL carries a user or password.')
-    if (url.query !== '') faults.push('The URL has a query.')
-    if (url.fragment !== '') faults.push('The URL has a fragment.')
+    if (url.scheme !== 'https') faults.push(`The URL uses ${url.scheme}://; only https is allowed.`)
+    if (url.user !== '') faults.push('The URL contains a username or password.')
+    if (url.query !== '') faults.push('The URL contains a query string.')
+    if (url.fragment !== '') faults.push('The URL contains a fragment.')
   }
   const objects = [objectOfWebhook(entry, 'clientConfig.url')]
   if (faults.length > 0) return [{ id: 'address-refused', objects, evidence: faults }]
   if (url === null || !/^(localhost$|127\.|\[::1\])/.test(url.host)) return []
-  const evidence = [`${url.host} is the machine of whichever replica of the API server calls.`]
+  const evidence = [`${url.host} is a loopback address, so each API server replica calls its own host.`]
   return [
     {
       id: 'address-refused',
       severity: 'low',
-      title: 'The address is the API server’s own machine',
+      title: 'Webhook URL points to localhost',
       objects,
       evidence,
     },
@@ -73,7 +73,7 @@ function oddPath(entry: WebhookEntry, paths: ReadonlyMap<string, ReadonlySet<str
   if (service.path !== '' && service.path !== '/') return []
   const others = [...(paths.get(`${service.namespace}/${service.name}`) ?? [])]
   if (others.length === 0) return []
-  const seen = `It gives no path; others of Service ${service.namespace}/${service.name} give ${others.slice(0, 4).join(', ')}.`
+  const seen = `No path is set, but other webhooks that use Service ${service.namespace}/${service.name} set ${others.slice(0, 4).join(', ')}.`
   return [{ id: 'service-path-odd', severity: 'low', objects, evidence: [seen] }]
 }
 
@@ -91,13 +91,13 @@ function pathsByService(scene: Scene): ReadonlyMap<string, ReadonlySet<string>> 
 
 function pathFault(path: string): string {
   if (path === '' || path === '/') return ''
-  if (!path.startsWith('/')) return 'it does not begin with a slash.'
+  if (!path.startsWith('/')) return 'must start with a slash.'
   const segments = path.slice(1).split('/')
   // A slash at the end is taken.
   if (segments.at(-1) === '') segments.pop()
-  if (segments.includes('')) return 'it has an empty segment.'
+  if (segments.includes('')) return 'must not contain an empty segment.'
   const odd = segments.find(segment => !/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(segment))
-  return odd === undefined ? '' : `segment “${odd}” is no DNS name, which the server demands.`
+  return odd === undefined ? '' : `segment “${odd}” must be a valid DNS name.`
 }
 
 function single(entry: WebhookEntry): readonly Draft[] {
@@ -124,7 +124,7 @@ function oldReviews(scene: Scene, entry: WebhookEntry): readonly Draft[] {
     {
       id: 'review-version-deprecated',
       objects: [objectOfWebhook(entry, 'admissionReviewVersions')],
-      evidence: [`${namedWebhook(entry)} takes ${value.join(', ')}.`],
+      evidence: [`${namedWebhook(entry)} accepts only ${value.join(', ')}.`],
       change: { of, operations: [setting(of, path, ['v1', ...value])] },
     },
   ]
@@ -146,7 +146,7 @@ function serving(scene: Scene, entry: WebhookEntry): readonly Draft[] {
   if (certificate.notAfter - now >= week) return found
   const hasEnded = certificate.notAfter <= now
   const when = spanInWords(certificate.notAfter, now)
-  const text = hasEnded ? `It ended ${when}.` : `It ends in ${when}.`
+  const text = hasEnded ? `expired ${when}.` : `expires in ${when}.`
   return [
     ...found,
     {
