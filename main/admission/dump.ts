@@ -57,10 +57,10 @@ function isFromServer({ metadata }: KubeObject): boolean {
 }
 
 function gap(kind: string, namespace: string): AppErrorBody {
-  const where = namespace === '' ? '' : ` of namespace ${namespace}`
+  const where = namespace === '' ? '' : ` in namespace ${namespace}`
   return {
     kind: 'gone',
     reason: notInDump,
-    message: `The dump does not hold every ${kind}${where}, so what is not in it may well be in the cluster.`,
+    message: `The snapshot does not include every ${kind}${where}. Missing objects may still exist in the cluster.`,
   }
 }

@@ -69,7 +69,7 @@ async function audit(options: AuditOptions, version: string): Promise<void> {
   const draft = hasInput(options) ? await readInputObjects(options) : undefined
   const { view, text } = await withSource(options, version, opened => run(opened, options, draft))
   console.log(text.trimEnd())
-  for (const { message } of view.gaps) console.error(`not read: ${message}`)
+  for (const { message } of view.gaps) console.error(`incomplete: ${message}`)
   const omitted = options.output === 'text' ? [] : omittedWords(view.totals)
   for (const words of omitted) console.error(words)
   // The other formats have them in themselves.
@@ -142,7 +142,7 @@ function tell({ state, done, wanted }: AuditView): void {
  */
 function refuse({ state, error, line }: AuditView, draft: readonly InputObject[] | undefined): void {
   if (state === 'invalid') {
-    const message = error?.message ?? 'The draft cannot be read.'
+    const message = error?.message ?? 'Cannot parse the draft.'
     const input = error?.reason === notThere ? undefined : draft?.[(line ?? 1) - 1]
     throw input === undefined ? new WrongCommand(message) : inputError(input, message)
   }
@@ -161,22 +161,22 @@ function reachesSeverity({ totals }: AuditView, failOn: Severity | undefined): b
 
 const effects: Readonly<Record<AuditGroup['effect'], string>> = {
   denied: 'denied',
-  warned: 'warned of',
-  audited: 'noted',
-  error: 'not evaluated',
-  mutated: 'changed',
+  warned: 'with warnings',
+  audited: 'audited',
+  error: 'failed to evaluate',
+  mutated: 'mutated',
   called: 'sent to the webhook',
-  unknown: 'not known',
+  unknown: 'with unknown result',
 }
 
-const changes = { new: 'new: ', gone: 'no more: ', same: '' } as const
+const changes = { new: 'new: ', gone: 'resolved: ', same: '' } as const
 
 function auditText(view: AuditView): string {
   const { totals, groups, policies, took, gaps, assumptions } = view
   const { objects, findings } = totals
   const seconds = (took / 1000).toFixed(1)
   return [
-    `${count(objects, 'object')}, ${count(policies, 'policy', 'policies')}, ${count(findings, 'finding')}${gaps.length > 0 ? ' in what could be read' : ''} in ${seconds} s`,
+    `${count(objects, 'object')}, ${count(policies, 'policy', 'policies')}, ${count(findings, 'finding')} in ${seconds} s${gaps.length > 0 ? ' (incomplete)' : ''}`,
     ...groups.flatMap(groupLines),
     ...leftOut(view),
     '',
@@ -188,10 +188,10 @@ function leftOut({ totals, otherGroups }: AuditView): readonly string[] {
   const { ungrouped } = totals
   const lines = [
     ...(otherGroups > 0
-      ? [`… and ${count(otherGroups, 'more group')}; -o csv or json has their findings.`]
+      ? [`… and ${count(otherGroups, 'more group')}. Use -o csv or -o json to see them.`]
       : []),
     ...(ungrouped > 0
-      ? [`${count(ungrouped, 'finding')} more are unlike all these, and are counted in no group.`]
+      ? [`${count(ungrouped, 'more finding')} could not be grouped because there are too many groups.`]
       : []),
     ...omittedWords(totals),
   ]

@@ -44,7 +44,7 @@ async function tellFindings(options: FindingsOptions, version: string): Promise<
   const view = await withSource(options, version, source => settledView(source, options))
   console.log(printed(view, options.output, version).trimEnd())
   const gaps = gapsOfFindings(view)
-  for (const { message } of gaps) console.error(`not read: ${message}`)
+  for (const { message } of gaps) console.error(`incomplete: ${message}`)
   if (isAsGrave(view, options.failOn)) throw new EndWith(1)
   if (gaps.length > 0) throw new EndWith(3)
 }
@@ -104,7 +104,7 @@ function printed(view: FindingsView, output: FindingsOptions['output'], version:
 
 function findingsText(view: FindingsView): string {
   const { findings, omitted, notes, engines } = view
-  const where = gapsOfFindings(view).length > 0 ? ' in what could be read' : ''
+  const where = gapsOfFindings(view).length > 0 ? ' (incomplete)' : ''
   const counts = severities.flatMap(severity => {
     const count = findings.filter(each => each.severity === severity).length
     return count === 0 ? [] : [`${count} ${severity}`]

@@ -98,9 +98,9 @@ const outcomes: Readonly<Record<TraceStep['outcome'], string>> = {
   called: '?  called',
   passed: '✓  passes',
   warned: '!  warns',
-  audited: '!  is noted',
+  audited: '!  audits',
   denied: '✗  denies',
-  mutated: '~  changes it',
+  mutated: '~  mutates',
   error: '!  fails, ignored',
   unknown: '?  unknown',
 }
@@ -113,7 +113,7 @@ export function traceText(traced: TracedRequest, showsAll: boolean): string {
     `  ${verdictLine(trace, check)}`,
     ...(trace.status === null ? [] : [`  ${trace.status.message.replaceAll('\n', '\n  ')}`]),
     ...agreementLine(traced),
-    ...section('Differs from what was predicted', check?.differences ?? []),
+    ...section('Differences from the prediction', check?.differences ?? []),
     '',
     ...stepLines(trace.steps, showsAll),
     ...section('Warnings', trace.warnings),
@@ -122,10 +122,10 @@ export function traceText(traced: TracedRequest, showsAll: boolean): string {
       Object.entries(trace.auditAnnotations).map(([key, value]) => `${key}: ${value}`),
     ),
     ...section(
-      'Could not be read',
+      'Could not be loaded',
       trace.gaps.map(({ message }) => message),
     ),
-    ...section('Taken for granted', trace.assumptions),
+    ...section('Assumptions', trace.assumptions),
   ].join('\n')
 }
 
@@ -137,34 +137,34 @@ function headline({ operation, resource, kind, subresource, namespace, name, use
 
 function verdictLine(trace: Trace, check: CheckAnswer | null): string {
   const { verdict, status } = trace
-  const by = check === null ? '' : ', as the server says in a dry run'
+  const by = check === null ? '' : ' (server dry run)'
   switch (verdict) {
     case 'allowed':
       return `Allowed${by}.`
     case 'denied':
-      return `Denied${status === null ? '' : ` with${status.code === 0 ? 'out an answer' : ` ${status.code} ${status.reason}`}`}${by}.`
+      return `Denied${status === null ? '' : status.code === 0 ? ' without a response' : ` with ${status.code} ${status.reason}`}${by}.`
     case 'unknown':
       return openLine(trace)
     case 'incomplete':
-      return 'Incomplete: not everything that matters could be read.'
+      return 'Incomplete: some required data could not be loaded.'
   }
 }
 
 function openLine(trace: Trace): string {
   const refusal = openRefusal(trace)
-  if (refusal === null) return 'Unknown: it depends on what cannot be known from here.'
+  if (refusal === null) return 'Unknown: the result depends on steps that cannot be predicted.'
   const { step, values, unless } = refusal
   const who = step.webhook ?? (step.name === '' || step.phase === 'builtIn' ? step.kind : step.name)
-  return `Unknown: ${who} refuses it${values === null ? '' : ` (${values})`} unless ${unless.join(' or ')} changes it.`
+  return `Unknown: ${who} denies the request${values === null ? '' : ` (${values})`} unless ${unless.join(' or ')} changes the object.`
 }
 
 /** With no difference to tell it is told that there is none. */
 function agreementLine({ trace, check, predicted }: TracedRequest): readonly string[] {
   if (check === null || predicted === undefined || check.differences.length > 0) return []
   return predicted === trace.verdict
-    ? ['  The server agrees with what was predicted.']
+    ? ['  The dry run matches the prediction.']
     : [
-        '  Nothing turned out otherwise than predicted; what the server decides could not be predicted as a whole.',
+        '  The result could not be predicted, but the dry run matches all predicted steps.',
       ]
 }
 
@@ -200,7 +200,7 @@ function linesOf(step: TraceStep): readonly string[] {
     webhook === undefined ? '' : `webhook ${webhook}`,
     binding === undefined ? '' : `binding ${binding}`,
     param === undefined || param === '' ? '' : `parameter ${param}`,
-    round === 0 ? '' : 'called again',
+    round === 0 ? '' : 'reinvoked',
   ].filter(part => part !== '')
   const seen = certainty === 'observed' ? ' (observed)' : ''
   // What comes before it may still change what it decides on.

@@ -23,11 +23,11 @@ export function refusalOf({ policies, draft, known }: Asked): AppErrorBody | nul
   const there = [...known.flatMap(each => (each.state === 'known' ? each.items : [])), ...(draft ?? [])]
   const names = new Set(there.filter(isPolicy).map(({ metadata }) => metadata.name))
   const missing = (policies ?? []).filter(name => !names.has(name))
-  if (missing.length > 0) return refusal(`No policy is called ${quoted(missing)}. Check how it is spelt.`)
+  if (missing.length > 0) return refusal(`Policy not found: ${quoted(missing)}. Check the spelling.`)
   if (draft === null || draft.some(object => isTried(object) || isParameter(object, there))) return null
   return {
     kind: 'invalid',
-    message: 'There is no policy, binding, parameter, namespace or webhook configuration in the draft.',
+    message: 'The draft contains no policy, binding, parameter, namespace or webhook configuration.',
   }
 }
 
@@ -55,7 +55,7 @@ export async function missingNamespaces(
 /** @throws AppError for namespaces that are not there */
 export function refuseNamespaces(missing: readonly string[]): void {
   if (missing.length > 0)
-    throw new AppError(refusal(`No namespace is called ${quoted(missing)}. Check how it is spelt.`))
+    throw new AppError(refusal(`Namespace not found: ${quoted(missing)}. Check the spelling.`))
 }
 
 function refusal(message: string): AppErrorBody {

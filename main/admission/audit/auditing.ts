@@ -70,7 +70,7 @@ export class Auditing {
   readonly #feed: WorldFeed
   readonly #gaps: AppErrorBody[] = []
   readonly #assumptions: string[] = [
-    'Each object is taken as created anew, or sent again unchanged to policies that only take updates, by a member of system:masters.',
+    'Each object is evaluated as a CREATE by a member of system:masters, or as an unchanged UPDATE for policies that match only updates.',
   ]
   #changed = Promise.withResolvers<void>()
   #state: AuditView['state'] = 'reading'
@@ -163,7 +163,7 @@ export class Auditing {
     const [done, wanted] = [this.#done, Math.max(this.#wanted, this.#done)].map(count =>
       count.toLocaleString('en-US'),
     )
-    return `The audit is not whole: it ended after ${done} of ${wanted} objects.`
+    return `The audit is incomplete: it stopped after ${done} of ${wanted} objects.`
   }
 
   close(): void {
@@ -197,7 +197,7 @@ export class Auditing {
     if (staleSince !== null)
       this.#addGap({
         kind: 'unreachable',
-        message: staleText(new Map([['what policies go by', staleSince]])),
+        message: staleText(new Map([['policy inputs', staleSince]])),
       })
     this.#took = this.#setup.clock.elapsed() - this.#began
     this.#publish(state)
@@ -253,7 +253,7 @@ export class Auditing {
     })
     if (discovery.get().readAt > 0) read.resolve()
     const timer = this.#setup.clock.after(readLimit, () =>
-      read.reject(new AppError({ kind: 'unreachable', message: 'The server does not say what it serves.' })),
+      read.reject(new AppError({ kind: 'unreachable', message: 'API discovery failed, so the cluster’s resources are unknown.' })),
     )
     try {
       await Promise.race([read.promise, aborted(this.#stopping.signal)])
@@ -428,11 +428,11 @@ export class Auditing {
 }
 
 const nothingLeft = (): AppError =>
-  new AppError({ kind: 'gone', message: 'The audit has nothing to hand out: it was ended half-way.' })
+  new AppError({ kind: 'gone', message: 'The audit was interrupted and has no results to export. Run it again.' })
 
 /** Why not all objects of a kind that decides are known; null where they are. */
 function gapIn(kind: string, known: Known): AppErrorBody | null {
-  if (known.state === 'loading') return { kind: 'unreachable', message: `${kind}: not read in time.` }
+  if (known.state === 'loading') return { kind: 'unreachable', message: `Timed out loading ${kind}.` }
   return gapOf(known)
 }
 

@@ -14,9 +14,9 @@ export function draftOf(manifest: Manifest): Draft {
     const name = isMapping(metadata) ? metadata.name : undefined
     const missing =
       typeof apiVersion !== 'string' || typeof kind !== 'string'
-        ? 'An object of the draft does not say what it is: it needs apiVersion and kind.'
+        ? 'An object in the draft is missing apiVersion or kind.'
         : typeof name !== 'string' || name === ''
-          ? 'An object of the draft has no name.'
+          ? 'An object in the draft has no name.'
           : null
     if (missing !== null)
       return {
@@ -28,7 +28,7 @@ export function draftOf(manifest: Manifest): Draft {
   if (objects.length > 0) return { type: 'draft', objects }
   return {
     type: 'invalid',
-    problem: { error: { kind: 'invalid', message: 'There is no object in the draft.' } },
+    problem: { error: { kind: 'invalid', message: 'The draft contains no objects.' } },
   }
 }
 

@@ -19,9 +19,9 @@ import type { ComputingThread } from '../trace/index.ts'
 import { Trials } from './trials.ts'
 
 const serversNotAsked =
-  'Serving certificates are taken from Secrets; the servers themselves are not asked, which takes a forwarded port.'
+  'Serving certificates were read from Secrets. The certificates that the webhooks actually present were not checked.'
 const notLookedAt =
-  'Serving certificates were not looked at: that takes reading Secrets, or asking the servers through a forwarded port.'
+  'Serving certificates were not checked. This requires reading Secrets or a TLS handshake over a port forward.'
 
 /** What somebody agreed to in this context. */
 export interface Agreed {
@@ -112,7 +112,7 @@ export class Surroundings {
   /** Of a webhook as it was at the last look. */
   servingOf(id: string): ServingCertificate {
     const entry = this.#entries.get(id)
-    return entry === undefined ? { state: 'unknown', why: 'It is being looked for.' } : this.serving(entry)
+    return entry === undefined ? { state: 'unknown', why: 'Looking for the certificate…' } : this.serving(entry)
   }
 
   serving(entry: WebhookEntry): ServingCertificate {
@@ -128,7 +128,7 @@ export class Surroundings {
   }
 
   get measuresNote(): MeasuresNote {
-    return this.#wide?.measures.note ?? { state: 'notRead', why: 'They are read when findings are opened.' }
+    return this.#wide?.measures.note ?? { state: 'notRead', why: 'Metrics are loaded when you open Findings.' }
   }
 
   get events(): readonly KubeObject[] {

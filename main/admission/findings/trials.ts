@@ -103,12 +103,12 @@ export class Trials {
     return [
       ...(leftAside > 0
         ? [
-            `Expressions that read a namespace were not tried on ${counted(leftAside, 'object', 'objects')}, whose namespaces could not be read.`,
+            `Expressions that read namespaceObject were not tested on ${counted(leftAside, 'object', 'objects')} because the namespace could not be loaded.`,
           ]
         : []),
       ...(givenUp > 0
         ? [
-            `Of ${counted(givenUp, 'policy or webhook', 'policies and webhooks')} no expression was tried: it takes too long.`,
+            `Timed out testing the expressions of ${counted(givenUp, 'policy or webhook', 'policies and webhooks')}.`,
           ]
         : []),
     ]

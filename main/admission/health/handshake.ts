@@ -75,7 +75,7 @@ function notPresented(error: unknown): AppError {
   if (error instanceof AppError) return error
   const isLate = error instanceof Error && error.name === 'TimeoutError'
   const message = isLate
-    ? `The server did not answer the TLS handshake within ${patience / 1000} s.`
-    : `There was no TLS handshake: ${error instanceof Error ? error.message : String(error)}.`
+    ? `The TLS handshake timed out after ${patience / 1000} s.`
+    : `The TLS handshake failed: ${error instanceof Error ? error.message : String(error)}.`
   return new AppError({ kind: 'unreachable', message })
 }

@@ -14,13 +14,13 @@ const longestLine = 65_536
 const passing: ReadonlySet<AppErrorKind> = new Set<AppErrorKind>(['unreachable', 'loginNeeded', 'throttled'])
 
 const oneReplica =
-  'Counted by the one replica of the API server that answered, since it was started; others count for themselves.'
+  'Counts are from one API server replica, since it started.'
 
 /** The API server's own measures of admission, read while somebody looks. */
 export class Measures {
   readonly #poll: Poll
   #metrics: AdmissionMetrics | null = null
-  #note: MeasuresNote = { state: 'notRead', why: 'The measures of the API server are being read.' }
+  #note: MeasuresNote = { state: 'notRead', why: 'Loading metrics…' }
 
   constructor(session: ClusterSession, clock: Clock, changed: () => void) {
     this.#poll = new Poll(session, clock, askEvery, async signal => {
@@ -56,7 +56,7 @@ export async function readMeasures(session: ClusterSession, signal: AbortSignal)
     method: 'GET',
     path: '/metrics',
     accept: 'text/plain',
-    purpose: 'read the measures of the API server',
+    purpose: 'read API server metrics',
     signal,
   })
   const metrics = new AdmissionMetrics()

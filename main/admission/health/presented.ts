@@ -77,7 +77,7 @@ export class PresentedCertificates {
     if (known === undefined)
       return {
         state: 'unknown',
-        why: this.#waiting.has(key) ? 'Its server is being asked.' : 'Too many servers to ask them all.',
+        why: this.#waiting.has(key) ? 'Waiting for the TLS handshake…' : 'Not checked because there are too many Services.',
       }
     return 'why' in known ? { state: 'unknown', why: known.why } : judged(known, entry)
   }
@@ -89,7 +89,7 @@ export class PresentedCertificates {
       if ('why' in known) services.set(known.why, [...(services.get(known.why) ?? []), service])
     return [...services].map(
       ([why, [first, ...others]]) =>
-        `The server of Service ${first}${others.length === 0 ? '' : ` and ${counted(others.length, 'other')}`} was not asked for its certificate: ${why}`,
+        `Could not get the certificate of Service ${first}${others.length === 0 ? '' : ` and ${counted(others.length, 'other')}`}: ${why}`,
     )
   }
 
@@ -124,7 +124,7 @@ export class PresentedCertificates {
       const stream = await this.#openPort(this.#api.session, place, signal)
       return { chain: await presentedChain(stream, serverName, signal), pod, serverName }
     } catch (error) {
-      if (isCancelled(error)) return { why: 'It was given up.' }
+      if (isCancelled(error)) return { why: 'The check was canceled.' }
       if (!isAppError(error)) throw error
       return { why: [error.body.message, ...(error.body.causes ?? []).slice(0, 1)].join(' ') }
     }
@@ -134,7 +134,7 @@ export class PresentedCertificates {
   async #placeOf({ path }: WebhookEntry): Promise<{ readonly pod: ObjectRef; readonly port: number }> {
     const { service } = path
     const station = service?.pods.find(({ isReady, isTerminating }) => isReady && !isTerminating)
-    if (service === null || station === undefined) throw refused('No pod behind its Service is ready.')
+    if (service === null || station === undefined) throw refused('The Service has no ready Pod.')
     const { signal } = this.#ended
     const [object, pod] = await Promise.all([
       this.#api.get(service.ref, signal),
@@ -142,7 +142,7 @@ export class PresentedCertificates {
     ])
     const wanted = portOfService(object, String(service.port))
     const port = wanted === null ? null : portBehind(object, wanted, pod.spec)
-    if (port === null) throw refused(`Its Service leads no port ${service.port} to pod ${station.ref.name}.`)
+    if (port === null) throw refused(`Service port ${service.port} does not map to a port of Pod ${station.ref.name}.`)
     return { pod: station.ref, port }
   }
 }
@@ -154,8 +154,8 @@ function keyOf({ path: { service } }: WebhookEntry): string {
 
 function whyNotAsked({ path: { service } }: WebhookEntry): string {
   return service === null
-    ? 'It is called by a URL, and no server outside of the cluster is asked.'
-    : 'No pod behind its Service is known.'
+    ? 'The webhook uses a URL. Gatehouse does not connect to hosts outside the cluster.'
+    : 'No Pods were found for the Service.'
 }
 
 function judged(
@@ -163,7 +163,7 @@ function judged(
   entry: WebhookEntry,
 ): ServingCertificate {
   const [leaf] = chain
-  if (leaf === undefined) return { state: 'unknown', why: 'Its server presented no certificate.' }
+  if (leaf === undefined) return { state: 'unknown', why: 'The webhook presented no certificate.' }
   const bundle = readPem(Buffer.from(entry.webhook.caBundle, 'base64').toString('latin1'))
   const certificate = describeCertificate(leaf)
   return {
@@ -171,7 +171,7 @@ function judged(
     certificate,
     faults: servingFaults(certificate, serverName, bundle.length === 0 || isTrusted(chain, bundle)),
     source: { kind: 'Pod', ref: pod },
-    foundBy: `Pod ${pod.name} presented it in a TLS handshake for ${serverName}.`,
+    foundBy: `Presented by Pod ${pod.name} in a TLS handshake for ${serverName}.`,
   }
 }
 

@@ -18,7 +18,7 @@ const mostSecrets = 6
 
 const core = { group: '', version: 'v1' }
 const unknown = (why: string): ServingCertificate => ({ state: 'unknown', why })
-const notLooked = unknown('It is being looked for.')
+const notLooked = unknown('Looking for the certificate…')
 
 /** A Secret that may hold the serving certificate; of its contents the certificates alone are kept. */
 interface Candidate {
@@ -75,7 +75,7 @@ export class ServingCertificates {
     if (key === '') return unknown(whyNone(entry))
     const known = this.#known.get(key)
     if (known === undefined)
-      return this.#asking.has(key) ? notLooked : unknown('Too many Services to look at all.')
+      return this.#asking.has(key) ? notLooked : unknown('Not checked because there are too many Services.')
     return chosen(known, entry)
   }
 
@@ -96,7 +96,7 @@ export class ServingCertificates {
     if (this.#ended.signal.aborted) return
     const why =
       reasons[0] ??
-      'Its Pods mount no Secret with a certificate: it makes its certificate itself, or gets it otherwise.'
+      'The webhook’s Pods mount no Secret with a certificate. They may generate it or load it in another way.'
     this.#known.set(key, { at: this.#clock.now(), candidates, why: candidates.length > 0 ? '' : why })
     this.#changed()
   }
@@ -119,7 +119,7 @@ export class ServingCertificates {
         const names = [textAt(volume, 'secret', 'secretName')]
         for (const source of listAt(volume, 'projected', 'sources'))
           names.push(textAt(source, 'secret', 'name'))
-        for (const name of names) add(pod?.ref.namespace ?? '', name, `Pod ${pod?.ref.name} mounts it.`)
+        for (const name of names) add(pod?.ref.namespace ?? '', name, `Mounted by Pod ${pod?.ref.name}.`)
       }
     }
     const [namespace = '', name = ''] = annotation(content, 'cert-manager.io/inject-ca-from').split('/')
@@ -129,7 +129,7 @@ export class ServingCertificates {
         add(
           namespace,
           textAt(certificate, 'spec', 'secretName'),
-          `Certificate ${name} of cert-manager keeps it there.`,
+          `Managed by cert-manager Certificate ${name}.`,
         )
     }
     return [...found.values()]
@@ -159,8 +159,8 @@ function keyOf(entry: WebhookEntry): string {
 
 function whyNone(entry: WebhookEntry): string {
   return entry.path.service === null
-    ? 'It is called by a URL; only its server knows what it presents.'
-    : 'No Pod behind its Service is known.'
+    ? 'The webhook uses a URL, so its certificate cannot be read from the cluster.'
+    : 'No Pods were found for the Service.'
 }
 
 function annotation(content: KubeObject | null, name: string): string {
@@ -191,6 +191,6 @@ function chosen({ candidates, why }: Known, entry: WebhookEntry): ServingCertifi
   const [other] = judged
   if (other === undefined) return unknown(why)
   return unknown(
-    `Secret ${other.source.ref.name} holds a certificate for ${other.certificate.names.slice(0, 3).join(', ') || 'no name'}; whether the server presents it cannot be told.`,
+    `Secret ${other.source.ref.name} contains a certificate for ${other.certificate.names.slice(0, 3).join(', ') || 'no DNS names'}, but the webhook may not be using it.`,
   )
 }

@@ -20,17 +20,17 @@ export class Warnings {
     this.#poll = new Poll(api.session, clock, askEvery, async signal => {
       const kind = api.findKind('', 'Event')
       if (kind === null) {
-        this.#read('The server offers no events, or what it offers is not known yet.')
+        this.#read('The Events API is not served or has not been discovered yet.')
         return 'soon'
       }
       try {
         const page = await api.list(kind, { fieldSelector: 'type=Warning', limit: looked, signal })
         this.#events = page.items
-        this.#read(page.continue === '' ? '' : `Only ${looked} of the cluster’s warnings were looked at.`)
+        this.#read(page.continue === '' ? '' : `Only ${looked} Warning events were checked.`)
       } catch (error) {
         if (isCancelled(error)) return 'later'
         if (!isAppError(error)) throw error
-        this.#read(`Events could not be read: ${error.body.message}`)
+        this.#read(`Could not load events: ${error.body.message}`)
       }
       changed()
       return 'later'

@@ -122,7 +122,7 @@ async function unasked(
   const { trace } = await traceOnce(setup, api, question, { thread, signal })
   const { allowed, code, reason, message, warnings, took } = seen
   const differences = [
-    `Webhook ${webhook} has side effects and takes no dry runs, so the server refuses this one (${code}). What it would do with the request itself only that would tell; the trace is what was predicted of it.`,
+    `The API server rejected the dry run (${code}) because webhook ${webhook} has side effects. The trace shows the prediction for a real request.`,
   ]
   return { allowed, code, reason, message, warnings, trace, differences, took }
 }
@@ -132,7 +132,7 @@ function nothingToAsk(context: ContextId): AppError {
     kind: 'invalid',
     context,
     reason: 'NoDryRun',
-    message: 'There is nothing to ask: a dump is what was once read of a cluster.',
+    message: 'Dry run is unavailable for an offline snapshot.',
   })
 }
 
@@ -152,7 +152,7 @@ export class NoRequest extends AppError {
 /** @throws NoRequest where the request cannot be made */
 function tracedOr(state: Settled): Traced {
   if (state.state === 'traced') return state
-  if (state.state === 'evaluated') throw new Error('a question was evaluated as a scratchpad')
+  if (state.state === 'evaluated') throw new Error('A trace returned a Playground result.')
   const { state: _, ...problem } = state
   throw new NoRequest(problem)
 }
@@ -174,7 +174,7 @@ function settled(
       end()
     }
     const onAbort = (): void =>
-      finish(() => reject(new AppError({ kind: 'cancelled', message: 'It was cancelled.' })))
+      finish(() => reject(new AppError({ kind: 'cancelled', message: 'The trace was canceled.' })))
     const look = (): void => {
       const { state } = tracing
       if (state.state === 'broken') finish(() => reject(state.fault))
@@ -190,6 +190,6 @@ function tooSlow(state: TracingState): AppError {
   const left = state.state === 'reading' ? state.wanted - state.done : 0
   return new AppError({
     kind: 'unreachable',
-    message: `The cluster did not answer in ${readLimit / 1000} s: ${left} of what the trace needs is still being read.`,
+    message: `Timed out after ${readLimit / 1000} s while loading data for the trace (pending requests: ${left}).`,
   })
 }

@@ -119,7 +119,7 @@ export function attributionOf({ phase, kind, name, webhook: hook, binding }: Tra
 export function inWords({ phase, kind, name, webhook: hook, binding }: Attribution): string {
   if (hook !== undefined) return `webhook ${hook}`
   if (phase === 'authorization') return 'authorization'
-  if (phase === 'schema') return 'the validation of the object'
+  if (phase === 'schema') return 'schema validation'
   return [kind, name, binding === undefined ? '' : `with binding ${binding}`]
     .filter(part => part !== '')
     .join(' ')

@@ -59,7 +59,7 @@ export async function dryRun(
     if (user !== null && isImpersonationRefused(error.body))
       throw new AppError({
         ...error.body,
-        message: `You may not act as ${user.username}: ${error.body.message}`,
+        message: `No permission to impersonate ${user.username}: ${error.body.message}`,
       })
     return refused(error, performance.now() - began)
   }
@@ -80,12 +80,12 @@ function refused(error: AppError, took: number): Observation {
 function requestOf(request: TraceRequest, user: TraceQuestion['user'], signal: AbortSignal): ApiRequest {
   const { resource, subresource, namespace, name, operation, object } = request
   if (operation === 'CONNECT')
-    throw unasked('A connection is opened or it is not: servers take no dry run of one.')
+    throw unasked('CONNECT requests do not support dry run.')
   if (request.verb === 'patch')
     throw unasked(
-      'A dry run of a patch would need the patch itself: only what it results in is given. Ask about an update.',
+      'Cannot dry-run a patch because the input is the resulting object, not the patch. Use the update operation.',
     )
-  if (!request.isObjectKnown) throw unasked('A dry run needs an object: only its kind was chosen.')
+  if (!request.isObjectKnown) throw unasked('A dry run needs an object, but only a kind is selected.')
   const isPost = request.verb === 'create'
   const isNamespace = resource.group === '' && resource.resource === 'namespaces'
   const place = {

@@ -44,7 +44,7 @@ export function createTraces(setup: TraceSetup): Traces {
         const asking = { dryRun: false, thread: scratches, scratch, signal, isForPage: true }
         const { state, held } = await askOnce(setup, api, question, asking)
         if (state.state === 'evaluated') return maskTexts(state.answer, held)
-        if (state.state !== 'invalid') throw new Error('a scratchpad was traced')
+        if (state.state !== 'invalid') throw new Error('A Playground evaluation returned a trace.')
         return { ...state, part: 'request' }
       },
     },
@@ -84,7 +84,7 @@ function consentNeeded(context: ContextId): AppError {
     context,
     reason: 'ConsentNeeded',
     message:
-      'The context is protected. A dry run stores nothing, but it calls the webhooks of the cluster: agree to it first.',
+      'This context is read-only. A dry run stores nothing but calls the cluster’s webhooks, so it needs confirmation.',
   })
 }
 
@@ -97,7 +97,7 @@ function viewOf(tracing: Tracing, maskSecret: MaskSecret): TraceView {
     case 'broken':
       throw state.fault
     case 'evaluated':
-      throw new Error('a question was evaluated as a scratchpad')
+      throw new Error('A trace returned a Playground result.')
     case 'traced': {
       const trace = maskTrace(state.trace, tracing.heldSecrets(), maskSecret)
       const { took, objectsText } = state

@@ -36,14 +36,14 @@ export function oneObject(
 ): ({ readonly type: 'object' } & ManifestObject) | Extract<Manifest, { type: 'invalid' }> {
   if (manifest.type === 'invalid') return manifest
   const [first, second] = manifest.objects
-  if (first === undefined) return invalid('There is no object in this text.')
+  if (first === undefined) return invalid('The input contains no object.')
   if (second !== undefined)
     return {
       type: 'invalid',
       problem: {
         error: {
           kind: 'invalid',
-          message: `There are ${manifest.objects.length} objects in this text; a request takes one.`,
+          message: `The input contains ${manifest.objects.length} objects, but a request needs exactly one.`,
         },
         line: second.line,
         column: 1,

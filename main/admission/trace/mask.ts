@@ -4,7 +4,7 @@ import { ValueParts } from './valueParts.ts'
 
 /** Shorter values would blank out every word of a sentence, and tell nobody anything. */
 const shortestValue = 4
-const hidden = '(hidden: a value of a Secret)'
+const hidden = '(hidden: Secret value)'
 /** Stands for it until all values are replaced: one of them could be a word of it. */
 const mark = '\u{F0000}'
 

@@ -53,16 +53,16 @@ function withStored(
   const change = { before: trace.objects.length - 1, after: trace.objects.length }
   const [only] = called
   if (only === undefined) {
-    differences.push(`The server would store other values than predicted in ${named(fields)}.`)
+    differences.push(`The dry run returned different values than predicted for ${named(fields)}.`)
     return { steps, objects }
   }
   if (called.length === 1) {
-    const reason = `The server would store ${named(fields)} otherwise than predicted without it, so it changed the object.`
+    const reason = `The dry run shows that this step changed ${named(fields)}.`
     const step = { ...observed(steps[only] as TraceStep, 'mutated', reason), change }
     return { steps: steps.with(only, step), objects }
   }
   const among = [...new Set(called.map(at => trace.steps[at]?.webhook ?? trace.steps[at]?.name ?? ''))]
-  const reason = `One or several of ${among.join(', ')} changed ${named(fields)}; the answer does not tell which.`
+  const reason = `At least one of ${among.join(', ')} changed ${named(fields)}. The dry run does not show which.`
   const marked = steps.map((step, at) => (called.includes(at) ? { ...step, reason } : step))
   const last = called.at(-1) ?? only
   return {

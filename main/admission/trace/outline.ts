@@ -71,7 +71,7 @@ function whole(
 ): JsonObject | null {
   if (text === undefined || outlined === null) return outlined
   const found = oneObject(read(text))
-  if (found.type === 'invalid') throw new Error('a text was read as an object that holds none')
+  if (found.type === 'invalid') throw new Error('The parsed input unexpectedly contains no object.')
   const { object } = found
   const own = isMapping(object.metadata) ? object.metadata : {}
   const metadata = isMapping(outlined.metadata) ? { ...own, ...outlined.metadata } : object.metadata

@@ -10,7 +10,7 @@ export function stepsOfAllowed(
 ): readonly TraceStep[] {
   if (trace.verdict === 'denied')
     differences.push(
-      `The server allows the request (${observation.code}), and it was predicted to be refused${ofStatus(trace)}.`,
+      `The API server allowed the request (${observation.code}), but a denial was predicted${ofStatus(trace)}.`,
     )
   return trace.steps.map(step => passedBy(step, 'The API server allowed the request.'))
 }
@@ -29,12 +29,12 @@ export function stepsOfRefused(
   const who = whoRefused(message, code)
   if (trace.verdict === 'allowed')
     differences.push(
-      `The server refuses the request (${code}), and it was predicted to be allowed: ${message}`,
+      `The API server denied the request (${code}), but it was predicted to be allowed: ${message}`,
     )
   if (who === null) {
     const isOther = trace.verdict === 'denied' && trace.status !== null && trace.status.message !== message
     if (isOther)
-      differences.push(`It was predicted to be refused${ofStatus(trace)}, and the server says: ${message}`)
+      differences.push(`A denial was predicted${ofStatus(trace)}, but the API server gave a different reason: ${message}`)
     return [...trace.steps, unattributed(observation)]
   }
   const at = refusing(trace.steps, who, message)
@@ -53,7 +53,7 @@ export function stepsOfRefused(
 }
 
 function deniedReason({ outcome, isNotReached, reason }: TraceStep, message: string): string {
-  return outcome === 'denied' && isNotReached !== true ? reason : `The server says: ${message}`
+  return outcome === 'denied' && isNotReached !== true ? reason : `API server response: ${message}`
 }
 
 /**
@@ -93,7 +93,7 @@ function tellDifference(trace: Trace, { who, refused, message }: Refused, differ
     const text = refused.status?.message ?? message
     // Of the validation of an object only a part can be predicted; the server tells all that is wrong at once.
     if (who.phase !== 'schema' && !isSame(text, message))
-      differences.push(`The server words it differently. It says: ${message} Predicted was: ${text}`)
+      differences.push(`The denial message differs. API server: ${message} Predicted: ${text}`)
     return
   }
   const predicted = trace.steps.find(
@@ -128,7 +128,7 @@ function isBeside(step: TraceStep, from: TraceStep): boolean {
 function beside(step: TraceStep): TraceStep {
   if (step.isNotReached !== true) return step
   const { isNotReached: _, ...rest } = step
-  const reason = 'It is reached, which was not predicted; what it decides is not known.'
+  const reason = 'This step ran, although it was predicted not to. Its result is unknown.'
   return rest.outcome === 'skipped' ? { ...rest, outcome: 'unknown', certainty: 'unknown', reason } : rest
 }
 
@@ -172,7 +172,7 @@ function addedStep(who: Attribution, status: NonNullable<Trace['status']>): Trac
     round: 0,
     outcome: 'denied',
     certainty: 'observed',
-    reason: `The server says that ${inWords(who)} refuses it; nothing that was read tells why.`,
+    reason: `Denied by ${inWords(who)}, according to the API server. The loaded configuration does not explain why.`,
     status,
   }
 }
@@ -182,8 +182,8 @@ function unattributed({ code, reason, message }: Observation): TraceStep {
     code === 409
       ? 'Admission allowed the request, but it conflicts with a stored object: '
       : code === 404
-        ? 'What it is about is not there: '
-        : 'The server does not say who refuses it: '
+        ? 'Not found: '
+        : 'Denied by an unidentified step: '
   return {
     phase: 'builtIn',
     kind: '',

@@ -65,12 +65,12 @@ export function requestOf(inputs: RequestInputs): RequestResult {
   const { question, info } = inputs
   const kind = requestKind(info, question.subresource)
   if (kind === null)
-    return refused('gone', `The server offers no subresource “${question.subresource}” of ${info.resource}.`)
+    return refused('gone', `The API server does not serve subresource “${question.subresource}” of ${info.resource}.`)
   const place = placeOf(inputs)
   const mismatch = mismatchOf(inputs, kind, place)
   if (mismatch !== null) return mismatch
   if (question.object.type !== 'unknown' && question.operation !== 'CREATE' && place.name === '')
-    return refused('invalid', 'Name the object that the request is about.')
+    return refused('invalid', 'Specify the name of the object.')
   const old = needsStored(question) ? storedObject(inputs, place.name) : givenOld(inputs)
   if ('type' in old) return old
   return built(inputs, kind, place, old.object)
@@ -144,20 +144,20 @@ function mismatchOf(
   if (typeof apiVersion !== 'string' || typeof given !== 'string' || given === '')
     return refused(
       'invalid',
-      `The object does not say what it is: ${wanted} is asked for here.`,
+      `The object is missing apiVersion or kind. Expected ${wanted}.`,
       object,
       typeof apiVersion === 'string' ? 'kind' : 'apiVersion',
     )
   if (apiVersion !== apiVersionOf(kind) || given !== kind.kind)
     return refused(
       'invalid',
-      `The object is ${apiVersion} ${given}, and the request is about ${wanted}.`,
+      `The object is ${apiVersion} ${given}, but the request is for ${wanted}.`,
       object,
       given === kind.kind ? 'apiVersion' : 'kind',
     )
   const { metadata } = object.object
   if (metadata !== undefined && metadata !== null && !isMapping(metadata))
-    return refused('invalid', 'The metadata of the object have no fields.', object, 'metadata')
+    return refused('invalid', 'The object’s metadata must be a mapping.', object, 'metadata')
   const own = metadataOf(object)
   const ownNamespace = stringOf(own.namespace)
   if (info.namespaced && ownNamespace !== '' && ownNamespace !== place.namespace)
@@ -191,7 +191,7 @@ function storedObject({ stored, info, object, question }: RequestInputs, name: s
     case 'unreadable':
       return { type: 'invalid', problem: { error: stored.error } }
     case 'notServed':
-      return refusedOld('gone', `The server does not serve ${info.resource}.`)
+      return refusedOld('gone', `The API server does not serve ${info.resource}.`)
     case 'known': {
       const found = stored.items.find(item => item.metadata.name === name)
       if (found !== undefined) return { object: found }

@@ -215,13 +215,13 @@ async function review(
   const response = await session.request({
     // The spec of a self review has no subject fields, so its serializer omits them.
     ...(await (isOwn ? selfAccessReviewRequest(spec) : accessReviewRequest(spec))),
-    purpose: `ask what ${question.subject.username} may do`,
+    purpose: `check the permissions of ${question.subject.username}`,
     signal,
   })
   const body: unknown = await response.json()
   const status = isMapping(body) ? body.status : undefined
   if (!isMapping(status))
-    throw new AppError({ kind: 'serverFault', message: 'The server answered a review without a status.' })
+    throw new AppError({ kind: 'serverFault', message: 'The API server returned an access review without a status.' })
   const { allowed, denied, reason, evaluationError } = status
   return {
     decision: allowed === true ? 'allow' : denied === true ? 'deny' : 'noOpinion',
@@ -234,14 +234,14 @@ async function review(
 export async function readSelf(session: ClusterSession, signal: AbortSignal): Promise<Subject> {
   const response = await session.request({
     ...(await selfReviewRequest()),
-    purpose: 'ask who the user is',
+    purpose: 'identify the current user',
     signal,
   })
   const body: unknown = await response.json()
   const status = isMapping(body) ? body.status : undefined
   const info = isMapping(status) ? status.userInfo : undefined
   if (!isMapping(info) || typeof info.username !== 'string')
-    throw new AppError({ kind: 'serverFault', message: 'The server does not say who the user is.' })
+    throw new AppError({ kind: 'serverFault', message: 'The API server did not identify the current user.' })
   const extra = isMapping(info.extra)
     ? new Map(Object.entries(info.extra).map(([key, values]) => [key, textsOf(values)] as const))
     : undefined

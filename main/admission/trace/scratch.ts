@@ -25,7 +25,7 @@ export function evaluateScratch(
       part: 'scratch',
       error: {
         kind: 'invalid',
-        message: 'This is no policy: a ValidatingAdmissionPolicy or MutatingAdmissionPolicy is.',
+        message: 'Expected a ValidatingAdmissionPolicy or MutatingAdmissionPolicy.',
       },
       line,
       column: 1,

@@ -29,7 +29,7 @@ function unread(trace: Trace, bytes: number): Trace {
     message: `Request entity too large: limit is ${mostSent}`,
   }
   if (isOpen)
-    return { ...trace, assumptions: [...trace.assumptions, `${told(bytes)}: it would be refused with 413.`] }
+    return { ...trace, assumptions: [...trace.assumptions, `${told(bytes)}, so it would be rejected with 413.`] }
   const refused: TraceStep = {
     phase: 'schema',
     kind: 'request size',
@@ -52,7 +52,7 @@ function unread(trace: Trace, bytes: number): Trace {
 }
 
 function told(bytes: number): string {
-  return `The request has ${inWords(bytes)} bytes, and the server reads no more than ${inWords(mostSent)} of one`
+  return `The request is ${inWords(bytes)} bytes, above the API server’s limit of ${inWords(mostSent)}`
 }
 
 function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: number): readonly string[] {
@@ -61,12 +61,12 @@ function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: numbe
   return [
     ...(values > mostValues
       ? [
-          `The values of the ${String(object.kind)} have about ${inWords(values)} bytes. A server refuses more than ${inWords(mostValues)}, unless admission makes them fewer.`,
+          `The ${String(object.kind)} data is about ${inWords(values)} bytes. The API server rejects more than ${inWords(mostValues)}, unless a mutation reduces it.`,
         ]
       : []),
     ...(bytes > mostStored
       ? [
-          `The object has ${inWords(bytes)} bytes. Unless it is set up otherwise, the store of the server refuses more than ${inWords(mostStored)}.`,
+          `The object is ${inWords(bytes)} bytes. By default, etcd rejects more than ${inWords(mostStored)}.`,
         ]
       : []),
   ]

@@ -56,7 +56,7 @@ export async function refuseUnlessTaken(
   if (await isDescribed(api, method, target, signal)) return
   if (await isCustom(api, target, signal)) return
   throw unasked(
-    `Nothing says that the server of ${target.group}/${target.version} looks at dry runs of ${target.resource}: it could really write, so none is sent.`,
+    `The dry run was not sent. ${target.group}/${target.version} does not declare dry-run support for ${target.resource}, so the request could make a real change.`,
   )
 }
 
@@ -74,7 +74,7 @@ async function isDescribed(
 ): Promise<boolean> {
   const { group, version, resource, subresource } = target
   const base = `/apis/${encodeURIComponent(group)}/${encodeURIComponent(version)}`
-  const document = await readOrNull(api, `/openapi/v3${base}`, 'read whether the API takes dry runs', signal)
+  const document = await readOrNull(api, `/openapi/v3${base}`, 'check whether the API supports dry run', signal)
   if (!isMapping(document) || !isMapping(document.paths)) return false
   const isPlural = method === 'POST' && subresource === ''
   const below = [isPlural ? '' : '/{name}', subresource === '' ? '' : `/${subresource}`].join('')
@@ -109,7 +109,7 @@ async function isCustom(
   signal: AbortSignal,
 ): Promise<boolean> {
   const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${encodeURIComponent(`${resource}.${group}`)}`
-  const definition = fieldsOf(await readOrNull(api, path, 'read whether the kind is a custom one', signal))
+  const definition = fieldsOf(await readOrNull(api, path, 'check whether the kind is a custom resource', signal))
   const { versions } = fieldsOf(definition.spec)
   return (
     Array.isArray(versions) &&

@@ -191,7 +191,7 @@ export class Tracing {
       return
     }
     const since = this.#feed?.staleSince ?? null
-    const stale = since === null ? [] : [staleText(new Map([['what was read', since]]))]
+    const stale = since === null ? [] : [staleText(new Map([['the loaded objects', since]]))]
     const assumptions = [...answer.assumptions, ...this.#assumptions(question), ...stale]
     this.#publish({ state: 'evaluated', answer: { ...answer, assumptions } })
   }
@@ -230,8 +230,8 @@ export class Tracing {
     return [
       ...own,
       this.#setup.isDump
-        ? 'The dump does not say who asks: a member of system:masters is assumed.'
-        : 'The server does not say who asks: what looks at the name, the groups or the rights of the user may turn out differently.',
+        ? 'A snapshot has no current user, so a member of system:masters is assumed.'
+        : 'The API server did not identify the current user, so checks on username, groups or permissions may differ.',
     ]
   }
 
@@ -263,7 +263,7 @@ export class Tracing {
       if (api.discovery.get().readAt === 0) return { type: 'reading' }
       const { group, version, resource } = question.resource
       const name = `${resource}.${version}${group === '' ? '' : `.${group}`}`
-      const message = `${this.#setup.isDump ? 'The dump holds' : 'The server serves'} no ${name}.`
+      const message = `${this.#setup.isDump ? 'The snapshot does not include' : 'The API server does not serve'} ${name}.`
       return { type: 'invalid', problem: { error: { kind: 'gone', message } } }
     }
     const object = question.object.type === 'text' ? await this.#object(question.object.text, question) : null

@@ -30,7 +30,7 @@ const newestMinor = 36
 /** That a version is assumed, in a sentence; null where the server says it. */
 export function assumedVersion(serverVersion: string | undefined): string | null {
   if (/^v?1\.\d+/.test(serverVersion ?? '')) return null
-  return `The version of the server is not known: 1.${newestMinor} is taken for granted.`
+  return `The Kubernetes version is unknown, so 1.${newestMinor} is assumed.`
 }
 
 /** Minor of a version such as `v1.36.3`; the newest one that is known where it does not say. */

@@ -20,11 +20,11 @@ export function withWarnings(
     const who = whoWarned(warning)
     // The server ended the request before it could warn.
     if (who !== null && !next.some(step => isBy(step, who) && step.isNotReached !== true)) continue
-    differences.push(`The server does not warn: ${warning}`)
+    differences.push(`Predicted warning not returned: ${warning}`)
     if (who === null || warnings.some(each => isOf(each, who))) continue
     next = next.map(step =>
       isBy(step, who) && step.outcome === 'warned'
-        ? observed(step, 'passed', 'It was predicted to warn, which the server does not.')
+        ? observed(step, 'passed', 'A warning was predicted, but the API server did not return it.')
         : step,
     )
   }
@@ -38,7 +38,7 @@ function withWarning(
 ): readonly TraceStep[] {
   const isPredicted = trace.warnings.includes(warning)
   const tell = (): void => {
-    if (!isPredicted) differences.push(`The server warns, which was not predicted: ${warning}`)
+    if (!isPredicted) differences.push(`Unexpected warning: ${warning}`)
   }
   const who = whoWarned(warning)
   if (who === null) {
@@ -58,7 +58,7 @@ function withWarning(
   const [best] = ranked.toSorted((one, other) => one.rank - other.rank)
   if (best === undefined || best.step.outcome === 'notMatched') tell()
   if (best === undefined) return steps
-  return steps.with(best.at, observed(best.step, 'warned', `The server warns: ${warning}`))
+  return steps.with(best.at, observed(best.step, 'warned', `API server warning: ${warning}`))
 }
 
 const isOf = (warning: string, { name, binding }: Attribution): boolean => {

@@ -36,11 +36,11 @@ export function AuditResult({ context, run, isOther }: AuditResultProps) {
   const { view, error, request } = run
   if (view === null)
     return error === null ? (
-      <EmptyState title="Beginning…" />
+      <EmptyState title="Starting…" />
     ) : (
       <EmptyState
         meaning="bad"
-        title="The audit could not begin"
+        title="Could not start the audit"
         detail={error.message}
         causes={error.causes}
       />
@@ -49,7 +49,7 @@ export function AuditResult({ context, run, isOther }: AuditResultProps) {
     return (
       <EmptyState
         meaning="warning"
-        title="The draft cannot be read"
+        title="Invalid draft"
         detail={`${view.error?.message ?? ''}${view.line === undefined ? '' : ` Line ${view.line}.`}`}
       />
     )
@@ -57,25 +57,21 @@ export function AuditResult({ context, run, isOther }: AuditResultProps) {
     <section className={styles.result} aria-label="Result">
       <Progress view={view} isEnded={error !== null} endedAt={run.endedAt} />
       {isOther && (
-        <Banner meaning="unknown">
-          Something else is chosen by now. This is of the run before; run it again.
-        </Banner>
+        <Banner meaning="unknown">The selection has changed. Run the audit again to update these results.</Banner>
       )}
       {view.error !== undefined && (
-        <Banner meaning="bad">{`The audit did not end: ${view.error.message}`}</Banner>
+        <Banner meaning="bad">{`The audit failed: ${view.error.message}`}</Banner>
       )}
       {error !== null && (
-        <Banner meaning="bad">{`${error.message} What it found stays, but cannot be saved any more.`}</Banner>
+        <Banner meaning="bad">{`${error.message} The results can no longer be saved.`}</Banner>
       )}
       {view.state === 'cancelled' && (
         <Banner meaning="unknown">
-          {`Cancelled ${partialText(view)}, so this is not all. Files that are saved say so.`}
+          {`Canceled ${partialText(view)}. The results, including saved files, are marked incomplete.`}
         </Banner>
       )}
       {view.gaps.length > 0 && (
-        <Banner meaning="unknown">
-          Not everything could be read, so this is not all: {visibleText(gapLines(view.gaps).join(' · '))}
-        </Banner>
+        <Banner meaning="unknown">The results are incomplete. Could not load: {visibleText(gapLines(view.gaps).join(' · '))}</Banner>
       )}
       <Groups context={context} view={view} isTrial={request.draft !== undefined} />
     </section>
@@ -83,11 +79,11 @@ export function AuditResult({ context, run, isOther }: AuditResultProps) {
 }
 
 const stateWords = {
-  reading: 'Reading the policies and counting the objects…',
-  running: 'Under way',
+  reading: 'Loading policies and counting objects…',
+  running: 'Running',
   done: 'Done',
-  cancelled: 'Cancelled',
-  failed: 'Ended before its end',
+  cancelled: 'Canceled',
+  failed: 'Failed',
   invalid: '',
 } as const
 
@@ -109,7 +105,7 @@ function Progress({ view, isEnded, endedAt }: ProgressProps) {
       {isMoving && (
         <progress
           className={styles.bar}
-          aria-label="Objects gone through"
+          aria-label="Objects evaluated"
           max={Math.max(1, view.wanted)}
           {...(view.state === 'running' ? { value: view.done } : {})}
         />
@@ -117,7 +113,7 @@ function Progress({ view, isEnded, endedAt }: ProgressProps) {
       {view.state !== 'reading' && (
         <span className={styles.figures}>
           {progressText(view)}
-          {endedAt !== null && ` · ended at ${clock.format(endedAt)}`}
+          {endedAt !== null && ` · finished at ${clock.format(endedAt)}`}
         </span>
       )}
     </div>
@@ -148,11 +144,11 @@ function Groups({ context, view, isTrial }: GroupsProps) {
       )}
       {groups.length === 0 && isOver && <NothingFound view={view} isTrial={isTrial} isWhole={isWhole} />}
       {groups.length === 0 && state === 'cancelled' && (
-        <EmptyState title="Nothing was found before it was cancelled" />
+        <EmptyState title="No violations found before the audit was canceled" />
       )}
       {groups.length > 0 && policies.length === 0 && (
         <EmptyState
-          title="Nothing fits the filter"
+          title="No results match the filter"
           actions={<Button onPress={() => setFilter(noGroupFilter)}>Show all</Button>}
         />
       )}
@@ -182,21 +178,21 @@ function NothingFound({
   if (policies === 0)
     return isWhole ? (
       <EmptyState
-        title="No policy is bound"
-        detail="There is nothing to hold objects against. With Try a draft you see what a policy would do."
+        title="No bound policies"
+        detail="Select Test a draft to see what a new policy would do."
       />
     ) : (
       <EmptyState
         meaning="unknown"
-        title="Whether there are policies cannot be told"
-        detail="This does not mean that there are none: what may not be read may well be in force."
+        title="Could not load policies"
+        detail="Policies may still be enforced in this cluster."
       />
     )
   const evaluations = counted(totals.evaluations, 'evaluation')
   return (
     <EmptyState
       meaning={isWhole ? 'good' : 'unknown'}
-      title={isWhole ? outcomeText(totals, isTrial) : 'Nothing found in what could be read.'}
+      title={isWhole ? outcomeText(totals, isTrial) : 'No violations found in the data that could be loaded.'}
       detail={`${evaluations} of ${counted(policies, 'policy', 'policies')} on ${counted(done, 'object')}.`}
     />
   )

@@ -46,9 +46,7 @@ export function AuditView({ context, place }: AuditViewProps) {
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
         <Choices context={context} place={place} onChange={change} />
-        <Button isPressed={draft !== null} onPress={() => change({ draft: draft === null ? '' : null })}>
-          Try a draft
-        </Button>
+        <Button isPressed={draft !== null} onPress={() => change({ draft: draft === null ? '' : null })}>Test a draft</Button>
         <span className={viewStyles.gap} />
         {view !== null && <SaveMenu view={view} isEnded={run?.error !== null} />}
         {isRunning ? (
@@ -59,7 +57,7 @@ export function AuditView({ context, place }: AuditViewProps) {
             isDisabled={draft !== null && draft.trim() === ''}
             onPress={() => startAudit(key, request)}
           >
-            {draft === null ? 'Run the audit' : 'Try it'}
+            {draft === null ? 'Run audit' : 'Test draft'}
           </Button>
         )}
       </div>
@@ -68,14 +66,14 @@ export function AuditView({ context, place }: AuditViewProps) {
       ) : (
         <SplitPane
           direction="columns"
-          label="Size of the result"
+          label="Resize results"
           share={56}
           first={
             <section className={styles.draft} aria-label="Draft">
               <DraftTools context={context} text={draft} onChange={text => change({ draft: text })} />
               <Suspense fallback={null}>
                 <YamlEditor
-                  label="YAML of the draft"
+                  label="Draft YAML"
                   text={draft}
                   onChange={text => change({ draft: text })}
                   placeholder={placeholder}
@@ -92,7 +90,7 @@ export function AuditView({ context, place }: AuditViewProps) {
 }
 
 const placeholder =
-  'Paste policies, bindings or webhook configurations here, several with --- between them.\nEach replaces the one of its name, or comes to what is there.\nNothing is applied.'
+  'Paste policies, bindings or webhook configurations, separated by ---.\nEach one is added, or replaces the object with the same name.\nNothing is applied to the cluster.'
 
 function requestOf(context: ContextId, { policies, namespaces, draft }: AuditPlace): AuditRequest {
   return {
@@ -128,8 +126,8 @@ function Choices({ context, place, onChange }: ChoicesProps) {
         options={[...new Set(policies)].map(name => ({ id: name, label: name }))}
         selected={place.policies}
         onChange={chosen => onChange({ policies: chosen })}
-        noneText="all that are bound"
-        note={unread.length > 0 ? 'Not all policies may be read.' : undefined}
+        noneText="all bound policies"
+        note={unread.length > 0 ? 'Some policies could not be loaded.' : undefined}
         allowsOthers
       />
       <MultiSelect
@@ -139,7 +137,7 @@ function Choices({ context, place, onChange }: ChoicesProps) {
         onChange={chosen => onChange({ namespaces: chosen })}
         noneText="all"
         note={
-          incomplete.length > 0 ? 'The namespaces may not be listed: type the names of others.' : undefined
+          incomplete.length > 0 ? 'Cannot list namespaces. Type a name to add it.' : undefined
         }
         allowsOthers
       />
@@ -150,11 +148,11 @@ function Choices({ context, place, onChange }: ChoicesProps) {
 function Before({ isTrial }: { readonly isTrial: boolean }) {
   return (
     <EmptyState
-      title={isTrial ? 'What would the draft change?' : 'What would the policies say to what exists?'}
+      title={isTrial ? 'Test a draft against existing objects' : 'Find existing objects that violate policies'}
       detail={
         isTrial
-          ? 'The draft is tried on the objects of the cluster as if it were applied. You see what would newly be refused, warned of or changed, and what no more. Nothing is applied.'
-          : 'Objects are read page by page and evaluated on this machine, as if each were sent again. Nothing is written to the cluster.'
+          ? 'See which denials, warnings and mutations the draft would add or remove. Nothing is applied to the cluster.'
+          : 'The audit evaluates each object locally, as if it were submitted again. Nothing is changed in the cluster.'
       }
     />
   )

@@ -26,7 +26,7 @@ export function DraftTools({ context, text, onChange }: DraftToolsProps) {
     <div className={styles.draftHead}>
       <span className={styles.draftTitle}>Draft</span>
       <TakeStored context={context} onTake={onChange} />
-      <Button onPress={() => file.current?.click()}>Open a file…</Button>
+      <Button onPress={() => file.current?.click()}>Open file…</Button>
       <input
         ref={file}
         type="file"
@@ -70,18 +70,18 @@ function TakeStored({ context, onTake }: TakeStoredProps) {
     if (wanted === null || (object === null && error === null && value?.status.phase !== 'failed')) return
     setWanted(null)
     if (object !== null) latest.current(printYaml(withoutServerFields(object)))
-    else announce(error?.message ?? 'It could not be read.')
+    else announce(error?.message ?? 'Could not load the object.')
   }, [wanted, object, error, value])
   return (
     <SearchSelect
-      label="Take"
+      label="Import"
       options={[...refs].map(([id, ref]) => ({
         id,
         label: ref.name,
         detail: titles[ref.resource.resource] ?? '',
       }))}
       value=""
-      noneText="from the cluster"
+      noneText="from cluster"
       onChange={id => setWanted(refs.get(id) ?? null)}
     />
   )

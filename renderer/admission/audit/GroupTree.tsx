@@ -66,7 +66,7 @@ function GroupLine({ context, discovery, group, isOpen, onToggle }: GroupLinePro
   const { effect, message, count, change, binding, webhook, namespaces } = group
   const look = effectLooks[effect]
   const where = [...new Set(namespaces.map(({ namespace }) => namespace))].filter(name => name !== '')
-  const shown = message === '' ? 'without a message' : message.slice(0, longestMessage)
+  const shown = message === '' ? '(no message)' : message.slice(0, longestMessage)
   return (
     <li className={styles.group}>
       <button type="button" className={styles.groupHead} aria-expanded={isOpen} onClick={onToggle}>
@@ -93,7 +93,7 @@ function GroupLine({ context, discovery, group, isOpen, onToggle }: GroupLinePro
         <div className={styles.inside}>
           {(binding !== undefined || webhook !== undefined) && (
             <p className={styles.quiet}>
-              {binding !== undefined && `by binding ${visibleText(binding)}`}
+              {binding !== undefined && `binding ${visibleText(binding)}`}
               {webhook !== undefined && `webhook ${visibleText(webhook)}`}
             </p>
           )}
@@ -116,7 +116,7 @@ function Namespaces({ context, discovery, group }: InsideProps) {
         return (
           <div key={namespace} className={styles.namespace}>
             <div className={styles.namespaceHead}>
-              <span>{namespace === '' ? 'in no namespace' : <BreakableName name={namespace} />}</span>
+              <span>{namespace === '' ? 'cluster-scoped' : <BreakableName name={namespace} />}</span>
               <span className={styles.count}>{own.toLocaleString('en-US')}</span>
             </div>
             <ul className={styles.objects}>
@@ -137,7 +137,7 @@ function Namespaces({ context, discovery, group }: InsideProps) {
       })}
       {otherNamespaces > 0 && <p className={styles.quiet}>{`and ${otherNamespaces} more namespaces`}</p>}
       {count > examples.length && (
-        <p className={styles.quiet}>The first objects are shown; the others are told in a saved file.</p>
+        <p className={styles.quiet}>Only the first objects are shown. Save the results to see the rest.</p>
       )}
     </>
   )

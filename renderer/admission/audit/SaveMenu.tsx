@@ -6,8 +6,8 @@ import { savingInFolder } from '../../panels/index.ts'
 import { announce, Button, copyText, Icon, Menu, SaveInFolder } from '../../ui/index.ts'
 
 const formats = [
-  { id: 'csv', title: 'CSV', what: 'one line a finding, for spreadsheets' },
-  { id: 'json', title: 'JSON', what: 'all of it, for scripts' },
+  { id: 'csv', title: 'CSV', what: 'one row per violation, for spreadsheets' },
+  { id: 'json', title: 'JSON', what: 'full results, for scripts' },
   { id: 'sarif', title: 'SARIF', what: 'for code scanning' },
 ] as const
 type Format = (typeof formats)[number]
@@ -25,7 +25,7 @@ export function SaveMenu({ view, isEnded }: SaveMenuProps) {
   return (
     <>
       <Menu
-        label="Save the findings"
+        label="Save results"
         trigger={
           <Button>
             Save
@@ -43,7 +43,7 @@ export function SaveMenu({ view, isEnded }: SaveMenuProps) {
       />
       {saving !== null && (
         <SaveInFolder
-          title={`Save the findings as ${saving.title}`}
+          title={`Save results as ${saving.title}`}
           {...savingInFolder(folder =>
             engine.call('admission.saveAudit', { run: view.run, format: saving.id, folder }),
           )}
@@ -57,7 +57,7 @@ export function SaveMenu({ view, isEnded }: SaveMenuProps) {
 async function copy(run: string): Promise<void> {
   try {
     const { text } = await engine.call('admission.exportAudit', { run, format: 'csv' })
-    await copyText(text, 'the findings')
+    await copyText(text, 'the results')
   } catch (error) {
     announce(errorBody(error).message)
   }

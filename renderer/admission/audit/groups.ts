@@ -14,9 +14,9 @@ export const effectLooks: Readonly<Record<AuditEffect, EffectLook>> = {
   error: { word: 'failed', meaning: 'bad' },
   warned: { word: 'warned', meaning: 'warning' },
   audited: { word: 'audited', meaning: undefined },
-  mutated: { word: 'changed', meaning: undefined },
-  called: { word: 'asks a webhook', meaning: 'unknown' },
-  unknown: { word: 'cannot be told', meaning: 'unknown' },
+  mutated: { word: 'mutated', meaning: undefined },
+  called: { word: 'calls webhook', meaning: 'unknown' },
+  unknown: { word: 'unknown', meaning: 'unknown' },
 }
 
 /** The gravest first. */
@@ -31,9 +31,9 @@ export const effects: readonly AuditEffect[] = [
 ]
 
 export const changeWords: Readonly<Record<AuditChange, string>> = {
-  new: 'new by the draft',
-  gone: 'gone by the draft',
-  same: 'as before',
+  new: 'new with draft',
+  gone: 'resolved by draft',
+  same: 'unchanged',
 }
 
 export const changes: readonly AuditChange[] = ['new', 'gone', 'same']
@@ -99,18 +99,18 @@ export function outcomeText(totals: AuditTotals, isTrial: boolean): string {
   const { byEffect, byChange } = totals
   if (isTrial) {
     const [added = 0, gone = 0] = [byChange.new, byChange.gone]
-    if (added + gone === 0) return 'The draft changes nothing for the objects that exist.'
+    if (added + gone === 0) return 'The draft has no effect on existing objects.'
     const parts = [
       added > 0 ? `${numbers.format(added)} new${refusedText(totals)}` : '',
-      gone > 0 ? `${numbers.format(gone)} gone` : '',
+      gone > 0 ? `${numbers.format(gone)} resolved` : '',
     ]
-    return `By the draft: ${parts.filter(part => part !== '').join(', ')}.`
+    return `With the draft: ${parts.filter(part => part !== '').join(', ')}.`
   }
   const refused = (byEffect.denied ?? 0) + (byEffect.error ?? 0)
-  if (totals.findings === 0) return 'No object would meet a policy that minds it.'
+  if (totals.findings === 0) return 'No violations found.'
   return refused === 0
-    ? 'No object would be refused.'
-    : `${numbers.format(refused)} ${refused === 1 ? 'request' : 'requests'} would be refused or fail.`
+    ? 'No objects would be denied.'
+    : `${numbers.format(refused)} ${refused === 1 ? 'request' : 'requests'} would be denied or fail.`
 }
 
 /** What is not shown, and what not even a saved file holds, in sentences. */
@@ -119,12 +119,12 @@ export function leftOutTexts(totals: AuditTotals, otherGroups: number): readonly
   return [
     ...(otherGroups > 0
       ? [
-          `${counted(otherGroups, 'more group', 'more groups')} with fewer objects are left out here; a saved file tells their findings.`,
+          `${counted(otherGroups, 'smaller group')} not shown. Save the results to see them.`,
         ]
       : []),
     ...(ungrouped > 0
       ? [
-          `${counted(ungrouped, 'finding', 'findings')} more are unlike all these, and are counted in no group.`,
+          `${counted(ungrouped, 'more result')} could not be grouped because there are too many groups.`,
         ]
       : []),
     ...omittedWords(totals),
@@ -133,7 +133,7 @@ export function leftOutTexts(totals: AuditTotals, otherGroups: number): readonly
 
 function refusedText({ newByEffect }: AuditTotals): string {
   const refused = (newByEffect.denied ?? 0) + (newByEffect.error ?? 0)
-  return refused === 0 ? '' : `, ${numbers.format(refused)} of them refused or failing`
+  return refused === 0 ? '' : ` (${numbers.format(refused)} denied or failed)`
 }
 
 /** Whether a run in this state goes on; undefined: it has told nothing yet. */

@@ -14,7 +14,7 @@ export interface AskServersProps {
  */
 export function AskServers({ context, view }: AskServersProps) {
   if (!useMayAskServers({ context, view })) return null
-  return <Button onPress={() => askServersForFindings(context)}>Ask the servers</Button>
+  return <Button onPress={() => askServersForFindings(context)}>Check TLS</Button>
 }
 
 /** Whether it is offered: not where there is no cluster, nor in a protected context, nor twice. */

@@ -19,19 +19,19 @@ export function Engines({ context, engines, isReading, unread }: EnginesProps) {
     return (
       <EmptyState
         meaning="unknown"
-        title="Which engines there are cannot be told"
-        detail="They are recognised by the webhooks and policies that they install, not all of which may be read."
+        title="Cannot detect engines"
+        detail="Engines are detected from webhooks and policies, and some of those could not be loaded."
         causes={unread}
       />
     )
   if (engines.length === 0)
     return (
       <EmptyState
-        title={isReading ? 'Looking for engines…' : 'No engine is recognised'}
+        title={isReading ? 'Detecting engines…' : 'No engines detected'}
         detail={
           isReading
             ? undefined
-            : 'Webhooks and policies of this cluster carry no name or label of a product that is known here. They may be your own.'
+            : 'No webhook or policy has the name or labels of a known product.'
         }
       />
     )
@@ -42,7 +42,7 @@ export function Engines({ context, engines, isReading, unread }: EnginesProps) {
         {engines.map(engine => (
           <Panel key={engine.id} title={engine.name}>
             <p className={styles.sentence}>{engine.purpose}</p>
-            <p className={styles.caption}>Recognised by {visibleText(engine.recognisedBy)}</p>
+            <p className={styles.caption}>Detected by {visibleText(engine.recognisedBy)}</p>
             <Installed context={context} objects={engine.objects} />
             <Sources context={context} sources={engine.sources} />
           </Panel>
@@ -64,7 +64,7 @@ function Installed({
 }) {
   return (
     <div>
-      <div className={styles.caption}>{counted(objects.length, 'object')} of its own</div>
+      <div className={styles.caption}>{counted(objects.length, 'admission object')}</div>
       <ul className={styles.objects}>
         {objects.slice(0, mostShown).map(({ kind, ref, madeOf }) => (
           <li key={`${kind} ${ref.namespace}/${ref.name}`} className={styles.objectLine}>
@@ -72,7 +72,7 @@ function Installed({
             <ObjectLink context={context} target={ref} />
             {madeOf !== undefined && (
               <>
-                <span className={styles.quiet}>made of {visibleText(madeOf.kind)}</span>
+                <span className={styles.quiet}>generated from {visibleText(madeOf.kind)}</span>
                 <ObjectLink context={context} target={madeOf.ref} />
               </>
             )}
@@ -93,14 +93,7 @@ function Sources({
 }) {
   return sources.map(({ group, kind, objects, count }) => (
     <div key={`${group} ${kind}`}>
-      <div className={styles.caption}>
-        Makes them of {visibleText(kind)} ({visibleText(group)}):{' '}
-        {count === null
-          ? 'how many there are is not known'
-          : count === 0
-            ? 'there is none'
-            : `there ${count === 1 ? 'is' : 'are'} ${count}`}
-      </div>
+      <div className={styles.caption}>{visibleText(kind)} ({visibleText(group)}): {count ?? 'count unknown'}</div>
       <ul className={styles.objects}>
         {objects.slice(0, mostShown).map(({ ref }) => (
           <li key={`${ref.namespace}/${ref.name}`} className={styles.objectLine}>

@@ -25,7 +25,7 @@ export function FindingDetail({ context, finding }: FindingDetailProps) {
         <Chip meaning={meaningOf(severity)}>{severityWords[severity].toLowerCase()}</Chip>
         <h2 className={styles.title}>{visibleText(title)}</h2>
       </header>
-      <Section title="What was seen">
+      <Section title="Evidence">
         <ul className={styles.sentences}>
           {evidence.map(sentence => (
             <li key={sentence}>
@@ -50,18 +50,16 @@ export function FindingDetail({ context, finding }: FindingDetailProps) {
           <CodeText>{why}</CodeText>
         </p>
       </Section>
-      <Section title="What to do">
+      <Section title="How to fix">
         <p className={styles.sentence}>
           <CodeText>{fix.words}</CodeText>
         </p>
         {fix.diff !== undefined && <FixLines diff={fix.diff} />}
       </Section>
       <Section
-        title="The check"
+        title="About this check"
         actions={
-          <Button look="quiet" onPress={() => void copyText(id, 'the name of the check')}>
-            Copy its name
-          </Button>
+          <Button look="quiet" onPress={() => void copyText(id, 'the check ID')}>Copy ID</Button>
         }
       >
         <p className={styles.sentence}>
@@ -69,9 +67,7 @@ export function FindingDetail({ context, finding }: FindingDetailProps) {
           {text !== null && <CodeText>{` · ${text.title}. ${text.means}`}</CodeText>}
         </p>
         {text !== null && text.fix !== fix.words && (
-          <p className={styles.sentence}>
-            In general: <CodeText>{text.fix}</CodeText>
-          </p>
+          <p className={styles.sentence}>General fix: <CodeText>{text.fix}</CodeText></p>
         )}
       </Section>
     </article>
@@ -99,9 +95,7 @@ function ObjectLine({
             type: 'policy',
             from: `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${ref.name}`,
           })}
-        >
-          open in the scratchpad
-        </a>
+        >Open in Playground</a>
       )}
     </li>
   )

@@ -73,7 +73,7 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
         ))}
       </div>
       {notes.length > 0 && (
-        <ul className={styles.notes} aria-label="Not looked at">
+        <ul className={styles.notes} aria-label="Not checked">
           {notes.map(note => (
             <li key={note}>{visibleText(note)}</li>
           ))}

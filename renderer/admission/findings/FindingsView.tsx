@@ -41,11 +41,11 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
   const [part, setPart] = useState<Part>('findings')
   if (value === null) {
     return error === null ? (
-      <EmptyState title="Looking at how admission is set up…" />
+      <EmptyState title="Checking admission configuration…" />
     ) : (
       <EmptyState
         meaning="bad"
-        title="Findings could not be made"
+        title="Could not load findings"
         detail={error.message}
         causes={error.causes}
       />
@@ -111,13 +111,13 @@ function FindingsPart({ context, view, chosen }: PartProps) {
       <Toolbar view={view} filter={filter} onChange={setFilter} />
       {selected === null ? (
         <EmptyState
-          title="No finding fits the filter"
+          title="No findings match the filter"
           actions={<Button onPress={() => setFilter(noFilter)}>Show all</Button>}
         />
       ) : (
         <SplitPane
           direction="columns"
-          label="Size of the detail"
+          label="Resize details"
           share={58}
           first={
             <FindingList
@@ -184,10 +184,10 @@ function notLookedAt(view: Found): readonly string[] {
   const lookedAt = lookedAtInWords(view)
   const notServed = sources.filter(({ state }) => state === 'notServed').map(({ kind }) => kind)
   return [
-    ...(omitted > 0 ? [`${omitted} more findings, none graver than the last one here, are left out.`] : []),
+    ...(omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []),
     ...(lookedAt === '' ? [] : [lookedAt]),
     ...notes,
-    ...(notServed.length > 0 ? [`This server does not offer ${notServed.join(', ')}.`] : []),
+    ...(notServed.length > 0 ? [`The API server does not serve ${notServed.join(', ')}.`] : []),
   ]
 }
 
@@ -199,31 +199,23 @@ function NoFindings({ context, view }: { readonly context: ContextId; readonly v
     view.loading > 0 ||
     view.sources.some(({ state }) => state === 'loading')
   )
-    return <EmptyState title="Looking at how admission is set up…" detail={progressInWords(view)} />
+    return <EmptyState title="Checking admission configuration…" detail={progressInWords(view)} />
   if (unreadable.length > 0)
     return (
       <EmptyState
         meaning="unknown"
-        title="Nothing found in what may be read"
-        detail="That is not everything: of a kind that may not be read nothing can be found, however broken it is."
+        title="No findings, but the check is incomplete"
+        detail="Some resources could not be loaded, so their problems cannot be detected."
         causes={unreadInWords(view)}
       />
     )
   return (
     <EmptyState
       meaning="good"
-      title="Nothing is wrong with how admission is set up"
+      title="No findings"
       actions={<ReadSecrets context={context} view={view} />}
       detail={
-        <>
-          Webhooks, policies, their bindings and parameters, the Services and certificates behind them were
-          looked at. Changes show here as they happen.
-          {notLookedAt(view).map(note => (
-            <span key={note} className={styles.note}>
-              {note}
-            </span>
-          ))}
-        </>
+        <>Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates automatically. {notLookedAt(view).map(note => ( <span key={note} className={styles.note}> {note} </span> ))}</>
       }
     />
   )

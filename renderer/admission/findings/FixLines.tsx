@@ -17,23 +17,21 @@ export function FixLines({ diff }: { readonly diff: FixDiff }) {
   const place = object.ref.namespace === '' ? object.ref.name : `${object.ref.namespace}/${object.ref.name}`
   const name = `${object.kind} ${place}`
   const isNew = before === ''
-  const copyChange = () => void copyText(diffText(name, lines), 'the change')
+  const copyChange = () => void copyText(diffText(name, lines), 'the diff')
   return (
     <div className={styles.fix}>
       <div className={styles.head}>
         <span className={styles.name}>
           {visibleText(name)}
-          {isNew && ' · to be created'}
+          {isNew && ' · new object'}
         </span>
         <span className={styles.gap} />
-        {!isNew && <Button onPress={copyChange}>Copy the diff</Button>}
-        <Button onPress={() => void copyText(JSON.stringify(diff.operations, null, 2), 'the JSON patch')}>
-          Copy as JSON patch
-        </Button>
-        {isNew && <Button onPress={() => void copyText(after, 'the YAML')}>Copy the YAML</Button>}
+        {!isNew && <Button onPress={copyChange}>Copy diff</Button>}
+        <Button onPress={() => void copyText(JSON.stringify(diff.operations, null, 2), 'the JSON patch')}>Copy JSON patch</Button>
+        {isNew && <Button onPress={() => void copyText(after, 'the YAML')}>Copy YAML</Button>}
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
-      <section className={styles.lines} aria-label={`Change of ${name}`} tabIndex={0}>
+      <section className={styles.lines} aria-label={`Changes to ${name}`} tabIndex={0}>
         <div className={styles.sheet}>
           {parts.map((part, at) =>
             part.type === 'fold' ? (
@@ -50,10 +48,7 @@ export function FixLines({ diff }: { readonly diff: FixDiff }) {
           )}
         </div>
       </section>
-      <p className={styles.note}>
-        Entries of lists that do not change are left out and long values are shortened: to read and to copy
-        lines from. The JSON patch is whole. Nothing is written to the cluster.
-      </p>
+      <p className={styles.note}>The diff omits unchanged list items and shortens long values. The JSON patch is complete. Nothing is applied to the cluster.</p>
     </div>
   )
 }

@@ -31,15 +31,15 @@ export function Health({ context, view }: HealthProps) {
       return (
         <EmptyState
           meaning="unknown"
-          title="How webhooks and policies do cannot be told"
-          detail="Those there are may not be read; that does not mean that there are none."
+          title="Could not load webhooks and policies"
+          detail="They may still exist in this cluster."
           causes={unreadInWords(view)}
         />
       )
     if (view.sources.some(({ state }) => state === 'loading'))
-      return <EmptyState title="Reading webhooks and policies…" />
+      return <EmptyState title="Loading webhooks and policies…" />
     return (
-      <EmptyState title="No webhook and no policy" detail="There is nothing whose health could be told." />
+      <EmptyState title="No webhooks or policies" detail="Health data appears here when the cluster has a webhook or policy." />
     )
   }
   return (
@@ -69,15 +69,10 @@ export function Health({ context, view }: HealthProps) {
 function MeasuresLine({ measures }: { readonly measures: FindingsView['measures'] }) {
   if (measures.state === 'read')
     return (
-      <p className={styles.intro}>
-        Measures of the API server, read <Age since={measures.at} /> ago. {measures.note}
-      </p>
+      <p className={styles.intro}>API server metrics, updated <Age since={measures.at} /> ago. {measures.note}</p>
     )
   return (
-    <p className={styles.intro}>
-      <MeaningMark meaning="unknown" /> No measures of the API server:{' '}
-      {visibleText(measures.state === 'notRead' ? measures.why : measures.error.message)}
-    </p>
+    <p className={styles.intro}><MeaningMark meaning="unknown" /> Metrics unavailable:{' '} {visibleText(measures.state === 'notRead' ? measures.why : measures.error.message)}</p>
   )
 }
 
@@ -89,13 +84,10 @@ function CertificatesLine({ context, view }: HealthProps) {
     <div className={styles.introLine}>
       <span className={styles.intro}>
         {!isKnown && (
-          <>
-            <MeaningMark meaning="unknown" /> What servers present is not known: it stands in Secrets, which
-            are read only when you ask.{' '}
-          </>
+          <><MeaningMark meaning="unknown" /> Serving certificates are not checked. They are stored in Secrets, which are read only on request.{' '}</>
         )}
         {mayAsk &&
-          'A pod of each Service can be asked itself, by a TLS handshake through a forwarded port; nothing follows it.'}
+          'Check TLS performs a TLS handshake with one Pod of each Service over a port forward, and sends no request.'}
       </span>
       <ReadSecrets context={context} view={view} />
       <AskServers context={context} view={view} />
@@ -111,13 +103,13 @@ interface WebhookRowsProps {
   readonly isMeasured: boolean
 }
 
-const measured = ['Calls', 'Refused', 'Failed open', '99 % within']
+const measured = ['Calls', 'Rejected', 'Failed open', 'p99 latency']
 
 function WebhookRows({ context, webhooks, entries, isMeasured }: WebhookRowsProps) {
   const byId = new Map(entries.map(entry => [entry.id, entry]))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <section className={styles.tablePlace} aria-label="Health of webhooks" tabIndex={0}>
+    <section className={styles.tablePlace} aria-label="Webhook health" tabIndex={0}>
       <table className={styles.table}>
         <thead>
           <tr>
@@ -218,19 +210,9 @@ function Serving({
 }) {
   if (serving.state === 'notAsked') return null
   if (serving.state === 'unknown')
-    return <div className={styles.caption}>presented: unknown. {visibleText(serving.why)}</div>
+    return <div className={styles.caption}>Serving certificate unknown. {visibleText(serving.why)}</div>
   return (
-    <div className={styles.caption}>
-      presented: {serving.source.kind === 'Pod' ? 'asked of' : 'from'}{' '}
-      <ObjectLink context={context} target={serving.source.ref} />
-      {serving.faults.length === 0
-        ? ', which the bundle signs and the name fits'
-        : serving.faults.map(({ type, text }) => (
-            <div key={type}>
-              <MeaningMark meaning="bad" /> {visibleText(text)}
-            </div>
-          ))}
-    </div>
+    <div className={styles.caption}>Serving certificate from {serving.source.kind}{' '} <ObjectLink context={context} target={serving.source.ref} /> {serving.faults.length === 0 ? ': trusted, and the DNS name matches' : serving.faults.map(({ type, text }) => ( <div key={type}> <MeaningMark meaning="bad" /> {visibleText(text)} </div> ))}</div>
   )
 }
 
@@ -252,7 +234,7 @@ function PolicyRows({ context, policies, entries }: PolicyRowsProps) {
   const byId = new Map(entries.map(entry => [entry.id, entry]))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <section className={styles.tablePlace} aria-label="Health of policies" tabIndex={0}>
+    <section className={styles.tablePlace} aria-label="Policy health" tabIndex={0}>
       <table className={styles.table}>
         <thead>
           <tr>
@@ -263,10 +245,10 @@ function PolicyRows({ context, policies, entries }: PolicyRowsProps) {
               </th>
             ))}
             <th scope="col" className={styles.number}>
-              Half within
+              p50 latency
             </th>
             <th scope="col" className={styles.number}>
-              99 % within
+              p99 latency
             </th>
           </tr>
         </thead>

@@ -26,10 +26,10 @@ export const severityWords: Readonly<Record<FindingSeverity, string>> = {
 
 /** What a severity says, for those who see it first. */
 export const severityMeanings: Readonly<Record<FindingSeverity, string>> = {
-  high: 'requests are refused, or nothing is checked, now',
-  medium: 'they may be, after a failure that happens in practice',
-  low: 'a risk worth knowing, or something that confuses',
-  info: 'good to know',
+  high: 'Blocking requests or skipping checks now',
+  medium: 'Could block requests or skip checks',
+  low: 'Minor risk or confusing configuration',
+  info: 'For information only',
 }
 
 /** Only what is urgent has a colour. */
@@ -92,10 +92,10 @@ export function countsOf(findings: readonly Finding[]): Readonly<Record<FindingS
 
 /** What is still under way or was left out, in a few words; empty when all is told. */
 export function progressInWords({ depth, loading, trials }: FindingsView): string {
-  if (depth === 'configuration') return 'the configuration so far…'
-  if (loading > 0) return `reading ${loading} more…`
+  if (depth === 'configuration') return 'Checking configuration…'
+  if (loading > 0) return `Loading ${loading} more…`
   return trials.done < trials.wanted
-    ? `expressions tried on existing objects: ${trials.done} of ${trials.wanted}`
+    ? `Testing expressions on existing objects: ${trials.done} of ${trials.wanted}`
     : ''
 }
 
@@ -105,18 +105,18 @@ export function lookedAtInWords({ depth, measures, sources, trials, ...agreed }:
   const isRead = (kind: string): boolean =>
     sources.some(source => source.kind === kind && (source.state === 'live' || source.state === 'stale'))
   const parts = [
-    ...(isRead('CustomResourceDefinition') ? ['custom kinds'] : []),
+    ...(isRead('CustomResourceDefinition') ? ['CRDs'] : []),
     ...(isRead('APIService') ? ['aggregated APIs'] : []),
-    'warnings of the last hour',
-    ...(measures.state === 'read' ? ['the measures of the API server'] : []),
-    ...(trials.done > 0 ? ['expressions as tried on existing objects'] : []),
+    'Warning events from the last hour',
+    ...(measures.state === 'read' ? ['API server metrics'] : []),
+    ...(trials.done > 0 ? ['expressions against existing objects'] : []),
     ...(agreed.readsSecrets || agreed.asksServers ? ['serving certificates'] : []),
   ]
   const [first = '', ...others] = parts
   const last = others.pop()
   const list = `${[first, ...others].join(', ')}${last === undefined ? '' : ` and ${last}`}`
-  const missing = measures.state === 'unreadable' ? ` Not the measures: ${measures.error.message}` : ''
-  return `Looked at beyond the configuration: ${list}.${missing}`
+  const missing = measures.state === 'unreadable' ? ` Metrics unavailable: ${measures.error.message}` : ''
+  return `Also checked: ${list}.${missing}`
 }
 
 /** Why kinds were not read: those that may not be in one line, the others each in its own. */
@@ -125,6 +125,6 @@ export function unreadInWords({ sources }: FindingsView): readonly string[] {
   const denied = unread.filter(({ error }) => error?.kind === 'denied').map(({ kind }) => kind)
   const others = unread
     .filter(({ error }) => error?.kind !== 'denied')
-    .map(({ kind, error }) => `${kind}: ${error?.message ?? 'could not be read.'}`)
-  return [...(denied.length > 0 ? [`You may not list ${denied.join(', ')}.`] : []), ...new Set(others)]
+    .map(({ kind, error }) => `${kind}: ${error?.message ?? 'could not be loaded.'}`)
+  return [...(denied.length > 0 ? [`No permission to list ${denied.join(', ')}.`] : []), ...new Set(others)]
 }

@@ -38,7 +38,7 @@ export function CellDetail({ row, context, nameOf, onClose }: CellDetailProps) {
         <SideLink cell={reference} nameOf={nameOf} />
         <SideLink cell={other} nameOf={nameOf} />
         <span className={styles.gap} />
-        <Button look="quiet" label="Close the comparison" onPress={onClose}>
+        <Button look="quiet" label="Close comparison" onPress={onClose}>
           <Icon name="close" />
         </Button>
       </div>
@@ -63,7 +63,7 @@ function SideLink({
   if (cell === undefined || cell.ref === null) return null
   return (
     <a className={styles.link} href={addressOf.object(cell.context, cell.ref)}>
-      {`open in ${visibleText(nameOf(cell.context))}`}
+      {`Open in ${visibleText(nameOf(cell.context))}`}
     </a>
   )
 }
@@ -79,39 +79,39 @@ function Sides({ reference, other, nameOf }: SidesProps) {
         rows={rows}
         beforeLabel={nameOf(reference.context)}
         afterLabel={nameOf(other.context)}
-        sameDetail="Both are equal but for what the servers set themselves. Where the bindings differ, the matrix says so."
+        sameDetail="The objects are identical except for server-managed fields. Binding differences are shown in the table."
       />
     )
   if (other === undefined)
     return (
       <EmptyState
         title="Nothing to compare with"
-        detail="No other context is open. The link above leads to the object itself."
+        detail="Open another context to compare this object."
       />
     )
   if (other.ref === null) return <EmptyState {...missing(other, nameOf(other.context))} />
   const failed = [before, after].find(state => state?.status.phase === 'failed')
   if (failed?.status.phase === 'failed')
-    return <EmptyState meaning="bad" title="It could not be read" detail={failed.status.error.message} />
-  return <EmptyState title="Reading both objects…" />
+    return <EmptyState meaning="bad" title="Could not load the object" detail={failed.status.error.message} />
+  return <EmptyState title="Loading both objects…" />
 }
 
 function missing({ state }: FleetCell, name: string): { readonly title: string; readonly detail: string } {
   if (state === 'absent')
     return {
-      title: `Absent in ${name}`,
-      detail: 'There is no object of this name. All of the kind could be read.',
+      title: `Not found in ${name}`,
+      detail: 'No object with this name exists.',
     }
   if (state === 'notInDump')
     return {
-      title: `Not in the dump ${name}`,
-      detail: 'The dump does not hold all of the kind: it may well exist.',
+      title: `Not in snapshot ${name}`,
+      detail: 'The snapshot is incomplete for this kind. The object may still exist in the cluster.',
     }
   return state === 'reading'
-    ? { title: `Reading ${name}…`, detail: '' }
+    ? { title: `Loading ${name}…`, detail: '' }
     : {
-        title: `Not known in ${name}`,
-        detail: 'Objects of the kind may not be read there: it may well exist.',
+        title: `Unknown in ${name}`,
+        detail: 'This kind could not be listed. The object may still exist.',
       }
 }
 

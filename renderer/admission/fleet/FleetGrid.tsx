@@ -83,7 +83,7 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
             {members.map(({ context }, index) => (
               <th key={context} scope="col">
                 <span className={styles.context}>{visibleText(nameOf(context))}</span>
-                {index === 0 && members.length > 1 && <span className={styles.note}>compared with</span>}
+                {index === 0 && members.length > 1 && <span className={styles.note}>reference</span>}
               </th>
             ))}
           </tr>
@@ -161,31 +161,19 @@ function CellWords({ cell: { state, facts, differences } }: { readonly cell: Fle
   switch (state) {
     case 'reading':
       return (
-        <span className={`${styles.state} ${styles.quiet}`}>
-          <span className={styles.indent} />
-          reading…
-        </span>
+        <span className={`${styles.state} ${styles.quiet}`}><span className={styles.indent} /> loading…</span>
       )
     case 'unreadable':
       return (
-        <span className={styles.state}>
-          <MeaningMark meaning="unknown" />
-          may not be read
-        </span>
+        <span className={styles.state}><MeaningMark meaning="unknown" /> unknown</span>
       )
     case 'notInDump':
       return (
-        <span className={styles.state}>
-          <MeaningMark meaning="unknown" />
-          not in the dump
-        </span>
+        <span className={styles.state}><MeaningMark meaning="unknown" /> not in snapshot</span>
       )
     case 'absent':
       return (
-        <span className={styles.state}>
-          <span className={styles.indent} />
-          absent
-        </span>
+        <span className={styles.state}><span className={styles.indent} /> missing</span>
       )
     case 'different':
       return (

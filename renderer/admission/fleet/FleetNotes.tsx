@@ -24,12 +24,12 @@ export function FleetNotes({ members, failures, nameOf }: FleetNotesProps) {
         return [
           error !== undefined && (
             <Banner key={`${context} error`} meaning="bad">
-              {`${name}: ${error.message} What is shown of it may be old.`}
+              {`${name}: ${error.message} The data may be out of date.`}
             </Banner>
           ),
           since !== null && (
             <Banner key={`${context} stale`} meaning="warning">
-              {`${name}: as of ${clock.format(since)}, connection lost. It is being opened again.`}
+              {`${name}: connection lost. Showing data from ${clock.format(since)} while reconnecting.`}
             </Banner>
           ),
           lack !== null && (
@@ -46,7 +46,7 @@ export function FleetNotes({ members, failures, nameOf }: FleetNotesProps) {
 /** What stands in place of the rows where there are none: they are being read, may not be, or there are none. */
 export function NoRows({ members, failures, nameOf }: FleetNotesProps) {
   if (members.some(member => isReading(member) && !failures.has(member.context)))
-    return <EmptyState title="Reading policies and webhooks…" />
+    return <EmptyState title="Loading policies and webhooks…" />
   const lacks = members.flatMap(member => {
     const lack = failures.get(member.context)?.message ?? lackInWords(member)
     return lack === null ? [] : [`${visibleText(nameOf(member.context))}: ${lack}`]
@@ -55,14 +55,14 @@ export function NoRows({ members, failures, nameOf }: FleetNotesProps) {
     return (
       <EmptyState
         meaning="unknown"
-        title="Whether there are policies and webhooks cannot be told"
-        detail="This does not mean that there are none: what may not be read may well be in force."
+        title="Could not load policies and webhooks"
+        detail="They may still exist and be enforced."
         causes={lacks}
       />
     )
   return (
     <EmptyState
-      title="No policy and no webhook in any open context"
+      title="No policies or webhooks in any open context"
       detail={`${counted(members.length, 'context')} ${members.length === 1 ? 'is' : 'are'} open.`}
     />
   )

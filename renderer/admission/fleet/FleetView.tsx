@@ -41,32 +41,32 @@ export function FleetView({ context }: { readonly context: ContextId }) {
             isPressed={filter.onlyUneven}
             onPress={() => setFilter({ ...filter, onlyUneven: !filter.onlyUneven })}
           >
-            {`Only the ${uneven} uneven`}
+            {`Only differences (${uneven})`}
           </Button>
         )}
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>
           {closed > 0
-            ? `Only open contexts are asked: ${counted(closed, 'other', 'others')} ${closed === 1 ? 'is' : 'are'} not open`
+            ? `${counted(closed, 'context')} not open and not compared`
             : `${counted(members.length, 'context')}`}
         </span>
-        {closed > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open more…</Button>}
+        {closed > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
       </div>
       <FleetNotes {...notes} />
       {members.length === 1 && (
         <Banner meaning="unknown">
-          {`Only ${visibleText(nameOf(context))} is open. Open another context, and how it differs stands beside it.`}
+          {`Only ${visibleText(nameOf(context))} is open. Open another context to compare them.`}
         </Banner>
       )}
       {shown.length === 0 ? (
         <EmptyState
-          title="Nothing fits the filter"
+          title="No policies or webhooks match the filter"
           actions={<Button onPress={() => setFilter({ text: '', onlyUneven: false })}>Show all</Button>}
         />
       ) : (
         <SplitPane
           direction="rows"
-          label="Size of the comparison"
+          label="Resize comparison"
           share={45}
           first={
             <FleetGrid rows={shown} members={members} nameOf={nameOf} chosen={chosen} onChoose={setChosen} />

@@ -160,7 +160,7 @@ function standingOfPolicy(
     ref,
     facts: {
       failure: policy.failurePolicy.value,
-      bound: isUnreadable ? 'bindings not readable' : own.length === 0 ? 'not bound' : '',
+      bound: isUnreadable ? 'bindings unknown' : own.length === 0 ? 'not bound' : '',
       action: actionsOf(policy, own),
       version: versionOf(policy.apiVersion),
     },
@@ -168,9 +168,9 @@ function standingOfPolicy(
       expressions: textOf([policy.validations, policy.mutations, policy.auditAnnotations]),
       variables: textOf(policy.variables),
       'match conditions': textOf(policy.matchConditions),
-      'what it matches': textOf(policy.match),
+      'match constraints': textOf(policy.match),
       parameter: textOf(policy.paramKind),
-      reinvocation: textOf(policy.reinvocationPolicy),
+      'reinvocation policy': textOf(policy.reinvocationPolicy),
       bindings: isUnreadable || own.length === 0 ? '' : textOf(own.map(boundAs).sort()),
     },
   }
@@ -202,10 +202,10 @@ function standingOfWebhook({ webhook, ref }: WebhookEntry): Standing {
       'match conditions': textOf(webhook.matchConditions),
       'match policy': textOf(webhook.matchPolicy),
       'side effects': textOf(webhook.sideEffects),
-      reinvocation: textOf(webhook.reinvocationPolicy),
+      'reinvocation policy': textOf(webhook.reinvocationPolicy),
       'review versions': textOf(webhook.reviewVersions),
       // Bundles are of their cluster: another one is no difference in what is meant.
-      'where it is called': textOf(webhook.client),
+      'client config': textOf(webhook.client),
     },
   }
 }
@@ -230,13 +230,13 @@ function differencesOf(own: Standing, origin: Standing): readonly string[] {
     if (key === 'bindings' && (own.parts[key] === '' || origin.parts[key] === '')) return false
     return own.parts[key] !== origin.parts[key]
   })
-  return others.length === 0 ? told : [...told, `other ${others.join(', ')}`]
+  return others.length === 0 ? told : [...told, `different ${others.join(', ')}`]
 }
 
 function factWords(key: string, here: string, there: string): string {
-  if (key === 'bound') return here === '' ? `bound here, ${there} there` : `${here} here`
-  if (key === 'version') return `${here || 'v1'} here, ${there || 'v1'} there`
-  return `${here || 'nothing'} here, ${there || 'nothing'} there`
+  if (key === 'bound') return here === '' ? `bound (reference: ${there})` : here
+  if (key === 'version') return `${here || 'v1'} (reference: ${there || 'v1'})`
+  return `${here || 'none'} (reference: ${there || 'none'})`
 }
 
 export interface FleetFilter {

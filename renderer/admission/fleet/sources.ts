@@ -30,9 +30,9 @@ export function lackInWords(member: FleetMember): string | null {
     6,
   )
   const what = unreadable.every(({ error }) => isNotInDump(error))
-    ? `the dump does not hold all ${kinds} objects.`
-    : `${kinds} objects may not be listed.`
-  return `${what} Which of them there are is not known.`
+    ? `the snapshot does not include all ${kinds} objects.`
+    : `could not list ${kinds} objects.`
+  return `${what} They are shown as unknown.`
 }
 
 /** Since when a context’s column is not current, in milliseconds since the epoch; null where it is. */

@@ -1,24 +1,13 @@
 import type { Problem } from '../../../shared/admission/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
-import { Chip, MeaningMark, Panel } from '../../ui/index.ts'
+import { Chip, MeaningMark, Panel, Section } from '../../ui/index.ts'
 import styles from './ProblemList.module.css'
 
-/** Problems with what follows from each, the worst first. */
-export function ProblemList({
-  problems,
-  none,
-}: {
-  readonly problems: readonly Problem[]
-  readonly none?: string
-}) {
-  if (problems.length === 0) {
-    return (
-      <p className={styles.none}>
-        <MeaningMark meaning="good" /> {none}
-      </p>
-    )
-  }
+/** The Problems card, worst first. Hidden when there are none. */
+export function ProblemList({ problems }: { readonly problems: readonly Problem[] }) {
+  if (problems.length === 0) return null
   return (
+    <Section title="Problems" aside={problems.length}>
     <ul className={styles.list}>
       {problems.map(problem => (
         <li key={problem.code}>
@@ -31,7 +20,7 @@ export function ProblemList({
           </Panel>
         </li>
       ))}
-    </ul>
+    </ul></Section>
   )
 }
 
@@ -50,7 +39,7 @@ export function ProblemChips({
           {problem.label}
         </Chip>
       ))}
-      {problems.length > most && <Chip title="All stand in the detail below">+{problems.length - most}</Chip>}
+      {problems.length > most && <Chip title="See all problems in the details">+{problems.length - most}</Chip>}
     </>
   )
 }

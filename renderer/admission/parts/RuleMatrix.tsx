@@ -10,7 +10,7 @@ export interface RuleMatrixProps {
 
 /** Resources against operations, with what a pattern stands for written under it. */
 export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
-  if (rows.length === 0) return <p className={styles.none}>No rules: it matches nothing.</p>
+  if (rows.length === 0) return <p className={styles.none}>No rules, so no request matches.</p>
   return (
     <table className={styles.matrix} aria-label={label}>
       <thead>
@@ -41,7 +41,7 @@ export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
                 {row.matches[at] ? (
                   <>
                     <span aria-hidden="true">{excludes ? '✕' : '●'}</span>
-                    <span className="visually-hidden">{excludes ? 'left out' : 'yes'}</span>
+                    <span className="visually-hidden">{excludes ? 'excluded' : 'yes'}</span>
                   </>
                 ) : (
                   <>

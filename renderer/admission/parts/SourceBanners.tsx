@@ -20,49 +20,21 @@ export function SourceBanners({
   const notServed = sources.filter(source => source.state === 'notServed')
   return (
     <>
-      {error !== null && <Banner meaning="bad">{error.message} What is shown may be old.</Banner>}
+      {error !== null && <Banner meaning="bad">{error.message} The data may be out of date.</Banner>}
       {stale.length > 0 && (
-        <Banner meaning="warning">
-          The connection is lost; this is how it stood{' '}
-          {Number.isFinite(since) ? (
-            <>
-              <Age since={since} /> ago
-            </>
-          ) : (
-            'before'
-          )}
-          . It is being opened again.
-        </Banner>
+        <Banner meaning="warning">Connection lost. Reconnecting… {Number.isFinite(since) && ( <> Last updated <Age since={since} /> ago. </> )}</Banner>
       )}
       {denied.length > 0 && (
-        <Banner meaning="unknown">
-          You may not list{' '}
-          {namesInWords(
-            denied.map(source => source.kind),
-            6,
-          )}{' '}
-          objects at the cluster scope. What depends on them is shown as unknown, not as absent.
-        </Banner>
+        <Banner meaning="unknown">No permission to list{' '} {namesInWords( denied.map(source => source.kind), 6, )}{' '} objects at the cluster scope. Related results are shown as unknown.</Banner>
       )}
       {away.length > 0 && (
-        <Banner meaning="unknown">
-          The dump does not hold all{' '}
-          {namesInWords(
-            away.map(source => source.kind),
-            6,
-          )}{' '}
-          objects. What depends on them is shown as unknown, not as absent.
-        </Banner>
+        <Banner meaning="unknown">The snapshot does not include all{' '} {namesInWords( away.map(source => source.kind), 6, )}{' '} objects. Related results are shown as unknown.</Banner>
       )}
       {failed.map(source => (
-        <Banner key={source.kind} meaning="unknown">
-          {source.kind} objects could not be read: {source.error?.message}
-        </Banner>
+        <Banner key={source.kind} meaning="unknown">Could not load {source.kind} objects: {source.error?.message}</Banner>
       ))}
       {notServed.length > 0 && (
-        <Banner meaning="unknown">
-          This server does not offer {notServed.map(source => source.kind).join(', ')}.
-        </Banner>
+        <Banner meaning="unknown">The API server does not serve {notServed.map(source => source.kind).join(', ')}.</Banner>
       )}
     </>
   )
@@ -79,17 +51,17 @@ export interface WholeStateProps {
 /** What stands in place of an empty view: loading, denied, not served, or really none. */
 export function WholeState({ sources, plural, meaning }: WholeStateProps) {
   const needed = sources.filter(source => source.kind !== 'Namespace')
-  if (needed.some(source => source.state === 'loading')) return <EmptyState title={`Reading ${plural}…`} />
+  if (needed.some(source => source.state === 'loading')) return <EmptyState title={`Loading ${plural}…`} />
   const unreadable = needed.filter(source => source.state === 'unreadable')
   if (unreadable.length > 0) {
     return (
       <EmptyState
         meaning="unknown"
-        title={`Whether there are ${plural} cannot be told`}
+        title={`Could not load ${plural}`}
         detail={
           unreadable.every(source => isNotInDump(source.error))
-            ? `The dump holds no ${plural}. The cluster may well have some.`
-            : 'This does not mean that there are none: what may not be read may well be in force.'
+            ? `The snapshot includes no ${plural}. The cluster may still have some.`
+            : 'They may still exist and be enforced.'
         }
         causes={[...new Set(unreadable.map(source => source.error?.message ?? ''))]}
       />
@@ -98,8 +70,8 @@ export function WholeState({ sources, plural, meaning }: WholeStateProps) {
   if (needed.every(source => source.state === 'notServed')) {
     return (
       <EmptyState
-        title={`This server offers no ${plural}`}
-        detail={`It does not serve ${needed.map(source => source.kind).join(', ')}. Older servers have no such kinds.`}
+        title={`This cluster does not support ${plural}`}
+        detail={`The API server does not serve ${needed.map(source => source.kind).join(', ')}. They require a newer Kubernetes version.`}
       />
     )
   }

@@ -15,7 +15,7 @@ export function SettingValue({
 }) {
   return (
     <>
-      {setting.value === '' ? 'not given' : `${setting.value}${unit}`}
+      {setting.value === '' ? 'not set' : `${setting.value}${unit}`}
       {!setting.given && setting.value !== '' && <span className={styles.faint}> (default)</span>}
     </>
   )

@@ -42,7 +42,7 @@ export function gapLines(gaps: readonly AppErrorBody[]): readonly string[] {
       if (!line.names.includes(resource)) line.names.push(resource)
       continue
     }
-    const of = group === '' ? '' : ` of ${group}`
+    const of = group === '' ? '' : ` in API group ${group}`
     lines.set(key, { begin: `${verb} `, end: `${of}, ${scope}`, names: [resource] })
   }
   return [...lines.values()].map(({ begin, end, names }) => `${begin}${listed(names)}${end}`)

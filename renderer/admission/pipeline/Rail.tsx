@@ -17,7 +17,7 @@ export interface RailProps {
 export function Rail({ stations, inSight, onGo }: RailProps) {
   const track = trackOf(stations)
   return (
-    <ol className={styles.rail} aria-label="Stations" style={{ gridTemplateColumns: columnsOf(stations) }}>
+    <ol className={styles.rail} aria-label="Stages" style={{ gridTemplateColumns: columnsOf(stations) }}>
       {stations.map((station, at) => (
         <li key={station.id} className={`${styles.station} ${inSight.has(station.id) ? '' : styles.away}`}>
           <Track
@@ -76,7 +76,7 @@ function Label({ station }: { readonly station: Station }) {
 function countOf({ cards, acting, isNotReached, unreadable }: Station): string {
   if (isNotReached) return 'not reached'
   // Not even that there is none is known.
-  if (cards.length === 0 && unreadable.length > 0) return 'not readable'
+  if (cards.length === 0 && unreadable.length > 0) return 'not loaded'
   if (cards.length === 0) return 'none'
   return acting === cards.length ? String(acting) : `${acting} of ${cards.length}`
 }

@@ -135,7 +135,7 @@ function Cards({ station, shown, folded, isUnfolded, onFold, card }: CardsProps)
     <div className={styles.none}>
       <p className={styles.gap}>
         <MeaningMark meaning="unknown" />
-        {station.cards.length === 0 ? 'may not be read' : 'not all may be read'}
+        Could not load:
       </p>
       {unreadable.map(line => (
         <p key={line}>
@@ -152,7 +152,7 @@ function Cards({ station, shown, folded, isUnfolded, onFold, card }: CardsProps)
       </div>
       {(folded > 0 || isUnfolded) && (
         <button type="button" className={styles.fold} aria-expanded={isUnfolded} onClick={onFold}>
-          {isUnfolded ? 'Fold those that do not match' : `+${folded} do not match`}
+          {isUnfolded ? 'Hide non-matching' : `+${folded} non-matching`}
         </button>
       )}
       {gap}
@@ -164,12 +164,12 @@ function noneOf({ id }: Station): string {
   switch (id) {
     case 'mutatingPolicy':
     case 'validatingPolicy':
-      return 'No policy is bound.'
+      return 'No bound policies.'
     case 'mutatingWebhook':
     case 'validatingWebhook':
-      return 'No webhook is configured.'
+      return 'No webhooks.'
     default:
-      return 'Nothing to say.'
+      return 'No steps.'
   }
 }
 

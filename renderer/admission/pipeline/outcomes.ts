@@ -44,17 +44,17 @@ export function outcomeInWords(step: TraceStep): string {
     case 'skipped':
       return 'skipped'
     case 'called':
-      return 'answer unknown'
+      return 'response unknown'
     case 'passed':
       return passedInWords(step)
     case 'warned':
       return 'warns'
     case 'audited':
-      return 'writes to the audit log'
+      return 'audits'
     case 'denied':
       return deniedInWords(step)
     case 'mutated':
-      return step.phase === 'schema' ? 'sets defaults or drops fields' : 'mutates'
+      return step.phase === 'schema' ? 'applies defaults' : 'mutates'
     case 'error':
       return 'fails, ignored'
     case 'unknown':
@@ -70,7 +70,7 @@ function deniedInWords({ phase, certainty }: TraceStep): string {
     case 'authorization':
       return isCertain ? 'forbidden' : 'may be forbidden'
     case 'schema':
-      return isCertain ? 'not valid' : 'may not be valid'
+      return isCertain ? 'invalid' : 'may be invalid'
     default:
       return isCertain ? 'denies' : 'may deny'
   }
@@ -100,6 +100,6 @@ export type Meaningful = Exclude<Look, 'idle'>
 export const meaningInWords: Readonly<Record<Meaningful, string>> = {
   good: 'passes',
   warning: 'passes with warnings',
-  bad: 'ends the request',
-  unknown: 'cannot be known from here',
+  bad: 'denies the request',
+  unknown: 'unknown',
 }

@@ -34,21 +34,21 @@ export function BindingDetail({ context, entry, inventory }: BindingDetailProps)
       <div className={styles.part}>
         <Section title={binding.name}>
           <DefinitionList items={factsOf(context, entry, inventory)} />
-          {rules.length > 0 && <RuleMatrix label="Of what the policy matches" rows={ruleMatrix(rules)} />}
+          {rules.length > 0 && <RuleMatrix label="Binding rules" rows={ruleMatrix(rules)} />}
           {excluded.length > 0 && (
             <>
-              <p className={styles.caption}>Left out</p>
-              <RuleMatrix label="Rules that leave out" rows={ruleMatrix(excluded)} excludes />
+              <p className={styles.caption}>Excluded</p>
+              <RuleMatrix label="Excluded rules" rows={ruleMatrix(excluded)} excludes />
             </>
           )}
         </Section>
       </div>
       <div className={styles.part}>
-        <Section title="Parameters">
+        {(entry.params.type !== 'none' || entry.policy === null) && (<Section title="Parameters">
           <DefinitionList items={parameterFacts(context, entry)} />
-        </Section>
+        </Section>)}
         {reach !== null && (
-          <Section title="Reaches today" aside={reach.today}>
+          <Section title="Applies to" aside={reach.today}>
             <p className={styles.text}>{reach.where}</p>
             {reach.namespaces !== null && reach.namespaces.length > 0 && (
               <p className={styles.text}>
@@ -58,11 +58,9 @@ export function BindingDetail({ context, entry, inventory }: BindingDetailProps)
           </Section>
         )}
       </div>
-      <div className={styles.part}>
-        <Section title="Problems" aside={entry.problems.length === 0 ? undefined : entry.problems.length}>
-          <ProblemList problems={entry.problems} none="Nothing found wrong with the binding" />
-        </Section>
-      </div>
+      {entry.problems.length > 0 && (<div className={styles.part}>
+        <ProblemList problems={entry.problems} />
+      </div>)}
     </div>
   )
 }
@@ -76,7 +74,7 @@ function factsOf(context: ContextId, entry: BindingEntry, inventory: PolicyInven
       term: 'Policy',
       description:
         policy === undefined ? (
-          <code>{binding.policyName || 'none named'}</code>
+          <code>{binding.policyName || 'not set'}</code>
         ) : (
           <ObjectLink context={context} target={policy.ref} />
         ),
@@ -85,10 +83,10 @@ function factsOf(context: ContextId, entry: BindingEntry, inventory: PolicyInven
   if (binding.flavour === 'validating') {
     const actions = binding.validationActions
     facts.push({
-      term: 'When false',
+      term: 'Actions',
       description:
         actions.length === 0 ? (
-          'no action given'
+          'not set'
         ) : (
           <span className={styles.row}>
             <ActionChips actions={actions} />
@@ -102,8 +100,8 @@ function factsOf(context: ContextId, entry: BindingEntry, inventory: PolicyInven
       { term: 'Namespaces', description: namespacesInWords(binding.match.namespaceSelector) },
       { term: 'Objects', description: objectsInWords(binding.match.objectSelector) },
     )
-  } else facts.push({ term: 'Narrows', description: 'nothing: everything the policy matches' })
-  facts.push({ term: 'Written by', description: <Writers writers={binding.writers} /> })
+  } else facts.push({ term: 'Matches', description: 'everything the policy matches' })
+  facts.push({ term: 'Field managers', description: <Writers writers={binding.writers} /> })
   return facts
 }
 
@@ -112,7 +110,7 @@ function parameterFacts(
   { binding, params, policy }: BindingEntry,
 ): readonly Definition[] {
   // Only the policy says whether it takes a parameter.
-  const state = policy === null ? 'cannot be known without the policy' : stateOf(params)
+  const state = policy === null ? 'unknown without the policy' : stateOf(params)
   const facts: Definition[] = [{ term: 'State', description: state }]
   const { paramRef } = binding
   if (paramRef !== null) {
@@ -121,7 +119,7 @@ function parameterFacts(
       description:
         paramRef.selector === null ? <code>{paramRef.name}</code> : objectsInWords(paramRef.selector),
     })
-    facts.push({ term: 'Namespace', description: <code>{paramRef.namespace || 'that of the request'}</code> })
+    facts.push({ term: 'Namespace', description: <code>{paramRef.namespace || 'same as the request'}</code> })
     facts.push({ term: 'If not found', description: paramRef.notFoundAction || 'not set' })
   }
   if (params.type === 'resolved' && params.found.length > 0) {
@@ -148,7 +146,7 @@ function Links({ context, refs }: { readonly context: ContextId; readonly refs: 
 function stateOf(params: ParamResolution): ReactNode {
   switch (params.type) {
     case 'none':
-      return 'none: the policy takes no parameter'
+      return 'not used by the policy'
     case 'ignored':
       return <Chip meaning="warning">ignored</Chip>
     case 'null':
@@ -156,12 +154,12 @@ function stateOf(params: ParamResolution): ReactNode {
     case 'kindNotServed':
       return <Chip meaning="bad">kind not served</Chip>
     case 'invalid':
-      return <Chip meaning="bad">cannot be looked up</Chip>
+      return <Chip meaning="bad">invalid reference</Chip>
     case 'loading':
       return 'reading…'
     case 'unreadable':
       return (
-        <Chip meaning="unknown">{isNotInDump(params.error) ? 'not in the dump' : 'may not be read'}</Chip>
+        <Chip meaning="unknown">{isNotInDump(params.error) ? 'not in snapshot' : 'unknown'}</Chip>
       )
     case 'resolved': {
       const isMissing = params.missingIn === null ? params.found.length === 0 : params.missingIn.length > 0
@@ -193,14 +191,9 @@ export function TargetDetail({ context, entry }: TargetDetailProps) {
             />
           </Section>
         </div>
-        <div className={styles.part}>
-          <Section title="Problems">
-            <ProblemList
-              problems={entry.problem === null ? [] : [entry.problem]}
-              none="The parameter is there"
-            />
-          </Section>
-        </div>
+        {entry.problem !== null && (<div className={styles.part}>
+          <ProblemList problems={[entry.problem]} />
+        </div>)}
       </div>
     )
   }
@@ -208,23 +201,23 @@ export function TargetDetail({ context, entry }: TargetDetailProps) {
   return (
     <div className={styles.detail}>
       <div className={styles.part}>
-        <Section title="Reach" aside={reach.today}>
+        <Section title="Scope" aside={reach.today}>
           <DefinitionList
             items={[
-              { term: 'Where', description: reach.where },
-              { term: 'What', description: reach.what },
+              { term: 'Selectors', description: reach.where },
+              { term: 'Resources', description: reach.what },
               {
                 term: 'Cluster-scoped',
-                description: reach.clusterScopedKinds ? 'also objects without a namespace' : 'no',
+                description: reach.clusterScopedKinds ? 'yes' : 'no',
               },
             ]}
           />
         </Section>
       </div>
       <div className={styles.wide}>
-        <Section title="Namespaces today" aside={reach.namespaces?.length}>
+        <Section title="Matching namespaces" aside={reach.namespaces?.length}>
           <p className={styles.text}>
-            {reach.namespaces === null ? 'not known' : <Names names={reach.namespaces} limit={200} />}
+            {reach.namespaces === null ? 'unknown' : <Names names={reach.namespaces} limit={200} />}
           </p>
         </Section>
       </div>

@@ -27,11 +27,11 @@ export function PoliciesView({ context }: { readonly context: ContextId }) {
   const { value, error } = useStream('admission.policies', { context })
   if (value === null) {
     return error === null ? (
-      <EmptyState title="Reading policies…" />
+      <EmptyState title="Loading policies…" />
     ) : (
       <EmptyState
         meaning="bad"
-        title="Policies could not be read"
+        title="Could not load policies"
         detail={error.message}
         causes={error.causes}
       />
@@ -45,7 +45,7 @@ export function PoliciesView({ context }: { readonly context: ContextId }) {
         <WholeState
           sources={value.sources}
           plural="policies"
-          meaning="No validating or mutating admission policy and no binding exists in this cluster."
+          meaning="This cluster has no admission policies or bindings."
         />
       ) : (
         <>
@@ -78,13 +78,13 @@ function PolicyBody({
       <PolicyToolbar inventory={inventory} filter={filter} onChange={setFilter} />
       {cards.length === 0 ? (
         <EmptyState
-          title="Nothing fits the filter"
+          title="No policies match the filter"
           actions={<Button onPress={() => setFilter(noFilter)}>Show all</Button>}
         />
       ) : (
         <SplitPane
           direction="rows"
-          label="Size of the detail"
+          label="Resize details"
           share={38}
           first={<PolicyColumns graph={graph} selected={selected} onSelect={setChosen} onOpen={open} />}
           second={<Detail context={context} graph={graph} inventory={inventory} selected={selected} />}
@@ -116,8 +116,8 @@ function PolicyToolbar({ inventory, filter, onChange }: PolicyToolbarProps) {
       />
       {inventory.namespaces !== null && (
         <Select
-          label="Reaching:"
-          options={[{ id: '', label: 'any namespace' }, ...namespaces]}
+          label="Namespace:"
+          options={[{ id: '', label: 'all' }, ...namespaces]}
           value={filter.namespace}
           onChange={namespace => onChange({ ...filter, namespace })}
         />
@@ -133,9 +133,7 @@ function PolicyToolbar({ inventory, filter, onChange }: PolicyToolbarProps) {
         </Button>
       )}
       {isWhole && (
-        <span className={styles.hint}>
-          <MeaningMark meaning="good" /> every binding is whole
-        </span>
+        <span className={styles.hint}><MeaningMark meaning="good" /> No binding problems</span>
       )}
     </div>
   )

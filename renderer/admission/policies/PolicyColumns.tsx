@@ -85,7 +85,7 @@ export function PolicyColumns({ graph, selected, onSelect, onOpen }: PolicyColum
           )}
         </CardColumn>
         <CardColumn
-          title="Parameters and reach"
+          title="Parameters and scope"
           shown={graph.targets.cards.length}
           total={graph.targets.total}
         >
@@ -141,7 +141,7 @@ function CardColumn({ title, shown, total, children }: CardColumnProps) {
         {title} · {shown === total ? total : `${shown} of ${total}`}
       </h2>
       {shown === 0 ? (
-        <p className={styles.none}>None {total === 0 ? '' : 'fits the filter'}</p>
+        <p className={styles.none}>{total === 0 ? 'None' : 'No matches'}</p>
       ) : (
         <div role="listbox" aria-label={title} className={styles.cards}>
           {children}

@@ -32,13 +32,13 @@ export function PolicyDetail({ context, entry, inventory }: PolicyDetailProps) {
         <PolicyExpressions policy={policy} />
       </div>
       <div className={styles.part}>
-        <Section title="Acts on">
+        <Section title="Rules">
           <RuleMatrix label={`Rules of ${policy.name}`} rows={ruleMatrix(policy.match.rules, never)} />
           {policy.match.excludeRules.length > 0 && (
             <>
-              <p className={styles.caption}>Left out</p>
+              <p className={styles.caption}>Excluded</p>
               <RuleMatrix
-                label="Rules that leave out"
+                label="Excluded rules"
                 rows={ruleMatrix(policy.match.excludeRules)}
                 excludes
               />
@@ -48,9 +48,7 @@ export function PolicyDetail({ context, entry, inventory }: PolicyDetailProps) {
         </Section>
       </div>
       <div className={`${styles.part} ${entry.problems.length > 0 ? styles.urgent : ''}`}>
-        <Section title="Problems" aside={entry.problems.length === 0 ? undefined : entry.problems.length}>
-          <ProblemList problems={entry.problems} none="Nothing found wrong with the policy itself" />
-        </Section>
+        <ProblemList problems={entry.problems} />
         <PolicyBindings context={context} entry={entry} inventory={inventory} />
       </div>
     </div>
@@ -61,16 +59,16 @@ function factsOf(context: ContextId, { policy, covers, ref }: PolicyEntry): read
   const { match } = policy
   const facts: Definition[] = [
     { term: 'Object', description: <ObjectLink context={context} target={ref} /> },
-    { term: 'On failure', description: <SettingValue setting={policy.failurePolicy} /> },
+    { term: 'Failure policy', description: <SettingValue setting={policy.failurePolicy} /> },
     { term: 'Match policy', description: <SettingValue setting={match.matchPolicy} /> },
     { term: 'Namespaces', description: namespacesInWords(match.namespaceSelector) },
     { term: 'Objects', description: objectsInWords(match.objectSelector) },
   ]
   facts.push({
-    term: 'What happens if',
+    term: 'Trace',
     description: <RequestLinks context={context} rules={match.rules} />,
   })
-  if (covers.length > 0) facts.push({ term: 'Covers today', description: <Names names={covers} /> })
+  if (covers.length > 0) facts.push({ term: 'Matching resources', description: <Names names={covers} /> })
   if (policy.paramKind !== null) {
     facts.push({
       term: 'Parameter',
@@ -80,8 +78,8 @@ function factsOf(context: ContextId, { policy, covers, ref }: PolicyEntry): read
   if (policy.reinvocationPolicy !== null) {
     facts.push({ term: 'Reinvocation', description: <SettingValue setting={policy.reinvocationPolicy} /> })
   }
-  facts.push({ term: 'Served as', description: policy.apiVersion })
-  facts.push({ term: 'Written by', description: <Writers writers={policy.writers} /> })
+  facts.push({ term: 'API version', description: policy.apiVersion })
+  facts.push({ term: 'Field managers', description: <Writers writers={policy.writers} /> })
   return facts
 }
 

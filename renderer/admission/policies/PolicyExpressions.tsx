@@ -46,7 +46,7 @@ export function PolicyExpressions({ policy }: { readonly policy: Policy }) {
             {validation.messageExpression !== '' && (
               <>
                 <div className={styles.caption}>
-                  Message expression{validation.message === '' ? '' : ', wins over the message'}
+                  Message expression{validation.message === '' ? '' : ' (overrides the message)'}
                 </div>
                 <CelExpression
                   label={`Message expression ${index + 1}`}
@@ -121,7 +121,7 @@ function Elsewhere({ warnings }: { readonly warnings: readonly TypeWarning[] }) 
 function TypeCheckState({ policy }: { readonly policy: Policy }) {
   const { typeChecking } = policy
   if (policy.flavour === 'mutating')
-    return <span className={styles.caption}>the server type-checks validating policies only</span>
+    return <span className={styles.caption}>Only validating policies are type-checked</span>
   return (
     <>
       {chipOf(typeChecking)} <span className={styles.caption}>{explained(typeChecking)}</span>
@@ -132,13 +132,13 @@ function TypeCheckState({ policy }: { readonly policy: Policy }) {
 function chipOf(typeChecking: TypeChecking): ReactNode {
   switch (typeChecking.state) {
     case 'checked':
-      return <Chip meaning="good">types checked</Chip>
+      return <Chip meaning="good">type-checked</Chip>
     case 'warnings':
       return <Chip meaning="warning">{counted(typeChecking.warnings.length, 'type warning')}</Chip>
     case 'stale':
-      return <Chip meaning="unknown">type check stale</Chip>
+      return <Chip meaning="unknown">type check outdated</Chip>
     case 'notChecked':
-      return <Chip meaning="unknown">types not checked</Chip>
+      return <Chip meaning="unknown">not type-checked</Chip>
   }
 }
 
@@ -148,7 +148,7 @@ function explained(typeChecking: TypeChecking): string {
     case 'warnings':
       return typeChecking.gaps
     case 'stale':
-      return `done for generation ${typeChecking.observed}, the policy is at ${typeChecking.generation}; not shown`
+      return `Results for generation ${typeChecking.observed} are hidden because the policy is at generation ${typeChecking.generation}.`
     case 'notChecked':
       return typeChecking.reason
   }

@@ -14,8 +14,8 @@ import { PolicyDetail, type PolicyDetailProps } from './PolicyDetail.tsx'
 
 const parts = [
   { id: 'policy', title: 'Policy' },
-  { id: 'audit', title: 'Audit' },
-  { id: 'scratchpad', title: 'Scratchpad' },
+  { id: 'audit', title: 'Violations' },
+  { id: 'scratchpad', title: 'Playground' },
 ] as const
 type Part = (typeof parts)[number]['id']
 
@@ -25,7 +25,7 @@ export function PolicyTabs(props: PolicyDetailProps) {
   const { context, entry } = props
   return (
     <Tabs
-      label={`Parts of ${entry.policy.name}`}
+      label={`Details of ${entry.policy.name}`}
       items={parts}
       selected={part}
       onSelect={id => setPart(parts.find(one => one.id === id)?.id ?? 'policy')}
@@ -56,21 +56,19 @@ function PolicyAudit({ context, entry }: PartProps) {
             isDisabled={!isBound}
             onPress={() => startAudit(place, { context, policies: [name] })}
           >
-            {run === null ? 'Which objects would fail today?' : 'Run it again'}
+            {run === null ? 'Run audit' : 'Run again'}
           </Button>
         )}
         {run?.view != null && <SaveMenu view={run.view} isEnded={run.error !== null} />}
         <span className={viewStyles.gap} />
-        <a className={styles.caption} href={addressOf.audit(context, { policies: [name] })}>
-          Open in Audit
-        </a>
+        <a className={styles.caption} href={addressOf.audit(context, { policies: [name] })}>Open in Violations</a>
       </div>
       {run !== null && <AuditResult context={context} run={run} isOther={false} />}
       {run === null && (
         <p className={styles.none}>
           {isBound
-            ? 'Every object that it reaches is evaluated as if it were sent again. Nothing is written to the cluster.'
-            : 'No binding names this policy: it says nothing to any object. In Audit it can be tried as a draft, as if it were bound everywhere.'}
+            ? 'Find existing objects that violate this policy. Nothing is changed in the cluster.'
+            : 'This policy has no binding, so it has no effect. Open it in Violations to test it as a draft that is bound everywhere.'}
         </p>
       )}
     </div>
@@ -90,9 +88,7 @@ function PolicyScratchpad({ context, entry }: PartProps) {
       onScratch={part => setScratch(last => ({ ...last, ...part }))}
       onQuestion={part => setAsked(last => ({ ...(last ?? question), ...part }))}
     >
-      <a className={styles.caption} href={addressOf.scratchpad(context, scratch, question)}>
-        Open as a view
-      </a>
+      <a className={styles.caption} href={addressOf.scratchpad(context, scratch, question)}>Open in Playground</a>
     </Scratchpad>
   )
 }

@@ -24,15 +24,15 @@ export function typeVerdict({ policy }: PolicyEntry): CardVerdict | null {
     case 'checked':
       return {
         meaning: 'good',
-        label: typeChecking.gaps === '' ? 'types checked' : 'types partly checked',
+        label: typeChecking.gaps === '' ? 'type-checked' : 'partly type-checked',
         title: typeChecking.gaps,
       }
     case 'warnings':
       return { meaning: 'warning', label: counted(typeChecking.warnings.length, 'type warning') }
     case 'stale':
-      return { meaning: 'unknown', label: 'type check stale' }
+      return { meaning: 'unknown', label: 'type check outdated' }
     case 'notChecked':
-      return { meaning: 'unknown', label: 'types not checked', title: typeChecking.reason }
+      return { meaning: 'unknown', label: 'not type-checked', title: typeChecking.reason }
   }
 }
 
@@ -45,9 +45,9 @@ export function parameterVerdict(entry: Extract<TargetEntry, { type: 'parameter'
       return { meaning: 'good', label: `${what} found` }
     }
     case 'loading':
-      return { meaning: undefined, label: 'reading…' }
+      return { meaning: undefined, label: 'loading…' }
     case 'unreadable':
-      return { meaning: 'unknown', label: 'may not be read' }
+      return { meaning: 'unknown', label: 'unknown' }
     case 'missing':
       return { meaning: entry.problem?.severity ?? 'warning', label: 'parameter missing' }
   }

@@ -5,7 +5,7 @@ import {
   type TargetEntry,
 } from '../../../shared/admission/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
-import { Chip, type Meaning } from '../../ui/index.ts'
+import { Chip } from '../../ui/index.ts'
 import { ProblemChips } from '../parts/ProblemList.tsx'
 import styles from './cards.module.css'
 import { type CardVerdict, parameterVerdict, partsOf, typeVerdict } from './cardWords.ts'
@@ -23,7 +23,7 @@ export function PolicyCardContent({ entry }: { readonly entry: PolicyEntry }) {
         <span className={styles.name}>{visibleText(policy.name)}</span>
         {policy.flavour === 'mutating' && <span className={styles.tag}>mutating</span>}
       </div>
-      <div className={styles.line}>{entry.matches || 'matches nothing'}</div>
+      <div className={styles.line}>{entry.matches || 'no rules'}</div>
       <div className={styles.chips}>
         <Chip>{policy.failurePolicy.value}</Chip>
         <Chip>{partsOf(entry)}</Chip>
@@ -46,12 +46,10 @@ function VerdictChip({ verdict }: { readonly verdict: CardVerdict | null }) {
   )
 }
 
-const actionMeanings: Readonly<Record<string, Meaning>> = { Deny: 'bad', Warn: 'warning' }
-
-/** What a binding does when a validation is false. */
+/** A binding's validationActions. They are settings, not failures, so the chips are neutral. */
 export function ActionChips({ actions }: { readonly actions: readonly string[] }) {
   return actions.map(action => (
-    <Chip key={action} meaning={actionMeanings[action]}>
+    <Chip key={action}>
       {action}
     </Chip>
   ))
@@ -68,12 +66,9 @@ export function BindingCardContent({ entry }: { readonly entry: BindingEntry }) 
       <div className={styles.line}>
         {isDangling ? (
           binding.policyName === '' ? (
-            'names no policy'
+            'no policyName'
           ) : (
-            <>
-              names policy <span className={styles.missing}>{visibleText(binding.policyName)}</span>, which
-              does not exist
-            </>
+            <>policy <span className={styles.missing}>{visibleText(binding.policyName)}</span> does not exist</>
           )
         ) : (
           entry.where
@@ -103,7 +98,7 @@ function ReachContent({ entry }: { readonly entry: Extract<TargetEntry, { type: 
       <div className={styles.line}>{reach.what}</div>
       <div className={styles.chips}>
         {isNothing ? (
-          <Chip meaning="warning">no namespace today</Chip>
+          <Chip meaning="warning">no matching namespace</Chip>
         ) : (
           <Chip meaning={reach.namespaces === null && reach.namespacedKinds ? 'unknown' : undefined}>
             {reach.today}

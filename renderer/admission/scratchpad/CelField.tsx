@@ -74,8 +74,8 @@ export function CelField(props: CelFieldProps) {
         {value === null ? (
           <span className={styles.quiet}>
             {overlay === noOverlay
-              ? 'Ctrl Space suggests what may stand here'
-              : 'The value of what the cursor is on stands here'}
+              ? 'Press Ctrl+Space for suggestions'
+              : 'Move the cursor onto an expression to see its value'}
           </span>
         ) : (
           <>
@@ -113,7 +113,7 @@ function failureOf(
 
 const placeholders = {
   expression: "object.spec.replicas <= 5 && object.metadata.name.startsWith('web')",
-  policy: 'Paste the YAML of a ValidatingAdmissionPolicy or MutatingAdmissionPolicy here.',
+  policy: 'Paste a ValidatingAdmissionPolicy or MutatingAdmissionPolicy as YAML.',
 } as const
 
 function overlayOf(

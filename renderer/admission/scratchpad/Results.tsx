@@ -22,8 +22,8 @@ export function Results({ schema, evaluation: { answer, error, isOutdated }, lac
   if (isEmpty)
     return (
       <EmptyState
-        title="Write an expression"
-        detail="Its value stands here at once, with the values of all its parts. It is evaluated on this machine with the rules of the server's release; nothing is sent to the cluster."
+        title="Enter a CEL expression"
+        detail="The result and all intermediate values appear here. Expressions are evaluated locally for the cluster’s Kubernetes version."
       />
     )
   if (answer === null)
@@ -32,7 +32,7 @@ export function Results({ schema, evaluation: { answer, error, isOutdated }, lac
     ) : (
       <EmptyState
         meaning="bad"
-        title="It could not be evaluated"
+        title="Evaluation failed"
         detail={error.message}
         causes={error.causes}
       />
@@ -52,9 +52,7 @@ export function Results({ schema, evaluation: { answer, error, isOutdated }, lac
         </p>
       )}
       {error !== null && (
-        <p className={styles.problem} role="status">
-          <MeaningMark meaning="bad" /> {error.message} What stands below is of the text before.
-        </p>
+        <p className={styles.problem} role="status"><MeaningMark meaning="bad" /> {error.message} Showing results for the previous input.</p>
       )}
       <Answer answer={answer} schema={schema} />
     </section>
@@ -67,7 +65,7 @@ function Answer({ answer, schema }: Pick<ResultsProps, 'schema'> & { readonly an
       <p className={styles.problem} role="status">
         <MeaningMark meaning="warning" />
         <span>
-          {answer.part === 'request' ? 'The request cannot be made: ' : 'This cannot be read: '}
+          {answer.part === 'request' ? 'Invalid request: ' : 'Invalid input: '}
           {visibleText(answer.error.message)}
           {answer.part === 'request' && answer.error.kind === 'denied' && writeItself}
           {answer.line !== undefined &&
@@ -77,7 +75,7 @@ function Answer({ answer, schema }: Pick<ResultsProps, 'schema'> & { readonly an
     )
   return (
     <>
-      {answer.expressions.length === 0 && <p className={styles.lack}>The policy has no expression yet.</p>}
+      {answer.expressions.length === 0 && <p className={styles.lack}>The policy has no expressions.</p>}
       {answer.expressions.map(expression => (
         <Expression key={expression.field} expression={expression} schema={schema} />
       ))}
@@ -91,7 +89,7 @@ function Answer({ answer, schema }: Pick<ResultsProps, 'schema'> & { readonly an
 }
 
 /** What is left where the cluster does not show the object. */
-const writeItself = '. Choose Object: YAML above and write one to evaluate it on.'
+const writeItself = '. To use your own object, set Object to YAML.'
 
 interface ExpressionProps extends Pick<ResultsProps, 'schema'> {
   readonly expression: EvaluatedExpression
@@ -145,8 +143,8 @@ function ResultChip({
   readonly expression: EvaluatedExpression
 }) {
   if (issues.length > 0) return <Chip meaning="bad">does not compile</Chip>
-  if (result.type === 'error') return <Chip meaning="bad">fails</Chip>
-  if (result.type === 'unknown') return <Chip meaning="unknown">cannot be told</Chip>
+  if (result.type === 'error') return <Chip meaning="bad">error</Chip>
+  if (result.type === 'unknown') return <Chip meaning="unknown">unknown</Chip>
   if (type !== 'bool') return null
   return <Chip meaning={boolMeaning(field, result.text)}>{result.text}</Chip>
 }

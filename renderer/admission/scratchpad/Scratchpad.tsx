@@ -56,7 +56,7 @@ export function Scratchpad(props: ScratchpadProps) {
   const { answer } = evaluation
   const expressions = answer?.state === 'evaluated' ? answer.expressions : noExpressions
   const field = (
-    <section className={styles.writing} aria-label="Scratchpad">
+    <section className={styles.writing} aria-label="Playground">
       <Suspense fallback={null}>
         <CelField
           key={scratch.type}
@@ -77,7 +77,7 @@ export function Scratchpad(props: ScratchpadProps) {
         <TakePolicy context={context} scratch={scratch} onScratch={onScratch} onQuestion={onQuestion} />
         {stored.problem !== null && <span className={viewStyles.hint}>{visibleText(stored.problem)}</span>}
         <span className={viewStyles.gap} />
-        <span className={viewStyles.hint}>{`rules of v1.${minor}`}</span>
+        <span className={viewStyles.hint}>{`Kubernetes 1.${minor}`}</span>
         {props.children}
       </div>
       <QuestionBar
@@ -94,13 +94,13 @@ export function Scratchpad(props: ScratchpadProps) {
       </QuestionBar>
       <SplitPane
         direction="columns"
-        label="Size of the values"
+        label="Resize values"
         share={46}
         first={
           question.object.type === 'text' ? (
             <SplitPane
               direction="rows"
-              label="Size of the object"
+              label="Resize object"
               share={50}
               first={field}
               second={<WrittenObject question={question} onQuestion={onQuestion} answer={answer} />}
@@ -147,12 +147,12 @@ function WrittenObject({
     <section className={styles.writing} aria-label="Object">
       <Suspense fallback={null}>
         <YamlEditor
-          label="YAML of the object"
+          label="Object YAML"
           text={question.object.type === 'text' ? question.object.text : ''}
           onChange={text => onQuestion({ object: { type: 'text', text } })}
           problem={isWrong ? { line: answer.line ?? 1, message: answer.error.message } : null}
           placeholder={
-            'Paste the YAML of the object here that the expression is evaluated on,\nor choose Object: stored above.'
+            'Paste the object to evaluate against as YAML,\nor set Object to existing.'
           }
         />
       </Suspense>
@@ -177,14 +177,14 @@ function requestWithout(question: AdmissionQuestion, home: string) {
 
 function lackOf(asked: Asked, question: AdmissionQuestion): string {
   if (asked.type === 'question')
-    return question.isTextAway ? 'The YAML of the object stayed where it was written: paste it again.' : ''
+    return question.isTextAway ? 'The object’s YAML is not saved in this link. Paste it again.' : ''
   switch (asked.what) {
     case 'kind':
-      return 'No kind is chosen: it is evaluated for a Pod of which only kind and namespace are known.'
+      return 'No kind selected. Using an empty Pod, so only the kind and namespace are known.'
     case 'name':
-      return 'No object is chosen: give its name above, or write one as YAML. Until then only kind and namespace are known.'
+      return 'No object selected, so only the kind and namespace are known. Enter a name or paste YAML.'
     case 'text':
-      return 'No object is written yet: only kind and namespace are known.'
+      return 'No object entered, so only the kind and namespace are known.'
     default:
       return ''
   }

@@ -12,8 +12,8 @@ export interface TakePolicyProps {
 }
 
 const types = [
-  { id: 'expression', label: 'an expression' },
-  { id: 'policy', label: 'a policy' },
+  { id: 'expression', label: 'expression' },
+  { id: 'policy', label: 'policy' },
 ] as const
 
 /** What is written: one expression, or a policy, which may be one of the cluster to begin with. */
@@ -32,16 +32,16 @@ export function TakePolicy({ context, scratch, onScratch, onQuestion }: TakePoli
   return (
     <>
       <Select
-        label="Write"
+        label="Input"
         options={types}
         value={scratch.type}
         onChange={id => onScratch({ type: id === 'policy' ? 'policy' : 'expression', text: '', from: '' })}
       />
       <SearchSelect
-        label="Take"
+        label="Import"
         options={policies.map(({ id, policy }) => ({ id, label: policy.name, detail: policy.flavour }))}
         value={scratch.from}
-        noneText="a policy of the cluster"
+        noneText="from cluster"
         onChange={take}
       />
     </>

@@ -87,13 +87,13 @@ const namespaceFields = new Map([
   ['status', 'object'],
 ])
 const roots: ReadonlyMap<string, string> = new Map([
-  ['object', 'the object of the request; null on delete'],
-  ['oldObject', 'the object as it is stored; null on create'],
-  ['request', 'operation, kind, user and more of the request'],
-  ['params', 'the parameter of the binding'],
-  ['namespaceObject', 'the namespace of the object'],
-  ['variables', 'the policy’s own variables'],
-  ['authorizer', 'asks what the user may do'],
+  ['object', 'the incoming object; null on DELETE'],
+  ['oldObject', 'the existing object; null on CREATE'],
+  ['request', 'request attributes, such as operation, kind and user'],
+  ['params', 'the binding’s parameter object'],
+  ['namespaceObject', 'the object’s Namespace'],
+  ['variables', 'the policy’s variables'],
+  ['authorizer', 'checks the user’s permissions'],
 ])
 
 function atStart({ functions }: CompletionSources, before: readonly string[]): readonly Suggestion[] {

@@ -5,7 +5,7 @@ import { isMapping } from '../../../shared/kube/index.ts'
 export function issueInWords(message: string, source: string): string {
   if (!/mismatched input '<EOF>'/.test(message)) return message
   const missing = closingOf(source)
-  return missing === '' ? 'It ends too early.' : `It ends too early: ${missing} is missing.`
+  return missing === '' ? 'Unexpected end of expression.' : `Unexpected end of expression: missing ${missing}.`
 }
 
 const closings: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' }
@@ -38,7 +38,7 @@ export function failureInWords(
   const key = /no such key: (\w+)/.exec(message)?.[1]
   if (key !== undefined) {
     const near = schema === null ? null : nearestOf(key, fieldNames(schema))
-    return near === null ? message : `${message} – ${near}?`
+    return near === null ? message : `${message}. Did you mean ${near}?`
   }
   if (message !== 'no such overload') return message
   const operands = operandsOf(message, expression)

@@ -23,5 +23,5 @@ export function useStoredPolicy(context: ContextId, { type, text, from }: Scratc
   if (value?.status.phase === 'failed') return { text: null, problem: value.status.error.message }
   const isMissing =
     inventory !== null && ref === null && inventory.sources.every(({ state }) => state !== 'loading')
-  return { text: stored, problem: isMissing ? `There is no policy ${from.replace(/^\w+\//, '')}.` : null }
+  return { text: stored, problem: isMissing ? `Policy ${from.replace(/^\w+\//, '')} not found.` : null }
 }

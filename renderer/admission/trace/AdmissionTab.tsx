@@ -20,9 +20,9 @@ export interface AdmissionTabProps {
 }
 
 const operations = [
-  { id: 'UPDATE', label: 'update it, unchanged' },
-  { id: 'CREATE', label: 'create it again' },
-  { id: 'DELETE', label: 'delete it' },
+  { id: 'UPDATE', label: 'update (unchanged)' },
+  { id: 'CREATE', label: 'create' },
+  { id: 'DELETE', label: 'delete' },
 ] as const
 type Operation = (typeof operations)[number]['id']
 
@@ -47,19 +47,17 @@ export function AdmissionTab({ context, objectRef, kind }: AdmissionTabProps) {
     <div className={styles.tab}>
       <div className={viewStyles.toolbar}>
         <Select
-          label="What happens if I"
+          label="Operation"
           options={operations}
           value={operation}
           onChange={id => setOperation(operations.find(one => one.id === id)?.id ?? 'UPDATE')}
         />
-        <a className={styles.link} href={addressOf.whatIf(context, question)}>
-          Open in What happens if
-        </a>
+        <a className={styles.link} href={addressOf.whatIf(context, question)}>Open in Trace</a>
         <a
           className={styles.link}
           href={addressOf.pipeline(context, { ...question, name: '', object: { type: 'unknown' } })}
         >
-          {`Pipeline of ${kind}`}
+          {`Pipeline for ${kind}`}
         </a>
         <span className={viewStyles.gap} />
         <VerdictActions context={context} request={request} canCheck />
@@ -93,11 +91,11 @@ export function AdmissionTab({ context, objectRef, kind }: AdmissionTabProps) {
 function noteOf(operation: Operation): string {
   switch (operation) {
     case 'CREATE':
-      return 'As if this object did not exist and were sent as it is stored, without what the server sets itself.'
+      return 'Simulates creating this object, without its server-managed fields.'
     case 'UPDATE':
-      return 'As if this object were sent again as it is stored: policies of today decide on an object of before.'
+      return 'Evaluates the unchanged object against current policies.'
     case 'DELETE':
-      return 'Nothing is deleted: the way of the request is computed here.'
+      return 'Simulates the request. Nothing is deleted.'
     default:
       return assertNever(operation)
   }

@@ -19,14 +19,14 @@ export function DryRunConsent({ context, question, kind, onAgree, onClose }: Dry
   const me = useSession(context)?.userName ?? ''
   return (
     <Dialog
-      title="Send a dry run to a protected context?"
+      title="Run a dry run in a read-only context?"
       isOpen
       onClose={onClose}
       actions={
         <>
           <Button onPress={onClose}>Cancel</Button>
           <Button look="primary" autoFocus onPress={onAgree}>
-            Send the dry run
+            Run dry run
           </Button>
         </>
       }
@@ -35,14 +35,14 @@ export function DryRunConsent({ context, question, kind, onAgree, onClose }: Dry
         <span className={styles.dot} data-context-colour={entry?.colour ?? 0} />
         <span className={styles.name}>{visibleText(entry?.name ?? '')}</span>
         <Icon name="lock" />
-        <span className={styles.faint}>protected</span>
+        <span className={styles.faint}>read-only</span>
       </p>
       <ul className={styles.lines}>
         {dryRunInWords(question, { kind, me }).map(line => (
           <li key={line}>{visibleText(line)}</li>
         ))}
       </ul>
-      <p className={styles.faint}>The answer holds for this one dry run; the next is asked about again.</p>
+      <p className={styles.faint}>This confirmation applies to one dry run only.</p>
     </Dialog>
   )
 }

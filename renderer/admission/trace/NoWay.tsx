@@ -11,18 +11,18 @@ export function NoWay({ request: { asked, state } }: { readonly request: Request
     return (
       <EmptyState
         meaning="bad"
-        title="The way of the request could not be computed"
+        title="Could not trace the request"
         detail={error.message}
         causes={error.causes}
       />
     )
-  if (view === null || view.state === 'traced') return <Reading text="Reading what decides…" />
+  if (view === null || view.state === 'traced') return <Reading text="Loading admission configuration…" />
   if (view.state === 'reading')
-    return <Reading text={`Reading what decides: ${view.done} of ${view.wanted}`} />
+    return <Reading text={`Loading admission configuration: ${view.done} of ${view.wanted}`} />
   return (
     <EmptyState
       meaning="warning"
-      title="This request cannot be made"
+      title="Invalid request"
       detail={invalidInWords(asked, view)}
       causes={view.error.causes}
     />
@@ -54,26 +54,26 @@ function Reading({ text }: { readonly text: string }) {
 function Missing({ what }: { readonly what: 'kind' | 'text' | 'name' | 'discovery' }) {
   switch (what) {
     case 'discovery':
-      return <Reading text="Reading the kinds of the cluster…" />
+      return <Reading text="Loading resource kinds…" />
     case 'kind':
       return (
         <EmptyState
-          title="Choose a kind"
-          detail="The object does not say which kind it is, or the cluster does not serve it: give it apiVersion and kind, or choose a kind above."
+          title="Select a kind"
+          detail="The object has no kind, or the cluster does not serve it. Add apiVersion and kind, or select a kind above."
         />
       )
     case 'name':
       return (
         <EmptyState
-          title="Choose an object"
-          detail="Kind, namespace and name above say which of the cluster’s objects is sent."
+          title="Select an object"
+          detail="Select the kind, namespace and name of an existing object above."
         />
       )
     case 'text':
       return (
         <EmptyState
-          title="What happens if this object is sent?"
-          detail="Paste its YAML below, or choose one that is stored. Each step of its way is predicted here: who changes it, who refuses it, and why. Nothing is sent to the cluster."
+          title="Trace a request through admission"
+          detail="Paste an object’s YAML below, or select an existing object, to see which policies and webhooks would change or deny it. Nothing is applied to the cluster."
         />
       )
   }

@@ -12,7 +12,7 @@ export interface ObjectChoiceProps {
 
 const sources = [
   { id: 'text', label: 'YAML' },
-  { id: 'stored', label: 'stored' },
+  { id: 'stored', label: 'existing' },
 ] as const
 
 /** Where the object comes from: it is written here, or the cluster has it. */
@@ -64,7 +64,7 @@ export function NameChoice({ context, kind, asked, question, onChange }: NameCho
       onChange={name => onChange({ name })}
       onText={setText}
       allowsOthers
-      note={namespace === '' ? undefined : `Names in namespace ${namespace}, once two letters are typed.`}
+      note={namespace === '' ? undefined : `Type two characters to search namespace ${namespace}.`}
     />
   )
 }

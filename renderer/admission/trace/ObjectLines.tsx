@@ -35,7 +35,7 @@ export function ObjectLines({ lines, maybe, writerOf, chosen }: ObjectLinesProps
   const hasWriters = maybe.length > 0 || lines.some(({ step }) => step !== null)
   return (
     <LineTable
-      label="The object"
+      label="Object changes"
       className={`${styles.lines} ${hasWriters ? '' : styles.plain}`}
       count={rows.length}
     >

@@ -68,20 +68,16 @@ export function ObjectPane({ trace, selected, sent, elsewhere, isDelete = false 
           </Button>
         )}
         {!isEmpty && (
-          <Button look="quiet" isPressed={shown === 'way'} onPress={() => setWish('way')}>
-            Whole way
-          </Button>
+          <Button look="quiet" isPressed={shown === 'way'} onPress={() => setWish('way')}>All steps</Button>
         )}
         {sent !== null && (
-          <Button look="quiet" isPressed={shown === 'sent'} onPress={() => setWish('sent')}>
-            As sent
-          </Button>
+          <Button look="quiet" isPressed={shown === 'sent'} onPress={() => setWish('sent')}>Input</Button>
         )}
       </div>
       {shown === 'sent' && sent !== null && (
         <Suspense fallback={null}>
           <YamlEditor
-            label="YAML of the object"
+            label="Object YAML"
             text={sent.text}
             onChange={text => {
               setWish('sent')
@@ -106,7 +102,7 @@ export function ObjectPane({ trace, selected, sent, elsewhere, isDelete = false 
 }
 
 const placeholder =
-  'Paste the YAML or JSON of one object here.\nNothing of it is sent to the cluster before you ask for a check.'
+  'Paste one object as YAML or JSON.\nIt is not sent to the cluster until you select Dry run.'
 
 interface Situation {
   readonly isEmpty: boolean
@@ -125,15 +121,15 @@ function shownOf(wish: Shown | null, { isEmpty, hasStep, isWritten, isWrong }: S
 }
 
 function titleFor(shown: Shown, trace: Trace | null, selected: number | null, isAny: boolean): string {
-  if (shown === 'sent') return 'Object as sent'
+  if (shown === 'sent') return 'Input object'
   if (trace === null || isAny) return 'Object'
-  if (shown === 'step') return `What ${titleAt(trace.steps, selected)} does to the object`
+  if (shown === 'step') return `Changes by ${titleAt(trace.steps, selected)}`
   const ending = trace.verdict === 'denied' ? endingStep(trace.steps) : null
   if (trace.objects.every(object => object === null)) return 'Object'
-  if (ending !== null) return `Object as sent → as far as it is known before ${titleOf(ending)} ends it`
+  if (ending !== null) return `Known changes before the denial by ${titleOf(ending)}`
   return trace.verdict === 'allowed'
-    ? 'Object as sent → as it is stored'
-    : 'Object as sent → as far as it is known'
+    ? 'Changes before the object is stored'
+    : 'Known changes to the object'
 }
 
 function titleAt(steps: readonly TraceStep[], index: number | null): string {
@@ -162,10 +158,7 @@ function Changes({ trace, selected, isStep, elsewhere, isDelete }: ChangesProps)
       <p className={styles.none}>
         {withoutObject(trace, isDelete && elsewhere === undefined)}
         {elsewhere !== undefined && (
-          <>
-            {' '}
-            <a href={elsewhere}>What happens if</a> shows it with an object.
-          </>
+          <>{' '} Open <a href={elsewhere}>Trace</a> to use a specific object.</>
         )}
       </p>
     )
@@ -183,8 +176,8 @@ function Changes({ trace, selected, isStep, elsewhere, isDelete }: ChangesProps)
 function unchanged(steps: readonly TraceStep[], selected: number | null): string {
   const step = selected === null ? undefined : steps[selected]
   return step !== undefined && mayChange(step)
-    ? 'What it answers is not known: it may change anything in the object.'
-    : 'This step leaves the object as it is.'
+    ? 'The response is unknown, so this step could change any field.'
+    : 'This step does not change the object.'
 }
 
 function mayChange({ phase, outcome, isNotReached }: TraceStep): boolean {
@@ -194,7 +187,7 @@ function mayChange({ phase, outcome, isNotReached }: TraceStep): boolean {
 
 function maybeOf(steps: readonly TraceStep[]): readonly MaybeLine[] {
   const writers = new Set(steps.filter(mayChange).map(step => writerOf(step)))
-  return [...writers].map(writer => ({ text: 'may change anything', writer }))
+  return [...writers].map(writer => ({ text: 'could change any field', writer }))
 }
 
 const phaseNames: Readonly<Record<TraceStep['phase'], string>> = {
@@ -204,13 +197,13 @@ const phaseNames: Readonly<Record<TraceStep['phase'], string>> = {
   schema: 'default',
   validatingPolicy: 'policy',
   validatingWebhook: 'webhook',
-  builtIn: 'built in',
+  builtIn: 'built-in',
 }
 
 function writerOf(step: TraceStep | undefined): string {
   if (step === undefined) return ''
   if (step.phase === 'schema') return 'default'
-  if (step.change?.among !== undefined) return `one or several of ${step.change.among.join(', ')}`
+  if (step.change?.among !== undefined) return `at least one of ${step.change.among.join(', ')}`
   const phase = phaseNames[step.phase]
   return phase === '' ? titleOf(step) : `${titleOf(step)} (${phase})`
 }

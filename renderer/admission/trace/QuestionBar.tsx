@@ -35,7 +35,7 @@ const operations = [
     id: 'PATCH',
     label: 'patch or apply',
     detail:
-      'PATCH that results in the object, authorized as patch. It goes as an update; an apply of what is not there as a create.',
+      'PATCH that produces this object, authorized as patch. Admission sees an UPDATE, or a CREATE if the object does not exist.',
   },
   { id: 'DELETE', label: 'delete', detail: 'DELETE of one object, authorized as delete' },
   { id: 'CONNECT', label: 'connect', detail: 'exec, attach, port-forward or proxy' },
@@ -43,8 +43,8 @@ const operations = [
 
 const assumptions = [
   { id: 'unknown', label: 'unknown' },
-  { id: 'allow', label: 'all allow' },
-  { id: 'deny', label: 'all deny' },
+  { id: 'allow', label: 'allow' },
+  { id: 'deny', label: 'deny' },
 ] as const
 
 /** Everything that is asked: operation, kind, namespace, object, user, and how webhooks are taken. */
@@ -65,7 +65,7 @@ export function QuestionBar(props: QuestionBarProps) {
   return (
     <div className={styles.bar}>
       {/* biome-ignore lint/a11y/useSemanticElements: a group of controls, no set of fields */}
-      <div className={styles.controls} role="group" aria-label="The request">
+      <div className={styles.controls} role="group" aria-label="Request">
         <Select
           label="Operation"
           options={operations}
@@ -83,7 +83,7 @@ export function QuestionBar(props: QuestionBarProps) {
         <UserChoice context={context} user={question.user} onChange={user => onChange({ user })} />
         {hasWebhooks && (
           <Select
-            label="Webhooks"
+            label="Assumed webhook response"
             options={assumptions}
             value={question.assumeWebhooks}
             onChange={id =>
@@ -199,7 +199,7 @@ function NamespaceChoice({ context, question, asked, onChange }: NamespaceChoice
       allowsOthers
       note={
         incomplete.length > 0
-          ? 'The namespaces of this cluster may not be listed: type the name of another.'
+          ? 'Cannot list namespaces. Type a name to use it.'
           : undefined
       }
     />

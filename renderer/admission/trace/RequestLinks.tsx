@@ -13,7 +13,7 @@ const most = 3
 /** Links to the way of requests that some rules take. */
 export function RequestLinks({ context, rules }: RequestLinksProps) {
   const requests = ruleRequests(rules, useDiscovery(context), most)
-  if (requests.length === 0) return <a href={addressOf.pipeline(context)}>choose a kind</a>
+  if (requests.length === 0) return <a href={addressOf.pipeline(context)}>Select a kind</a>
   return requests.map(({ operation, info, subresource }, at) => {
     const resource = { group: info.group, version: info.version, resource: info.resource }
     const what = subresource === '' ? info.resource : `${info.resource}/${subresource}`

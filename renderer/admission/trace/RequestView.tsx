@@ -45,17 +45,14 @@ export function RequestView({ context, question, onChange, hasObject }: RequestV
         <VerdictActions context={context} request={request} canCheck={hasObject} />
       </QuestionBar>
       {question.isTextAway && (
-        <Banner meaning="unknown">
-          The YAML of this address stayed where it was written: it is too long to travel in an address, or is
-          a Secret. Paste it again below.
-        </Banner>
+        <Banner meaning="unknown">The YAML is not saved in this link because it is too long or is a Secret. Paste it again below.</Banner>
       )}
       {trace !== null && state.error !== null && (
-        <Banner meaning="bad">{state.error.message} What is shown may be old.</Banner>
+        <Banner meaning="bad">{state.error.message} The trace may be out of date.</Banner>
       )}
       {trace !== null && state.view?.state === 'invalid' && (
         <Banner meaning="warning">
-          {`${invalidInWords(asked, state.view)} What is shown is of the text before.`}
+          {`${invalidInWords(asked, state.view)} Showing the trace for the previous input.`}
         </Banner>
       )}
       <RequestBody
@@ -95,7 +92,7 @@ function RequestBody({ context, question, request, sent, hasObject }: RequestBod
     <div className={styles.body}>
       <SplitPane
         direction="rows"
-        label="Size of the steps"
+        label="Resize steps"
         share={shareOf(hasObject)}
         first={
           trace === null ? (

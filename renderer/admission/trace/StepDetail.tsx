@@ -23,7 +23,7 @@ export interface StepDetailProps {
 export function StepDetail({ context, compared: { step, predicted, differs }, target }: StepDetailProps) {
   const look = lookOf(step)
   return (
-    <section className={side.block} aria-label="The chosen step">
+    <section className={side.block} aria-label="Selected step">
       <div className={styles.head}>
         <h3 className={styles.name}>
           <BreakableName name={titleOf(step)} />
@@ -44,7 +44,7 @@ export function StepDetail({ context, compared: { step, predicted, differs }, ta
           <span>
             {predicted === null
               ? 'This was not predicted.'
-              : `Predicted was: ${outcomeInWords(predicted)}. ${visibleText(predicted.reason)}`}
+              : `Predicted: ${outcomeInWords(predicted)}. ${visibleText(predicted.reason)}`}
           </span>
         </p>
       )}
@@ -58,7 +58,7 @@ export function StepDetail({ context, compared: { step, predicted, differs }, ta
       )}
       <DefinitionList items={factsOf(step)} />
       {step.branches !== undefined && step.branches.length > 0 && (
-        <Section title="What follows from its answer">
+        <Section title="Possible outcomes">
           <ul className={styles.branches}>
             {step.branches.map(branch => (
               <li key={branch.when}>
@@ -116,7 +116,7 @@ function resultInWords(result: ExpressionTrace['result']): readonly [Meaning | n
     case 'error':
       return ['warning', `error: ${result.message}`]
     case 'unknown':
-      return ['unknown', `not known: ${result.why}`]
+      return ['unknown', `unknown: ${result.why}`]
   }
 }
 
@@ -128,14 +128,14 @@ function factsOf(step: TraceStep): readonly Definition[] {
   }
   if (step.webhook !== undefined) add('Configuration', step.name)
   add('User', step.access?.user)
-  add('Told by', sourceInWords(step) ?? undefined)
-  add('Decided by', step.field)
+  add('Source', sourceInWords(step) ?? undefined)
+  add('Deciding field', step.field)
   add('Binding', step.binding)
   add('Parameter', step.param)
   add('Actions', step.actions?.join(', '))
   add('Matched as', step.matchedAs)
-  add('On failure', step.failurePolicy)
+  add('Failure policy', step.failurePolicy)
   add('Timeout', step.timeoutSeconds === undefined ? undefined : `${step.timeoutSeconds} s`)
-  if (step.round > 0) add('Round', `${step.round + 1}: called again because the object changed after it`)
+  if (step.round > 0) add('Round', `${step.round + 1}: reinvoked because the object changed`)
   return facts
 }

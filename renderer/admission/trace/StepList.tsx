@@ -68,7 +68,7 @@ export function StepList({ steps, selected, onSelect, onOpen, end, takesKeys }: 
       {isLong && (
         <div className={styles.tools}>
           <Button look="quiet" isPressed={withIdle} onPress={() => setWithIdle(!withIdle)}>
-            {`${withIdle ? 'Hide' : 'Show'} ${idle} that do not match`}
+            {`${withIdle ? 'Hide' : 'Show'} ${idle} non-matching`}
           </Button>
         </div>
       )}

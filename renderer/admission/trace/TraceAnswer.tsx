@@ -19,7 +19,7 @@ export function TraceAnswer({ trace, check }: TraceAnswerProps) {
     trace.status === null && trace.warnings.length + trace.gaps.length === 0 && check.answer === null
   if (isSilent && check.error === null) return null
   return (
-    <section className={side.block} aria-label="The answer">
+    <section className={side.block} aria-label="Response">
       <CheckNote check={check} trace={trace} />
       {trace.status !== null && (
         <p className={`${side.line} ${styles.answer}`}>
@@ -31,12 +31,12 @@ export function TraceAnswer({ trace, check }: TraceAnswerProps) {
         </p>
       )}
       {trace.warnings.length > 0 && (
-        <Section title="Warnings to the user" aside={trace.warnings.length}>
+        <Section title="Warnings" aside={trace.warnings.length}>
           <MarkedList meaning="warning" lines={trace.warnings} />
         </Section>
       )}
       {trace.gaps.length > 0 && (
-        <Section title="Not readable, so not known" aside={trace.gaps.length}>
+        <Section title="Could not be loaded" aside={trace.gaps.length}>
           <MarkedList meaning="unknown" lines={gapLines(trace.gaps)} />
         </Section>
       )}
@@ -69,43 +69,36 @@ function CheckNote({ trace, check: { answer, error, askedAt, isStale, predicted 
     return (
       <p className={side.line} role="status">
         <MeaningMark meaning="bad" />
-        <span>The server could not be asked: {visibleText(error.message)}</span>
+        <span>Could not run the dry run: {visibleText(error.message)}</span>
       </p>
     )
   if (answer === null) return null
   const { differences } = answer
   const end = answer.allowed
-    ? 'went through'
-    : `was refused with ${answer.code} ${visibleText(answer.reason)}`.trim()
+    ? 'Allowed'
+    : `Denied with ${answer.code} ${visibleText(answer.reason)}`.trim()
   // The message of the status stands below.
   const isTold = trace.status?.message === answer.message
   return (
     <Section
-      title="The server's dry run"
-      aside={`asked at ${timeOf(askedAt)} · ${Math.round(answer.took)} ms`}
+      title="Server dry run"
+      aside={`${timeOf(askedAt)} · ${Math.round(answer.took)} ms`}
     >
       {isStale && (
         <p className={side.line} role="status">
           <MeaningMark meaning="warning" />
-          <span>
-            The way of this request has changed since: what is shown is the answer of {timeOf(askedAt)}. Ask
-            again.
-          </span>
+          <span>The trace has changed since the dry run at {timeOf(askedAt)}. Run it again.</span>
         </p>
       )}
       <p className={side.line} role="status">
         <MeaningMark meaning={answer.allowed ? 'good' : 'bad'} />
-        <span>
-          It {end}
-          {asPredicted(answer, predicted?.trace.verdict)}
-          {!answer.allowed && answer.message !== '' && !isTold && ` ${visibleText(answer.message)}`}
-        </span>
+        <span>{end}. {asPredicted(answer, predicted?.trace.verdict)} {!answer.allowed && answer.message !== '' && !isTold && ` ${visibleText(answer.message)}`}</span>
       </p>
       {differences.length > 0 && (
         <>
           <p className={side.line}>
             <MeaningMark meaning="warning" />
-            <strong>{`It did otherwise than predicted in ${counted(differences.length, 'place')}`}</strong>
+            <strong>{`${counted(differences.length, 'difference')} from the prediction`}</strong>
           </p>
           <ul className={styles.list}>
             {differences.map(difference => (

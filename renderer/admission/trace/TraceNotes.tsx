@@ -29,7 +29,7 @@ export function TraceNotes({ trace, effort }: TraceNotesProps) {
         </Section>
       )}
       {trace.assumptions.length > 0 && (
-        <Section title="Taken for granted" aside={trace.assumptions.length}>
+        <Section title="Assumptions" aside={trace.assumptions.length}>
           <ul className={styles.list}>
             {trace.assumptions.map(assumption => (
               <li key={assumption} className={styles.faint}>
@@ -54,10 +54,10 @@ export function waitingInWords(steps: readonly TraceStep[]): string {
   const beside = Math.max(0, ...seconds('validatingWebhook'))
   if (inRow + beside === 0) return ''
   const parts = [
-    inRow > 0 ? `the mutating ones ${inRow} s one after another` : '',
-    beside > 0 ? `the validating ones ${beside} s beside each other` : '',
+    inRow > 0 ? `${inRow} s for mutating webhooks (in sequence)` : '',
+    beside > 0 ? `${beside} s for validating webhooks (in parallel)` : '',
   ].filter(part => part !== '')
-  return `Webhooks that do not answer hold the request up: ${parts.join(', ')}; the server gives up after ${requestLimitSeconds} s.`
+  return `Longest wait if webhooks do not respond: ${parts.join(', ')}. The API server times out after ${requestLimitSeconds} s.`
 }
 
 function isCalled({ outcome, isNotReached }: TraceStep): boolean {
@@ -70,5 +70,5 @@ export function effortInWords(
   took: number,
 ): string {
   const time = took < 1 ? 'less than 1 ms' : `${Math.round(took)} ms`
-  return `${counted(webhooks, 'webhook')} and ${counted(policies, 'policy', 'policies')} matched in ${time}`
+  return `Evaluated ${counted(webhooks, 'webhook')} and ${counted(policies, 'policy', 'policies')} in ${time}`
 }

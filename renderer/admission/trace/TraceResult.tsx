@@ -77,7 +77,7 @@ export function TraceResult(props: TraceResultProps) {
   return (
     <SplitPane
       direction="columns"
-      label="Size of the object"
+      label="Resize object"
       share={54}
       first={
         trace === null ? null : (

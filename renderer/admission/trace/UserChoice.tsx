@@ -62,30 +62,30 @@ function UserDialog({ me, user, onChoose, onClose }: UserDialogProps) {
   const submit = () => onChoose(named === '' ? null : { username: named, groups: groupsOf(groups) })
   return (
     <Dialog
-      title="Who makes the request"
+      title="Request user"
       isOpen
       onClose={onClose}
       actions={
         <>
-          <Button onPress={() => onChoose(null)}>{me === '' ? 'Me' : `Me: ${me}`}</Button>
+          <Button onPress={() => onChoose(null)}>{me === '' ? 'Current user' : `Current user (${me})`}</Button>
           <Button look="primary" onPress={submit}>
-            {named === '' ? 'Take me' : `Take ${named}`}
+            Set user
           </Button>
         </>
       }
     >
       <TextField
-        label="User name"
+        label="Username"
         placeholder="system:serviceaccount:shop:deployer"
         value={username}
         onChange={setUsername}
         onSubmit={submit}
-        description="Empty: whom this context signs in as. Nobody is impersonated for the prediction: roles and bindings are read."
+        description="Leave empty for the current user. The prediction reads RBAC rules and does not impersonate the user."
         isMono
         autoFocus
       />
       <TextField
-        label="Groups, separated by commas"
+        label="Groups (comma-separated)"
         placeholder="system:authenticated, team-shop"
         value={groups}
         onChange={setGroups}

@@ -29,8 +29,8 @@ export function VerdictActions({ context, request, canCheck }: VerdictActionsPro
   return (
     <span className={styles.place}>
       <span className={`${styles.verdicts} ${state.isOutdated ? styles.outdated : ''}`} role="status">
-        {isReading && traced !== null && <Chip>reading…</Chip>}
-        {missing > 0 && <Chip>{`reading ${missing} more`}</Chip>}
+        {isReading && traced !== null && <Chip>loading…</Chip>}
+        {missing > 0 && <Chip>{`loading ${missing} more`}</Chip>}
         {verdict !== null && !isDecided && (
           <span className={`${styles.predicted} ${answer === null ? '' : styles.answered}`}>
             <Chip meaning={verdict.meaning}>{verdict.text}</Chip>
@@ -48,7 +48,7 @@ export function VerdictActions({ context, request, canCheck }: VerdictActionsPro
           isDisabled={!isAnswered && !check.isAsking}
           onPress={check.isAsking ? undefined : check.ask}
         >
-          {check.isAsking ? 'Asking…' : answer === null ? 'Check with the server' : 'Check again'}
+          {check.isAsking ? 'Running…' : answer === null ? 'Dry run' : 'Run again'}
         </Button>
       )}
       {check.needsConsent && asked.type === 'question' && (

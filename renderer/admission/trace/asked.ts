@@ -55,8 +55,8 @@ const anyKind: Resource = { group: '', version: 'v1', resource: 'pods' }
 
 function lackInWords({ apiVersion, kind }: NamedObject): string {
   if (apiVersion === '' || kind === '')
-    return 'The object does not say which kind it is: give it apiVersion and kind, or choose a kind above.'
-  return `The server serves no ${kind} of ${apiVersion}.`
+    return 'The object has no kind. Add apiVersion and kind, or select a kind above.'
+  return `The API server does not serve ${kind} in ${apiVersion}.`
 }
 
 /** A kind as discovery has it; in its preferred version where that of the address is not served. */

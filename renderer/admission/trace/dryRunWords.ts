@@ -9,8 +9,8 @@ export function dryRunInWords(
 ): readonly string[] {
   return [
     `The request to ${operationInWords(question)} ${targetInWords(question, kind)} is sent as ${userInWords(question.user, me)}.`,
-    'The webhooks of the cluster that take it are called and see the object, as with any request.',
-    'It is a dry run: the server stores nothing.',
+    'Matching webhooks are called and receive the object.',
+    'The API server stores nothing.',
   ]
 }
 
@@ -27,7 +27,7 @@ function targetInWords({ object, name, namespace, subresource }: TraceQuestion, 
 }
 
 function userInWords(user: TraceQuestion['user'], me: string): string {
-  if (user === null) return me === '' ? 'the user of this context' : me
+  if (user === null) return me === '' ? 'the current user' : me
   const groups = user.groups.length === 0 ? '' : ` in ${counted(user.groups.length, 'group')}`
   const by = me === '' ? '' : ` by ${me}`
   return `${user.username}${groups}, impersonated${by}`

@@ -37,7 +37,7 @@ const clock = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 
 /** That a prediction is of before the connection was lost, in the time of the reader; null where it is not. */
 export function staleInWords({ staleSince }: Pick<Trace, 'staleSince'>): string | null {
-  return staleSince === undefined ? null : `as of ${clock.format(staleSince)}, connection lost`
+  return staleSince === undefined ? null : `connection lost, data from ${clock.format(staleSince)}`
 }
 
 /** What the server said, and whether that still holds. */
@@ -45,19 +45,19 @@ export function answerInWords(
   { allowed, code, differences }: Pick<CheckAnswer, 'allowed' | 'code' | 'differences'>,
   isStale: boolean,
 ): string {
-  const said = allowed ? 'server: allowed' : `server: refused · ${code}`
-  if (isStale) return `${said}, before a change`
-  return differences.length > 0 ? `${said}, not as predicted` : said
+  const said = allowed ? 'dry run: allowed' : `dry run: denied · ${code}`
+  if (isStale) return `${said} (outdated)`
+  return differences.length > 0 ? `${said} (differs from prediction)` : said
 }
 
-/** How the answer stands to what was predicted, as the end of its sentence. */
+/** Compares the dry run with the prediction. Empty when the differences are listed instead. */
 export function asPredicted(
   { allowed, differences }: Pick<CheckAnswer, 'allowed' | 'differences'>,
   verdict: Trace['verdict'] | undefined,
 ): string {
-  if (differences.length > 0) return '.'
-  if (verdict === (allowed ? 'allowed' : 'denied')) return ', as predicted.'
-  return '. It was not known before; nothing else is otherwise than predicted.'
+  if (differences.length > 0) return ''
+  if (verdict === (allowed ? 'allowed' : 'denied')) return 'This matches the prediction.'
+  return 'The result could not be predicted, but all predicted steps match.'
 }
 
 /** The step that ended the request, rather than one that only may; null where none did. */
@@ -83,7 +83,7 @@ function deniedInWords({ steps, status }: Trace): string {
     case 'authorization':
       return `forbidden${end}`
     case 'schema':
-      return `not valid${end}`
+      return `invalid${end}`
     default:
       return `denied by ${step === null ? '' : titleOf(step)}${end}`
   }
@@ -93,7 +93,7 @@ function unknownInWords({ verdict, steps }: Trace): string {
   const refusal = openRefusal({ verdict, steps })
   if (refusal !== null) {
     const values = refusal.values === null ? '' : ` (${refusal.values})`
-    return `${shortName(titleOf(refusal.step))} refuses${values} unless ${unlessInWords(refusal, shortName)}`
+    return `${shortName(titleOf(refusal.step))} denies${values} unless ${unlessInWords(refusal, shortName)}`
   }
   const open = steps.filter(
     step => step.isNotReached !== true && ['called', 'unknown'].includes(step.outcome),
@@ -103,15 +103,15 @@ function unknownInWords({ verdict, steps }: Trace): string {
     return `depends on ${counted(webhooks.size, 'webhook')}`
   const may = endingStep(steps)
   if (open.length === 0 && may !== null) return `may be denied by ${titleOf(may)}`
-  return open.length === 0 ? 'cannot be known' : `depends on ${counted(open.length, 'unknown step')}`
+  return open.length === 0 ? 'unknown' : `depends on ${counted(open.length, 'unknown step')}`
 }
 
 /** What would have to happen for the request not to be refused. */
 function unlessInWords({ unless }: OpenRefusal, named: (name: string) => string): string {
   const [only = ''] = unless
   return unless.length === 1
-    ? `${named(only)} changes it`
-    : `an earlier webhook (of ${unless.length}) changes the object`
+    ? `${named(only)} changes the object`
+    : `one of ${unless.length} earlier steps changes the object`
 }
 
 /** Longest name that a chip shows whole. */
@@ -125,7 +125,7 @@ function shortName(name: string): string {
 }
 
 function incompleteInWords({ gaps }: Trace): string {
-  return `incomplete: ${counted(gaps.length, 'thing')} not readable`
+  return `incomplete: ${counted(gaps.length, 'resource')} not loaded`
 }
 
 /** What became of the object, as the last line of the steps. */
@@ -134,11 +134,11 @@ export function endInWords(trace: Trace, operation: TraceQuestion['operation']):
     case 'allowed':
       return allowedEnd[operation]
     case 'denied':
-      return 'The request would be refused; nothing would change'
+      return 'The request would be denied'
     case 'unknown':
       return openInWords(trace)
     case 'incomplete':
-      return 'Not all could be read that decides'
+      return 'Incomplete: some required data could not be loaded'
     default:
       return assertNever(trace.verdict)
   }
@@ -147,15 +147,15 @@ export function endInWords(trace: Trace, operation: TraceQuestion['operation']):
 function openInWords(trace: Trace): string {
   const refusal = openRefusal(trace)
   return refusal === null
-    ? 'Whether it goes through is not known from here'
-    : `The request would be refused unless ${unlessInWords(refusal, name => name)}`
+    ? `Unknown: ${trace.steps.some(({ outcome }) => outcome === 'called') ? 'depends on webhook responses' : 'some steps cannot be predicted'}`
+    : `The request would be denied unless ${unlessInWords(refusal, name => name)}`
 }
 
 const allowedEnd: Readonly<Record<TraceQuestion['operation'], string>> = {
   CREATE: 'The object would be stored',
   UPDATE: 'The object would be stored',
   DELETE: 'The object would be deleted',
-  CONNECT: 'The connection would be made',
+  CONNECT: 'The connection would be allowed',
 }
 
 export function statusText({ code, reason }: Pick<TraceStatus, 'code' | 'reason'>): string {
@@ -164,5 +164,5 @@ export function statusText({ code, reason }: Pick<TraceStatus, 'code' | 'reason'
 
 /** The code of a status; a server that drops the connection gives none. */
 export function codeText(code: number): string {
-  return code === 0 ? 'no answer' : String(code)
+  return code === 0 ? 'no response' : String(code)
 }

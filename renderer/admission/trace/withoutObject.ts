@@ -11,10 +11,10 @@ const changingKinds = [
 /** What stands in place of an object that is not sent, or not chosen. */
 export function withoutObject({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>, isDelete: boolean): string {
   if (isDelete)
-    return 'A delete sends no object: who decides on it sees the one that is stored as oldObject, and nothing changes it.'
+    return 'A DELETE request has no object to mutate. Policies and webhooks see the existing object as oldObject.'
   const changing = steps.filter(step => step.phase.startsWith('mutating') && step.outcome !== 'notMatched')
-  const any = 'No object is chosen, any of the kind is meant.'
-  if (gaps.some(gap => isGapOf(gap, changingKinds))) return `${any} Not all that may change one may be read.`
-  const may = changing.length === 0 ? 'Nothing on the way' : `${counted(changing.length, 'step')} on the way`
-  return `${any} ${may} may change one.`
+  const any = 'No object selected.'
+  if (gaps.some(gap => isGapOf(gap, changingKinds))) return `${any} Some mutating policies or webhooks could not be loaded.`
+  const may = changing.length === 0 ? 'No step' : counted(changing.length, 'step')
+  return `${any} ${may} can change objects of this kind.`
 }

@@ -23,19 +23,17 @@ export function CallStations({ context, entry }: CallStationsProps) {
   const { path, webhook } = entry
   const { service } = path
   if (path.address === '')
-    return <p className={styles.note}>clientConfig names neither a Service nor a URL.</p>
+    return <p className={styles.note}>clientConfig has neither a Service nor a URL.</p>
   return (
     <ol className={styles.stations}>
       <Station>
         <span className={styles.address}>{path.address}</span>
       </Station>
-      <li className={styles.between}>
-        the server must present a certificate for <code>{path.serverName}</code>
-      </li>
+      <li className={styles.between}>the certificate must be valid for <code>{path.serverName}</code></li>
       <BundleStation entry={entry} />
       {service !== null && <ServiceStations context={context} service={service} />}
       {webhook.client.type === 'both' && (
-        <li className={styles.between}>a URL and a Service are given; the server accepts only one of them</li>
+        <li className={styles.between}>both a URL and a Service are set; only one is allowed</li>
       )}
     </ol>
   )
@@ -62,12 +60,7 @@ function BundleStation({ entry }: { readonly entry: WebhookEntry }) {
   const { bundle, certificate, webhook } = entry
   if (bundle === null) {
     return (
-      <Station state={certificate.label} meaning={certificate.meaning}>
-        CA bundle{' '}
-        <span className={styles.aside}>
-          {webhook.client.type === 'url' ? 'none: the trust roots of the API server' : 'none'}
-        </span>
-      </Station>
+      <Station state={certificate.label} meaning={certificate.meaning}>CA bundle{' '} <span className={styles.aside}> {webhook.client.type === 'url' ? 'none (uses the API server’s system roots)' : 'none'} </span></Station>
     )
   }
   const now = Date.now()
@@ -76,13 +69,7 @@ function BundleStation({ entry }: { readonly entry: WebhookEntry }) {
     <li className={styles.station}>
       <div className={styles.bundle}>
         <div className={styles.head}>
-          <span className={styles.what}>
-            CA bundle{' '}
-            <span className={styles.aside}>
-              {certificates.length === 0 ? 'cannot be decoded' : counted(certificates.length, 'certificate')}
-              {bundle.rejected > 0 && `, ${counted(bundle.rejected, 'block')} that are none`}
-            </span>
-          </span>
+          <span className={styles.what}>CA bundle{' '} <span className={styles.aside}> {certificates.length === 0 ? 'cannot be decoded' : counted(certificates.length, 'certificate')} {bundle.rejected > 0 && `, ${counted(bundle.rejected, 'invalid PEM block')}`} </span></span>
           <Chip meaning={certificate.meaning}>{certificate.label}</Chip>
         </div>
         {certificates.slice(0, 5).map(each => (
@@ -99,7 +86,7 @@ const dates = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium' })
 function CertificateLine({ certificate, now }: { readonly certificate: Certificate; readonly now: number }) {
   const issuer =
     certificate.issuer === certificate.subject
-      ? 'signed by itself'
+      ? 'self-signed'
       : `issued by ${commonName(certificate.issuer)}`
   const left =
     certificate.notAfter > now
@@ -123,11 +110,11 @@ function CertificateLine({ certificate, now }: { readonly certificate: Certifica
 const stateWords = {
   exists: 'exists',
   missing: 'does not exist',
-  unreadable: 'may not be read',
+  unreadable: 'unknown',
   loading: 'reading…',
 } as const
 function wordsOf(state: keyof typeof stateWords, error: AppErrorBody | null): string {
-  return state === 'unreadable' && isNotInDump(error) ? 'not in the dump' : stateWords[state]
+  return state === 'unreadable' && isNotInDump(error) ? 'not in snapshot' : stateWords[state]
 }
 
 const stateMeanings = { exists: 'good', missing: 'bad', unreadable: 'unknown', loading: undefined } as const
@@ -151,11 +138,11 @@ function ServiceStations({
         </span>
       </Station>
       {service.state === 'exists' && servicePort === null && (
-        <Station state="no such port" meaning="bad">
+        <Station state="port not found" meaning="bad">
           Port {service.port}
         </Station>
       )}
-      {service.externalName !== '' && <Station>External name {service.externalName}</Station>}
+      {service.externalName !== '' && <Station>ExternalName {service.externalName}</Station>}
       {service.state === 'exists' && service.externalName === '' && (
         <Slices context={context} service={service} />
       )}
@@ -175,9 +162,7 @@ function ServiceName({ context, service }: { readonly context: ContextId; readon
 function Slices({ context, service }: { readonly context: ContextId; readonly service: ServicePath }) {
   if (service.slices.length === 0) {
     return (
-      <Station state={stateWords[service.slicesState]} meaning={stateMeanings[service.slicesState]}>
-        EndpointSlice <span className={styles.aside}>of this Service</span>
-      </Station>
+      <Station state={stateWords[service.slicesState]} meaning={stateMeanings[service.slicesState]}>EndpointSlice <span className={styles.aside}>for this Service</span></Station>
     )
   }
   return (

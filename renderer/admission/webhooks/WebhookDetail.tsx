@@ -34,22 +34,16 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
         </Section>
       </div>
       <div className={styles.part}>
-        <Section title="Where the call goes">
+        <Section title="Connection path">
           <CallStations context={context} entry={entry} />
         </Section>
       </div>
       <div className={`${styles.part} ${entry.problems.length > 0 ? styles.urgent : ''}`}>
-        <Section title="Problems" aside={entry.problems.length === 0 ? undefined : entry.problems.length}>
-          {entry.problems.length === 0 ? (
-            <p>No configuration problems.</p>
-          ) : (
-            <ProblemList problems={entry.problems} />
-          )}
+        <ProblemList problems={entry.problems} />
           <p>
             Calls to this webhook are not checked here. See <a href={addressOf.findings(context)}>Findings</a>{' '}
             for failed and slow calls.
           </p>
-        </Section>
       </div>
     </div>
   )
@@ -60,7 +54,7 @@ function factsOf(context: ContextId, entry: WebhookEntry): readonly Definition[]
   const any = ' (empty selector)'
   const facts: Definition[] = [
     { term: 'Configuration', description: <ObjectLink context={context} target={entry.ref} /> },
-    { term: 'On failure', description: <SettingValue setting={webhook.failurePolicy} /> },
+    { term: 'Failure policy', description: <SettingValue setting={webhook.failurePolicy} /> },
     { term: 'Timeout', description: <SettingValue setting={webhook.timeoutSeconds} unit=" s" /> },
     { term: 'Match policy', description: <SettingValue setting={webhook.matchPolicy} /> },
     {
@@ -72,9 +66,9 @@ function factsOf(context: ContextId, entry: WebhookEntry): readonly Definition[]
       description: `${objectsInWords(webhook.objectSelector)}${isEmptySelector(webhook.objectSelector) ? any : ''}`,
     },
   ]
-  if (covers.length > 0) facts.push({ term: 'Covers today', description: <Names names={covers} /> })
+  if (covers.length > 0) facts.push({ term: 'Matching resources', description: <Names names={covers} /> })
   facts.push({
-    term: 'Reaches today',
+    term: 'Applies to',
     description: (
       <>
         {reach.today}
@@ -92,12 +86,12 @@ function factsOf(context: ContextId, entry: WebhookEntry): readonly Definition[]
   }
   facts.push(
     { term: 'Side effects', description: <SettingValue setting={webhook.sideEffects} /> },
-    { term: 'Review versions', description: webhook.reviewVersions.value.join(', ') || 'not given' },
+    { term: 'Review versions', description: webhook.reviewVersions.value.join(', ') || 'not set' },
     {
-      term: 'What happens if',
+      term: 'Trace',
       description: <RequestLinks context={context} rules={webhook.rules} />,
     },
-    { term: 'Written by', description: <Writers writers={webhook.writers} /> },
+    { term: 'Field managers', description: <Writers writers={webhook.writers} /> },
   )
   return facts
 }

@@ -23,8 +23,8 @@ interface Column {
 const columns: readonly Column[] = [
   { title: '#', look: styles.numberColumn },
   { title: 'Webhook', look: styles.configurationColumn },
-  { title: 'Acts on, and where', look: styles.wordsColumn },
-  { title: 'On failure', look: styles.failureColumn },
+  { title: 'Rules and scope', look: styles.wordsColumn },
+  { title: 'Failure policy', look: styles.failureColumn },
   { title: 'Certificate', titleIfNarrow: 'Certificate, endpoint', look: styles.certificateColumn },
   { title: 'Endpoint', look: styles.endpointColumn },
   { title: 'Problems', look: styles.problemsColumn },
@@ -34,7 +34,7 @@ const columns: readonly Column[] = [
 const alwaysShown = columns.length - 1
 
 const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[] = [
-  { phase: 'mutating', title: 'Mutating · called one after another' },
+  { phase: 'mutating', title: 'Mutating · called in sequence' },
   { phase: 'validating', title: 'Validating · called in parallel' },
 ]
 
@@ -67,7 +67,7 @@ export function WebhookTable({ webhooks, selected, onSelect, onOpen }: WebhookTa
         className={styles.table}
         // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: its rows are chosen, which makes it a grid
         role="grid"
-        aria-label="Webhooks in calling order"
+        aria-label="Webhooks in call order"
         ref={place}
         onKeyDown={onKeyDown}
       >
@@ -76,7 +76,7 @@ export function WebhookTable({ webhooks, selected, onSelect, onOpen }: WebhookTa
             {columns.map(({ title, titleIfNarrow, look }) => (
               <th key={title} scope="col" className={look}>
                 {title === '#' ? (
-                  <abbr title="Position in the calling order">#</abbr>
+                  <abbr title="Position in call order">#</abbr>
                 ) : titleIfNarrow === undefined ? (
                   title
                 ) : (

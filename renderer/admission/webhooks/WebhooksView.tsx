@@ -28,11 +28,11 @@ export function WebhooksView({ context }: { readonly context: ContextId }) {
   const { value, error } = useStream('admission.webhooks', { context })
   if (value === null) {
     return error === null ? (
-      <EmptyState title="Reading webhooks…" />
+      <EmptyState title="Loading webhooks…" />
     ) : (
       <EmptyState
         meaning="bad"
-        title="Webhooks could not be read"
+        title="Could not load webhooks"
         detail={error.message}
         causes={error.causes}
       />
@@ -45,7 +45,7 @@ export function WebhooksView({ context }: { readonly context: ContextId }) {
         <WholeState
           sources={value.sources}
           plural="webhooks"
-          meaning="No mutating or validating webhook is configured in this cluster."
+          meaning="This cluster has no mutating or validating webhooks."
         />
       ) : (
         <>
@@ -73,14 +73,14 @@ function WebhookBody({
       <WebhookToolbar inventory={inventory} filter={filter} onChange={setFilter} shown={shown} />
       {selected === null ? (
         <EmptyState
-          title="No webhook fits"
+          title="No matching webhooks"
           detail={nothingInWords(inventory.webhooks, filter)}
           actions={<Button onPress={() => setFilter(noFilter)}>Show all</Button>}
         />
       ) : (
         <SplitPane
           direction="rows"
-          label="Size of the detail"
+          label="Resize details"
           share={46}
           first={
             <WebhookTable
@@ -105,7 +105,7 @@ interface WebhookToolbarProps {
 }
 
 const operationOptions = [
-  { id: '', label: 'anything' },
+  { id: '', label: 'all' },
   { id: 'CREATE', label: 'create' },
   { id: 'UPDATE', label: 'update' },
   { id: 'DELETE', label: 'delete' },
@@ -130,21 +130,21 @@ function WebhookToolbar({ inventory, filter, onChange, shown }: WebhookToolbarPr
         onChange={text => onChange({ ...filter, text })}
       />
       <Select
-        label="Acting on:"
+        label="Operation:"
         options={operationOptions}
         value={filter.operation}
         onChange={operation => onChange({ ...filter, operation })}
       />
       <Select
-        label="of:"
-        options={[{ id: '', label: 'any resource' }, ...resources]}
+        label="Resource:"
+        options={[{ id: '', label: 'all' }, ...resources]}
         value={filter.resource}
         onChange={resource => onChange({ ...filter, resource })}
       />
       {namespaces !== null && (
         <Select
-          label="in:"
-          options={[{ id: '', label: 'any namespace' }, ...namespaces.map(id => ({ id, label: id }))]}
+          label="Namespace:"
+          options={[{ id: '', label: 'all' }, ...namespaces.map(id => ({ id, label: id }))]}
           value={filter.namespace}
           onChange={namespace => onChange({ ...filter, namespace })}
         />

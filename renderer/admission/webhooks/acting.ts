@@ -91,7 +91,7 @@ function wildcardText({ webhook, covers }: WebhookEntry, webhooks: readonly Webh
 export function wildcardsInWords(shown: readonly WebhookEntry[], filter: WebhookFilter): string {
   const words = wordsOf(filter.text)
   const count = shown.filter(entry => !words.every(word => writtenText(entry).includes(word))).length
-  return count === 0 ? '' : `${count} of them by a wildcard in ${count === 1 ? 'its' : 'their'} rules`
+  return count === 0 ? '' : `${count} matched by a wildcard rule`
 }
 
 /** `10 webhooks`, or `3 of 10 webhooks` where a filter hides some. */
@@ -125,12 +125,12 @@ function reaches({ reach }: WebhookEntry, namespace: string): boolean {
 /** Why no webhook is shown. The typed filter is named where it alone, or it too, is the reason. */
 export function nothingInWords(webhooks: readonly WebhookEntry[], filter: WebhookFilter): string {
   const text = filter.text.trim()
-  if (text === '') return 'No webhook acts on what is chosen above.'
+  if (text === '') return 'No webhook matches the selected filters.'
   const withoutText = shownWebhooks(webhooks, { ...filter, text: '' })
   if (withoutText.length === 0)
-    return `No webhook acts on what is chosen above, and “${text}” is asked for too.`
-  const choice = withoutText.length === webhooks.length ? '' : ' of those that act on what is chosen above'
-  return `No webhook${choice} has “${text}” in its name, its rules, its address or its problems.`
+    return `No webhook matches the selected filters and “${text}”.`
+  const choice = withoutText.length === webhooks.length ? '' : ' that matches the selected filters'
+  return `No webhook${choice} has “${text}” in its name, rules, address or problems.`
 }
 
 export function severityOf(entry: WebhookEntry): 'broken' | 'atRisk' | 'fine' {
@@ -146,5 +146,5 @@ export function waitingInWords(shown: readonly WebhookEntry[], filter: WebhookFi
   const seconds = secondsOf(mutating.map(entry => entry.webhook))
   const where = filter.namespace === '' ? '' : ` in ${filter.namespace}`
   const request = `${filter.operation.toLowerCase()} ${filter.resource}${where}`
-  return `${request}: calls in a row may take ${seconds} s, ${requestLimitSeconds} s are allowed`
+  return `${request}: webhook timeouts total ${seconds} s (limit ${requestLimitSeconds} s)`
 }

@@ -105,14 +105,14 @@ function readField(text: string): Field {
 function unsureFields(name: string): readonly (readonly [string, string])[] {
   const gated = Object.entries(table.gated[name] ?? {}).map(([field, gate]): [string, string] => [
     field,
-    `The default of ${field} (${name}) is that of a server whose feature gate ${gate} is as Kubernetes ${table.version} has it.`,
+    `The default for ${field} (${name}) assumes that feature gate ${gate} has its Kubernetes ${table.version} default.`,
   ])
   const clocked = (table.clocked[name] ?? '')
     .split(' ')
     .filter(field => field !== '')
     .map((field): [string, string] => [
       field,
-      `The server sets ${field} (${name}) to the time of the request, and it is left out here.`,
+      `The API server sets ${field} (${name}) to the request time. It is omitted here.`,
     ])
   return [...gated, ...clocked]
 }

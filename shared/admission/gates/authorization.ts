@@ -87,7 +87,7 @@ export function authorize(request: TraceRequest, world: World): GateResult {
     steps.push(step)
     for (const gap of decided.gaps) if (step.outcome === 'unknown') gaps.push(gap)
     if (decided.isLocal && step.outcome !== 'unknown')
-      assumptions.add('Roles and bindings decide: an authorizer of another mode may say something else.')
+      assumptions.add('Authorization is predicted from RBAC only. Other authorizers may decide differently.')
     if (step.status !== undefined)
       return { steps, object: request.object, denied: step.status, assumptions: [...assumptions], gaps }
   }
@@ -98,7 +98,7 @@ export function authorize(request: TraceRequest, world: World): GateResult {
 export function authorizationStep(request: TraceRequest, world: World): TraceStep {
   const { steps } = authorize(request, world)
   const decisive = steps.find(step => step.outcome !== 'passed') ?? steps[0]
-  if (decisive === undefined) throw new Error('a request is authorized by at least one question')
+  if (decisive === undefined) throw new Error('A request needs at least one authorization check.')
   return decisive
 }
 
@@ -116,12 +116,12 @@ function decide(question: AuthorizationQuestion, world: World): Decided {
   const local = decideByRbac(world, question)
   const { username, groups } = question.subject
   if (username === '') {
-    const why = 'The server does not say who asks, and a review of the access has no answer.'
+    const why = 'The API server did not identify the user, and the access review returned no result.'
     return { answer: undefined, isLocal: true, gaps: [], why }
   }
   const isNode = username.startsWith('system:node:') && groups.includes('system:nodes')
   if (isNode && local.answer?.decision === 'noOpinion') {
-    const why = 'No role allows it, and what the node authorizer says of a kubelet cannot be told from here.'
+    const why = 'No RBAC role allows it, and the Node authorizer’s decision cannot be predicted.'
     return { answer: undefined, isLocal: true, gaps: [], why }
   }
   return { ...local, isLocal: true }

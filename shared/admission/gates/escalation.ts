@@ -41,7 +41,7 @@ export const escalation: Gate = {
     if (operation === 'UPDATE' && onlyOwnersChange(object, objectOf(request.oldObject)))
       return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'It depends on the rights that it gives')
+      return dependsOnContent(plugin, object, 'The result depends on the permissions granted')
     return isRole ? writeRole(request, object, world) : writeBinding(request, object, world)
   },
 }
@@ -66,7 +66,7 @@ function writeRole(request: TraceRequest, object: JsonObject, world: World): Gat
   })
   const answer = answerOf(world, asked)
   if (answer?.decision === 'allow')
-    return passed(plugin, object, `${asked.subject.username} may escalate it.`)
+    return passed(plugin, object, `${asked.subject.username} has the escalate verb for this role.`)
   const held = heldRules(world, request.user, request.namespace, groupResource(request.resource))
   const refused = confirm(
     request,
@@ -86,7 +86,7 @@ function writeRole(request: TraceRequest, object: JsonObject, world: World): Gat
     const why = 'must have cluster-admin privileges to use the aggregationRule'
     return deniedBy(plugin, request, object, why, { field: 'aggregationRule' })
   }
-  return passed(plugin, object, `${request.user.username} has every right that the role gives.`)
+  return passed(plugin, object, `${request.user.username} already has all permissions that the role grants.`)
 }
 
 function writeBinding(request: TraceRequest, object: JsonObject, world: World): GateResult {
@@ -100,17 +100,17 @@ function writeBinding(request: TraceRequest, object: JsonObject, world: World): 
   const answer = answerOf(world, asked)
   const name = stringOf(reference.name)
   if (answer?.decision === 'allow')
-    return passed(plugin, object, `${request.user.username} may bind ${name}.`, { name })
+    return passed(plugin, object, `${request.user.username} has the bind verb for ${name}.`, { name })
   const given = referencedRules(world, reference, request.namespace, groupResource(request.resource))
   if (given.state === 'unknown') return notKnown(plugin, object, given, { name })
   if (given.state === 'absent') {
     const denied = { code: 404, reason: 'NotFound', message: given.message }
-    return endedBy(plugin, object, denied, `The role ${name} is not there.`, { name, field: 'roleRef' })
+    return endedBy(plugin, object, denied, `Role ${name} does not exist.`, { name, field: 'roleRef' })
   }
   const held = heldRules(world, request.user, request.namespace, groupResource(request.resource))
   return (
     confirm(request, object, held, given.rules, answer === undefined) ??
-    passed(plugin, object, `${request.user.username} has every right that ${name} gives.`, { name })
+    passed(plugin, object, `${request.user.username} already has all permissions that ${name} grants.`, { name })
   )
 }
 
@@ -135,7 +135,7 @@ function confirm(
   if (lacking.length === 0) return null
   if (held.missing !== null) return notKnown(plugin, object, held.missing)
   if (isDoubtful)
-    return notKnown(plugin, object, { state: 'unknown', why: 'Whether it may be escalated is not known.' })
+    return notKnown(plugin, object, { state: 'unknown', why: 'Cannot determine whether the user may grant these permissions.' })
   const { username, groups } = request.user
   const errors = held.errors.length > 1 ? `[${held.errors.join(', ')}]` : held.errors[0]
   const lost = errors === undefined ? '' : `; resolution errors: [${errors}]`

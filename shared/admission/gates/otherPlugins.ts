@@ -12,32 +12,32 @@ const onByDefault: readonly OtherPlugin[] = [
   {
     plugin: 'CertificateApproval',
     on: ['certificates.k8s.io/certificatesigningrequests/approval'],
-    does: 'lets approve only who may approve for the signer',
+    does: 'checks permission to approve for the signer',
   },
   {
     plugin: 'CertificateSigning',
     on: ['certificates.k8s.io/certificatesigningrequests/status'],
-    does: 'lets sign only who may sign for the signer',
+    does: 'checks permission to sign for the signer',
   },
   {
     plugin: 'CertificateSubjectRestriction',
     on: ['certificates.k8s.io/certificatesigningrequests'],
-    does: 'refuses client certificates of group system:masters',
+    does: 'rejects client certificates for the group system:masters',
   },
   {
     plugin: 'ClusterTrustBundleAttest',
     on: ['certificates.k8s.io/clustertrustbundles'],
-    does: 'lets write only who may attest for the signer',
+    does: 'checks permission to attest for the signer',
   },
   {
     plugin: 'PodTopologyLabels',
     on: ['/pods', '/pods/binding'],
-    does: 'copies topology labels of the node to a pod that is bound',
+    does: 'copies node topology labels to a bound Pod',
   },
   {
     plugin: 'PodResizeValidator',
     on: ['/pods/resize'],
-    does: 'refuses a resize that the node cannot make',
+    does: 'rejects resizes that the node cannot support',
   },
 ]
 
@@ -47,14 +47,14 @@ export function assumedPlugins(request: TraceRequest): readonly string[] {
   const target = `${group}/${resource}${request.subresource === '' ? '' : `/${request.subresource}`}`
   const others = onByDefault
     .filter(({ on }) => on.includes(target))
-    .map(({ plugin, does }) => `Plugin ${plugin}, which ${does}, is taken to agree and change nothing.`)
+    .map(({ plugin, does }) => `The ${plugin} plugin, which ${does}, is assumed to allow the request unchanged.`)
   const isNode = request.user.groups.includes('system:nodes')
   const restriction = isNode
-    ? ['Plugin NodeRestriction is off by default and taken as off; many clusters turn it on for kubelets.']
+    ? ['The NodeRestriction plugin is assumed to be disabled, which is the default. Many clusters enable it.']
     : []
   return [
     ...others,
     ...restriction,
-    'Built-in plugins are those that are on by default; others may be on, or some off, on this server.',
+    'Only the default built-in admission plugins are assumed to be enabled.',
   ]
 }

@@ -66,7 +66,7 @@ export function notKnown(
 
 /** Only kind, operation and namespace are chosen, and the plugin looks into the object. */
 export function dependsOnContent(plugin: string, object: JsonObject | null, what: string): GateResult {
-  return { steps: [stepOf(plugin, 'unknown', `${what}, which is not given.`)], object }
+  return { steps: [stepOf(plugin, 'unknown', `${what}. Provide an object to evaluate this step.`)], object }
 }
 
 const sentence = (text: string): string => {

@@ -28,7 +28,7 @@ export interface ValidateOptions {
 
 /** What a published schema does not hold, in a sentence for the assumptions of a trace. */
 export const builtInAssumption =
-  'Of a built-in kind its published schema is checked (types, required fields, enums, unknown fields), with its metadata and a few rules that many objects meet: ports, replicas, volumes, selectors. Other rules that the server has in its own code are not.'
+  'Built-in kinds are checked against their OpenAPI schema (types, required fields, enums, unknown fields) and common rules for metadata, ports, replicas, volumes and selectors. The API server’s other validation rules are not checked.'
 
 /**
  * What the published schema of a built-in kind finds wrong with an object: what cannot be decoded and

@@ -30,7 +30,7 @@ export class Membership {
     const key = mapKey(value)
     if (key !== null) return this.#keys.has(key)
     this.#comparisons += this.#others.length
-    if (this.#comparisons > mostComparisons) return new CelError('there are too many values to compare')
+    if (this.#comparisons > mostComparisons) return new CelError('too many values to compare')
     return this.#others.some(other => equal(other, value))
   }
 }

@@ -31,7 +31,7 @@ export class Builder {
 
   id(): number {
     if (this.#nextId > mostNodes) {
-      const message = `an expression of more than ${mostNodes} nodes is not compiled here`
+      const message = `expression exceeds the Gatehouse limit of ${mostNodes} nodes`
       throw new CelSyntaxError([{ message, at: -1 }])
     }
     return this.#nextId++

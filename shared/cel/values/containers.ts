@@ -52,7 +52,7 @@ export function joined(one: ListValue, other: ListValue): ListValue | CelError {
   if (one.size === 0) return other
   if (other.size === 0) return one
   if (one.size + other.size > longest)
-    return new CelError(`a list of more than ${longest} elements is not made here`)
+    return new CelError(`list exceeds the Gatehouse limit of ${longest} elements`)
   return new JoinedList(one, other)
 }
 
@@ -120,7 +120,7 @@ export class GatheredList extends ListValue {
   plus(other: ListValue): ListValue | CelError {
     const size = other.size
     if (this.#elements.length + size > longest)
-      return new CelError(`a list of more than ${longest} elements is not made here`)
+      return new CelError(`list exceeds the Gatehouse limit of ${longest} elements`)
     for (let index = 0; index < size; index++) this.#elements.push(other.at(index))
     return this
   }

@@ -36,7 +36,7 @@ export const defaultStorageClass: Gate = gateOf('', 'persistentvolumeclaims', {
   marks: ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class'],
   field: 'storageClassName',
   annotation: 'volume.beta.kubernetes.io/storage-class',
-  words: 'storage class',
+  words: 'StorageClass',
 })
 
 /** Source: kubernetes, plugin/pkg/admission/network/defaultingressclass. */
@@ -46,7 +46,7 @@ export const defaultIngressClass: Gate = gateOf('networking.k8s.io', 'ingresses'
   marks: ['ingressclass.kubernetes.io/is-default-class'],
   field: 'ingressClassName',
   annotation: 'kubernetes.io/ingress.class',
-  words: 'ingress class',
+  words: 'IngressClass',
 })
 
 function gateOf(group: string, resource: string, how: Defaulted): Gate {
@@ -56,7 +56,7 @@ function gateOf(group: string, resource: string, how: Defaulted): Gate {
       if (request.operation !== 'CREATE' || !isRequestOn(request, group, resource) || object === null)
         return unconcerned(object)
       if (!request.isObjectKnown)
-        return dependsOnContent(how.plugin, object, `It depends on the ${how.words} that the object names`)
+        return dependsOnContent(how.plugin, object, `The result depends on the object’s ${how.words}`)
       return setDefault(object, world, how)
     },
   }
@@ -71,10 +71,10 @@ function setDefault(object: JsonObject, world: World, how: Defaulted): GateResul
   if (found.state === 'unknown' || missing !== null)
     return notKnown(how.plugin, object, missing ?? { state: 'unknown', why: '' })
   const name = newestDefault(found.items, how.marks)
-  if (name === null) return passed(how.plugin, object, `No ${how.words} is the default.`)
+  if (name === null) return passed(how.plugin, object, `There is no default ${how.words}.`)
   const field = `metadata.annotations["${how.marks[0]}"]`
   const filled = changed(object, 'spec', spec => withField(spec, how.field, name))
-  return mutated(how.plugin, filled, `The default ${how.words} is ${name}.`, { name, field })
+  return mutated(how.plugin, filled, `Sets the default ${how.words}, ${name}.`, { name, field })
 }
 
 /** Of several defaults the newest, then the first by name. */

@@ -35,7 +35,7 @@ export const limitDefaults: Gate = {
         pod = filled.pod
         const { name } = identityOf(range)
         return [
-          stepOf(plugin, 'mutated', `It sets ${filled.set.join('; ')}.`, { name, field: 'spec.limits' }),
+          stepOf(plugin, 'mutated', `Sets ${filled.set.join('; ')}.`, { name, field: 'spec.limits' }),
         ]
       })
       return { steps, object: pod }
@@ -53,7 +53,7 @@ export const limitBounds: Gate = {
         const problems = limitProblems(range, request.resource.resource, before, world.minor)
         const [first] = problems
         if (first === undefined) {
-          steps.push(stepOf(plugin, 'passed', `Every limit of ${name} is kept.`, { name }))
+          steps.push(stepOf(plugin, 'passed', `The object is within the limits of LimitRange ${name}.`, { name }))
           continue
         }
         const messages = [...new Set(problems.map(({ message }) => message))]
@@ -87,7 +87,7 @@ function withRanges(
     return notKnown(plugin, object, missing ?? { state: 'unknown', why: '' })
   if (found.items.length === 0) return unconcerned(object)
   if (!request.isObjectKnown)
-    return dependsOnContent(plugin, object, 'It depends on the resources that the object asks for')
+    return dependsOnContent(plugin, object, 'The result depends on the object’s resource requests and limits')
   return decide(object, found.items)
 }
 

@@ -34,7 +34,7 @@ export const priority: Gate = {
     const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE'
     if (!isWrite || !isRequestOn(request, '', 'pods') || object === null) return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'It depends on the priority class of the pod')
+      return dependsOnContent(plugin, object, 'The result depends on the Pod’s PriorityClass')
     return request.operation === 'UPDATE' ? keepOld(request, object) : establish(request, object, world)
   },
 }
@@ -56,7 +56,7 @@ export const priorityClassDefault: Gate = {
       return deniedBy(plugin, request, object, why, { name, field: 'globalDefault' })
     }
     if (missing !== null) return notKnown(plugin, object, missing)
-    return passed(plugin, object, 'No other priority class is the default.')
+    return passed(plugin, object, 'No other PriorityClass is the default.')
   },
 }
 
@@ -68,7 +68,7 @@ function keepOld(request: TraceRequest, object: JsonObject): GateResult {
   const filled = changed(object, 'spec', before =>
     kept.reduce((fields, name) => withField(fields, name, ownValue(old, name) ?? null), before),
   )
-  return mutated(plugin, filled, `It keeps ${kept.join(' and ')} of the stored pod.`)
+  return mutated(plugin, filled, `Keeps ${kept.join(' and ')} from the existing Pod.`)
 }
 
 function establish(request: TraceRequest, object: JsonObject, world: World): GateResult {
@@ -103,12 +103,12 @@ function filledWith(object: JsonObject, spec: JsonObject, established: Establish
   if (integerAt(spec, 'priority') !== value) set.push(['priority', value])
   if (preemptionPolicy !== '' && textAt(spec, 'preemptionPolicy') !== preemptionPolicy)
     set.push(['preemptionPolicy', preemptionPolicy])
-  const from = name === '' ? 'no priority class is the default' : `priority class ${name} says so`
-  if (set.length === 0) return passed(plugin, object, `The pod has priority ${value}: ${from}.`, { name })
+  const from = name === '' ? 'no default PriorityClass' : `PriorityClass ${name}`
+  if (set.length === 0) return passed(plugin, object, `The Pod has priority ${value} (${from}).`, { name })
   const filled = changed(object, 'spec', before =>
     set.reduce((fields, [key, each]) => withField(fields, key, each), before),
   )
-  return mutated(plugin, filled, `The pod gets priority ${value}: ${from}.`, { name })
+  return mutated(plugin, filled, `Sets the Pod’s priority to ${value} (${from}).`, { name })
 }
 
 type FoundPriority =

@@ -36,11 +36,11 @@ export const runtimeClass: Gate = {
       if (placed.denied !== undefined) return placed
       const isNew = overhead !== null && own.size === 0
       if (!isNew && placed.object === pod)
-        return passed(plugin, pod, `Runtime class ${name} changes nothing.`, { name })
+        return passed(plugin, pod, `RuntimeClass ${name} makes no changes.`, { name })
       const filled = isNew
         ? changed(objectOf(placed.object), 'spec', before => withField(before, 'overhead', overhead))
         : objectOf(placed.object)
-      return mutated(plugin, filled, `The pod takes what runtime class ${name} says of its place.`, { name })
+      return mutated(plugin, filled, `Applies the scheduling and overhead settings of RuntimeClass ${name}.`, { name })
     }),
 }
 
@@ -53,7 +53,7 @@ export const runtimeClassOverhead: Gate = {
       const spec = objectOf(ownValue(pod, 'spec'))
       if (overhead !== null)
         return sameAmounts(amountsAt(spec, 'overhead'), amountsAt({ overhead }, 'overhead'))
-          ? passed(plugin, pod, `The overhead is that of runtime class ${name}.`, { name })
+          ? passed(plugin, pod, `The Pod’s overhead matches RuntimeClass ${name}.`, { name })
           : deniedBy(plugin, request, pod, mismatch, { name, field: 'overhead' })
       if (!isSet(spec, 'overhead')) return unconcerned(pod)
       const why = 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead'
@@ -72,7 +72,7 @@ function withClass(
   if (request.operation !== 'CREATE' || !isRequestOn(request, '', 'pods') || object === null)
     return unconcerned(object)
   if (!request.isObjectKnown)
-    return dependsOnContent(plugin, object, 'It depends on the runtime class of the pod')
+    return dependsOnContent(plugin, object, 'The result depends on the Pod’s RuntimeClass')
   const spec = objectOf(ownValue(object, 'spec'))
   if (!isSet(spec, 'runtimeClassName')) return decide(object, { state: 'absent' }, '')
   const name = textAt(spec, 'runtimeClassName')

@@ -26,7 +26,7 @@ export const serviceAccount: Gate = {
     if (request.operation !== 'CREATE' || !isRequestOn(request, '', 'pods') || object === null)
       return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'It depends on the service account of the pod')
+      return dependsOnContent(plugin, object, 'The result depends on the Pod’s ServiceAccount')
     if (isMirror(object)) return mirrorPod(request, object)
     const spec = objectOf(ownValue(object, 'spec'))
     const name = textAt(spec, 'serviceAccountName') || 'default'
@@ -45,7 +45,7 @@ export const serviceAccountSecrets: Gate = {
     const isDebug = request.operation === 'UPDATE' && isRequestOn(request, '', 'pods/ephemeralcontainers')
     if ((!isNew && !isDebug) || object === null) return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'It depends on the service account of the pod')
+      return dependsOnContent(plugin, object, 'The result depends on the Pod’s ServiceAccount')
     if (isNew && isMirror(object)) return mirrorPod(request, object)
     const name = textAt(objectOf(ownValue(object, 'spec')), 'serviceAccountName')
     if (name === '') {
@@ -76,7 +76,7 @@ function mirrorPod(request: TraceRequest, pod: JsonObject): GateResult {
   )
   return projectsToken
     ? refuse('a mirror pod may not use ServiceAccountToken volume projections')
-    : passed(plugin, pod, 'A mirror pod that refers to no account and no secret.')
+    : passed(plugin, pod, 'The mirror Pod references no ServiceAccount or Secret.')
 }
 
 function withAccount(
@@ -112,15 +112,15 @@ function admit(
   const added = ['serviceAccountName', 'volumes', 'imagePullSecrets'].filter(
     field => ownValue(before, field) !== ownValue(after, field),
   )
-  if (after === before) return passed(plugin, object, `Service account ${name} is there.`, { name: shown })
-  const words = added.length === 0 ? 'mounts of its token' : added.join(', ')
+  if (after === before) return passed(plugin, object, `ServiceAccount ${name} exists.`, { name: shown })
+  const words = added.length === 0 ? 'token volume mounts' : added.join(', ')
   const drawn = added.includes('volumes') && mounts
   return {
-    ...mutated(plugin, filled, `The pod gets ${words} of service account ${name}.`, { name: shown }),
+    ...mutated(plugin, filled, `Sets ${words} for ServiceAccount ${name}.`, { name: shown }),
     ...(drawn
       ? {
           assumptions: [
-            `The volume of the token is named ${volumePrefix}${drawnLetters}: the server draws the last letters.`,
+            `The token volume is shown as ${volumePrefix}${drawnLetters}. The API server generates the suffix.`,
           ],
         }
       : {}),
@@ -142,7 +142,7 @@ function enforceSecrets(
   const why = foreignSecret(pod, account, name, isDebug)
   if (why !== null)
     return deniedBy(plugin, request, pod, why, { name: shown, field: `metadata.annotations["${mark}"]` })
-  return passed(plugin, pod, `Service account ${name} lists every secret of the pod.`, { name: shown })
+  return passed(plugin, pod, `ServiceAccount ${name} lists every Secret that the Pod uses.`, { name: shown })
 }
 
 /** `serviceAccount` is the old name of the field, which the server keeps in step. */

@@ -17,14 +17,14 @@ export const taintNodes: Gate = {
     if (request.operation !== 'CREATE' || !isRequestOn(request, '', 'nodes') || object === null)
       return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'It depends on the taints of the node')
+      return dependsOnContent(plugin, object, 'The result depends on the node’s taints')
     const spec = objectOf(ownValue(object, 'spec'))
     const taints = objectsAt(spec, 'taints')
     if (taints.some(taint => textAt(taint, 'key') === notReady && textAt(taint, 'effect') === 'NoSchedule'))
-      return passed(plugin, object, `The node has the taint ${notReady} already.`)
+      return passed(plugin, object, `The node already has the taint ${notReady}.`)
     const added = [...listAt(spec, 'taints'), { key: notReady, effect: 'NoSchedule' }]
     const tainted = changed(object, 'spec', before => withField(before, 'taints', added))
-    return mutated(plugin, tainted, `It adds the taint ${notReady}:NoSchedule, which every new node gets.`)
+    return mutated(plugin, tainted, `Adds the taint ${notReady}:NoSchedule, which every new node gets.`)
   },
 }
 
@@ -36,18 +36,18 @@ export const defaultTolerationSeconds: Gate = {
     const isWrite = request.operation === 'CREATE' || request.operation === 'UPDATE'
     if (!isWrite || !isRequestOn(request, '', 'pods') || object === null) return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'It depends on the tolerations of the pod')
+      return dependsOnContent(plugin, object, 'The result depends on the Pod’s tolerations')
     const spec = objectOf(ownValue(object, 'spec'))
     const missing = [notReady, unreachable].filter(
       key => !objectsAt(spec, 'tolerations').some(each => tolerates(each, key)),
     )
-    if (missing.length === 0) return passed(plugin, object, 'The pod tolerates both taints already.')
+    if (missing.length === 0) return passed(plugin, object, 'The Pod already tolerates the not-ready and unreachable taints.')
     const added: readonly Json[] = [...listAt(spec, 'tolerations'), ...missing.map(toleration)]
     const tolerant = changed(object, 'spec', before => withField(before, 'tolerations', added))
-    const seconds = `for ${defaultSeconds} s`
+    const seconds = `${defaultSeconds} s`
     return {
-      ...mutated(plugin, tolerant, `It adds tolerations of ${missing.join(' and ')} ${seconds}.`),
-      assumptions: [`Default tolerations last ${defaultSeconds} s, unless the server was started otherwise.`],
+      ...mutated(plugin, tolerant, `Adds tolerations for ${missing.join(' and ')} (${seconds}).`),
+      assumptions: [`Default tolerations are assumed to last ${defaultSeconds} s. API server flags can change this.`],
     }
   },
 }

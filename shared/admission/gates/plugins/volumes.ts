@@ -25,7 +25,7 @@ export const storageObjectInUse: Gate = {
     const kept = changed(object, 'metadata', metadata =>
       withField(metadata, 'finalizers', [...present, finalizer]),
     )
-    return mutated(plugin, kept, `It adds the finalizer ${finalizer}.`)
+    return mutated(plugin, kept, `Adds the finalizer ${finalizer}.`)
   },
 }
 
@@ -43,7 +43,7 @@ export const volumeClaimResize: Gate = {
     if (operation !== 'UPDATE' || !isRequestOn(request, '', 'persistentvolumeclaims'))
       return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'It depends on the size that the claim asks for')
+      return dependsOnContent(plugin, object, 'The result depends on the PVC’s requested size')
     if (object === null || oldObject === null || !grows(object, oldObject)) return unconcerned(object)
     if (textAt(objectOf(ownValue(oldObject, 'status')), 'phase') !== 'Bound')
       return deniedBy(plugin, request, object, 'Only bound persistent volume claims can be expanded', {
@@ -57,7 +57,7 @@ export const volumeClaimResize: Gate = {
     if (found.state === 'unknown') return notKnown(plugin, object, found, { name })
     const isAllowed = found.state === 'found' && found.object.allowVolumeExpansion === true
     if (!isAllowed) return deniedBy(plugin, request, object, why, { name, field: 'allowVolumeExpansion' })
-    return passed(plugin, object, `Storage class ${name} allows volumes to grow.`, { name })
+    return passed(plugin, object, `StorageClass ${name} allows volume expansion.`, { name })
   },
 }
 

@@ -15,7 +15,7 @@ const ignoredSubresources: ReadonlySet<string> = new Set([
   ...['exec', 'attach', 'binding', 'eviction', 'log', 'portforward', 'proxy', 'status'],
 ])
 const unknownConfiguration =
-  'PodSecurity exempts no user, namespace or runtime class and has no defaults, unless the server was configured otherwise.'
+  'PodSecurity is assumed to have no exemptions and no cluster-wide defaults.'
 
 /** Where the template of a pod is in the kinds that have one. */
 const templates: ReadonlyMap<string, readonly string[]> = new Map([
@@ -57,16 +57,16 @@ function pods(request: TraceRequest, object: JsonObject, world: World): GateResu
     const isFree = [enforce, audit, warn].every(({ level }) => level === 'privileged')
     if (errors.length === 0 && isFree)
       return {
-        ...passed(plugin, object, `Namespace ${request.namespace} enforces nothing (privileged).`, {
+        ...passed(plugin, object, `Namespace ${request.namespace} enforces no Pod Security restrictions (privileged).`, {
           name: request.namespace,
         }),
         auditAnnotations: { [`${labelPrefix}enforce-policy`]: 'privileged:latest' },
         assumptions: [unknownConfiguration],
       }
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, `It depends on the pod: ${levelText(enforce)} is enforced`)
+      return dependsOnContent(plugin, object, `The result of enforcing ${levelText(enforce)} depends on the Pod spec`)
     if (request.operation === 'UPDATE' && !isSignificant(object, objectOf(request.oldObject)))
-      return passed(plugin, object, 'No image and no container changes, so the pod is not looked at.', {
+      return passed(plugin, object, 'No images or containers change, so the Pod is not checked.', {
         name: request.namespace,
       })
     const metadata = objectOf(ownValue(object, 'metadata'))
@@ -86,7 +86,7 @@ function template(
     if (errors.length === 0 && audit.level === 'privileged' && warn.level === 'privileged')
       return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, `It depends on the pod template: ${levelText(warn)} warns`)
+      return dependsOnContent(plugin, object, `Warnings for ${levelText(warn)} depend on the Pod template`)
     const owner = path.slice(0, -1).reduce((part, name) => objectOf(ownValue(part, name)), object)
     const last = path.at(-1) ?? ''
     // Only the template of a replication controller is optional.
@@ -132,7 +132,7 @@ function evaluate(
   if (audited !== '') {
     const text = `would violate PodSecurity ${JSON.stringify(levelText(audit))}: ${audited}`
     annotations[`${labelPrefix}audit-violations`] = text
-    steps.push(stepOf(plugin, 'audited', `It ${text}.`, extras('audit')))
+    steps.push(stepOf(plugin, 'audited', `The object ${text}.`, extras('audit')))
   }
   const base = { object, auditAnnotations: annotations, assumptions: [unknownConfiguration] }
   const enforced = enforces ? inWords(enforce) : ''
@@ -140,18 +140,18 @@ function evaluate(
     const why = `violates PodSecurity ${JSON.stringify(levelText(enforce))}: ${enforced}`
     const name = request.name || textAt(objectOf(ownValue(object, 'metadata')), 'name')
     const denied = forbidden(request.resource, name, why)
-    const step = stepOf(plugin, 'denied', `It ${why}.`, { ...extras('enforce'), status: denied })
+    const step = stepOf(plugin, 'denied', `The Pod ${why}.`, { ...extras('enforce'), status: denied })
     return { ...base, steps: [...steps, step], denied }
   }
-  const kept = stepOf(plugin, 'passed', `It keeps to ${levelText(enforce)}.`, extras('enforce'))
+  const kept = stepOf(plugin, 'passed', `The Pod complies with ${levelText(enforce)}.`, extras('enforce'))
   const warned = inWords(warn)
   const before = enforces ? [kept, ...steps] : steps
   if (warned === '') {
-    const fine = stepOf(plugin, 'passed', `Its pods keep to ${levelText(warn)}.`, extras('warn'))
+    const fine = stepOf(plugin, 'passed', `The Pod template complies with ${levelText(warn)}.`, extras('warn'))
     return { ...base, steps: enforces ? before : [...before, fine] }
   }
   const warning = `would violate PodSecurity ${JSON.stringify(levelText(warn))}: ${warned}`
-  const step = stepOf(plugin, 'warned', `${enforces ? 'It' : 'Its pods'} ${warning}.`, extras('warn'))
+  const step = stepOf(plugin, 'warned', `${enforces ? 'The Pod' : 'The Pod template'} ${warning}.`, extras('warn'))
   return { ...base, steps: [...before, step], warnings: [warning] }
 }
 

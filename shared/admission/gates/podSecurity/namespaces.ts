@@ -23,14 +23,14 @@ const field = `metadata.labels["${labelPrefix}enforce"]`
 /** Labels of a namespace must be readable; a stricter level warns of the pods that are there already. */
 export function namespaceLabels(request: TraceRequest, object: JsonObject, world: World): GateResult {
   if (!request.isObjectKnown)
-    return dependsOnContent(plugin, object, 'It depends on the labels of the namespace')
+    return dependsOnContent(plugin, object, 'The result depends on the namespace’s labels')
   const name = request.name || textAt(objectOf(ownValue(object, 'metadata')), 'name')
   const policy = readPolicy(labelsOf(object))
   const isNew = request.operation === 'CREATE'
   const old = isNew ? null : readPolicy(labelsOf(objectOf(request.oldObject)))
   const isOldFault = old !== null && String(old.errors) === String(policy.errors)
   if (policy.errors.length > 0 && !isOldFault) {
-    const reason = `Its labels cannot be read: ${policy.errors.join('; ')}.`
+    const reason = `The Pod Security labels are invalid: ${policy.errors.join('; ')}.`
     return endedBy(plugin, object, invalid(name, policy.errors), reason, { name, field: 'metadata.labels' })
   }
   const { enforce } = policy
@@ -57,9 +57,9 @@ function warnOfPods(object: JsonObject, world: World, name: string, enforce: Lev
   const warnings = podWarnings(found.items, enforce, world.minor)
   const level = levelText(enforce)
   if (warnings.length === 0)
-    return passed(plugin, object, `Every pod of the namespace keeps to ${level}.`, { name, field })
+    return passed(plugin, object, `All Pods in the namespace comply with ${level}.`, { name, field })
   const first = `existing pods in namespace ${JSON.stringify(name)} violate the new PodSecurity enforce level ${JSON.stringify(level)}`
-  const reason = `Pods of the namespace break ${level}; they go on running.`
+  const reason = `Existing Pods in the namespace violate ${level}. They keep running.`
   return {
     steps: [stepOf(plugin, 'warned', reason, { name, field })],
     object,

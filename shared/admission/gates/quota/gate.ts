@@ -57,7 +57,7 @@ export const resourceQuota: Gate = {
     const quotas = found.items.filter(quota => namesOf(quota, 'hard').some(evaluator.tracks))
     if (quotas.length === 0) return unconcerned(object)
     if (!request.isObjectKnown && isMeasured(request))
-      return dependsOnContent(plugin, object, 'It depends on what the object asks for')
+      return dependsOnContent(plugin, object, 'The result depends on the resources that the object requests')
     return checkQuotas(request, object, quotas, evaluator)
   },
 }
@@ -78,7 +78,7 @@ function checkQuotas(
     const { name } = identityOf(quota)
     const outside = scopesOf(quota).find(scope => !evaluator.inScope(scope, object))
     if (outside !== undefined) {
-      const reason = `The object is not in scope ${outside.name} of quota ${name}.`
+      const reason = `The object is outside the ${outside.name} scope of ResourceQuota ${name}.`
       steps.push(stepOf(plugin, 'notMatched', reason, { name, field: outside.field }))
       continue
     }
@@ -146,8 +146,8 @@ function checkOne(request: TraceRequest, object: JsonObject, quota: KubeObject, 
   }
   const reason =
     requested.size === 0
-      ? `Quota ${name} is charged nothing.`
-      : `Quota ${name} is charged ${amountsInWords(requested)}; used ${amountsInWords(masked(used, requested.keys()))} of ${amountsInWords(masked(hard, requested.keys()))}.`
+      ? `The request does not count against ResourceQuota ${name}.`
+      : `The request counts ${amountsInWords(requested)} against ResourceQuota ${name}. Used: ${amountsInWords(masked(used, requested.keys()))} of ${amountsInWords(masked(hard, requested.keys()))}.`
   return { steps: [stepOf(plugin, 'passed', reason, { name, field })], object }
 }
 
