@@ -1,5 +1,5 @@
-import { LRUCache } from 'lru-cache'
 import { X509Certificate } from 'node:crypto'
+import { LRUCache } from 'lru-cache'
 import type { Certificate, CertificateBundle } from '../../shared/admission/index.ts'
 
 const block = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?-----END \1-----/g
@@ -80,6 +80,9 @@ const kept = 1000
 
 /** Decodes each bundle once: configurations change far more often than their bundles. */
 export function bundleDecoder(): (caBundle: string) => CertificateBundle {
-  const decoded = new LRUCache<string, CertificateBundle>({ max: kept, memoMethod: text => decodeBundle(text) })
+  const decoded = new LRUCache<string, CertificateBundle>({
+    max: kept,
+    memoMethod: text => decodeBundle(text),
+  })
   return caBundle => decoded.memo(caBundle)
 }

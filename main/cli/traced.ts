@@ -163,9 +163,7 @@ function agreementLine({ trace, check, predicted }: TracedRequest): readonly str
   if (check === null || predicted === undefined || check.differences.length > 0) return []
   return predicted === trace.verdict
     ? ['  The dry run matches the prediction.']
-    : [
-        '  The result could not be predicted, but the dry run matches all predicted steps.',
-      ]
+    : ['  The result could not be predicted, but the dry run matches all predicted steps.']
 }
 
 function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly string[] {

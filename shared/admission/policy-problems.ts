@@ -27,9 +27,7 @@ export function problemsOfPolicy(policy: Policy): readonly Problem[] {
       label: counted(count, 'type warning'),
       title: `Policy has ${counted(count, 'type-check warning')}`,
       detail: `The API server accepted the expression, but it fails at run time on objects of that kind, and ${
-        policy.failurePolicy.value === 'Ignore'
-          ? 'the request is allowed.'
-          : 'the binding’s actions apply.'
+        policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s actions apply.'
       }`,
     })
   }
@@ -84,7 +82,10 @@ export function bindingsUnreadable(gap: AppErrorBody | null): Problem {
 }
 
 export function bindsNothing(binding: Binding): Problem {
-  const named = binding.policyName === '' ? 'The binding has no policyName.' : `Policy ${binding.policyName} does not exist.`
+  const named =
+    binding.policyName === ''
+      ? 'The binding has no policyName.'
+      : `Policy ${binding.policyName} does not exist.`
   return {
     code: 'bindsNothing',
     severity: 'bad',

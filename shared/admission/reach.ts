@@ -45,9 +45,7 @@ export function surroundingsOf(namespaces: Known, served: Served): Surroundings 
   const known = new Map<string, ReadonlySet<string>>()
   return {
     namespaces: identities,
-    namespacesAway: isNotInDump(gapOf(namespaces))
-      ? 'namespaces not in snapshot'
-      : 'namespaces unknown',
+    namespacesAway: isNotInDump(gapOf(namespaces)) ? 'namespaces not in snapshot' : 'namespaces unknown',
     served,
     selected: selector => {
       const key = JSON.stringify(selector)
@@ -118,8 +116,7 @@ function todayInWords(reach: Omit<Reach, 'today'>, namespacesAway: string): stri
   const also = reach.clusterScopedKinds ? ' and cluster-scoped objects' : ''
   if (reach.namespaces === null) return `${namespacesAway}${also}`
   const count = reach.namespaces.length
-  if (count === 0)
-    return reach.clusterScopedKinds ? 'cluster-scoped objects only' : 'no matching namespace'
+  if (count === 0) return reach.clusterScopedKinds ? 'cluster-scoped objects only' : 'no matching namespace'
   return `${reach.everyNamespace ? 'all ' : ''}${counted(count, 'namespace')}${also}`
 }
 

@@ -117,13 +117,7 @@ export function problemsOfBundle(
       return missingBundle(webhook, canBeFilled)
     case 'undecodable':
       return [
-        failing(
-          webhook,
-          'bundleUndecodable',
-          'CA invalid',
-          'CA bundle is invalid',
-          undecodable(bundle),
-        ),
+        failing(webhook, 'bundleUndecodable', 'CA invalid', 'CA bundle is invalid', undecodable(bundle)),
       ]
     case 'expired':
       return [
@@ -191,8 +185,7 @@ function missingBundle(webhook: Callee, canBeFilled: boolean): readonly Problem[
   }
   // A URL may well be served with a certificate of a public authority; a Service's name cannot.
   if (webhook.client.type !== 'service') return []
-  const awaited =
-    webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected it yet.`
+  const awaited = webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected it yet.`
   const what = `caBundle is not set, and public CAs do not issue certificates for Service names.${awaited}`
   return [failing(webhook, 'bundleMissing', 'no CA', 'CA bundle is missing', what)]
 }
@@ -227,7 +220,9 @@ export function problemsOfVersions(webhook: Callee, reviews = 'AdmissionReview')
   const versions = webhook.reviewVersions.value
   if (versions.includes('v1') || versions.includes('v1beta1')) return []
   const what = `The API server sends ${reviews} v1 or v1beta1, but the webhook accepts ${versions.join(', ') || 'no version'}.`
-  return [failing(webhook, 'reviewVersions', 'unsupported version', 'No supported AdmissionReview version', what)]
+  return [
+    failing(webhook, 'reviewVersions', 'unsupported version', 'No supported AdmissionReview version', what),
+  ]
 }
 
 /**

@@ -175,7 +175,9 @@ export class Environment {
   }
 
   #planned(source: string, expr: Expr, checked: Checked): Compiled {
-    const construct = this.#options.construct ?? (() => new CelError('object construction is not supported in this expression'))
+    const construct =
+      this.#options.construct ??
+      (() => new CelError('object construction is not supported in this expression'))
     const { references, types: typeOf } = checked
     const context = { references, types: typeOf, functions: this.#functions, construct }
     try {

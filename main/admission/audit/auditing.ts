@@ -1,11 +1,10 @@
-import { textAt } from '../../../shared/kube/index.ts'
 import { type AuditRemarks, allOf } from '../../../shared/admission/audit/index.ts'
 import { staleText } from '../../../shared/admission/trace/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '../../../shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '../../../shared/kube/index.ts'
-import { gapOf, type Known } from '../../../shared/kube/index.ts'
+import { gapOf, type Known, textAt } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { Watches } from '../../watch/index.ts'
 import { sourcesOfDump } from '../dump.ts'
@@ -253,7 +252,12 @@ export class Auditing {
     })
     if (discovery.get().readAt > 0) read.resolve()
     const timer = this.#setup.clock.after(readLimit, () =>
-      read.reject(new AppError({ kind: 'unreachable', message: 'API discovery failed, so the cluster’s resources are unknown.' })),
+      read.reject(
+        new AppError({
+          kind: 'unreachable',
+          message: 'API discovery failed, so the cluster’s resources are unknown.',
+        }),
+      ),
     )
     try {
       await Promise.race([read.promise, aborted(this.#stopping.signal)])
@@ -428,7 +432,10 @@ export class Auditing {
 }
 
 const nothingLeft = (): AppError =>
-  new AppError({ kind: 'gone', message: 'The audit was interrupted and has no results to export. Run it again.' })
+  new AppError({
+    kind: 'gone',
+    message: 'The audit was interrupted and has no results to export. Run it again.',
+  })
 
 /** Why not all objects of a kind that decides are known; null where they are. */
 function gapIn(kind: string, known: Known): AppErrorBody | null {

@@ -26,7 +26,11 @@ export function auditHandlers({
   const open = new Map<string, Auditing>()
   const opened = (run: string): Auditing => {
     const audit = open.get(run)
-    if (audit === undefined) throw new AppError({ kind: 'gone', message: 'The audit results are no longer available. Run the audit again.' })
+    if (audit === undefined)
+      throw new AppError({
+        kind: 'gone',
+        message: 'The audit results are no longer available. Run the audit again.',
+      })
     return audit
   }
   return {

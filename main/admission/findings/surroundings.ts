@@ -112,7 +112,9 @@ export class Surroundings {
   /** Of a webhook as it was at the last look. */
   servingOf(id: string): ServingCertificate {
     const entry = this.#entries.get(id)
-    return entry === undefined ? { state: 'unknown', why: 'Looking for the certificate…' } : this.serving(entry)
+    return entry === undefined
+      ? { state: 'unknown', why: 'Looking for the certificate…' }
+      : this.serving(entry)
   }
 
   serving(entry: WebhookEntry): ServingCertificate {
@@ -128,7 +130,9 @@ export class Surroundings {
   }
 
   get measuresNote(): MeasuresNote {
-    return this.#wide?.measures.note ?? { state: 'notRead', why: 'Metrics are loaded when you open Findings.' }
+    return (
+      this.#wide?.measures.note ?? { state: 'notRead', why: 'Metrics are loaded when you open Findings.' }
+    )
   }
 
   get events(): readonly KubeObject[] {

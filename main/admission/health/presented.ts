@@ -77,7 +77,9 @@ export class PresentedCertificates {
     if (known === undefined)
       return {
         state: 'unknown',
-        why: this.#waiting.has(key) ? 'Waiting for the TLS handshake…' : 'Not checked because there are too many Services.',
+        why: this.#waiting.has(key)
+          ? 'Waiting for the TLS handshake…'
+          : 'Not checked because there are too many Services.',
       }
     return 'why' in known ? { state: 'unknown', why: known.why } : judged(known, entry)
   }
@@ -142,7 +144,8 @@ export class PresentedCertificates {
     ])
     const wanted = portOfService(object, String(service.port))
     const port = wanted === null ? null : portBehind(object, wanted, pod.spec)
-    if (port === null) throw refused(`Service port ${service.port} does not map to a port of Pod ${station.ref.name}.`)
+    if (port === null)
+      throw refused(`Service port ${service.port} does not map to a port of Pod ${station.ref.name}.`)
     return { pod: station.ref, port }
   }
 }

@@ -79,8 +79,7 @@ function refused(error: AppError, took: number): Observation {
 
 function requestOf(request: TraceRequest, user: TraceQuestion['user'], signal: AbortSignal): ApiRequest {
   const { resource, subresource, namespace, name, operation, object } = request
-  if (operation === 'CONNECT')
-    throw unasked('CONNECT requests do not support dry run.')
+  if (operation === 'CONNECT') throw unasked('CONNECT requests do not support dry run.')
   if (request.verb === 'patch')
     throw unasked(
       'Cannot dry-run a patch because the input is the resulting object, not the patch. Use the update operation.',

@@ -34,7 +34,9 @@ export function stepsOfRefused(
   if (who === null) {
     const isOther = trace.verdict === 'denied' && trace.status !== null && trace.status.message !== message
     if (isOther)
-      differences.push(`A denial was predicted${ofStatus(trace)}, but the API server gave a different reason: ${message}`)
+      differences.push(
+        `A denial was predicted${ofStatus(trace)}, but the API server gave a different reason: ${message}`,
+      )
     return [...trace.steps, unattributed(observation)]
   }
   const at = refusing(trace.steps, who, message)
@@ -47,7 +49,9 @@ export function stepsOfRefused(
     if (index === at) return { ...observed(step, 'denied', deniedReason(step, message)), status }
     if (isBeside(step, from)) return beside(step)
     if (index < near) return passedBy(step, 'A later step denied the request.')
-    return step.outcome === 'notMatched' ? step : { ...step, reason: step.matchReason ?? step.reason, isNotReached: true }
+    return step.outcome === 'notMatched'
+      ? step
+      : { ...step, reason: step.matchReason ?? step.reason, isNotReached: true }
   })
   return at >= 0 ? steps : [...steps, addedStep(who, status)]
 }
@@ -141,7 +145,8 @@ function passedBy(step: TraceStep, evidence: string): TraceStep {
   }
   switch (step.outcome) {
     case 'called': {
-      const result = step.failurePolicy === 'Ignore' ? 'Passed, or the call failed and was ignored.' : 'Passed.'
+      const result =
+        step.failurePolicy === 'Ignore' ? 'Passed, or the call failed and was ignored.' : 'Passed.'
       return observed(step, 'passed', `${result} ${evidence} ${step.matchReason ?? step.reason}`)
     }
     case 'unknown':

@@ -65,7 +65,10 @@ export function requestOf(inputs: RequestInputs): RequestResult {
   const { question, info } = inputs
   const kind = requestKind(info, question.subresource)
   if (kind === null)
-    return refused('gone', `The API server does not serve subresource “${question.subresource}” of ${info.resource}.`)
+    return refused(
+      'gone',
+      `The API server does not serve subresource “${question.subresource}” of ${info.resource}.`,
+    )
   const place = placeOf(inputs)
   const mismatch = mismatchOf(inputs, kind, place)
   if (mismatch !== null) return mismatch

@@ -221,7 +221,10 @@ async function review(
   const body: unknown = await response.json()
   const status = isMapping(body) ? body.status : undefined
   if (!isMapping(status))
-    throw new AppError({ kind: 'serverFault', message: 'The API server returned an access review without a status.' })
+    throw new AppError({
+      kind: 'serverFault',
+      message: 'The API server returned an access review without a status.',
+    })
   const { allowed, denied, reason, evaluationError } = status
   return {
     decision: allowed === true ? 'allow' : denied === true ? 'deny' : 'noOpinion',

@@ -29,7 +29,10 @@ function unread(trace: Trace, bytes: number): Trace {
     message: `Request entity too large: limit is ${mostSent}`,
   }
   if (isOpen)
-    return { ...trace, assumptions: [...trace.assumptions, `${told(bytes)}, so it would be rejected with 413.`] }
+    return {
+      ...trace,
+      assumptions: [...trace.assumptions, `${told(bytes)}, so it would be rejected with 413.`],
+    }
   const refused: TraceStep = {
     phase: 'schema',
     kind: 'request size',
@@ -65,9 +68,7 @@ function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: numbe
         ]
       : []),
     ...(bytes > mostStored
-      ? [
-          `The object is ${inWords(bytes)} bytes. By default, etcd rejects more than ${inWords(mostStored)}.`,
-        ]
+      ? [`The object is ${inWords(bytes)} bytes. By default, etcd rejects more than ${inWords(mostStored)}.`]
       : []),
   ]
 }

@@ -74,7 +74,12 @@ async function isDescribed(
 ): Promise<boolean> {
   const { group, version, resource, subresource } = target
   const base = `/apis/${encodeURIComponent(group)}/${encodeURIComponent(version)}`
-  const document = await readOrNull(api, `/openapi/v3${base}`, 'check whether the API supports dry run', signal)
+  const document = await readOrNull(
+    api,
+    `/openapi/v3${base}`,
+    'check whether the API supports dry run',
+    signal,
+  )
   if (!isMapping(document) || !isMapping(document.paths)) return false
   const isPlural = method === 'POST' && subresource === ''
   const below = [isPlural ? '' : '/{name}', subresource === '' ? '' : `/${subresource}`].join('')
@@ -109,7 +114,9 @@ async function isCustom(
   signal: AbortSignal,
 ): Promise<boolean> {
   const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${encodeURIComponent(`${resource}.${group}`)}`
-  const definition = fieldsOf(await readOrNull(api, path, 'check whether the kind is a custom resource', signal))
+  const definition = fieldsOf(
+    await readOrNull(api, path, 'check whether the kind is a custom resource', signal),
+  )
   const { versions } = fieldsOf(definition.spec)
   return (
     Array.isArray(versions) &&

@@ -57,11 +57,11 @@ export function AuditResult({ context, run, isOther }: AuditResultProps) {
     <section className={styles.result} aria-label="Result">
       <Progress view={view} isEnded={error !== null} endedAt={run.endedAt} />
       {isOther && (
-        <Banner meaning="unknown">The selection has changed. Run the audit again to update these results.</Banner>
+        <Banner meaning="unknown">
+          The selection has changed. Run the audit again to update these results.
+        </Banner>
       )}
-      {view.error !== undefined && (
-        <Banner meaning="bad">{`The audit failed: ${view.error.message}`}</Banner>
-      )}
+      {view.error !== undefined && <Banner meaning="bad">{`The audit failed: ${view.error.message}`}</Banner>}
       {error !== null && (
         <Banner meaning="bad">{`${error.message} The results can no longer be saved.`}</Banner>
       )}
@@ -71,7 +71,9 @@ export function AuditResult({ context, run, isOther }: AuditResultProps) {
         </Banner>
       )}
       {view.gaps.length > 0 && (
-        <Banner meaning="unknown">The results are incomplete. Could not load: {visibleText(gapLines(view.gaps).join(' · '))}</Banner>
+        <Banner meaning="unknown">
+          The results are incomplete. Could not load: {visibleText(gapLines(view.gaps).join(' · '))}
+        </Banner>
       )}
       <Groups context={context} view={view} isTrial={request.draft !== undefined} />
     </section>
@@ -177,10 +179,7 @@ function NothingFound({
 }: Pick<GroupsProps, 'view' | 'isTrial'> & { readonly isWhole: boolean }) {
   if (policies === 0)
     return isWhole ? (
-      <EmptyState
-        title="No bound policies"
-        detail="Select Test a draft to see what a new policy would do."
-      />
+      <EmptyState title="No bound policies" detail="Select Test a draft to see what a new policy would do." />
     ) : (
       <EmptyState
         meaning="unknown"

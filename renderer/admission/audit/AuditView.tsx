@@ -46,7 +46,9 @@ export function AuditView({ context, place }: AuditViewProps) {
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
         <Choices context={context} place={place} onChange={change} />
-        <Button isPressed={draft !== null} onPress={() => change({ draft: draft === null ? '' : null })}>Test a draft</Button>
+        <Button isPressed={draft !== null} onPress={() => change({ draft: draft === null ? '' : null })}>
+          Test a draft
+        </Button>
         <span className={viewStyles.gap} />
         {view !== null && <SaveMenu view={view} isEnded={run?.error !== null} />}
         {isRunning ? (
@@ -136,9 +138,7 @@ function Choices({ context, place, onChange }: ChoicesProps) {
         selected={place.namespaces}
         onChange={chosen => onChange({ namespaces: chosen })}
         noneText="all"
-        note={
-          incomplete.length > 0 ? 'Cannot list namespaces. Type a name to add it.' : undefined
-        }
+        note={incomplete.length > 0 ? 'Cannot list namespaces. Type a name to add it.' : undefined}
         allowsOthers
       />
     </>
@@ -148,7 +148,9 @@ function Choices({ context, place, onChange }: ChoicesProps) {
 function Before({ isTrial }: { readonly isTrial: boolean }) {
   return (
     <EmptyState
-      title={isTrial ? 'Test a draft against existing objects' : 'Find existing objects that violate policies'}
+      title={
+        isTrial ? 'Test a draft against existing objects' : 'Find existing objects that violate policies'
+      }
       detail={
         isTrial
           ? 'See which denials, warnings and mutations the draft would add or remove. Nothing is applied to the cluster.'

@@ -118,14 +118,10 @@ export function leftOutTexts(totals: AuditTotals, otherGroups: number): readonly
   const { ungrouped } = totals
   return [
     ...(otherGroups > 0
-      ? [
-          `${counted(otherGroups, 'smaller group')} not shown. Save the results to see them.`,
-        ]
+      ? [`${counted(otherGroups, 'smaller group')} not shown. Save the results to see them.`]
       : []),
     ...(ungrouped > 0
-      ? [
-          `${counted(ungrouped, 'more result')} could not be grouped because there are too many groups.`,
-        ]
+      ? [`${counted(ungrouped, 'more result')} could not be grouped because there are too many groups.`]
       : []),
     ...omittedWords(totals),
   ]

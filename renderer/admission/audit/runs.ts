@@ -47,7 +47,8 @@ export function startAudit(place: string, request: AuditRequest): void {
   const endedAt = () => held.get(place)?.run.endedAt ?? Date.now()
   const stream = openAudit(request, {
     value: view => tell({ view, error: null, endedAt: isUnderWay(view.state) ? null : endedAt() }),
-    end: error => tell({ error: error ?? { kind: 'gone', message: 'The audit stopped unexpectedly. Run it again.' } }),
+    end: error =>
+      tell({ error: error ?? { kind: 'gone', message: 'The audit stopped unexpectedly. Run it again.' } }),
   })
   held.set(place, { run: { request, view: null, error: null, endedAt: null }, stream })
   notify()

@@ -28,11 +28,7 @@ export function Engines({ context, engines, isReading, unread }: EnginesProps) {
     return (
       <EmptyState
         title={isReading ? 'Detecting engines…' : 'No engines detected'}
-        detail={
-          isReading
-            ? undefined
-            : 'No webhook or policy has the name or labels of a known product.'
-        }
+        detail={isReading ? undefined : 'No webhook or policy has the name or labels of a known product.'}
       />
     )
   return (
@@ -93,7 +89,9 @@ function Sources({
 }) {
   return sources.map(({ group, kind, objects, count }) => (
     <div key={`${group} ${kind}`}>
-      <div className={styles.caption}>{visibleText(kind)} ({visibleText(group)}): {count ?? 'count unknown'}</div>
+      <div className={styles.caption}>
+        {visibleText(kind)} ({visibleText(group)}): {count ?? 'count unknown'}
+      </div>
       <ul className={styles.objects}>
         {objects.slice(0, mostShown).map(({ ref }) => (
           <li key={`${ref.namespace}/${ref.name}`} className={styles.objectLine}>

@@ -59,7 +59,9 @@ export function FindingDetail({ context, finding }: FindingDetailProps) {
       <Section
         title="About this check"
         actions={
-          <Button look="quiet" onPress={() => void copyText(id, 'the check ID')}>Copy ID</Button>
+          <Button look="quiet" onPress={() => void copyText(id, 'the check ID')}>
+            Copy ID
+          </Button>
         }
       >
         <p className={styles.sentence}>
@@ -67,7 +69,9 @@ export function FindingDetail({ context, finding }: FindingDetailProps) {
           {text !== null && <CodeText>{` · ${text.title}. ${text.means}`}</CodeText>}
         </p>
         {text !== null && text.fix !== fix.words && (
-          <p className={styles.sentence}>General fix: <CodeText>{text.fix}</CodeText></p>
+          <p className={styles.sentence}>
+            General fix: <CodeText>{text.fix}</CodeText>
+          </p>
         )}
       </Section>
     </article>
@@ -95,7 +99,9 @@ function ObjectLine({
             type: 'policy',
             from: `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${ref.name}`,
           })}
-        >Open in Playground</a>
+        >
+          Open in Playground
+        </a>
       )}
     </li>
   )

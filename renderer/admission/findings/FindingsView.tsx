@@ -215,7 +215,16 @@ function NoFindings({ context, view }: { readonly context: ContextId; readonly v
       title="No findings"
       actions={<ReadSecrets context={context} view={view} />}
       detail={
-        <>Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates automatically. {notLookedAt(view).map(note => ( <span key={note} className={styles.note}> {note} </span> ))}</>
+        <>
+          Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates
+          automatically.{' '}
+          {notLookedAt(view).map(note => (
+            <span key={note} className={styles.note}>
+              {' '}
+              {note}{' '}
+            </span>
+          ))}
+        </>
       }
     />
   )

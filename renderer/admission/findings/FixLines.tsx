@@ -27,7 +27,9 @@ export function FixLines({ diff }: { readonly diff: FixDiff }) {
         </span>
         <span className={styles.gap} />
         {!isNew && <Button onPress={copyChange}>Copy diff</Button>}
-        <Button onPress={() => void copyText(JSON.stringify(diff.operations, null, 2), 'the JSON patch')}>Copy JSON patch</Button>
+        <Button onPress={() => void copyText(JSON.stringify(diff.operations, null, 2), 'the JSON patch')}>
+          Copy JSON patch
+        </Button>
         {isNew && <Button onPress={() => void copyText(after, 'the YAML')}>Copy YAML</Button>}
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
@@ -48,7 +50,10 @@ export function FixLines({ diff }: { readonly diff: FixDiff }) {
           )}
         </div>
       </section>
-      <p className={styles.note}>The diff omits unchanged list items and shortens long values. The JSON patch is complete. Nothing is applied to the cluster.</p>
+      <p className={styles.note}>
+        The diff omits unchanged list items and shortens long values. The JSON patch is complete. Nothing is
+        applied to the cluster.
+      </p>
     </div>
   )
 }

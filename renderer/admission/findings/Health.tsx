@@ -39,7 +39,10 @@ export function Health({ context, view }: HealthProps) {
     if (view.sources.some(({ state }) => state === 'loading'))
       return <EmptyState title="Loading webhooks and policies…" />
     return (
-      <EmptyState title="No webhooks or policies" detail="Health data appears here when the cluster has a webhook or policy." />
+      <EmptyState
+        title="No webhooks or policies"
+        detail="Health data appears here when the cluster has a webhook or policy."
+      />
     )
   }
   return (
@@ -69,10 +72,15 @@ export function Health({ context, view }: HealthProps) {
 function MeasuresLine({ measures }: { readonly measures: FindingsView['measures'] }) {
   if (measures.state === 'read')
     return (
-      <p className={styles.intro}>API server metrics, updated <Age since={measures.at} /> ago. {measures.note}</p>
+      <p className={styles.intro}>
+        API server metrics, updated <Age since={measures.at} /> ago. {measures.note}
+      </p>
     )
   return (
-    <p className={styles.intro}><MeaningMark meaning="unknown" /> Metrics unavailable:{' '} {visibleText(measures.state === 'notRead' ? measures.why : measures.error.message)}</p>
+    <p className={styles.intro}>
+      <MeaningMark meaning="unknown" /> Metrics unavailable:{' '}
+      {visibleText(measures.state === 'notRead' ? measures.why : measures.error.message)}
+    </p>
   )
 }
 
@@ -84,7 +92,10 @@ function CertificatesLine({ context, view }: HealthProps) {
     <div className={styles.introLine}>
       <span className={styles.intro}>
         {!isKnown && (
-          <><MeaningMark meaning="unknown" /> Serving certificates are not checked. They are stored in Secrets, which are read only on request.{' '}</>
+          <>
+            <MeaningMark meaning="unknown" /> Serving certificates are not checked. They are stored in
+            Secrets, which are read only on request.{' '}
+          </>
         )}
         {mayAsk &&
           'Check TLS performs a TLS handshake with one Pod of each Service over a port forward, and sends no request.'}
@@ -212,7 +223,18 @@ function Serving({
   if (serving.state === 'unknown')
     return <div className={styles.caption}>Serving certificate unknown. {visibleText(serving.why)}</div>
   return (
-    <div className={styles.caption}>Serving certificate from {serving.source.kind}{' '} <ObjectLink context={context} target={serving.source.ref} /> {serving.faults.length === 0 ? ': trusted, and the DNS name matches' : serving.faults.map(({ type, text }) => ( <div key={type}> <MeaningMark meaning="bad" /> {visibleText(text)} </div> ))}</div>
+    <div className={styles.caption}>
+      Serving certificate from {serving.source.kind}{' '}
+      <ObjectLink context={context} target={serving.source.ref} />{' '}
+      {serving.faults.length === 0
+        ? ': trusted, and the DNS name matches'
+        : serving.faults.map(({ type, text }) => (
+            <div key={type}>
+              {' '}
+              <MeaningMark meaning="bad" /> {visibleText(text)}{' '}
+            </div>
+          ))}
+    </div>
   )
 }
 

@@ -161,19 +161,27 @@ function CellWords({ cell: { state, facts, differences } }: { readonly cell: Fle
   switch (state) {
     case 'reading':
       return (
-        <span className={`${styles.state} ${styles.quiet}`}><span className={styles.indent} /> loading…</span>
+        <span className={`${styles.state} ${styles.quiet}`}>
+          <span className={styles.indent} /> loading…
+        </span>
       )
     case 'unreadable':
       return (
-        <span className={styles.state}><MeaningMark meaning="unknown" /> unknown</span>
+        <span className={styles.state}>
+          <MeaningMark meaning="unknown" /> unknown
+        </span>
       )
     case 'notInDump':
       return (
-        <span className={styles.state}><MeaningMark meaning="unknown" /> not in snapshot</span>
+        <span className={styles.state}>
+          <MeaningMark meaning="unknown" /> not in snapshot
+        </span>
       )
     case 'absent':
       return (
-        <span className={styles.state}><span className={styles.indent} /> missing</span>
+        <span className={styles.state}>
+          <span className={styles.indent} /> missing
+        </span>
       )
     case 'different':
       return (

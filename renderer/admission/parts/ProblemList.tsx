@@ -8,19 +8,20 @@ export function ProblemList({ problems }: { readonly problems: readonly Problem[
   if (problems.length === 0) return null
   return (
     <Section title="Problems" aside={problems.length}>
-    <ul className={styles.list}>
-      {problems.map(problem => (
-        <li key={problem.code}>
-          <Panel meaning={problem.severity}>
-            <p className={styles.title}>
-              <MeaningMark meaning={problem.severity} />
-              {visibleText(problem.title)}
-            </p>
-            <p className={styles.detail}>{visibleText(problem.detail)}</p>
-          </Panel>
-        </li>
-      ))}
-    </ul></Section>
+      <ul className={styles.list}>
+        {problems.map(problem => (
+          <li key={problem.code}>
+            <Panel meaning={problem.severity}>
+              <p className={styles.title}>
+                <MeaningMark meaning={problem.severity} />
+                {visibleText(problem.title)}
+              </p>
+              <p className={styles.detail}>{visibleText(problem.detail)}</p>
+            </Panel>
+          </li>
+        ))}
+      </ul>
+    </Section>
   )
 }
 
@@ -39,7 +40,9 @@ export function ProblemChips({
           {problem.label}
         </Chip>
       ))}
-      {problems.length > most && <Chip title="See all problems in the details">+{problems.length - most}</Chip>}
+      {problems.length > most && (
+        <Chip title="See all problems in the details">+{problems.length - most}</Chip>
+      )}
     </>
   )
 }

@@ -22,19 +22,45 @@ export function SourceBanners({
     <>
       {error !== null && <Banner meaning="bad">{error.message} The data may be out of date.</Banner>}
       {stale.length > 0 && (
-        <Banner meaning="warning">Connection lost. Reconnecting… {Number.isFinite(since) && ( <> Last updated <Age since={since} /> ago. </> )}</Banner>
+        <Banner meaning="warning">
+          Connection lost. Reconnecting…{' '}
+          {Number.isFinite(since) && (
+            <>
+              {' '}
+              Last updated <Age since={since} /> ago.{' '}
+            </>
+          )}
+        </Banner>
       )}
       {denied.length > 0 && (
-        <Banner meaning="unknown">No permission to list{' '} {namesInWords( denied.map(source => source.kind), 6, )}{' '} objects at the cluster scope. Related results are shown as unknown.</Banner>
+        <Banner meaning="unknown">
+          No permission to list{' '}
+          {namesInWords(
+            denied.map(source => source.kind),
+            6,
+          )}{' '}
+          objects at the cluster scope. Related results are shown as unknown.
+        </Banner>
       )}
       {away.length > 0 && (
-        <Banner meaning="unknown">The snapshot does not include all{' '} {namesInWords( away.map(source => source.kind), 6, )}{' '} objects. Related results are shown as unknown.</Banner>
+        <Banner meaning="unknown">
+          The snapshot does not include all{' '}
+          {namesInWords(
+            away.map(source => source.kind),
+            6,
+          )}{' '}
+          objects. Related results are shown as unknown.
+        </Banner>
       )}
       {failed.map(source => (
-        <Banner key={source.kind} meaning="unknown">Could not load {source.kind} objects: {source.error?.message}</Banner>
+        <Banner key={source.kind} meaning="unknown">
+          Could not load {source.kind} objects: {source.error?.message}
+        </Banner>
       ))}
       {notServed.length > 0 && (
-        <Banner meaning="unknown">The API server does not serve {notServed.map(source => source.kind).join(', ')}.</Banner>
+        <Banner meaning="unknown">
+          The API server does not serve {notServed.map(source => source.kind).join(', ')}.
+        </Banner>
       )}
     </>
   )

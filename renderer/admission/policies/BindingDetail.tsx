@@ -44,9 +44,11 @@ export function BindingDetail({ context, entry, inventory }: BindingDetailProps)
         </Section>
       </div>
       <div className={styles.part}>
-        {(entry.params.type !== 'none' || entry.policy === null) && (<Section title="Parameters">
-          <DefinitionList items={parameterFacts(context, entry)} />
-        </Section>)}
+        {(entry.params.type !== 'none' || entry.policy === null) && (
+          <Section title="Parameters">
+            <DefinitionList items={parameterFacts(context, entry)} />
+          </Section>
+        )}
         {reach !== null && (
           <Section title="Applies to" aside={reach.today}>
             <p className={styles.text}>{reach.where}</p>
@@ -58,9 +60,11 @@ export function BindingDetail({ context, entry, inventory }: BindingDetailProps)
           </Section>
         )}
       </div>
-      {entry.problems.length > 0 && (<div className={styles.part}>
-        <ProblemList problems={entry.problems} />
-      </div>)}
+      {entry.problems.length > 0 && (
+        <div className={styles.part}>
+          <ProblemList problems={entry.problems} />
+        </div>
+      )}
     </div>
   )
 }
@@ -158,9 +162,7 @@ function stateOf(params: ParamResolution): ReactNode {
     case 'loading':
       return 'reading…'
     case 'unreadable':
-      return (
-        <Chip meaning="unknown">{isNotInDump(params.error) ? 'not in snapshot' : 'unknown'}</Chip>
-      )
+      return <Chip meaning="unknown">{isNotInDump(params.error) ? 'not in snapshot' : 'unknown'}</Chip>
     case 'resolved': {
       const isMissing = params.missingIn === null ? params.found.length === 0 : params.missingIn.length > 0
       return <Chip meaning={isMissing ? 'bad' : 'good'}>{isMissing ? 'missing' : 'found'}</Chip>
@@ -191,9 +193,11 @@ export function TargetDetail({ context, entry }: TargetDetailProps) {
             />
           </Section>
         </div>
-        {entry.problem !== null && (<div className={styles.part}>
-          <ProblemList problems={[entry.problem]} />
-        </div>)}
+        {entry.problem !== null && (
+          <div className={styles.part}>
+            <ProblemList problems={[entry.problem]} />
+          </div>
+        )}
       </div>
     )
   }

@@ -133,7 +133,9 @@ function PolicyToolbar({ inventory, filter, onChange }: PolicyToolbarProps) {
         </Button>
       )}
       {isWhole && (
-        <span className={styles.hint}><MeaningMark meaning="good" /> No binding problems</span>
+        <span className={styles.hint}>
+          <MeaningMark meaning="good" /> No binding problems
+        </span>
       )}
     </div>
   )

@@ -37,11 +37,7 @@ export function PolicyDetail({ context, entry, inventory }: PolicyDetailProps) {
           {policy.match.excludeRules.length > 0 && (
             <>
               <p className={styles.caption}>Excluded</p>
-              <RuleMatrix
-                label="Excluded rules"
-                rows={ruleMatrix(policy.match.excludeRules)}
-                excludes
-              />
+              <RuleMatrix label="Excluded rules" rows={ruleMatrix(policy.match.excludeRules)} excludes />
             </>
           )}
           <DefinitionList items={factsOf(context, entry)} />

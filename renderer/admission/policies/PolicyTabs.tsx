@@ -61,7 +61,9 @@ function PolicyAudit({ context, entry }: PartProps) {
         )}
         {run?.view != null && <SaveMenu view={run.view} isEnded={run.error !== null} />}
         <span className={viewStyles.gap} />
-        <a className={styles.caption} href={addressOf.audit(context, { policies: [name] })}>Open in Violations</a>
+        <a className={styles.caption} href={addressOf.audit(context, { policies: [name] })}>
+          Open in Violations
+        </a>
       </div>
       {run !== null && <AuditResult context={context} run={run} isOther={false} />}
       {run === null && (
@@ -88,7 +90,9 @@ function PolicyScratchpad({ context, entry }: PartProps) {
       onScratch={part => setScratch(last => ({ ...last, ...part }))}
       onQuestion={part => setAsked(last => ({ ...(last ?? question), ...part }))}
     >
-      <a className={styles.caption} href={addressOf.scratchpad(context, scratch, question)}>Open in Playground</a>
+      <a className={styles.caption} href={addressOf.scratchpad(context, scratch, question)}>
+        Open in Playground
+      </a>
     </Scratchpad>
   )
 }

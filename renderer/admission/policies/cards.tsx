@@ -48,11 +48,7 @@ function VerdictChip({ verdict }: { readonly verdict: CardVerdict | null }) {
 
 /** A binding's validationActions. They are settings, not failures, so the chips are neutral. */
 export function ActionChips({ actions }: { readonly actions: readonly string[] }) {
-  return actions.map(action => (
-    <Chip key={action}>
-      {action}
-    </Chip>
-  ))
+  return actions.map(action => <Chip key={action}>{action}</Chip>)
 }
 
 export function BindingCardContent({ entry }: { readonly entry: BindingEntry }) {
@@ -68,7 +64,9 @@ export function BindingCardContent({ entry }: { readonly entry: BindingEntry }) 
           binding.policyName === '' ? (
             'no policyName'
           ) : (
-            <>policy <span className={styles.missing}>{visibleText(binding.policyName)}</span> does not exist</>
+            <>
+              policy <span className={styles.missing}>{visibleText(binding.policyName)}</span> does not exist
+            </>
           )
         ) : (
           entry.where

@@ -30,12 +30,7 @@ export function Results({ schema, evaluation: { answer, error, isOutdated }, lac
     return error === null ? (
       <EmptyState title="Evaluating…" />
     ) : (
-      <EmptyState
-        meaning="bad"
-        title="Evaluation failed"
-        detail={error.message}
-        causes={error.causes}
-      />
+      <EmptyState meaning="bad" title="Evaluation failed" detail={error.message} causes={error.causes} />
     )
   return (
     <section
@@ -52,7 +47,9 @@ export function Results({ schema, evaluation: { answer, error, isOutdated }, lac
         </p>
       )}
       {error !== null && (
-        <p className={styles.problem} role="status"><MeaningMark meaning="bad" /> {error.message} Showing results for the previous input.</p>
+        <p className={styles.problem} role="status">
+          <MeaningMark meaning="bad" /> {error.message} Showing results for the previous input.
+        </p>
       )}
       <Answer answer={answer} schema={schema} />
     </section>

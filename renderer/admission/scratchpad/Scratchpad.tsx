@@ -151,9 +151,7 @@ function WrittenObject({
           text={question.object.type === 'text' ? question.object.text : ''}
           onChange={text => onQuestion({ object: { type: 'text', text } })}
           problem={isWrong ? { line: answer.line ?? 1, message: answer.error.message } : null}
-          placeholder={
-            'Paste the object to evaluate against as YAML,\nor set Object to existing.'
-          }
+          placeholder={'Paste the object to evaluate against as YAML,\nor set Object to existing.'}
         />
       </Suspense>
     </section>

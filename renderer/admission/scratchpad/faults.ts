@@ -5,7 +5,9 @@ import { isMapping } from '../../../shared/kube/index.ts'
 export function issueInWords(message: string, source: string): string {
   if (!/mismatched input '<EOF>'/.test(message)) return message
   const missing = closingOf(source)
-  return missing === '' ? 'Unexpected end of expression.' : `Unexpected end of expression: missing ${missing}.`
+  return missing === ''
+    ? 'Unexpected end of expression.'
+    : `Unexpected end of expression: missing ${missing}.`
 }
 
 const closings: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' }

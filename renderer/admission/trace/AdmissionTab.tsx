@@ -52,7 +52,9 @@ export function AdmissionTab({ context, objectRef, kind }: AdmissionTabProps) {
           value={operation}
           onChange={id => setOperation(operations.find(one => one.id === id)?.id ?? 'UPDATE')}
         />
-        <a className={styles.link} href={addressOf.whatIf(context, question)}>Open in Trace</a>
+        <a className={styles.link} href={addressOf.whatIf(context, question)}>
+          Open in Trace
+        </a>
         <a
           className={styles.link}
           href={addressOf.pipeline(context, { ...question, name: '', object: { type: 'unknown' } })}

@@ -68,10 +68,14 @@ export function ObjectPane({ trace, selected, sent, elsewhere, isDelete = false 
           </Button>
         )}
         {!isEmpty && (
-          <Button look="quiet" isPressed={shown === 'way'} onPress={() => setWish('way')}>All steps</Button>
+          <Button look="quiet" isPressed={shown === 'way'} onPress={() => setWish('way')}>
+            All steps
+          </Button>
         )}
         {sent !== null && (
-          <Button look="quiet" isPressed={shown === 'sent'} onPress={() => setWish('sent')}>Input</Button>
+          <Button look="quiet" isPressed={shown === 'sent'} onPress={() => setWish('sent')}>
+            Input
+          </Button>
         )}
       </div>
       {shown === 'sent' && sent !== null && (
@@ -127,9 +131,7 @@ function titleFor(shown: Shown, trace: Trace | null, selected: number | null, is
   const ending = trace.verdict === 'denied' ? endingStep(trace.steps) : null
   if (trace.objects.every(object => object === null)) return 'Object'
   if (ending !== null) return `Known changes before the denial by ${titleOf(ending)}`
-  return trace.verdict === 'allowed'
-    ? 'Changes before the object is stored'
-    : 'Known changes to the object'
+  return trace.verdict === 'allowed' ? 'Changes before the object is stored' : 'Known changes to the object'
 }
 
 function titleAt(steps: readonly TraceStep[], index: number | null): string {
@@ -158,7 +160,10 @@ function Changes({ trace, selected, isStep, elsewhere, isDelete }: ChangesProps)
       <p className={styles.none}>
         {withoutObject(trace, isDelete && elsewhere === undefined)}
         {elsewhere !== undefined && (
-          <>{' '} Open <a href={elsewhere}>Trace</a> to use a specific object.</>
+          <>
+            {' '}
+            Open <a href={elsewhere}>Trace</a> to use a specific object.
+          </>
         )}
       </p>
     )

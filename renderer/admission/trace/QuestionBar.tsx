@@ -197,11 +197,7 @@ function NamespaceChoice({ context, question, asked, onChange }: NamespaceChoice
       noneText="choose"
       onChange={namespace => onChange({ namespace })}
       allowsOthers
-      note={
-        incomplete.length > 0
-          ? 'Cannot list namespaces. Type a name to use it.'
-          : undefined
-      }
+      note={incomplete.length > 0 ? 'Cannot list namespaces. Type a name to use it.' : undefined}
     />
   )
 }

@@ -45,7 +45,9 @@ export function RequestView({ context, question, onChange, hasObject }: RequestV
         <VerdictActions context={context} request={request} canCheck={hasObject} />
       </QuestionBar>
       {question.isTextAway && (
-        <Banner meaning="unknown">The YAML is not saved in this link because it is too long or is a Secret. Paste it again below.</Banner>
+        <Banner meaning="unknown">
+          The YAML is not saved in this link because it is too long or is a Secret. Paste it again below.
+        </Banner>
       )}
       {trace !== null && state.error !== null && (
         <Banner meaning="bad">{state.error.message} The trace may be out of date.</Banner>

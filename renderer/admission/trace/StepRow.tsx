@@ -98,7 +98,7 @@ const StepWords = memo(function StepWords({ step }: { readonly step: TraceStep }
         <BreakableName name={titleOf(step)} />
         {binding !== undefined && binding !== '' && ` · ${visibleText(binding)}`}
       </span>
-      {round > 0 && <span className={styles.round}>{' '}reinvoked</span>}
+      {round > 0 && <span className={styles.round}> reinvoked</span>}
       {reason !== '' && (
         <span className={styles.reason}> · {visibleText(clampedAtWord(reason, mostReason))}</span>
       )}

@@ -74,16 +74,11 @@ function CheckNote({ trace, check: { answer, error, askedAt, isStale, predicted 
     )
   if (answer === null) return null
   const { differences } = answer
-  const end = answer.allowed
-    ? 'Allowed'
-    : `Denied with ${answer.code} ${visibleText(answer.reason)}`.trim()
+  const end = answer.allowed ? 'Allowed' : `Denied with ${answer.code} ${visibleText(answer.reason)}`.trim()
   // The message of the status stands below.
   const isTold = trace.status?.message === answer.message
   return (
-    <Section
-      title="Server dry run"
-      aside={`${timeOf(askedAt)} · ${Math.round(answer.took)} ms`}
-    >
+    <Section title="Server dry run" aside={`${timeOf(askedAt)} · ${Math.round(answer.took)} ms`}>
       {isStale && (
         <p className={side.line} role="status">
           <MeaningMark meaning="warning" />
@@ -92,7 +87,10 @@ function CheckNote({ trace, check: { answer, error, askedAt, isStale, predicted 
       )}
       <p className={side.line} role="status">
         <MeaningMark meaning={answer.allowed ? 'good' : 'bad'} />
-        <span>{end}. {asPredicted(answer, predicted?.trace.verdict)} {!answer.allowed && answer.message !== '' && !isTold && ` ${visibleText(answer.message)}`}</span>
+        <span>
+          {end}. {asPredicted(answer, predicted?.trace.verdict)}{' '}
+          {!answer.allowed && answer.message !== '' && !isTold && ` ${visibleText(answer.message)}`}
+        </span>
       </p>
       {differences.length > 0 && (
         <>

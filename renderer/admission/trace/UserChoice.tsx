@@ -67,7 +67,9 @@ function UserDialog({ me, user, onChoose, onClose }: UserDialogProps) {
       onClose={onClose}
       actions={
         <>
-          <Button onPress={() => onChoose(null)}>{me === '' ? 'Current user' : `Current user (${me})`}</Button>
+          <Button onPress={() => onChoose(null)}>
+            {me === '' ? 'Current user' : `Current user (${me})`}
+          </Button>
           <Button look="primary" onPress={submit}>
             Set user
           </Button>

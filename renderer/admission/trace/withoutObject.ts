@@ -14,7 +14,8 @@ export function withoutObject({ steps, gaps }: Pick<Trace, 'steps' | 'gaps'>, is
     return 'A DELETE request has no object to mutate. Policies and webhooks see the existing object as oldObject.'
   const changing = steps.filter(step => step.phase.startsWith('mutating') && step.outcome !== 'notMatched')
   const any = 'No object selected.'
-  if (gaps.some(gap => isGapOf(gap, changingKinds))) return `${any} Some mutating policies or webhooks could not be loaded.`
+  if (gaps.some(gap => isGapOf(gap, changingKinds)))
+    return `${any} Some mutating policies or webhooks could not be loaded.`
   const may = changing.length === 0 ? 'No step' : counted(changing.length, 'step')
   return `${any} ${may} can change objects of this kind.`
 }

@@ -22,14 +22,15 @@ export interface CallStationsProps {
 export function CallStations({ context, entry }: CallStationsProps) {
   const { path, webhook } = entry
   const { service } = path
-  if (path.address === '')
-    return <p className={styles.note}>clientConfig has neither a Service nor a URL.</p>
+  if (path.address === '') return <p className={styles.note}>clientConfig has neither a Service nor a URL.</p>
   return (
     <ol className={styles.stations}>
       <Station>
         <span className={styles.address}>{path.address}</span>
       </Station>
-      <li className={styles.between}>the certificate must be valid for <code>{path.serverName}</code></li>
+      <li className={styles.between}>
+        the certificate must be valid for <code>{path.serverName}</code>
+      </li>
       <BundleStation entry={entry} />
       {service !== null && <ServiceStations context={context} service={service} />}
       {webhook.client.type === 'both' && (
@@ -60,7 +61,13 @@ function BundleStation({ entry }: { readonly entry: WebhookEntry }) {
   const { bundle, certificate, webhook } = entry
   if (bundle === null) {
     return (
-      <Station state={certificate.label} meaning={certificate.meaning}>CA bundle{' '} <span className={styles.aside}> {webhook.client.type === 'url' ? 'none (uses the API server’s system roots)' : 'none'} </span></Station>
+      <Station state={certificate.label} meaning={certificate.meaning}>
+        CA bundle{' '}
+        <span className={styles.aside}>
+          {' '}
+          {webhook.client.type === 'url' ? 'none (uses the API server’s system roots)' : 'none'}{' '}
+        </span>
+      </Station>
     )
   }
   const now = Date.now()
@@ -69,7 +76,14 @@ function BundleStation({ entry }: { readonly entry: WebhookEntry }) {
     <li className={styles.station}>
       <div className={styles.bundle}>
         <div className={styles.head}>
-          <span className={styles.what}>CA bundle{' '} <span className={styles.aside}> {certificates.length === 0 ? 'cannot be decoded' : counted(certificates.length, 'certificate')} {bundle.rejected > 0 && `, ${counted(bundle.rejected, 'invalid PEM block')}`} </span></span>
+          <span className={styles.what}>
+            CA bundle{' '}
+            <span className={styles.aside}>
+              {' '}
+              {certificates.length === 0 ? 'cannot be decoded' : counted(certificates.length, 'certificate')}{' '}
+              {bundle.rejected > 0 && `, ${counted(bundle.rejected, 'invalid PEM block')}`}{' '}
+            </span>
+          </span>
           <Chip meaning={certificate.meaning}>{certificate.label}</Chip>
         </div>
         {certificates.slice(0, 5).map(each => (
@@ -85,9 +99,7 @@ const dates = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium' })
 
 function CertificateLine({ certificate, now }: { readonly certificate: Certificate; readonly now: number }) {
   const issuer =
-    certificate.issuer === certificate.subject
-      ? 'self-signed'
-      : `issued by ${commonName(certificate.issuer)}`
+    certificate.issuer === certificate.subject ? 'self-signed' : `issued by ${commonName(certificate.issuer)}`
   const left =
     certificate.notAfter > now
       ? `${spanInWords(certificate.notAfter, now)} left`
@@ -162,7 +174,9 @@ function ServiceName({ context, service }: { readonly context: ContextId; readon
 function Slices({ context, service }: { readonly context: ContextId; readonly service: ServicePath }) {
   if (service.slices.length === 0) {
     return (
-      <Station state={stateWords[service.slicesState]} meaning={stateMeanings[service.slicesState]}>EndpointSlice <span className={styles.aside}>for this Service</span></Station>
+      <Station state={stateWords[service.slicesState]} meaning={stateMeanings[service.slicesState]}>
+        EndpointSlice <span className={styles.aside}>for this Service</span>
+      </Station>
     )
   }
   return (

@@ -146,7 +146,6 @@ interface WebhookRowProps {
 function WebhookRow({ entry, isSelected, onSelect, onOpen }: WebhookRowProps) {
   const { webhook, certificate, endpoint } = entry
   const blocks = entry.problems.some(problem => problem.code === 'deadlock')
-  const isFail = webhook.failurePolicy.value === 'Fail'
   return (
     <tr
       className={isSelected ? styles.selected : styles.row}
@@ -173,7 +172,7 @@ function WebhookRow({ entry, isSelected, onSelect, onOpen }: WebhookRowProps) {
         </span>
       </td>
       <td className={styles.failure}>
-        <span className={isFail ? styles.fail : styles.ignore}>{webhook.failurePolicy.value}</span>{' '}
+        <span className={styles.failurePolicy}>{webhook.failurePolicy.value}</span>{' '}
         {webhook.timeoutSeconds.value} s
       </td>
       <td className={styles.chips}>

@@ -127,8 +127,7 @@ export function nothingInWords(webhooks: readonly WebhookEntry[], filter: Webhoo
   const text = filter.text.trim()
   if (text === '') return 'No webhook matches the selected filters.'
   const withoutText = shownWebhooks(webhooks, { ...filter, text: '' })
-  if (withoutText.length === 0)
-    return `No webhook matches the selected filters and “${text}”.`
+  if (withoutText.length === 0) return `No webhook matches the selected filters and “${text}”.`
   const choice = withoutText.length === webhooks.length ? '' : ' that matches the selected filters'
   return `No webhook${choice} has “${text}” in its name, rules, address or problems.`
 }

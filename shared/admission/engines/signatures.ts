@@ -27,8 +27,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'kyverno',
     name: 'Kyverno',
-    purpose:
-      'Validates, mutates and generates objects. Creates its webhooks from its policies.',
+    purpose: 'Validates, mutates and generates objects. Creates its webhooks from its policies.',
     labels: { 'webhook.kyverno.io/managed-by': /./, ...partOf(/^kyverno$/) },
     object: /^kyverno-|^kpol-/,
     webhook: /\.kyverno\.svc(-|$)/,
@@ -146,7 +145,8 @@ export const signatures: readonly Signature[] = [
   {
     id: 'aws-load-balancer-controller',
     name: 'AWS Load Balancer Controller',
-    purpose: 'Adds readiness gates to Pods and a load balancer class to Services. Validates its custom resources.',
+    purpose:
+      'Adds readiness gates to Pods and a load balancer class to Services. Validates its custom resources.',
     labels: partOf(/^aws-load-balancer-controller$/),
     object: /^aws-load-balancer-/,
     webhook: /\.elbv2\.k8s\.aws$/,

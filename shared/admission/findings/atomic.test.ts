@@ -3,8 +3,9 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { type Fields, fieldsOf, listOf, stringOf } from '../../kube/index.ts'
+import { podTemplatePath } from '../podTemplates.ts'
 import { atomicAt } from './atomic.ts'
-import { atomicInKind, atomicInPodSpec, podSpecAt } from './atomicPaths.ts'
+import { atomicInKind, atomicInPodSpec } from './atomicPaths.ts'
 
 const folder = join(import.meta.dirname, '../../../main/simulator/schemas/openapi')
 const schemas = new Map<string, Fields>(
@@ -74,6 +75,7 @@ describe('atomic fields', () => {
   })
 
   it('a Pod’s spec is where kinds have it', () => {
-    expect(podSpecAt.get('cronjobs')).toBe('spec.jobTemplate.spec.template.spec')
+    expect(podTemplatePath('cronjobs')).toEqual(['spec', 'jobTemplate', 'spec', 'template'])
+    expect(podTemplatePath('jobs', 'batch.volcano.sh')).toBeUndefined()
   })
 })

@@ -1,12 +1,13 @@
 import type { KubeObject } from '../../kube/index.ts'
 import { type Fields, fieldsOf, isMapping, listOf, ownValue, stringOf } from '../../kube/index.ts'
-import { atomicInKind, atomicInPodSpec, podSpecAt } from './atomicPaths.ts'
+import { podTemplatePath } from '../podTemplates.ts'
+import { atomicInKind, atomicInPodSpec } from './atomicPaths.ts'
 
 /** Paths of built-in resources that are atomic; lists are named without their items. */
 function builtInPaths(resource: string): readonly string[] {
-  const podSpec = podSpecAt.get(resource)
+  const template = podTemplatePath(resource)
   return [
-    ...(podSpec === undefined ? [] : atomicInPodSpec.map(field => `${podSpec}.${field}`)),
+    ...(template === undefined ? [] : atomicInPodSpec.map(field => [...template, 'spec', field].join('.'))),
     ...(atomicInKind.get(resource) ?? []),
   ]
 }

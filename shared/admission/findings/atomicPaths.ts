@@ -72,19 +72,6 @@ export const atomicInPodSpec: readonly string[] = [
   'volumes.storageos.secretRef',
 ]
 
-/** Where a kind has the spec of a Pod. */
-export const podSpecAt: ReadonlyMap<string, string> = new Map([
-  ['pods', 'spec'],
-  ['podtemplates', 'template.spec'],
-  ['replicationcontrollers', 'spec.template.spec'],
-  ['daemonsets', 'spec.template.spec'],
-  ['deployments', 'spec.template.spec'],
-  ['replicasets', 'spec.template.spec'],
-  ['statefulsets', 'spec.template.spec'],
-  ['cronjobs', 'spec.jobTemplate.spec.template.spec'],
-  ['jobs', 'spec.template.spec'],
-])
-
 /** The rest, by resource. */
 export const atomicInKind: ReadonlyMap<string, readonly string[]> = new Map([
   ['bindings', ['target']],

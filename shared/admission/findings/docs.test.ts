@@ -1,25 +1,30 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
-import { findingIds } from './ids.ts'
-import { checkTexts } from './texts/index.ts'
+import { expect, it } from 'vitest'
+import { policyTexts } from './texts/policies.ts'
+import { reachTexts } from './texts/reach.ts'
+import type { CheckText } from './texts/text.ts'
+import { wayTexts } from './texts/way.ts'
 
-const docs = readFileSync(join(import.meta.dirname, '../../../docs/findings.md'), 'utf8')
-const sections = new Map(
-  docs
-    .split(/^### /m)
-    .slice(1)
-    .map(section => [section.split('\n', 1)[0], section] as const),
-)
+const file = join(import.meta.dirname, '../../../docs/findings.md')
+const marker =
+  '<!-- Generated from shared/admission/findings/texts. To update: npx vitest run -u shared/admission/findings/docs.test.ts -->'
 
-describe('docs/findings.md', () => {
-  it('has a section for each check, and none for others', () => {
-    expect([...sections.keys()].sort()).toEqual([...findingIds].sort())
-  })
+const groups: Readonly<Record<string, Readonly<Record<string, CheckText>>>> = {
+  'Connectivity and certificates': wayTexts,
+  'Availability, rules and selectors': reachTexts,
+  'Policies, expressions and configuration': policyTexts,
+}
 
-  it.each(findingIds)('says of %s what the finding says', id => {
-    const { title, severity, means, why, fix } = checkTexts[id]
-    const section = sections.get(id)
-    for (const text of [`**${title}** (${severity})`, means, why, fix]) expect(section).toContain(text)
-  })
+function section([id, { title, severity, means, why, fix }]: [string, CheckText]): string {
+  return `### ${id}\n\n**${title}** (${severity}). ${means}\n\n*Why it matters*: ${why}\n\n*Fix*: ${fix}`
+}
+
+it('generates the check reference in docs/findings.md from the finding texts', async () => {
+  const [introduction] = readFileSync(file, 'utf8').split(marker)
+  const reference = Object.entries(groups).flatMap(([heading, texts]) => [
+    `## ${heading}`,
+    ...Object.entries(texts).map(section),
+  ])
+  await expect(`${introduction}${[marker, ...reference].join('\n\n')}\n`).toMatchFileSnapshot(file)
 })

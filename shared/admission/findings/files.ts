@@ -69,8 +69,7 @@ export function findingsSarif(view: FindingsView, toolVersion: string): string {
     properties: { severity: finding.severity, fix: finding.fix.words, docs: finding.docs },
   }))
   const gaps = gapsOfFindings(view).map(({ message }) => message)
-  const left =
-    omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []
+  const left = omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []
   return sarifLog({ toolVersion, rules, results, gaps, notes: [...left, ...notes] })
 }
 

@@ -142,7 +142,11 @@ function stepOf(question: AuthorizationQuestion, decided: Decided): TraceStep {
   const user = nameOf(question)
   const action = `${question.verb} ${targetOf(question)}`
   if (answer === undefined)
-    return { ...base, outcome: 'unknown', reason: `Cannot determine whether ${user} can ${action}. ${decided.why}` }
+    return {
+      ...base,
+      outcome: 'unknown',
+      reason: `Cannot determine whether ${user} can ${action}. ${decided.why}`,
+    }
   if (answer.decision === 'allow')
     return { ...base, outcome: 'passed', reason: `${user} can ${action}. ${allowedReason(answer, isLocal)}` }
   const why = isLocal ? 'No role bound to the user allows it.' : 'Denied by an access review.'

@@ -110,7 +110,9 @@ function writeBinding(request: TraceRequest, object: JsonObject, world: World): 
   const held = heldRules(world, request.user, request.namespace, groupResource(request.resource))
   return (
     confirm(request, object, held, given.rules, answer === undefined) ??
-    passed(plugin, object, `${request.user.username} already has all permissions that ${name} grants.`, { name })
+    passed(plugin, object, `${request.user.username} already has all permissions that ${name} grants.`, {
+      name,
+    })
   )
 }
 
@@ -135,7 +137,10 @@ function confirm(
   if (lacking.length === 0) return null
   if (held.missing !== null) return notKnown(plugin, object, held.missing)
   if (isDoubtful)
-    return notKnown(plugin, object, { state: 'unknown', why: 'Cannot determine whether the user may grant these permissions.' })
+    return notKnown(plugin, object, {
+      state: 'unknown',
+      why: 'Cannot determine whether the user may grant these permissions.',
+    })
   const { username, groups } = request.user
   const errors = held.errors.length > 1 ? `[${held.errors.join(', ')}]` : held.errors[0]
   const lost = errors === undefined ? '' : `; resolution errors: [${errors}]`

@@ -47,14 +47,12 @@ export function assumedPlugins(request: TraceRequest): readonly string[] {
   const target = `${group}/${resource}${request.subresource === '' ? '' : `/${request.subresource}`}`
   const others = onByDefault
     .filter(({ on }) => on.includes(target))
-    .map(({ plugin, does }) => `The ${plugin} plugin, which ${does}, is assumed to allow the request unchanged.`)
+    .map(
+      ({ plugin, does }) => `The ${plugin} plugin, which ${does}, is assumed to allow the request unchanged.`,
+    )
   const isNode = request.user.groups.includes('system:nodes')
   const restriction = isNode
     ? ['The NodeRestriction plugin is assumed to be disabled, which is the default. Many clusters enable it.']
     : []
-  return [
-    ...others,
-    ...restriction,
-    'Only the default built-in admission plugins are assumed to be enabled.',
-  ]
+  return [...others, ...restriction, 'Only the default built-in admission plugins are assumed to be enabled.']
 }

@@ -45,7 +45,9 @@ export function matchRules(
     )
     if (other !== undefined) return { type: 'matched', index, ...other, isEquivalent: true }
   }
-  return why === '' ? whyNot(rules, field, request) : { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${why}.` }
+  return why === ''
+    ? whyNot(rules, field, request)
+    : { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${why}.` }
 }
 
 // Only events are stored as one with a resource of another group.
@@ -76,7 +78,11 @@ function whyNot(rules: readonly Rule[], field: string, request: TraceRequest): N
   const at = `${field}[${nearest.index}].${part.name}`
   const values = part.name === 'scope' ? [rule.scope] : rule[part.name]
   const listed = values.length === 0 ? 'empty' : values.map(value => value || '""').join(', ')
-  return { type: 'notMatched', field: at, reason: `${at} (${listed}) does not include ${part.value(request)}.` }
+  return {
+    type: 'notMatched',
+    field: at,
+    reason: `${at} (${listed}) does not include ${part.value(request)}.`,
+  }
 }
 
 interface Part {

@@ -121,7 +121,11 @@ export function passesObjectSelector(selector: LabelSelector, request: TraceRequ
   if (broken !== null) return broken
   if (isEmptySelector(selector)) return passes
   if (request.operation === 'CONNECT')
-    return { type: 'notMatched', field, reason: `${field} never matches CONNECT requests, which have no labels.` }
+    return {
+      type: 'notMatched',
+      field,
+      reason: `${field} never matches CONNECT requests, which have no labels.`,
+    }
   if (!request.isObjectKnown)
     return { type: 'unknown', field, reason: `The result of ${field} depends on the object’s labels.` }
   const objects = [request.object, request.oldObject].filter(object => object !== null)

@@ -259,7 +259,10 @@ function resultOf(outcome: Outcome, telling: Telling): EvaluatedExpression['resu
       return { type: 'error', message: telling.message(outcome.message) }
     case 'unanswered': {
       if (telling.isHidden)
-        return { type: 'unknown', why: 'The result of an authorizer check is unknown. Details are hidden because they may come from a Secret.' }
+        return {
+          type: 'unknown',
+          why: 'The result of an authorizer check is unknown. Details are hidden because they may come from a Secret.',
+        }
       const { question } = outcome
       const about = question.kind === 'path' ? question.path : question.resource.resource
       return {

@@ -1,9 +1,9 @@
-import { counted } from '../../words/index.ts'
-import { namesInWords } from '../words.ts'
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
 import { type Change, changesOf, compare } from '../../diff/index.ts'
 import { formatPath } from '../../kube/index.ts'
+import { counted } from '../../words/index.ts'
 import { sameJson } from '../patch/index.ts'
+import { namesInWords } from '../words.ts'
 
 /** Fields that a sentence names; the rest is counted. */
 const named = 3

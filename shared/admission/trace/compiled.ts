@@ -114,7 +114,11 @@ class Kept<Made extends object> {
   }
 }
 
-function from<Key extends string | number, Made extends object>(known: Map<Key, Made> | LRUCache<Key, Made>, key: Key, make: () => Made): Made {
+function from<Key extends string | number, Made extends object>(
+  known: Map<Key, Made> | LRUCache<Key, Made>,
+  key: Key,
+  make: () => Made,
+): Made {
   const found = known.get(key)
   if (found !== undefined) return found
   const made = make()

@@ -225,7 +225,11 @@ class Turn {
 
   #passed(mutated: boolean): boolean {
     this.#annotate('mutation', { mutated })
-    this.#tell({ outcome: 'passed', reason: 'The webhook allows the request.', certainty: this.#certainty(true) })
+    this.#tell({
+      outcome: 'passed',
+      reason: 'The webhook allows the request.',
+      certainty: this.#certainty(true),
+    })
     return mutated
   }
 

@@ -95,8 +95,7 @@ function lookedUp(resource: ResourceInfo, { paramRef, namespace }: Lookup, world
     return { type: 'error', message: `"${broken?.operator ?? ''}" is not a valid label selector operator` }
   }
   const known = world.objects({ group, version, kind, namespace, name })
-  if (known.state === 'loading')
-    return { type: 'unknown', why: `the ${kind} parameters are still loading` }
+  if (known.state === 'loading') return { type: 'unknown', why: `the ${kind} parameters are still loading` }
   const found = itemsOf(known).filter(item => {
     const identity = identityOf(item)
     if (identity.namespace !== namespace) return false

@@ -38,8 +38,7 @@ export function storeObject(run: Run): void {
     run.add({ ...common, outcome: 'denied', reason, status })
     run.end(status, 'storage conversion')
   } else if (!sameJson(object, stored)) {
-    const reason =
-      'Unknown fields and empty metadata fields are removed before the object is stored.'
+    const reason = 'Unknown fields and empty metadata fields are removed before the object is stored.'
     run.add({ ...common, outcome: 'mutated', reason, change: run.change(stored) })
   }
 }

@@ -149,10 +149,7 @@ export function validateObject(run: Run): void {
   if (object === null) return
   if (known.type === 'custom') validateCustom(known.custom, object, run)
   else if (known.type === 'builtIn') validateBuiltIn(object, run)
-  else
-    run.add(
-      stepOf(run, { outcome: 'unknown', reason: `Cannot validate the object: ${known.why}.` }),
-    )
+  else run.add(stepOf(run, { outcome: 'unknown', reason: `Cannot validate the object: ${known.why}.` }))
 }
 
 function validateCustom(custom: CustomKind, object: JsonObject, run: Run): void {
@@ -185,7 +182,9 @@ function validateBuiltIn(object: JsonObject, run: Run): void {
       return
     }
     case 'none':
-      run.assume(`The API server publishes no schema for ${request.kind.kind}, so the object is assumed to be valid.`)
+      run.assume(
+        `The API server publishes no schema for ${request.kind.kind}, so the object is assumed to be valid.`,
+      )
       return
     default: {
       const why = schema.state === 'loading' ? 'is still loading' : 'could not be loaded'

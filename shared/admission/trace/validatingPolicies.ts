@@ -212,9 +212,7 @@ const sentenceOf = (text: string): string => (/[.!?…:]$/.test(text) ? text : `
 
 function passedReason({ validations }: Policy): string {
   if (validations.length === 0) return 'The policy has no validations.'
-  return validations.length === 1
-    ? 'The validation passes.'
-    : `All ${validations.length} validations pass.`
+  return validations.length === 1 ? 'The validation passes.' : `All ${validations.length} validations pass.`
 }
 
 interface OneDenial {

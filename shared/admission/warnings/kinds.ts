@@ -1,4 +1,5 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import { kindInfo } from '../../kinds/index.ts'
 import { fieldsOf, labelFaults, numberOf, stringOf } from '../../kube/index.ts'
 import { sameJson } from '../values/index.ts'
 import { storageWarnings } from './quantities.ts'
@@ -15,36 +16,33 @@ export interface Written {
   readonly minor: number
 }
 
-interface Templated {
-  /** Fields on the way to the template. */
-  readonly path: readonly string[]
-  /** Whether pods are named after the object. */
-  readonly namesPods: boolean
-}
-
-/** Source: kubernetes, WarningsOnCreate and WarningsOnUpdate of each kind in pkg/registry. */
-const templated: Readonly<Record<string, Templated>> = {
-  'apps/Deployment': { path: ['spec', 'template'], namesPods: true },
-  'apps/ReplicaSet': { path: ['spec', 'template'], namesPods: true },
-  'apps/StatefulSet': { path: ['spec', 'template'], namesPods: false },
-  'apps/DaemonSet': { path: ['spec', 'template'], namesPods: false },
-  'batch/Job': { path: ['spec', 'template'], namesPods: true },
-  'batch/CronJob': { path: ['spec', 'jobTemplate', 'spec', 'template'], namesPods: true },
-  '/ReplicationController': { path: ['spec', 'template'], namesPods: true },
-  '/PodTemplate': { path: ['template'], namesPods: false },
+/**
+ * The kinds whose Pod template the API server warns about, and whether their Pods are named after the object.
+ * Source: kubernetes, WarningsOnCreate and WarningsOnUpdate of each kind in pkg/registry.
+ */
+const namesPods: Readonly<Record<string, boolean>> = {
+  'apps/Deployment': true,
+  'apps/ReplicaSet': true,
+  'apps/StatefulSet': false,
+  'apps/DaemonSet': false,
+  'batch/Job': true,
+  'batch/CronJob': true,
+  '/ReplicationController': true,
+  '/PodTemplate': false,
 }
 
 /** Warnings of a pod, or of a kind that has a template of pods; none for any other. */
 export function podWarnings(written: Written): readonly string[] {
   const { kind, object, old, minor } = written
   if (kind === '/Pod') return old === null ? warningsOfPod(object, minor) : []
-  const place = Object.hasOwn(templated, kind) ? templated[kind] : undefined
-  if (place === undefined) return []
+  const [group = '', name = ''] = kind.split('/')
+  const path = kindInfo({ group, kind: name }).podTemplate
+  if (path === undefined || !Object.hasOwn(namesPods, kind)) return []
   return [
-    ...(old === null && place.namesPods
+    ...(old === null && namesPods[kind]
       ? nameWarnings(object, 'this is used in Pod names and hostnames')
       : []),
-    ...(old === null || isNewGeneration(written) ? templateWarnings(written, place) : []),
+    ...(old === null || isNewGeneration(written) ? templateWarnings(written, path) : []),
     ...(old !== null && kind === 'batch/CronJob' ? scheduleWarnings(object) : []),
   ]
 }
@@ -65,7 +63,7 @@ function nameWarnings({ metadata }: JsonObject, use: string): readonly string[] 
       ]
 }
 
-function templateWarnings({ kind, object, old, minor }: Written, { path }: Templated): readonly string[] {
+function templateWarnings({ kind, object, old, minor }: Written, path: readonly string[]): readonly string[] {
   // Of a replication controller the server looks at the template as it was.
   const source = kind === '/ReplicationController' && old !== null ? old : object
   const template = path.reduce<unknown>((value, name) => fieldsOf(value)[name], source)

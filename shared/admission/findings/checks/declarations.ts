@@ -59,7 +59,8 @@ function faultsOfWebhook({ webhook }: WebhookEntry, named: ReadonlyMap<string, n
   const timeout = webhook.timeoutSeconds.value
   if (timeout < 1 || timeout > 30) faults.push(`timeoutSeconds is ${timeout}; it must be from 1 to 30.`)
   const twins = named.get(`${webhook.phase}/${webhook.configuration}/${webhook.name}`) ?? 0
-  if (twins > 1 && webhook.name !== '') faults.push(`The configuration has ${twins} webhooks named ${webhook.name}.`)
+  if (twins > 1 && webhook.name !== '')
+    faults.push(`The configuration has ${twins} webhooks named ${webhook.name}.`)
   if (webhook.matchConditions.length > 64)
     faults.push(`The webhook has ${webhook.matchConditions.length} match conditions; the maximum is 64.`)
   return [...faults, ...faultsOfConditions(webhook.matchConditions), ...faultsOfRules(webhook.rules)]
@@ -93,9 +94,11 @@ function faultsOfPolicy({ policy }: PolicyEntry): readonly string[] {
   const faults = [...faultsOfConditions(policy.matchConditions), ...faultsOfRules(policy.match.rules)]
   if (policy.flavour === 'validating' && policy.validations.length + policy.auditAnnotations.length === 0)
     faults.push('The policy has no validations and no auditAnnotations.')
-  if (policy.flavour === 'mutating' && policy.mutations.length === 0) faults.push('The policy has no mutations.')
+  if (policy.flavour === 'mutating' && policy.mutations.length === 0)
+    faults.push('The policy has no mutations.')
   for (const [at, { message, reason }] of policy.validations.entries()) {
-    if (message.trim().includes('\n')) faults.push(`The message of validation ${at + 1} contains a line break.`)
+    if (message.trim().includes('\n'))
+      faults.push(`The message of validation ${at + 1} contains a line break.`)
     if (!['Invalid', 'Forbidden', 'RequestEntityTooLarge'].includes(reason.value))
       faults.push(`Validation ${at + 1} has an unsupported reason: ${reason.value}.`)
   }

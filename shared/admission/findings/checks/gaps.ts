@@ -92,7 +92,9 @@ function debugContainers(scene: Scene, entry: PolicyEntry): readonly Draft[] {
   const { rules } = entry.policy.match
   const missed = takesPods(rules) && !takes(rules, '', 'pods', 'ephemeralcontainers')
   if (!missed || !reads(scene, entry, 'containers')) return []
-  const evidence = ['An expression reads Pod containers, but the rules do not include pods/ephemeralcontainers.']
+  const evidence = [
+    'An expression reads Pod containers, but the rules do not include pods/ephemeralcontainers.',
+  ]
   const object = objectOfPolicy(entry, 'spec.matchConstraints.resourceRules')
   return [{ id: 'ephemeral-containers-not-covered', objects: [object], evidence }]
 }

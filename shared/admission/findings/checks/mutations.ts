@@ -64,7 +64,9 @@ function atomic(scene: Scene, entry: PolicyEntry): readonly Draft[] {
       }
       if (hits.size === 0) return []
       const severity = entry.policy.failurePolicy.value === 'Ignore' ? 'medium' : 'high'
-      const evidence = [`The mutation sets atomic fields, which can only be replaced as a whole: ${[...hits].join(', ')}.`]
+      const evidence = [
+        `The mutation sets atomic fields, which can only be replaced as a whole: ${[...hits].join(', ')}.`,
+      ]
       return [{ id: 'mutation-atomic', severity, objects: [objectOfPolicy(entry, field)], evidence } as const]
     })
 }

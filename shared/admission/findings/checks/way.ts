@@ -29,7 +29,8 @@ function address(entry: WebhookEntry): readonly Draft[] {
   const { client } = entry.webhook
   if (client.type !== 'url' && client.type !== 'both') return []
   const faults: string[] = []
-  if (client.type === 'both') faults.push('clientConfig has both a URL and a Service; exactly one is allowed.')
+  if (client.type === 'both')
+    faults.push('clientConfig has both a URL and a Service; exactly one is allowed.')
   const url = partsOf(client.url)
   if (url === null) faults.push(`“${client.url.slice(0, 200)}” is not a valid URL.`)
   else {

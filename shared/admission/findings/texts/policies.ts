@@ -33,7 +33,8 @@ export const policyTexts = {
   'parameter-invalid': {
     severity: 'high',
     title: 'Invalid parameter reference',
-    means: '`paramRef` does not fit the scope of the parameter kind, or does not set exactly one of `name` and `selector`.',
+    means:
+      '`paramRef` does not fit the scope of the parameter kind, or does not set exactly one of `name` and `selector`.',
     why: 'Every evaluation fails. With failurePolicy Fail, every matching request is denied. With Ignore, nothing is checked.',
     fix: 'Set either `name` or `selector`. Set `namespace` only for namespaced kinds.',
   },
@@ -142,16 +143,16 @@ export const policyTexts = {
   'mutation-atomic': {
     severity: 'high',
     title: 'Mutation sets an atomic field',
-    means: 'An apply configuration sets an atomic list, map or struct, which can only be replaced as a whole.',
+    means:
+      'An apply configuration sets an atomic list, map or struct, which can only be replaced as a whole.',
     why: 'The mutation fails on every request with `may not mutate atomic arrays, maps or structs`.',
     fix: 'Use a JSONPatch for this field.',
   },
   'mutation-panics-server': {
     severity: 'high',
     title: 'JSONPatch causes an API server panic',
-    means:
-      'A JSONPatch value is a list or map of `Object{}` values that is not inside another `Object{}`.',
-    why: 'The API server panics while building the patch and drops the connection. Every matching request fails without a response, even with failurePolicy Ignore.',
+    means: 'A JSONPatch value is a list or map of `Object{}` values that is not inside another `Object{}`.',
+    why: 'The API server panics while building the patch and drops the connection. Every matching request fails without a response, even with failurePolicy Ignore (kubernetes/kubernetes#142181, seen on 1.36).',
     fix: 'Add an empty list, then append each item with its own JSONPatch at a path ending in `/-`. Or set the parent struct as one `Object{}`.',
   },
   'mutation-not-idempotent': {
@@ -187,7 +188,8 @@ export const policyTexts = {
   'duplicate-webhook-name': {
     severity: 'low',
     title: 'Duplicate webhook name',
-    means: 'Webhooks of the same type (mutating or validating) have the same name in different configurations.',
+    means:
+      'Webhooks of the same type (mutating or validating) have the same name in different configurations.',
     why: 'Error messages, audit annotations and metrics can be hard to attribute to one of them. If one is a leftover copy, the webhook is called twice.',
     fix: 'Rename one webhook, or delete the leftover configuration.',
   },

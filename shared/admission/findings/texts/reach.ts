@@ -5,7 +5,8 @@ export const reachTexts = {
   'webhook-deadlock': {
     severity: 'high',
     title: 'Webhook blocks its own Pods',
-    means: 'The webhook matches Pods in its own namespace with failurePolicy Fail, and has no ready endpoints.',
+    means:
+      'The webhook matches Pods in its own namespace with failurePolicy Fail, and has no ready endpoints.',
     why: 'The webhook must be running before its own Pods can be created, so it cannot recover by itself.',
     fix: 'Set failurePolicy to Ignore or delete the configuration until the webhook runs. Then exclude its namespace.',
   },
@@ -147,8 +148,7 @@ export const reachTexts = {
   'equivalent-converts': {
     severity: 'info',
     title: 'Rules omit the preferred API version',
-    means:
-      'The rules do not list the preferred version, so requests in that version are converted first.',
+    means: 'The rules do not list the preferred version, so requests in that version are converted first.',
     why: 'After conversion, fields can have different names or locations, or move into annotations. Patches are converted back in the same way.',
     fix: 'List the preferred version if the webhook or the expressions support it.',
   },

@@ -129,7 +129,8 @@ export const wayTexts = {
   'review-versions': {
     severity: 'high',
     title: 'No supported AdmissionReview version',
-    means: 'The webhook accepts neither of the review versions that the API server sends (`v1` and `v1beta1`).',
+    means:
+      'The webhook accepts neither of the review versions that the API server sends (`v1` and `v1beta1`).',
     why: 'Every call fails before it is sent.',
     fix: 'Support `v1` in the webhook and add it to the list of review versions.',
   },

@@ -34,9 +34,7 @@ export const limitDefaults: Gate = {
         if (filled === null) return []
         pod = filled.pod
         const { name } = identityOf(range)
-        return [
-          stepOf(plugin, 'mutated', `Sets ${filled.set.join('; ')}.`, { name, field: 'spec.limits' }),
-        ]
+        return [stepOf(plugin, 'mutated', `Sets ${filled.set.join('; ')}.`, { name, field: 'spec.limits' })]
       })
       return { steps, object: pod }
     }),
@@ -53,7 +51,9 @@ export const limitBounds: Gate = {
         const problems = limitProblems(range, request.resource.resource, before, world.minor)
         const [first] = problems
         if (first === undefined) {
-          steps.push(stepOf(plugin, 'passed', `The object is within the limits of LimitRange ${name}.`, { name }))
+          steps.push(
+            stepOf(plugin, 'passed', `The object is within the limits of LimitRange ${name}.`, { name }),
+          )
           continue
         }
         const messages = [...new Set(problems.map(({ message }) => message))]

@@ -40,7 +40,12 @@ export const runtimeClass: Gate = {
       const filled = isNew
         ? changed(objectOf(placed.object), 'spec', before => withField(before, 'overhead', overhead))
         : objectOf(placed.object)
-      return mutated(plugin, filled, `Applies the scheduling and overhead settings of RuntimeClass ${name}.`, { name })
+      return mutated(
+        plugin,
+        filled,
+        `Applies the scheduling and overhead settings of RuntimeClass ${name}.`,
+        { name },
+      )
     }),
 }
 

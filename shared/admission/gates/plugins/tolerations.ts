@@ -41,13 +41,16 @@ export const defaultTolerationSeconds: Gate = {
     const missing = [notReady, unreachable].filter(
       key => !objectsAt(spec, 'tolerations').some(each => tolerates(each, key)),
     )
-    if (missing.length === 0) return passed(plugin, object, 'The Pod already tolerates the not-ready and unreachable taints.')
+    if (missing.length === 0)
+      return passed(plugin, object, 'The Pod already tolerates the not-ready and unreachable taints.')
     const added: readonly Json[] = [...listAt(spec, 'tolerations'), ...missing.map(toleration)]
     const tolerant = changed(object, 'spec', before => withField(before, 'tolerations', added))
     const seconds = `${defaultSeconds} s`
     return {
       ...mutated(plugin, tolerant, `Adds tolerations for ${missing.join(' and ')} (${seconds}).`),
-      assumptions: [`Default tolerations are assumed to last ${defaultSeconds} s. API server flags can change this.`],
+      assumptions: [
+        `Default tolerations are assumed to last ${defaultSeconds} s. API server flags can change this.`,
+      ],
     }
   },
 }

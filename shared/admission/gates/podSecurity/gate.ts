@@ -1,5 +1,6 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
 import { findObject, isSet, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
+import { podTemplatePath } from '../../podTemplates.ts'
 import type { TraceRequest, TraceStep, World } from '../../trace/types.ts'
 import type { Gate, GateResult } from '../gate.ts'
 import { dependsOnContent, notKnown, passed, stepOf, unconcerned } from '../plugin.ts'
@@ -14,22 +15,7 @@ const namespaceKind = { group: '', version: 'v1', kind: 'Namespace' }
 const ignoredSubresources: ReadonlySet<string> = new Set([
   ...['exec', 'attach', 'binding', 'eviction', 'log', 'portforward', 'proxy', 'status'],
 ])
-const unknownConfiguration =
-  'PodSecurity is assumed to have no exemptions and no cluster-wide defaults.'
-
-/** Where the template of a pod is in the kinds that have one. */
-const templates: ReadonlyMap<string, readonly string[]> = new Map([
-  ['/podtemplates', ['template']],
-  ['batch/cronjobs', ['spec', 'jobTemplate', 'spec', 'template']],
-  ...[
-    '/replicationcontrollers',
-    'apps/deployments',
-    'apps/replicasets',
-    'apps/statefulsets',
-    'apps/daemonsets',
-    'batch/jobs',
-  ].map((resource): readonly [string, readonly string[]] => [resource, ['spec', 'template']]),
-])
+const unknownConfiguration = 'PodSecurity is assumed to have no exemptions and no cluster-wide defaults.'
 
 /**
  * Pods are held against the levels of their namespace; templates of pods are only warned of and audited.
@@ -44,7 +30,7 @@ export const podSecurity: Gate = {
     if (group === '' && resource === 'namespaces')
       return request.subresource === '' ? namespaceLabels(request, object, world) : unconcerned(object)
     if (group === '' && resource === 'pods') return pods(request, object, world)
-    const path = templates.get(`${group}/${resource}`)
+    const path = podTemplatePath(resource, group)
     if (path === undefined || request.subresource !== '') return unconcerned(object)
     return template(request, object, world, path)
   },
@@ -57,14 +43,23 @@ function pods(request: TraceRequest, object: JsonObject, world: World): GateResu
     const isFree = [enforce, audit, warn].every(({ level }) => level === 'privileged')
     if (errors.length === 0 && isFree)
       return {
-        ...passed(plugin, object, `Namespace ${request.namespace} enforces no Pod Security restrictions (privileged).`, {
-          name: request.namespace,
-        }),
+        ...passed(
+          plugin,
+          object,
+          `Namespace ${request.namespace} enforces no Pod Security restrictions (privileged).`,
+          {
+            name: request.namespace,
+          },
+        ),
         auditAnnotations: { [`${labelPrefix}enforce-policy`]: 'privileged:latest' },
         assumptions: [unknownConfiguration],
       }
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, `The result of enforcing ${levelText(enforce)} depends on the Pod spec`)
+      return dependsOnContent(
+        plugin,
+        object,
+        `The result of enforcing ${levelText(enforce)} depends on the Pod spec`,
+      )
     if (request.operation === 'UPDATE' && !isSignificant(object, objectOf(request.oldObject)))
       return passed(plugin, object, 'No images or containers change, so the Pod is not checked.', {
         name: request.namespace,
@@ -147,11 +142,21 @@ function evaluate(
   const warned = inWords(warn)
   const before = enforces ? [kept, ...steps] : steps
   if (warned === '') {
-    const fine = stepOf(plugin, 'passed', `The Pod template complies with ${levelText(warn)}.`, extras('warn'))
+    const fine = stepOf(
+      plugin,
+      'passed',
+      `The Pod template complies with ${levelText(warn)}.`,
+      extras('warn'),
+    )
     return { ...base, steps: enforces ? before : [...before, fine] }
   }
   const warning = `would violate PodSecurity ${JSON.stringify(levelText(warn))}: ${warned}`
-  const step = stepOf(plugin, 'warned', `${enforces ? 'The Pod' : 'The Pod template'} ${warning}.`, extras('warn'))
+  const step = stepOf(
+    plugin,
+    'warned',
+    `${enforces ? 'The Pod' : 'The Pod template'} ${warning}.`,
+    extras('warn'),
+  )
   return { ...base, steps: [...before, step], warnings: [warning] }
 }
 
