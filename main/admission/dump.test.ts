@@ -108,7 +108,7 @@ describe('that the Service of a webhook does not exist', () => {
 it('a dump claims of no kind that it is not served', () => {
   const { codes, reach } = webhookOf(hook())
   expect(codes.filter(code => code.endsWith('notServed'))).toEqual([])
-  expect(reach.today).toBe('namespaces are not in the dump and cluster-scoped objects')
+  expect(reach.today).toBe('namespaces not in snapshot and cluster-scoped objects')
 })
 
 test.each([

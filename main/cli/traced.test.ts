@@ -141,7 +141,7 @@ it('authorization is told with its verb, in text and in JSON', () => {
 it.each([
   ['as predicted', 'denied', [], 'The server agrees with what was predicted.'],
   ['where it was open', 'unknown', [], 'Nothing turned out otherwise than predicted'],
-  ['otherwise', 'denied', ['other words'], 'Differs from what was predicted\n    other words'],
+  ['otherwise', 'denied', ['other words'], 'Differences from the prediction\n    other words'],
 ] as const)('a dry run that went %s says so', (_how, predicted, differences, said) => {
   const one = traced([step({})])
   const check = { allowed: false, code: 422, reason: 'Invalid', message: 'no', warnings: [], took: 1 }

@@ -7,7 +7,7 @@ export function known(...items: readonly KubeObject[]): Known {
 
 export const denied: Known = {
   state: 'unreadable',
-  error: { kind: 'denied', message: 'You may not list services in namespace shop.', status: 403 },
+  error: { kind: 'denied', message: 'No permission to list services in namespace shop.', status: 403 },
 }
 
 export function namespace(name: string, labels: Record<string, string> = {}): KubeObject {

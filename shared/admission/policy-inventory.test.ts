@@ -156,7 +156,7 @@ describe('parameters', () => {
   }
 
   it.each([
-    ['Deny and Fail', {}, {}, 'bad', 'refused, whatever validationActions say'],
+    ['Deny and Fail', {}, {}, 'bad', 'refused, regardless of validationActions'],
     ['Deny and Ignore', { failurePolicy: 'Ignore' }, {}, 'warning', 'skipped'],
     ['Allow and Fail', {}, { parameterNotFoundAction: 'Allow' }, 'warning', 'passes without a word'],
   ])('missing under %s', (_name, spec, ref, severity, words) => {
@@ -206,7 +206,7 @@ describe('parameters', () => {
       configMap('kube-system', 'limits'),
     )
     const { targets } = one({}, { name: 'limits' }, () => everywhere)
-    expect(targets).toMatchObject([{ state: 'found', note: 'in the namespace of each request' }])
+    expect(targets).toMatchObject([{ state: 'found', note: 'in each request’s namespace' }])
     expect(targets[0]?.refs).toHaveLength(3)
   })
 

@@ -34,10 +34,10 @@ describe('resource patterns', () => {
   it('are told in words', () => {
     expect(['pods', 'pods/*', '*', '*/*', '*/scale', 'pods/exec'].map(patternInWords)).toEqual([
       '',
-      'pods and all subresources of it',
-      'every resource, no subresources',
-      'every resource and subresource',
-      'scale of every resource',
+      'pods and all its subresources',
+      'all resources, no subresources',
+      'all resources and subresources',
+      'scale subresource of all resources',
       '',
     ])
   })

@@ -14,10 +14,10 @@ const name = 'kubernetes.io/metadata.name'
 
 describe('selectors in words', () => {
   it.each([
-    [undefined, 'every namespace'],
-    [{}, 'every namespace'],
-    [{ matchLabels: {} }, 'every namespace'],
-    ['nonsense', 'every namespace'],
+    [undefined, 'all namespaces'],
+    [{}, 'all namespaces'],
+    [{ matchLabels: {} }, 'all namespaces'],
+    ['nonsense', 'all namespaces'],
     [expression('team', 'In', 'shop', 'payments'), 'namespaces team ∈ shop, payments'],
     [expression(name, 'NotIn', 'kube-system'), 'all but kube-system'],
     [expression(name, 'In', 'a'), 'namespace a'],
@@ -36,7 +36,7 @@ describe('selectors in words', () => {
   })
 
   it('names objects the same way', () => {
-    expect(objectsInWords(readSelector({}))).toBe('every object')
+    expect(objectsInWords(readSelector({}))).toBe('all objects')
     expect(objectsInWords(readSelector({ matchLabels: { app: 'web' } }))).toBe('objects app = web')
   })
 })

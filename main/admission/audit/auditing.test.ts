@@ -119,7 +119,7 @@ const none = new AbortController().signal
 it('policies that are not read in time are gaps, never no policies; files say so too', async () => {
   const auditing = await audited([policy, binding, configMap, namespace], { unread: kinds })
   const { state, gaps } = auditing.view()
-  const texts = kinds.map(kind => `${kind}: not read in time.`)
+  const texts = kinds.map(kind => `Timed out loading ${kind}.`)
   expect([state, gaps.map(({ message }) => message).sort()]).toEqual(['done', texts.sort()])
   const { text } = await auditing.file('json', none)
   expect(JSON.parse(text)).toMatchObject({

@@ -38,7 +38,7 @@ it.each([
     { type: 'invalid', problem: { line: 2, error: { message: expect.stringContaining('never closed') } } },
   ],
   ['- a\n', invalid(expect.stringContaining('found a list'), 1, 1)],
-  ['', invalid('There is no object in this text.')],
+  ['', invalid('The input contains no object.')],
   ['a: 1\n---\nb: 1\n', invalid(expect.stringContaining('2 objects'), 3, 1)],
   [`a: ${'['.repeat(100_000)}`, { type: 'invalid' }],
   [`a: ${'['.repeat(5000)}${']'.repeat(5000)}`, { type: 'invalid' }],

@@ -41,12 +41,12 @@ it('a Secret is masked, and so is every text that repeats a value of it, as writ
 
 it('values of Secrets that are parameters do not leave either, and other texts stay', () => {
   const next = maskTrace(trace({ warnings: ['token abcd-1234', 'name s'] }), [secret('abcd-1234')], masked)
-  expect(next.warnings).toEqual(['token (hidden: a value of a Secret)', 'name s'])
+  expect(next.warnings).toEqual(['token (hidden: Secret value)', 'name s'])
 })
 
 it('of a value that holds another one nothing is left, and short ones blank out no words', () => {
   expect(maskTexts(['long-value-1', 'a b'], [secret('value'), secret('long-value-1'), secret('a')])).toEqual([
-    '(hidden: a value of a Secret)',
+    '(hidden: Secret value)',
     'a b',
   ])
 })

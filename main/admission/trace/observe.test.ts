@@ -209,10 +209,10 @@ it('a warning of a policy is put to its step', () => {
 })
 
 it('an observed webhook is told without what only a call could tell', () => {
-  const reason = `rules[0] takes pods; it is called. ${onlyACall}.`
+  const reason = `rules[0] must be pods, not called. ${onlyACall}.`
   const [one] = observe(trace([{ ...hook('one'), reason }], { verdict: 'unknown' }), seen()).trace.steps
   expect(one?.reason).toBe(
-    'It let the request pass: the server allows it. rules[0] takes pods; it is called.',
+    'It let the request pass: the server allows it. rules[0] must be pods, not called.',
   )
 })
 
@@ -295,7 +295,7 @@ describe('words of the server', () => {
 
   it('are told beside those that were predicted', () => {
     const { differences } = observe(trace([predicted('else')], { verdict: 'unknown' }), refused(text, 422))
-    expect(differences).toEqual([`The server words it differently. It says: ${text} Predicted was: else`])
+    expect(differences).toEqual([`The denial message differs. API server: ${text} Predicted: else`])
   })
 
   it('for a connection that fails are those of its network', () => {

@@ -62,20 +62,20 @@ const totals = (part: Partial<AuditTotals>): AuditTotals => ({
 })
 
 it.each([
-  [{}, false, 'No object would meet a policy that minds it.'],
-  [{ findings: 3, byEffect: { warned: 3 } }, false, 'No object would be refused.'],
+  [{}, false, 'No violations found.'],
+  [{ findings: 3, byEffect: { warned: 3 } }, false, 'No objects would be denied.'],
   [{ findings: 3, byEffect: { denied: 1, warned: 2 } }, false, '1 request would be refused or fail.'],
   [
     { findings: 1200, byEffect: { denied: 1100, error: 100 } },
     false,
     '1,200 requests would be refused or fail.',
   ],
-  [{ findings: 3, byChange: { same: 3 } }, true, 'The draft changes nothing for the objects that exist.'],
-  [{ findings: 3, byChange: { new: 2, gone: 1 } }, true, 'By the draft: 2 new, 1 gone.'],
+  [{ findings: 3, byChange: { same: 3 } }, true, 'The draft has no effect on existing objects.'],
+  [{ findings: 3, byChange: { new: 2, gone: 1 } }, true, 'With the draft: 2 new, 1 gone.'],
   [
     { findings: 3, byChange: { new: 2 }, newByEffect: { denied: 1 } },
     true,
-    'By the draft: 2 new, 1 of them refused or failing.',
+    'With the draft: 2 new, 1 of them refused or failing.',
   ],
 ] as const)('of %j (trial: %s) is told “%s”', (part, isTrial, text) => {
   expect(outcomeText(totals(part), isTrial)).toBe(text)

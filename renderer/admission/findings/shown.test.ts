@@ -25,7 +25,7 @@ const finding = (key: string, severity: Finding['severity'], name: string): Find
   id: 'service-missing',
   key,
   severity,
-  title: 'Its Service does not exist',
+  title: 'Service not found',
   objects: [object(name)],
   evidence: [`Service platform/${name} was not found.`],
   why: '',
@@ -83,7 +83,7 @@ describe('findings', () => {
 
   it('say how far their making is', () => {
     expect(progressInWords(view)).toBe('')
-    expect(progressInWords({ ...view, loading: 3 })).toBe('reading 3 more…')
+    expect(progressInWords({ ...view, loading: 3 })).toBe('Loading 3 more…')
     expect(progressInWords({ ...view, trials: { done: 4, wanted: 9 } })).toContain('4 of 9')
     expect(progressInWords({ ...view, depth: 'configuration' })).toContain('configuration')
   })
@@ -108,7 +108,7 @@ it('kinds that may not be listed are named in one line, others with their reason
   const source = (kind: string, error: 'denied' | 'serverFault') =>
     ({ kind, state: 'unreadable', error: { kind: error, message: 'm' } }) as const
   const sources = [source('A', 'denied'), source('B', 'serverFault'), source('C', 'denied')]
-  expect(unreadInWords({ ...view, sources })).toEqual(['You may not list A, C.', 'B: m'])
+  expect(unreadInWords({ ...view, sources })).toEqual(['No permission to list A, C.', 'B: m'])
 })
 
 it('counts are grouped by thousands', () => expect(numberText(12_345)).toBe('12,345'))

@@ -141,7 +141,7 @@ describe('cards that do not match', () => {
 it.each([
   [step({ outcome: 'denied' }), 'bad', 'denies'],
   [step({ outcome: 'denied', phase: 'authorization' }), 'bad', 'forbidden'],
-  [step({ outcome: 'called' }), 'unknown', 'answer unknown'],
+  [step({ outcome: 'called' }), 'unknown', 'response unknown'],
   [step({ outcome: 'error' }), 'warning', 'fails, ignored'],
   [step({ outcome: 'skipped', isNotReached: true }), 'idle', 'not reached'],
   [step({ outcome: 'mutated' }), 'good', 'mutates'],

@@ -62,7 +62,7 @@ describe('filters', () => {
     ['text of a policy keeps its bindings', { text: 'q create' }, [['q'], ['c']]],
     ['namespace keeps what reaches it', { namespace: 'pay' }, [['p'], ['b2']]],
     ['a state of a card', { text: 'bound' }, [['a-unbound'], []]],
-    ['a problem of a binding', { text: 'binds nothing' }, [[], ['gone']]],
+    ['a problem of a binding', { text: 'policy missing' }, [[], ['gone']]],
     ['broken', { only: 'broken' }, [[], ['gone']]],
     ['not bound', { only: 'notBound' }, [['a-unbound'], []]],
     ['nothing', { text: 'zzz' }, [[], []]],

@@ -7,7 +7,7 @@ describe('what does not compile', () => {
   it.each([
     ['foo(', eof, "It ends too early: ')' is missing."],
     ["[1, '(', ", eof, "It ends too early: ']' is missing."],
-    ['a +', eof, 'It ends too early.'],
+    ['a +', eof, 'Unexpected end of expression.'],
     ['a b', "Syntax error: extraneous input 'b'", "Syntax error: extraneous input 'b'"],
   ])('%j says in few words what is missing', (source, message, words) => {
     expect(issueInWords(message, source)).toBe(words)

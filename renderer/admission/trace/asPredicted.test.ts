@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { asPredicted } from './verdict.ts'
 
 it.each<[boolean, readonly string[], Parameters<typeof asPredicted>[1], string]>([
-  [true, [], 'allowed', ', as predicted.'],
-  [false, [], 'denied', ', as predicted.'],
-  [false, [], 'unknown', '. It was not known before; nothing else is otherwise than predicted.'],
-  [true, [], 'incomplete', '. It was not known before; nothing else is otherwise than predicted.'],
+  [true, [], 'allowed', 'This matches the prediction.'],
+  [false, [], 'denied', 'This matches the prediction.'],
+  [false, [], 'unknown', 'The result could not be predicted, but all predicted steps match.'],
+  [true, [], 'incomplete', 'The result could not be predicted, but all predicted steps match.'],
   [false, ['x'], 'allowed', '.'],
 ])('an answer is told beside its prediction (%#)', (allowed, differences, verdict, text) => {
   expect(asPredicted({ allowed, differences }, verdict)).toBe(text)

@@ -70,9 +70,9 @@ it.each<[Partial<AdmissionQuestion>, string]>([
 it.each([
   [
     'kind: [',
-    'The object does not say which kind it is: give it apiVersion and kind, or choose a kind above.',
+    'The object has no kind. Add apiVersion and kind, or select a kind above.',
   ],
-  ['apiVersion: x.io/v1\nkind: Nope\n', 'The server serves no Nope of x.io/v1.'],
+  ['apiVersion: x.io/v1\nkind: Nope\n', 'The API server does not serve Nope in x.io/v1.'],
 ])('of %j it is asked whether it can be read, and told what it lacks', (yaml, lacksKind) => {
   expect(ask({ object: text(yaml) })).toMatchObject({ type: 'question', kind: null, lacksKind })
 })

@@ -15,7 +15,7 @@ const question: TraceQuestion = {
 
 it.each<[Partial<TraceQuestion>, string, string]>([
   [{}, 'ada', 'The request to create Deployment web in namespace shop is sent as ada.'],
-  [{}, '', 'The request to create Deployment web in namespace shop is sent as the user of this context.'],
+  [{}, '', 'The request to create Deployment web in namespace shop is sent as the current user.'],
   [
     { operation: 'DELETE', object: { type: 'stored' }, name: 'old', namespace: '' },
     'ada',

@@ -74,7 +74,7 @@ it.each<[Partial<Trace>, string]>([
         }),
       ],
     },
-    'unknown limits refuses (70 > 12) unless defaults.sidecar… changes it',
+    'unknown limits denies (70 > 12) unless defaults.sidecar… changes it',
   ],
   [
     {
@@ -107,9 +107,9 @@ it.each<[Partial<Trace>, string]>([
 })
 
 it.each([
-  [true, 201, [], false, 'server: allowed'],
-  [false, 422, ['other'], false, 'server: refused · 422, not as predicted'],
-  [false, 422, ['other'], true, 'server: refused · 422, before a change'],
+  [true, 201, [], false, 'dry run: allowed'],
+  [false, 422, ['other'], false, 'server: refused · 422 (differs from prediction)'],
+  [false, 422, ['other'], true, 'server: refused · 422 (outdated)'],
 ])(
   'an answer of the server says whether it still holds: %s %s',
   (allowed, code, differences, stale, words) => {
@@ -120,5 +120,5 @@ it.each([
 it('a prediction of before the connection was lost says of when it is', () => {
   expect(staleInWords(trace({}))).toBeNull()
   const since = new Date(2026, 2, 1, 17, 3, 22).getTime()
-  expect(staleInWords(trace({ staleSince: since }))).toBe('as of 17:03:22, connection lost')
+  expect(staleInWords(trace({ staleSince: since }))).toBe('connection lost, data from 17:03:22')
 })

@@ -73,7 +73,7 @@ describe('webhooks acting on', () => {
 it('what is shown by a wildcard alone is said', () => {
   const filter = { ...noFilter, text: 'deploy' }
   expect(wildcardsInWords(shownWebhooks(webhooks, filter), filter)).toBe(
-    '1 of them by a wildcard in its rules',
+    '1 matched by a wildcard rule',
   )
   expect(wildcardsInWords(webhooks, noFilter)).toBe('')
 })
@@ -85,7 +85,7 @@ it('the figure follows the filter', () => {
 it('says what the calls may cost once a request is chosen', () => {
   const filter = { ...noFilter, resource: 'pods', operation: 'CREATE', namespace: 'pay' }
   expect(waitingInWords(shownWebhooks(webhooks, filter), filter)).toBe(
-    'create pods in pay: calls in a row may take 40 s, 34 s are allowed',
+    'create pods in pay: webhook timeouts total 40 s (limit 34 s)',
   )
   expect(waitingInWords(webhooks, noFilter)).toBe('')
 })

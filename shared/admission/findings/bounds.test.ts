@@ -38,5 +38,5 @@ it.each([
     policies: { ...sources.policies, validating: known(policy as never) },
   })
   reportBudget('findings.large', performance.now() - begun, 'ms', 2000)
-  expect(found.notes).toEqual(['spec.validations[0].expression of policy p is too long to be looked at.'])
+  expect(found.notes).toEqual(['spec.validations[0].expression of policy p is too long to analyze.'])
 })

@@ -234,7 +234,7 @@ export function serving(
       kind: 'Secret',
       ref: { resource: { group: '', version: 'v1', resource: 'secrets' }, namespace: 'acme', name: 'tls' },
     },
-    foundBy: 'Pod hook-0 mounts it.',
+    foundBy: 'Mounted by Pod hook-0.',
     faults,
   } as const satisfies ServingCertificate
 }

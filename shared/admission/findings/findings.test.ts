@@ -34,7 +34,7 @@ describe('a healthy configuration', () => {
       'an opt-in injector',
       `mutatingHook: {${pods}, objectSelector: {matchLabels: {inject: "yes"}}, ${outside('acme', 'kube-system')}}`,
     ],
-    ['a policy', boundPolicy('{}')],
+    ['policy', boundPolicy('{}')],
     [
       'a policy with a parameter',
       `policy: {paramKind: {apiVersion: example.com/v1, kind: Limit}}\n---\nbinding: {paramRef: {name: l, parameterNotFoundAction: Deny}}\n---\n{apiVersion: example.com/v1, kind: Limit, metadata: {name: l}}`,

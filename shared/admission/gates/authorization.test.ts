@@ -60,7 +60,7 @@ describe('the authorization of a request', () => {
 
   it.each([
     [
-      'in a namespace',
+      'namespaced',
       deployment(),
       'deployments.apps is forbidden: User "ada" cannot create resource "deployments" in API group "apps" in the namespace "shop"',
     ],

@@ -154,7 +154,7 @@ describe('roles and bindings', () => {
     const world = worldOf(['ClusterRoleBinding', unreadable('clusterrolebindings')])
     expect(decideByRbac(world, ask('get'))).toMatchObject({
       answer: undefined,
-      why: 'You may not list clusterrolebindings.',
+      why: 'No permission to list clusterrolebindings.',
       gaps: [{ resource: 'clusterrolebindings' }],
     })
     expect(decideByRbac(worldOf(['RoleBinding', loading]), ask('get'))).toMatchObject({

@@ -30,7 +30,7 @@ export const loading: Known = { state: 'loading' }
 export function unreadable(what: string): Known {
   return {
     state: 'unreadable',
-    error: { kind: 'denied', message: `You may not list ${what}.`, resource: what, status: 403 },
+    error: { kind: 'denied', message: `No permission to list ${what}.`, resource: what, status: 403 },
   }
 }
 

@@ -157,7 +157,7 @@ describe('the health of a webhook', () => {
       { state: 'known', certificate, source: null, foundBy: '', faults: [{ type: 'name', text: '' }] },
       null,
       'bad',
-      'wrong name',
+      'wrong DNS name',
     ],
   ] as const)('is %s', (_rule, ready, serving, counts, meaning, label) => {
     const health = webhookHealth(entryWith(ready), serving as unknown as ServingCertificate, counts, [], 1e12)

@@ -190,7 +190,7 @@ describe('equivalent versions', () => {
   it('are not known where the definition is not', () => {
     const known = { CustomResourceDefinition: { state: 'loading' } } as const
     expect(reasonOf(thingRule, thing, { known })).toBe(
-      'unknown rules: CustomResourceDefinition things.example.com is being read, whose versions count as one',
+      'unknown rules: CustomResourceDefinition things.example.com is being read, so its equivalent versions are unknown',
     )
   })
 

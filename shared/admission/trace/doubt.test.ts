@@ -89,7 +89,7 @@ describe('a policy without a binding that is known', () => {
   it.each<[string, Known, TraceStep['outcome'], RegExp]>([
     ['known', { state: 'known', items: [], staleSince: null }, 'notMatched', /No binding names it/],
     ['not read yet', { state: 'loading' }, 'unknown', /not read yet/],
-    ['not readable', { state: 'unreadable', error }, 'unknown', /bindings may not be listed/],
+    ['not loaded', { state: 'unreadable', error }, 'unknown', /bindings may not be listed/],
     [
       'known in part',
       { state: 'known', items: [], staleSince: null, partial: error },

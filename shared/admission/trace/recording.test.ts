@@ -3,7 +3,7 @@ import { recordingWorld } from './recording.ts'
 import { worldOf } from './world.fixture.ts'
 
 const pods = { group: '', version: 'v1', kind: 'Pod', namespace: 'shop', name: '' }
-const error = { kind: 'denied', message: 'You may not list pods.' } as const
+const error = { kind: 'denied', message: 'No permission to list pods.' } as const
 
 it('what is loading is wished for, once', () => {
   const { world, wishes, gaps } = recordingWorld(

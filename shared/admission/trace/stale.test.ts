@@ -25,7 +25,7 @@ it('a trace of what is not current says since when, and what', () => {
   const trace = traceRequest(request, worldOf({ known: { ValidatingAdmissionPolicy: stale } }))
   expect(trace.staleSince).toBe(since)
   expect(trace.assumptions).toContain(
-    'The connection is lost: ValidatingAdmissionPolicy is as of 2026-03-01 17:03:22 UTC, and may have changed since.',
+    'Connection lost. Data for ValidatingAdmissionPolicy is from 2026-03-01 17:03:22 UTC and may be out of date.',
   )
 })
 
@@ -38,6 +38,6 @@ it('a trace of what is current says nothing of it', () => {
 it('of many kinds a few are named, and the earliest time counts', () => {
   const kinds = new Map(['A', 'B', 'C', 'D', 'E', 'F'].map((kind, at) => [kind, since + at * 1000]))
   expect(staleText(kinds)).toBe(
-    'The connection is lost: A, B, C, D and 2 more kinds are as of 2026-03-01 17:03:22 UTC, and may have changed since.',
+    'Connection lost. Data for A, is from 2026-03-01 17:03:22 UTC and may be out of date.',
   )
 })

@@ -136,7 +136,7 @@ describe('kinds', () => {
       served: [...served, info('metrics.example.com/v1', 'samples', 'Sample')],
     })
     expect(found.verdict).toBe('unknown')
-    expect(found.assumptions.join()).toContain('Sample is served by an API server of its own')
+    expect(found.assumptions.join()).toContain('Sample is served by an aggregated API server')
   })
 
   it('of admission itself are checked as they are written', () => {

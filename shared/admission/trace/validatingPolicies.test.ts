@@ -176,7 +176,7 @@ describe('match conditions', () => {
     )
     expect(step).toMatchObject({
       outcome: 'skipped',
-      reason: 'Its match condition only-web is false.',
+      reason: 'Match condition only-web is false.',
       field: 'spec.matchConditions[0].expression',
     })
     expect(step?.expressions?.[0]?.explanation).toBe('object.metadata.labels.app ("x") == "web"')
@@ -444,7 +444,7 @@ describe('what is around a policy', () => {
   })
 
   it('policies that may not be read make the answer incomplete', () => {
-    const error = { kind: 'denied', message: 'You may not list policies.' } as const
+    const error = { kind: 'denied', message: 'No permission to list policies.' } as const
     const found = trace([], {}, { known: { ValidatingAdmissionPolicy: { state: 'unreadable', error } } })
     expect([found.verdict, found.gaps]).toEqual(['incomplete', [error]])
   })

@@ -246,7 +246,7 @@ describe('a webhook whose answer is not known', () => {
       failurePolicy: 'Fail',
       timeoutSeconds: 10,
     })
-    expect(step?.branches?.map(each => each.when)).toEqual(['it allows', 'it denies', 'it cannot be reached'])
+    expect(step?.branches?.map(each => each.when)).toEqual(['the webhook allows the request', 'the webhook denies the request', 'the webhook is unreachable'])
   })
 
   it('ends the request with 504 where it and those before it take more time than a request has', () => {

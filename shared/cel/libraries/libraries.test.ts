@@ -72,7 +72,7 @@ describe('the functions of Kubernetes', () => {
       const { result } = newest
         .compile(expression)
         .evaluate({ activation: { resolve: () => undefined }, costLimit: Number.POSITIVE_INFINITY })
-      expect((result as CelError).message).toBe('there are too many values to compare')
+      expect((result as CelError).message).toBe('too many values to compare')
     }
     reportBudget('cel.many-values', performance.now() - started, 'ms', 5000)
   })

@@ -30,7 +30,7 @@ describe('ServiceAccount', () => {
       volumes: [{ name: 'kube-api-access-xxxxx', projected: { defaultMode: 420 } }],
     })
     expect(result.assumptions).toEqual([
-      'The volume of the token is named kube-api-access-xxxxx: the server draws the last letters.',
+      'The token volume is shown as kube-api-access-xxxxx. The API server generates the suffix.',
     ])
   })
 
