@@ -74,7 +74,7 @@ describe('gatehouse findings', () => {
     const ended = await run('--snapshot', file, ...args)
     expect([ended.code, ended.stderr.includes('not read: ')]).toEqual([code, true])
     expect(ended.stdout.includes('[expression-invalid]')).toBe(file === dump)
-    expect(ended.stdout).toMatch(/^(?:No|\d+) findings? in what could be read/)
+    expect(ended.stdout).toMatch(/^(?:No|\d+) findings? \(incomplete\)/)
   })
 
   it('prints JSON with a version, and gaps apart from findings', async () => {

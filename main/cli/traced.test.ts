@@ -123,29 +123,27 @@ it('a refusal that something before may prevent is told with it', () => {
     }),
   ])
   const text = traceText({ ...open, trace: { ...open.trace, verdict: 'unknown', status: null } }, false)
-  expect(text).toContain('Unknown: few refuses it (7 > 5) unless w.x changes it.')
+  expect(text).toContain('Unknown: few denies the request (7 > 5) unless w.x changes the object.')
   expect(text).toContain('?  may deny')
 })
 
-it('authorization is told with its verb, in text and in JSON', () => {
-  const access = { user: 'me', action: 'create deployments.apps in namespace shop' }
-  const reason = 'me create deployments.apps in namespace shop: A review of the server allows it.'
-  const allowed = step({ phase: 'authorization', outcome: 'passed', access, reason })
-  const said = 'me may create deployments.apps in namespace shop: A review of the server allows it.'
-  expect(traceText(traced([allowed]), false)).toContain(said)
-  expect(traceJson([traced([allowed])])).toMatchObject({ steps: [{ reason: said }] })
-  const denied = step({ phase: 'authorization', outcome: 'denied', access, reason })
-  expect(traceText(traced([denied]), false)).toContain('me may not create deployments.apps')
+it('prints the authorization reason unchanged in text and JSON', () => {
+  const reason = 'me can create deployments.apps in namespace shop. Allowed by an access review.'
+  const allowed = step({ phase: 'authorization', outcome: 'passed', access: { user: 'me' }, reason })
+  expect(traceText(traced([allowed]), false)).toContain(reason)
+  expect(traceJson([traced([allowed])])).toMatchObject({ steps: [{ reason }] })
 })
 
 it.each([
-  ['as predicted', 'denied', [], 'The server agrees with what was predicted.'],
-  ['where it was open', 'unknown', [], 'Nothing turned out otherwise than predicted'],
+  ['as predicted', 'denied', [], 'The dry run matches the prediction.'],
+  ['where it was open', 'unknown', [], 'the dry run matches all predicted steps'],
   ['otherwise', 'denied', ['other words'], 'Differences from the prediction\n    other words'],
 ] as const)('a dry run that went %s says so', (_how, predicted, differences, said) => {
   const one = traced([step({})])
   const check = { allowed: false, code: 422, reason: 'Invalid', message: 'no', warnings: [], took: 1 }
   const text = traceText({ ...one, predicted, check: { ...check, differences, trace: one.trace } }, false)
   expect(text).toContain(said)
-  expect(text.includes('The server agrees')).toBe(predicted === 'denied' && differences.length === 0)
+  expect(text.includes('The dry run matches the prediction')).toBe(
+    predicted === 'denied' && differences.length === 0,
+  )
 })

@@ -83,7 +83,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
   it.each([
     [
       'cert-manager/webhooks.yaml',
-      { certificate: { label: 'awaits cert-manager' }, webhook: { timeoutSeconds: { value: 30 } } },
+      { certificate: { label: 'waiting for cert-manager' }, webhook: { timeoutSeconds: { value: 30 } } },
     ],
     ['istio/external-controlplane-missing-urls.yaml', { webhook: { client: { type: 'neither' } } }],
     [
@@ -130,7 +130,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
         .flatMap(readWebhooks)
         .map(each => rulesInWords(each.rules))
     expect(words('cert-manager/webhooks.yaml').join('|')).toContain('everything in')
-    expect(words('gatekeeper/webhooks.yaml').join('|')).toContain('everything but subresources')
+    expect(words('gatekeeper/webhooks.yaml').join('|')).toContain('all resources (no subresources)')
   })
 
   it('keep two configurations of one name but different kinds apart', () => {

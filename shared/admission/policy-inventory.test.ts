@@ -97,7 +97,7 @@ describe('reach', () => {
     expect(bindings[0]?.reach).toMatchObject({
       namespaces: ['pay'],
       everyNamespace: false,
-      where: 'namespaces team ∈ shop, pay, of those namespaces team ∈ pay, x',
+      where: 'namespaces team in (shop, pay), limited to namespaces team in (pay, x)',
       today: '1 namespace',
     })
     expect(bindings[1]?.reach?.namespaces).toEqual(['pay', 'shop'])
@@ -140,7 +140,7 @@ describe('reach', () => {
       bound: [binding('a', 'p')],
       namespaces: denied,
     })
-    expect(bindings[0]?.reach?.today).toBe('namespaces may not be read')
+    expect(bindings[0]?.reach?.today).toBe('namespaces unknown')
     expect(namespaces).toBeNull()
   })
 })
@@ -156,9 +156,9 @@ describe('parameters', () => {
   }
 
   it.each([
-    ['Deny and Fail', {}, {}, 'bad', 'refused, regardless of validationActions'],
+    ['Deny and Fail', {}, {}, 'bad', 'denied, regardless of validationActions'],
     ['Deny and Ignore', { failurePolicy: 'Ignore' }, {}, 'warning', 'skipped'],
-    ['Allow and Fail', {}, { parameterNotFoundAction: 'Allow' }, 'warning', 'passes without a word'],
+    ['Allow and Fail', {}, { parameterNotFoundAction: 'Allow' }, 'warning', 'allowed unchecked'],
   ])('missing under %s', (_name, spec, ref, severity, words) => {
     const { entry, targets } = one(spec, { name: 'limits', namespace: 'shop', ...ref })
     expect(entry?.problems[0]).toMatchObject({ code: 'parameterMissing', severity })

@@ -42,7 +42,7 @@ describe('expressions made to do harm end in time, with an answer', () => {
     [
       'lists that double',
       nested(40, inside => `[${inside}].map(l, l + l)[0]`, '[1,2,3]'),
-      'is not made here',
+      'exceeds the Gatehouse limit',
     ],
     [
       'texts that double',

@@ -16,13 +16,7 @@ it.each<[string, readonly string[] | null, readonly KubeObject[] | null, readonl
   ['all policies, even where there are none', null, null, [known(), { state: 'notServed' }], null],
   ['a policy that is there', ['limits'], null, [known(limits)], null],
   ['a policy of the draft', ['new'], [policy('new')], [known(limits)], null],
-  [
-    'policies that are not there',
-    ['limits', 'a', 'b'],
-    null,
-    [known(limits)],
-    'No policy is called “a”, “b”.',
-  ],
+  ['policies that are not there', ['limits', 'a', 'b'], null, [known(limits)], 'Policy not found: “a”, “b”.'],
   ['a policy where not all may be read', ['a'], null, [known(limits), unread], null],
   ['a policy where not all are read yet', ['a'], null, [known(limits), { state: 'loading' }], null],
   [
@@ -30,7 +24,7 @@ it.each<[string, readonly string[] | null, readonly KubeObject[] | null, readonl
     null,
     [object('apps/v1', 'Deployment', 'x')],
     [known(limits)],
-    'There is no policy,',
+    'The draft contains no policy,',
   ],
   [
     'a draft of something else beside a policy',
@@ -45,7 +39,7 @@ it.each<[string, readonly string[] | null, readonly KubeObject[] | null, readonl
     null,
     [object('rules/v2', 'Limit', 'x')],
     [known(limits)],
-    'There is no policy,',
+    'The draft contains no policy,',
   ],
   ['a draft of what may be a parameter', null, [object('rules/v2', 'Limit', 'x')], [unread], null],
   ['a draft of a namespace', null, [object('v1', 'Namespace', 'x')], [known()], null],
@@ -72,6 +66,6 @@ it('a namespace is missing where the server says so, not where it may not be rea
   } as unknown as ApiClient
   const missing = await missingNamespaces(api, ['there', 'secret', 'nope'], new AbortController().signal)
   expect(missing).toEqual(['nope'])
-  expect(() => refuseNamespaces(missing)).toThrow('No namespace is called “nope”.')
+  expect(() => refuseNamespaces(missing)).toThrow('Namespace not found: “nope”.')
   expect(() => refuseNamespaces([])).not.toThrow()
 })

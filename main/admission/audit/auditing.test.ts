@@ -177,7 +177,7 @@ it.each([
     reportBudget('audit.cancel', took, 'ms', 8000)
     for (const format of ['csv', 'json', 'sarif'] as const) {
       const { text } = await auditing.file(format, none)
-      expect(text).toContain(`it ended after ${done.toLocaleString('en-US')} of 20,000 objects.`)
+      expect(text).toContain(`it stopped after ${done.toLocaleString('en-US')} of 20,000 objects.`)
       expect(text.split('ValidatingAdmissionPolicy').length).toBeGreaterThan(done)
     }
     expect((await auditing.file('sarif', none)).text).toContain('"executionSuccessful": false')

@@ -60,7 +60,7 @@ it('the chain is read under the name that is called, trusted or not, and nothing
 it('a server without TLS is told', async () => {
   const target = await plain(socket => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'))
   await expect(presentedChain(streamTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
-    body: { kind: 'unreachable', message: expect.stringMatching(/^There was no TLS handshake: /) },
+    body: { kind: 'unreachable', message: expect.stringMatching(/^The TLS handshake failed: /) },
   })
 })
 

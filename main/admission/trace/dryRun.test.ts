@@ -42,7 +42,7 @@ const signal = new AbortController().signal
 it('a patch is not asked: what it results in is no patch', async () => {
   const { api, asked } = client(() => ({}))
   const patch = request({ operation: 'UPDATE', verb: 'patch' })
-  await expect(dryRun(api, patch, null, signal)).rejects.toThrow(/patch itself/)
+  await expect(dryRun(api, patch, null, signal)).rejects.toThrow(/Cannot dry-run a patch/)
   expect(asked).toEqual([])
 })
 
@@ -119,7 +119,7 @@ it.each([
       status: 403,
       message: 'users "v" is forbidden: User "u" cannot impersonate resource "users"',
     },
-    /You may not act as v/,
+    /No permission to impersonate v/,
   ],
 ] as const)('is no answer of admission: %s', async (_name, body, expected) => {
   const { api } = client(() => {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import type { Trace, TraceStep } from '../../../shared/admission/index.ts'
-import { onlyACall } from '../../../shared/admission/trace/index.ts'
 import { whoRefused, whoWarned } from './attribution.ts'
 import type { Observation } from './dryRun.ts'
 import { observe } from './observe.ts'
@@ -127,7 +126,7 @@ it('of several webhooks none is blamed for a change', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } }
   const { trace: next } = observe(trace([hook('one'), hook('two')]), seen({ object }))
   expect(next.steps.map(({ outcome }) => outcome)).toEqual(['passed', 'passed'])
-  expect(next.steps[1]?.reason).toMatch(/One or several of one, two changed data\.a/)
+  expect(next.steps[1]?.reason).toMatch(/At least one of one, two changed data\.a/)
   expect(next.steps[1]?.change?.among).toEqual(['one', 'two'])
 })
 
@@ -175,7 +174,7 @@ it.each([
     { verdict: 'denied' as const },
     step({ outcome: 'denied' }),
     refused('violates PodSecurity "x"'),
-    /PodSecurity refuses it, and .* was predicted/,
+    /Denied by PodSecurity, but the prediction was /,
   ],
   [
     'it was to be allowed',
@@ -189,10 +188,10 @@ it.each([
     { verdict: 'denied' as const },
     step({ outcome: 'denied' }),
     seen(),
-    /predicted to be refused/,
+    /a denial was predicted/,
   ],
-  ['the server does not warn', { warnings: ['w'] }, step({}), seen(), /does not warn: w/],
-  ['the server warns', {}, step({}), seen({ warnings: ['new'] }), /not predicted: new/],
+  ['the server does not warn', { warnings: ['w'] }, step({}), seen(), /Predicted warning not returned: w/],
+  ['the server warns', {}, step({}), seen({ warnings: ['new'] }), /Unexpected warning: new/],
 ])('differences are told: %s', (_name, over, only, observation, expected) => {
   const { differences } = observe(trace([only], over), observation)
   expect(differences.join(' ')).toMatch(expected)
@@ -209,18 +208,20 @@ it('a warning of a policy is put to its step', () => {
 })
 
 it('an observed webhook is told without what only a call could tell', () => {
-  const reason = `rules[0] must be pods, not called. ${onlyACall}.`
-  const [one] = observe(trace([{ ...hook('one'), reason }], { verdict: 'unknown' }), seen()).trace.steps
-  expect(one?.reason).toBe(
-    'It let the request pass: the server allows it. rules[0] must be pods, not called.',
-  )
+  const matchReason = 'Matches rules[0] (pods).'
+  const reason = `${matchReason} Run a dry run to see the response.`
+  const [one] = observe(trace([{ ...hook('one'), reason, matchReason }], { verdict: 'unknown' }), seen())
+    .trace.steps
+  expect(one?.reason).toBe('Passed. The API server allowed the request. Matches rules[0] (pods).')
 })
 
 it('a webhook whose failure is ignored let the request pass or could not be called', () => {
   const open = { ...hook('one'), failurePolicy: 'Ignore' }
-  expect(observe(trace([open]), seen()).trace.steps[0]?.reason).toMatch(/, or could not be called/)
+  expect(observe(trace([open]), seen()).trace.steps[0]?.reason).toMatch(
+    /, or the call failed and was ignored/,
+  )
   const unknown = step({ outcome: 'unknown', certainty: 'unknown' })
-  expect(observe(trace([unknown]), seen()).trace.steps[0]?.reason).toMatch(/or does not apply to it/)
+  expect(observe(trace([unknown]), seen()).trace.steps[0]?.reason).toMatch(/Passed or did not match/)
 })
 
 it('an error that its failure policy ignores is not left open', () => {
@@ -228,7 +229,7 @@ it('an error that its failure policy ignores is not left open', () => {
   expect(observe(trace([failing]), seen()).trace.steps[0]).toMatchObject({
     outcome: 'error',
     certainty: 'observed',
-    reason: 'It let the request pass: the server allows it. It cannot be evaluated.',
+    reason: 'It cannot be evaluated. The API server allowed the request.',
   })
 })
 

@@ -73,13 +73,13 @@ it.each([
 ])('no dry run is sent to a server %s', async (_what, documents) => {
   const { api } = client(documents)
   await expect(refuseUnlessTaken(api, 'POST', things, signal)).rejects.toMatchObject({
-    body: { reason: 'NoDryRun', message: expect.stringContaining('could really write') },
+    body: { reason: 'NoDryRun', message: expect.stringContaining('could make a real change') },
   })
 })
 
 it('a document that must not be read says nothing, and one that is away is an error', async () => {
   await expect(refuseUnlessTaken(client({}, 'denied').api, 'POST', things, signal)).rejects.toThrow(
-    /really write/,
+    /could make a real change/,
   )
   await expect(refuseUnlessTaken(client({}, 'unreachable').api, 'POST', things, signal)).rejects.toThrow(
     /no such document/,

@@ -64,18 +64,18 @@ const totals = (part: Partial<AuditTotals>): AuditTotals => ({
 it.each([
   [{}, false, 'No violations found.'],
   [{ findings: 3, byEffect: { warned: 3 } }, false, 'No objects would be denied.'],
-  [{ findings: 3, byEffect: { denied: 1, warned: 2 } }, false, '1 request would be refused or fail.'],
+  [{ findings: 3, byEffect: { denied: 1, warned: 2 } }, false, '1 request would be denied or fail.'],
   [
     { findings: 1200, byEffect: { denied: 1100, error: 100 } },
     false,
-    '1,200 requests would be refused or fail.',
+    '1,200 requests would be denied or fail.',
   ],
   [{ findings: 3, byChange: { same: 3 } }, true, 'The draft has no effect on existing objects.'],
-  [{ findings: 3, byChange: { new: 2, gone: 1 } }, true, 'With the draft: 2 new, 1 gone.'],
+  [{ findings: 3, byChange: { new: 2, gone: 1 } }, true, 'With the draft: 2 new, 1 resolved.'],
   [
     { findings: 3, byChange: { new: 2 }, newByEffect: { denied: 1 } },
     true,
-    'With the draft: 2 new, 1 of them refused or failing.',
+    'With the draft: 2 new (1 denied or failed).',
   ],
 ] as const)('of %j (trial: %s) is told “%s”', (part, isTrial, text) => {
   expect(outcomeText(totals(part), isTrial)).toBe(text)
@@ -83,12 +83,12 @@ it.each([
 
 it.each([
   [{}, 0, []],
-  [{}, 2, ['2 more groups with fewer objects are left out here; a saved file tells their findings.']],
+  [{}, 2, ['2 smaller groups not shown. Save the results to see them.']],
   [
     { findings: 250_000, omitted: 50_000, ungrouped: 7 },
     0,
     [
-      '7 findings more are unlike all these, and are counted in no group.',
+      '7 more results could not be grouped because there are too many groups.',
       'Files hold the first 200,000 findings; 50,000 more are counted and no more.',
     ],
   ],

@@ -65,7 +65,7 @@ describe('findings', () => {
   it.each([
     [{}, ['a', 'b', 'c']],
     [{ severity: 'high' as const }, ['a', 'c']],
-    [{ text: 'IMAGES  exist' }, ['b', 'c']],
+    [{ text: 'IMAGES  found' }, ['b', 'c']],
     [{ text: 'images nothing' }, []],
     [{ engine: 'kyverno' }, ['a']],
     [{ engine: 'gone' }, []],
@@ -92,7 +92,7 @@ describe('findings', () => {
     expect(lookedAtInWords({ ...view, depth: 'configuration' })).toBe('')
     const denied = { state: 'unreadable', error: { kind: 'denied', message: 'You may not.' } } as const
     const text = lookedAtInWords({ ...view, measures: denied, readsSecrets: true })
-    expect(text).toMatch(/last hour and serving certificates\. Not the measures: You may not\.$/)
+    expect(text).toMatch(/last hour and serving certificates\. Metrics unavailable: You may not\.$/)
   })
 })
 

@@ -60,25 +60,25 @@ describe('a policy in two contexts', () => {
       'fails open in one',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
       member('b', [policy({ name: 'p', failurePolicy: 'Ignore' })], bound(['Deny'])),
-      [['reference'], ['different', 'Ignore here, Fail there']],
+      [['reference'], ['different', 'Ignore (reference: Fail)']],
     ],
     [
       'denies in one and warns in the other',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
       member('b', [policy({ name: 'p' })], bound(['Warn'])),
-      [['reference'], ['different', 'Warn here, Deny there']],
+      [['reference'], ['different', 'Warn (reference: Deny)']],
     ],
     [
       'is not bound in one',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
       member('b', [policy({ name: 'p' })]),
-      [['reference'], ['different', 'not bound here', 'nothing here, Deny there']],
+      [['reference'], ['different', 'not bound', 'none (reference: Deny)']],
     ],
     [
       'has another expression and version',
       member('a', [policy({ name: 'p' })], bound(['Deny'])),
       member('b', [policy({ name: 'p', expression: 'false', apiVersion: 'v1beta1' })], bound(['Deny'])),
-      [['reference'], ['different', 'v1beta1 here, v1 there', 'other expressions']],
+      [['reference'], ['different', 'v1beta1 (reference: v1)', 'different expressions']],
     ],
     ['is absent in one', member('a', [policy({ name: 'p' })]), member('b', []), [['reference'], ['absent']]],
     [
@@ -101,7 +101,7 @@ describe('a policy in two contexts', () => {
         member('a', [policy({ name: 'p' })], bound(['Deny'])),
         member('b', [policy({ name: 'p' })], null),
       ) ?? []
-    expect(cell).toContain('bindings not readable here')
+    expect(cell).toContain('bindings unknown')
     expect(cell?.join()).not.toContain('not bound')
   })
 })

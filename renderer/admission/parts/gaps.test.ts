@@ -20,7 +20,7 @@ it('says verb, resource and scope of what may not be read once, that of one grou
     { kind: 'unreachable', message: 'The server is shutting down.' },
   ] as const
   expect(gapLines(gaps)).toEqual([
-    'list mutatingadmissionpolicies and mutatingadmissionpolicybindings of admissionregistration.k8s.io, cluster scope',
+    'list mutatingadmissionpolicies and mutatingadmissionpolicybindings in API group admissionregistration.k8s.io, cluster scope',
     'get pods, namespace shop',
     'The server is shutting down.',
   ])

@@ -84,13 +84,13 @@ describe('stations', () => {
       [
         'mutatingWebhook',
         'unknown',
-        ['list mutatingwebhookconfigurations of admissionregistration.k8s.io, cluster scope'],
+        ['list mutatingwebhookconfigurations in API group admissionregistration.k8s.io, cluster scope'],
       ],
       ['schema', 'idle', []],
       [
         'validatingPolicy',
         'unknown',
-        ['list validatingadmissionpolicies of admissionregistration.k8s.io, cluster scope'],
+        ['list validatingadmissionpolicies in API group admissionregistration.k8s.io, cluster scope'],
       ],
       ['validatingWebhook', 'idle', []],
     ])

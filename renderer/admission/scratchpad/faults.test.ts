@@ -5,8 +5,8 @@ const eof = "Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', NU
 
 describe('what does not compile', () => {
   it.each([
-    ['foo(', eof, "It ends too early: ')' is missing."],
-    ["[1, '(', ", eof, "It ends too early: ']' is missing."],
+    ['foo(', eof, "Unexpected end of expression: missing ')'."],
+    ["[1, '(', ", eof, "Unexpected end of expression: missing ']'."],
     ['a +', eof, 'Unexpected end of expression.'],
     ['a b', "Syntax error: extraneous input 'b'", "Syntax error: extraneous input 'b'"],
   ])('%j says in few words what is missing', (source, message, words) => {
@@ -19,7 +19,7 @@ describe('what fails', () => {
   const nothing = { source: 'x', parts: [] }
 
   it.each([
-    ['replicaz', 'no such key: replicaz – replicas?'],
+    ['replicaz', 'no such key: replicaz. Did you mean replicas?'],
     ['template', 'no such key: template'],
   ])('names the field that is meant by %s, where one is near', (key, words) => {
     expect(failureInWords(`no such key: ${key}`, nothing, schema)).toBe(words)

@@ -6,7 +6,7 @@ it.each<[boolean, readonly string[], Parameters<typeof asPredicted>[1], string]>
   [false, [], 'denied', 'This matches the prediction.'],
   [false, [], 'unknown', 'The result could not be predicted, but all predicted steps match.'],
   [true, [], 'incomplete', 'The result could not be predicted, but all predicted steps match.'],
-  [false, ['x'], 'allowed', '.'],
+  [false, ['x'], 'allowed', ''],
 ])('an answer is told beside its prediction (%#)', (allowed, differences, verdict, text) => {
   expect(asPredicted({ allowed, differences }, verdict)).toBe(text)
 })

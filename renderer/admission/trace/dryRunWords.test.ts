@@ -29,5 +29,5 @@ it.each<[Partial<TraceQuestion>, string, string]>([
 ])('a dry run is told in words before it is sent: %o as %s', (part, me, words) => {
   const lines = dryRunInWords({ ...question, ...part }, { kind: 'Deployment', me })
   expect(lines[0]).toBe(words)
-  expect(lines.join(' ')).toMatch(/webhooks of the cluster .* called.*stores nothing/)
+  expect(lines.join(' ')).toMatch(/Matching webhooks are called.*stores nothing/)
 })

@@ -17,6 +17,6 @@ it('a text that cannot be read is told with its line before its kind is', () => 
 })
 
 it('a kind that is not served is told by its own name', () => {
-  const told = invalid('The object is x.io/v1 Nope, but the request is for v1 Pod.', 1)
+  const told = { ...invalid('The object is x.io/v1 Nope, but the request is for v1 Pod.', 1), field: 'kind' }
   expect(invalidInWords(asked, told)).toBe('The API server does not serve Nope in x.io/v1.')
 })

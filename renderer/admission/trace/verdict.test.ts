@@ -33,10 +33,7 @@ it.each<[Partial<Trace>, string]>([
   [{ warnings: ['a', 'b'] }, 'good allowed with 2 warnings'],
   [{ verdict: 'denied', status, steps: [step({ outcome: 'denied' })] }, 'bad denied by limits · 422'],
   [{ verdict: 'denied', steps: [webhook('w.x', { outcome: 'denied', status })] }, 'bad denied by w.x · 422'],
-  [
-    { verdict: 'denied', status, steps: [step({ phase: 'schema', outcome: 'denied' })] },
-    'bad not valid · 422',
-  ],
+  [{ verdict: 'denied', status, steps: [step({ phase: 'schema', outcome: 'denied' })] }, 'bad invalid · 422'],
   [
     {
       verdict: 'denied',
@@ -53,7 +50,7 @@ it.each<[Partial<Trace>, string]>([
     { verdict: 'unknown', steps: [webhook('a'), step({ outcome: 'unknown' })] },
     'unknown depends on 2 unknown steps',
   ],
-  [{ verdict: 'unknown', steps: [webhook('a', { isNotReached: true })] }, 'unknown cannot be known'],
+  [{ verdict: 'unknown', steps: [webhook('a', { isNotReached: true })] }, 'unknown unknown'],
   [
     {
       verdict: 'unknown',
@@ -74,14 +71,14 @@ it.each<[Partial<Trace>, string]>([
         }),
       ],
     },
-    'unknown limits denies (70 > 12) unless defaults.sidecar… changes it',
+    'unknown limits denies (70 > 12) unless defaults.sidecar… changes the object',
   ],
   [
     {
       verdict: 'unknown',
       steps: [webhook('a'), webhook('b'), step({ outcome: 'denied', certainty: 'unknown' })],
     },
-    'unknown limits refuses unless an earlier webhook (of 2) changes the object',
+    'unknown limits denies unless one of 2 earlier steps changes the object',
   ],
   [
     { verdict: 'unknown', steps: [step({ outcome: 'denied', certainty: 'unknown' })] },
@@ -99,7 +96,7 @@ it.each<[Partial<Trace>, string]>([
   ],
   [
     { verdict: 'incomplete', gaps: [{ kind: 'denied', message: '' }] },
-    'unknown incomplete: 1 thing not readable',
+    'unknown incomplete: 1 resource not loaded',
   ],
 ])('the end %# is told', (part, text) => {
   const verdict = verdictInWords(trace(part))
@@ -108,8 +105,8 @@ it.each<[Partial<Trace>, string]>([
 
 it.each([
   [true, 201, [], false, 'dry run: allowed'],
-  [false, 422, ['other'], false, 'server: refused · 422 (differs from prediction)'],
-  [false, 422, ['other'], true, 'server: refused · 422 (outdated)'],
+  [false, 422, ['other'], false, 'dry run: denied · 422 (differs from prediction)'],
+  [false, 422, ['other'], true, 'dry run: denied · 422 (outdated)'],
 ])(
   'an answer of the server says whether it still holds: %s %s',
   (allowed, code, differences, stale, words) => {

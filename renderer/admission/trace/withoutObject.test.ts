@@ -8,9 +8,14 @@ const gap = {
 }
 
 it.each([
-  ['a delete names the stored object', [], true, /stored as oldObject/],
-  ['nothing changes an object where all was read', [], false, /Nothing on the way may change one/],
-  ['what may not be read may change it', [gap], false, /Not all that may change one may be read/],
+  ['a delete names the stored object', [], true, /existing object as oldObject/],
+  ['nothing changes an object where all was read', [], false, /No step can change objects of this kind/],
+  [
+    'what may not be read may change it',
+    [gap],
+    false,
+    /Some mutating policies or webhooks could not be loaded/,
+  ],
 ] as const)('%s', (_, gaps, isDelete, words) => {
   expect(withoutObject({ steps: [], gaps }, isDelete)).toMatch(words)
 })

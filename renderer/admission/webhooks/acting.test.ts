@@ -72,9 +72,7 @@ describe('webhooks acting on', () => {
 
 it('what is shown by a wildcard alone is said', () => {
   const filter = { ...noFilter, text: 'deploy' }
-  expect(wildcardsInWords(shownWebhooks(webhooks, filter), filter)).toBe(
-    '1 matched by a wildcard rule',
-  )
+  expect(wildcardsInWords(shownWebhooks(webhooks, filter), filter)).toBe('1 matched by a wildcard rule')
   expect(wildcardsInWords(webhooks, noFilter)).toBe('')
 })
 
@@ -91,15 +89,15 @@ it('says what the calls may cost once a request is chosen', () => {
 })
 
 it.each([
-  [{ resource: 'pods', namespace: 'none' }, 'No webhook acts on what is chosen above.'],
-  [{ text: ' zzz ' }, 'No webhook has “zzz” in its name, its rules, its address or its problems.'],
+  [{ resource: 'pods', namespace: 'none' }, 'No webhook matches the selected filters.'],
+  [{ text: ' zzz ' }, 'No webhook has “zzz” in its name, rules, address or problems.'],
   [
     { resource: 'pods', text: 'scale' },
-    'No webhook of those that act on what is chosen above has “scale” in its name, its rules, its address or its problems.',
+    'No webhook that matches the selected filters has “scale” in its name, rules, address or problems.',
   ],
   [
     { resource: 'pods', namespace: 'none', text: 'zzz' },
-    'No webhook acts on what is chosen above, and “zzz” is asked for too.',
+    'No webhook matches the selected filters and “zzz”.',
   ],
 ])('says why none is shown: %j', (over, words) => {
   expect(nothingInWords(webhooks, { ...noFilter, ...over })).toBe(words)

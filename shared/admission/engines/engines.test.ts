@@ -36,7 +36,7 @@ it.each([
   [
     named('x', {}, { clientConfig: { service: { namespace: 'i', name: 'istiod-canary' } } }),
     'istio',
-    'service istiod-canary',
+    'Service istiod-canary',
   ],
   [named('x', {}, { name: 'webhook.cert-manager.io' }), 'cert-manager', 'webhook webhook.cert-manager.io'],
   [
@@ -53,7 +53,7 @@ it.each([
   [
     named('x', { ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }] }),
     'kyverno',
-    'owner of kyverno.io',
+    'owns API group kyverno.io',
   ],
 ])('a configuration is recognised by its most particular sign', (object, id, by) => {
   expect(engines([object]).map(each => [each.id, each.recognisedBy])).toEqual([[id, by]])

@@ -10,7 +10,7 @@ if (configMaps === undefined) throw new Error('no ConfigMaps')
 
 function tried(spec: string, objects: readonly object[], cancelled = false) {
   const [object] = objectsOf(`policy: ${spec}`)
-  if (object === undefined) throw new Error('The binding has no policyName.')
+  if (object === undefined) throw new Error('no policy')
   const policy = readPolicy(object)
   const at = (field: string) => ({
     kind: 'ValidatingAdmissionPolicy',

@@ -104,8 +104,8 @@ describe('the authorization of a request', () => {
   it('is not known where nobody says who asks, unless a review answers', () => {
     const request = deployment({ user: { username: '', groups: ['system:authenticated'] } })
     const step = authorizationStep(request, worldOf())
-    expect(step).toMatchObject({ outcome: 'unknown', certainty: 'unknown', access: { user: 'who asks' } })
-    expect(step.reason).toMatch(/does not say who asks/)
+    expect(step).toMatchObject({ outcome: 'unknown', certainty: 'unknown', access: { user: 'current user' } })
+    expect(step.reason).toMatch(/did not identify the user/)
     expect(authorizationStep(request, answering('allow', ''))).toMatchObject({ outcome: 'passed' })
   })
 

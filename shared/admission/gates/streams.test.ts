@@ -22,11 +22,18 @@ const world = (minor: number, rights: readonly string[]): World => ({
 })
 
 it.each([
-  ['get', 36, ['get', 'create'], null, 'get and, since 1.35, for create as well', 'the user has that right'],
-  ['get', 36, ['get'], 'create', 'create as well', 'the user does not have that right'],
-  ['get', 36, ['create'], 'get', 'falls back', 'the user has that right'],
-  ['get', 34, ['get'], null, 'asks for get.', 'the user does not have that right'],
-  ['create', 30, ['create'], null, 'as kubectl did before 1.31', 'needs get: the user does not have'],
+  [
+    'get',
+    36,
+    ['get', 'create'],
+    null,
+    'the get verb and, since 1.35, also create',
+    'The user has create permission',
+  ],
+  ['get', 36, ['get'], 'create', 'also create', 'does not have create permission'],
+  ['get', 36, ['create'], 'get', 'fallback', 'The user has create permission'],
+  ['get', 34, ['get'], null, 'requires the get verb.', 'does not have create permission'],
+  ['create', 30, ['create'], null, 'as in kubectl before 1.31', 'need the get verb. The user does not have'],
 ])(
   'a stream opened by %s at 1.%i with %j is refused for want of %s',
   (verb, minor, rights, lacks, ...said) => {

@@ -95,35 +95,35 @@ describe('rules', () => {
   })
 
   it.each([
-    [apps('pods'), {}, 'notMatched rules[0].apiGroups: apps does not include group ""'],
+    [apps('pods'), {}, 'notMatched rules[0].apiGroups (apps) does not include group "".'],
     [
       { rules: [rule({ resources: ['secrets'] })] },
       {},
-      'notMatched rules[0].resources: secrets does not include configmaps',
+      'notMatched rules[0].resources (secrets) does not include configmaps.',
     ],
     [
       { rules: [rule({ operations: ['UPDATE'] })] },
       {},
-      'notMatched rules[0].operations: UPDATE does not include CREATE',
+      'notMatched rules[0].operations (UPDATE) does not include CREATE.',
     ],
     [
       { rules: [rule({ apiVersions: ['v2'] })] },
       {},
-      'notMatched rules[0].apiVersions: v2 does not include v1',
+      'notMatched rules[0].apiVersions (v2) does not include v1.',
     ],
     [
       { rules: [rule({ scope: 'Cluster' })] },
       {},
-      'notMatched rules[0].scope: Cluster does not include configmaps of namespace shop',
+      'notMatched rules[0].scope (Cluster) does not include configmaps in namespace shop.',
     ],
-    [{ rules: [] }, {}, 'notMatched rules: there are none'],
+    [{ rules: [] }, {}, 'notMatched No rules are defined.'],
   ] as const)('the part of %j that does not fit is named', (hook, request, reason) => {
     expect(reasonOf(hook, request)).toBe(reason)
   })
 
   it('the rule that comes nearest is the one that is told', () => {
     const rules = [rule({ apiGroups: ['apps'] }), rule({ operations: ['DELETE'] })]
-    expect(reasonOf({ rules })).toBe('notMatched rules[1].operations: DELETE does not include CREATE')
+    expect(reasonOf({ rules })).toBe('notMatched rules[1].operations (DELETE) does not include CREATE.')
   })
 })
 
@@ -190,7 +190,7 @@ describe('equivalent versions', () => {
   it('are not known where the definition is not', () => {
     const known = { CustomResourceDefinition: { state: 'loading' } } as const
     expect(reasonOf(thingRule, thing, { known })).toBe(
-      'unknown rules: CustomResourceDefinition things.example.com is being read, so its equivalent versions are unknown',
+      'unknown Cannot evaluate rules: CRD things.example.com is still loading, so its equivalent versions are unknown.',
     )
   })
 
@@ -212,7 +212,7 @@ const teamSelector = (team: string): object => ({ namespaceSelector: { matchLabe
 describe('namespace selectors', () => {
   it('name what is not on the namespace', () => {
     expect(reasonOf(teamSelector('db'))).toBe(
-      'notMatched namespaceSelector: team=db is not on namespace shop',
+      'notMatched namespaceSelector (team=db) does not match namespace shop.',
     )
     expect(match(teamSelector('web')).type).toBe('matched')
   })
@@ -283,7 +283,7 @@ describe('namespace selectors', () => {
   it('are not known while the namespace is not', () => {
     const known = { Namespace: { state: 'loading' } } as const
     expect(reasonOf(teamSelector('web'), {}, { known })).toBe(
-      'unknown namespaceSelector: namespace shop is being read',
+      'unknown Cannot evaluate namespaceSelector: namespace shop is still loading.',
     )
   })
 })
@@ -319,7 +319,7 @@ describe('object selectors', () => {
 
   it('are not known while the object is not', () => {
     expect(reasonOf(appX, { isObjectKnown: false })).toBe(
-      'unknown objectSelector: it depends on the labels of the object',
+      'unknown The result of objectSelector depends on the object’s labels.',
     )
     expect(match({}, { isObjectKnown: false }).type).toBe('matched')
   })
@@ -348,7 +348,7 @@ describe('exemptions', () => {
     'MutatingAdmissionPolicyBinding',
   ])('no webhook sees a %s', kind => {
     expect(reasonOf({ rules: all }, written(kind, 'x'))).toBe(
-      `notMatched exempt: no webhook is called for a ${kind}`,
+      `notMatched Webhooks are never called for a ${kind}.`,
     )
   })
 
@@ -373,7 +373,7 @@ describe('exemptions', () => {
   it('mutating policies are not asked for deletes', () => {
     const deleting = { ...everything, kind: 'MutatingAdmissionPolicy' }
     expect(matchPolicy(readPolicy(deleting), requestOf({ operation: 'DELETE' }), worldOf()).reason).toBe(
-      'operations: mutating policies are not evaluated for DELETE',
+      'Mutating policies are not evaluated for DELETE.',
     )
   })
 })
@@ -391,7 +391,7 @@ describe('policies', () => {
     expect(constrained({ resourceRules, excludeResourceRules: [hpaRule('v1')] }, hpa)).toMatchObject({
       type: 'notMatched',
       field: 'excludeResourceRules[0]',
-      reason: 'excludeResourceRules[0]: it leaves out horizontalpodautoscalers',
+      reason: 'excludeResourceRules[0] excludes horizontalpodautoscalers.',
     })
     expect(
       constrained({ resourceRules, excludeResourceRules: [hpaRule('v1')], matchPolicy: 'Exact' }, hpa).type,
@@ -409,7 +409,7 @@ describe('policies', () => {
   it('tell that a request without a name matches no names', () => {
     const resourceRules = [rule({ resourceNames: ['a'] })]
     expect(constrained({ resourceRules }, { name: '', operation: 'DELETE' }).reason).toBe(
-      'resourceRules[0].resourceNames: a does not include a request without a name',
+      'resourceRules[0].resourceNames (a) does not include a request without a name.',
     )
   })
 
@@ -419,7 +419,7 @@ describe('policies', () => {
     expect(bound({}).type).toBe('matched')
     expect(bound({ matchResources: {} }).type).toBe('matched')
     expect(bound({ matchResources: teamSelector('db') }).reason).toBe(
-      'namespaceSelector: team=db is not on namespace shop',
+      'namespaceSelector (team=db) does not match namespace shop.',
     )
   })
 })

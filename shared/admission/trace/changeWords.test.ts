@@ -8,21 +8,21 @@ const web: JsonObject = {
 }
 
 it.each([
-  ['a field', { ...web, spec: { ...(web.spec as object), replicas: 3 } }, 'It changes spec.replicas.'],
+  ['a field', { ...web, spec: { ...(web.spec as object), replicas: 3 } }, 'Changes spec.replicas.'],
   [
     'items by their names',
     { ...web, spec: { replicas: 1, containers: [{ name: 'web', image: 'b' }, { name: 'side' }] } },
-    'It adds spec.containers[name=side]; changes spec.containers[name=web].image.',
+    'Adds spec.containers[name=side]. Changes spec.containers[name=web].image.',
   ],
   [
     'three, and how many more',
     { metadata: { name: 'web', labels: { a: '1', b: '2', c: '3', d: '4', app: 'web' } }, spec: web.spec },
-    'It adds metadata.labels.a, metadata.labels.b and metadata.labels.c; and 1 more.',
+    'Adds metadata.labels.a, metadata.labels.b and metadata.labels.c. Makes 1 more change.',
   ],
   [
     'whole numbers of either type as one',
     { ...web, spec: { ...(web.spec as object), replicas: 1n } },
-    'It changes the object.',
+    'Changes the object.',
   ],
 ])('a mutation is named: %s', (_name, after, sentence) => {
   expect(changeWords(web, after as JsonObject)).toBe(sentence)
@@ -34,5 +34,5 @@ it('what is nested too deep to be walked is named where it begins', () => {
     for (let level = 0; level < 9000; level++) value = { a: value }
     return { spec: value } as JsonObject
   }
-  expect(changeWords(nest(1), nest(2))).toMatch(/^It changes spec(\.a)+\.$/)
+  expect(changeWords(nest(1), nest(2))).toMatch(/^Changes spec(\.a)+\.$/)
 })

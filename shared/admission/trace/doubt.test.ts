@@ -71,7 +71,9 @@ describe('what does not match an object that something before may have changed',
     const step = named(trace([open, ...objects]), 'later')
     expect(step?.certainty).toBe('unknown')
     expect(step?.outcome).toMatch(/notMatched|skipped/)
-    expect(step?.reason).toMatch(/ It may be otherwise: webhook h0\.open\.example\.com of open may have/)
+    expect(step?.reason).toMatch(
+      / The result could differ because webhook h0\.open\.example\.com in open may have/,
+    )
   })
 
   it('is certain by what has nothing to do with its content', () => {
@@ -87,14 +89,14 @@ describe('a policy without a binding that is known', () => {
   const error = { kind: 'denied' as const, message: 'bindings may not be listed' }
 
   it.each<[string, Known, TraceStep['outcome'], RegExp]>([
-    ['known', { state: 'known', items: [], staleSince: null }, 'notMatched', /No binding names it/],
-    ['not read yet', { state: 'loading' }, 'unknown', /not read yet/],
+    ['known', { state: 'known', items: [], staleSince: null }, 'notMatched', /has no binding/],
+    ['not read yet', { state: 'loading' }, 'unknown', /still loading/],
     ['not loaded', { state: 'unreadable', error }, 'unknown', /bindings may not be listed/],
     [
       'known in part',
       { state: 'known', items: [], staleSince: null, partial: error },
       'unknown',
-      /not all bindings could be read/,
+      /some bindings could not be loaded/,
     ],
   ])('where bindings are %s', (_name, bindings, outcome, reason) => {
     const step = named(trace([denying], { ValidatingAdmissionPolicyBinding: bindings }), 'limits')
@@ -111,5 +113,5 @@ describe('a policy without a binding that is known', () => {
 
 it('the sentences of a failed validation that lets pass do not run into each other', () => {
   const told = trace([denying, binding('limits', { validationActions: ['Warn'] })])
-  expect(named(told, 'limits')?.reason).toBe('no. The binding’s actions (Warn) let the request pass.')
+  expect(named(told, 'limits')?.reason).toBe('no. The binding’s actions (Warn) allow the request.')
 })

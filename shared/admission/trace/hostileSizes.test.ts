@@ -148,7 +148,7 @@ describe('so much that it takes long', () => {
   ])('%s are cut short, and the policy tells', (name, variables, expression) => {
     const found = traced(name, denying(expression, { variables }))
     expect(found.verdict).toBe('denied')
-    expect(errorsOf(found).join()).toMatch(/cost|budget|is not made here/)
+    expect(errorsOf(found).join()).toMatch(/cost|budget|exceeds the Gatehouse limit/)
     expect(found.steps.find(({ outcome }) => outcome === 'denied')).toMatchObject({ name: 'p' })
   })
 

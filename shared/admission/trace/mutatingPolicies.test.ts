@@ -158,13 +158,13 @@ describe('one policy after another', () => {
     )
   })
 
-  it('goes in no specified order, which is said', () => {
+  it('goes does not guarantee an order, which is said', () => {
     const found = trace([
       mutatingPolicy('b', addLabel('x', "'b'")),
       mutatingPolicy('a', addLabel('x', "'a'")),
     ])
     expect(labelsOf(found)).toMatchObject({ x: 'b' })
-    expect(found.assumptions.join()).toContain('in no specified order')
+    expect(found.assumptions.join()).toContain('does not guarantee an order')
   })
 
   it('all run though one fails; the first failure is reported', () => {
@@ -299,6 +299,6 @@ describe('versions of a custom resource', () => {
     const first = mutatingPolicy('a', addLabel('first'), through('v1'))
     const found = trace([definition, first, mutatingPolicy('b', addLabel('second'), through('v2'))], request)
     expect(labelsOf(found)).toEqual({ z: '1', second: '1' })
-    expect(found.assumptions.join()).toContain('what was changed through others is lost')
+    expect(found.assumptions.join()).toContain('keeps only the changes made in the last version used')
   })
 })

@@ -39,7 +39,7 @@ describe('the call of a webhook behind a Service', () => {
     const text = `failed calling webhook "h0.w.example.com": failed to call webhook: Post "https://s.ops.svc:443/v?timeout=10s": ${why}`
     expect(stepOf(told)).toMatchObject({ outcome: 'denied', certainty: 'predicted', reason: text })
     expect(told).toMatchObject({ verdict: 'denied', status: { code: 500 } })
-    expect(told.assumptions.join(' ')).toMatch(/fail for as long as Service ops\/s /)
+    expect(told.assumptions.join(' ')).toMatch(/fail while Service ops\/s /)
   })
 
   it('is ignored by its failure policy, which is as certain', () => {

@@ -38,6 +38,6 @@ it('a trace of what is current says nothing of it', () => {
 it('of many kinds a few are named, and the earliest time counts', () => {
   const kinds = new Map(['A', 'B', 'C', 'D', 'E', 'F'].map((kind, at) => [kind, since + at * 1000]))
   expect(staleText(kinds)).toBe(
-    'Connection lost. Data for A, is from 2026-03-01 17:03:22 UTC and may be out of date.',
+    'Connection lost. Data for A, B, C, D and 2 more kinds is from 2026-03-01 17:03:22 UTC and may be out of date.',
   )
 })

@@ -246,7 +246,11 @@ describe('a webhook whose answer is not known', () => {
       failurePolicy: 'Fail',
       timeoutSeconds: 10,
     })
-    expect(step?.branches?.map(each => each.when)).toEqual(['the webhook allows the request', 'the webhook denies the request', 'the webhook is unreachable'])
+    expect(step?.branches?.map(each => each.when)).toEqual([
+      'the webhook allows the request',
+      'the webhook denies the request',
+      'the webhook is unreachable',
+    ])
   })
 
   it('ends the request with 504 where it and those before it take more time than a request has', () => {
@@ -274,7 +278,7 @@ describe('a webhook whose answer is not known', () => {
     expect([selected.verdict, selected.status]).toEqual(['unknown', null])
     expect(selected.steps.at(-1)?.certainty).toBe('unknown')
     expect(selected.assumptions.join()).toContain(
-      'What follows webhook a of w is told as if it left the object as it is',
+      'Later steps assume that webhook a in w allows the request without changing the object',
     )
   })
 
@@ -300,7 +304,7 @@ describe('what ends a request', () => {
       .map(each => `${each.webhook ?? each.kind} ${each.outcome}`)
     expect(late).toEqual(['b skipped', 'c notMatched', 'd skipped'])
     expect(found.steps.find(each => each.webhook === 'd')?.reason).toBe(
-      'It is not reached: webhook a of w ended the request.',
+      'Not reached: the request was stopped by webhook a in w.',
     )
   })
 

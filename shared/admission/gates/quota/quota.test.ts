@@ -45,7 +45,8 @@ describe('ResourceQuota', () => {
     expect(steps).toMatchObject([
       {
         outcome: 'passed',
-        reason: 'Quota q is charged cpu=500m,pods=1; used cpu=1,pods=1 of cpu=2,pods=5.',
+        reason:
+          'The request counts cpu=500m,pods=1 against ResourceQuota q. Used: cpu=1,pods=1 of cpu=2,pods=5.',
       },
     ])
   })
@@ -197,7 +198,8 @@ describe('ResourceQuota', () => {
     const { steps } = run(request, quota(limit, { 'requests.storage': '1Gi', persistentvolumeclaims: '1' }))
     expect(steps).toMatchObject([
       {
-        reason: 'Quota q is charged requests.storage=2Gi; used requests.storage=1Gi of requests.storage=4Gi.',
+        reason:
+          'The request counts requests.storage=2Gi against ResourceQuota q. Used: requests.storage=1Gi of requests.storage=4Gi.',
       },
     ])
   })
