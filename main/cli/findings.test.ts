@@ -72,7 +72,7 @@ describe('gatehouse findings', () => {
     ],
   ])('%s', async (_rule, file, args, code) => {
     const ended = await run('--snapshot', file, ...args)
-    expect([ended.code, ended.stderr.includes('not read: ')]).toEqual([code, true])
+    expect([ended.code, ended.stderr.includes('incomplete: ')]).toEqual([code, true])
     expect(ended.stdout.includes('[expression-invalid]')).toBe(file === dump)
     expect(ended.stdout).toMatch(/^(?:No|\d+) findings? \(incomplete\)/)
   })

@@ -136,7 +136,7 @@ describe('CA bundle', () => {
       { certificates: [], rejected: 1, failure: 'noCertificate' } as const,
       ['bundleUndecodable'],
       'bad',
-      'unreadable',
+      'invalid',
     ],
     [
       'one of two expired',

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
 import type { Finding } from '../../../shared/admission/findings/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
+import { commandOf } from '../../keys/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { MeaningMark } from '../../ui/index.ts'
 import { BreakableName } from '../parts/BreakableName.tsx'
@@ -29,9 +30,9 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
     option?.scrollIntoView({ block: 'nearest' })
   }, [selected])
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return
+    const command = commandOf(event)
     const at = findings.findIndex(({ key }) => key === selected)
-    const next = findings[stepTo(event.key, at, findings.length) ?? -1]
+    const next = findings[stepTo(command, at, findings.length) ?? -1]
     if (next === undefined) return
     event.preventDefault()
     event.stopPropagation()

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
+import { commandOf } from '../../keys/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { MeaningMark } from '../../ui/index.ts'
 import { BreakableName } from '../parts/BreakableName.tsx'
@@ -53,11 +54,11 @@ export function FleetGrid({ rows, members, nameOf, chosen, onChoose }: FleetGrid
     if (line !== undefined && member !== undefined) onChoose({ row: line.id, context: member.context })
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return
-    const row = stepTo(event.key, at.row, rows.length)
-    const side = event.key === 'ArrowLeft' ? -1 : event.key === 'ArrowRight' ? 1 : 0
-    if (event.key === 'Enter' || event.key === ' ') choose(at.row, at.column)
-    else if (event.key === 'Escape' && chosen !== null) onChoose(null)
+    const command = commandOf(event)
+    const row = stepTo(command, at.row, rows.length)
+    const side = command === 'ArrowLeft' ? -1 : command === 'ArrowRight' ? 1 : 0
+    if (command === 'Enter' || command === ' ') choose(at.row, at.column)
+    else if (command === 'Escape' && chosen !== null) onChoose(null)
     else if (row === null && side === 0) return
     else {
       hasMoved.current = true

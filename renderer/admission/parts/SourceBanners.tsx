@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { namesInWords } from '../../../shared/admission/index.ts'
 import { type AppErrorBody, isNotInDump } from '../../../shared/errors/index.ts'
 import type { SourceNote } from '../../../shared/kube/index.ts'
@@ -72,10 +73,12 @@ export interface WholeStateProps {
   readonly plural: string
   /** What it means that there are none. */
   readonly meaning: string
+  /** Shown only when the list is known to be empty. */
+  readonly actions?: ReactNode
 }
 
 /** What stands in place of an empty view: loading, denied, not served, or really none. */
-export function WholeState({ sources, plural, meaning }: WholeStateProps) {
+export function WholeState({ sources, plural, meaning, actions }: WholeStateProps) {
   const needed = sources.filter(source => source.kind !== 'Namespace')
   if (needed.some(source => source.state === 'loading')) return <EmptyState title={`Loading ${plural}…`} />
   const unreadable = needed.filter(source => source.state === 'unreadable')
@@ -101,5 +104,5 @@ export function WholeState({ sources, plural, meaning }: WholeStateProps) {
       />
     )
   }
-  return <EmptyState title={`No ${plural}`} detail={meaning} />
+  return <EmptyState title={`No ${plural}`} detail={meaning} actions={actions} />
 }

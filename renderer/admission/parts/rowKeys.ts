@@ -8,10 +8,10 @@ export const directionKeys: Readonly<Record<string, Direction>> = {
   ArrowRight: 'right',
   Home: 'first',
   End: 'last',
-  k: 'up',
-  j: 'down',
-  g: 'first',
-  G: 'last',
+  previousRow: 'up',
+  nextRow: 'down',
+  firstRow: 'first',
+  lastRow: 'last',
 }
 
 /** Row that a key leads to from row `at` of `count`; null for other keys. */
@@ -20,20 +20,20 @@ export function stepTo(key: string, at: number, count: number): number | null {
   const last = count - 1
   switch (key) {
     case 'ArrowDown':
-    case 'j':
+    case 'nextRow':
       return Math.min(last, at + 1)
     case 'ArrowUp':
-    case 'k':
+    case 'previousRow':
       return Math.max(0, at - 1)
     case 'PageDown':
       return Math.min(last, at + 10)
     case 'PageUp':
       return Math.max(0, at - 10)
     case 'Home':
-    case 'g':
+    case 'firstRow':
       return 0
     case 'End':
-    case 'G':
+    case 'lastRow':
       return last
     default:
       return null

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, memo, type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { visibleText } from '../../../shared/kube/index.ts'
+import { commandOf } from '../../keys/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { MeaningMark } from '../../ui/index.ts'
 import { BreakableName } from '../parts/BreakableName.tsx'
@@ -54,12 +55,13 @@ export function StationColumns(props: StationColumnsProps) {
     cardElement(scroller.current, refusingId)?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [refusingId, scroller])
   const onKeyDown = (event: KeyboardEvent) => {
-    if (current === null || event.ctrlKey || event.metaKey || event.altKey) return
+    const command = commandOf(event)
+    if (current === null) return
     const isCard = event.target instanceof Element && event.target.closest('[role=option]') !== null
-    const direction = directionKeys[event.key]
+    const direction = directionKeys[command]
     if (!isCard) return
-    if (event.key === 'Enter') onOpen(current)
-    else if (event.key === 'Escape' && selected !== null) onSelect(null)
+    if (command === 'Enter') onOpen(current)
+    else if (command === 'Escape' && selected !== null) onSelect(null)
     else if (direction !== undefined) {
       hasMoved.current = true
       onSelect(movedCard(cards, current, chosen === null ? null : direction).main.index)

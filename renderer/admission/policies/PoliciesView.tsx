@@ -1,7 +1,8 @@
 import { useMemo, useState } from 'react'
 import type { PolicyInventory } from '../../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
-import { useStream } from '../../live/index.ts'
+import { useContextEntry, useStream } from '../../live/index.ts'
+import { createObject } from '../../panels/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import { Button, Chip, EmptyState, MeaningMark, Select, SplitPane } from '../../ui/index.ts'
 import { FilterText } from '../parts/FilterText.tsx'
@@ -46,6 +47,7 @@ export function PoliciesView({ context }: { readonly context: ContextId }) {
           sources={value.sources}
           plural="policies"
           meaning="This cluster has no admission policies or bindings."
+          actions={<CreateButton context={context} />}
         />
       ) : (
         <>
@@ -75,7 +77,7 @@ function PolicyBody({
   }
   return (
     <>
-      <PolicyToolbar inventory={inventory} filter={filter} onChange={setFilter} />
+      <PolicyToolbar context={context} inventory={inventory} filter={filter} onChange={setFilter} />
       {cards.length === 0 ? (
         <EmptyState
           title="No policies match the filter"
@@ -94,13 +96,26 @@ function PolicyBody({
   )
 }
 
+const policyKind = {
+  group: 'admissionregistration.k8s.io',
+  version: 'v1',
+  kind: 'ValidatingAdmissionPolicy',
+  namespaced: false,
+}
+
+function CreateButton({ context }: { readonly context: ContextId }) {
+  if (useContextEntry(context)?.origin === 'snapshot') return null
+  return <Button onPress={() => createObject(context, policyKind)}>Create</Button>
+}
+
 interface PolicyToolbarProps {
+  readonly context: ContextId
   readonly inventory: PolicyInventory
   readonly filter: PolicyFilter
   readonly onChange: (filter: PolicyFilter) => void
 }
 
-function PolicyToolbar({ inventory, filter, onChange }: PolicyToolbarProps) {
+function PolicyToolbar({ context, inventory, filter, onChange }: PolicyToolbarProps) {
   const counts = countsOf(inventory)
   const isKnown = inventory.sources.every(({ state }) => state === 'live' || state === 'notServed')
   const isWhole = isKnown && counts.broken + counts.warned === 0
@@ -137,6 +152,8 @@ function PolicyToolbar({ inventory, filter, onChange }: PolicyToolbarProps) {
           <MeaningMark meaning="good" /> No binding problems
         </span>
       )}
+      <span className={styles.gap} />
+      <CreateButton context={context} />
     </div>
   )
 }

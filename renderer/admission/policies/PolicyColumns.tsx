@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
+import { commandOf } from '../../keys/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { directionKeys } from '../parts/rowKeys.ts'
 import { BindingCardContent, PolicyCardContent, TargetCardContent } from './cards.tsx'
@@ -40,9 +41,10 @@ export function PolicyColumns({ graph, selected, onSelect, onOpen }: PolicyColum
     if (selected !== null) showPath(place.current, [selected, ...path])
   }, [selected])
   const onKeyDown = (event: KeyboardEvent) => {
-    const direction = directionKeys[event.key]
-    if (current === undefined || event.ctrlKey || event.metaKey || event.altKey) return
-    if (event.key === 'Enter') onOpen(current)
+    const command = commandOf(event)
+    const direction = directionKeys[command]
+    if (current === undefined) return
+    if (command === 'Enter') onOpen(current)
     else if (direction === undefined) return
     else {
       hasMoved.current = true

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { TraceStep } from '../../../shared/admission/index.ts'
+import { commandOf } from '../../keys/index.ts'
 import { Button } from '../../ui/index.ts'
 import { takesPart } from '../pipeline/outcomes.ts'
 import type { ComparedStep } from './comparison.ts'
@@ -53,12 +54,12 @@ export function StepList({ steps, selected, onSelect, onOpen, end, takesKeys }: 
     list.current?.querySelector(`[data-step="${refusing}"]`)?.scrollIntoView({ block: 'center' })
   }, [refusing])
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return
-    const to = targetOf(event.key, place, order.length)
+    const command = commandOf(event)
+    const to = targetOf(command, place, order.length)
     const chosen = steps.find(({ index }) => index === selected)
     if (to !== null) move(to)
-    else if (event.key === 'Enter' && chosen !== undefined) onOpen(chosen.step)
-    else if (event.key === 'Escape' && selected !== null) move(order.length - 1)
+    else if (command === 'Enter' && chosen !== undefined) onOpen(chosen.step)
+    else if (command === 'Escape' && selected !== null) move(order.length - 1)
     else return
     event.preventDefault()
     event.stopPropagation()
@@ -109,16 +110,16 @@ export function StepList({ steps, selected, onSelect, onOpen, end, takesKeys }: 
 
 function targetOf(key: string, place: number, count: number): number | null {
   switch (key) {
-    case 'j':
+    case 'nextRow':
     case 'ArrowDown':
       return place + 1
-    case 'k':
+    case 'previousRow':
     case 'ArrowUp':
       return place - 1
-    case 'g':
+    case 'firstRow':
     case 'Home':
       return 0
-    case 'G':
+    case 'lastRow':
     case 'End':
       return count - 1
     default:

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { WebhookEntry, WebhookPhase } from '../../../shared/admission/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
+import { commandOf } from '../../keys/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { Chip } from '../../ui/index.ts'
 import { ProblemChips } from '../parts/ProblemList.tsx'
@@ -48,11 +49,11 @@ export function WebhookTable({ webhooks, selected, onSelect, onOpen }: WebhookTa
     place.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selected)}"]`)?.focus()
   }, [selected])
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return
+    const command = commandOf(event)
     const at = webhooks.findIndex(entry => entry.id === selected)
-    const next = webhooks[movedRow(event.key, at, webhooks.length)]
+    const next = webhooks[movedRow(command, at, webhooks.length)]
     const current = webhooks[at]
-    if (event.key === 'Enter' && current !== undefined) onOpen(current)
+    if (command === 'Enter' && current !== undefined) onOpen(current)
     else if (next === undefined) return
     else {
       hasMoved.current = true
@@ -120,16 +121,16 @@ export function WebhookTable({ webhooks, selected, onSelect, onOpen }: WebhookTa
 function movedRow(key: string, at: number, count: number): number {
   switch (key) {
     case 'ArrowDown':
-    case 'j':
+    case 'nextRow':
       return Math.min(count - 1, at + 1)
     case 'ArrowUp':
-    case 'k':
+    case 'previousRow':
       return Math.max(0, at - 1)
     case 'Home':
-    case 'g':
+    case 'firstRow':
       return 0
     case 'End':
-    case 'G':
+    case 'lastRow':
       return count - 1
     default:
       return -1

@@ -101,6 +101,13 @@ describe('the authorization of a request', () => {
     expect(refused.assumptions).toEqual([])
   })
 
+  it('says in one sentence what the user can or cannot do', () => {
+    const action = 'create deployments.apps in namespace shop'
+    const reasonFor = (world: World) => authorizationStep(deployment(), world).reason
+    expect(reasonFor(answering('allow', ''))).toContain(` can ${action}. Allowed by an access review.`)
+    expect(reasonFor(answering('noOpinion', ''))).toContain(` cannot ${action}. Denied by an access review.`)
+  })
+
   it('is not known where nobody says who asks, unless a review answers', () => {
     const request = deployment({ user: { username: '', groups: ['system:authenticated'] } })
     const step = authorizationStep(request, worldOf())

@@ -92,12 +92,13 @@ test('what is created elsewhere appears by itself: policies, webhooks and new ki
   await page.keyboard.press('Enter')
   await cluster.apply(webhook)
   const row = page
-    .getByRole('grid', { name: 'Webhooks in calling order' })
+    .getByRole('grid', { name: 'Webhooks in call order' })
     .getByRole('row', { name: /defaults\.example\.com/ })
-  await expect(row).toContainText('no service')
+  await expect(row).toContainText('no Service')
   await expectAccessible(page)
 
   await cluster.apply(crd)
   const nav = page.getByRole('navigation', { name: 'Cluster' })
+  await nav.getByRole('button', { name: 'Custom resources' }).click({ timeout: 15_000 })
   await expect(nav.getByRole('button', { name: 'example.com' })).toBeVisible({ timeout: 15_000 })
 })

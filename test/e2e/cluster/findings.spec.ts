@@ -68,16 +68,12 @@ test('measures of the server are told, and what a lost connection left says how 
   await open({ kubeconfig: proxy.kubeconfig })
   await openFindings(page)
   const list = page.getByRole('listbox', { name: 'Findings' })
-  await expect(list.getByRole('option', { name: /requests pass unseen/ })).toBeVisible()
+  await expect(list.getByRole('option', { name: /calls are being ignored/ })).toBeVisible()
   await page.getByRole('tab', { name: /Health/ }).click()
-  const webhook = page
-    .getByRole('region', { name: 'Health of webhooks' })
-    .getByRole('row', { name: /nowhere/ })
+  const webhook = page.getByRole('region', { name: 'Webhook health' }).getByRole('row', { name: /nowhere/ })
   await expect(webhook.getByRole('cell').nth(4)).toHaveText(/^[1-9]/)
   await expect(
-    page
-      .getByRole('region', { name: 'Health of policies' })
-      .getByRole('row', { name: /refused-names.*[1-9]/ }),
+    page.getByRole('region', { name: 'Policy health' }).getByRole('row', { name: /refused-names.*[1-9]/ }),
   ).toBeVisible()
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Read serving certificates' }).click()
@@ -85,11 +81,11 @@ test('measures of the server are told, and what a lost connection left says how 
   await page.getByRole('tab', { name: /Findings/ }).click()
   const refused = await proxy.addFault({ action: 'status', status: 503 })
   await proxy.cut()
-  await expect(page.getByRole('main')).toContainText(/this is how it stood .* ago/)
-  await expect(list.getByRole('option', { name: /Its Service does not exist/ })).toBeVisible()
+  await expect(page.getByRole('main')).toContainText(/Connection lost.*Last updated .* ago/)
+  await expect(list.getByRole('option', { name: /Service not found/ })).toBeVisible()
   await expectAccessible(page)
   await proxy.clearFaults(refused)
-  await expect(page.getByRole('main')).not.toContainText('this is how it stood', { timeout: 40_000 })
+  await expect(page.getByRole('main')).not.toContainText('Connection lost. Reconnecting', { timeout: 40_000 })
 })
 
 test('one who may read nothing of admission is told that nothing is known, not that all is well', async ({
@@ -99,11 +95,11 @@ test('one who may read nothing of admission is told that nothing is known, not t
   await open({ kubeconfig: cluster.userKubeconfig('viewer') })
   await openFindings(page)
   const main = page.getByRole('main')
-  await expect(main).toContainText('Nothing found in what may be read')
-  await expect(main).not.toContainText(/nothing is wrong/i)
+  await expect(main).toContainText('No findings, but the check is incomplete')
+  await expect(main).not.toContainText(/Checked webhooks, policies/)
   await expectAccessible(page)
   await page.getByRole('tab', { name: /Health/ }).click()
-  await expect(main).not.toContainText(/no webhook and no policy/i)
-  await expect(main).toContainText(/cannot be told/i)
+  await expect(main).not.toContainText(/No webhooks or policies/)
+  await expect(main).toContainText(/Could not load webhooks and policies/)
   await expectAccessible(page)
 })

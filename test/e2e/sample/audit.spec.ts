@@ -1,7 +1,14 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { openSection, sidebar } from '../navigation.ts'
+
+async function openViolations(page: Page): Promise<void> {
+  await sidebar(page).getByRole('link', { name: 'Policies' }).click()
+  await openSection(page, 'Violations')
+}
 
 test('an audit groups what policies say, stays over other views, and is saved as a file', async ({
   page,
@@ -9,9 +16,8 @@ test('an audit groups what policies say, stays over other views, and is saved as
 }) => {
   const folder = await mkdtemp(join(tmpdir(), 'audit-'))
   await open()
-  const nav = page.getByRole('navigation', { name: 'Cluster' })
-  await nav.getByRole('link', { name: 'Audit' }).click()
-  await page.getByRole('button', { name: 'Run the audit' }).click()
+  await openViolations(page)
+  await page.getByRole('button', { name: 'Run audit' }).click()
   const result = page.getByRole('region', { name: 'Result' })
   await expect(result.getByRole('status').filter({ hasText: 'Done' })).toBeVisible({ timeout: 15_000 })
   const policy = result.getByRole('region', { name: 'deploy-window' })
@@ -19,7 +25,7 @@ test('an audit groups what policies say, stays over other views, and is saved as
   await expectAccessible(page)
   await policy.getByRole('link').first().click()
   await expect(page).toHaveURL(/deployments\/payments/)
-  await nav.getByRole('link', { name: 'Audit' }).click()
+  await openViolations(page)
   await expect(policy.getByRole('link').first()).toBeVisible()
   await page.getByRole('button', { name: 'Save' }).click()
   await page.getByRole('menuitem', { name: /SARIF/ }).click()
@@ -53,27 +59,27 @@ test('an audit that is cancelled keeps what it found, and says in view and file 
 }) => {
   const folder = await mkdtemp(join(tmpdir(), 'audit-'))
   await open()
-  await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Audit' }).click()
-  await page.getByRole('button', { name: 'Try a draft' }).click()
-  await page.getByRole('textbox', { name: 'YAML of the draft' }).click()
+  await openViolations(page)
+  await page.getByRole('button', { name: 'Test a draft' }).click()
+  await page.getByRole('textbox', { name: 'Draft YAML' }).click()
   await page.keyboard.insertText(slowDraft)
-  await page.getByRole('button', { name: 'Try it' }).click()
+  await page.getByRole('button', { name: 'Test draft' }).click()
   const result = page.getByRole('region', { name: 'Result' })
   await expect(result.getByRole('region', { name: 'slow' })).toBeVisible({ timeout: 30_000 })
   await page.getByRole('button', { name: 'Cancel' }).click()
-  await expect(result.getByText(/Cancelled after [\d,]+ of [\d,]+ objects, so this is not all/)).toBeVisible({
+  await expect(result.getByText(/Canceled after [\d,]+ of [\d,]+ objects\..*incomplete/)).toBeVisible({
     timeout: 8000,
   })
   await expect(result.getByRole('region', { name: 'slow' })).toBeVisible()
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Save' }).click()
-  await page.getByRole('menuitem', { name: /CSV: one line/ }).click()
+  await page.getByRole('menuitem', { name: /CSV: one row/ }).click()
   const dialog = page.getByRole('dialog', { name: /CSV/ })
   await dialog.getByRole('textbox', { name: 'Folder' }).fill(folder)
   await page.keyboard.press('Enter')
   await expect(dialog).toContainText('Saved as')
   const text = await readFile((await dialog.locator('code').textContent()) ?? '', 'utf8')
-  expect(text).toMatch(/incomplete,.*The audit is not whole: it ended after/)
+  expect(text).toMatch(/incomplete,.*The audit is incomplete: it stopped after/)
   await rm(folder, { recursive: true })
 })
 
@@ -98,21 +104,21 @@ test('a draft is tried without being applied, and one that cannot be read is tol
   open,
 }) => {
   await open()
-  await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Audit' }).click()
-  await page.getByRole('button', { name: 'Try a draft' }).click()
-  const editor = page.getByRole('textbox', { name: 'YAML of the draft' })
+  await openViolations(page)
+  await page.getByRole('button', { name: 'Test a draft' }).click()
+  const editor = page.getByRole('textbox', { name: 'Draft YAML' })
   await editor.click()
   await page.keyboard.insertText(draft)
-  await page.getByRole('button', { name: 'Try it' }).click()
+  await page.getByRole('button', { name: 'Test draft' }).click()
   const result = page.getByRole('region', { name: 'Result' })
   const policy = result.getByRole('region', { name: 'three-at-most' })
-  await expect(policy.getByRole('button', { name: /new by the draft/ })).toContainText('<b>three</b> at most')
-  await expect(result.getByText(/By the draft: \d+ new/)).toBeVisible()
+  await expect(policy.getByRole('button', { name: /new with draft/ })).toContainText('<b>three</b> at most')
+  await expect(result.getByText(/With the draft: \d+ new/)).toBeVisible()
   await expectAccessible(page)
   await editor.click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.insertText('  x: [')
-  await expect(page.getByText(/Something else is chosen/)).toBeVisible()
-  await page.getByRole('button', { name: 'Try it' }).click()
-  await expect(page.getByRole('heading', { name: 'The draft cannot be read' })).toBeVisible()
+  await expect(page.getByText(/The selection has changed/)).toBeVisible()
+  await page.getByRole('button', { name: 'Test draft' }).click()
+  await expect(page.getByRole('heading', { name: 'Invalid draft' })).toBeVisible()
 })

@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { sidebar } from '../navigation.ts'
 
 const dump = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -26,7 +27,7 @@ test('open contexts stand beside each other, and a cell shows both objects', asy
   const folder = await mkdtemp(join(tmpdir(), 'fleet-'))
   await writeFile(join(folder, 'policies.yaml'), dump)
   await open()
-  await page.getByRole('grid', { name: 'Pods' }).waitFor()
+  await expect(sidebar(page)).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('dump')
   await page.getByRole('option', { name: /Open YAML or a dump/ }).waitFor()
@@ -40,20 +41,20 @@ test('open contexts stand beside each other, and a cell shows both objects', asy
   })
   const grid = page.getByRole('grid', { name: 'Policies and webhooks by context' })
   const row = grid.getByRole('row', { name: /no-latest-tag/ })
-  await expect(row).toContainText('Ignore here, Fail there')
-  await expect(row).toContainText('Warn here, Deny there')
-  await expect(grid.getByRole('row', { name: /<i>only<\/i>-here/ })).toContainText('absent')
+  await expect(row).toContainText('Ignore (reference: Fail)')
+  await expect(row).toContainText('Warn (reference: Deny)')
+  await expect(grid.getByRole('row', { name: /<i>only<\/i>-here/ })).toContainText('missing')
   await expectAccessible(page)
   await row.getByRole('gridcell').nth(1).click()
   const comparison = page.getByRole('region', { name: 'Comparison' })
   await expect(comparison.getByRole('table', { name: 'Differences' })).toContainText('failurePolicy: Ignore')
-  await expect(comparison.getByRole('link', { name: /open in/ })).toHaveCount(2)
+  await expect(comparison.getByRole('link', { name: /Open in/ })).toHaveCount(2)
   await expectAccessible(page)
   // By keyboard alone: to the cell above, and its comparison.
   await page.keyboard.press('ArrowUp')
   await page.keyboard.press('Enter')
   await expect(comparison.getByRole('table', { name: 'Differences' })).toHaveCount(0)
-  await page.getByRole('button', { name: /Only the \d+ uneven/ }).click()
+  await page.getByRole('button', { name: /Only differences \(\d+\)/ }).click()
   await expect(grid.getByRole('row', { name: /no-latest-tag/ })).toBeVisible()
   await rm(folder, { recursive: true })
 })

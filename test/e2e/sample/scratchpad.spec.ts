@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { sidebar } from '../navigation.ts'
 
 const object = `apiVersion: v1
 kind: Pod
@@ -13,7 +14,7 @@ spec:
 const patient = { timeout: 30_000 }
 
 async function openScratchpad(page: Page, query = ''): Promise<void> {
-  await page.getByRole('grid', { name: 'Pods' }).waitFor()
+  await expect(sidebar(page)).toBeVisible()
   await page.evaluate(text => {
     location.hash = `#/c/sample/scratchpad${text}`
   }, query)
@@ -54,9 +55,9 @@ test('a policy of the cluster is taken, and its expressions are told one by one'
     .getByRole('listbox', { name: /Policies/ })
     .getByRole('option', { name: /replica-limits/ })
     .click()
-  await page.getByRole('tab', { name: 'Scratchpad' }).click()
+  await page.getByRole('tab', { name: 'Playground' }).click()
   await expect(page.getByRole('article', { name: 'Validation 1', exact: true })).toBeVisible(patient)
-  await page.getByRole('link', { name: 'Open as a view' }).click()
+  await page.getByRole('link', { name: 'Open in Playground' }).click()
   await expect(page).toHaveURL(/scratchpad\?.*replica-limits/)
   await expect(page.getByRole('textbox', { name: 'Policy' })).toContainText('replica-limits')
   await expect(page.getByRole('article', { name: 'Validation 1', exact: true })).toBeVisible(patient)

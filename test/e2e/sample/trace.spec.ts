@@ -5,6 +5,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { startHostile } from '../hostile/cluster.ts'
 import { expectInert } from '../hostile/inert.ts'
 import { attacks } from '../hostile/strings.ts'
+import { sidebar } from '../navigation.ts'
 
 const checkout = `apiVersion: apps/v1
 kind: Deployment
@@ -64,7 +65,7 @@ test('the pipeline of a kind in a namespace says by keyboard alone who acts and 
   open,
 }) => {
   await open()
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
+  await expect(sidebar(page)).toBeVisible()
   await fromPalette(page, 'Pipeline')
   await tabTo(page, /^Kind /)
   await page.keyboard.press('Enter')
@@ -77,10 +78,10 @@ test('the pipeline of a kind in a namespace says by keyboard alone who acts and 
   await expect(page).toHaveURL(/pipeline\?kind=apps%2Fv1%2Fdeployments&ns=shop/)
   const policies = view(page).getByRole('listbox', { name: 'Validating policies' })
   await expect(policies.getByRole('option', { name: /replica-limits/ })).toBeVisible(patient)
-  await expect(policies.getByRole('option', { name: /ingress-hosts .*rules take .*not/ })).toBeVisible()
+  await expect(policies.getByRole('option', { name: /ingress-hosts .*does not include/ })).toBeVisible()
   const webhooks = view(page).getByRole('listbox', { name: 'Mutating webhooks' })
   await expect(webhooks.getByRole('option', { name: /defaults\.sidecar.*Ignore · 10 s/ })).toBeVisible()
-  const unfold = policies.locator('..').getByRole('button', { name: /^\+\d+ do not match/ })
+  const unfold = policies.locator('..').getByRole('button', { name: /^\+\d+ non-matching/ })
   await unfold.focus()
   await page.keyboard.press('Enter')
   await expect.poll(() => policies.getByRole('option').count()).toBeGreaterThan(5)
@@ -96,13 +97,13 @@ test('the pipeline of a kind in a namespace says by keyboard alone who acts and 
     await page.keyboard.press('ArrowRight')
   for (let step = 0; step < 9 && !(await isIn(limits)); step++) await page.keyboard.press('j')
   await expect(limits).toBeFocused()
-  await expect(view(page).getByRole('region', { name: 'The chosen step' })).toContainText('replica-limits')
+  await expect(view(page).getByRole('region', { name: 'Selected step' })).toContainText('replica-limits')
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(/validatingadmissionpolicies\/_\/replica-limits/)
   await page.keyboard.press('[')
   await page.keyboard.press('j')
   await page.keyboard.press('Escape')
-  await expect(view(page).getByRole('region', { name: 'The chosen step' })).toHaveCount(0)
+  await expect(view(page).getByRole('region', { name: 'Selected step' })).toHaveCount(0)
 })
 
 test('pasted YAML is followed through admission, and the object step by step, by keyboard alone', async ({
@@ -112,29 +113,31 @@ test('pasted YAML is followed through admission, and the object step by step, by
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open()
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
-  await fromPalette(page, 'What happens if')
-  await expect(view(page)).toContainText('What happens if this object is sent?')
+  await expect(sidebar(page)).toBeVisible()
+  await fromPalette(page, 'Trace')
+  await expect(view(page)).toContainText('Trace a request through admission')
   await expectAccessible(page)
   // What is pasted anywhere in the empty view is the object, and the focus goes to it.
   await page.evaluate(text => navigator.clipboard.writeText(text), checkout)
   await page.keyboard.press('ControlOrMeta+v')
-  await expect(view(page).getByRole('textbox', { name: 'YAML of the object' })).toBeFocused(patient)
+  await expect(view(page).getByRole('textbox', { name: 'Object YAML' })).toBeFocused(patient)
   const steps = view(page).getByRole('listbox', { name: 'Steps' })
   await expect(steps.getByRole('option', { name: /replica-limits.*70/ })).toBeVisible(patient)
-  await expect(view(page).getByRole('status').first()).toContainText(/denied|depends on|refuses/)
+  await expect(view(page).getByRole('status').first()).toContainText(/denied|depends on|denies/)
   await expect(page).toHaveURL(/whatif\?object=yaml&yaml=/)
   await expectAccessible(page)
   // Back to the steps; the last of them is the end of the way.
   await steps.getByRole('option').last().focus()
   await page.keyboard.press('Home')
-  const decoded = steps.getByRole('option', { name: /decoded/ })
+  const decoded = steps.getByRole('option', { name: /Defaults are applied/ })
   while ((await decoded.getAttribute('aria-selected')) !== 'true') await page.keyboard.press('j')
   const object = view(page).getByRole('region', { name: 'Object' })
   await tabTo(page, /^This step$/)
   await page.keyboard.press('Enter')
-  await expect(object.getByRole('table', { name: 'The object' })).toContainText('revisionHistoryLimit: 10')
-  await tabTo(page, /^Whole way$/)
+  await expect(object.getByRole('table', { name: 'Object changes' })).toContainText(
+    'revisionHistoryLimit: 10',
+  )
+  await tabTo(page, /^All steps$/)
   await page.keyboard.press('Enter')
   await expect(object.getByRole('row', { name: /progressDeadlineSeconds: 600 .*default/ })).toBeVisible()
   await expectAccessible(page)
@@ -142,27 +145,27 @@ test('pasted YAML is followed through admission, and the object step by step, by
 
 test('text that is no object is told with its line, and what was shown stays', async ({ page, open }) => {
   await open()
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
+  await expect(sidebar(page)).toBeVisible()
   await go(page, `#/c/sample/whatif?object=yaml&yaml=${encodeURIComponent(checkout)}`)
   await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
-  await view(page).getByRole('button', { name: 'As sent' }).click()
-  const editor = view(page).getByRole('textbox', { name: 'YAML of the object' })
+  await view(page).getByRole('button', { name: 'Input' }).click()
+  const editor = view(page).getByRole('textbox', { name: 'Object YAML' })
   await editor.click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('\n  : [')
-  await expect(view(page)).toContainText(/What is shown is of the text before/, patient)
+  await expect(view(page)).toContainText(/Showing the trace for the previous input/, patient)
   await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
-  await expect(view(page)).toContainText('What happens if this object is sent?')
+  await expect(view(page)).toContainText('Trace a request through admission')
   await expect(editor).toBeFocused()
 })
 
 test('a Secret stays out of the address', async ({ page, open }) => {
   await open()
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
+  await expect(sidebar(page)).toBeVisible()
   await go(page, '#/c/sample/whatif')
-  await view(page).getByRole('textbox', { name: 'YAML of the object' }).click()
+  await view(page).getByRole('textbox', { name: 'Object YAML' }).click()
   await page.keyboard.insertText(
     'kind: Secret\napiVersion: v1\nmetadata: {name: s}\nstringData: {a: hunter2}\n',
   )
@@ -173,16 +176,16 @@ test('a Secret stays out of the address', async ({ page, open }) => {
 
 test('an object’s own page shows what admission does with it', async ({ page, open }) => {
   await open()
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
+  await expect(sidebar(page)).toBeVisible()
   await go(page, '#/c/sample/o/apps/v1/deployments/shop/web/summary')
   await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
   await page.keyboard.press('a')
   await expect(page.getByRole('tab', { name: 'Admission', selected: true })).toBeVisible()
   await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
   await page.keyboard.press('k')
-  await expect(view(page).getByRole('region', { name: 'The chosen step' })).toBeVisible()
+  await expect(view(page).getByRole('region', { name: 'Selected step' })).toBeVisible()
   await expectAccessible(page)
-  await view(page).getByRole('link', { name: 'Open in What happens if' }).click()
+  await view(page).getByRole('link', { name: 'Open in Trace' }).click()
   await expect(page).toHaveURL(/whatif\?op=update.*name=web.*object=stored/)
   await expect(view(page).getByRole('listbox', { name: 'Validating policies' })).toBeVisible(patient)
 })
@@ -200,6 +203,22 @@ test('policies and webhooks lead to the pipeline of what they act on', async ({ 
   await expect(page).toHaveURL(/pipeline\?kind=apps%2Fv1%2Fdeployments/)
 })
 
+test('Policies offers a starter policy with a binding, and hides empty cards', async ({ page, open }) => {
+  await open()
+  await sidebar(page).getByRole('link', { name: 'Policies' }).click()
+  await page
+    .getByRole('listbox', { name: 'Policies' })
+    .getByRole('option', { name: /no-latest-tag/ })
+    .click()
+  await expect(view(page).getByRole('heading', { name: 'Rules' })).toBeVisible()
+  await expect(view(page).getByRole('heading', { name: 'Problems' })).toHaveCount(0)
+  await view(page).getByRole('button', { name: 'Create', exact: true }).click()
+  await expect(view(page).getByRole('textbox').first()).toContainText(
+    'kind: ValidatingAdmissionPolicyBinding',
+    patient,
+  )
+})
+
 for (const scheme of ['light', 'dark'] as const)
   test(`the way is accessible in the ${scheme} theme at 1024 × 700, where cards scroll and the rail stays`, async ({
     page,
@@ -208,9 +227,9 @@ for (const scheme of ['light', 'dark'] as const)
     await page.setViewportSize({ width: 1024, height: 700 })
     await page.emulateMedia({ colorScheme: scheme })
     await open()
-    await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
+    await expect(sidebar(page)).toBeVisible()
     await go(page, '#/c/sample/pipeline?kind=apps%2Fv1%2Fdeployments&ns=shop')
-    const rail = view(page).getByRole('list', { name: 'Stations' })
+    const rail = view(page).getByRole('list', { name: 'Stages' })
     await expect(rail).toBeVisible(patient)
     await expectAccessible(page)
     await rail.getByRole('button', { name: /Validating webhooks/ }).click()
@@ -262,15 +281,15 @@ test('hostile names, reasons and YAML are text on the way too', async ({ page, o
 
 test('a patch or an apply is asked about in its address, and has no dry run', async ({ page, open }) => {
   await open()
-  await page.getByRole('grid', { name: 'Pods' }).waitFor()
+  await expect(sidebar(page)).toBeVisible()
   await go(page, `#/c/sample/whatif?op=patch&object=yaml&yaml=${encodeURIComponent(checkout)}`)
   await expect(view(page).getByRole('button', { name: 'patch or apply Operation' })).toBeVisible(patient)
   await expect(
     view(page)
       .getByRole('listbox', { name: 'Steps' })
-      .getByRole('option', { name: /may patch deployments/ }),
+      .getByRole('option', { name: /can patch deployments/ }),
   ).toBeVisible(patient)
-  await expect(view(page).getByRole('button', { name: 'Check with the server' })).toHaveCount(0)
+  await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
 })
 
 test('a protected context asks in words before a dry run, each time, by keyboard alone', async ({
@@ -294,18 +313,18 @@ test('a protected context asks in words before a dry run, each time, by keyboard
     const base = /^#\/c\/[^/]+/.exec(await page.evaluate(() => location.hash))?.[0] ?? ''
     await go(page, `${base}/whatif?object=yaml&yaml=${encodeURIComponent(checkout)}&as=jane`)
     await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
-    const dialog = page.getByRole('dialog', { name: 'Send a dry run to a protected context?' })
+    const dialog = page.getByRole('dialog', { name: 'Run a dry run in a read-only context?' })
     for (const key of ['Escape', 'Enter']) {
-      await view(page).getByRole('button', { name: 'Check with the server' }).focus()
+      await view(page).getByRole('button', { name: 'Dry run' }).focus()
       await page.keyboard.press('Enter')
       await expect(dialog).toContainText('create Deployment checkout in namespace shop is sent as jane')
-      await expect(dialog).toContainText(/webhooks of the cluster .* are called/)
-      await expect(dialog).toContainText('the server stores nothing')
+      await expect(dialog).toContainText(/Matching webhooks are called/)
+      await expect(dialog).toContainText('The API server stores nothing')
       await expectAccessible(page)
       await page.keyboard.press(key)
       await expect(dialog).toHaveCount(0)
     }
-    await expect(view(page)).toContainText(/The server could not be asked|The server's dry run/, patient)
+    await expect(view(page)).toContainText(/Could not run the dry run|Server dry run/, patient)
   } finally {
     await page.goto('about:blank')
     await cluster.stop()
@@ -332,7 +351,7 @@ async function timeOfKind(page: Page, kind: string, address: string): Promise<nu
 
 test('another kind is answered before one looks up', async ({ page, open }) => {
   await open()
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
+  await expect(sidebar(page)).toBeVisible()
   const pipeline = (kind: string) => `#/c/sample/pipeline?kind=${encodeURIComponent(kind)}&ns=shop`
   await go(page, pipeline('apps/v1/deployments'))
   await expect(view(page).getByRole('listbox', { name: 'Validating policies' })).toBeVisible(patient)
@@ -370,9 +389,9 @@ test('200 webhooks and 50 policies stay quick to walk through', async ({ page, o
     await expect(webhooks.getByRole('option', { name: /w20\.a-rather-long/ })).toBeVisible(patient)
     expect(await webhooks.getByRole('option').count()).toBeLessThan(20)
     await view(page)
-      .getByRole('button', { name: /^Show \d+ that do not match/ })
+      .getByRole('button', { name: /^Show \d+ non-matching/ })
       .click()
-    const folded = view(page).getByRole('button', { name: /^\+\d+ do not match/ })
+    const folded = view(page).getByRole('button', { name: /^\+\d+ non-matching/ })
     while ((await folded.count()) > 0) await folded.first().click()
     expect(await webhooks.getByRole('option').count()).toBeGreaterThan(100)
     await webhooks.getByRole('option').first().click()
