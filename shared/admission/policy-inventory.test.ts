@@ -101,7 +101,7 @@ describe('reach', () => {
       today: '1 namespace',
     })
     expect(bindings[1]?.reach?.namespaces).toEqual(['pay', 'shop'])
-    expect(bindings[0]?.where).toBe('namespaces team ∈ pay, x')
+    expect(bindings[0]?.where).toBe('namespaces team in (pay, x)')
     expect(bindings[1]?.where).toBe('everything the policy matches')
   })
 

@@ -89,7 +89,7 @@ it.each([
     0,
     [
       '7 more results could not be grouped because there are too many groups.',
-      'Files hold the first 200,000 findings; 50,000 more are counted and no more.',
+      'Exports include only the first 200,000 findings. 50,000 more are counted but not listed.',
     ],
   ],
 ] as const)('nothing is left out without a word: %j, %s groups', (part, others, texts) => {
