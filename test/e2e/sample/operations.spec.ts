@@ -5,12 +5,12 @@ import { goTo } from '../navigation.ts'
 test('rows are deleted, labelled and scaled from dialogs that work by keyboard', async ({ page, open }) => {
   await open()
   const nav = page.getByRole('navigation', { name: 'Cluster' })
-  await nav.getByRole('link', { name: 'Deployments' }).click()
+  await nav.getByRole('link', { name: 'Deployments', exact: true }).click()
   const rows = page.getByRole('grid', { name: 'Deployments' })
   await expect(rows.getByRole('row').nth(3)).toBeVisible()
   await rows.focus()
   await page.keyboard.press('j')
-  await expect(page.getByRole('button', { name: 'More operations' })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^(More actions|Actions)$/ })).toBeVisible()
   await page.keyboard.press('Delete')
   const deletion = page.getByRole('dialog', { name: /^Delete / })
   const grace = deletion.getByRole('textbox', { name: 'Grace period (seconds)' })
@@ -22,7 +22,7 @@ test('rows are deleted, labelled and scaled from dialogs that work by keyboard',
   await page.keyboard.press('Escape')
   await expect(deletion).toBeHidden()
 
-  await page.getByRole('button', { name: 'More operations' }).press('Enter')
+  await page.getByRole('button', { name: /^(More actions|Actions)$/ }).press('Enter')
   await page.getByRole('menuitem', { name: 'Labels…' }).press('Enter')
   const labels = page.getByRole('dialog', { name: /^Labels of / })
   await expect(labels.getByRole('textbox', { name: 'Key' })).toBeFocused()
@@ -33,7 +33,7 @@ test('rows are deleted, labelled and scaled from dialogs that work by keyboard',
   await expectAccessible(page)
   await page.keyboard.press('Escape')
 
-  await page.getByRole('button', { name: 'More operations' }).press('Enter')
+  await page.getByRole('button', { name: /^(More actions|Actions)$/ }).press('Enter')
   await page.getByRole('menuitem', { name: 'Scale…' }).press('Enter')
   const scale = page.getByRole('dialog', { name: /^Scale / })
   await expect(scale.getByRole('textbox', { name: 'Replicas' })).toBeFocused()
@@ -193,7 +193,7 @@ test('by keyboard: a stuck namespace leads to what holds it, and goes with that 
   await expect(holder).toBeVisible()
   await expectAccessible(page)
   await holder.press('Enter')
-  await expect(active(page)).toContainText('Finalizer lanternfish.example/archive is cleared by')
+  await expect(active(page)).toContainText('Finalizer lanternfish.example/archive (handled by')
   await active(page).getByRole('button', { name: 'Remove finalizers…' }).press('Enter')
   await expect(page.getByRole('checkbox', { name: 'lanternfish.example/archive' })).toBeFocused()
   await page.keyboard.press('Space')
@@ -218,7 +218,7 @@ const wanted = (page: Page) =>
 
 /** Chooses an operation on what is in front, from its button or from the menu beside it. */
 async function operate(page: Page, label: string): Promise<void> {
-  const menu = active(page).getByRole('button', { name: 'More operations' })
+  const menu = active(page).getByRole('button', { name: /^(More actions|Actions)$/ })
   await expect(menu).toBeVisible()
   const button = active(page).getByRole('button', { name: label, exact: true })
   if ((await button.count()) > 0) return button.press('Enter')

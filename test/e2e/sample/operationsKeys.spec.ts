@@ -72,7 +72,7 @@ test('keys take text and files, are renamed, saved byte by byte and reviewed', a
 test('variables of containers are changed, added and removed', async ({ page, open }) => {
   await open()
   await openFirst(page, 'Deployments', 'apps/v1/deployments')
-  await page.getByRole('button', { name: 'More operations' }).click()
+  await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
   await page.getByRole('menuitem', { name: 'Edit containers…' }).click()
   const dialog = page.getByRole('dialog')
   const environment = dialog.getByText(/^Environment \(/).first()
@@ -91,7 +91,7 @@ test('variables of containers are changed, added and removed', async ({ page, op
 test('rolling back shows what changes in the pod template', async ({ page, open }) => {
   await open()
   await openFirst(page, 'Deployments', 'apps/v1/deployments')
-  await page.getByRole('button', { name: 'More operations' }).click()
+  await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
   await page.getByRole('menuitem', { name: 'Roll back…' }).click()
   const dialog = page.getByRole('dialog', { name: /^Roll back / })
   await expect(dialog.getByText('Current Pod template')).toBeVisible()
@@ -106,7 +106,7 @@ test('all that a selector matches is deleted after its count is typed', async ({
   await expect(rows.getByRole('row').nth(1)).toBeVisible()
   await rows.focus()
   await page.keyboard.press('j')
-  await page.getByRole('button', { name: 'More operations' }).click()
+  await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
   await page.getByRole('menuitem', { name: 'Delete matching…' }).click()
   const dialog = page.getByRole('dialog', { name: 'Delete matching deployments' })
   await expect(dialog.getByRole('textbox', { name: 'Label selector' })).toBeFocused()

@@ -50,7 +50,7 @@ async function secondWriter(
         location.hash = to
       }, shared)
       await expect(active(other).getByRole('button', { name: /^Edit/ })).toBeVisible()
-      await active(other).getByRole('button', { name: 'More' }).press('Enter')
+      await active(other).getByRole('button', { name: 'More actions' }).press('Enter')
       await other.getByRole('menuitem', { name: /^Delete/ }).press('Enter')
       const dialog = other.getByRole('dialog', { name: /^Delete / })
       await dialog.getByRole('button', { name: 'Review' }).press('Enter')
