@@ -158,6 +158,7 @@ test('by keyboard: a drain waits for a budget, is cancelled, and goes on', async
   await expect(rows.getByRole('row')).toHaveCount(4)
   await rows.press('ControlOrMeta+a')
   await page.keyboard.press('Shift+F10')
+  await expect(page.getByRole('menu')).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(rows).toBeFocused()
   await page.keyboard.press('Shift+F10')

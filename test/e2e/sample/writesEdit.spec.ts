@@ -49,7 +49,7 @@ async function secondWriter(
       await other.evaluate(to => {
         location.hash = to
       }, shared)
-      await expect(active(other).getByRole('button', { name: /^Edit/ })).toBeVisible()
+      await expect(active(other).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
       await active(other).getByRole('button', { name: 'More actions' }).press('Enter')
       await other.getByRole('menuitem', { name: /^Delete/ }).press('Enter')
       const dialog = other.getByRole('dialog', { name: /^Delete / })
@@ -67,7 +67,7 @@ async function editShared(page: Page): Promise<void> {
   await page.evaluate(to => {
     location.hash = to
   }, shared)
-  await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
+  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('colour: green')
   await write(page, `# mine\n${config('  colour: mine\n  size: small\n')}`)
@@ -132,7 +132,7 @@ test('by keyboard: Escape leaves the editor, then the view, and the draft stays 
 }) => {
   await open()
   await goTo(page, object)
-  await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
+  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('kind: Deployment')
   await manifest(page).focus()
@@ -144,7 +144,7 @@ test('by keyboard: Escape leaves the editor, then the view, and the draft stays 
   await expect(manifest(page)).not.toBeFocused()
   await expect(manifest(page)).toBeVisible()
   await page.keyboard.press('Escape')
-  await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
+  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('# a note of mine')
   await active(page)
@@ -163,7 +163,7 @@ test('by keyboard: n and p go through the changes, folds open in one column, and
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open()
   await goTo(page, object)
-  await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
+  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('replicas: 3')
   await manifest(page).focus()
@@ -198,7 +198,7 @@ test('a field that cannot be changed is named with both values, marked at its li
 }) => {
   await open()
   await goTo(page, object)
-  await expect(active(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
+  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
   await page.keyboard.press('e')
   await expect(manifest(page)).toContainText('kind: Deployment')
   const text = (labels: string): string =>
@@ -238,7 +238,7 @@ test('what the server refuses is marked in the text beside what the schema says'
 test('explains that status is a subresource and writes it there', async ({ page, open }) => {
   await open()
   await goTo(page, 'o/core/v1/namespaces/_/shop/yaml')
-  await active(page).getByRole('button', { name: /^Edit/ }).click()
+  await active(page).getByRole('button', { name: 'Edit', exact: true }).click()
   await manifest(page).press('ControlOrMeta+End')
   await page.keyboard.insertText('status: {conditions: [{type: Checked, status: "True"}]}')
   await page.keyboard.press('Control+s')
