@@ -256,7 +256,7 @@ describe('references', () => {
       '  owns Pod/db-0 (1/1)',
       '    mounts PersistentVolumeClaim/data-db-0 (Bound)',
       '      bound to PersistentVolume/pv1 (Bound)',
-      '        is of class StorageClass/fast',
+      '        uses class StorageClass/fast',
     ])
   })
 
@@ -274,7 +274,7 @@ describe('references', () => {
     expect(lines(objects, policy)).toEqual([
       'ValidatingAdmissionPolicy/limit *',
       '  bound by ValidatingAdmissionPolicyBinding/b1',
-      '    takes parameters ConfigMap/five (not found) !',
+      '    uses parameters ConfigMap/five (not found) !',
     ])
   })
 

@@ -176,11 +176,11 @@ test('pods are counted by state with the filter that shows exactly them, the wor
   const [pods] = look().workloads
   expect(pods?.total).toBe(5)
   expect(pods?.tallies).toEqual([
-    { state: 'CrashLoopBackOff', count: 1, meaning: 'bad', filter: 'status=CrashLoopBackOff' },
-    { state: 'Pending', count: 1, meaning: 'warning', filter: 'status=Pending' },
-    { state: 'Running, not ready', count: 1, meaning: 'warning', filter: 'status=Running is:unready' },
-    { state: 'Running', count: 1, meaning: 'good', filter: 'status=Running is:ready' },
-    { state: 'Completed', count: 1, meaning: null, filter: 'status=Completed' },
+    { state: 'CrashLoopBackOff', count: 1, meaning: 'bad', filter: 'status=CrashLoopBackOff is:degraded' },
+    { state: 'Pending', count: 1, meaning: 'warning', filter: 'status=Pending is:progressing' },
+    { state: 'Running, not ready', count: 1, meaning: 'warning', filter: 'status=Running is:progressing' },
+    { state: 'Completed', count: 1, meaning: 'good', filter: 'status=Completed is:healthy' },
+    { state: 'Running', count: 1, meaning: 'good', filter: 'status=Running is:healthy' },
   ])
 })
 
@@ -200,21 +200,20 @@ test('a change of one pod moves it from one number to another, and a list takes 
   expect(look().workloads[0]?.tallies.map(({ state, count }) => [state, count])).toEqual([['Running', 1]])
 })
 
-test('replicas are judged by the cells, and none wanted is a state of its own', () => {
+test('counts Deployments by health, with those scaled to zero apart', () => {
   const { watches, look } = setup()
-  watches.rows(
-    'deployments',
-    ['Name', 'Ready'],
-    [
-      ['a', '2/3'],
-      ['b', '3/3'],
-      ['c', '0/0'],
-    ],
-  )
+  const deployment = (name: string, readyReplicas: number, replicas: number): KubeObject => ({
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name },
+    spec: { replicas },
+    status: { readyReplicas, updatedReplicas: replicas },
+  })
+  watches.objects('deployments', [deployment('a', 2, 3), deployment('b', 3, 3), deployment('c', 0, 0)])
   expect(look().workloads[1]?.tallies.map(({ state, filter }) => [state, filter])).toEqual([
-    ['not ready', 'is:unready'],
-    ['ready', 'is:ready ready!=0/0'],
-    ['none wanted', 'ready=0/0'],
+    ['progressing', 'is:progressing'],
+    ['healthy', 'is:healthy'],
+    ['scaled to zero', 'is:none'],
   ])
 })
 
@@ -326,7 +325,7 @@ test('a kind that is not served is said to be so, and followed once it is', () =
   discovery.set({ ...discovery.get(), resources: [...kinds, info('batch', 'jobs', 'Job')] })
   watches.rows('jobs', ['Name', 'Status'], [['a', 'Failed']])
   expect(look().workloads.find(({ source }) => source.kind === 'Job')?.tallies).toEqual([
-    { state: 'Failed', count: 1, meaning: 'bad', filter: 'status=Failed' },
+    { state: 'Failed', count: 1, meaning: 'bad', filter: 'status=Failed is:degraded' },
   ])
 })
 

@@ -77,13 +77,13 @@ test.each([
   [
     'nothing may be read',
     ['unreadable', 'unreadable', 'unreadable'],
-    'You may not list policies and webhooks',
+    'No permission to list policies and webhooks',
   ],
-  ['no webhook may be read', ['live', 'stale', 'unreadable'], 'You may not list webhooks'],
+  ['no webhook may be read', ['live', 'stale', 'unreadable'], 'No permission to list webhooks'],
   [
-    'bindings may not be read',
+    'Could not list bindings',
     ['live', 'unreadable', 'live'],
-    'You may not list ValidatingAdmissionPolicyBindings',
+    'No permission to list ValidatingAdmissionPolicyBindings',
   ],
 ] as const)(
   'what is not read is never told as well: %s',

@@ -45,7 +45,7 @@ it.each<[string, ShownColumn, Cell, object]>([
   ],
   ['hidden characters are shown', cellOf('Node'), 'a\u202Eb', { type: 'text', text: 'a⟨U+202E⟩b' }],
   [
-    'a name says that it is being deleted',
+    'a name says that it is Terminating',
     { type: 'name', name: 'Name', description: '' },
     null,
     { type: 'name', text: 'web⟨U+202E⟩', isDeleting: true },

@@ -32,7 +32,9 @@ describe('how current a list is', () => {
       source({ phase: 'loginNeeded', error, ...(since === undefined ? {} : { since }) })
     expect(livenessOf([needsLogin(9), needsLogin(4)])).toEqual({ state: 'absent', since: 4 })
     expect(livenessOf([needsLogin()])).toEqual({ state: 'absent' })
-    expect(noticesOf([needsLogin(4)], 'pods')[0]?.detail).toBe(`${error.message} The rows are from before.`)
+    expect(noticesOf([needsLogin(4)], 'pods')[0]?.detail).toBe(
+      `${error.message} These rows may be out of date.`,
+    )
     expect(noticesOf([needsLogin()], 'pods')[0]?.detail).toBe(error.message)
   })
 
@@ -54,7 +56,7 @@ describe('what must be said of sources', () => {
     const [notice] = noticesOf([source({ phase: 'denied', error, readableNamespaces: ['shop'] })], 'pods')
     expect(notice).toMatchObject({
       meaning: 'unknown',
-      title: 'You may not list pods in the whole cluster',
+      title: 'No permission to list pods in the whole cluster',
       detail: error.message,
       readableNamespaces: ['shop'],
     })

@@ -1,9 +1,26 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../kube/index.ts'
-import { healthOf } from './state.ts'
+import {
+  conditionMeaning,
+  healthLabel,
+  healthMeaning,
+  healthOf,
+  rowHealthOf,
+  statusWordMeaning,
+} from './health.ts'
+import { kindInfo } from './info.ts'
+
+const groups: Record<string, string> = {
+  Deployment: 'apps/',
+  ReplicaSet: 'apps/',
+  DaemonSet: 'apps/',
+  StatefulSet: 'apps/',
+  Job: 'batch/',
+  EndpointSlice: 'discovery.k8s.io/',
+}
 
 const object = (kind: string, rest: Record<string, unknown>, metadata = {}): KubeObject => ({
-  apiVersion: 'v1',
+  apiVersion: `${groups[kind] ?? ''}v1`,
   kind,
   metadata: { name: 'x', ...metadata },
   ...rest,
@@ -19,22 +36,27 @@ describe('health', () => {
   it.each<[string, KubeObject, string, string | null]>([
     [
       'a deployment in part',
-      object('Deployment', { spec: { replicas: 3 }, ...status({ readyReplicas: 2 }) }),
+      object('Deployment', { spec: { replicas: 3 }, ...status({ readyReplicas: 2, updatedReplicas: 3 }) }),
       '2/3',
       'warning',
     ],
     ['a deployment without pods', object('Deployment', { spec: { replicas: 3 } }), '0/3', 'bad'],
     ['a deployment scaled to nothing', object('Deployment', { spec: { replicas: 0 } }), '0/0', null],
-    ['one replica where none is named', object('Deployment', status({ readyReplicas: 1 })), '1/1', 'good'],
+    [
+      'one replica where none is named',
+      object('Deployment', status({ readyReplicas: 1, updatedReplicas: 1 })),
+      '1/1',
+      'good',
+    ],
     [
       'an old ReplicaSet',
       object('ReplicaSet', { spec: { replicas: 0 }, status: { replicas: 0 } }),
-      '0',
+      '0/0',
       null,
     ],
     [
       'a daemon set',
-      object('DaemonSet', status({ desiredNumberScheduled: 2, numberReady: 2 })),
+      object('DaemonSet', status({ desiredNumberScheduled: 2, numberReady: 2, updatedNumberScheduled: 2 })),
       '2/2',
       'good',
     ],
@@ -67,7 +89,7 @@ describe('health', () => {
           containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }],
         }),
       ),
-      'Pending',
+      'ContainerCreating',
       'warning',
     ],
     [
@@ -79,7 +101,7 @@ describe('health', () => {
           initContainerStatuses: [{ state: { waiting: { reason: 'CrashLoopBackOff' } } }],
         }),
       ),
-      'CrashLoopBackOff',
+      'Init:CrashLoopBackOff',
       'bad',
     ],
     [
@@ -95,7 +117,7 @@ describe('health', () => {
       'bad',
     ],
     ['an evicted pod', object('Pod', status({ phase: 'Failed', reason: 'Evicted' })), 'Evicted', 'bad'],
-    ['a pod that is done', object('Pod', status({ phase: 'Succeeded' })), 'Completed', null],
+    ['a pod that is done', object('Pod', status({ phase: 'Succeeded' })), 'Completed', 'good'],
     [
       'a failed job',
       object(
@@ -117,7 +139,7 @@ describe('health', () => {
     [
       'a silent node',
       object('Node', status({ conditions: [{ type: 'Ready', status: 'Unknown' }] })),
-      'Unknown',
+      'NotReady',
       'bad',
     ],
     ['a lost claim', object('PersistentVolumeClaim', status({ phase: 'Lost' })), 'Lost', 'bad'],
@@ -130,13 +152,69 @@ describe('health', () => {
     ],
     ['a kind that says nothing', object('Thing', {}), '', null],
     [
-      'whatever is being deleted',
+      'whatever is Terminating',
       object('Pod', status({ phase: 'Running' }), { deletionTimestamp: '2026-01-01T00:00:00Z' }),
       'Terminating',
       'warning',
     ],
-    ['odd shapes', object('Pod', { status: { phase: 3, containerStatuses: 'x' } }), '', null],
+    ['odd shapes', object('Pod', { status: { phase: 3, containerStatuses: 'x' } }), 'Unknown', 'unknown'],
   ])('of %s', (_name, subject, state, meaning) => {
-    expect(healthOf(subject)).toEqual({ state, meaning })
+    const health = healthOf(subject)
+    expect([healthLabel(health), healthMeaning(health.state)]).toEqual([state, meaning])
   })
+})
+
+it('does not apply the rules of a built-in kind to a custom resource with the same name', () => {
+  const job = {
+    ...object('Job', status({ state: { phase: 'Completed' } })),
+    apiVersion: 'batch.volcano.sh/v1alpha1',
+  }
+  expect(healthOf(job)).toEqual({ state: null, reason: '', ready: '' })
+})
+
+it.each([
+  ['', 'Node', 'Ready', 'False', 'bad'],
+  ['', 'Node', 'KernelDeadlock', 'True', 'bad'],
+  ['', 'Node', 'MemoryPressure', 'False', 'good'],
+  ['', 'Node', 'Ready', 'Unknown', 'unknown'],
+  ['autoscaling', 'HorizontalPodAutoscaler', 'ScalingLimited', 'False', null],
+  ['autoscaling', 'HorizontalPodAutoscaler', 'ScalingActive', 'False', 'bad'],
+  ['example.com', 'Widget', 'Progressing', 'False', null],
+  ['example.com', 'Widget', 'Overheated', 'True', null],
+])('condition of %s %s: %s=%s is %s', (group, kind, type, value, meaning) => {
+  expect(conditionMeaning({ group, kind }, type, value)).toBe(meaning)
+})
+
+it.each([
+  ['Running', '1/1', '<none>', 'healthy'],
+  ['Running', '1/2', '<none>', 'progressing'],
+  ['Running', '1/1', '0/1', 'progressing'],
+  ['Init:0/2', '0/1', '<none>', 'progressing'],
+  ['Init:ExitCode:1', '0/1', '<none>', 'degraded'],
+  ['ExitCode:137', '0/1', '<none>', 'degraded'],
+  ['ErrImagePull', '0/1', '<none>', 'degraded'],
+  ['Unknown', '0/1', '<none>', 'unknown'],
+])('a Pod row with status %s, ready %s and readiness gates %s is %s', (word, ready, gates, state) => {
+  const cells: Record<string, string> = { status: word, ready, 'readiness gates': gates }
+  const pod = kindInfo({ group: '', kind: 'Pod' })
+  expect(rowHealthOf(pod, { deleting: false }, column => cells[column] ?? '')?.state).toBe(state)
+})
+
+it('does not judge a Deployment row without its object', () => {
+  expect(
+    rowHealthOf(kindInfo({ group: 'apps', kind: 'Deployment' }), { deleting: false }, () => '3/3'),
+  ).toBeUndefined()
+})
+
+it.each([
+  ['Running', null],
+  ['Pending', 'warning'],
+  ['Ready,SchedulingDisabled', 'warning'],
+  ['CreateContainerConfigError', 'bad'],
+  ['NotReady', 'bad'],
+  ['Unknown', 'unknown'],
+  ['ClusterIP', null],
+  ['constructor', null],
+])('the status word %s of an unchecked kind is %s', (word, meaning) => {
+  expect(statusWordMeaning(word)).toBe(meaning)
 })

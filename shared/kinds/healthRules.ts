@@ -70,6 +70,9 @@ export function replicaSetRowHealth(cell: CellText): Health {
 
 export function podHealth(pod: KubeObject): Health {
   const { status, ready, readinessGates } = summarizePod(pod)
+  const scheduled = conditionOf(pod, 'PodScheduled')
+  if (status === 'Pending' && scheduled.status === 'False')
+    return health('progressing', scheduled.reason || status)
   return podStatusHealth(status, ready, readinessGates)
 }
 

@@ -112,7 +112,7 @@ function endReason(terminated: unknown): string {
 }
 
 function statusOf(pod: KubeObject, reason: string): string {
-  if (pod.metadata.deletionTimestamp === undefined) return reason
+  if (pod.metadata?.deletionTimestamp === undefined) return reason
   if (at(pod, 'status', 'reason') === 'NodeLost') return 'Unknown'
   const phase = at(pod, 'status', 'phase')
   return phase === 'Succeeded' || phase === 'Failed' ? reason : 'Terminating'

@@ -48,7 +48,7 @@ it('a real server tells version, health by check, API services, nodes and worklo
     unavailable: [{ name: 'v1.lost.example' }],
   })
   expect(statesOf(kindOf(overview, 'Pod')?.tallies).get('Pending')).toBe(1)
-  expect(statesOf(kindOf(overview, 'Deployment')?.tallies).get('none wanted')).toBe(1)
+  expect(statesOf(kindOf(overview, 'Deployment')?.tallies).get('scaled to zero')).toBe(1)
   expect(statesOf(overview.claims.tallies).get('Pending')).toBe(1)
   const places = overview.certificates.items.map(({ place }) => place)
   expect(places).toContain('server')

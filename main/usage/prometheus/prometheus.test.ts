@@ -149,7 +149,7 @@ describe('an answer', () => {
     { status: 'error', error: 'parse error' },
     { status: 'success', data: { resultType: 'vector' } },
   ])('that is no range of values is an error: %o', value =>
-    expect(() => readMatrix(value, '')).toThrow(/no range of values/),
+    expect(() => readMatrix(value, '')).toThrow(/did not return a range query result/),
   )
 
   test('that is no JSON is an error of the server, which does not quote it', async () => {

@@ -30,7 +30,7 @@ const live: SourcePhase = { phase: 'live' }
 
 it.each([
   ['nothing is known yet', snapshot(live, 0, false), plain, 'Opening Pods…', true],
-  ['the session is not ready', snapshot({ phase: 'waiting' }), plain, 'Waiting for the connection', true],
+  ['the session is not ready', snapshot({ phase: 'waiting' }), plain, 'Waiting for connection', true],
   [
     'the first list is under way',
     snapshot({ phase: 'loading', received: 0, total: 9 }),
@@ -59,12 +59,12 @@ it.each([
     'No Pods in namespace shop',
     false,
   ],
-  ['the cluster has none', snapshot(live), plain, 'There are no Pods', false],
+  ['the cluster has none', snapshot(live), plain, 'No Pods', false],
   [
     'no context of several gives any',
     snapshot({ phase: 'failed', error: { kind: 'unreachable', message: 'x' } }),
     { ...plain, merged: ['d'] },
-    'No context of this list has Pods to give',
+    'Could not load Pods from any context',
     false,
   ],
 ] as const)('a list is empty because %s', (_, given, query, title, isPassing) => {
@@ -73,6 +73,6 @@ it.each([
 
 it('of a dump, no list claims that a server was asked, or that something may come', () => {
   for (const query of [plain, { ...plain, namespaces: ['shop'] }, { ...plain, labelSelector: 'a=b' }])
-    expect(emptyReason(snapshot(live), query, 'Pods', true).detail).toMatch(/dump|Its list/)
-  expect(emptyReason(snapshot(live), plain, 'Pods', true).title).toBe('This dump holds no Pods')
+    expect(emptyReason(snapshot(live), query, 'Pods', true).detail).toMatch(/snapshot|saved list/)
+  expect(emptyReason(snapshot(live), plain, 'Pods', true).title).toBe('The snapshot contains no Pods')
 })

@@ -28,15 +28,15 @@ it.each(
 
 it('a column that the list has not is named, with those it has', () => {
   expect(filterHint('web nope=3', columns)).toBe(
-    'There is no column “nope”, so “nope=3” is looked for as text. Columns: Name, Status, Restarts, nominatednode.',
+    'No column is named “nope”, so the filter searches for the text “nope=3”. Columns: Name, Status, Restarts, nominatednode.',
   )
 })
 
 it.each([
-  ['status==Running', '“==” is no operator here; write status=Running.'],
-  ['status!==Running', '“!==” is no operator here; write status!=Running.'],
-  ['restarts>3', '“>” is no operator here; a column is compared with = or !=, for example restarts=3.'],
-  ['name=~web.*', '“=~” is no operator here; a column is compared with = or !=, for example name=web.*.'],
+  ['status==Running', '“==” is not supported. Use status=Running.'],
+  ['status!==Running', '“!==” is not supported. Use status!=Running.'],
+  ['restarts>3', '“>” is not supported. Use = or !=, for example restarts=3.'],
+  ['name=~web.*', '“=~” is not supported. Use = or !=, for example name=web.*.'],
 ])('an operator that there is not is named: %s', (filter, hint) => {
   expect(filterHint(filter, columns)).toBe(hint)
 })

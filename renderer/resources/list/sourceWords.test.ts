@@ -3,7 +3,7 @@ import type { ContextEntry, SessionState, SourcePhase } from '../../../shared/ip
 import { contextWords, summaryText } from './sourceWords.ts'
 
 const entry = { id: 'eu', name: 'eu', server: 'https://eu.example', colour: 3 } as ContextEntry
-const error = { kind: 'denied', message: 'You may not list pods in all namespaces.' } as const
+const error = { kind: 'denied', message: 'No permission to list pods in all namespaces.' } as const
 const session = (phase: SessionState['phase'], message?: string): SessionState => ({
   context: 'eu',
   phase,
@@ -46,19 +46,19 @@ it.each([
     [stale],
     'unreachable',
     'retry',
-    'Refused. What is shown of it is old.',
+    "Refused. This context's rows are out of date.",
   ],
-  ['in need of a login', session('loginNeeded', 'Expired.'), [], 'login needed', 'retry', 'Expired.'],
+  ['in need of a login', session('loginNeeded', 'Expired.'), [], 'login required', 'retry', 'Expired.'],
   ['being connected', session('connecting'), [{ phase: 'waiting' }], 'connecting', null, ''],
   ['live', session('ready'), [{ phase: 'live' }], 'live', null, ''],
-  ['cut', session('ready'), [stale], 'stale', 'retry', 'Cut. What is shown of it is old.'],
+  ['cut', session('ready'), [stale], 'stale', 'retry', "Cut. This context's rows are out of date."],
   [
     'read in part',
     session('ready'),
     [{ phase: 'denied', error, readableNamespaces: ['shop', 'till'] }, { phase: 'live' }],
     'denied',
     null,
-    'You may not list pods in all namespaces. Shown: namespaces shop, till.',
+    'No permission to list pods in all namespaces. Shown: namespaces shop, till.',
   ],
   [
     'without the kind',
@@ -66,7 +66,7 @@ it.each([
     [{ phase: 'kindGone', error }],
     'kind not served',
     null,
-    'It serves no Pods.',
+    'This cluster does not serve Pods.',
   ],
   [
     'still being read',
@@ -81,7 +81,7 @@ it.each([
 })
 
 it('a context that left the kubeconfig says so', () => {
-  expect(words(null, [], null)).toMatchObject({ state: 'no such context', action: null, name: 'eu' })
+  expect(words(null, [], null)).toMatchObject({ state: 'context not found', action: null, name: 'eu' })
 })
 
 it('a kind that is served in another version is live, and names the version', () => {
@@ -94,7 +94,7 @@ it('a kind that is served in another version is live, and names the version', ()
       statuses: [{ context: 'eu', namespace: '', status: { phase: 'live' }, resource }],
       plural: 'HorizontalPodAutoscalers',
     }),
-  ).toMatchObject({ state: 'live', detail: 'Read as v1, which this server has.' })
+  ).toMatchObject({ state: 'live', detail: 'Using v1, the version that this cluster serves.' })
 })
 
 it('the summary counts what is live', () => {

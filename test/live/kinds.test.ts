@@ -1,0 +1,91 @@
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { kindInfo, resourceInfo, starterManifest } from '../../shared/kinds/index.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { type Running, startProduct, viewOf } from './running.ts'
+
+let cluster: Cluster
+let admin: Running
+let team: Running
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  await cluster.apply(objects)
+  admin = await startProduct({ kubeconfig: cluster.kubeconfig })
+  team = await startProduct({ kubeconfig: cluster.userKubeconfig('team') })
+})
+afterAll(async () => {
+  await admin?.stop()
+  await team?.stop()
+  await cluster?.stop()
+})
+
+it('the API server accepts every starter manifest, and the registry knows the plural of every kind', async () => {
+  const { id } = await admin.ready()
+  const { resources } = await admin.client
+    .open('resources.discovery', { context: id })
+    .until(({ readAt }) => readAt > 0)
+  const preferred = resources.filter(kind => kind.preferred)
+  for (const kind of preferred.filter(each => kindInfo(each).navGroup !== 'More'))
+    expect(resourceInfo(kind)?.kind).toBe(kind.kind)
+  const kinds = preferred.filter(
+    kind => kindInfo(kind).starter !== undefined || ['Namespace', 'ServiceAccount'].includes(kind.kind),
+  )
+  expect(kinds.length).toBeGreaterThanOrEqual(27)
+  const input = kinds.map(kind => starterManifest(kind, '123')).join('---\n')
+  const result = await cluster.kubectl(['create', '--dry-run=server', '--validate=strict', '-f', '-'], {
+    input,
+  })
+  expect(result).toMatchObject({ code: 0, stderr: '' })
+  // The policy's starter also contains a binding.
+  expect(result.stdout.trim().split('\n')).toHaveLength(kinds.length + 1)
+})
+
+it('a list row shows a rollout whose Pods the API server rejects', async () => {
+  const { id } = await admin.ready()
+  const deployments = { group: 'apps', version: 'v1', resource: 'deployments' }
+  const stream = admin.client.open('tables.view', viewOf(id, deployments, { namespaces: ['123'] }))
+  const { rows } = await stream.until(frame => frame.rows[0]?.health?.reason === 'FailedCreate', 60_000)
+  expect(rows[0]?.health).toEqual({ state: 'degraded', reason: 'FailedCreate', ready: '0/1' })
+  stream.close()
+})
+
+it('access reviews report what the user can do', async () => {
+  const { id } = await team.ready()
+  const pod = { group: '', resource: 'pods', subresource: '', namespace: '123', name: 'web' }
+  const checks = [
+    { ...pod, verb: 'get', subresource: 'log' },
+    { ...pod, verb: 'get', subresource: 'log', namespace: 'default' },
+    { ...pod, verb: 'delete' },
+  ]
+  expect(await team.client.call('tables.access', { context: id, checks })).toEqual([true, false, false])
+})
+
+const objects = `
+apiVersion: v1
+kind: Namespace
+metadata: {name: "123"}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: default, namespace: "123"}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: logs, namespace: "123"}
+rules: [{apiGroups: [""], resources: [pods/log], verbs: [get]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: logs, namespace: "123"}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: logs}
+subjects: [{kind: User, name: team}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: rejected, namespace: "123"}
+spec:
+  selector: {matchLabels: {app: rejected}}
+  template:
+    metadata: {labels: {app: rejected}}
+    spec: {serviceAccountName: missing, containers: [{name: main, image: "nginx:1"}]}
+`
