@@ -134,7 +134,10 @@ const lines = (...input: Parameters<typeof outline>) =>
       `${node.state === '' ? '' : ` (${node.state})`}${node.exists === false ? ' !' : ''}${node.isSubject ? ' *' : ''}`,
   )
 
-const ready = { status: { phase: 'Running', containerStatuses: [{ ready: true }] } }
+const ready = {
+  spec: { containers: [{}] },
+  status: { phase: 'Running', containerStatuses: [{ ready: true, state: { running: {} } }] },
+}
 const crashing = {
   status: { phase: 'Running', containerStatuses: [{ state: { waiting: { reason: 'CrashLoopBackOff' } } }] },
 }
@@ -151,7 +154,7 @@ describe('a workload', () => {
         },
       },
     },
-    status: { readyReplicas: 1 },
+    status: { readyReplicas: 1, updatedReplicas: 2 },
   })
   const objects = [
     deployment,
@@ -207,7 +210,7 @@ describe('a workload', () => {
   })
 
   it('does not call a kind missing that may not be read', () => {
-    expect(lines(objects, deployment, ['ConfigMap'])).toContain('  reads ConfigMap/env (cannot be read)')
+    expect(lines(objects, deployment, ['ConfigMap'])).toContain('  reads ConfigMap/env (unreadable)')
   })
 })
 
@@ -241,8 +244,8 @@ describe('references', () => {
       set,
       object('Pod', 'db-0', {
         owner: 'StatefulSet/db',
-        spec: { volumes: [{ persistentVolumeClaim: { claimName: 'data-db-0' } }] },
         ...ready,
+        spec: { ...ready.spec, volumes: [{ persistentVolumeClaim: { claimName: 'data-db-0' } }] },
       }),
       object('PersistentVolumeClaim', 'data-db-0', {
         spec: { volumeName: 'pv1' },

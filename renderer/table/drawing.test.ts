@@ -25,12 +25,8 @@ const cellOf = (name: string, isDate = false): ShownColumn => ({
 const looks: RowLooks = { columns: [], contextName: () => 'prod', contextColour: () => 3 }
 
 it.each<[string, ShownColumn, Cell, object]>([
-  [
-    'a known state is a chip',
-    cellOf('Status'),
-    'Running',
-    { type: 'chip', text: 'Running', meaning: 'good' },
-  ],
+  ['a known problem is a chip', cellOf('Status'), 'Failed', { type: 'chip', text: 'Failed', meaning: 'bad' }],
+  ['a row without checked health is never green', cellOf('Status'), 'Running', { type: 'text' }],
   ['an unknown state is text', cellOf('Status'), 'Odd', { type: 'text', text: 'Odd', isFaint: false }],
   ['a state in another column is text', cellOf('Reason'), 'Running', { type: 'text', text: 'Running' }],
   ['what stands for nothing is faint', cellOf('Node'), '<none>', { type: 'text', isFaint: true }],
@@ -68,4 +64,14 @@ it('who shows the table may draw a cell, and leaves the others to it', () => {
   const own: RowLooks = { ...looks, renderCell: (_row, { name }) => (name === 'Own' ? 'mine' : undefined) }
   expect(drawingOf(rowOf('x'), cellOf('Own'), own)).toEqual({ type: 'own', node: 'mine' })
   expect(drawingOf(rowOf('x'), cellOf('Other'), own)).toMatchObject({ type: 'text', text: 'x' })
+})
+
+it.each([
+  ['2/2', 'healthy', '', { text: '2/2', meaning: 'good' }],
+  ['0/2', 'degraded', '', { text: '0/2', meaning: 'bad' }],
+  ['2/2', 'degraded', 'FailedCreate', { text: '2/2, FailedCreate', meaning: 'bad' }],
+] as const)('a Ready cell of %s shows the health %s %s', (ready, state, reason, chip) => {
+  const row = { ...rowOf(ready), health: { state, reason, ready } }
+  const column = { ...cellOf('Ready'), showsHealth: true }
+  expect(drawingOf(row, column, looks)).toEqual({ type: 'chip', ...chip })
 })

@@ -56,7 +56,7 @@ describe('what must be said of sources', () => {
     const [notice] = noticesOf([source({ phase: 'denied', error, readableNamespaces: ['shop'] })], 'pods')
     expect(notice).toMatchObject({
       meaning: 'unknown',
-      title: 'No permission to list pods in the whole cluster',
+      title: 'No permission to list pods in all namespaces',
       detail: error.message,
       readableNamespaces: ['shop'],
     })

@@ -29,13 +29,13 @@ const snapshot = (status: SourcePhase, total = 0, isKnown = true): TableSnapshot
 const live: SourcePhase = { phase: 'live' }
 
 it.each([
-  ['nothing is known yet', snapshot(live, 0, false), plain, 'Opening Pods…', true],
+  ['nothing is known yet', snapshot(live, 0, false), plain, 'Loading Pods…', true],
   ['the session is not ready', snapshot({ phase: 'waiting' }), plain, 'Waiting for connection', true],
   [
     'the first list is under way',
     snapshot({ phase: 'loading', received: 0, total: 9 }),
     plain,
-    'Reading Pods',
+    'Loading Pods',
     true,
   ],
   [

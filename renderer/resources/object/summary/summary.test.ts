@@ -69,16 +69,16 @@ describe('conditions', () => {
     const conditions = [
       { type: 'Ready', status: 'False', lastTransitionTime: '2026-01-01T00:00:00Z' },
       { type: 'MemoryPressure', status: 'False', lastTransitionTime: '2026-01-03T00:00:00Z' },
-      { type: 'NamespaceContentRemaining', status: 'True', lastTransitionTime: '2026-01-02T00:00:00Z' },
+      { type: 'KernelDeadlock', status: 'True', lastTransitionTime: '2026-01-02T00:00:00Z' },
       { type: 'Odd', status: 'Maybe' },
       null,
       'x',
     ]
     expect(
-      conditionsOf(object('v1', 'X', { status: { conditions } })).map(
+      conditionsOf(object('v1', 'Node', { status: { conditions } })).map(
         ({ type, meaning }) => `${type} ${meaning}`,
       ),
-    ).toEqual(['MemoryPressure good', 'NamespaceContentRemaining bad', 'Ready bad', 'Odd unknown'])
+    ).toEqual(['MemoryPressure good', 'KernelDeadlock bad', 'Ready bad', 'Odd unknown'])
   })
 })
 

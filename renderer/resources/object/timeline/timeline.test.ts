@@ -77,7 +77,7 @@ describe('what happened to an object', () => {
       'Object changed',
       'main started',
       'Ready became False',
-      'main ended with 137',
+      'main exited with code 137',
       'BackOff · main',
       'ReplicaSet web-1, revision 1',
       'Pod created',
@@ -91,7 +91,7 @@ describe('what happened to an object', () => {
   test('says what went wrong by its meaning', () => {
     const meaning = (title: string) => entries.find(entry => entry.title === title)?.meaning
     expect(
-      ['main ended with 137', 'Ready became False', 'BackOff · main', 'Pod created'].map(meaning),
+      ['main exited with code 137', 'Ready became False', 'BackOff · main', 'Pod created'].map(meaning),
     ).toEqual(['bad', 'bad', 'warning', null])
   })
 
