@@ -24,11 +24,11 @@ describe('selectors in words', () => {
     [expression(name, 'In', 'a', 'b'), 'namespaces a, b'],
     [{ matchLabels: { [name]: 'a' } }, 'namespace a'],
     [expression('tier', 'Exists'), 'namespaces with tier'],
-    [expression('skip', 'DoesNotExist'), 'namespaces without skip'],
+    [expression('skip', 'DoesNotExist'), 'namespaces without label skip'],
     [expression('team', 'NotIn', 'a', 'b'), 'namespaces team notin (a, b)'],
     [
       { matchLabels: { team: 'web' }, ...expression('skip', 'DoesNotExist') },
-      'namespaces team = web and without skip',
+      'namespaces team = web and without label skip',
     ],
     [expression('team', 'Near', 'a'), 'namespaces team Near a'],
   ])('%j reads %s', (selector, words) => {

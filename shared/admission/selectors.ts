@@ -111,7 +111,7 @@ export function namespacesInWords(selector: LabelSelector): string {
   return `namespaces ${selector.requirements.map(requirementInWords).join(' and ')}`
 }
 
-/** e.g. `all objects`, `objects app = web and without skip`. */
+/** e.g. `all objects`, `objects app = web and without label skip`. */
 export function objectsInWords(selector: LabelSelector): string {
   if (isEmptySelector(selector)) return 'all objects'
   return `objects ${selector.requirements.map(requirementInWords).join(' and ')}`
@@ -127,9 +127,9 @@ function requirementInWords({ key, operator, values }: LabelRequirement): string
     case 'NotIn':
       return values.length === 1 ? `${name} ≠ ${values[0]}` : `${name} notin (${values.join(', ')})`
     case 'Exists':
-      return `with ${name}`
+      return `with label ${key}`
     case 'DoesNotExist':
-      return `without ${name}`
+      return `without label ${key}`
     default:
       return `${name} ${operator || '(no operator)'} ${values.join(', ')}`.trimEnd()
   }

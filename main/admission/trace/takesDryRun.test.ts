@@ -88,7 +88,7 @@ it('a document that must not be read says nothing, and one that is away is an er
 
 it.each([
   [{ group: '', version: 'v1', resource: 'serviceaccounts', subresource: 'token' }, /real token/],
-  [{ ...things, subresource: 'start' }, /not known to look at the dry run of things\/start/],
+  [{ ...things, subresource: 'start' }, /may ignore dryRun for things\/start/],
 ] as const)(
   'a subresource %o that no server is known to look at it for is not asked about',
   async (target, why) => {

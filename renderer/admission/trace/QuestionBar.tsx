@@ -83,7 +83,7 @@ export function QuestionBar(props: QuestionBarProps) {
         <UserChoice context={context} user={question.user} onChange={user => onChange({ user })} />
         {hasWebhooks && (
           <Select
-            label="Assumed webhook response"
+            label="Assume webhooks"
             options={assumptions}
             value={question.assumeWebhooks}
             onChange={id =>

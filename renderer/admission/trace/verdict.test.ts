@@ -50,7 +50,7 @@ it.each<[Partial<Trace>, string]>([
     { verdict: 'unknown', steps: [webhook('a'), step({ outcome: 'unknown' })] },
     'unknown depends on 2 unknown steps',
   ],
-  [{ verdict: 'unknown', steps: [webhook('a', { isNotReached: true })] }, 'unknown unknown'],
+  [{ verdict: 'unknown', steps: [webhook('a', { isNotReached: true })] }, 'unknown cannot be predicted'],
   [
     {
       verdict: 'unknown',

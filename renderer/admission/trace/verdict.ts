@@ -103,7 +103,7 @@ function unknownInWords({ verdict, steps }: Trace): string {
     return `depends on ${counted(webhooks.size, 'webhook')}`
   const may = endingStep(steps)
   if (open.length === 0 && may !== null) return `may be denied by ${titleOf(may)}`
-  return open.length === 0 ? 'unknown' : `depends on ${counted(open.length, 'unknown step')}`
+  return open.length === 0 ? 'cannot be predicted' : `depends on ${counted(open.length, 'unknown step')}`
 }
 
 /** What would have to happen for the request not to be refused. */
@@ -147,7 +147,7 @@ export function endInWords(trace: Trace, operation: TraceQuestion['operation']):
 function openInWords(trace: Trace): string {
   const refusal = openRefusal(trace)
   return refusal === null
-    ? `Unknown: ${trace.steps.some(({ outcome }) => outcome === 'called') ? 'depends on webhook responses' : 'some steps cannot be predicted'}`
+    ? `Unknown: ${unknownInWords(trace)}`
     : `The request would be denied unless ${unlessInWords(refusal, name => name)}`
 }
 

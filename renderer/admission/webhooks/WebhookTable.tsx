@@ -25,7 +25,7 @@ const columns: readonly Column[] = [
   { title: '#', look: styles.numberColumn },
   { title: 'Webhook', look: styles.configurationColumn },
   { title: 'Rules and scope', look: styles.wordsColumn },
-  { title: 'Failure policy', look: styles.failureColumn },
+  { title: 'Failure policy', titleIfNarrow: 'On failure', look: styles.failureColumn },
   { title: 'Certificate', titleIfNarrow: 'Certificate, endpoint', look: styles.certificateColumn },
   { title: 'Endpoint', look: styles.endpointColumn },
   { title: 'Problems', look: styles.problemsColumn },

@@ -92,7 +92,7 @@ const sorted = (list: string): string => `[${list.split(', ').sort().join(', ')}
 
 /** What the library hides of a Secret, as one of the server’s texts has it. */
 function shown(own: string, theirs: readonly string[]): string {
-  const parts = own.split('(hidden: it may hold a value of a Secret)')
+  const parts = own.split('(hidden: may contain a Secret value)')
   if (parts.length === 1) return own
   const form = new RegExp(
     `^${parts.map(part => part.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('.*')}$`,

@@ -213,7 +213,7 @@ test('Policies offers a starter policy with a binding, and hides empty cards', a
   await expect(view(page).getByRole('heading', { name: 'Rules' })).toBeVisible()
   await expect(view(page).getByRole('heading', { name: 'Problems' })).toHaveCount(0)
   await view(page).getByRole('button', { name: 'Create', exact: true }).click()
-  await expect(view(page).getByRole('textbox').first()).toContainText(
+  await expect(view(page).locator('.cm-content')).toContainText(
     'kind: ValidatingAdmissionPolicyBinding',
     patient,
   )
@@ -300,9 +300,9 @@ test('a protected context asks in words before a dry run, each time, by keyboard
   try {
     await open({ kubeconfig: cluster.kubeconfig })
     await go(page, '#/settings/contexts')
-    await page.getByRole('textbox', { name: 'Pattern' }).fill('*')
+    await page.getByRole('textbox', { name: 'Read-only pattern' }).fill('*')
     await page.keyboard.press('Enter')
-    await expect(page.getByRole('list', { name: 'Patterns' })).toContainText('*')
+    await expect(page.getByRole('list', { name: 'Read-only patterns' })).toContainText('*')
     await page.getByRole('button', { name: 'All contexts' }).click()
     await page
       .getByRole('grid', { name: 'Contexts' })
