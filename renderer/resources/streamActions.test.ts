@@ -35,5 +35,5 @@ it('in a protected context everything stays in sight and says why it is refused'
   const actions = streamActions('c', ref('', 'pods'), guarded)
   expect(offeredActions(actions, guarded)).toHaveLength(6)
   expect(actions.filter(({ refusal }) => refusal === null).map(({ id }) => id)).toEqual(['logs'])
-  expect(actions[1]?.refusal).toContain('prod is protected')
+  expect(actions[1]?.refusal).toContain('prod is read-only')
 })

@@ -1,4 +1,4 @@
-/** What is sent in the stories of docs/guide.md, for the test that walks them and their pictures. */
+/** What is sent in the stories of docs/trace.md, for the test that walks them and their pictures. */
 
 /** An image from elsewhere, which a policy was meant to refuse. */
 export const linkChecker = `apiVersion: apps/v1

@@ -3,6 +3,7 @@ import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../c
 import { startGateway } from '../../support/gateways.ts'
 import { findTool } from '../../support/tools.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goTo, openPods, openSection, sidebar } from '../navigation.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
@@ -70,17 +71,18 @@ test('a context opens by keyboard, a list is live, and a cut shows as stale befo
 test('a login that ended is told once, with one way to try again', async ({ page, open }) => {
   await open({ kubeconfig: proxy.kubeconfig })
   await testCluster(page).dblclick()
+  await openPods(page)
   await expect(page.getByRole('contentinfo')).toContainText('live')
   const refused = await proxy.addFault({ action: 'status', status: 401 })
   await proxy.cut()
   await expect(page.getByRole('status').filter({ hasText: 'needs a new login' })).toBeVisible({
     timeout: 40_000,
   })
-  await expect(page.getByRole('button', { name: 'Try again now' })).toHaveCount(1)
-  await expect(page.getByRole('navigation', { name: 'Cluster' })).not.toContainText('could not be read')
+  await expect(page.getByRole('button', { name: 'Retry now' })).toHaveCount(1)
+  await expect(page.getByRole('navigation', { name: 'Cluster' })).not.toContainText('failed to load')
   await expectAccessible(page)
   await proxy.clearFaults(refused)
-  await page.getByRole('button', { name: 'Try again now' }).click()
+  await page.getByRole('button', { name: 'Retry now' }).click()
   await expect(page.getByRole('contentinfo')).toContainText('live', { timeout: 40_000 })
 })
 
@@ -91,26 +93,30 @@ test('what is denied names verb, resource and scope, and the readable namespaces
   await open({ kubeconfig: cluster.userKubeconfig('viewer') })
   await testCluster(page).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
+  await openPods(page)
   await expect(page.getByRole('main')).toContainText(/list pods/i)
-  await expect(page.getByRole('main')).toContainText(/whole cluster/i)
-  await expect(page.getByRole('main')).toContainText('can be typed under Namespaces')
+  await expect(page.getByRole('main')).toContainText(/all namespaces/i)
+  await expect(page.getByRole('main')).toContainText('type its name in Namespaces')
   await expectAccessible(page)
-  await page.getByRole('link', { name: 'Overview' }).click()
+  await goTo(page, 'l/core/v1/nodes')
+  await expect(page.getByRole('heading', { name: 'No permission to list Nodes', exact: true })).toBeVisible()
+  await expect(page.locator('[data-view-active]')).not.toContainText('Namespaces above')
+  await sidebar(page).getByRole('link', { name: 'Overview' }).click()
   const admission = page.getByRole('region', { name: 'Admission' })
-  await expect(admission).toContainText('You may not list policies and webhooks')
+  await expect(admission).toContainText('No permission to list policies and webhooks')
   await expect(admission).not.toContainText(/nothing is wrong|0 policies|0 webhooks/i)
   const navigation = page.getByRole('navigation', { name: 'Cluster' })
   await navigation.getByRole('link', { name: 'Policies' }).click()
-  await expect(page.getByRole('main')).toContainText(/may not|cannot be (read|told)|denied/i)
+  await expect(page.getByRole('main')).toContainText(/no permission|could not load|forbidden/i)
   await expectAccessible(page)
   await navigation.getByRole('link', { name: 'Webhooks' }).click()
-  await expect(page.getByRole('main')).toContainText(/may not|cannot be (read|told)|denied/i)
+  await expect(page.getByRole('main')).toContainText(/no permission|could not load|forbidden/i)
   await expectAccessible(page)
-  await navigation.getByRole('link', { name: 'Fleet' }).click()
-  await expect(page.getByRole('main')).toContainText('Whether there are policies and webhooks cannot be told')
-  await navigation.getByRole('link', { name: 'Audit' }).click()
-  await page.getByRole('button', { name: 'Run the audit' }).click()
-  await expect(page.getByRole('main')).toContainText('Whether there are policies cannot be told')
+  await goTo(page, 'fleet')
+  await expect(page.getByRole('main')).toContainText('Could not load policies and webhooks')
+  await openSection(page, 'Violations')
+  await page.getByRole('button', { name: 'Run audit' }).click()
+  await expect(page.getByRole('main')).toContainText('Could not load policies')
   await expectAccessible(page)
 })
 
@@ -179,4 +185,29 @@ test('shows data and the polling status behind nginx', async ({ page, open }) =>
   } finally {
     await gateway.stop()
   }
+})
+
+test('menus omit what the user has no permission for', async ({ page, open }) => {
+  await cluster.kubectl(['create', 'role', 'reader', '--verb=get,list,watch', '--resource=configmaps'])
+  await cluster.kubectl(['create', 'rolebinding', 'reader', '--role=reader', '--user=team'])
+  await open({ kubeconfig: cluster.userKubeconfig('team') })
+  await testCluster(page).dblclick()
+  await goTo(page, 'l/core/v1/configmaps?ns=default')
+  await page.getByRole('row', { name: /hostile/ }).click({ button: 'right' })
+  await expect(page.getByRole('menuitem')).toHaveText([/^Open/, /^YAML/, 'Copy name'])
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'Actions', exact: true }).click()
+  await expect(page.getByRole('menuitem')).toHaveText(['No permission to change these objects'])
+})
+
+test('a clock that is an hour behind gives a notice and negative ages', async ({ page, open }) => {
+  const hour = 3_600_000
+  const lateClock = `const now = Date.now; Date.now = () => now() - ${hour}`
+  await page.addInitScript(lateClock)
+  const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(lateClock)}` }
+  await open({ kubeconfig: cluster.kubeconfig, env })
+  await testCluster(page).dblclick()
+  await goTo(page, 'l/core/v1/configmaps?ns=default')
+  await expect(page.getByRole('row', { name: /hostile/ })).toContainText(/-\d+m$/)
+  await expect(page.locator('[data-view-active]')).toContainText("The API server's clock is 60m ahead")
 })

@@ -151,7 +151,7 @@ test('hostile webhooks and policies are text, in lists, details and diagrams', a
   const base = await enter(page, open)
   await go(page, `${base}/webhooks`)
   const rows = page
-    .getByRole('grid', { name: 'Webhooks in calling order' })
+    .getByRole('grid', { name: 'Webhooks in call order' })
     .getByRole('row', { name: /U\+202E/ })
   await expect(rows.first()).toBeVisible()
   const count = await rows.count()
@@ -176,7 +176,7 @@ test('hostile webhooks and policies are text, in lists, details and diagrams', a
   await cells.first().click()
   await expectInert(page, 'fleet')
   await go(page, `${base}/audit`)
-  await page.getByRole('button', { name: 'Run the audit' }).click()
+  await page.getByRole('button', { name: 'Run audit' }).click()
   await expect(page.getByRole('region', { name: 'Result' }).getByText('Done')).toBeVisible()
   await expectInert(page, 'audit')
   await reportLongestTask(page, 'admission')
@@ -215,7 +215,7 @@ test('an address that names what every object inherits is a context that is not 
       '/o/core/v1/pods/constructor/__proto__/summary',
     ]) {
       await go(page, `#/c/${name}${rest}`)
-      await expect(page.getByRole('heading', { name: 'There is no such context' })).toBeVisible()
+      await expect(page.getByRole('heading', { name: 'Context not found' })).toBeVisible()
       await expect(page.getByRole('navigation', { name: 'Contexts' })).toBeVisible()
     }
   }

@@ -1,9 +1,11 @@
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goTo, openPods } from '../navigation.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
 test('selected rows are copied as YAML, by the palette', async ({ page, open }) => {
   await open()
+  await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row').nth(5)).toBeVisible()
   await pods.focus()
@@ -12,8 +14,8 @@ test('selected rows are copied as YAML, by the palette', async ({ page, open }) 
   await page.keyboard.press('Space')
   await expect(page.getByText('2 selected', { exact: true })).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('copy the yaml')
-  await expect(page.getByRole('option', { name: /YAML of 2 selected/ })).toBeVisible()
+  await page.keyboard.type('copy yaml')
+  await expect(page.getByRole('option', { name: /YAML \(2 selected\)/ })).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('contentinfo')).toContainText('Copied 2 objects as YAML')
   const text = await page.evaluate(() => navigator.clipboard.readText())
@@ -24,13 +26,14 @@ test('selected rows are copied as YAML, by the palette', async ({ page, open }) 
 
 test('YAML of a Secret leaves without its values', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
   await page.evaluate(() => {
     location.hash = '#/c/sample/l/core/v1/secrets'
   })
   await page.getByRole('grid', { name: 'Secrets' }).getByRole('row').nth(1).click()
   await page.getByRole('button', { name: 'Copy' }).press('Enter')
-  await page.getByRole('menuitem', { name: /^YAML of/ }).press('Enter')
+  await page.getByRole('menuitem', { name: /^YAML/ }).press('Enter')
   await expect(page.getByRole('contentinfo')).toContainText('as YAML')
   const text = await page.evaluate(() => navigator.clipboard.readText())
   expect(text).toContain('kind: Secret')
@@ -39,6 +42,7 @@ test('YAML of a Secret leaves without its values', async ({ page, open }) => {
 
 test('label and field selectors complete by keyboard', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
   await page.getByRole('button', { name: 'Selectors' }).press('Enter')
   const label = page.getByRole('combobox', { name: 'Label selector' })
@@ -63,15 +67,17 @@ test('label and field selectors complete by keyboard', async ({ page, open }) =>
 
 test('a filter that names no column is hinted at', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
   await page.keyboard.press('/')
   await page.keyboard.type('nope=3')
-  await expect(page.getByText('There is no column “nope”')).toBeVisible()
+  await expect(page.getByText('No column is named “nope”')).toBeVisible()
   await expectAccessible(page)
 })
 
 test('columns chosen and made wider are kept for the kind', async ({ page, open }) => {
   await open()
+  await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row').nth(5)).toBeVisible()
   const head = pods.getByRole('columnheader', { name: /^Status/ })
@@ -89,4 +95,41 @@ test('columns chosen and made wider are kept for the kind', async ({ page, open 
   await expect(pods.getByRole('row').nth(5)).toBeVisible()
   await expect(pods.getByRole('columnheader', { name: 'Restarts' })).toHaveCount(0)
   await expect.poll(async () => (await head.boundingBox())?.width ?? 0).toBeGreaterThan(before + 100)
+})
+
+test('a Pod has a short menu, and the details pane shows why it crashes', async ({ page, open }) => {
+  await open()
+  await openPods(page)
+  const row = page.getByRole('row', { name: /CrashLoopBackOff/ })
+  const details = page.getByRole('complementary', { name: 'Row details' })
+  await expect(row).toBeVisible()
+  await expect(details).toHaveCount(0)
+  await row.click({ button: 'right' })
+  const entries = page.getByRole('menuitem')
+  await expect(entries).toHaveText([
+    /^Open/,
+    /^YAML/,
+    'Copy name',
+    /^Edit/,
+    /^Logs/,
+    'Evict…',
+    /^Delete/,
+    'More…',
+  ])
+  await entries.last().click()
+  await expect(page.getByRole('menuitem', { name: 'Labels…' })).toBeVisible()
+  await expect(page.getByRole('menuitem', { name: /Bind/ })).toHaveCount(0)
+  await page.getByRole('menuitem', { name: 'Copy name' }).click()
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^fraud-check-/)
+  await expect(details).toContainText('Last exit code: 1 (Error)')
+  await expect(details).not.toContainText('Nominated Node')
+  await expect(details.locator('time').last()).toHaveAttribute('title', /(GMT|UTC).*\(\d{4}-.*Z\)$/)
+})
+
+test('Create opens a starter manifest in the namespace of the list', async ({ page, open }) => {
+  await open()
+  await goTo(page, 'l/apps/v1/deployments?ns=shop')
+  await expect(page.getByRole('row', { name: /catalog/ })).toContainText('2/2, FailedCreate')
+  await page.getByRole('button', { name: 'Create', exact: true }).click()
+  await expect(page.locator('.cm-content')).toContainText(/kind: Deployment.*namespace: shop.*replicas: 1/s)
 })

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import type { AppOptions } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { type Fleet, startFleet } from '../fleet.ts'
+import { openPods } from '../navigation.ts'
 
 let fleet: Fleet
 
@@ -28,6 +29,7 @@ async function openByName(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('option', { name: new RegExp(`^${name}`) }).first()).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('navigation', { name: 'Contexts' }).getByRole('button', { name })).toBeVisible()
+  if (['east', 'west'].includes(name)) await openPods(page)
 }
 
 /** Starts on the contexts of the fleet and opens some, in this order. */
@@ -37,7 +39,7 @@ async function openFleet(page: Page, open: Open, ...names: readonly string[]): P
   for (const name of names) await openByName(page, name)
 }
 
-const strip = (page: Page) => page.getByRole('region', { name: 'Contexts of this list' })
+const strip = (page: Page) => page.getByRole('region', { name: 'Context status' })
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 
 test('one list over several contexts, each told in words while the others are live', async ({
@@ -51,24 +53,24 @@ test('one list over several contexts, each told in words while the others are li
   await page.keyboard.press('Enter')
   await expect(page.getByRole('dialog', { name: 'Contexts in this list' })).toBeVisible()
   await expectAccessible(page)
-  await page.getByRole('button', { name: 'All that are open' }).focus()
+  await page.getByRole('button', { name: 'Select all open' }).focus()
   await page.keyboard.press('Enter')
   await page.keyboard.press('Escape')
   await expect(page.getByRole('contentinfo')).toContainText('70 rows')
-  await expect(page.getByRole('contentinfo')).toContainText('live in part')
+  await expect(page.getByRole('contentinfo')).toContainText('partially live')
   await expect(strip(page)).toContainText('2 of 7 contexts live')
   await strip(page).getByRole('button').first().focus()
   await page.keyboard.press('Enter')
   const line = (name: string) => strip(page).getByRole('listitem').filter({ hasText: name })
   await expect(line('dead')).toContainText('unreachable')
-  await expect(line('dead')).toContainText('refuses connections')
-  await expect(line('login')).toContainText('login needed')
-  await expect(line('denied')).toContainText('denied')
+  await expect(line('dead')).toContainText('refused')
+  await expect(line('login')).toContainText('login required')
+  await expect(line('denied')).toContainText('forbidden')
   await expect(line('lacking')).toContainText('kind not served')
   await expect(line('silent')).toContainText(/connecting|unreachable/)
   await expect(line('east')).toContainText('live')
   await expectAccessible(page)
-  await strip(page).getByRole('button', { name: 'Leave dead out' }).press('Enter')
+  await strip(page).getByRole('button', { name: 'Remove dead' }).press('Enter')
   await expect(line('dead')).toHaveCount(0)
   expect(page.url()).not.toContain('with=dead')
 })
@@ -98,7 +100,7 @@ test('a merged list has an address, filters by context, and opens an object in i
   await page.keyboard.press('Enter')
   await page.keyboard.press('j')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('tablist', { name: /^Parts of Pod/ })).toBeVisible()
+  await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
   expect(idOf(new URL(page.url()).hash)).toBe(idOf(west))
   await page.keyboard.press('[')
   await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('context=west')
@@ -115,7 +117,7 @@ test('a context that is not open joins only when asked, and is contacted only th
   await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
   await page.keyboard.type('aslee')
   await expect(rail.getByRole('button', { name: /asleep/ })).toHaveCount(0)
-  await page.getByRole('button', { name: 'Open asleep and add it' }).press('Enter')
+  await page.getByRole('button', { name: 'Open and add asleep' }).press('Enter')
   await page.keyboard.press('Escape')
   await expect(rail.getByRole('button', { name: /asleep/ })).toBeVisible()
   await expect(page.getByRole('contentinfo')).toContainText('50 rows')
@@ -128,7 +130,7 @@ test('the home of a merged list may be closed: the others go on, and it can be o
 }) => {
   await openFleet(page, open, 'east', 'west')
   await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
-  await page.getByRole('button', { name: 'All that are open' }).press('Enter')
+  await page.getByRole('button', { name: 'Select all open' }).press('Enter')
   await page.keyboard.press('Escape')
   await expect(strip(page)).toContainText('All 2 contexts live')
   const merged = new URL(page.url()).hash
@@ -154,10 +156,12 @@ for (const scheme of ['light', 'dark'] as const)
     await openFleet(page, open, 'east', 'dead', 'denied')
     await page.keyboard.press('ControlOrMeta+1')
     await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
-    await page.getByRole('button', { name: 'All that are open' }).press('Enter')
+    await page.getByRole('button', { name: 'Select all open' }).press('Enter')
     await page.keyboard.press('Escape')
     await expect(strip(page)).toContainText('1 of 3 contexts live')
     await expect(strip(page).getByRole('listitem')).toHaveCount(2)
+    const toolbar = await page.getByRole('toolbar', { name: 'Pods toolbar' }).boundingBox()
+    expect(toolbar?.height, 'the toolbar fits on one line').toBeLessThan(50)
     await expectAccessible(page)
   })
 
@@ -179,7 +183,7 @@ test('contexts are ticked from the field by Enter and the arrow, and the focus s
   await expect(page.getByRole('option', { name: 'west' })).toHaveAttribute('aria-selected', 'false')
   await page.getByRole('textbox', { name: 'Find a context' }).fill('asle')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('button', { name: 'Open asleep and add it' })).toBeFocused()
+  await expect(page.getByRole('button', { name: 'Open and add asleep' })).toBeFocused()
   await page.keyboard.press('Escape')
   await expect(button).toBeFocused()
 })

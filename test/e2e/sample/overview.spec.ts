@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 
 async function openOverview(page: Page): Promise<void> {
-  await page.getByRole('link', { name: 'Overview' }).click()
   await expect(page.getByRole('heading', { name: 'Workloads' })).toBeVisible()
-  await expect(page.getByRole('list', { name: 'Pods by state' })).toContainText('CrashLoopBackOff')
+  await expect(page.getByRole('list', { name: 'Pods by health' })).toContainText('CrashLoopBackOff')
 }
 
 /** Follows a number and answers how many rows the list behind it shows. */
@@ -23,7 +23,7 @@ test('every number of the workloads leads to a list with exactly these rows', as
   const kinds = ['Pods', 'Deployments', 'StatefulSets', 'DaemonSets', 'Jobs', 'CronJobs'] as const
   let checked = 0
   for (const kind of kinds) {
-    const states = page.getByRole('list', { name: `${kind} by state` }).getByRole('link')
+    const states = page.getByRole('list', { name: `${kind} by health` }).getByRole('link')
     const count = await states.count()
     for (let index = 0; index < count; index++) {
       const link = states.nth(index)
@@ -44,7 +44,7 @@ test('the numbers of nodes, claims and warnings lead to their rows too', async (
   const nodes = page.getByRole('region', { name: 'Nodes' })
   expect(await rowsBehind(page, 'Nodes', nodes.getByRole('link', { name: /control-plane/ }))).toBe(1)
   await page.goBack()
-  const claims = page.getByRole('list', { name: 'PersistentVolumeClaims by state' })
+  const claims = page.getByRole('list', { name: 'PersistentVolumeClaims by health' })
   const bound = claims.getByRole('link', { name: /Bound/ })
   const number = Number(/^\d+/.exec((await bound.textContent()) ?? '')?.[0])
   expect(await rowsBehind(page, 'PersistentVolumeClaims', bound)).toBe(number)
@@ -65,13 +65,16 @@ test('an address of the overview opens it, a problem of admission leads to its o
   open,
 }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
   await page.evaluate(() => {
     location.hash = '#/c/sample/overview'
   })
-  await expect(page.getByRole('list', { name: 'Pods by state' })).toBeVisible()
+  await expect(page.getByRole('list', { name: 'Pods by health' })).toBeVisible()
   const admission = page.getByRole('region', { name: 'Admission' })
   await expect(admission.getByRole('button', { name: /broken/ })).toBeVisible()
+  await expect(admission.getByRole('link', { name: /configuration findings/ })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Could not load' })).toHaveCount(0)
   await expectAccessible(page)
   await admission.getByRole('button', { name: /at risk/ }).click()
   await expect(admission.getByRole('button', { name: /at risk/ })).toHaveAttribute('aria-pressed', 'true')
@@ -84,13 +87,14 @@ test('TLS Secrets are read only when asked for', async ({ page, open }) => {
   await openOverview(page)
   const certificates = page.getByRole('region', { name: 'Certificates' })
   await expect(certificates.getByText(/validating CA/).first()).toBeVisible()
-  await expect(certificates).toContainText('TLS Secrets are not read unless you ask')
-  await certificates.getByRole('button', { name: 'Read TLS Secrets too' }).click()
-  await expect(certificates).toContainText(/TLS Secrets? (was|were) read/)
+  await expect(certificates).toContainText('TLS Secrets are read only on request')
+  await certificates.getByRole('button', { name: 'Check TLS Secrets' }).click()
+  await expect(certificates).toContainText(/Checked \d+ TLS Secret/)
 })
 
 test('a list knows ready and unready rows', async ({ page, open }) => {
   await open()
+  await openPods(page)
   const filter = page.getByRole('textbox', { name: 'Filter pods' })
   await filter.fill('is:unready status=CrashLoopBackOff')
   const grid = page.getByRole('grid', { name: 'Pods' })
@@ -101,11 +105,12 @@ test('a list knows ready and unready rows', async ({ page, open }) => {
 
 test('the overview is reached and used by keyboard alone', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('overview')
   await page.keyboard.press('Enter')
-  const first = page.getByRole('list', { name: 'Pods by state' }).getByRole('link').first()
+  const first = page.getByRole('list', { name: 'Pods by health' }).getByRole('link').first()
   await expect(first).toBeVisible()
   await first.focus()
   await page.keyboard.press('Enter')

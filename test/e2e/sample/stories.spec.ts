@@ -1,8 +1,9 @@
 import type { Locator, Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 import { catalogPod, linkChecker } from '../stories.ts'
 
-// The three stories of docs/guide.md, walked by keyboard on the sample cluster.
+// The three stories of docs/trace.md, walked by keyboard on the sample cluster.
 
 // Reading what decides takes its time on a busy machine.
 test.describe.configure({ timeout: 120_000 })
@@ -11,7 +12,7 @@ const patient = { timeout: 20_000 }
 const view = (page: Page): Locator => page.locator('[data-view-active]')
 const steps = (page: Page): Locator => view(page).getByRole('listbox', { name: 'Steps' })
 const verdicts = (page: Page): Locator => view(page).getByRole('status').first()
-const chosenStep = (page: Page): Locator => view(page).getByRole('region', { name: 'The chosen step' })
+const chosenStep = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
 
 /** Goes on by Tab until the focus is on something of that name. */
 async function tabTo(page: Page, name: RegExp): Promise<void> {
@@ -29,9 +30,9 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
 async function askWhatHappens(page: Page, text: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
   await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
-  await page.keyboard.type('What happens if')
+  await page.keyboard.type('Trace')
   await page.keyboard.press('Enter')
-  await tabTo(page, /^YAML of the object/)
+  await tabTo(page, /^Object YAML/)
   await page.evaluate(yaml => navigator.clipboard.writeText(yaml), text)
   await page.keyboard.press('ControlOrMeta+v')
   await expect(steps(page)).toBeVisible(patient)
@@ -39,9 +40,9 @@ async function askWhatHappens(page: Page, text: string): Promise<void> {
 
 /** Has the server try it, by the button's key. */
 async function check(page: Page): Promise<void> {
-  await tabTo(page, /^Check with the server$/)
+  await tabTo(page, /^Dry run$/)
   await page.keyboard.press('Enter')
-  await expect(verdicts(page)).toContainText(/server: /, patient)
+  await expect(verdicts(page)).toContainText(/dry run: /, patient)
 }
 
 /** Chooses a step of the list by the keys of rows. */
@@ -58,6 +59,7 @@ async function choose(page: Page, name: RegExp): Promise<void> {
 test.beforeEach(async ({ context, page, open }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
 })
 
@@ -70,16 +72,16 @@ test('an outage: pods do not come back while the service behind a Fail webhook i
   await page.keyboard.press('Enter')
   await page.keyboard.press('g')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('tablist', { name: /^Parts of Pod/ })).toBeVisible()
+  await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
   await page.keyboard.press('a')
-  await tabTo(page, /What happens if I/)
+  await tabTo(page, /Operation/)
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('option', { name: 'create it again' })).toBeVisible(patient)
+  await expect(page.getByRole('option', { name: 'create' })).toBeVisible(patient)
   await page.keyboard.type('create')
   await page.keyboard.press('Enter')
   await expect(steps(page).getByRole('option', { name: /signatures\.images/ })).toBeVisible(patient)
   await check(page)
-  await expect(verdicts(page)).toContainText('server: refused · 500')
+  await expect(verdicts(page)).toContainText('dry run: denied · 500')
   await choose(page, /signatures\.images/)
   await expect(chosenStep(page)).toContainText('no endpoints available for service "image-verifier"')
   await expectAccessible(page)
@@ -91,12 +93,12 @@ test('a policy that silently does nothing: bound to deny, mistyped, and its erro
   page,
 }) => {
   await askWhatHappens(page, linkChecker)
-  const policy = /images-from-our-registry.*failure policy ignores/
+  const policy = /images-from-our-registry.*ignored by failurePolicy/
   await choose(page, policy)
   await expect(chosenStep(page)).toContainText('no such key: container')
   await check(page)
-  await expect(verdicts(page)).toContainText('server: allowed')
-  await expect(verdicts(page)).not.toContainText('not as predicted')
+  await expect(verdicts(page)).toContainText('dry run: allowed')
+  await expect(verdicts(page)).not.toContainText('differs from prediction')
   await expectAccessible(page)
   await choose(page, policy)
   await page.keyboard.press('Enter')
@@ -110,10 +112,10 @@ test('a rollout blocked by a mutation: what one policy adds another one refuses'
   await tabTo(page, /^This step$/)
   await page.keyboard.press('Enter')
   const object = view(page).getByRole('region', { name: 'Object' })
-  await expect(object.getByRole('table', { name: 'The object' })).toContainText('log-shipper:latest')
+  await expect(object.getByRole('table', { name: 'Object changes' })).toContainText('log-shipper:latest')
   await check(page)
-  await expect(verdicts(page)).toContainText('server: refused · 422')
-  await expect(verdicts(page)).not.toContainText('not as predicted')
+  await expect(verdicts(page)).toContainText('dry run: denied · 422')
+  await expect(verdicts(page)).not.toContainText('differs from prediction')
   await choose(page, /no-latest-tag.*images need a tag/)
   await expect(chosenStep(page)).toContainText('images need a tag, and not latest')
   await expectAccessible(page)

@@ -1,6 +1,7 @@
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 
 async function go(page: Page, hash: string): Promise<void> {
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
@@ -25,6 +26,7 @@ test('pods and nodes show CPU and memory in their lists, ordered by number and l
   open,
 }) => {
   await open()
+  await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('columnheader', { name: 'CPU' })).toBeVisible()
   await expect(
@@ -48,6 +50,7 @@ test('pods and nodes show CPU and memory in their lists, ordered by number and l
 
 test('usage of nodes and namespaces is added up, and leads to them', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await go(page, '#/c/sample/usage')
   await expect(page.getByRole('region', { name: 'CPU of all nodes' })).toContainText(/requested\s*\d/)
   const nodes = page.getByRole('grid', { name: 'Nodes' })
@@ -73,8 +76,9 @@ test('usage of nodes and namespaces is added up, and leads to them', async ({ pa
 
 test('a node shows its room, its heartbeat and the pods on it', async ({ page, open }) => {
   await open()
+  await openPods(page)
   await go(page, '#/c/sample/o/core/v1/nodes/_/mill-b1/summary')
-  await expect(page.getByRole('region', { name: 'Room' })).toContainText(/requested\s*\d/)
+  await expect(page.getByRole('region', { name: 'Allocated resources' })).toContainText(/requested\s*\d/)
   await expect(page.getByRole('region', { name: 'Heartbeat' })).toContainText(/Lease renewed \d+s ago/)
   await expect(page.getByText('maintenance=planned:PreferNoSchedule')).toBeVisible()
   const pods = page.getByRole('grid', { name: 'Pods on the node' })
@@ -87,14 +91,15 @@ test('an object has charts of its containers, and events with its changes on one
   open,
 }) => {
   await open()
+  await openPods(page)
   await page.getByRole('row', { name: /CrashLoopBackOff/ }).click()
   await page.keyboard.press('Enter')
   const usage = page.getByRole('region', { name: 'CPU and memory' })
   await expect(usage.getByRole('rowheader', { name: 'fraud-check' })).toBeVisible()
   await page.getByRole('tab', { name: 'Events' }).click()
   await expect(page.getByRole('region', { name: 'Timeline' })).toContainText('BackOff')
-  const table = page.getByRole('table', { name: /What happened/ })
-  await expect(table.getByRole('row', { name: /fraud-check ended with 1/ })).toBeVisible()
+  const table = page.getByRole('table', { name: /^Activity/ })
+  await expect(table.getByRole('row', { name: /fraud-check exited with code 1/ })).toBeVisible()
   await expect(table.getByRole('row', { name: /condition Ready became False/ })).toBeVisible()
   await expectAccessibleInBothThemes(page)
   await page.getByRole('button', { name: /^Events \d/ }).click()
@@ -106,6 +111,7 @@ test('events come in groups that filters narrow, with the message in full beside
   open,
 }) => {
   await open()
+  await openPods(page)
   await go(page, '#/c/sample/events')
   const grid = page.getByRole('grid', { name: 'Events' })
   await expect(grid.getByRole('row', { name: /Back-off restarting/ })).toContainText('Warning')
@@ -114,7 +120,7 @@ test('events come in groups that filters narrow, with the message in full beside
   await page.getByRole('textbox', { name: 'Filter events' }).fill('restarting fraud')
   await expect(grid.getByRole('row')).toHaveCount(2)
   await grid.focus()
-  const detail = page.getByRole('complementary', { name: 'Details of the event' })
+  const detail = page.getByRole('complementary', { name: 'Event details' })
   await expect(detail).toContainText('Back-off restarting failed container')
   await expectAccessibleInBothThemes(page)
   await page.keyboard.press('Enter')
