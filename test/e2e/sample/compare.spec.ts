@@ -33,7 +33,7 @@ test('by keyboard: two objects stand side by side, and a field is left out of th
   await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
   await expect(page.getByRole('tab', { name: /Summary/ })).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('compare objects')
+  await page.keyboard.type('compare')
   await page.keyboard.press('Enter')
   await expect(active(page).getByRole('group', { name: 'Before' })).toContainText('web')
   await expectAccessible(page)
