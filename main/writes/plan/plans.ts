@@ -173,7 +173,7 @@ function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedS
 
 const protection: Consequence = {
   severity: 'info',
-  text: 'This context is read-only. Allow writes in the context options to apply changes.',
+  text: 'This context is read-only. Allow writes in the context settings to apply changes.',
   refs: [],
   total: 0,
 }
