@@ -17,7 +17,7 @@ export function CompareChoices() {
       <Section title="Hidden fields">
         <Note>These options apply to all comparisons. You can also change them above a comparison.</Note>
         <Checkbox isChecked={compare.serverFields} onChange={serverFields => choose({ serverFields })}>
-          Hide status and server fields
+          Hide server fields
         </Checkbox>
         <Checkbox isChecked={compare.defaults} onChange={defaults => choose({ defaults })}>
           Hide defaults

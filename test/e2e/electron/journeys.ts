@@ -363,7 +363,7 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
   const desktop = await start()
   await sampleIsShown(desktop.page)
   await desktop.page.getByRole('link', { name: 'Webhooks' }).click()
-  await expect(desktop.page.getByRole('grid', { name: 'Webhooks in calling order' })).toBeVisible()
+  await expect(desktop.page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
   await desktop.page.waitForTimeout(900)
   await answerDialogs(desktop, 0)
   await desktop.evaluate(({ BrowserWindow }) => {
@@ -381,7 +381,7 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
         ),
       null,
     )
-  await expect.poll(shown, { timeout: 15_000 }).toBe('Webhooks in calling order')
+  await expect.poll(shown, { timeout: 15_000 }).toBe('Webhooks in call order')
   await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.emit('unresponsive'), null)
   await expect.poll(async () => (await saidBy(desktop)).at(-1)?.message).toBe('Gatehouse is not responding')
 

@@ -205,7 +205,7 @@ test('tabs come back after a restart', async ({ page, open }) => {
   await openPods(page)
   await keepTab(page)
   await openInSidebar(page, 'Webhooks')
-  await expect(page.getByRole('grid', { name: 'Webhooks in calling order' })).toBeVisible()
+  await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
   await page.waitForTimeout(800)
   await page.goto('about:blank')
   await first.stop()

@@ -16,7 +16,7 @@ test('the dock opens, grows, gives the focus back and stays, by keyboard', async
   await page.keyboard.press('l')
   await expect(tabs(page)).toHaveCount(1)
   await expect(dock(page)).toContainText('Sample cluster')
-  await expect(dock(page)).toContainText(/[1-9][\d,]* lines held/)
+  await expect(dock(page)).toContainText(/[1-9][\d,]* lines(?!\/s)/)
   await expectAccessible(page)
 
   const height = async () => Math.round((await dock(page).boundingBox())?.height ?? 0)

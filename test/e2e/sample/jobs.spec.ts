@@ -25,7 +25,7 @@ test('a list filters, sorts, selects and opens an object by keyboard alone', asy
   const selected = pods.getByRole('row').nth(1)
   await expect(selected).toBeVisible()
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('tablist', { name: /^Parts of Pod/ })).toBeVisible()
+  await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
   await page.keyboard.press('[')
   await expect(pods).toBeVisible()
 })
@@ -76,17 +76,19 @@ test('policies, bindings and parameters are joined, and what is wrong is named',
   await expect(
     page
       .getByRole('listbox', { name: 'Bindings' })
-      .getByRole('option', { name: /owners-required .*does not exist.*binds nothing/ }),
+      .getByRole('option', { name: /owners-required .*does not exist.*policy missing/ }),
   ).toBeVisible()
   await expect(
     page
-      .getByRole('listbox', { name: 'Parameters and reach' })
+      .getByRole('listbox', { name: 'Parameters and scope' })
       .getByRole('option', { name: /deploy-window .*not found.*parameter missing/ }),
   ).toBeVisible()
   await policies.getByRole('option', { name: /resource-hygiene/ }).click()
   await expect(page.getByText(/type warning/).first()).toBeVisible()
   await policies.getByRole('option', { name: /no-latest-tag/ }).click()
-  await expect(page.getByRole('region', { name: 'no-latest-tag', exact: true })).toContainText(/stale/i)
+  await expect(page.getByRole('region', { name: 'no-latest-tag', exact: true })).toContainText(
+    'type check outdated',
+  )
   await expectAccessible(page)
   await page.keyboard.press('/')
   await page.keyboard.type('bound')
@@ -97,9 +99,9 @@ test('policies, bindings and parameters are joined, and what is wrong is named',
 test('webhooks stand in calling order with certificate, endpoint and problems', async ({ page, open }) => {
   await open()
   await openInSidebar(page, 'Webhooks')
-  const grid = page.getByRole('grid', { name: 'Webhooks in calling order' })
+  const grid = page.getByRole('grid', { name: 'Webhooks in call order' })
   await expect(grid.getByRole('row', { name: /tenant-quota .*expired/ })).toBeVisible()
-  await expect(grid.getByRole('row', { name: /ledger-guard .*no service/ })).toBeVisible()
+  await expect(grid.getByRole('row', { name: /ledger-guard .*no Service/ })).toBeVisible()
   const deadlock = grid.getByRole('row', { name: /image-signatures .*deadlock/ })
   await deadlock.click()
   await expect(page.getByRole('region', { name: /Problems/ })).toContainText(
@@ -109,11 +111,11 @@ test('webhooks stand in calling order with certificate, endpoint and problems', 
   await page.keyboard.press('/')
   await page.keyboard.type('deploy')
   await expect(grid.getByRole('row', { name: /compliance-audit/ })).toBeVisible()
-  await expect(page.getByText('1 of them by a wildcard in its rules')).toBeVisible()
+  await expect(page.getByText('1 matched by a wildcard rule')).toBeVisible()
   await expect(page.getByText('3 of 10 webhooks')).toBeVisible()
   await page.getByRole('button', { name: 'Clear filter' }).click()
   await grid.getByRole('row', { name: /image-signatures/ }).dblclick()
-  await expect(page.getByRole('region', { name: 'Health' })).toContainText('It blocks its own Pods')
+  await expect(page.getByRole('region', { name: 'Health' })).toContainText('Webhook blocks its own Pods')
   await expectAccessible(page)
 })
 

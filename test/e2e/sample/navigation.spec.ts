@@ -1,5 +1,8 @@
-import { readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { settingsFolder } from '../../../main/settings/folder.ts'
+import { isolatedEnv } from '../../support/cli.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { startFleet } from '../fleet.ts'
 import {
@@ -139,6 +142,25 @@ test('kinds with the same name show their API group', async ({ page, open }) => 
   await page.keyboard.type('main')
   for (const group of groups)
     await expect(page.getByRole('option', { name: `main Cluster · ${group}` })).toBeVisible()
+})
+
+test('stored key overrides replace the default keys', async ({ page, open }) => {
+  const dataFolder = test.info().outputPath('home')
+  const folder = settingsFolder(isolatedEnv(dataFolder), process.platform)
+  await mkdir(folder, { recursive: true })
+  const shortcuts = { palette: ['Mod P'], nextRow: ['Alt N'], summary: ['o'] }
+  await writeFile(join(folder, 'settings.json'), JSON.stringify({ shortcuts }))
+  await open({ dataFolder })
+  await openPods(page)
+  const pods = page.getByRole('grid', { name: 'Pods' })
+  await expect(pods.getByRole('row').nth(5)).toBeVisible()
+  for (const key of ['ControlOrMeta+k', 'Alt+n', 'j', 'd', 'Alt+n']) await page.keyboard.press(key)
+  const active = await pods.getAttribute('aria-activedescendant')
+  await expect(page.locator(`[id="${active}"]`)).toHaveAttribute('aria-rowindex', '3')
+  await page.keyboard.press('o')
+  await expect(page).toHaveURL(/summary$/)
+  await page.keyboard.press('ControlOrMeta+p')
+  await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
 })
 
 test('the view and the dock both show log lines at 1024×700', async ({ page, open }) => {
