@@ -79,7 +79,7 @@ async function edited(page: Page) {
   const keys = await page.evaluate(() => window.bench.keys.slice(-21))
   const dryRun = await pressed(page, 'Control+Enter', '[aria-label="What changes"] ins')
   await view.getByRole('button', { name: /^Discard/ }).click()
-  await page.getByRole('button', { name: 'Discard the draft' }).click()
+  await page.getByRole('button', { name: 'Discard draft' }).click()
   return { open, diff, keys, dryRun }
 }
 

@@ -70,6 +70,6 @@ async function pressKeys(page: Page): Promise<void> {
 
 /** As the page tells it: the lines did come. */
 async function rateShown(page: Page): Promise<number> {
-  const text = await page.getByRole('group', { name: 'State of the logs' }).textContent()
+  const text = await page.getByRole('group', { name: 'Log status' }).textContent()
   return Number((/([\d,]+) lines?\/s/.exec(text ?? '')?.[1] ?? '0').replaceAll(',', ''))
 }

@@ -51,7 +51,7 @@ async function measureIdle(cluster: Cluster): Promise<void> {
   await openContext(page, gateway.kubeconfig, name.trim())
   await kindLink(page, 'Overview').click()
   await reportIdle('overview', times)
-  await kindLink(page, 'Usage').click()
+  await page.getByRole('navigation', { name: 'Section' }).getByRole('link', { name: 'Usage' }).click()
   await reportIdle('usage', times)
 }
 

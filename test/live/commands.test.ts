@@ -153,7 +153,7 @@ it('several contexts stand in one table, each row with its context', async () =>
 
 it.each([
   { args: ['get', 'nothings'], code: 1, says: /no resource type "nothings"/ },
-  { args: ['get', 'pods', '--context', 'nowhere'], code: 2, says: /No context is called “nowhere”/ },
+  { args: ['get', 'pods', '--context', 'nowhere'], code: 2, says: /Context “nowhere” not found/ },
   { args: ['get', 'pods', 'absent', '-n', 'lists'], code: 1, says: /pods "absent" not found/ },
   { args: ['get', 'sa', '--as', 'viewer'], code: 1, says: /"viewer" cannot list/ },
   { args: ['--as=viewer', 'get', 'sa', '-w'], code: 1, says: /"viewer" cannot list/ },

@@ -162,8 +162,8 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
       ref('', 'services', 'elsewhere'),
       /db\.example\.org, outside of the cluster/,
     ],
-    ['a CronJob', ref('batch', 'cronjobs', 'nightly'), /has no pods of its own/],
-    ['an object without a selector', ref('', 'serviceaccounts', 'default'), /selects no pods/],
+    ['a CronJob', ref('batch', 'cronjobs', 'nightly'), /does not run Pods directly/],
+    ['an object without a selector', ref('', 'serviceaccounts', 'default'), /has no Pod selector/],
     ['a port that a Service does not have', service, /has no port 81\. It has 80 \(page\)/],
   ])('%s is refused in words', async (_rule, to, message) => {
     await expect(forward(direct, to, '81')).rejects.toMatchObject({
@@ -180,7 +180,9 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
     const { forwards } = await one(started.id, ({ lastFailure }) => lastFailure !== undefined)
     expect(forwards.find(({ id }) => id === started.id)).toMatchObject({
       connections: { open: 0, total: 1, failed: 1 },
-      lastFailure: { error: { message: expect.stringContaining(`Nothing listens on port ${unused}`) } },
+      lastFailure: {
+        error: { message: expect.stringContaining(`no process is listening on port ${unused}`) },
+      },
     })
     await forget(started.id)
   })
@@ -190,7 +192,7 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
     await expect(forward(direct, service, '80', localOf(started))).rejects.toMatchObject({
       body: {
         kind: 'conflict',
-        message: expect.stringContaining('by the forward to Deployment default/web in'),
+        message: expect.stringContaining('by port forward to Deployment default/web in'),
       },
     })
     const holder = process.platform === 'linux' ? `(process ${process.pid})` : 'by another program'
@@ -245,7 +247,7 @@ describe('when a pod ends', () => {
     const { forwards } = await one(started.id, ({ phase }) => phase === 'waiting')
     expect(forwards.find(({ id }) => id === started.id)).toMatchObject({
       pod: '',
-      reason: { message: expect.stringMatching(/is (not )?ready|has no pods/) },
+      reason: { message: expect.stringMatching(/is (not )?ready|has no Pods/) },
     })
     const answer = requested(localOf(started))
     await one(started.id, ({ connections }) => connections.open === 1)

@@ -156,7 +156,7 @@ it('connections that swallow everything: the list is stale, and the context says
   await proxy.stall()
   const stale = await phase('proxied', 'stale')
   reportBudget('life.blackhole.stale', since(start), 'ms', 12_000)
-  expect(stale.reason.message).toMatch(/has not answered for 3 seconds/)
+  expect(stale.reason.message).toMatch(/has not responded for 3 seconds/)
   const state = await session('proxied', ({ phase: now }) => now !== 'ready')
   reportBudget('life.blackhole.session', since(start), 'ms', 12_000)
   expect(state.reason?.message).toMatch(/has not answered/)
@@ -315,7 +315,7 @@ it('a server that restarts: stale at once, refused in words, right again; restor
   // A server that stops in order serves its watches on while it refuses new connections.
   reportBudget('life.restart.said', since(refused), 'ms', 12_000)
   await gone
-  expect(state.reason?.message).toMatch(/refuses connections/)
+  expect(state.reason?.message).toMatch(/refused\. Check that the server is running/)
   const [etcd, backup] = [join(cluster.dir, 'etcd'), join(cluster.dir, 'life', 'backup')]
   await cp(etcd, backup, { recursive: true })
   await cluster.bringUp()

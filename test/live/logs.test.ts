@@ -93,7 +93,7 @@ describe('one pod', () => {
     const { stream } = open(objectTarget('pods', 'plain'), { previous: true })
     const frame = await stream.until(one => one.sources[0]?.phase === 'failed')
     expect(frame.sources[0]?.reason?.message).toBe(
-      'There is no earlier run of container app in pod plain: it was not restarted, or its node has removed that log.',
+      'No previous logs for container app in Pod plain. The container has not restarted, or the node removed the log.',
     )
     stream.close()
   })
@@ -124,7 +124,7 @@ describe('one pod', () => {
     const frame = await stream.until(one => linesOf(one).length >= 6, 30_000)
     const texts = textsOf(frame)
     expect(new Set(texts).size).toBe(texts.length)
-    expect(marksOf(frame)[0]).toBe('Container app ended with exit code 3 and was started again.')
+    expect(marksOf(frame)[0]).toBe('Container app exited with code 3 and restarted.')
     expect(marksOf(frame).join()).not.toContain('missing')
     stream.close()
     const previous = open(objectTarget('pods', 'crashing'), { previous: true })
@@ -172,7 +172,7 @@ describe('pods of a Deployment', () => {
     expect(new Set(linesOf(merged).map(({ source }) => source)).size).toBe(2)
     await cluster.apply(template(3))
     const joined = await stream.until(one => linesOf(one).length === 18, 30_000)
-    expect(marksOf(joined).join()).toMatch(/Pod web-\S+ joined\./)
+    expect(marksOf(joined).join()).toMatch(/Now following Pod web-\S+\./)
     await cluster.apply(template(2))
     const left = await stream.until(one => one.sources.some(({ phase }) => phase === 'ended'), 30_000)
     expect(left.sources.map(({ lines }) => lines)).toEqual([6, 6, 6])

@@ -137,7 +137,7 @@ describe('what cannot be opened is told in words:', () => {
       target: { pod: 'pending' },
       shown: { phase: 'failed' },
       reason: 'ContainerNotRunning',
-      words: /does not run yet.*Pending/,
+      words: /is not running yet.*Pending/,
     },
     {
       what: 'a container that is over',
@@ -353,7 +353,7 @@ describe('debugging', () => {
   it('a container is added to a pod once the user agreed, and a terminal is in it', async () => {
     const { id, result, object, summary, problem } = await plan(container)
     expect(problem).toBeUndefined()
-    expect(summary).toMatch(/Adds container debugger-\w{5} with image busybox to pod shop/)
+    expect(summary).toMatch(/Adds ephemeral container debugger-\w{5} with image busybox to Pod shop/)
     for (const text of [object, result].map(each => JSON.stringify(each))) {
       expect(text).toContain('"targetContainerName":"first"')
       expect(text).toContain('SYS_PTRACE')
@@ -382,7 +382,7 @@ describe('debugging', () => {
     const before = await podNames()
     const { id, result, summary, problem } = await plan(node)
     expect(problem).toBeUndefined()
-    expect(summary).toMatch(/Creates pod node-debugger-node-1-\w{5} .* file system at \/host/)
+    expect(summary).toMatch(/Creates Pod node-debugger-node-1-\w{5} .* file system at \/host/)
     expect(result).toMatchObject({ spec: { hostNetwork: true } })
     expect(await podNames(), 'planning writes nothing').toBe(before)
     const opened = await product.client.call('terminals.openDebug', { plan: id, ...size })
@@ -451,7 +451,7 @@ describe('debugging', () => {
     for (const work of refused) expect((await failure(work)).reason).toBe('ProtectedContext')
     expect(await running.over()).toMatchObject({
       phase: 'lost',
-      reason: { message: expect.stringContaining('protected') },
+      reason: { message: expect.stringContaining('read-only') },
     })
     expect((await failure(running.reopen())).reason).toBe('ProtectedContext')
     expect(await podNames()).toBe(before)

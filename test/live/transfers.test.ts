@@ -179,7 +179,7 @@ it('a folder of a container is listed, whatever its names', async () => {
   const wrong = await failureOf(
     product.client.call('transfers.folder', { ...place(), path: there('nothing') }),
   )
-  expect(wrong).toMatchObject({ kind: 'gone', message: expect.stringContaining('It does not exist') })
+  expect(wrong).toMatchObject({ kind: 'gone', message: expect.stringContaining('The folder does not exist') })
 })
 
 it('a file goes into a folder under its own name, and over another only when allowed', async () => {
@@ -336,7 +336,7 @@ it('nothing is written over settings or kubeconfigs, whatever is allowed', async
     const wish = { source: there('note'), destination }
     const transfer = await ended(await start('fromContainer', wish, { mayOverwrite: true }))
     expect(transfer).toMatchObject({ phase: 'failed', reason: { kind: 'invalid' } })
-    expect(transfer.reason?.message).toContain('copies leave them alone')
+    expect(transfer.reason?.message).toContain('contains Gatehouse settings or a kubeconfig')
   }
 })
 

@@ -82,12 +82,12 @@ test('a Deployment is followed: a pod joins, and a lost connection leaves no gap
   await openLogs(page, 'kind=apps/v1/deployments&ns=default&name=web')
   await expect(lines(page).nth(3)).toContainText(/line \d+$/)
   await cluster.kubectl(['scale', 'deployment/web', '--replicas=2'])
-  await expect(log(page).getByText(/^Pod web-\S+ joined\.$/)).toBeVisible({ timeout: 30_000 })
+  await expect(log(page).getByText(/^Now following Pod web-\S+\.$/)).toBeVisible({ timeout: 30_000 })
   await expect(page.getByRole('button', { name: /^Sources: 2 live/ })).toBeVisible({ timeout: 30_000 })
 
   const refused = await proxy.addFault({ action: 'status', status: 503, match: { path: '/log' } })
   await proxy.cut()
-  await expect(page.getByRole('button', { name: /^Sources: .*connecting again/ })).toBeVisible({
+  await expect(page.getByRole('button', { name: /^Sources: .*reconnecting/ })).toBeVisible({
     timeout: 30_000,
   })
   await expect(lines(page).nth(3)).toBeVisible()
@@ -111,10 +111,10 @@ test('hostile lines are text, hidden characters are marked, and a line of 10 MB 
   expect(await log(page).locator('a, img, script').count()).toBe(0)
   expect(await hiddenTexts(page)).toEqual([])
   await log(page)
-    .getByText(/^show whole \(10 MB\)$/)
+    .getByText(/^show all \(10 MB\)$/)
     .click()
-  await page.getByRole('button', { name: /^Show whole/ }).click()
-  await expect(page.getByRole('region', { name: 'The whole line' })).toContainText(/^huge x+/)
+  await page.getByRole('button', { name: /^Show all \(/ }).click()
+  await expect(page.getByRole('region', { name: 'Full line' })).toContainText(/^huge x+/)
   await log(page).focus()
   const started = Date.now()
   await page.keyboard.press('k')

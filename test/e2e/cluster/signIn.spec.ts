@@ -100,7 +100,7 @@ test('an exec plugin prompts in the window, can be canceled, and prompts again o
   await prompt(page).getByRole('button', { name: 'Cancel' }).click()
   await expect(page.getByRole('main')).toContainText('Sign-in was canceled.')
 
-  await page.getByRole('button', { name: 'Try again' }).click()
+  await page.getByRole('button', { name: 'Retry' }).click()
   await respond(page, 'hunter2')
   await expect(prompt(page)).toContainText('Wrong code')
   await expect(prompt(page)).not.toContainText('hunter2')

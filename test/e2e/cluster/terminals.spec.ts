@@ -3,6 +3,7 @@ import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { type App, startApp } from '../app.ts'
 import { watchFaults } from '../faults.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 
 const pods = `
 apiVersion: v1
@@ -56,6 +57,7 @@ async function goToView(page: Page): Promise<void> {
 
 async function openCluster(page: Page): Promise<void> {
   await page.getByRole('row', { name: /127\.0\.0\.1/ }).dblclick()
+  await openPods(page)
 }
 
 async function line(page: Page, text: string): Promise<void> {
@@ -86,9 +88,9 @@ test('by keyboard: a shell follows its size, ends with its code and opens again;
   await page.keyboard.press('ControlOrMeta+Shift+M')
 
   await line(page, 'exit 3')
-  await expect(dock(page).getByText('Ended with exit code 3.')).toBeVisible()
+  await expect(dock(page).getByText('Exited with code 3.')).toBeVisible()
   await page.keyboard.press('Enter')
-  await expect(dock(page).getByText('Ended with exit code 3.')).toBeHidden()
+  await expect(dock(page).getByText('Exited with code 3.')).toBeHidden()
   await line(page, 'clear; echo $((6*7)) again')
   await expect(screen(page)).toContainText('42 again')
 
@@ -117,7 +119,10 @@ test('by keyboard: a shell follows its size, ends with its code and opens again;
 
   await dockTabs(page).first().focus()
   await page.keyboard.press('Delete')
-  await page.getByRole('dialog', { name: 'End this terminal?' }).getByText('Close and end').press('Enter')
+  await page
+    .getByRole('dialog', { name: 'Close this running terminal?' })
+    .getByText('Close terminal')
+    .press('Enter')
   await expect(dockTabs(page)).toHaveCount(1)
 })
 
@@ -257,12 +262,12 @@ test('a debug container is planned, looked at and confirmed; a protected context
   await page.keyboard.type('debug container in')
   await expect(page.getByRole('option', { name: /^Debug container in shop-0/ })).toBeVisible()
   await page.keyboard.press('Enter')
-  const dialog = page.getByRole('dialog', { name: 'Debug pod shop-0' })
+  const dialog = page.getByRole('dialog', { name: 'Debug Pod shop-0' })
   await dialog.getByRole('textbox', { name: 'Command' }).fill('sh')
-  await dialog.getByRole('button', { name: 'Plan' }).press('Enter')
+  await dialog.getByRole('button', { name: 'Preview' }).press('Enter')
   await expect(dialog).toContainText('ephemeralContainers')
   await expectAccessible(page)
-  await dialog.getByRole('button', { name: /^Create it in / }).press('Enter')
+  await dialog.getByRole('button', { name: /^Create in / }).press('Enter')
   await expect(dialog).toBeHidden()
   await expect(dockTabs(page)).toHaveCount(1)
   await expect(page.getByRole('textbox', { name: 'Terminal in shop-0' })).toBeFocused()
@@ -273,10 +278,10 @@ test('a debug container is planned, looked at and confirmed; a protected context
   await page.goto(page.url().replace(/#.*/, '#/'))
   await page.getByRole('row', { name: /127\.0\.0\.1/ }).click()
   await page.keyboard.press('m')
-  await page.getByRole('menuitem', { name: 'Protect it' }).press('Enter')
-  await expect(dock(page).getByText('protected').first()).toBeVisible()
+  await page.getByRole('menuitem', { name: 'Make read-only' }).press('Enter')
+  await expect(dock(page).getByText('read-only').first()).toBeVisible()
   await page.goBack()
   await page.getByRole('grid', { name: 'Pods' }).focus()
   await page.keyboard.press('s')
-  await expect(page.getByRole('dialog')).toContainText('is protected')
+  await expect(page.getByRole('dialog')).toContainText('read-only')
 })

@@ -3,8 +3,10 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
 
 async function go(page: Page, tab: string): Promise<void> {
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('diagnostics')
@@ -30,22 +32,22 @@ test('the log is shown as it is written, filtered, paused and copied', async ({ 
   await page.getByRole('textbox', { name: 'Filter the log' }).fill('context ready')
   await expect(log.getByRole('listitem')).toHaveCount(1)
   await page.getByRole('textbox', { name: 'Filter the log' }).fill('no such line')
-  await expect(page.getByRole('heading', { name: 'No line fits' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'No matches' })).toBeVisible()
   await page.getByRole('textbox', { name: 'Filter the log' }).fill('')
-  await page.getByRole('button', { name: /Go on/ }).click()
+  await page.getByRole('button', { name: /Resume/ }).click()
   await expect(log).toContainText('context ready')
 })
 
 test('requests are summed up by kind, with open streams and the process', async ({ page, open }) => {
   await open()
   await go(page, 'Requests')
-  const kinds = page.getByRole('table', { name: 'Requests by kind' })
+  const kinds = page.getByRole('table', { name: 'Requests by type' })
   await expect(kinds.getByRole('row', { name: /watch pods/ })).toBeVisible()
   await expect(
     page.getByRole('table', { name: 'Open streams' }).getByRole('row', { name: /watch pods.*includeObject/ }),
   ).toBeVisible()
-  await expect(page.getByRole('table', { name: 'Last requests' }).getByRole('row').nth(3)).toBeVisible()
-  await expect(page.getByText('Event loop late')).toBeVisible()
+  await expect(page.getByRole('table', { name: 'Recent requests' }).getByRole('row').nth(3)).toBeVisible()
+  await expect(page.getByText('Event loop delay')).toBeVisible()
   await expectAccessible(page)
 })
 
@@ -55,7 +57,7 @@ test('a support bundle is shown in full before it is written, and is written as 
 }) => {
   const app = await open()
   await go(page, 'Support bundle')
-  const files = page.getByRole('list', { name: 'Files of the bundle' })
+  const files = page.getByRole('list', { name: 'Bundle files' })
   await expect(files.getByRole('button')).toHaveCount(7)
   await files.getByRole('button', { name: /contexts.json/ }).click()
   const shown = page.getByRole('region', { name: 'Content of contexts.json' })
@@ -63,7 +65,7 @@ test('a support bundle is shown in full before it is written, and is written as 
   await expectAccessible(page)
   const text = (await shown.locator('pre').textContent()) ?? ''
   await page.getByRole('textbox', { name: 'Folder' }).fill(join(app.dataFolder, 'out'))
-  await page.getByRole('button', { name: 'Save the bundle' }).click()
+  await page.getByRole('button', { name: 'Save bundle' }).click()
   const saved = page.getByRole('status').filter({ hasText: 'Saved as' })
   await expect(saved).toContainText('.tar.gz')
   const path = (await saved.locator('code').textContent()) ?? ''
@@ -71,6 +73,6 @@ test('a support bundle is shown in full before it is written, and is written as 
   expect(archive).toContain(text)
   expect(archive).toContain('README.txt')
   await page.getByRole('textbox', { name: 'Folder' }).fill('not/absolute')
-  await page.getByRole('button', { name: 'Save the bundle' }).click()
-  await expect(page.getByText(/is no absolute path/)).toBeVisible()
+  await page.getByRole('button', { name: 'Save bundle' }).click()
+  await expect(page.getByText(/is not an absolute path/)).toBeVisible()
 })

@@ -4,10 +4,11 @@ import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { hiddenTexts } from '../hostile/inert.ts'
+import { openPods } from '../navigation.ts'
 
 const log = (page: Page): Locator => page.getByRole('grid', { name: /^Log of/ })
 const lines = (page: Page): Locator => log(page).getByRole('row')
-const strip = (page: Page): Locator => page.getByRole('group', { name: 'State of the logs' })
+const strip = (page: Page): Locator => page.getByRole('group', { name: 'Log status' })
 const field = (page: Page, name: string): Locator => page.getByRole('textbox', { name })
 
 /** Lines that are held, as the page tells it. */
@@ -25,6 +26,7 @@ async function openLogs(page: Page, address: string): Promise<void> {
 
 test('from a list by a key: followed, searched, filtered, paused, saved', async ({ page, open }) => {
   const { dataFolder } = await open()
+  await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row').nth(5)).toBeVisible()
   await page.keyboard.press('/')
@@ -40,7 +42,7 @@ test('from a list by a key: followed, searched, filtered, paused, saved', async 
 
   await page.keyboard.press('/')
   await page.keyboard.type('"GET /')
-  await expect(page.getByText(/^[\d,]+ hits$/)).toBeVisible()
+  await expect(page.getByText(/^[\d,]+ matches$/)).toBeVisible()
   await page.keyboard.press('Enter')
   const active = page.locator('[role=row][aria-selected=true]')
   await expect(active).toHaveCount(1)
@@ -54,11 +56,11 @@ test('from a list by a key: followed, searched, filtered, paused, saved', async 
 
   await page.keyboard.press('&')
   await page.keyboard.type(String.raw`\s(404|499)\s`)
-  await page.getByRole('button', { name: 'Filter by a pattern' }).click()
+  await page.getByRole('button', { name: 'Regex filter' }).click()
   await expect
     .poll(async () => (await lines(page).allInnerTexts()).filter(text => !/ (404|499) /.test(text)))
     .toEqual([])
-  await expect(strip(page)).toContainText(/\d+ of [\d,]+ lines held/)
+  await expect(strip(page)).toContainText(/\d+ of [\d,]+ lines/)
 
   await log(page).focus()
   await page.keyboard.press('G')
@@ -88,6 +90,7 @@ test('levels, columns, a line in full and times, by pointer and by key, at 1024 
 }) => {
   await page.setViewportSize({ width: 1024, height: 700 })
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
   await openLogs(page, 'kind=apps/v1/deployments&ns=shop&name=cart&tail=100')
   const errors = page.getByRole('button', { name: /^error \d/ })
@@ -107,12 +110,12 @@ test('levels, columns, a line in full and times, by pointer and by key, at 1024 
   await expect(log(page).getByRole('columnheader')).toHaveText(['time', 'source', 'level', 'level', 'msg'])
   const cell = log(page).getByRole('gridcell', { name: 'request completed' }).first()
   await cell.click({ button: 'right' })
-  await page.getByRole('menuitem', { name: 'Not msg = request completed' }).click()
+  await page.getByRole('menuitem', { name: 'Exclude msg = request completed' }).click()
   await expect(log(page).getByRole('gridcell', { name: 'request completed' })).toHaveCount(0)
-  await page.getByRole('button', { name: 'Remove the condition msg is not request completed' }).click()
+  await page.getByRole('button', { name: 'Remove condition msg is not request completed' }).click()
   await cell.click()
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('region', { name: 'Line in full' })).toContainText('responseTime')
+  await expect(page.getByRole('region', { name: 'Line details' })).toContainText('responseTime')
   await page.keyboard.press('Escape')
   await expect(log(page)).toBeFocused()
   await page.keyboard.press('T')
@@ -135,7 +138,7 @@ for (const scheme of ['light', 'dark'] as const) {
     )
     await lines(page).nth(3).click()
     await page.keyboard.press('Enter')
-    await expect(page.getByRole('region', { name: 'Line in full' })).toContainText('hostname')
+    await expect(page.getByRole('region', { name: 'Line details' })).toContainText('hostname')
     await expectAccessible(page)
   })
 }
@@ -145,15 +148,16 @@ test('a filter that nothing meets, a pod that is not there and a pattern that is
   open,
 }) => {
   await open()
+  await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
   await openLogs(page, 'kind=apps/v1/deployments&ns=shop&name=cart')
   await field(page, 'Filter lines').fill('no line says this')
-  await expect(page.getByRole('heading', { name: 'No line matches' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'No matching lines' })).toBeVisible()
   await page.getByRole('button', { name: /^Show all [\d,]+ lines$/ }).click()
   await expect(lines(page).nth(5)).toBeVisible()
-  await page.getByRole('button', { name: 'Filter by a pattern' }).click()
+  await page.getByRole('button', { name: 'Regex filter' }).click()
   await field(page, 'Filter lines').fill('(a')
-  await expect(page.getByRole('alert')).toContainText('This is no pattern')
+  await expect(page.getByRole('alert')).toContainText('Invalid regular expression')
   await expect(lines(page).nth(5)).toBeVisible()
 })
 
@@ -189,5 +193,5 @@ test('the logs of a dump are text and nothing more, and a dump without logs says
   expect(await log(page).locator('a, img, script').count()).toBe(0)
   expect(await hiddenTexts(page)).toEqual([])
   await go('silent')
-  await expect(page.getByRole('heading', { name: 'This dump holds no logs' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'No logs in this snapshot' })).toBeVisible()
 })

@@ -261,7 +261,10 @@ for (const names of ['', 'IP:127.0.0.1']) {
     const tls = intermediate.issue(names, { subject: '/CN=localhost' })
     const config = await through(pass, { tls, fields: { 'tls-server-name': 'localhost' } })
     expect(await get(client, config)).toEqual(
-      result(1, /x509: certificate|no subject alternative names|is for another name/),
+      result(
+        1,
+        /x509: certificate|no subject alternative names|is for a different hostname|is not valid for/,
+      ),
     )
   })
 }
