@@ -80,7 +80,7 @@ test('by keyboard: a Deployment of the list is forwarded, its page answers, and 
   await expectAccessible(page)
 
   await page.keyboard.press('ControlOrMeta+Shift+K')
-  await page.keyboard.type('close this context')
+  await page.keyboard.type('close context')
   await page.keyboard.press('Enter')
   const question = page.getByRole('dialog', { name: /^Close / })
   await expect(question).toContainText('Closing the context stops 1 port forward.')

@@ -13,7 +13,7 @@ const field = (page: Page, name: string): Locator => page.getByRole('textbox', {
 
 /** Lines that are held, as the page tells it. */
 async function held(page: Page): Promise<number> {
-  const [, count = '0'] = /([\d,]+) lines? held/.exec((await strip(page).textContent()) ?? '') ?? []
+  const [, count = '0'] = /([\d,]+) lines?(?!s?\/s)/.exec((await strip(page).textContent()) ?? '') ?? []
   return Number(count.replaceAll(',', ''))
 }
 
@@ -131,6 +131,7 @@ for (const scheme of ['light', 'dark'] as const) {
   }) => {
     await page.emulateMedia({ colorScheme: scheme })
     await open()
+    await openPods(page)
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
     await openLogs(
       page,
