@@ -41,11 +41,17 @@ test('the log is shown as it is written, filtered, paused and copied', async ({ 
 test('requests are summed up by kind, with open streams and the process', async ({ page, open }) => {
   await open()
   await go(page, 'Requests')
-  await page.getByRole('button', { name: /^Show all/ }).first().click()
+  await page
+    .getByRole('button', { name: /^Show all/ })
+    .first()
+    .click()
   const kinds = page.getByRole('table', { name: 'Requests by type' })
   await expect(kinds.getByRole('row', { name: /watch pods/ })).toBeVisible()
   await expect(
-    page.getByRole('table', { name: 'Open streams' }).getByRole('row', { name: /watch pods.*includeObject/ }),
+    page
+      .getByRole('table', { name: 'Open streams' })
+      .getByRole('row', { name: /watch pods.*includeObject/ })
+      .first(),
   ).toBeVisible()
   await expect(page.getByRole('table', { name: 'Recent requests' }).getByRole('row').nth(3)).toBeVisible()
   await expect(page.getByText('Event loop delay')).toBeVisible()

@@ -193,7 +193,6 @@ test('the command line leads into its dump, and a dump says of what it lacks tha
   await main.getByRole('heading', { name: 'The snapshot contains no StatefulSets' }).waitFor()
   await expect(page.getByRole('contentinfo')).toContainText('not in snapshot')
   const navigation = page.getByRole('navigation', { name: 'Cluster' })
-  await navigation.getByRole('button', { name: 'Workloads' }).click()
   await expect(navigation.getByTitle('StatefulSets: not in the snapshot')).toBeVisible()
   await expect(navigation.getByTitle('Pods', { exact: true }).first()).toBeVisible()
   await navigation.getByRole('link', { name: 'Webhooks' }).click()
