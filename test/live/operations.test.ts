@@ -398,7 +398,9 @@ it('a number of replicas that another one set meanwhile is not overwritten, and 
     phase: 'failed',
     error: {
       kind: 'conflict',
-      message: expect.stringMatching(/^Not applied: another client changed (?:the same field|spec\.replicas)/),
+      message: expect.stringMatching(
+        /^Not applied: another client changed (?:the same field|spec\.replicas)/,
+      ),
     },
   })
   expect(at(await test.get(web()), 'spec', 'replicas')).toBe(1)

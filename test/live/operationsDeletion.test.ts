@@ -121,9 +121,7 @@ it('a Job leaves its pods behind where nothing is said, and that is said', async
   await eventually('its pod is there', async () => (await pods()).length === 1)
   const target = test.ref('jobs.batch', 'leaver', 'default')
   const plan = await test.plan(remove({ propagation: null }), target)
-  expect(texts(plan)).toMatch(
-    /1 Pod will be orphaned\. The default propagation policy for a Job is Orphan/,
-  )
+  expect(texts(plan)).toMatch(/1 Pod will be orphaned\. The default propagation policy for a Job is Orphan/)
   await (await test.send(plan)).over()
   await eventually('the Job is gone', async () => (await test.find(target)) === null)
   expect(await pods()).toHaveLength(1)
@@ -151,7 +149,9 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
   expect(explained?.finalizers).toMatchObject([
     { name: 'kubernetes', owner: expect.stringContaining('namespace controller') },
   ])
-  const remaining = explained?.causes.find(({ text }) => text.startsWith('Objects in the namespace still have finalizers'))
+  const remaining = explained?.causes.find(({ text }) =>
+    text.startsWith('Objects in the namespace still have finalizers'),
+  )
   expect(remaining?.refs.map(({ ref }) => ref.name)).toContain('held')
   const broken = explained?.causes.find(({ text }) => text.includes('API discovery failed'))
   expect(broken?.refs.map(({ ref }) => ref.name)).toEqual(['v1.broken.test.dev'])
@@ -168,7 +168,9 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
     test.ref('configmaps', 'held', 'full'),
   )
   expect(free.typed?.text).toBe('held')
-  expect(texts(free)).toMatch(/If you remove it: Resources that the controller would clean up may be left behind/)
+  expect(texts(free)).toMatch(
+    /If you remove it: Resources that the controller would clean up may be left behind/,
+  )
   expect((await (await test.send(free)).over()).phase).toBe('done')
   const service = test.ref('apiservices.apiregistration.k8s.io', 'v1.broken.test.dev')
   const unserved = await test.plan(remove(), service)
@@ -235,9 +237,7 @@ it('kinds that may not be read are named, and the preview says that it is not co
       signal,
     )
     expect(preview.isComplete).toBe(false)
-    expect(texts(preview)).toMatch(
-      /these resources could not be listed: .*pods/,
-    )
+    expect(texts(preview)).toMatch(/these resources could not be listed: .*pods/)
     expect(texts(preview)).not.toMatch(/configmaps/)
   } finally {
     await viewer.stop()

@@ -184,7 +184,7 @@ test('by keyboard: a file is opened to be applied, and saved with no other byte 
     location.hash = '#/'
   })
   await page.getByRole('button', { name: 'Open YAML or a dump…' }).press('Enter')
-  const door = page.getByRole('dialog', { name: 'Open YAML or a dump' })
+  const door = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
   await door.getByRole('combobox').or(door.getByRole('textbox')).first().fill(file)
   await door.getByRole('button', { name: 'Apply to Sample cluster…' }).press('Enter')
   await expect(manifest(page)).toContainText('from-file')
