@@ -47,6 +47,7 @@ async function goToPod(page: Page, name: string): Promise<void> {
   await expect(rows.last()).toContainText(name)
   await page.keyboard.press('Enter')
   await page.keyboard.press('g')
+  await expect(page.getByRole('complementary', { name: 'Row details' })).toContainText(name)
 }
 
 /** From the dock to the view, which has the focus once it is drawn. */
