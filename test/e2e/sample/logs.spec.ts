@@ -72,7 +72,10 @@ test('from a list by a key: followed, searched, filtered, paused, saved', async 
   await page.keyboard.press('Space')
   await expect(page.getByText('Paused')).toBeHidden()
 
-  await page.getByRole('main').getByRole('button', { name: 'More', exact: true }).click()
+  await page
+    .getByRole('toolbar', { name: 'Log display' })
+    .getByRole('button', { name: 'More', exact: true })
+    .click()
   await page.getByRole('menuitem', { name: 'Save…' }).click()
   const path = join(dataFolder, 'saved.log')
   await field(page, 'File').fill(path)
