@@ -23,7 +23,7 @@ describe('selectors in words', () => {
     [expression(name, 'In', 'a'), 'namespace a'],
     [expression(name, 'In', 'a', 'b'), 'namespaces a, b'],
     [{ matchLabels: { [name]: 'a' } }, 'namespace a'],
-    [expression('tier', 'Exists'), 'namespaces with tier'],
+    [expression('tier', 'Exists'), 'namespaces with label tier'],
     [expression('skip', 'DoesNotExist'), 'namespaces without label skip'],
     [expression('team', 'NotIn', 'a', 'b'), 'namespaces team notin (a, b)'],
     [
