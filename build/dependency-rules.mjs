@@ -1,4 +1,6 @@
 // Who may import whom: docs/architecture.md has the picture and the reasons.
+import { readdirSync } from 'node:fs'
+
 const only = (name, from, allowed, comment) => ({
   name,
   comment,
@@ -31,6 +33,9 @@ const inRenderer = (folder, ...lower) =>
 
 const base = ['errors', 'kube', 'flow', 'words']
 const rendererBase = ['table', 'charts', 'yaml', 'diff', 'panels', 'routing', 'keys', 'live', 'ui']
+const rendererDomains = readdirSync(new URL('../renderer', import.meta.url)).filter(
+  name => !name.includes('.') && ![...rendererBase, 'shell', 'bridge', 'jsx'].includes(name),
+)
 
 export default {
   forbidden: [
@@ -125,24 +130,7 @@ export default {
     inRenderer('table', 'charts', 'routing', 'keys', 'live', 'bridge', 'ui'),
     inRenderer('yaml', 'keys', 'live', 'bridge', 'ui'),
     inRenderer('diff', 'ui'),
-    ...[
-      'contexts',
-      'resources',
-      'admission',
-      'compare',
-      'writes',
-      'operations',
-      'explorer',
-      'logs',
-      'terminals',
-      'forwards',
-      'transfers',
-      'access',
-      'settings',
-      'overview',
-      'usage',
-      'diagnostics',
-    ].map(folder => inRenderer(folder, ...rendererBase, 'bridge')),
+    ...rendererDomains.map(folder => inRenderer(folder, ...rendererBase, 'bridge')),
     {
       name: 'one-bridge',
       comment: 'only the bridge touches the transport',

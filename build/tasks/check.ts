@@ -23,6 +23,7 @@ const checks: Readonly<Record<string, () => Promise<Finished>>> = {
     ),
   'dead code': () => runPackage('knip', ['--no-progress'], quiet),
   sizes,
+  wording,
 }
 
 async function sizes(): Promise<Finished> {
@@ -34,6 +35,18 @@ async function sizes(): Promise<Finished> {
     if (length > longestFile) lines.push(`${name} has ${length} lines; ${longestFile} are the most`)
   }
   return { code: lines.length === 0 ? 0 : 1, output: lines.join('\n'), seconds: (Date.now() - start) / 1000 }
+}
+
+/** Rejects phrases that have no place in messages or docs. Comments are not checked. */
+async function wording(): Promise<Finished> {
+  const phrases = '\\b(anew|mistake of (ours|Gatehouse)|cannot be told|is said|[Ww]hoever|[Nn]obody)\\b'
+  const paths = ['main', 'renderer', 'shared', 'docs', 'README.md', ':!*.test.ts', ':!*.css']
+  const found = await run(
+    'git',
+    ['grep', '-nP', `^(?!\\s*(/?\\*|//|\\{/\\*))(?:(?!//).)*${phrases}`, '--', ...paths],
+    quiet,
+  )
+  return { ...found, code: found.code === 1 ? 0 : 1 }
 }
 
 function isCode(name: string): boolean {

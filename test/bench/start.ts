@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test'
 import { startApp } from '../e2e/app.ts'
 import { launchBrowser, openPage, paintedRows } from './browser.ts'
 import { reportSpread } from './figures.ts'
@@ -51,11 +52,20 @@ async function startOnce(kubeconfig: string | undefined): Promise<Started> {
     const app = await startApp(kubeconfig === undefined ? {} : { kubeconfig })
     const engine = Date.now() - began
     await page.goto(app.address, { waitUntil: 'commit' })
-    const painted = await paintedRows(page, '', null)
+    const painted = await (kubeconfig === undefined ? paintedOverview(page) : paintedRows(page, '', null))
     const origin = await page.evaluate(() => performance.timeOrigin)
     await app.stop()
     return { engine, usable: origin + painted - began }
   } finally {
     await browser.close()
   }
+}
+
+/** Resolves when the landing page shows the state of the Pods. */
+function paintedOverview(page: Page): Promise<number> {
+  return page.evaluate(() =>
+    window.bench.painted(() =>
+      /Running/.test(document.querySelector('[data-view-active]')?.textContent ?? ''),
+    ),
+  )
 }
