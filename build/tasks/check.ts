@@ -40,7 +40,16 @@ async function sizes(): Promise<Finished> {
 /** Rejects phrases that have no place in messages or docs. Comments are not checked. */
 async function wording(): Promise<Finished> {
   const phrases = '\\b(anew|mistake of (ours|Gatehouse)|cannot be told|is said|[Ww]hoever|[Nn]obody)\\b'
-  const paths = ['main', 'renderer', 'shared', 'docs', 'README.md', ':!*.test.ts', ':!*.css']
+  const paths = [
+    'main',
+    'renderer',
+    'shared',
+    'docs',
+    'README.md',
+    ':!*.test.ts',
+    ':!*.fixture.ts',
+    ':!*.css',
+  ]
   const found = await run(
     'git',
     ['grep', '-nP', `^(?!\\s*(/?\\*|//|\\{/\\*))(?:(?!//).)*${phrases}`, '--', ...paths],

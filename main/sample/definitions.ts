@@ -36,7 +36,7 @@ const replicaLimits: DefinitionChoice = {
       name: 'Max',
       type: 'integer',
       jsonPath: '.spec.maxReplicas',
-      description: 'Most replicas that a deployment may ask for',
+      description: 'Maximum number of replicas for a Deployment',
     },
     { name: 'Min', type: 'integer', jsonPath: '.spec.minReplicas', priority: 1 },
     { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },

@@ -174,7 +174,7 @@ function addPriorityClasses(builder: SampleBuilder): void {
   const created = builder.ago(400 * days)
   const classes = [
     ['system-cluster-critical', 2_000_000_000, ''],
-    ['customer-facing', 100_000, 'What customers notice within seconds.'],
+    ['customer-facing', 100_000, 'For customer-facing workloads.'],
   ] as const
   for (const [name, value, description] of classes) {
     const object = make('PriorityClass', '', name, created, {

@@ -118,7 +118,7 @@ function addCatalog(builder: SampleBuilder): void {
     labels: { logs: 'ship', 'sidecar.lanternfish.example/inject': 'false' },
     age: 52 * minutes,
     refusal: pod =>
-      `pods "${pod}" is forbidden: ValidatingAdmissionPolicy 'no-latest-tag' with binding 'no-latest-tag' denied request: images need a tag, and not latest`,
+      `pods "${pod}" is forbidden: ValidatingAdmissionPolicy 'no-latest-tag' with binding 'no-latest-tag' denied request: images must have a tag other than latest`,
   })
   addService(builder, {
     namespace,

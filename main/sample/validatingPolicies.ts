@@ -94,7 +94,7 @@ function addReplicaLimits(builder: SampleBuilder): void {
         },
         {
           expression: '!has(params.spec.minReplicas) || variables.replicas >= params.spec.minReplicas',
-          message: 'fewer replicas than this namespace allows',
+          message: 'replicas are below the minimum for this namespace',
         },
       ],
       auditAnnotations: [{ key: 'asked-replicas', valueExpression: 'string(variables.replicas)' }],
@@ -130,7 +130,7 @@ function addOwnership(builder: SampleBuilder): void {
       validations: [
         {
           expression: `has(object.metadata.labels) && 'team' in object.metadata.labels`,
-          message: 'label team is missing: it says who is called when this breaks',
+          message: 'the team label is required',
           reason: 'Forbidden',
         },
       ],
@@ -175,7 +175,7 @@ function addResourceChecks(builder: SampleBuilder): void {
         },
         {
           expression: replicas,
-          message: 'twenty replicas are the most without a capacity review',
+          message: 'more than 20 replicas requires a capacity review',
         },
       ],
     },
@@ -209,7 +209,7 @@ function addLatestTag(builder: SampleBuilder): void {
       validations: [
         {
           expression: `object.spec.containers.all(c, !c.image.endsWith(':latest') && c.image.contains(':'))`,
-          message: 'images need a tag, and not latest',
+          message: 'images must have a tag other than latest',
         },
       ],
     },
@@ -231,7 +231,7 @@ function addImageOrigins(builder: SampleBuilder): void {
     spec: {
       failurePolicy: 'Ignore',
       matchConstraints: matching(deployments),
-      validations: [{ expression: mistyped, message: 'images come from our registry alone' }],
+      validations: [{ expression: mistyped, message: 'images must come from the company registry' }],
     },
     status: {
       observedGeneration: 1,
@@ -301,7 +301,7 @@ function addIngressHosts(builder: SampleBuilder): void {
       validations: [
         {
           expression: 'object.spec.rules.all(r, has(r.host) && r.host.endsWith(params.data.suffix))',
-          message: 'the host belongs to none of our domains',
+          message: 'the host must be in a company domain',
         },
       ],
     },
@@ -326,7 +326,7 @@ function addUnboundAndDangling(builder: SampleBuilder): void {
       validations: [
         {
           expression: '!has(object.spec.hostNetwork) || object.spec.hostNetwork == false',
-          message: 'pods may not use the network of their node',
+          message: 'Pods must not use hostNetwork',
         },
       ],
     },

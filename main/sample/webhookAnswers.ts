@@ -60,7 +60,7 @@ const guardImages: WebhookScript = ({ object }) => {
     container => !/^(registry\.lanternfish\.example|registry\.k8s\.io)\//.test(text(at(container, 'image'))),
   )
   if (foreign === undefined) return allowed
-  const message = `image ${text(at(foreign, 'image'))} is from none of our registries`
+  const message = `image ${text(at(foreign, 'image'))} is not from an allowed registry`
   return {
     type: 'answered',
     allowed: false,
@@ -76,7 +76,7 @@ const guardWorkloads: WebhookScript = ({ object }) => {
     text(at(container, 'image')).endsWith(':latest'),
   )
   if (latest === undefined) return allowed
-  const message = `container ${text(at(latest, 'name'))}: the tag latest does not say which version is to run`
+  const message = `container ${text(at(latest, 'name'))}: the latest tag is not allowed`
   return {
     type: 'answered',
     allowed: false,

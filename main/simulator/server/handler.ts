@@ -217,7 +217,7 @@ async function writeOptions(
   if (kind === undefined) return null
   // Of a deletion the body counts alone, where there is one.
   return kind === 'DeleteOptions' && body.trim() !== ''
-    ? bodyOptions(parseJson(body, 'the options cannot be read'))
+    ? bodyOptions(parseJson(body, 'invalid request options'))
     : queryOptions(query, kind)
 }
 

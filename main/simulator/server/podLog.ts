@@ -85,7 +85,7 @@ function readBounds(query: URLSearchParams, pod: KubeObject, now: number): Bound
   const written = query.get('sinceTime') ?? ''
   // The API server hands the time on by the whole second.
   const time = written === '' ? null : Math.floor(Date.parse(written) / 1000) * 1000
-  if (Number.isNaN(time)) throw badRequest(`parsing time ${quoteGo(written)}: not a time of RFC 3339`)
+  if (Number.isNaN(time)) throw badRequest(`parsing time ${quoteGo(written)}: not an RFC 3339 time`)
   if (limitBytes === 0) throw invalid(pod, 'limitBytes', 'Invalid value: 0: must be greater than 0')
   if (seconds === 0) throw invalid(pod, 'sinceSeconds', 'Invalid value: 0: must be greater than 0')
   if (seconds !== null && time !== null)

@@ -53,8 +53,8 @@ export async function answerReview(asked: AskedReview): Promise<object | null> {
   if (answer === undefined) return null
   if (mediaType(asked.request, 'application/json') !== 'application/json')
     throw unsupportedMediaType(['application/json'])
-  const body = parseJson(await readBody(asked.request), 'the body of the request is no JSON object')
-  if (fieldsOf(body) !== body) throw badRequest('the body of the request is no JSON object')
+  const body = parseJson(await readBody(asked.request), 'the request body is not a JSON object')
+  if (fieldsOf(body) !== body) throw badRequest('the request body is not a JSON object')
   const review = fieldsOf(body)
   return { ...review, metadata: {}, ...(await answer(review, asked)) }
 }

@@ -49,7 +49,7 @@ describe('what is not there', () => {
   it('refuses writes with a sentence that says why', async () => {
     const answer = await ask(test.socket, '/api/v1/namespaces/a/pods/one', { method: 'DELETE' })
     expect(JSON.parse(answer.text)).toMatchObject({
-      message: 'this cluster is served from memory and is read-only for now',
+      message: 'this simulated cluster is read-only',
     })
     expect(test.store.get(pods, 'a', 'one')).not.toBeNull()
   })

@@ -68,8 +68,7 @@ export function createSnapshotServer(
   const log = options.log ?? (() => undefined)
   const clock = options.clock ?? systemClock
   const { dryRuns } = options
-  const readOnlyReason =
-    options.readOnlyReason ?? 'this cluster is served from memory and is read-only for now'
+  const readOnlyReason = options.readOnlyReason ?? 'this simulated cluster is read-only'
   const controllers = options.takesWrites
     ? new LaterControllers({ store, catalog, clock, seed: options.seed ?? 1 })
     : null
@@ -98,7 +97,11 @@ export function createSnapshotServer(
       const status =
         error instanceof StatusError
           ? error
-          : new StatusError(500, 'InternalError', 'the in-memory API server failed; its log says where')
+          : new StatusError(
+              500,
+              'InternalError',
+              'internal error in the simulated API server; see the log in Diagnostics',
+            )
       if (response.headersSent) response.destroy()
       else sendStatus(response, status)
     })

@@ -46,7 +46,7 @@ export const unknownResource = (): StatusError =>
 
 /** A list of a kind that the dump holds nothing of: an empty answer would say that the cluster has none. */
 export const kindNotInDump = (kind: string): StatusError =>
-  new StatusError(404, notInDump, `The dump holds no ${kind}. Whether the cluster has any cannot be told.`)
+  new StatusError(404, notInDump, `The snapshot contains no ${kind}. They may still exist in the cluster.`)
 
 /** A connection to what runs in a pod: here nothing does. */
 export const nothingRuns = (isDump: boolean): StatusError =>
@@ -54,8 +54,8 @@ export const nothingRuns = (isDump: boolean): StatusError =>
     400,
     'NothingRuns',
     isDump
-      ? 'A dump is a picture of a cluster: nothing runs in it that could be connected to.'
-      : 'The sample cluster is made up: nothing runs in its pods that could be connected to.',
+      ? 'Cannot connect to a Pod in an offline snapshot.'
+      : 'Cannot connect to a Pod in the sample cluster, because its Pods are simulated.',
   )
 
 export function objectNotFound(group: string, resource: string, name: string): StatusError {

@@ -16,7 +16,7 @@ export function actingUser(request: IncomingMessage, user: Subject, authorize: A
   const groups = (headersDistinct['impersonate-group'] ?? []).map(utf8)
   const [uid = ''] = headersDistinct['impersonate-uid'] ?? []
   if (username === '') {
-    if (groups.length > 0 || uid !== '') throw badRequest('groups or a uid are impersonated without a user')
+    if (groups.length > 0 || uid !== '') throw badRequest('cannot impersonate groups or a UID without a user')
     return user
   }
   const wanted = completed(utf8(username), groups)

@@ -23,8 +23,12 @@ export async function planRetry(
     throw new AppError({ kind: 'conflict', reason: 'DraftChanged', message })
   }
   const origins = new Set(leftOf(retries).flatMap(({ index }) => wanted.requests[index]?.origin ?? []))
-  const anew = (await wanted.again?.(origins, signal)) ?? wanted
+  const replanned = (await wanted.again?.(origins, signal)) ?? wanted
   const { skipped, unknown } = retries.counts
   const endsDraft = skipped + unknown === 0 && isOpen
-  return plans.make(retries.context, anew, signal, { retries, draft: endsDraft ? draft : null, draftText })
+  return plans.make(retries.context, replanned, signal, {
+    retries,
+    draft: endsDraft ? draft : null,
+    draftText,
+  })
 }

@@ -134,7 +134,7 @@ describe('a dry run', () => {
     async (method, path, body, headers) => {
       const answer = await send(method, path, body, headers)
       expect(answer.status).toBe(405)
-      expect(answer.body.message).toBe('this cluster is served from memory and is read-only for now')
+      expect(answer.body.message).toBe('this simulated cluster is read-only')
     },
   )
 })
@@ -396,7 +396,7 @@ describe('webhooks are simulated', () => {
     const refused = await send('PATCH', path, image('latest'), type)
     expect([refused.status, refused.body.message]).toEqual([
       403,
-      'admission webhook "workloads.guard.lanternfish.example" denied the request: container web: the tag latest does not say which version is to run',
+      'admission webhook "workloads.guard.lanternfish.example" denied the request: container web: the latest tag is not allowed',
     ])
     const taken = await send('PATCH', path, image('2.15.0'), type)
     expect(taken.warnings).toContain('simulated: the sidecar injector annotates the template')

@@ -44,13 +44,13 @@ export function patched(
 ): JsonObject {
   const patch = parseJson(body, 'error decoding patch')
   if (mediaType === jsonPatch) return byOperations(object, patch)
-  if (!isMapping(patch)) throw badRequest('error decoding patch: a patch of this type is an object')
+  if (!isMapping(patch)) throw badRequest('error decoding patch: the patch must be an object')
   if (mediaType === strategicPatch && type !== null) return strategicMerge(object, patch as JsonObject, type)
   return merged(object, patch as JsonObject)
 }
 
 function byOperations(object: JsonObject, patch: unknown): JsonObject {
-  if (!Array.isArray(patch)) throw badRequest('error decoding patch: a JSON patch is an array')
+  if (!Array.isArray(patch)) throw badRequest('error decoding patch: a JSON patch must be an array')
   if (patch.length > mostOperations)
     throw new StatusError(
       413,

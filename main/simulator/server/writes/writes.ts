@@ -415,7 +415,10 @@ export class Writes {
     if (isLate()) throw timedOut()
     const unsure = trace.steps.find(step => step.certainty === 'unknown' && step.isNotReached !== true)
     if (trace.status !== null || unsure === undefined) return trace
-    return { ...trace, warnings: [...trace.warnings, `simulated, and not known here: ${unsure.reason}`] }
+    return {
+      ...trace,
+      warnings: [...trace.warnings, `the simulated API server cannot evaluate this: ${unsure.reason}`],
+    }
   }
 }
 
