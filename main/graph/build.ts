@@ -5,6 +5,7 @@ import {
   healthMeaning,
   healthOf,
   type KindName,
+  kindInfo,
   kindOf,
   type Lookup,
   mainOwner,
@@ -39,18 +40,6 @@ const maximumOwners = 16
 const maximumDepth = 24
 /** More lines help nobody; they are counted instead. */
 const maximumNodes = 5000
-
-/** Kinds whose own references are followed when another object led to them. */
-const followed: ReadonlySet<string> = new Set([
-  'Service',
-  'EndpointSlice',
-  'PersistentVolumeClaim',
-  'PersistentVolume',
-  'RoleBinding',
-  'ClusterRoleBinding',
-  'ValidatingAdmissionPolicyBinding',
-  'MutatingAdmissionPolicyBinding',
-])
 
 export interface BuiltTree {
   readonly nodes: readonly TreeNode[]
@@ -143,7 +132,7 @@ class TreeBuild {
         if (!this.#add(info, object, { depth, relation: 'owns' }, false)) continue
         this.#addOwned(object, depth + 1, narrowed)
         if (object.kind === 'Pod' || info.kind === 'Pod') this.#addClaims(object, depth + 1)
-        else if (followed.has(info.kind)) this.#addReferences(object, info, depth + 1, owner)
+        else if (kindInfo(info).expandsInTree) this.#addReferences(object, info, depth + 1, owner)
       }
     }
   }
@@ -211,7 +200,7 @@ class TreeBuild {
   }
 
   #addReferences(object: KubeObject, info: ResourceInfo, depth: number, parent: KubeObject): void {
-    if (!followed.has(info.kind) || depth > maximumDepth) return
+    if (!kindInfo(info).expandsInTree || depth > maximumDepth) return
     this.#addLookups(referencesOf(object), depth, true, object)
     if (info.kind.endsWith('AdmissionPolicyBinding'))
       this.#addLookups(bindingParameters(object, parent), depth, false, object)

@@ -132,7 +132,7 @@ const tables = {
     hint: 'Request and limit bars are relative to the ResourceQuota, if there is one.',
   },
   incomplete: {
-    ...{ title: 'Pods without requests or limits', label: 'pods', columns: podColumns, figures: useFigures },
+    ...{ title: 'Pods without requests or limits', label: 'Pods', columns: podColumns, figures: useFigures },
     sort: { column: 'Memory', descending: true },
     hint: 'These Pods have a container without a CPU request, a memory request or a memory limit.',
   },

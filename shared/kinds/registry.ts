@@ -59,12 +59,14 @@ const workload: KindEntry = {
   podTemplate: ['spec', 'template'],
   users: workloadUsers,
   owns: [kinds.pod],
+  podNameSuffix: '-[a-z0-9]{5}',
   streams: ['logs', 'shell', 'forward'],
 }
 const replicaSet: KindEntry = {
   ...workload,
   health: replicaSetHealth,
   rowHealth: replicaSetRowHealth,
+  fieldSelectors: { 'status.replicas': ['0'] },
   conditions: { negative: ['ReplicaFailure'] },
 }
 const phased: KindEntry = {
@@ -91,6 +93,16 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     },
     inapplicable: cell => inapplicableToPod(cell('node') !== '<none>', cell('status')),
     starter: podStarter,
+    fieldSelectors: {
+      'status.phase': ['Pending', 'Running', 'Succeeded', 'Failed', 'Unknown'],
+      'spec.nodeName': [],
+      'spec.restartPolicy': ['Always', 'OnFailure', 'Never'],
+      'spec.schedulerName': ['default-scheduler'],
+      'spec.serviceAccountName': ['default'],
+      'spec.hostNetwork': ['true', 'false'],
+      'status.podIP': [],
+      'status.nominatedNodeName': [],
+    },
   },
   'apps/Deployment': {
     ...workload,
@@ -102,6 +114,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     inapplicable: (_cell, health) =>
       health?.state === 'suspended' ? ['pause'] : health?.state === 'degraded' ? [] : ['resume'],
     starter: workloadStarter('  replicas: 1\n'),
+    podNameSuffix: '-[a-z0-9]{1,10}-[a-z0-9]{5}',
   },
   'apps/StatefulSet': {
     ...workload,
@@ -110,6 +123,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     health: statefulSetHealth,
     rowHealth: 'object',
     starter: workloadStarter('  replicas: 1\n  serviceName: my-service\n'),
+    podNameSuffix: '-[0-9]+',
   },
   'apps/DaemonSet': {
     ...workload,
@@ -135,6 +149,8 @@ export const registry: Readonly<Record<string, KindEntry>> = {
           : ['unsuspend'],
     tickingWhile: { age: 'duration', column: 'status', value: 'Running' },
     starter: jobStarter,
+    fieldSelectors: { 'status.successful': ['0', '1'] },
+    podNameSuffix: '(-[0-9]+)?-[a-z0-9]{5}',
   },
   'batch/CronJob': {
     navGroup: 'Workloads',
@@ -146,6 +162,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     inapplicable: cell => [cell('suspend') === 'True' ? 'suspend' : 'unsuspend'],
     ageColumns: ['last schedule'],
     starter: cronJobStarter,
+    podNameSuffix: '-[0-9]+(-[0-9]+)?-[a-z0-9]{5}',
   },
   'autoscaling/HorizontalPodAutoscaler': {
     navGroup: 'Workloads',
@@ -166,12 +183,18 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     owns: [kinds.endpointSlice],
     streams: ['logs', 'forward'],
     starter: serviceStarter,
+    fieldSelectors: {
+      'spec.type': ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'],
+      'spec.clusterIP': ['None'],
+    },
+    expandsInTree: true,
   },
   'discovery.k8s.io/EndpointSlice': {
     navGroup: 'Networking',
     references: sliceReferences,
     users: sliceUsers,
     health: sliceHealth,
+    expandsInTree: true,
   },
   'networking.k8s.io/Ingress': {
     navGroup: 'Networking',
@@ -196,6 +219,15 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     users: podsUsing,
     operations: ['keys'],
     starter: 'type: Opaque\nstringData:\n  key: value',
+    fieldSelectors: {
+      type: [
+        'Opaque',
+        'kubernetes.io/tls',
+        'kubernetes.io/dockerconfigjson',
+        'kubernetes.io/service-account-token',
+        'helm.sh/release.v1',
+      ],
+    },
   },
   '/ResourceQuota': {
     navGroup: 'Config',
@@ -212,12 +244,14 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     users: podsUsing,
     ...phased,
     starter: claimStarter,
+    expandsInTree: true,
   },
   '/PersistentVolume': {
     navGroup: 'Storage',
     references: volumeReferences,
     users: volumeUsers,
     ...phased,
+    expandsInTree: true,
   },
   'storage.k8s.io/StorageClass': {
     navGroup: 'Storage',
@@ -240,6 +274,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     navGroup: 'RBAC',
     references: bindingReferences,
     starter: bindingStarter('Role'),
+    expandsInTree: true,
   },
   'rbac.authorization.k8s.io/ClusterRole': {
     navGroup: 'RBAC',
@@ -250,6 +285,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     navGroup: 'RBAC',
     references: bindingReferences,
     starter: bindingStarter('ClusterRole'),
+    expandsInTree: true,
   },
 
   '/Node': {
@@ -280,6 +316,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
       ],
     },
     inapplicable: cell => [cell('status').includes('SchedulingDisabled') ? 'cordon' : 'uncordon'],
+    fieldSelectors: { 'spec.unschedulable': ['true', 'false'] },
   },
   '/Namespace': {
     navGroup: 'Cluster',
@@ -293,8 +330,22 @@ export const registry: Readonly<Record<string, KindEntry>> = {
         'NamespaceFinalizersRemaining',
       ],
     },
+    fieldSelectors: { 'status.phase': ['Active', 'Terminating'] },
   },
-  '/Event': { navGroup: 'Cluster' },
+  '/Event': {
+    navGroup: 'Cluster',
+    fieldSelectors: {
+      type: ['Normal', 'Warning'],
+      reason: [],
+      'involvedObject.kind': ['Pod', 'Deployment', 'ReplicaSet', 'Node', 'Job'],
+      'involvedObject.name': [],
+      'involvedObject.namespace': [],
+      'involvedObject.uid': [],
+      'involvedObject.fieldPath': [],
+      reportingComponent: [],
+      source: [],
+    },
+  },
   'apiextensions.k8s.io/CustomResourceDefinition': {
     navGroup: 'Cluster',
     references: definitionReferences,
@@ -313,6 +364,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     navGroup: 'Cluster',
     references: policyBindingUsers,
     starter: policyBindingStarter,
+    expandsInTree: true,
   },
   'admissionregistration.k8s.io/MutatingAdmissionPolicy': {
     navGroup: 'Cluster',
@@ -321,6 +373,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'admissionregistration.k8s.io/MutatingAdmissionPolicyBinding': {
     navGroup: 'Cluster',
     references: policyBindingUsers,
+    expandsInTree: true,
   },
   'admissionregistration.k8s.io/ValidatingWebhookConfiguration': {
     navGroup: 'Cluster',
@@ -335,6 +388,13 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     operations: ['approve', 'deny'],
     conditions: { positive: ['Approved'], negative: ['Denied'] },
     inapplicable: cell => (/Approved|Denied/.test(cell('condition')) ? ['approve', 'deny'] : []),
+    fieldSelectors: {
+      'spec.signerName': [
+        'kubernetes.io/kube-apiserver-client',
+        'kubernetes.io/kube-apiserver-client-kubelet',
+        'kubernetes.io/kubelet-serving',
+      ],
+    },
   },
   'scheduling.k8s.io/PriorityClass': {
     navGroup: 'Cluster',

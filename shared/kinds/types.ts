@@ -69,6 +69,12 @@ export interface KindEntry {
   readonly references?: (object: KubeObject) => readonly Lookup[]
   /** The objects that reference or select this one. */
   readonly users?: (object: KubeObject) => readonly Lookup[]
+  /** Whether the tree of another object also shows this object's references. */
+  readonly expandsInTree?: boolean
+  /** A pattern for what its controller appends to Pod names. Prometheus queries use it to find deleted Pods. */
+  readonly podNameSuffix?: string
+  /** Supported field selectors beyond name and namespace, with the values to suggest. */
+  readonly fieldSelectors?: Readonly<Record<string, readonly string[]>>
   /** The kinds that its controller creates. */
   readonly owns?: readonly KindName[]
   /** In menu order. */

@@ -1,4 +1,5 @@
 import type { HistoryRange } from '../../../shared/ipc/index.ts'
+import { resourceInfo } from '../../../shared/kinds/index.ts'
 import type { ObjectRef } from '../../../shared/kube/index.ts'
 
 /** How far back, and the step between two points, in seconds: no chart shows more than some 240 points. */
@@ -37,7 +38,7 @@ export function queriesOf(ref: ObjectRef, range: HistoryRange): Queries | null {
   if (resource.group === '' && resource.resource === 'nodes') return nodeQueries(name, range)
   if (resource.group === '' && resource.resource === 'namespaces')
     return containerQueries([`namespace=${quoted(name)}`], '', range)
-  const pods = podNames(resource.resource, name)
+  const pods = podNames(resource, name)
   if (pods === null) return null
   return containerQueries([`namespace=${quoted(namespace)}`, pods], 'container', range)
 }
@@ -64,21 +65,9 @@ function nodeQueries(name: string, range: HistoryRange): Queries {
   }
 }
 
-const suffix = '[a-z0-9]{5}'
-/** Ends of the names that controllers give to pods. Source: apiserver, names.SimpleNameGenerator; each controller. */
-const ends: ReadonlyMap<string, string> = new Map([
-  ['deployments', `-[a-z0-9]{1,10}-${suffix}`],
-  ['replicasets', `-${suffix}`],
-  ['replicationcontrollers', `-${suffix}`],
-  ['daemonsets', `-${suffix}`],
-  ['statefulsets', '-[0-9]+'],
-  ['jobs', `(-[0-9]+)?-${suffix}`],
-  ['cronjobs', `-[0-9]+(-[0-9]+)?-${suffix}`],
-])
-
-function podNames(resource: string, name: string): string | null {
-  if (resource === 'pods') return `pod=${quoted(name)}`
-  const end = ends.get(resource)
+function podNames(resource: ObjectRef['resource'], name: string): string | null {
+  if (resource.resource === 'pods') return `pod=${quoted(name)}`
+  const end = resourceInfo(resource)?.podNameSuffix
   return end === undefined ? null : `pod=~${quoted(`${escaped(name)}${end}`)}`
 }
 

@@ -1,4 +1,5 @@
 import type { LabelTerms } from '../../../shared/ipc/index.ts'
+import { resourceInfo } from '../../../shared/kinds/index.ts'
 import type { Resource } from '../../../shared/kube/index.ts'
 
 /** What may stand at the caret: `text` takes the place of what is between `from` and `to`. */
@@ -82,83 +83,6 @@ export const labelTermsOf = (known: LabelTerms | null): readonly Term[] => known
 /** Every kind may be selected by its name, and by its namespace where it has one. */
 const anyKind = ['metadata.name', 'metadata.namespace']
 
-/**
- * Fields that the API server knows besides, by group and resource: the field label conversions of
- * k8s.io/kubernetes/pkg/apis, and the values that enumerated ones may have.
- */
-const fieldsOf: ReadonlyMap<string, readonly Term[]> = new Map([
-  [
-    '/pods',
-    [
-      {
-        key: 'status.phase',
-        values: ['Pending', 'Running', 'Succeeded', 'Failed', 'Unknown'],
-      },
-      { key: 'spec.nodeName', values: [] },
-      { key: 'spec.restartPolicy', values: ['Always', 'OnFailure', 'Never'] },
-      { key: 'spec.schedulerName', values: ['default-scheduler'] },
-      { key: 'spec.serviceAccountName', values: ['default'] },
-      { key: 'spec.hostNetwork', values: ['true', 'false'] },
-      { key: 'status.podIP', values: [] },
-      { key: 'status.nominatedNodeName', values: [] },
-    ],
-  ],
-  ['/nodes', [{ key: 'spec.unschedulable', values: ['true', 'false'] }]],
-  ['/namespaces', [{ key: 'status.phase', values: ['Active', 'Terminating'] }]],
-  [
-    '/secrets',
-    [
-      {
-        key: 'type',
-        values: [
-          'Opaque',
-          'kubernetes.io/tls',
-          'kubernetes.io/dockerconfigjson',
-          'kubernetes.io/service-account-token',
-          'helm.sh/release.v1',
-        ],
-      },
-    ],
-  ],
-  [
-    '/services',
-    [
-      { key: 'spec.type', values: ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'] },
-      { key: 'spec.clusterIP', values: ['None'] },
-    ],
-  ],
-  [
-    '/events',
-    [
-      { key: 'type', values: ['Normal', 'Warning'] },
-      { key: 'reason', values: [] },
-      { key: 'involvedObject.kind', values: ['Pod', 'Deployment', 'ReplicaSet', 'Node', 'Job'] },
-      { key: 'involvedObject.name', values: [] },
-      { key: 'involvedObject.namespace', values: [] },
-      { key: 'involvedObject.uid', values: [] },
-      { key: 'involvedObject.fieldPath', values: [] },
-      { key: 'reportingComponent', values: [] },
-      { key: 'source', values: [] },
-    ],
-  ],
-  ['/replicationcontrollers', [{ key: 'status.replicas', values: ['0'] }]],
-  ['apps/replicasets', [{ key: 'status.replicas', values: ['0'] }]],
-  ['batch/jobs', [{ key: 'status.successful', values: ['0', '1'] }]],
-  [
-    'certificates.k8s.io/certificatesigningrequests',
-    [
-      {
-        key: 'spec.signerName',
-        values: [
-          'kubernetes.io/kube-apiserver-client',
-          'kubernetes.io/kube-apiserver-client-kubelet',
-          'kubernetes.io/kubelet-serving',
-        ],
-      },
-    ],
-  ],
-])
-
 /** Fields whose values a column shows, so that rows at hand have some. */
 const columnOf: ReadonlyMap<string, string> = new Map([
   ['metadata.name', 'Name'],
@@ -179,7 +103,8 @@ export function fieldTermsOf(
   const common = anyKind
     .filter(key => isNamespaced || key !== 'metadata.namespace')
     .map(key => ({ key, values: [] }))
-  return [...(fieldsOf.get(`${group}/${resource}`) ?? []), ...common].map(term => {
+  const fields = Object.entries(resourceInfo({ group, resource })?.fieldSelectors ?? {})
+  return [...fields.map(([key, values]) => ({ key, values })), ...common].map(term => {
     const column = columnOf.get(term.key)
     return term.values.length > 0 || column === undefined ? term : { ...term, values: valuesOf(column) }
   })

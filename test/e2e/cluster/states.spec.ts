@@ -75,11 +75,11 @@ test('a login that ended is told once, with one way to try again', async ({ page
   await expect(page.getByRole('contentinfo')).toContainText('live')
   const refused = await proxy.addFault({ action: 'status', status: 401 })
   await proxy.cut()
-  await expect(page.getByRole('status').filter({ hasText: 'needs a new login' })).toBeVisible({
+  await expect(page.getByRole('status').filter({ hasText: /Sign in to .* again/ })).toBeVisible({
     timeout: 40_000,
   })
   await expect(page.getByRole('button', { name: 'Retry now' })).toHaveCount(1)
-  await expect(page.getByRole('navigation', { name: 'Cluster' })).not.toContainText('failed to load')
+  await expect(page.getByRole('navigation', { name: 'Cluster' })).not.toContainText('Discovery failed')
   await expectAccessible(page)
   await proxy.clearFaults(refused)
   await page.getByRole('button', { name: 'Retry now' }).click()

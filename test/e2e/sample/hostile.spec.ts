@@ -111,7 +111,7 @@ test('every part of a hostile object is text', async ({ page, open }) => {
   }
   // What cannot be a name is asked of nobody: as a path it would lead elsewhere.
   await go(page, `${base}/o/${configMap(attacks.path)}/summary`)
-  await expect(page.getByText(/cannot name anything in a cluster/)).toBeVisible()
+  await expect(page.getByText(/is not a valid name/)).toBeVisible()
   await expectInert(page, 'a path for a name')
   await reportLongestTask(page, 'objects')
 })

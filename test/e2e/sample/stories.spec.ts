@@ -93,7 +93,7 @@ test('a policy that silently does nothing: bound to deny, mistyped, and its erro
   page,
 }) => {
   await askWhatHappens(page, linkChecker)
-  const policy = /images-from-our-registry.*ignored by failurePolicy/
+  const policy = /images-from-our-registry.*failurePolicy is Ignore/
   await choose(page, policy)
   await expect(chosenStep(page)).toContainText('no such key: container')
   await check(page)

@@ -12,13 +12,13 @@ const entry = (resource: string, name: string, problems: readonly string[] = [])
     ref: ref(resource, name),
     webhook: { name: `hook.${name}` },
     certificate: { meaning: 'good', label: '20 y' },
-    endpoint: { meaning: 'warning', label: 'no service' },
+    endpoint: { meaning: 'warning', label: 'no Service' },
     problems: problems.map(title => ({ code: 'noTarget', severity: 'bad', label: title, title, detail: '' })),
   }) as unknown as WebhookEntry
 
 test('the page of a configuration tells of its own webhooks what their rows tell', () => {
   const all = [
-    entry('validatingwebhookconfigurations', 'guard', ['It blocks its own Pods']),
+    entry('validatingwebhookconfigurations', 'guard', ['Webhook blocks its own Pods']),
     entry('mutatingwebhookconfigurations', 'guard'),
     entry('validatingwebhookconfigurations', 'other'),
   ]
@@ -26,8 +26,8 @@ test('the page of a configuration tells of its own webhooks what their rows tell
     [
       [{ type: 'code', text: 'hook.guard' }],
       [{ type: 'chip', text: '20 y', meaning: 'good' }],
-      [{ type: 'chip', text: 'no service', meaning: 'warning' }],
-      [{ type: 'chip', text: 'It blocks its own Pods', meaning: 'bad' }],
+      [{ type: 'chip', text: 'no Service', meaning: 'warning' }],
+      [{ type: 'chip', text: 'Webhook blocks its own Pods', meaning: 'bad' }],
     ],
   ])
   expect(healthTable(all, ref('mutatingwebhookconfigurations', 'guard')).rows[0]?.[3]).toEqual([
