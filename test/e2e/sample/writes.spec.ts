@@ -183,7 +183,7 @@ test('by keyboard: a file is opened to be applied, and saved with no other byte 
   await page.evaluate(() => {
     location.hash = '#/'
   })
-  await page.getByRole('button', { name: 'Open YAML or a dump…' }).press('Enter')
+  await page.getByRole('button', { name: 'Open snapshot…' }).press('Enter')
   const door = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
   await door.getByRole('combobox').or(door.getByRole('textbox')).first().fill(file)
   await door.getByRole('button', { name: 'Apply to Sample cluster…' }).press('Enter')

@@ -237,7 +237,7 @@ describe.concurrent('manifest input', () => {
     ['diff -k overlay -f a.yaml', 'cannot be combined', ''],
     [
       'audit -f policy.yaml -f -',
-      'standard input:2:1: An object of the draft has no name',
+      'standard input:2:1: An object in the draft has no name',
       '\napiVersion: v1\nkind: Namespace',
     ],
     ['diff -f a.yaml -f -', '600,000 keys and values', '- a: 1\n'.repeat(manifestLimits.nodes / 3 - 1)],
