@@ -70,9 +70,9 @@ it('what a row shows as a sign is found by its word', () => {
     entry('c', { origin: 'snapshot' }),
   ]
   const found = (filter: string) => contextRows(entries, [], filter, byName).rows.map(row => row?.name)
-  expect(found('read-only')).toEqual(['a'])
+  expect(found('read-only')).toEqual(['a', 'c'])
   expect(found('current')).toEqual(['b'])
-  expect(found('dump')).toEqual(['c'])
+  expect(found('snapshot')).toEqual(['c'])
 })
 
 it('five hundred contexts of twenty files are filtered by the words of their rows', () => {
