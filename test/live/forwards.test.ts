@@ -160,11 +160,11 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
     [
       'a Service that is another name',
       ref('', 'services', 'elsewhere'),
-      /db\.example\.org, outside of the cluster/,
+      /ExternalName for db\.example\.org/,
     ],
     ['a CronJob', ref('batch', 'cronjobs', 'nightly'), /does not run Pods directly/],
     ['an object without a selector', ref('', 'serviceaccounts', 'default'), /has no Pod selector/],
-    ['a port that a Service does not have', service, /has no port 81\. It has 80 \(page\)/],
+    ['a port that a Service does not have', service, /has no port 81\. Available ports: 80 \(page\)/],
   ])('%s is refused in words', async (_rule, to, message) => {
     await expect(forward(direct, to, '81')).rejects.toMatchObject({
       body: { kind: 'invalid', message: expect.stringMatching(message) },
@@ -192,7 +192,7 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
     await expect(forward(direct, service, '80', localOf(started))).rejects.toMatchObject({
       body: {
         kind: 'conflict',
-        message: expect.stringContaining('by port forward to Deployment default/web in'),
+        message: expect.stringContaining('by the port forward to Deployment default/web in'),
       },
     })
     const holder = process.platform === 'linux' ? `(process ${process.pid})` : 'by another program'
@@ -358,7 +358,7 @@ describe('the certificate that a webhook’s server presents', () => {
         faults: [],
         source: { kind: 'Pod' },
         foundBy: expect.stringMatching(
-          /^Pod hook-\S+ presented it in a TLS handshake for hook\.default\.svc\.$/,
+          /^Presented by Pod hook-\S+ in a TLS handshake for hook\.default\.svc\.$/,
         ),
       },
       { faults: [{ type: 'untrusted' }] },

@@ -144,7 +144,7 @@ describe('what cannot be opened is told in words:', () => {
       target: { pod: 'done' },
       shown: { phase: 'failed' },
       reason: 'ContainerNotRunning',
-      words: /exit code 4/,
+      words: /exited with code 4/,
     },
     {
       what: 'an image that is missing',
@@ -427,7 +427,7 @@ describe('debugging', () => {
     const terminal = terminals.readerOf(opened.id)
     const { phase, reason } = await terminal.over(60_000)
     expect([phase, reason?.reason]).toEqual(['failed', 'ImagePullBackOff'])
-    expect(reason?.message).toMatch(/does not start: ImagePullBackOff/)
+    expect(reason?.message).toMatch(/cannot start: ImagePullBackOff/)
     await terminal.close()
   })
 

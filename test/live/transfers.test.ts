@@ -345,7 +345,7 @@ it('a copy ends with its context, and says so', async () => {
   await product.client.call('contexts.close', { context })
   const transfer = await ended(id)
   expect(transfer).toMatchObject({ phase: 'cancelled' })
-  expect(transfer.reason?.message).toContain('The context was closed')
+  expect(transfer.reason?.message).toContain('the context was closed')
   await nothingIsLeft()
   await product.ready()
 })
