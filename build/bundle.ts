@@ -61,6 +61,7 @@ function bundleMain(): Promise<readonly string[]> {
     external: ['electron'],
     // Keeps the archive small. Names are unchanged, so stack traces stay readable.
     minifyWhitespace: true,
+    minifySyntax: true,
     lineLimit: 200,
     splitting: true,
     chunkNames: 'chunk-[hash]',

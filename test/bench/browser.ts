@@ -123,7 +123,7 @@ export async function openContext(page: Page, file: string, name: string): Promi
     location.hash = hash
   }, place)
   const shown = paintedRows(page, 'Namespaces', null)
-  await page.getByRole('button', { name: 'Open' }).click()
+  await page.getByRole('button', { name: 'Open', exact: true }).click()
   await shown
   await kindLink(page, 'Pods').waitFor()
 }

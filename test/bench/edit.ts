@@ -77,7 +77,7 @@ async function edited(page: Page) {
   await page.keyboard.type('typed-at-a-usual-pace', { delay: 120 })
   await pause(2000)
   const keys = await page.evaluate(() => window.bench.keys.slice(-21))
-  const dryRun = await pressed(page, 'Control+Enter', '[aria-label="What changes"] ins')
+  const dryRun = await pressed(page, 'Control+Enter', '[aria-label="Preview"] ins')
   await view.getByRole('button', { name: /^Discard/ }).click()
   await page.getByRole('button', { name: 'Discard draft' }).click()
   return { open, diff, keys, dryRun }

@@ -157,11 +157,7 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
   })
 
   it.each([
-    [
-      'a Service that is another name',
-      ref('', 'services', 'elsewhere'),
-      /ExternalName for db\.example\.org/,
-    ],
+    ['a Service that is another name', ref('', 'services', 'elsewhere'), /ExternalName for db\.example\.org/],
     ['a CronJob', ref('batch', 'cronjobs', 'nightly'), /does not run Pods directly/],
     ['an object without a selector', ref('', 'serviceaccounts', 'default'), /has no Pod selector/],
     ['a port that a Service does not have', service, /has no port 81\. Available ports: 80 \(page\)/],
