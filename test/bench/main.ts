@@ -34,7 +34,7 @@ export function benchMain(): Promise<void> {
 }
 
 const isChanged = ({ ref, state }: TreeNode, phase: string): boolean =>
-  ref.name === podBelow.name && state === phase
+  ref.name === podBelow.name && (state === 'Failed') === (phase === 'Failed')
 
 interface Subject {
   readonly crowd: Crowd

@@ -32,6 +32,7 @@ import { type ContextLooks, useContextLooks } from './useContextLooks.ts'
 import { useFacts } from './useFacts.ts'
 import { runRowKey, useListActions } from './useListActions.ts'
 import { useScrollPlace } from './useScrollPlace.ts'
+import { useSettledRow } from './useSettledRow.ts'
 import { type ListUsage, useUsageFigures, withFigures } from './useUsageFigures.ts'
 import { useYamlCopy } from './useYamlCopy.ts'
 
@@ -79,6 +80,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const yaml = useYamlCopy(refOf)
   const operations = operationsOfList({ context, kind, query, snapshot, chosen, refOf }, focus.selected.size)
   const { row: active, selected } = focus
+  const detailed = useSettledRow(active)
   useListActions({ params, snapshot, chosen, selected, active, yaml, open, refOf, operations })
   // The rows that are marked now, which what stands beside them may not have followed yet.
   const operationsOf = ({ row, selected }: Pick<Focus, 'row' | 'selected'>) =>
@@ -122,9 +124,9 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
           <ListRows {...place} kind={kind} onOpen={open} onCursor={setFocus} onKey={onKey} onMenu={setMenu} />
         }
         second={
-          hasInspector && focus.row !== undefined ? (
+          hasInspector && detailed !== undefined ? (
             <Inspector
-              row={focus.row}
+              row={detailed}
               columns={snapshot.columns}
               kind={kind}
               usage={usage}

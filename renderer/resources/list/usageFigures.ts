@@ -67,7 +67,13 @@ export class UsageFigures implements RowFigures {
   }
 
   show(rows: readonly Row[]): void {
+    const before = new Set(this.#shown.map(({ key }) => key))
     this.#shown = rows
+    // While the user pages quickly, wait for a pause: most rows would be gone before their metrics arrive.
+    if (rows.filter(({ key }) => before.has(key)).length < rows.length / 2) {
+      clearTimeout(this.#timer)
+      this.#timer = undefined
+    }
     this.#timer ??= setTimeout(() => this.#ask(), pace)
   }
 
