@@ -17,7 +17,7 @@ export function addApply(program: Command, version: string, source: (command: Co
   withManifestOptions(source(program.command('apply')))
     .description('preview manifests, ask for confirmation, and apply them')
     .addOption(
-      new Option('--dry-run <mode>', 'set to server to preview without applying')
+      new Option('--dry-run <mode>', 'use "server" to preview the changes without applying them')
         .choices(['server', 'none'])
         .default('none'),
     )

@@ -73,7 +73,7 @@ async function audit(options: AuditOptions, version: string): Promise<void> {
   const omitted = options.output === 'text' ? [] : omittedWords(view.totals)
   for (const words of omitted) console.error(words)
   // The other formats have them in themselves.
-  if (options.output === 'csv') for (const each of view.assumptions) console.error(`assumed: ${each}`)
+  if (options.output === 'csv') for (const each of view.assumptions) console.error(`assumption: ${each}`)
   if (reachesSeverity(view, options.failOn)) throw new EndWith(1)
   if (view.gaps.length > 0 || omitted.length > 0) throw new EndWith(3)
 }
@@ -165,7 +165,7 @@ const effects: Readonly<Record<AuditGroup['effect'], string>> = {
   audited: 'audited',
   error: 'failed to evaluate',
   mutated: 'mutated',
-  called: 'sent to the webhook',
+  called: 'would be sent to the webhook',
   unknown: 'with unknown result',
 }
 

@@ -40,6 +40,6 @@ function cellsOf(entry: ContextEntry): readonly string[] {
     entry.namespace,
     entry.source,
     entry.problem?.message ??
-      (entry.needsConsent ? 'uses credentials from another file; open it in the app to confirm' : ''),
+      (entry.needsConsent ? 'uses credentials from another kubeconfig file; open this context in Gatehouse to confirm' : ''),
   ]
 }

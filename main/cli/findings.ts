@@ -27,7 +27,7 @@ const patience = 60_000
 export function addFindings(program: Command, version: string, source: (command: Command) => Command): void {
   source(program.command('findings').description('report problems and risks in the admission configuration'))
     .addOption(
-      new Option('--fail-on <severity>', 'exit with 1 if a finding has this severity or higher').choices(
+      new Option('--fail-on <severity>', 'exit with code 1 on findings of this severity or higher').choices(
         severities,
       ),
     )

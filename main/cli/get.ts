@@ -46,9 +46,9 @@ export function addGet(program: Command, version: string): void {
     .option('--show-kind', 'prefix names with the resource type')
     .option('--show-managed-fields', 'keep managedFields in JSON and YAML')
     .option('--sort-by <jsonpath>', 'sort by a field, such as .metadata.name', parsePath)
-    .option('--ignore-not-found', 'exit with 0 when a named object does not exist')
-    .option('-w, --watch', 'print changes after the list, until interrupted')
-    .option('--watch-only', 'print only changes')
+    .option('--ignore-not-found', 'exit with code 0 when a named object does not exist')
+    .option('-w, --watch', 'list the objects, then watch for changes')
+    .option('--watch-only', 'watch for changes without listing the objects first')
     .action((kind: string, names: readonly string[], options: GetOptions) =>
       get(parseSelections([kind, ...names]), options, version),
     )

@@ -36,10 +36,10 @@ export function withInputOptions(command: Command): Command {
       'YAML or JSON file, folder, or - for standard input (repeatable)',
       (path: string, previous: readonly string[] = []) => [...previous, path],
     )
-    .option('-R, --recursive', 'also read the subfolders of -f folders', false)
+    .option('-R, --recursive', 'read folders given with -f recursively', false)
     .option(
       '-k, --kustomize <folder>',
-      'build a kustomization with your kustomize or kubectl',
+      'build a kustomization folder with the installed kustomize or kubectl',
       (folder: string, previous?: string) => {
         if (previous !== undefined) command.error('error: -k can be used only once.')
         return folder

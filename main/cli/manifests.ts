@@ -15,7 +15,7 @@ export interface ManifestOptions extends SourceOptions, InputOptions {
 export function withManifestOptions(command: Command): Command {
   return withInputOptions(command)
     .addOption(namespaceOption())
-    .option('--server-side', 'accepted for kubectl compatibility; applies are always server-side')
+    .option('--server-side', 'accepted for kubectl compatibility; Gatehouse always uses server-side apply')
     .option('--force-conflicts', 'take ownership of fields that other field managers own', false)
     .option(
       '--field-manager <name>',

@@ -34,7 +34,7 @@ export function addTrace(program: Command, version: string, source: (command: Co
     .addOption(
       new Option(
         '--operation <operation>',
-        'request type; update is a PUT, and for patch (or apply) the input is the resulting object',
+        'operation to trace; update sends a whole object (PUT); for patch, which includes apply, provide the patched object',
       )
         .choices(['create', 'update', 'patch', 'delete', 'connect'])
         .default('create'),
@@ -55,7 +55,7 @@ export function addTrace(program: Command, version: string, source: (command: Co
         .default('unknown'),
     )
     .addOption(
-      new Option('--dry-run [mode]', 'with server, also send a dry run and compare the results')
+      new Option('--dry-run [mode]', 'use "server" to also send a dry run and compare it with the prediction')
         .choices(['server', 'client', 'none'])
         .preset('server')
         .default('none'),
@@ -78,7 +78,7 @@ async function trace(options: TraceOptions, version: string): Promise<void> {
     throw new WrongCommand('Specify objects with -f or -k, or use --resource and --name.')
   const objects = hasInput(options) ? await readInputObjects(options) : [null]
   if (options.old !== undefined && objects.length > 1)
-    throw new WrongCommand('--old works with one object, but the input has several.')
+    throw new WrongCommand('--old requires a single input object, but the input contains several.')
   const old = options.old === undefined ? undefined : await readOldObject(options.old)
   const traced = await withSource(options, version, async opened => {
     const done: TracedRequest[] = []

@@ -101,7 +101,7 @@ const outcomes: Readonly<Record<TraceStep['outcome'], string>> = {
   audited: '!  audits',
   denied: '✗  denies',
   mutated: '~  mutates',
-  error: '!  fails, ignored',
+  error: '!  error ignored',
   unknown: '?  unknown',
 }
 
@@ -152,10 +152,10 @@ function verdictLine(trace: Trace, check: CheckAnswer | null): string {
 
 function openLine(trace: Trace): string {
   const refusal = openRefusal(trace)
-  if (refusal === null) return 'Unknown: the result depends on steps that cannot be predicted.'
+  if (refusal === null) return 'Unknown: the result depends on admission steps that cannot be predicted.'
   const { step, values, unless } = refusal
   const who = step.webhook ?? (step.name === '' || step.phase === 'builtIn' ? step.kind : step.name)
-  return `Unknown: ${who} denies the request${values === null ? '' : ` (${values})`} unless ${unless.join(' or ')} changes the object.`
+  return `Unknown: ${who} will deny the request${values === null ? '' : ` (${values})`} unless ${unless.join(' or ')} mutates the object first.`
 }
 
 /** With no difference to tell it is told that there is none. */
@@ -163,7 +163,7 @@ function agreementLine({ trace, check, predicted }: TracedRequest): readonly str
   if (check === null || predicted === undefined || check.differences.length > 0) return []
   return predicted === trace.verdict
     ? ['  The dry run matches the prediction.']
-    : ['  The result could not be predicted, but the dry run matches all predicted steps.']
+    : ['  The overall result could not be predicted, but the dry run agrees with every step that was predicted.']
 }
 
 function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly string[] {

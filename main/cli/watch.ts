@@ -80,8 +80,8 @@ function statusOf(phase: SourcePhase): string | null {
   if ('error' in phase) return `error: ${phase.error.message}`
   if (phase.phase !== 'live' || phase.fallback === 'unconfirmed') return null
   if (phase.fallback === 'polling')
-    return 'Using polling: watches are forbidden, unsupported, or buffered by a proxy.'
-  return phase.fallback === 'listWatch' ? 'Using list and watch: streaming lists are unavailable.' : resumed
+    return 'Falling back to polling because watch requests are forbidden, unsupported, or buffered by a proxy.'
+  return phase.fallback === 'listWatch' ? 'Falling back to list and watch because streaming lists (WatchList) are unavailable.' : resumed
 }
 
 /** Reports new, changed and deleted objects. Listing an unchanged object again reports nothing. */

@@ -167,6 +167,6 @@ function tooMany(): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'TooMany',
-    message: `Too much to compare: the limit is ${mostObjects.toLocaleString('en')} objects or ${mostBytes / 1e6} MB. Select fewer namespaces.`,
+    message: `The comparison exceeds the limit of ${mostObjects.toLocaleString('en')} objects or ${mostBytes / 1e6} MB. Select fewer namespaces.`,
   })
 }

@@ -241,7 +241,7 @@ function readme(files: readonly BundleEntry[], hidesNames: boolean, info: AppInf
   const text = [
     `Gatehouse ${info.version} support bundle`,
     '',
-    'Created locally on request. Gatehouse does not upload it.',
+    'This bundle was created on your computer. Gatehouse does not upload it.',
     'This bundle contains no credentials, kubeconfig contents or cluster objects.',
     names,
     '',

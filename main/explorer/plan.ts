@@ -104,6 +104,6 @@ function consequencesOf(request: BuiltRequest): readonly Consequence[] {
       `Every ${operation.kind || operation.resource} that matches the selectors will be deleted. Without selectors, all will be deleted.`,
     )
   return isSweeping(request)
-    ? say('danger', `Deleting this ${operation.kind} also deletes all of its objects.`)
+    ? say('danger', `Deleting this ${operation.kind} also deletes all objects that belong to it.`)
     : []
 }

@@ -59,7 +59,7 @@ export async function replaceFile(file: string, content: Uint8Array, spareBytes 
   const target = await realpath(file)
   const { mode, uid, gid, nlink } = await stat(target)
   if ((mode & 0o222) === 0) throw new Error('the file is read-only')
-  if (nlink > 1) throw new Error('the file has hard links, which would keep the old content')
+  if (nlink > 1) throw new Error('the file has other hard links, which would not be updated')
   await access(target, constants.W_OK)
   const temporary = path.join(path.dirname(target), `.${randomUUID()}.tmp`)
   const handle = await open(temporary, 'wx', 0o600)

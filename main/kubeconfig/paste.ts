@@ -13,7 +13,7 @@ import { parseKubeconfig } from './parse.ts'
 export function keepPasted(text: string, folder: string): void {
   const parsed = parseKubeconfig(text)
   if (parsed.problem !== undefined || parsed.contexts.length === 0) {
-    const reason = parsed.problem?.message ?? 'It has no contexts.'
+    const reason = parsed.problem?.message ?? 'The kubeconfig has no contexts.'
     throw new AppError({ kind: 'invalid', message: `Cannot add the pasted kubeconfig. ${reason}` })
   }
   const file = path.join(folder, `${createHash('sha256').update(text).digest('hex').slice(0, 12)}.yaml`)

@@ -120,7 +120,7 @@ function readImpersonation(fields: unknown): Impersonation | null {
 
 function impersonationFault(impersonation: Impersonation | null): string {
   if (impersonation === null || impersonation.user !== '') return ''
-  return 'impersonates a UID, groups or extra fields without a user (as)'
+  return 'sets as-uid, as-groups or as-user-extra, but no user to impersonate (the "as" field)'
 }
 
 function authenticationFault(fields: unknown, authentication: Authentication): string {

@@ -71,7 +71,7 @@ function objectHandlers(store: FeedStore, sources: ObjectsSources): HandlersOf<'
       throw new AppError({
         kind: 'gone',
         message:
-          'This revision is no longer available. Observed revisions are kept for 10 minutes after you close the object.',
+          'This revision is no longer available. Gatehouse keeps recorded revisions for 10 minutes after you close the object.',
         context,
         resource: `revision of ${ref.resource.resource} ${ref.name}`,
       })

@@ -58,6 +58,6 @@ async function approvalWarning(target: Target): Promise<Consequence> {
   const identity = requestedIdentity(textAt(object, 'spec', 'request'))
   const names = identity.join(', ') || 'unknown (the CSR cannot be parsed)'
   const isMaster = identity.includes('O=system:masters')
-  const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} requests a certificate from ${textAt(object, 'spec', 'signerName')} for ${usages}. Identity: ${names}.${isMaster ? ' The group system:masters has full access and bypasses RBAC.' : ''} The certificate cannot be revoked before it expires.`
+  const text = `${textAt(object, 'spec', 'username')}${groups === '' ? '' : ` (${groups})`} requests a certificate from signer ${textAt(object, 'spec', 'signerName')}. Key usages: ${usages}. Subject and SANs: ${names}.${isMaster ? ' The group system:masters has full access and bypasses RBAC.' : ''} The certificate cannot be revoked before it expires.`
   return consequence(isMaster ? 'danger' : 'warning', text, [target])
 }

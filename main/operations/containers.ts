@@ -62,7 +62,7 @@ function reaching({ info }: Setup, { found }: Targets) {
       return [
         consequence(
           'info',
-          'The change applies to new Pods only. If a Deployment owns this ReplicaSet, the Deployment will replace it.',
+          'The change applies to new Pods only. If a Deployment owns this ReplicaSet, the Deployment will replace the ReplicaSet.',
         ),
       ]
     default:
@@ -114,7 +114,7 @@ function environmentPatch(container: unknown, env: NonNullable<Container['env']>
   if (twice !== undefined)
     throw refusal(
       'Ambiguous',
-      `Container ${textAt(container, 'name')} defines the variable ${twice} more than once. Remove the variable or edit the YAML.`,
+      `Container ${textAt(container, 'name')} defines the environment variable ${twice} more than once. Remove the variable or edit the YAML.`,
     )
   const order = [...new Set([...present, ...Object.keys(env)])].filter(name => ownValue(env, name) !== null)
   return {

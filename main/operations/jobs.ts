@@ -68,7 +68,7 @@ function suspendConsequences({ info }: Setup, targets: readonly Target[], suspen
         : [
             consequence(
               'warning',
-              'If a schedule was missed while suspended, a Job starts immediately unless startingDeadlineSeconds has passed.',
+              'If a scheduled run was missed while the CronJob was suspended, a Job starts immediately unless startingDeadlineSeconds has passed.',
             ),
           ]
     default:

@@ -189,7 +189,7 @@ async function users(setup: Setup, targets: readonly Target[]) {
       : [
           consequence(
             'warning',
-            `${counted(atStart.length, 'Pod')} must be restarted to get the change, because environment variables and subPath mounts do not update.`,
+            `${counted(atStart.length, 'Pod')} must be restarted to use the new values, because environment variables and subPath mounts are not updated automatically.`,
             atStart,
           ),
         ]),

@@ -134,7 +134,7 @@ async function driven(
   const more = unread ? ' Some Pods could not be checked.' : ''
   const text =
     going.length === 0
-      ? `The taint ${words} evicts no current Pods.${more}`
+      ? `The taint ${words} will not evict any existing Pods.${more}`
       : `The taint ${words} will evict ${counted(going.length, 'Pod')}, immediately or after tolerationSeconds. PodDisruptionBudgets are ignored.${more}`
   return [consequence(going.length === 0 && !unread ? 'info' : 'danger', text, going)]
 }

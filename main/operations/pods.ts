@@ -42,7 +42,7 @@ function heldBy(target: Target, judgement: Judgement) {
 export function noGrace() {
   return consequence(
     'danger',
-    'A grace period of 0 deletes the Pod object immediately, but its containers may keep running on the node. A StatefulSet Pod could then run twice.',
+    'A grace period of 0 deletes the Pod object immediately, but its containers may keep running on the node. Two copies of a StatefulSet Pod could then run at the same time.',
   )
 }
 

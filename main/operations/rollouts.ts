@@ -88,7 +88,7 @@ export async function planPause(setup: Setup, targets: Targets, pauses: boolean)
     return patchOf(target, `${verb} ${name}`, 'merge', { spec: { paused: pauses ? true : null } })
   })
   const text = pauses
-    ? 'Pod template changes will not roll out until you resume. A rollout in progress stops. Scaling still works.'
+    ? 'Pod template changes will not roll out until you resume the Deployment. Any rollout in progress is paused. Scaling still works.'
     : 'Pod template changes made while paused will roll out now.'
   return {
     title: titleOf(pauses ? 'Pause' : 'Resume', setup, refsOf(targets)),

@@ -52,8 +52,8 @@ export async function planToken(setup: Setup, targets: Targets, token: Token): P
   )
   const end =
     boundPod === ''
-      ? 'To revoke it, delete the ServiceAccount.'
-      : `To revoke it, delete Pod ${boundPod} or the ServiceAccount.`
+      ? 'To revoke the token, delete the ServiceAccount.'
+      : `To revoke the token, delete Pod ${boundPod} or the ServiceAccount.`
   return {
     title: titleOf('Create token for', setup, refsOf(targets)),
     requests,

@@ -87,7 +87,7 @@ export class OidcCredential implements Credential {
     const { issuer, clientId } = this.#provider
     if (this.#tokens.refreshToken === '' || issuer === '' || clientId === '') {
       throw this.#issuer.failure(
-        'it has expired or was rejected, and refresh-token, idp-issuer-url or client-id is missing',
+        'the token has expired or was rejected, and the kubeconfig is missing refresh-token, idp-issuer-url or client-id',
       )
     }
     const { signal } = this.#closed

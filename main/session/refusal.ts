@@ -19,7 +19,7 @@ export function refusedCredentials(
     target.resolved.server.startsWith('http:') &&
     grant.authorization === ''
   ) {
-    const message = `The API server requires credentials, which are never sent over plain HTTP. Use an https:// URL for ${target.resolved.clusterLabel}.`
+    const message = `The API server requires credentials, but Gatehouse never sends them over plain HTTP. Use an https:// URL for ${target.resolved.clusterLabel}.`
     return new AppError({ ...body, message, causes: [body.message] })
   }
   const who = target.type === 'socket' ? 'user' : target.resolved.userLabel

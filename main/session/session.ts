@@ -295,7 +295,7 @@ class Session implements OpenedSession {
     const { destination, clientUntil } = this.#link
     const isClientLate = /CERTIFICATE_EXPIRED/.test(reason.reason ?? '') && clientUntil !== null
     const more = isClientLate
-      ? ` It was valid until ${dateText(clientUntil)}.`
+      ? ` The client certificate expired on ${dateText(clientUntil)}.`
       : await validityText(reason.reason, destination, this.#closing.signal)
     return more === '' ? reason : { ...reason, message: `${reason.message}${more}` }
   }

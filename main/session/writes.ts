@@ -111,7 +111,7 @@ export function refuseWrites(request: ApiRequest, isProtected = true): void {
     kind: 'invalid',
     reason: 'ReadOnly',
     resource: request.purpose,
-    message: `Request blocked: Gatehouse sends only reads, dry runs and changes that you confirmed. ${why}`,
+    message: `Request blocked: Gatehouse sends only read requests, dry runs, and changes that you have confirmed. ${why}`,
   })
 }
 

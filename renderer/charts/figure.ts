@@ -46,7 +46,7 @@ function wordsOf(unit: Unit, { used, requests, limits }: Figure, bound: BoundWor
     used === null ? 'no metrics' : `${amountWords(unit, used)} used`,
     requests === null ? null : `${amountText(unit, requests)} requested${of(requests)}`,
     limits === null ? null : `${bound} ${amountText(unit, limits)}${of(limits)}`,
-    requests === null && limits === null ? 'request and limit unknown or not set' : null,
+    requests === null && limits === null ? 'resource request and limit are not set or unknown' : null,
   ]
   return parts.filter(part => part !== null).join(', ')
 }

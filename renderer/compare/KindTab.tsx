@@ -103,7 +103,7 @@ function Result({
 function readSoFar(value: KindComparison | null): string {
   return value === null
     ? ''
-    : `Loaded ${value.read.before.toLocaleString('en')} and ${value.read.after.toLocaleString('en')} objects`
+    : `Loaded ${value.read.before.toLocaleString('en')} objects from the first context and ${value.read.after.toLocaleString('en')} from the second`
 }
 
 const columns = [

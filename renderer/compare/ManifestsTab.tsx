@@ -192,7 +192,7 @@ function Document({ context, id, row }: DocumentProps) {
       before={value.live}
       after={value.result}
       beforeLabel={`live in ${name}`}
-      afterLabel={`${row.file} applied`}
+      afterLabel={`after applying ${row.file}`}
     />
   )
 }

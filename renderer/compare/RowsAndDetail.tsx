@@ -28,7 +28,7 @@ export function RowsAndDetail(props: RowsAndDetailProps) {
   return (
     <SplitPane
       direction="rows"
-      label="Resize comparison"
+      label="Resize comparison pane"
       share={60}
       first={
         <LocalTable

@@ -113,7 +113,7 @@ export function ContextChoice({ label = 'Context', value, onChange }: ContextCho
       value={value}
       onChange={onChange}
       noneText="select"
-      note="Only open contexts are listed. Open another context to compare with it."
+      note="Only open contexts are listed. To compare with another context, open it first."
     />
   )
 }

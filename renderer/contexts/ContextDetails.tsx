@@ -72,7 +72,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
       {entry.problem !== undefined && <p className={styles.problem}>{visibleText(entry.problem.message)}</p>}
       <DefinitionList items={factsOf(entry)} />
       {entry.borrowed.length > 0 && (
-        <Section title="From other files">
+        <Section title="Entries from other kubeconfig files">
           <ul className={styles.lines}>
             {entry.borrowed.map(line => (
               <li key={line}>{visibleText(line)}</li>

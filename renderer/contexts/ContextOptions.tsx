@@ -122,7 +122,7 @@ function DefaultNamespaces({ entry }: { readonly entry: ContextEntry }) {
           selected={defaultNamespacesOf(entry.id)}
           onChange={namespaces => chooseNamespaces(entry.id, namespaces)}
           allowsOthers
-          note={isReady ? undefined : 'Open the context to list all namespaces, or type a name to add it.'}
+          note={isReady ? undefined : 'Open the context to list its namespaces, or enter a namespace name.'}
         />
       </div>
     </div>

@@ -63,7 +63,7 @@ export function ContextTable({
     <>
       <SplitPane
         direction="columns"
-        label="Resize details"
+        label="Resize details pane"
         share={25}
         first={
           <div className={styles.table}>

@@ -30,7 +30,7 @@ export function DumpBanner({ snapshot }: { readonly snapshot: Snapshot }) {
       }
     >
       <strong>{sentence}.</strong>{' '}
-      {isOnlyTwice(snapshot) ? 'Showing the newest version.' : 'Some objects may be missing.'}{' '}
+      {isOnlyTwice(snapshot) ? 'Showing the newest version of each object.' : 'Some objects may be missing.'}{' '}
       {snapshot.notes?.join(' ')}
     </Banner>
   )

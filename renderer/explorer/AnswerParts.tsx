@@ -1,3 +1,4 @@
+import { counted } from '../../shared/words/index.ts'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { ApiAnswer } from '../../shared/ipc/index.ts'
 import { Chip, CodeBlock, EmptyState } from '../ui/index.ts'
@@ -18,7 +19,7 @@ export function StatusChip({
 }) {
   const meaning = status === 0 ? 'unknown' : status < 400 ? 'good' : 'bad'
   return (
-    <Chip meaning={meaning}>{[status === 0 ? 'no status' : status, reason].filter(Boolean).join(' ')}</Chip>
+    <Chip meaning={meaning}>{[status === 0 ? 'no status code' : status, reason].filter(Boolean).join(' ')}</Chip>
   )
 }
 
@@ -27,7 +28,7 @@ export function Headers({ headers }: { readonly headers: ApiAnswer['headers'] })
   if (headers.length === 0) return null
   return (
     <details className={styles.headers}>
-      <summary>{headers.length} headers</summary>
+      <summary>{counted(headers.length, 'header')}</summary>
       <CodeBlock label="Headers">{headers.map(([name, value]) => `${name}: ${value}`).join('\n')}</CodeBlock>
     </details>
   )

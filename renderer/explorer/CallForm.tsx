@@ -109,7 +109,7 @@ function Body({ context, operation, draft }: CallFormProps) {
     )
   }
   const canBegin = body.kind !== '' && operation.method !== 'DELETE' && operation.method !== 'PATCH'
-  const kind = body.kind !== '' ? body.kind : operation.method === 'PATCH' ? 'patch' : 'any content'
+  const kind = body.kind !== '' ? body.kind : operation.method === 'PATCH' ? 'patch' : 'any content type'
   return (
     <Section
       title="Body"

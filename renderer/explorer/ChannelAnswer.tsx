@@ -1,3 +1,4 @@
+import { counted } from '../../shared/words/index.ts'
 import { useState } from 'react'
 import type { ChannelFrame } from '../../shared/ipc/index.ts'
 import { Button, Chip, CodeBlock, EmptyState, Section, TextField } from '../ui/index.ts'
@@ -28,8 +29,8 @@ export function ChannelAnswer({ frame, messages, input }: ChannelAnswerProps) {
       <p className={styles.faint} role="note">
         {[
           protocol === '' ? '' : `protocol ${protocol}`,
-          `${total} messages`,
-          skipped > 0 ? `${skipped} dropped` : '',
+          counted(total, 'message'),
+          skipped > 0 ? `${skipped} ${skipped === 1 ? 'message' : 'messages'} dropped` : '',
           code === undefined ? '' : `closed with code ${code}`,
         ]
           .filter(part => part !== '')

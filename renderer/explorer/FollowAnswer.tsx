@@ -46,7 +46,7 @@ export function FollowAnswer({ frame, entries }: FollowAnswerProps) {
         {[
           `${total} received, ${bytesText(frame.bytes)}`,
           total > mostKept ? `showing the latest ${mostKept}` : '',
-          skipped > 0 ? `${skipped} dropped` : '',
+          skipped > 0 ? `${skipped} ${skipped === 1 ? 'entry' : 'entries'} dropped` : '',
           frame.auditId === '' ? '' : `audit ID ${frame.auditId}`,
           frame.isMasked ? 'Secret values are masked' : '',
         ]

@@ -31,7 +31,7 @@ export function OperationsTab({ context, operation, onGo }: OperationsTabProps) 
   return (
     <SplitPane
       direction="columns"
-      label="Resize operation pane"
+      label="Resize API operation pane"
       share={68}
       first={<Operations catalog={catalog} chosen={operation} onChoose={id => onGo({ operation: id })} />}
       second={

@@ -97,7 +97,7 @@ function Kind({ place, versions, path, onGo }: KindProps) {
   return (
     <SplitPane
       direction="columns"
-      label="Resize field details"
+      label="Resize field details pane"
       share={50}
       first={
         <section className={styles.side} aria-label="Fields">

@@ -2,7 +2,7 @@ import { useForwards } from '../live/index.ts'
 import { DockTable, EmptyState } from '../ui/index.ts'
 import { ForwardRows } from './ForwardRow.tsx'
 
-const columns = ['Target', 'State', 'Local address', 'Context', 'Pod', 'Connections', 'Sent, received']
+const columns = ['Target', 'State', 'Local address', 'Context', 'Pod', 'Connections', 'Bytes sent / received']
 
 /** All port-forwards, those that run and those that are remembered. */
 export function ForwardsPanel() {

@@ -62,7 +62,7 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
           <TextField
             label="Other Pod port"
             isLabelHidden
-            placeholder={choices.ports.length === 0 ? 'a port' : 'other port'}
+            placeholder={choices.ports.length === 0 ? 'a port' : 'port number'}
             value={draft.other.remote}
             onChange={remote => typed({ remote })}
             onSubmit={onSubmit}
@@ -71,7 +71,7 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
             isMono
           />
           <TextField
-            label="Local port for the other port"
+            label="Local port for the other Pod port"
             isLabelHidden
             placeholder="any free port"
             value={draft.other.local}

@@ -10,7 +10,7 @@ export function stateOf({ phase, reason }: Pick<Forward, 'phase' | 'reason'>): {
     case 'open':
       return reason === undefined
         ? { meaning: 'good', text: 'active' }
-        : { meaning: 'warning', text: 'active, Pod list stale' }
+        : { meaning: 'warning', text: 'active, Pod list out of date' }
     case 'waiting':
       return { meaning: 'warning', text: 'waiting for Pod' }
     case 'starting':

@@ -74,7 +74,7 @@ export function LogsBody({ context, place, isActive, change, elsewhere }: LogsBo
       <LogNotices facts={logs.facts} />
       <SplitPane
         direction="columns"
-        label="Resize details"
+        label="Resize details pane"
         share={34}
         first={
           <Lines

@@ -61,7 +61,7 @@ export function SaveDialog(props: SaveDialogProps) {
         isChecked={isFiltered}
         onChange={setIsFiltered}
         isDisabled={!props.isFiltered}
-        description={props.isFiltered ? 'Clear to save all buffered lines' : 'No filter is active'}
+        description={props.isFiltered ? 'Uncheck to save all buffered lines' : 'No filter is active'}
       >
         Filtered lines only
       </Checkbox>
@@ -78,7 +78,7 @@ export function SaveDialog(props: SaveDialogProps) {
         onChange={setPath}
         onSubmit={() => void save()}
         placeholder="New file in Downloads"
-        description="The file must not exist yet. If older lines were dropped from the buffer, the first line reports how many."
+        description="The file must not exist yet. If older lines were dropped from the buffer, the first line of the file shows how many."
       />
     </Dialog>
   )

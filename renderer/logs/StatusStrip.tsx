@@ -24,7 +24,7 @@ const phases: readonly { readonly phase: Phase; readonly word: string; readonly 
 export function StatusStrip(props: LogParts) {
   const { facts, error } = props.logs
   const { selected } = props.cursor
-  if (facts === null) return <div className={styles.strip}>{error === null ? 'reading…' : 'loading…'}</div>
+  if (facts === null) return <div className={styles.strip}>{error === null ? 'loading…' : 'disconnected'}</div>
   const { rate, total, held, pending, dropped, bytes, behind } = facts
   return (
     <fieldset className={styles.strip} aria-label="Log status">
@@ -35,7 +35,7 @@ export function StatusStrip(props: LogParts) {
           ? `${counted(held, 'line')}`
           : `${total.toLocaleString('en')} of ${counted(held, 'line')}`}
       </span>
-      {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} left`}</span>}
+      {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} lines left`}</span>}
       {dropped > 0 && (
         <span className={styles.warned}>
           <MeaningMark meaning="warning" />
@@ -65,7 +65,7 @@ function Sources({ facts, logs, hidden, actions }: LogParts & { readonly facts: 
     const count = sources.filter(source => source.phase === phase).length
     return count === 0 ? [] : [{ count, word, meaning }]
   })
-  if (counts.length === 0) return <span>no sources</span>
+  if (counts.length === 0) return <span>no log sources</span>
   return (
     <DialogTrigger>
       <Button

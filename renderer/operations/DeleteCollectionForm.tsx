@@ -64,7 +64,7 @@ export function DeleteCollectionForm({
         onChange={grace => onChange({ ...operation, grace })}
         {...{ onProblem, onSubmit }}
       />
-      <p className={styles.quiet}>You confirm the number of matching objects in the review.</p>
+      <p className={styles.quiet}>The next step shows the number of matching objects and asks you to confirm.</p>
     </>
   )
 }

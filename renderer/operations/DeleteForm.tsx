@@ -8,8 +8,8 @@ import { propagations } from './propagations.ts'
 
 const preconditions = [
   { id: 'uid', label: 'Same UID', detail: 'Fails if the object was recreated.' },
-  { id: 'version', label: 'Same version', detail: 'Fails if the object has changed.' },
-  { id: 'none', label: 'None', detail: 'Deletes any object with this name.' },
+  { id: 'version', label: 'Same resourceVersion', detail: 'Fails if the object has changed.' },
+  { id: 'none', label: 'None', detail: 'Deletes the object even if it was changed or recreated.' },
 ] as const
 
 /** How objects are deleted, and what goes with them. */

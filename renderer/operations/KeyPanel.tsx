@@ -88,7 +88,7 @@ export function KeyPanel({
       <legend>{visibleText(key)}</legend>
       <div className={styles.row}>
         {!isShown && <Button onPress={() => void show()}>Show and edit</Button>}
-        <FileButton label={`File for ${key}`} onFile={onSet} onFailure={setFailure}>
+        <FileButton label={`Load file for key ${key}`} onFile={onSet} onFailure={setFailure}>
           Load file…
         </FileButton>
         <Button onPress={() => void copy()}>Copy</Button>

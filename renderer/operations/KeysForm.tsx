@@ -129,7 +129,7 @@ function AddKey({ problemOf, onAdd }: AddKeyProps) {
         <Button isDisabled={problem !== null} onPress={add}>
           Add
         </Button>
-        <FileButton label="File for a new key" onFile={addFile} onFailure={setFailure}>
+        <FileButton label="Add file as a new key" onFile={addFile} onFailure={setFailure}>
           Add file…
         </FileButton>
       </div>

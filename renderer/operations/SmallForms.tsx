@@ -20,7 +20,7 @@ export function ScaleForm({ object, asked, operation, onChange, onProblem, onSub
             ? `Applies to each of the ${asked.targets.length} objects.`
             : current === null
               ? 'The review shows the current replica count.'
-              : `Currently ${current}.`
+              : `Current replicas: ${current}.`
         }
         onChange={replicas => onChange({ ...operation, replicas })}
         {...{ onProblem, onSubmit }}
@@ -55,7 +55,7 @@ export function BindForm({ operation, onChange, onSubmit }: FormProps<'bind'>) {
       value={operation.node}
       isMono
       autoFocus
-      description="Binding bypasses the scheduler and cannot be undone."
+      description="Binding a Pod to a node bypasses the scheduler and cannot be undone."
       onChange={node => onChange({ ...operation, node: node.trim() })}
       onSubmit={onSubmit}
     />
@@ -83,7 +83,7 @@ export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProp
         value={operation.audiences.join(' ')}
         autoFocus
         isMono
-        description="Separate audiences with spaces. Defaults to the API server."
+        description="Separate audiences with spaces. If empty, the API server's default audience is used."
         onChange={text => onChange({ ...operation, audiences: text === '' ? [] : text.split(' ') })}
         onSubmit={onSubmit}
       />
@@ -93,7 +93,7 @@ export function TokenForm({ operation, onChange, onProblem, onSubmit }: FormProp
         least={0}
         most={1_000_000_000}
         unset="API server default"
-        description="Minimum 600."
+        description="Minimum 600 seconds."
         onChange={seconds => onChange({ ...operation, seconds })}
         {...{ onProblem, onSubmit }}
       />

@@ -108,11 +108,11 @@ export function missingOf(operation: Operation): string | null {
       return operation.set.length + operation.remove.length === 0 ? 'Add or remove a taint first.' : null
     case 'resize':
     case 'containers':
-      return Object.keys(operation.containers).length === 0 ? 'Change a container first.' : null
+      return Object.keys(operation.containers).length === 0 ? 'Change at least one container setting first.' : null
     case 'bind':
       return operation.node === '' ? 'Enter a node name.' : null
     case 'keys':
-      return Object.keys(operation.set).length === 0 ? 'Change a key first.' : null
+      return Object.keys(operation.set).length === 0 ? 'Add, edit or remove a key first.' : null
     case 'removeFinalizers':
       return operation.finalizers.length === 0 ? 'Select a finalizer first.' : null
     default:

@@ -66,7 +66,7 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
           </AppLink>
         </Remark>
       )}
-      {unread !== null && <Remark meaning="unknown">{`${unread}. They may still be enforced.`}</Remark>}
+      {unread !== null && <Remark meaning="unknown">{`${unread}. Webhooks and policies that are not shown may still be active.`}</Remark>}
       {shown.length > 0 && (
         <ul className={styles.problems}>
           {shown.map(place => (

@@ -76,9 +76,7 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
         </Button>
       </div>
       {!isAsked && (
-        <p className={styles.hint}>
-          TLS Secrets are read only on request, and only <code>tls.crt</code> is used.
-        </p>
+        <p className={styles.hint}>TLS Secrets are not loaded automatically. The check uses only <code>tls.crt</code>.</p>
       )}
     </Card>
   )
@@ -134,7 +132,7 @@ function ConnectionRemark({ connection }: { readonly connection: Overview['certi
         </Remark>
       )
     case 'notYetSeen':
-      return <Remark>The API server's certificate appears after the next new connection.</Remark>
+      return <Remark>The API server's certificate will be shown after the next TLS handshake.</Remark>
   }
 }
 

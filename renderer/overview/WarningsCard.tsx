@@ -18,7 +18,7 @@ export function WarningsCard({
   const all = listOf(context, source, { fieldSelector: 'type=Warning' })
   return (
     <Card
-      title={takenAt === null ? 'Warnings in the last hour' : "Warnings in the snapshot's last hour"}
+      title={takenAt === null ? 'Warnings in the last hour' : 'Warnings in the hour before the snapshot'}
       sources={[source]}
       aside={
         all !== null && events > 0 ? (
@@ -42,7 +42,7 @@ export function WarningsCard({
           ))}
         </ul>
       )}
-      {omitted > 0 && <Remark>{`${numberText(omitted)} more warning groups are in Events.`}</Remark>}
+      {omitted > 0 && <Remark>{`${numberText(omitted)} more groups of warnings are listed on the Events page.`}</Remark>}
     </Card>
   )
 }

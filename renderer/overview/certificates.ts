@@ -39,11 +39,11 @@ export function placeWords({ place, ref }: Pick<CertificatePlace, 'place' | 'ref
   const words = {
     server: 'API server',
     client: 'client',
-    authority: 'validating CA',
+    authority: 'validating webhook CA',
     apiService: 'APIService CA',
-    conversion: 'conversion CA',
+    conversion: 'conversion webhook CA',
     tlsSecret: 'TLS Secret',
   } as const
   const isMutating = place === 'authority' && ref?.resource.resource.startsWith('mutating') === true
-  return isMutating ? 'mutating CA' : words[place]
+  return isMutating ? 'mutating webhook CA' : words[place]
 }

@@ -61,7 +61,7 @@ function SourceState({ sources }: { readonly sources: readonly OverviewSource[] 
   if (partial === undefined) return null
   return (
     <Chip meaning="unknown" title={partial.error?.message}>
-      {`only in ${partial.namespaces.join(', ')}`}
+      {`data only for ${partial.namespaces.join(', ')}`}
     </Chip>
   )
 }

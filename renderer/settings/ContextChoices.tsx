@@ -25,8 +25,8 @@ export function ContextChoices() {
         Writes are blocked in contexts whose name matches one of these patterns.
       </Patterns>
       <Patterns
-        title="Typed confirmation"
-        labels={{ field: 'Typed confirmation pattern', list: 'Typed confirmation patterns' }}
+        title="Contexts that require typed confirmation"
+        labels={{ field: 'Pattern that requires confirmation', list: 'Patterns that require confirmation' }}
         patterns={settings.confirmTyping}
         contexts={contexts}
         onChange={confirmTyping => save({ confirmTyping })}

@@ -36,9 +36,7 @@ export function EditorChoices() {
         isChecked={editor.showsManagedFields}
         onChange={showsManagedFields => choose({ showsManagedFields })}
         description="Applies to objects that you open next. You can also change this in each YAML view."
-      >
-        Show managedFields and the last-applied annotation
-      </Checkbox>
+      >Show managedFields and the last-applied-configuration annotation</Checkbox>
       <EditorPreview editor={editor} />
     </Section>
   )

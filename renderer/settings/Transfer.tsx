@@ -53,9 +53,7 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         </>
       }
     >
-      <label htmlFor={id} className={styles.note}>
-        Settings JSON. Settings that it does not contain stay unchanged.
-      </label>
+      <label htmlFor={id} className={styles.note}>Paste the settings as JSON. Settings that are not included keep their current values.</label>
       <textarea
         id={id}
         className={styles.text}

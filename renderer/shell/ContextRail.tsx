@@ -158,7 +158,7 @@ function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
       </Tooltip>
       {menuAt !== null && (
         <PointMenu
-          label={`Context ${name}`}
+          label={`Actions for context ${name}`}
           at={menuAt}
           entries={menuEntries(place, index, places.length, move, close)}
           onClose={() => setMenuAt(null)}

@@ -6,12 +6,9 @@ export function EngineRefused() {
   return (
     <EmptyState
       meaning="warning"
-      title="This page needs a new link"
+      title="This link is not valid"
       detail={
-        <>
-          The link is missing or was already used. Each link works only once, so that other users of this
-          computer cannot use it. Run <code>npx gatehouse serve</code> again and open the new link.
-        </>
+        <>The link has no access token or was already used. For security, each link works only once. Run <code>npx gatehouse serve</code> again and open the new link.</>
       }
     />
   )
@@ -20,11 +17,7 @@ export function EngineRefused() {
 /** Above the views while the engine is away. */
 export function EngineLost({ since }: { readonly since: number }) {
   return (
-    <Banner meaning="bad">
-      <strong>Lost the connection to Gatehouse</strong> <Age since={since} /> ago. Data may be out of date.
-      Reconnecting automatically. If Gatehouse has stopped, run <code>npx gatehouse serve</code> and open the
-      new link.
-    </Banner>
+    <Banner meaning="bad"><strong>Lost the connection to the Gatehouse backend</strong> <Age since={since} /> ago. Data may be out of date. Reconnecting automatically. If Gatehouse has stopped, run <code>npx gatehouse serve</code> and open the new link.</Banner>
   )
 }
 

@@ -63,7 +63,7 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
           />
         )}
         <DefinitionList items={factsOf(entry, placeWords(address))} />
-        <p className={styles.note}>If you did not just click a link, cancel.</p>
+        <p className={styles.note}>If you did not open this link yourself, select Cancel.</p>
       </div>
     </Dialog>
   )

@@ -41,7 +41,7 @@ function Guard({ context }: { readonly context: ContextId }) {
   const entry = useContextEntry(context)
   if (entry === null) return null
   if (entry.origin === 'snapshot') return <span>read-only</span>
-  if (entry.origin === 'sample') return <span>simulated: changes are lost on exit</span>
+  if (entry.origin === 'sample') return <span>simulated cluster: changes are lost on exit</span>
   return entry.isProtected ? <span>read-only</span> : null
 }
 
@@ -128,7 +128,7 @@ function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }
       return <span>starting watch</span>
     case 'listWatch':
       return (
-        <span title="Streaming lists are unavailable. Changes still appear immediately.">list and watch</span>
+        <span title="Streaming lists (WatchList) are unavailable, so Gatehouse uses list and watch. Changes still appear immediately.">list and watch</span>
       )
     case 'polling':
       return (
@@ -201,9 +201,7 @@ function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
       )
     case 'partial':
       return (
-        <span className={styles.warning}>
-          <MeaningMark meaning="warning" /> partially live
-        </span>
+        <span className={styles.warning}><MeaningMark meaning="warning" /> some data not live</span>
       )
   }
 }

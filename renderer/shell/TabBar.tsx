@@ -133,7 +133,7 @@ function Tab({ context, address, index, count, isActive, isPreview, title: { tit
       </button>
       {menuAt !== null && (
         <PointMenu
-          label={`Tab ${title}`}
+          label={`Actions for tab ${title}`}
           at={menuAt}
           entries={tabEntries({ context, index, count, isPreview }, move)}
           onClose={() => setMenuAt(null)}

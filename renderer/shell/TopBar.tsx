@@ -54,7 +54,7 @@ function ContextTitle({ context }: { readonly context: ContextId }) {
       <h1 className="visually-hidden">{name}</h1>
       <span className={styles.dot} data-context-colour={entry?.colour ?? 0} />
       <Menu
-        label={`Context ${name}`}
+        label={`Actions for context ${name}`}
         trigger={
           <Button look="quiet">
             <strong className={styles.name}>{name}</strong>

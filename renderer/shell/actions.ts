@@ -44,7 +44,7 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
     action('Show or hide the dock', ['panel', 'terminals', 'logs'], toggleDock),
     action('Maximize or restore the dock', ['maximise', 'maximize'], maximiseDock),
     action('Port forwards', ['pf', 'port-forwards', 'forward', 'ports'], () => showInDock('forwards')),
-    action('Show change progress', ['runs', 'apply', 'progress'], () => showInDock('runs')),
+    action('Show progress of changes', ['runs', 'apply', 'progress'], () => showInDock('runs')),
     action('File transfers', ['transfers', 'cp', 'copy files'], () => showInDock('transfers')),
     action('Copy link', ['link', 'url'], copyAddress),
   ]

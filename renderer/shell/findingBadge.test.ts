@@ -5,8 +5,8 @@ it.each([
   [[], null],
   [['info'], null],
   [['low', 'info', 'low'], '2 low'],
-  [['medium', 'low'], '1 medium'],
-  [['low', 'high', 'medium', 'high'], '2 high'],
+  [['medium', 'low'], '1 medium-severity finding'],
+  [['low', 'high', 'medium', 'high'], '2 high-severity findings'],
 ] as const)('of findings %j the badge tells %s', (severities, text) => {
   expect(
     worstOf(
@@ -17,5 +17,5 @@ it.each([
 })
 
 it('the badge says that it is of the configuration where no more was looked at', () => {
-  expect(worstOf([{ severity: 'high' }], 'configuration')?.text).toBe('1 high in the configuration')
+  expect(worstOf([{ severity: 'high' }], 'configuration')?.text).toBe('1 high-severity configuration finding')
 })

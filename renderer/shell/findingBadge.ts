@@ -1,11 +1,12 @@
 import type { FindingsDepth } from '../../shared/ipc/index.ts'
+import { counted } from '../../shared/words/index.ts'
 import type { Meaning } from '../ui/index.ts'
 
 /** The worst severity that is found, and how often. */
 export interface FindingBadge {
   readonly meaning: Meaning | undefined
   readonly count: number
-  /** In words, e.g. `3 high in the configuration`. */
+  /** For example, `3 high-severity findings`. */
   readonly text: string
 }
 
@@ -20,6 +21,6 @@ export function worstOf(
   if (worst === undefined || worst === 'info') return null
   const count = findings.filter(({ severity }) => severity === worst).length
   const meaning = worst === 'high' ? 'bad' : worst === 'medium' ? 'warning' : undefined
-  const where = depth === 'configuration' ? ' in the configuration' : ''
-  return { meaning, count, text: `${count} ${worst}${where}` }
+  const noun = depth === 'configuration' ? 'configuration finding' : 'finding'
+  return { meaning, count, text: counted(count, `${worst}-severity ${noun}`) }
 }

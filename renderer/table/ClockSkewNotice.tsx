@@ -11,8 +11,8 @@ export function ClockSkewNotice({ context }: { readonly context: ContextId }) {
     <Banner meaning="warning">
       <strong>Clock skew.</strong>{' '}
       {skew > 0
-        ? `The API server's clock is ${amount} ahead of your computer's, so ages are too low.`
-        : `The API server's clock is ${amount} behind your computer's, so ages are too high.`}
+        ? `The API server's clock is ${amount} ahead of your computer's clock, so objects appear newer than they are.`
+        : `The API server's clock is ${amount} behind your computer's clock, so objects appear older than they are.`}
     </Banner>
   )
 }

@@ -40,7 +40,7 @@ function Left({ left }: { readonly left: LeftPod }) {
     >
       {left.isCertain
         ? `Debug Pod ${place} from an earlier terminal was not deleted.`
-        : `Debug Pod ${place} may have been created, but the response was lost.`}
+        : `Debug Pod ${place} may exist. No response was received to the request to create it.`}
     </Banner>
   )
 }

@@ -33,7 +33,7 @@ export function CopyForm(props: CopyFormProps) {
       placeholder={isFrom ? '~/Downloads/' : '~/app.conf'}
       hint={
         isFrom
-          ? 'An existing folder or a new name. Press Tab to complete.'
+          ? 'Enter an existing folder or a new path. Press Tab to complete.'
           : 'Uploads to the folder shown above. Press Tab to complete.'
       }
       isCompact
@@ -43,7 +43,7 @@ export function CopyForm(props: CopyFormProps) {
   )
   const inContainer = (
     <div className={styles.fact}>
-      <span className={styles.label}>{isFrom ? 'Container source' : 'Container destination'}</span>
+      <span className={styles.label}>{isFrom ? 'Source in container' : 'Destination in container'}</span>
       {isFrom && source === '' ? (
         <span className={styles.quiet}>Select a file or folder above.</span>
       ) : (

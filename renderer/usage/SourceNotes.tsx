@@ -38,7 +38,7 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
   if (namespaces.length === 0) return null
   return (
     <p className={styles.note}>
-      <Chip meaning="unknown">{`Only ${what} in ${namespaces.join(', ')}`}</Chip>
+      <Chip meaning="unknown">{`Showing only ${what} in ${namespaces.join(', ')}`}</Chip>
       <span>{error?.message}</span>
     </p>
   )

@@ -72,7 +72,7 @@ function Page({ context, usage }: PageProps) {
         <SourceNotes sources={usage.sources} />
       </div>
       <Tabs
-        label="Usage by"
+        label="Usage views"
         items={items.map(({ id, title, count }) => ({
           id,
           title,
@@ -168,7 +168,7 @@ function completeness(source: OverviewSource | undefined) {
     return { title: 'No Pods are missing requests or limits', detail, meaning: 'good' as const }
   const title =
     source.state === 'live'
-      ? 'No accessible Pods are missing requests or limits'
+      ? 'No Pods are missing requests or limits in the namespaces you can access'
       : 'No Pods were missing requests or limits at the last update'
   return { title, detail, meaning: 'unknown' as const }
 }

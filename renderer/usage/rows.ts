@@ -26,8 +26,8 @@ export const nodeColumns = [
 export const namespaceColumns = [
   column('Name'),
   column('Pods', 'integer', 'Pods that have not terminated'),
-  column('Missing resources', 'integer', 'Pods without a CPU request, a memory request or a memory limit'),
-  column('Quota usage', 'string', 'The most used CPU or memory quota'),
+  column('Missing requests/limits', 'integer', 'Pods without a CPU request, a memory request or a memory limit'),
+  column('Quota usage', 'string', 'The CPU or memory ResourceQuota that is closest to its limit'),
 ]
 export const podColumns = [
   column('Namespace'),

@@ -15,7 +15,7 @@ export interface ConflictListProps {
 
 const words = {
   take: { button: 'Take ownership', state: 'override' },
-  leave: { button: 'Keep live value', state: 'keep live' },
+  leave: { button: 'Keep live value', state: 'keep live value' },
   release: { button: 'Release ownership', state: 'release' },
 } as const
 
@@ -42,16 +42,12 @@ export function ConflictList({ contested, namesObjects, onDecide, ref }: Conflic
               ? `${counted(open.length, 'unresolved conflict')}. `
               : 'All conflicts resolved. '}
           </strong>
-          <span className={styles.quiet}>The other field manager may overwrite fields that you take.</span>
+          <span className={styles.quiet}>If you take ownership of a field, the other field manager may overwrite it later.</span>
         </span>
         {contested.length > 1 && (
           <>
-            <Button look="quiet" onPress={() => onDecide(contested, 'take')}>
-              Take all
-            </Button>
-            <Button look="quiet" onPress={() => onDecide(contested, 'leave')}>
-              Keep all live
-            </Button>
+            <Button look="quiet" onPress={() => onDecide(contested, 'take')}>Take all fields</Button>
+            <Button look="quiet" onPress={() => onDecide(contested, 'leave')}>Keep live values</Button>
           </>
         )}
       </div>

@@ -64,12 +64,8 @@ function Question({ conflict, merging }: { readonly conflict: FieldConflict; rea
       meaning="warning"
       actions={
         <>
-          <Button label={`Keep mine: ${field}`} onPress={() => merging.decide(conflict, 'mine')}>
-            Keep mine
-          </Button>
-          <Button label={`Use theirs: ${field}`} onPress={() => merging.decide(conflict, 'theirs')}>
-            Use theirs
-          </Button>
+          <Button label={`Keep draft value: ${field}`} onPress={() => merging.decide(conflict, 'mine')}>Keep draft value</Button>
+          <Button label={`Use live value: ${field}`} onPress={() => merging.decide(conflict, 'theirs')}>Use live value</Button>
         </>
       }
     >

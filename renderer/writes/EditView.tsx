@@ -90,7 +90,7 @@ function Editing({ context, open }: EditingProps) {
       )}
       <SplitPane
         direction="columns"
-        label="Resize preview"
+        label="Resize preview pane"
         share={45}
         first={
           <div className={styles.editor}>
@@ -149,7 +149,7 @@ function useReviewing(planning: Planning, onReview: (plan: Plan) => void) {
 function nothingToApply({ steps }: Plan): string {
   if (!steps.every(step => step.isUnchanged)) return 'Cannot apply: the dry run failed.'
   return steps.some(step => step.isStatusIgnored)
-    ? 'Only status changed. Use Update status to apply it.'
+    ? 'Only the status field changed. Select “Update status…” to apply it.'
     : 'No changes to apply.'
 }
 

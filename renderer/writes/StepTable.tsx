@@ -73,9 +73,7 @@ function StepTable({ steps, choice }: StepsProps) {
               onPress={() =>
                 choice.onChoose(new Set(rows.map(({ index }) => index).filter(index => sendable.has(index))))
               }
-            >
-              Select shown
-            </Button>
+            >Select visible</Button>
           </>
         )}
       </div>

@@ -50,7 +50,7 @@ export function useDraft(id: string): OpenDraft {
     const kept = pending.current
     if (kept === null) return
     const late = setTimeout(
-      () => setSaveError('Gatehouse is not responding. Copy your text before leaving.'),
+      () => setSaveError('Gatehouse is not responding. Copy your YAML before you leave this page.'),
       answerMillis,
     )
     try {

@@ -5,7 +5,7 @@ import type { Meaning } from '../ui/index.ts'
 /** Who made a change, as it stands behind it. */
 export function causeText({ by, text }: ChangeCause): string {
   if (by === 'mine') return 'you'
-  return by === 'other' ? `other manager: ${text}` : text
+  return by === 'other' ? `other field manager: ${text}` : text
 }
 
 /** A value within a sentence; the diff has all of it. */

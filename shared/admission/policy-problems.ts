@@ -24,11 +24,9 @@ export function problemsOfPolicy(policy: Policy): readonly Problem[] {
     problems.push({
       code: 'typeWarnings',
       severity: 'warning',
-      label: counted(count, 'type warning'),
+      label: counted(count, 'type-check warning'),
       title: `Policy has ${counted(count, 'type-check warning')}`,
-      detail: `The API server accepted the expression, but it fails at run time on objects of that kind, and ${
-        policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s actions apply.'
-      }`,
+      detail: `The API server accepted the policy, but an expression fails at run time on objects of the reported kind. In that case, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
     })
   }
   const deleteProblem = objectOnDelete(policy)
@@ -110,7 +108,7 @@ export const reachesNothing: Problem = {
   code: 'reachesNothing',
   severity: 'warning',
   label: 'no matching namespace',
-  title: 'No namespace matches',
+  title: 'Selector matches no namespace',
   detail: 'No existing namespace has the labels that the selectors require.',
 }
 
@@ -158,7 +156,7 @@ function paramProblem(policy: Policy, binding: Binding, params: ParamResolution)
       return configurationError(
         policy,
         'parameterInvalid',
-        'param invalid',
+        'invalid paramRef',
         'Invalid parameter reference',
         params.reason,
       )
@@ -166,7 +164,7 @@ function paramProblem(policy: Policy, binding: Binding, params: ParamResolution)
       return {
         code: 'parameterUnreadable',
         severity: 'unknown',
-        label: 'param unknown',
+        label: 'parameter unknown',
         title: 'Cannot check that the parameter exists',
         detail: params.error.message,
       }
@@ -196,7 +194,7 @@ function missingProblem(
     return configurationError(
       policy,
       'parameterMissing',
-      'param missing',
+      'parameter missing',
       'Parameter not found',
       text,
       'parameterNotFoundAction is Deny. ',
@@ -205,7 +203,7 @@ function missingProblem(
   return {
     code: 'parameterMissing',
     severity: 'warning',
-    label: 'param missing',
+    label: 'parameter missing',
     title: 'Parameter not found',
     detail: `${text} ${
       binding.paramRef?.notFoundAction === 'Allow'
@@ -256,6 +254,6 @@ function actionUnset(binding: Binding, params: ParamResolution): Problem | null 
     severity: 'warning',
     label: 'no parameterNotFoundAction',
     title: 'parameterNotFoundAction is not set',
-    detail: 'Current API servers reject such a binding. Older versions default to Allow.',
+    detail: 'Recent Kubernetes versions reject a binding without parameterNotFoundAction. Older versions default to Allow.',
   }
 }

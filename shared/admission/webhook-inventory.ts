@@ -187,7 +187,7 @@ function certificateVerdict(
   const end = bundleEnd(bundle)
   switch (bundleState(bundle, now)) {
     case 'missing':
-      if (webhook.client.type === 'url') return { meaning: 'unknown', label: 'system roots' }
+      if (webhook.client.type === 'url') return { meaning: 'unknown', label: 'system CAs' }
       if (canBeFilled) return { meaning: 'unknown', label: 'not in snapshot' }
       return webhook.caInjector === ''
         ? { meaning: 'bad', label: 'no CA' }
@@ -213,7 +213,7 @@ function endpointVerdict(path: CallPath): Verdict {
   const { service } = path
   if (service === null) {
     return path.address === ''
-      ? { meaning: 'bad', label: 'no target' }
+      ? { meaning: 'bad', label: 'no Service or URL' }
       : { meaning: 'unknown', label: path.serverName }
   }
   const { name } = service.ref

@@ -33,7 +33,7 @@ export function problemsOfPath(webhook: Callee, path: CallPath): readonly Proble
       failing(
         webhook,
         'noTarget',
-        'no target',
+        'no Service or URL',
         'Webhook has no Service or URL',
         'clientConfig has neither a Service nor a URL.',
       ),
@@ -94,7 +94,7 @@ function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string
     service.total === 0
       ? `Service ${name} has no endpoints.`
       : `None of the ${service.total} endpoints of Service ${name} is ready.`
-  return [failing(webhook, 'noReadyEndpoint', 'none ready', 'Service has no ready endpoints', what)]
+  return [failing(webhook, 'noReadyEndpoint', 'no ready endpoints', 'Service has no ready endpoints', what)]
 }
 
 /**
@@ -207,7 +207,7 @@ export function problemsOfDeclaration(webhook: Webhook): readonly Problem[] {
     problems.push({
       code: 'blocksDryRun',
       severity: 'warning',
-      label: 'no dry run',
+      label: 'blocks dry runs',
       title: 'Webhook blocks dry runs',
       detail: `sideEffects is ${said}. The API server rejects every matching dry run regardless of failurePolicy.`,
     })
@@ -270,7 +270,7 @@ export function selfBlocking(
   return {
     code: 'blocksItself',
     severity: 'warning',
-    label: 'own namespace',
+    label: 'deadlock risk',
     title: 'Webhook could block its own Pods',
     detail: `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail. If all its Pods stop, they cannot be recreated${conditions}.`,
   }
@@ -287,9 +287,6 @@ export function slowChainProblem(chain: SlowChain): Problem {
     severity: 'warning',
     label: `up to ${chain.seconds} s`,
     title: `Requests can wait up to ${chain.seconds} s`,
-    detail: `A request to ${chain.request} calls ${chain.webhooks.length} webhooks in sequence, which can take ${sum} s = ${chain.seconds} s. The API server times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${namesInWords(
-      chain.webhooks.map(each => each.name),
-      6,
-    )}.`,
+    detail: `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${sum}), but the request times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${namesInWords(chain.webhooks.map(each => each.name), 6)}.`,
   }
 }

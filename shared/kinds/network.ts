@@ -22,7 +22,7 @@ export function serviceReferences(service: KubeObject): readonly Lookup[] {
   return [
     {
       type: 'matching',
-      relation: 'published by',
+      relation: 'endpoints listed in',
       kind: kinds.endpointSlice,
       namespace,
       labelSelector: '',
@@ -136,9 +136,9 @@ export function serviceUsers(service: KubeObject): readonly Lookup[] {
           lookup.name === service.metadata.name,
       )
   return [
-    matching('routed from', ingress, namespace, leadsHere(ingressReferences)),
+    matching('backend for', ingress, namespace, leadsHere(ingressReferences)),
     ...['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute'].map(kind =>
-      matching('routed from', { group: gatewayGroup, kind }, namespace, leadsHere(routeReferences)),
+      matching('backend for', { group: gatewayGroup, kind }, namespace, leadsHere(routeReferences)),
     ),
   ]
 }

@@ -146,7 +146,7 @@ export function checkObject(root: MapNode, problems: ProblemList): void {
   for (const name of ['name', 'namespace']) {
     const value = metadata?.type === 'map' ? findEntry(metadata, name)?.value : null
     if (value?.type === 'scalar' && value.value !== null && typeof value.value !== 'string')
-      problems.add('error', `The ${name} must be a string. Write "${value.text}".`, value, quotes(value))
+      problems.add('error', `metadata.${name} must be a string. Write "${value.text}".`, value, quotes(value))
   }
   const version = findEntry(root, 'apiVersion')?.value
   const isBuiltIn =

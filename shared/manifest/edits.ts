@@ -37,7 +37,7 @@ function verify(read: ReadText, document: number, edits: readonly TextEdit[], af
   const changed = readText(applyEdits(read.text, edits))
   const value = changed.manifest.documents[document]?.value
   if (value === undefined || compare(value, fillEmptyLabels(after)).type !== 'same')
-    throw cannot('This change cannot be made in the text without rewriting other parts of it.')
+    throw cannot('Cannot make this change without rewriting other parts of the YAML. Edit the YAML manually.')
 }
 
 function cannot(message: string): AppError {

@@ -69,7 +69,7 @@ export class Auditing {
   readonly #feed: WorldFeed
   readonly #gaps: AppErrorBody[] = []
   readonly #assumptions: string[] = [
-    'Each object is evaluated as a CREATE by a member of system:masters, or as an unchanged UPDATE for policies that match only updates.',
+    'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE get an UPDATE request with no changes.',
   ]
   #changed = Promise.withResolvers<void>()
   #state: AuditView['state'] = 'reading'
@@ -226,7 +226,7 @@ export class Auditing {
     this.#draft = [...this.#draft, ...added]
     for (const binding of added)
       this.#assumptions.push(
-        `Policy ${textAt(binding, 'spec', 'policyName')} has no binding, so it is assumed to apply everywhere.`,
+        `Policy ${textAt(binding, 'spec', 'policyName')} has no binding, so the audit assumes a binding with no restrictions.`,
       )
     await this.#beginRun()
   }

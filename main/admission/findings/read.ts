@@ -87,7 +87,7 @@ const notAskedFor: Known = { state: 'loading' }
 /** Not even the names of Secrets are read by themselves: that alone alarms whoever watches for it. */
 const secretsNotRead: Known = {
   state: 'unreadable',
-  error: { kind: 'denied', message: 'Secrets are read only on request.' },
+  error: { kind: 'denied', message: 'Gatehouse does not read Secrets unless you request it.' },
 }
 
 function isSecret({ group, resource }: ResourceInfo): boolean {

@@ -79,7 +79,7 @@ export class PresentedCertificates {
         state: 'unknown',
         why: this.#waiting.has(key)
           ? 'Waiting for the TLS handshake…'
-          : 'Not checked because there are too many Services.',
+          : 'The certificate was not checked because there are too many Services.',
       }
     return 'why' in known ? { state: 'unknown', why: known.why } : judged(known, entry)
   }

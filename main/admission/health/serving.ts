@@ -75,7 +75,7 @@ export class ServingCertificates {
     if (key === '') return unknown(whyNone(entry))
     const known = this.#known.get(key)
     if (known === undefined)
-      return this.#asking.has(key) ? notLooked : unknown('Not checked because there are too many Services.')
+      return this.#asking.has(key) ? notLooked : unknown('The certificate was not checked because there are too many Services.')
     return chosen(known, entry)
   }
 
@@ -96,7 +96,7 @@ export class ServingCertificates {
     if (this.#ended.signal.aborted) return
     const why =
       reasons[0] ??
-      'The webhook’s Pods mount no Secret with a certificate. They may generate it or load it in another way.'
+      'The webhook’s Pods do not mount a Secret that contains a certificate. The webhook may generate its certificate or load it from another source.'
     this.#known.set(key, { at: this.#clock.now(), candidates, why: candidates.length > 0 ? '' : why })
     this.#changed()
   }

@@ -122,7 +122,7 @@ async function unasked(
   const { trace } = await traceOnce(setup, api, question, { thread, signal })
   const { allowed, code, reason, message, warnings, took } = seen
   const differences = [
-    `The API server rejected the dry run (${code}) because webhook ${webhook} has side effects. The trace shows the prediction for a real request.`,
+    `The API server rejected the dry run (${code}) because webhook ${webhook} may have side effects. The trace shows the prediction for a real request.`,
   ]
   return { allowed, code, reason, message, warnings, trace, differences, took }
 }

@@ -82,7 +82,7 @@ function requestOf(request: TraceRequest, user: TraceQuestion['user'], signal: A
   if (operation === 'CONNECT') throw unasked('CONNECT requests do not support dry run.')
   if (request.verb === 'patch')
     throw unasked(
-      'Cannot dry-run a patch because the input is the resulting object, not the patch. Use the update operation.',
+      'Cannot dry-run a patch because the input is the patched object, not the patch itself. Use the update operation instead.',
     )
   if (!request.isObjectKnown) throw unasked('A dry run needs an object, but only a kind is selected.')
   const isPost = request.verb === 'create'

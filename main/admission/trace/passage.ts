@@ -10,7 +10,7 @@ export function stepsOfAllowed(
 ): readonly TraceStep[] {
   if (trace.verdict === 'denied')
     differences.push(
-      `The API server allowed the request (${observation.code}), but a denial was predicted${ofStatus(trace)}.`,
+      `The API server allowed the request (${observation.code}), but Gatehouse predicted a denial${ofStatus(trace)}.`,
     )
   return trace.steps.map(step => passedBy(step, 'The API server allowed the request.'))
 }
@@ -29,7 +29,7 @@ export function stepsOfRefused(
   const who = whoRefused(message, code)
   if (trace.verdict === 'allowed')
     differences.push(
-      `The API server denied the request (${code}), but it was predicted to be allowed: ${message}`,
+      `Gatehouse predicted that the request would be allowed, but the API server denied it (${code}): ${message}`,
     )
   if (who === null) {
     const isOther = trace.verdict === 'denied' && trace.status !== null && trace.status.message !== message
@@ -106,7 +106,7 @@ function tellDifference(trace: Trace, { who, refused, message }: Refused, differ
   )
   if (predicted !== undefined && !isBy(predicted, who))
     differences.push(
-      `Denied by ${inWords(who)}, but the prediction was ${inWords(attributionOf(predicted))}.`,
+      `The request was denied by ${inWords(who)}, but Gatehouse predicted a denial by ${inWords(attributionOf(predicted))}.`,
     )
 }
 
@@ -132,7 +132,7 @@ function isBeside(step: TraceStep, from: TraceStep): boolean {
 function beside(step: TraceStep): TraceStep {
   if (step.isNotReached !== true) return step
   const { isNotReached: _, ...rest } = step
-  const reason = 'This step ran, although it was predicted not to. Its result is unknown.'
+  const reason = 'This step ran, although Gatehouse predicted that it would not be reached. Its result is unknown.'
   return rest.outcome === 'skipped' ? { ...rest, outcome: 'unknown', certainty: 'unknown', reason } : rest
 }
 
@@ -141,16 +141,16 @@ function passedBy(step: TraceStep, evidence: string): TraceStep {
   if (step.isNotReached === true) {
     const { isNotReached: _, ...rest } = step
     if (rest.outcome === 'notMatched') return rest
-    return observed(rest, 'passed', `Passed, although this step was predicted not to run. ${evidence}`)
+    return observed(rest, 'passed', `This step passed, although Gatehouse predicted that it would not be reached. ${evidence}`)
   }
   switch (step.outcome) {
     case 'called': {
       const result =
-        step.failurePolicy === 'Ignore' ? 'Passed, or the call failed and was ignored.' : 'Passed.'
+        step.failurePolicy === 'Ignore' ? 'Either the webhook allowed the request, or the call failed and was ignored (failurePolicy Ignore).' : 'Passed.'
       return observed(step, 'passed', `${result} ${evidence} ${step.matchReason ?? step.reason}`)
     }
     case 'unknown':
-      return observed(step, 'passed', `Passed or did not match. ${evidence}`)
+      return observed(step, 'passed', `This step either passed or did not match the request. ${evidence}`)
     case 'denied': {
       const result = step.certainty === 'unknown' ? 'Passed.' : 'Passed, although a denial was predicted.'
       return observed(step, 'passed', `${result} ${evidence}`)

@@ -55,7 +55,7 @@ function unread(trace: Trace, bytes: number): Trace {
 }
 
 function told(bytes: number): string {
-  return `The request is ${inWords(bytes)} bytes, above the API server’s limit of ${inWords(mostSent)}`
+  return `The request is ${inWords(bytes)} bytes, above the API server’s limit of ${inWords(mostSent)} bytes`
 }
 
 function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: number): readonly string[] {
@@ -64,11 +64,11 @@ function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: numbe
   return [
     ...(values > mostValues
       ? [
-          `The ${String(object.kind)} data is about ${inWords(values)} bytes. The API server rejects more than ${inWords(mostValues)}, unless a mutation reduces it.`,
+          `The ${String(object.kind)} data is about ${inWords(values)} bytes, above the limit of ${inWords(mostValues)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
         ]
       : []),
     ...(bytes > mostStored
-      ? [`The object is ${inWords(bytes)} bytes. By default, etcd rejects more than ${inWords(mostStored)}.`]
+      ? [`The object is ${inWords(bytes)} bytes. By default, etcd rejects objects larger than ${inWords(mostStored)} bytes.`]
       : []),
   ]
 }

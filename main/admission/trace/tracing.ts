@@ -230,8 +230,8 @@ export class Tracing {
     return [
       ...own,
       this.#setup.isDump
-        ? 'A snapshot has no current user, so a member of system:masters is assumed.'
-        : 'The API server did not identify the current user, so checks on username, groups or permissions may differ.',
+        ? 'A snapshot has no current user, so the request is assumed to come from a member of system:masters.'
+        : 'The API server did not identify the current user, so checks of the username, groups or permissions may give different results in a real request.',
     ]
   }
 

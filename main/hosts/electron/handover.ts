@@ -64,7 +64,7 @@ export class Handover {
     const said = this.#refused.slice(0, mostSaid)
     const others = this.#refused.length - said.length
     this.#refused = []
-    if (others > 0) said.push(`${others} more could not be opened.`)
+    if (others > 0) said.push(`${others} more files or links could not be opened.`)
     if (said.length > 0) this.#options.refuse(said.join('\n'))
   }
 }

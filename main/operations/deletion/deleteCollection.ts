@@ -35,7 +35,7 @@ export async function planDeleteCollection(setup: Setup, wish: DeleteCollection)
     consequences: [
       consequence(
         'danger',
-        `${what} currently ${total === 1 ? 'matches' : 'match'}. Matching objects created after this review will also be deleted. This cannot be undone.`,
+        `${what} currently ${total === 1 ? 'matches' : 'match'} the delete request. Matching objects created between this review and the deletion will also be deleted. This cannot be undone.`,
         found,
         total,
       ),
@@ -44,7 +44,7 @@ export async function planDeleteCollection(setup: Setup, wish: DeleteCollection)
         ? []
         : [consequence('warning', `Dependents were checked for only the first ${found.length} objects.`)]),
     ],
-    typed: { text: String(total), why: 'This is the number of objects that currently match.' },
+    typed: { text: String(total), why: 'This is the number of objects that currently match the delete request.' },
   }
 }
 
@@ -57,7 +57,7 @@ function check({ info }: Setup, { namespace, labelSelector, fieldSelector }: Del
   if (info.namespaced && namespace === '')
     throw refusal(
       'NoNamespace',
-      `Select a namespace. The API server deletes ${info.resource} in one namespace at a time.`,
+      `Select a namespace. The API server can delete ${info.resource} in only one namespace per request.`,
     )
   if (!info.namespaced && namespace !== '')
     throw refusal('NoNamespace', `${info.kind} is cluster-scoped. Do not specify a namespace.`)

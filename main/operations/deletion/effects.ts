@@ -34,7 +34,7 @@ const effectsByKind: ReadonlyMap<string, Effect> = new Map<string, Effect>([
   ['apiregistration.k8s.io/APIService', groupsLost],
   [
     'policy/PodDisruptionBudget',
-    says('warning', 'The selected Pods will no longer be protected from eviction.'),
+    says('warning', 'Pods that match this PodDisruptionBudget will no longer be protected from eviction.'),
   ],
   ...['ValidatingWebhookConfiguration', 'ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding'].map(
     kind =>
@@ -42,7 +42,7 @@ const effectsByKind: ReadonlyMap<string, Effect> = new Map<string, Effect>([
         `admissionregistration.k8s.io/${kind}`,
         says(
           'danger',
-          'Requests that this configuration denies will be allowed. Restoring it later does not remove objects admitted in the meantime.',
+          'This admission configuration will no longer deny requests. Objects admitted after the deletion stay in the cluster, even if you restore the configuration.',
         ),
       ] as const,
   ),
@@ -108,7 +108,7 @@ export async function effectsOfDependents(
 /** What cannot be read is not the same as nothing. */
 function unlessRead(lists: readonly Listing[], text: string): readonly Consequence[] {
   const why = lists.find(({ unreadable }) => unreadable !== null)?.unreadable
-  return why ? [consequence('danger', `${text} Could not list them: ${why}`)] : []
+  return why ? [consequence('danger', `${text} Could not list the affected objects: ${why}`)] : []
 }
 
 function says(severity: Consequence['severity'], text: string): Effect {
@@ -144,7 +144,7 @@ async function namespaceContents(setup: Setup, targets: readonly Target[]): Prom
   const unseen = concerning(
     targets.slice(mostNamespaces),
     'danger',
-    'All objects in these namespaces will also be deleted. They were not counted.',
+    'All objects in these namespaces will also be deleted. Gatehouse did not count these objects.',
   )
   return { said: [...read.flatMap(({ said }) => said), ...unseen], taken: read.flatMap(({ taken }) => taken) }
 }
@@ -324,7 +324,7 @@ async function accountPods(setup: Setup, targets: readonly Target[]): Promise<re
   return [
     consequence(
       'danger',
-      `This ServiceAccount is used by ${counted(running.length, 'Pod')}. Its tokens will be rejected, and new Pods cannot use it until it is recreated.`,
+      `This ServiceAccount is used by ${counted(running.length, 'Pod')}. Its tokens will become invalid, and new Pods cannot use the ServiceAccount until it is recreated.`,
       running,
     ),
   ]
@@ -387,7 +387,7 @@ async function pastBudgets(setup: Setup, targets: readonly Target[]): Promise<re
   return [
     consequence(
       'warning',
-      `Deleting bypasses the PodDisruptionBudget that protects ${counted(held.length, 'Pod')}. Use Evict to respect it.`,
+      `Deletion bypasses the PodDisruptionBudget that protects ${counted(held.length, 'Pod')}. To respect the PodDisruptionBudget, use Evict instead.`,
       held,
     ),
   ]
@@ -400,7 +400,7 @@ async function podsUsing(setup: Setup, targets: readonly Target[]): Promise<read
   return [
     consequence(
       'danger',
-      `This object is used by ${counted(pods.length, 'Pod')}. Running containers continue, but cannot restart unless the reference is optional.`,
+      `This object is used by ${counted(pods.length, 'Pod')}. Containers keep running, but cannot restart unless the Pod spec marks the reference as optional.`,
       pods,
     ),
   ]
@@ -418,7 +418,7 @@ async function groupsLost({ api }: Setup, targets: readonly Target[]): Promise<r
       at(target.object, 'spec', 'service') === undefined || at(target.object, 'spec', 'service') === null
     const text = isOwn
       ? `The API server serves ${group || 'core'}/${version} itself and will recreate this APIService.`
-      : `${group}/${version} will no longer be served (${kinds.join(', ') || 'no kinds'}), and clients that use it will fail. The extension API server keeps its data. If the API was unavailable, this unblocks namespace deletion.`
+      : `${group}/${version} will no longer be served (${kinds.join(', ') || 'no kinds'}), and clients that use it will fail. The extension API server keeps its data. If this API is unavailable, deleting the APIService unblocks namespaces stuck in Terminating.`
     return consequence(isOwn ? 'info' : 'danger', text, [target])
   })
 }

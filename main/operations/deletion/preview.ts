@@ -58,7 +58,7 @@ function goingConsequences(
 
 function stayingConsequences(staying: readonly Target[]): readonly Consequence[] {
   if (staying.length === 0) return []
-  const text = `${kindsIn(staying)} with another owner will be kept.`
+  const text = `${kindsIn(staying)} will not be deleted because another owner remains.`
   return [consequence('info', text, staying)]
 }
 

@@ -78,7 +78,7 @@ async function undone(
     consequences.push(
       consequence(
         'danger',
-        `Finalizer ${name} is normally removed by ${owner} (${state}). ${waitsFor} If you remove it: ${leftBehind}`,
+        `Finalizer ${name} is normally removed by ${owner} (${state}). ${waitsFor} If you remove the finalizer manually: ${leftBehind}`,
         holding,
       ),
     )
@@ -101,7 +101,7 @@ async function undone(
     consequences.push(
       consequence(
         'warning',
-        'The object is not being deleted. Its controller may add the finalizer again, or skip cleanup when the object is deleted later.',
+        'The object is not marked for deletion. Its controller may add the finalizer again, or skip cleanup when the object is deleted later.',
         living,
       ),
     )

@@ -127,7 +127,7 @@ function judgeBudget(budget: Target, isPodReady: boolean, pending: readonly Targ
   const own = isPodReady
     ? ''
     : ' This Pod is not ready. Set unhealthyPodEvictionPolicy to AlwaysAllow to allow its eviction.'
-  const text = `PodDisruptionBudget ${ref.name} (${ruleOf(budget)}) requires ${counted(desired, 'healthy Pod')} and has ${healthy} of ${expected}.${own}${whyLacking(budget, pending)}`
+  const text = `PodDisruptionBudget ${ref.name} (${ruleOf(budget)}) requires ${counted(desired, 'healthy Pod')}. Currently healthy: ${healthy} of ${expected}.${own}${whyLacking(budget, pending)}`
   return { type: 'waits', text, budgets }
 }
 

@@ -142,20 +142,20 @@ function goingText(going: readonly Sorted[], cordons: readonly Target[]): readon
   const more =
     finished === 0
       ? ''
-      : ` This includes ${counted(finished, 'terminated Pod')}, for which only logs are lost.`
+      : ` This includes ${counted(finished, 'terminated Pod')}. Evicting a terminated Pod also deletes its logs.`
   return [consequence('warning', `${counted(pods.length, 'Pod')} will be evicted.${more}${cordon}`, pods)]
 }
 
 const skipReasons: Readonly<Record<StayReason, readonly [Consequence['severity'], string]>> = {
-  daemonSet: ['info', 'DaemonSet Pods would be recreated on the same node.'],
-  mirror: ['info', 'Static Pods are managed by the kubelet.'],
+  daemonSet: ['info', 'DaemonSet Pods are skipped because they would be recreated on the same node.'],
+  mirror: ['info', 'Static Pods are skipped because the kubelet manages them directly.'],
   unmanaged: [
     'danger',
-    'Pods without a controller are not recreated. Enable “Evict Pods without a controller” to include them.',
+    'Pods without a controller are skipped because they would not be recreated. Enable “Evict Pods without a controller” to include them.',
   ],
   emptyDir: [
     'danger',
-    'Data in emptyDir volumes would be lost. Enable “Delete emptyDir data” to include these Pods.',
+    'Pods with emptyDir volumes are skipped because their data would be lost. Enable “Delete emptyDir data” to include them.',
   ],
 }
 

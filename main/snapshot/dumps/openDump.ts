@@ -163,7 +163,7 @@ function heapBound(): number {
 function tooLarge(name: string): AppErrorBody {
   return {
     kind: 'badConfig',
-    message: `Not enough memory to open the snapshot ${name}. Open one folder or fewer files.`,
+    message: `Not enough memory to open the snapshot ${name}. Open a subfolder or fewer files.`,
   }
 }
 

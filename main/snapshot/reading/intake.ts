@@ -187,7 +187,7 @@ export class Intake {
     this.#problems.add(
       older.file,
       older.line,
-      `${kind} ${shown} appears twice with different content. This copy ${age === 0 ? 'came later' : 'is older'} and was skipped. Using the one at ${where}.`,
+      `${kind} ${shown} appears twice with different content. This copy was skipped because it ${age === 0 ? 'was read second' : 'is older'}. The copy at ${where} is used.`,
       true,
     )
     return false

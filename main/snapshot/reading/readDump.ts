@@ -75,7 +75,7 @@ function notesOf(
   return [
     ...(kept.size === 0
       ? []
-      : [`${count(kept.size, 'log is available on its Pod', 'logs are available on their Pods')}.`]),
+      : [`${count(kept.size, 'container log can be viewed from its Pod', 'container logs can be viewed from their Pods')}.`]),
     ...(kept.cut === 0
       ? []
       : [

@@ -75,7 +75,7 @@ function wordsFor(error: unknown, name: string): AppErrorBody | null {
   if (!(error instanceof DumpTooLarge)) return null
   return {
     kind: 'badConfig',
-    message: `Not enough memory to open the snapshot ${name}. Open one folder or fewer files.`,
+    message: `Not enough memory to open the snapshot ${name}. Open a subfolder or fewer files.`,
   }
 }
 

@@ -44,7 +44,7 @@ export function podOver(target: Target): AppErrorBody {
   return {
     kind: 'gone',
     reason: 'PodOver',
-    message: `The connection closed because its Pod of ${targetName(target)} terminated.`,
+    message: `The connection closed because the target Pod for ${targetName(target)} terminated.`,
   }
 }
 

@@ -105,7 +105,7 @@ export class SeenLines {
     const bucket = this.#bucket(second)
     this.#lastHash = hash
     if (bucket.count >= mostRemembered) {
-      this.#doubt = 'The log rate is too high to detect duplicates. Some lines may repeat after reconnecting.'
+      this.#doubt = 'Log lines arrive too fast to detect duplicates. Some lines may repeat after reconnecting.'
       return
     }
     if (bucket.count === bucket.hashes.length) {

@@ -93,7 +93,7 @@ export function endWords(end: RunEnd | null): string {
 export function restartText({ container }: SourcePlace, end: RunEnd | null, unseen: number): string {
   const told = `Container ${container} ${endWords(end)} and restarted.`
   if (unseen <= 0) return told
-  return `${told} Logs from ${counted(unseen, 'other run')} in between are missing.`
+  return `${told} Logs from ${counted(unseen, 'intermediate container instance')} are missing.`
 }
 
 export const gapText =

@@ -86,6 +86,6 @@ function foundService({ state }: PrometheusSearch, agreed: string | null): Found
     kind: 'invalid',
     reason: 'NotAgreed',
     message:
-      'You have not allowed Prometheus queries in this context, or the Prometheus Service no longer exists.',
+      'Prometheus queries in this context require your confirmation, or the Prometheus Service no longer exists.',
   })
 }

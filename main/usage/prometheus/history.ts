@@ -27,7 +27,7 @@ export async function readHistory(asked: Asked): Promise<History> {
   if (queries === null)
     throw new AppError({
       kind: 'invalid',
-      message: `No metrics history for ${asked.ref.resource.resource}, because they do not run Pods.`,
+      message: `Metrics history is unavailable for ${asked.ref.resource.resource} because this resource type does not run Pods.`,
     })
   const span = timesOf(asked.range, asked.now)
   const [cpu, memory] = await Promise.all(

@@ -75,7 +75,7 @@ export async function tellOutcomes(drafts: Drafts, sources: WritesSources): Prom
         const now = canBeFoundOut(request) ? await readLive(api, request) : undefined
         const text =
           now === undefined
-            ? 'The change may or may not have been applied.'
+            ? 'Gatehouse cannot determine whether the change was applied.'
             : outcomeOf(request, before, now, marks).text
         texts.push(drafts.find(id).head.pending.length === 1 ? text : `${request.title}: ${text}`)
       }

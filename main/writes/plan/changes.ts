@@ -122,7 +122,7 @@ function causeOf(
   const others = owners(change.path).filter(owner => owner !== manager)
   if (others.length > 0) return { by: 'other', text: [...new Set(others)].join(', ') }
   if (change.path[0] === 'status') return { by: 'defaulting', text: 'set by API server' }
-  if (admission === null || acting.length > 0) return { by: 'unknown', text: 'default or admission' }
+  if (admission === null || acting.length > 0) return { by: 'unknown', text: 'defaulting or admission' }
   return { by: 'defaulting', text: 'default' }
 }
 

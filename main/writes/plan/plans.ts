@@ -167,7 +167,7 @@ function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedS
     })
   if (problem === undefined || awaited === undefined) return planned
   if (request.problem !== undefined || step.conflicts.length + step.immutable.length > 0) return planned
-  const warning = `This request depends on “${awaited.title}”, which runs first. Without it, the dry run fails: ${problem.message}`
+  const warning = `This request depends on “${awaited.title}”, which will be applied first. Until then, the dry run fails: ${problem.message}`
   return { ...planned, step: { ...step, isPreviewed: false, warnings: [...step.warnings, warning] } }
 }
 

@@ -21,7 +21,7 @@ export function toolWarnings(planned: PlannedStep): readonly string[] {
     ...(owner === null ? conflicts : ownerWarnings(owner, request.method === 'DELETE', conflicts)),
     ...(losesAnnotation
       ? [
-          'This change removes the last-applied annotation. The next kubectl apply will not remove fields that are missing from its manifest.',
+          'This change removes the last-applied-configuration annotation. The next kubectl apply will not delete fields that were removed from the manifest.',
         ]
       : []),
   ]
@@ -58,6 +58,6 @@ function conflictWarnings(
     const fields = applied.filter(isTaken).map(formatPath)
     if (fields.length === 0) return []
     const more = fields.length > maxFields ? ` and ${fields.length - maxFields} more` : ''
-    return `The next ${command} will fail with a conflict if it sets a different value for ${fields.slice(0, maxFields).join(', ')}${more}. Make the same change in its source, or run it with --force-conflicts.`
+    return `The next ${command} will fail with a conflict if it sets a different value for ${fields.slice(0, maxFields).join(', ')}${more}. Make the same change in the source chart or manifest, or run that command with --force-conflicts.`
   })
 }

@@ -104,7 +104,7 @@ function retentionWarnings(
 ): readonly string[] {
   const shared = retainedFields(live, object, manager, shape).map(
     ({ path, managers }) =>
-      `${formatPath(path)} is not in the manifest but stays, because it is also managed by ${managers.join(', ')}.`,
+      `${formatPath(path)} is not in the manifest, but will not be removed because it is also managed by ${managers.join(', ')}.`,
   )
   if (object.kind !== 'Secret') return shared
   const has = (secret: KubeObject, key: FieldPath): boolean =>
@@ -113,7 +113,7 @@ function retentionWarnings(
     .filter(([field, ...key]) => field === 'stringData' && has(live, key) && !has(object, key))
     .map(
       path =>
-        `${formatPath(path)} is not in the manifest but stays, because apply cannot remove stringData keys. Edit the Secret to remove it.`,
+        `${formatPath(path)} is not in the manifest, but will not be removed because server-side apply cannot remove keys set with stringData. Edit the Secret to remove the key.`,
     )
   return [...shared, ...keys]
 }

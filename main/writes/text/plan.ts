@@ -105,7 +105,7 @@ async function wantedOf(
 function ofRenaming(head: DraftHead | null, items: readonly Item[]): readonly Consequence[] {
   const opened = head?.ref ?? null
   if (opened === null || items.some(({ ref }) => ref === null || refKey(ref) === refKey(opened))) return []
-  const text = `Objects cannot be renamed. This manifest applies to a different object, and ${head?.title} will not change.`
+  const text = `Kubernetes objects cannot be renamed. This manifest describes a different object, so ${head?.title} will not change.`
   return [{ severity: 'warning', text, refs: [], total: 0 }]
 }
 

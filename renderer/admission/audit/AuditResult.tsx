@@ -192,7 +192,7 @@ function NothingFound({
     <EmptyState
       meaning={isWhole ? 'good' : 'unknown'}
       title={isWhole ? outcomeText(totals, isTrial) : 'No violations found in the data that could be loaded.'}
-      detail={`${evaluations} of ${counted(policies, 'policy', 'policies')} on ${counted(done, 'object')}.`}
+      detail={`Evaluated ${counted(policies, 'policy', 'policies')} against ${counted(done, 'object')} (${evaluations}).`}
     />
   )
 }

@@ -68,7 +68,7 @@ export function AuditView({ context, place }: AuditViewProps) {
       ) : (
         <SplitPane
           direction="columns"
-          label="Resize results"
+          label="Resize results pane"
           share={56}
           first={
             <section className={styles.draft} aria-label="Draft">
@@ -92,7 +92,7 @@ export function AuditView({ context, place }: AuditViewProps) {
 }
 
 const placeholder =
-  'Paste policies, bindings or webhook configurations, separated by ---.\nEach one is added, or replaces the object with the same name.\nNothing is applied to the cluster.'
+  'Paste policies, bindings or webhook configurations, separated by ---.\nFor this test, each one is added or replaces the existing one with the same name.\nNothing is applied to the cluster.'
 
 function requestOf(context: ContextId, { policies, namespaces, draft }: AuditPlace): AuditRequest {
   return {
@@ -138,7 +138,7 @@ function Choices({ context, place, onChange }: ChoicesProps) {
         selected={place.namespaces}
         onChange={chosen => onChange({ namespaces: chosen })}
         noneText="all"
-        note={incomplete.length > 0 ? 'Cannot list namespaces. Type a name to add it.' : undefined}
+        note={incomplete.length > 0 ? 'Cannot list namespaces. Enter a namespace name to select it.' : undefined}
         allowsOthers
       />
     </>

@@ -137,7 +137,7 @@ function Namespaces({ context, discovery, group }: InsideProps) {
       })}
       {otherNamespaces > 0 && <p className={styles.quiet}>{`and ${otherNamespaces} more namespaces`}</p>}
       {count > examples.length && (
-        <p className={styles.quiet}>Only the first objects are shown. Save the results to see the rest.</p>
+        <p className={styles.quiet}>Only some objects are shown. Save the results to get the full list.</p>
       )}
     </>
   )

@@ -31,7 +31,7 @@ export const effects: readonly AuditEffect[] = [
 ]
 
 export const changeWords: Readonly<Record<AuditChange, string>> = {
-  new: 'new with draft',
+  new: 'caused by draft',
   gone: 'resolved by draft',
   same: 'unchanged',
 }
@@ -101,8 +101,8 @@ export function outcomeText(totals: AuditTotals, isTrial: boolean): string {
     const [added = 0, gone = 0] = [byChange.new, byChange.gone]
     if (added + gone === 0) return 'The draft has no effect on existing objects.'
     const parts = [
-      added > 0 ? `${numbers.format(added)} new${refusedText(totals)}` : '',
-      gone > 0 ? `${numbers.format(gone)} resolved` : '',
+      added > 0 ? `${counted(added, 'new result')}${refusedText(totals)}` : '',
+      gone > 0 ? `${counted(gone, 'result')} resolved` : '',
     ]
     return `With the draft: ${parts.filter(part => part !== '').join(', ')}.`
   }
@@ -118,7 +118,7 @@ export function leftOutTexts(totals: AuditTotals, otherGroups: number): readonly
   const { ungrouped } = totals
   return [
     ...(otherGroups > 0
-      ? [`${counted(otherGroups, 'smaller group')} not shown. Save the results to see them.`]
+      ? [`${counted(otherGroups, 'smaller result group')} not shown. Save the results to get the full list.`]
       : []),
     ...(ungrouped > 0
       ? [`${counted(ungrouped, 'more result')} could not be grouped because there are too many groups.`]

@@ -19,16 +19,16 @@ export function Engines({ context, engines, isReading, unread }: EnginesProps) {
     return (
       <EmptyState
         meaning="unknown"
-        title="Cannot detect engines"
-        detail="Engines are detected from webhooks and policies, and some of those could not be loaded."
+        title="Cannot detect policy engines"
+        detail="Some webhooks or policies could not be loaded. Policy engine detection needs them."
         causes={unread}
       />
     )
   if (engines.length === 0)
     return (
       <EmptyState
-        title={isReading ? 'Detecting engines…' : 'No engines detected'}
-        detail={isReading ? undefined : 'No webhook or policy has the name or labels of a known product.'}
+        title={isReading ? 'Detecting policy engines…' : 'No policy engines detected'}
+        detail={isReading ? undefined : 'No webhook or policy has the name or labels of a known policy engine or add-on.'}
       />
     )
   return (

@@ -62,7 +62,7 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
         error={error}
       />
       <Tabs
-        label="Findings, health, engines"
+        label="Findings sections"
         items={[
           { id: 'findings', title: 'Findings', badge: <Count count={value.findings.length} /> },
           {
@@ -117,7 +117,7 @@ function FindingsPart({ context, view, chosen }: PartProps) {
       ) : (
         <SplitPane
           direction="columns"
-          label="Resize details"
+          label="Resize details pane"
           share={58}
           first={
             <FindingList
@@ -205,7 +205,7 @@ function NoFindings({ context, view }: { readonly context: ContextId; readonly v
       <EmptyState
         meaning="unknown"
         title="No findings, but the check is incomplete"
-        detail="Some resources could not be loaded, so their problems cannot be detected."
+        detail="Some resources could not be loaded and were not checked."
         causes={unreadInWords(view)}
       />
     )

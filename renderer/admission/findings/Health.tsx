@@ -32,7 +32,7 @@ export function Health({ context, view }: HealthProps) {
         <EmptyState
           meaning="unknown"
           title="Could not load webhooks and policies"
-          detail="They may still exist in this cluster."
+          detail="The cluster may still have webhooks and policies."
           causes={unreadInWords(view)}
         />
       )
@@ -92,13 +92,10 @@ function CertificatesLine({ context, view }: HealthProps) {
     <div className={styles.introLine}>
       <span className={styles.intro}>
         {!isKnown && (
-          <>
-            <MeaningMark meaning="unknown" /> Serving certificates are not checked. They are stored in
-            Secrets, which are read only on request.{' '}
-          </>
+          <><MeaningMark meaning="unknown" /> Serving certificates are not checked. They are stored in Secrets, which Gatehouse does not load automatically.{' '}</>
         )}
         {mayAsk &&
-          'Check TLS performs a TLS handshake with one Pod of each Service over a port forward, and sends no request.'}
+          '“Check TLS” opens a port forward to one Pod of each Service and performs a TLS handshake. No HTTP request is sent.'}
       </span>
       <ReadSecrets context={context} view={view} />
       <AskServers context={context} view={view} />

@@ -26,8 +26,8 @@ export const severityWords: Readonly<Record<FindingSeverity, string>> = {
 
 /** What a severity says, for those who see it first. */
 export const severityMeanings: Readonly<Record<FindingSeverity, string>> = {
-  high: 'Blocking requests or skipping checks now',
-  medium: 'Could block requests or skip checks',
+  high: 'Currently blocks requests or skips admission checks',
+  medium: 'Could block requests or skip admission checks',
   low: 'Minor risk or confusing configuration',
   info: 'For information only',
 }
@@ -93,7 +93,7 @@ export function countsOf(findings: readonly Finding[]): Readonly<Record<FindingS
 /** What is still under way or was left out, in a few words; empty when all is told. */
 export function progressInWords({ depth, loading, trials }: FindingsView): string {
   if (depth === 'configuration') return 'Checking configuration…'
-  if (loading > 0) return `Loading ${loading} more…`
+  if (loading > 0) return `Loading ${loading} more ${loading === 1 ? 'resource' : 'resources'}…`
   return trials.done < trials.wanted
     ? `Testing expressions on existing objects: ${trials.done} of ${trials.wanted}`
     : ''

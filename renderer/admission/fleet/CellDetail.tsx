@@ -79,12 +79,12 @@ function Sides({ reference, other, nameOf }: SidesProps) {
         rows={rows}
         beforeLabel={nameOf(reference.context)}
         afterLabel={nameOf(other.context)}
-        sameDetail="The objects are identical except for server-managed fields. Binding differences are shown in the table."
+        sameDetail="The objects are identical except for server-set fields. Binding differences are shown in the table."
       />
     )
   if (other === undefined)
     return (
-      <EmptyState title="Nothing to compare with" detail="Open another context to compare this object." />
+      <EmptyState title="No other context to compare with" detail="Open another context to compare this object." />
     )
   if (other.ref === null) return <EmptyState {...missing(other, nameOf(other.context))} />
   const failed = [before, after].find(state => state?.status.phase === 'failed')
@@ -107,8 +107,8 @@ function missing({ state }: FleetCell, name: string): { readonly title: string; 
   return state === 'reading'
     ? { title: `Loading ${name}…`, detail: '' }
     : {
-        title: `Unknown in ${name}`,
-        detail: 'This kind could not be listed. The object may still exist.',
+        title: `Could not check ${name}`,
+        detail: 'Could not list objects of this kind. The object may still exist.',
       }
 }
 

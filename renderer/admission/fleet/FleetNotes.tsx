@@ -56,7 +56,7 @@ export function NoRows({ members, failures, nameOf }: FleetNotesProps) {
       <EmptyState
         meaning="unknown"
         title="Could not load policies and webhooks"
-        detail="They may still exist and be enforced."
+        detail="Policies and webhooks may still be active in these clusters."
         causes={lacks}
       />
     )

@@ -47,7 +47,7 @@ export function FleetView({ context }: { readonly context: ContextId }) {
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>
           {closed > 0
-            ? `${counted(closed, 'context')} not open and not compared`
+            ? `Not compared: ${counted(closed, 'closed context')}`
             : `${counted(members.length, 'context')}`}
         </span>
         {closed > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
@@ -55,7 +55,7 @@ export function FleetView({ context }: { readonly context: ContextId }) {
       <FleetNotes {...notes} />
       {members.length === 1 && (
         <Banner meaning="unknown">
-          {`Only ${visibleText(nameOf(context))} is open. Open another context to compare them.`}
+          {`Only ${visibleText(nameOf(context))} is open. Open another context to compare policies and webhooks.`}
         </Banner>
       )}
       {shown.length === 0 ? (
@@ -66,7 +66,7 @@ export function FleetView({ context }: { readonly context: ContextId }) {
       ) : (
         <SplitPane
           direction="rows"
-          label="Resize comparison"
+          label="Resize comparison pane"
           share={45}
           first={
             <FleetGrid rows={shown} members={members} nameOf={nameOf} chosen={chosen} onChoose={setChosen} />

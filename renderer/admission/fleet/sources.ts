@@ -32,7 +32,7 @@ export function lackInWords(member: FleetMember): string | null {
   const what = unreadable.every(({ error }) => isNotInDump(error))
     ? `the snapshot does not include all ${kinds} objects.`
     : `could not list ${kinds} objects.`
-  return `${what} They are shown as unknown.`
+  return `${what} The missing objects are shown as unknown.`
 }
 
 /** Since when a context’s column is not current, in milliseconds since the epoch; null where it is. */

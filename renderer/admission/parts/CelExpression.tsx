@@ -48,7 +48,7 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
 
 function placeOf({ line, column, kinds }: TypeComplaint): string {
   const place = line === 0 ? '' : ` · line ${line}, column ${column}`
-  return `${kinds.length === 0 ? '' : ` · on ${kinds.join(', ')}`}${place}`
+  return `${kinds.length === 0 ? '' : ` · for ${kinds.join(', ')}`}${place}`
 }
 
 interface MarkedToken {

@@ -10,7 +10,7 @@ export interface RuleMatrixProps {
 
 /** Resources against operations, with what a pattern stands for written under it. */
 export function RuleMatrix({ label, rows, excludes = false }: RuleMatrixProps) {
-  if (rows.length === 0) return <p className={styles.none}>No rules, so no request matches.</p>
+  if (rows.length === 0) return <p className={styles.none}>No rules are defined, so no requests match.</p>
   return (
     <table className={styles.matrix} aria-label={label}>
       <thead>

@@ -90,7 +90,7 @@ export function WholeState({ sources, plural, meaning, actions }: WholeStateProp
         detail={
           unreadable.every(source => isNotInDump(source.error))
             ? `The snapshot includes no ${plural}. The cluster may still have some.`
-            : 'They may still exist and be enforced.'
+            : `The cluster may still have active ${plural}.`
         }
         causes={[...new Set(unreadable.map(source => source.error?.message ?? ''))]}
       />
@@ -100,7 +100,7 @@ export function WholeState({ sources, plural, meaning, actions }: WholeStateProp
     return (
       <EmptyState
         title={`This cluster does not support ${plural}`}
-        detail={`The API server does not serve ${needed.map(source => source.kind).join(', ')}. They require a newer Kubernetes version.`}
+        detail={`The API server does not serve ${needed.map(source => source.kind).join(', ')}. A newer Kubernetes version is required.`}
       />
     )
   }

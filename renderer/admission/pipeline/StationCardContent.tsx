@@ -57,7 +57,7 @@ export const StationCardContent = memo(function StationCardContent({
         )}
         {card.rounds > 1 && <Chip>{counted(card.rounds, 'round')}</Chip>}
         {card.main.step.matchedAs !== undefined && (
-          <Chip title="Matched through an equivalent API version">as {card.main.step.matchedAs}</Chip>
+          <Chip title="Matched through an equivalent API version">matched as {card.main.step.matchedAs}</Chip>
         )}
         {card.isActing &&
           health?.chips.map(({ meaning, label, title }) => (
@@ -78,7 +78,7 @@ function settingsOf(step: TraceStep): readonly string[] {
   if (failurePolicy !== undefined && failurePolicy !== '') facts.push(failurePolicy)
   if (timeoutSeconds !== undefined) facts.push(`${timeoutSeconds} s`)
   if (actions !== undefined && actions.length > 0) facts.push(actions.join(', '))
-  if (param !== undefined && param !== '') facts.push(`param ${visibleText(param)}`)
+  if (param !== undefined && param !== '') facts.push(`parameter ${visibleText(param)}`)
   return facts
 }
 

@@ -56,7 +56,7 @@ export function outcomeInWords(step: TraceStep): string {
     case 'mutated':
       return step.phase === 'schema' ? 'applies defaults' : 'mutates'
     case 'error':
-      return 'fails, ignored'
+      return 'error ignored'
     case 'unknown':
       return 'unknown'
     default:

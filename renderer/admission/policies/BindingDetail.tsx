@@ -114,7 +114,7 @@ function parameterFacts(
   { binding, params, policy }: BindingEntry,
 ): readonly Definition[] {
   // Only the policy says whether it takes a parameter.
-  const state = policy === null ? 'unknown without the policy' : stateOf(params)
+  const state = policy === null ? 'unknown (policy not available)' : stateOf(params)
   const facts: Definition[] = [{ term: 'State', description: state }]
   const { paramRef } = binding
   if (paramRef !== null) {
@@ -123,8 +123,8 @@ function parameterFacts(
       description:
         paramRef.selector === null ? <code>{paramRef.name}</code> : objectsInWords(paramRef.selector),
     })
-    facts.push({ term: 'Namespace', description: <code>{paramRef.namespace || 'same as the request'}</code> })
-    facts.push({ term: 'If not found', description: paramRef.notFoundAction || 'not set' })
+    facts.push({ term: 'Namespace', description: <code>{paramRef.namespace || 'same as the request namespace'}</code> })
+    facts.push({ term: 'If parameter not found', description: paramRef.notFoundAction || 'not set' })
   }
   if (params.type === 'resolved' && params.found.length > 0) {
     facts.push({
@@ -160,7 +160,7 @@ function stateOf(params: ParamResolution): ReactNode {
     case 'invalid':
       return <Chip meaning="bad">invalid reference</Chip>
     case 'loading':
-      return 'reading…'
+      return 'loading…'
     case 'unreadable':
       return <Chip meaning="unknown">{isNotInDump(params.error) ? 'not in snapshot' : 'unknown'}</Chip>
     case 'resolved': {

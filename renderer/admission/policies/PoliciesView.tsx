@@ -86,7 +86,7 @@ function PolicyBody({
       ) : (
         <SplitPane
           direction="rows"
-          label="Resize details"
+          label="Resize details pane"
           share={38}
           first={<PolicyColumns graph={graph} selected={selected} onSelect={setChosen} onOpen={open} />}
           second={<Detail context={context} graph={graph} inventory={inventory} selected={selected} />}

@@ -134,7 +134,7 @@ function chipOf(typeChecking: TypeChecking): ReactNode {
     case 'checked':
       return <Chip meaning="good">type-checked</Chip>
     case 'warnings':
-      return <Chip meaning="warning">{counted(typeChecking.warnings.length, 'type warning')}</Chip>
+      return <Chip meaning="warning">{counted(typeChecking.warnings.length, 'type-check warning')}</Chip>
     case 'stale':
       return <Chip meaning="unknown">type check outdated</Chip>
     case 'notChecked':
@@ -148,7 +148,7 @@ function explained(typeChecking: TypeChecking): string {
     case 'warnings':
       return typeChecking.gaps
     case 'stale':
-      return `Results for generation ${typeChecking.observed} are hidden because the policy is at generation ${typeChecking.generation}.`
+      return `Type-check results are hidden because they are for generation ${typeChecking.observed}. The policy is now at generation ${typeChecking.generation}.`
     case 'notChecked':
       return typeChecking.reason
   }

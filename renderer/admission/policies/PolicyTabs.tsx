@@ -70,7 +70,7 @@ function PolicyAudit({ context, entry }: PartProps) {
         <p className={styles.none}>
           {isBound
             ? 'Find existing objects that violate this policy. Nothing is changed in the cluster.'
-            : 'This policy has no binding, so it has no effect. Open it in Violations to test it as a draft that is bound everywhere.'}
+            : 'This policy has no binding, so it has no effect. Open it in Violations to test it with a temporary cluster-wide binding.'}
         </p>
       )}
     </div>

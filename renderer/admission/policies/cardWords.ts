@@ -28,7 +28,7 @@ export function typeVerdict({ policy }: PolicyEntry): CardVerdict | null {
         title: typeChecking.gaps,
       }
     case 'warnings':
-      return { meaning: 'warning', label: counted(typeChecking.warnings.length, 'type warning') }
+      return { meaning: 'warning', label: counted(typeChecking.warnings.length, 'type-check warning') }
     case 'stale':
       return { meaning: 'unknown', label: 'type check outdated' }
     case 'notChecked':

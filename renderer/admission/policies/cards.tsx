@@ -27,8 +27,8 @@ export function PolicyCardContent({ entry }: { readonly entry: PolicyEntry }) {
       <div className={styles.chips}>
         <Chip>{policy.failurePolicy.value}</Chip>
         <Chip>{partsOf(entry)}</Chip>
-        {policy.paramKind !== null && <Chip>param {policy.paramKind.kind}</Chip>}
-        {policy.reinvocationPolicy?.value === 'IfNeeded' && <Chip>reinvoke if needed</Chip>}
+        {policy.paramKind !== null && <Chip>paramKind: {policy.paramKind.kind}</Chip>}
+        {policy.reinvocationPolicy?.value === 'IfNeeded' && <Chip>reinvocation: IfNeeded</Chip>}
         <VerdictChip verdict={typeVerdict(entry)} />
         {isUnbound(entry) && <Chip meaning="warning">not bound</Chip>}
         <ProblemChips problems={problems} most={2} />

@@ -86,7 +86,7 @@ function Answer({ answer, schema }: Pick<ResultsProps, 'schema'> & { readonly an
 }
 
 /** What is left where the cluster does not show the object. */
-const writeItself = '. To use your own object, set Object to YAML.'
+const writeItself = '. To enter the object manually, select YAML in the Object menu.'
 
 interface ExpressionProps extends Pick<ResultsProps, 'schema'> {
   readonly expression: EvaluatedExpression
@@ -106,7 +106,7 @@ function Expression({ expression, schema }: ExpressionProps) {
       </header>
       <ResultText expression={expression} schema={schema} />
       {isCompiled && explanation !== source && (
-        <CelExpression label={`${title} with its values`} expression={explanation} />
+        <CelExpression label={`${title} with evaluated values`} expression={explanation} />
       )}
       {issues.map(({ message, line, column, offset }) => (
         <p key={`${offset} ${message}`} className={styles.problem}>
@@ -125,7 +125,7 @@ function Expression({ expression, schema }: ExpressionProps) {
             max={100}
             high={80}
             value={costShare(cost)}
-            aria-label={`Cost of ${title}`}
+            aria-label={`CEL cost of ${title}`}
           />
           <span>{costText(cost)}</span>
         </div>

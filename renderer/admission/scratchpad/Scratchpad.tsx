@@ -94,13 +94,13 @@ export function Scratchpad(props: ScratchpadProps) {
       </QuestionBar>
       <SplitPane
         direction="columns"
-        label="Resize values"
+        label="Resize results pane"
         share={46}
         first={
           question.object.type === 'text' ? (
             <SplitPane
               direction="rows"
-              label="Resize object"
+              label="Resize object YAML pane"
               share={50}
               first={field}
               second={<WrittenObject question={question} onQuestion={onQuestion} answer={answer} />}
@@ -151,7 +151,7 @@ function WrittenObject({
           text={question.object.type === 'text' ? question.object.text : ''}
           onChange={text => onQuestion({ object: { type: 'text', text } })}
           problem={isWrong ? { line: answer.line ?? 1, message: answer.error.message } : null}
-          placeholder={'Paste the object to evaluate against as YAML,\nor set Object to existing.'}
+          placeholder={'Paste the YAML of a test object,\nor select “existing” in the Object menu.'}
         />
       </Suspense>
     </section>
@@ -178,7 +178,7 @@ function lackOf(asked: Asked, question: AdmissionQuestion): string {
     return question.isTextAway ? 'The object’s YAML is not saved in this link. Paste it again.' : ''
   switch (asked.what) {
     case 'kind':
-      return 'No kind selected. Using an empty Pod, so only the kind and namespace are known.'
+      return 'No kind selected. An empty Pod is used, so only its kind and namespace are known.'
     case 'name':
       return 'No object selected, so only the kind and namespace are known. Enter a name or paste YAML.'
     case 'text':

@@ -9,7 +9,7 @@ export function costShare(cost: number): number {
 }
 
 export function costText(cost: number): string {
-  return `cost ${numbers.format(cost)} of ${numbers.format(mostCost)}`
+  return `CEL cost ${numbers.format(cost)} (limit ${numbers.format(mostCost)})`
 }
 
 const lists: Readonly<Record<string, string>> = {

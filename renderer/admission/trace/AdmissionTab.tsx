@@ -93,9 +93,9 @@ export function AdmissionTab({ context, objectRef, kind }: AdmissionTabProps) {
 function noteOf(operation: Operation): string {
   switch (operation) {
     case 'CREATE':
-      return 'Simulates creating this object, without its server-managed fields.'
+      return 'Simulates creating this object, without its server-set fields.'
     case 'UPDATE':
-      return 'Evaluates the unchanged object against current policies.'
+      return 'Simulates an update that does not change the object, using the current policies.'
     case 'DELETE':
       return 'Simulates the request. Nothing is deleted.'
     default:

@@ -19,7 +19,7 @@ export function DryRunConsent({ context, question, kind, onAgree, onClose }: Dry
   const me = useSession(context)?.userName ?? ''
   return (
     <Dialog
-      title="Run a dry run in a read-only context?"
+      title="Send a dry-run request to a read-only context?"
       isOpen
       onClose={onClose}
       actions={

@@ -130,7 +130,7 @@ function titleFor(shown: Shown, trace: Trace | null, selected: number | null, is
   if (shown === 'step') return `Changes by ${titleAt(trace.steps, selected)}`
   const ending = trace.verdict === 'denied' ? endingStep(trace.steps) : null
   if (trace.objects.every(object => object === null)) return 'Object'
-  if (ending !== null) return `Known changes before the denial by ${titleOf(ending)}`
+  if (ending !== null) return `Known changes before ${titleOf(ending)} denies the request`
   return trace.verdict === 'allowed' ? 'Changes before the object is stored' : 'Known changes to the object'
 }
 
@@ -181,7 +181,7 @@ function Changes({ trace, selected, isStep, elsewhere, isDelete }: ChangesProps)
 function unchanged(steps: readonly TraceStep[], selected: number | null): string {
   const step = selected === null ? undefined : steps[selected]
   return step !== undefined && mayChange(step)
-    ? 'The response is unknown, so this step could change any field.'
+    ? 'The result of this step is unknown. It could change any field.'
     : 'This step does not change the object.'
 }
 

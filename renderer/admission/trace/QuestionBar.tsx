@@ -35,7 +35,7 @@ const operations = [
     id: 'PATCH',
     label: 'patch or apply',
     detail:
-      'PATCH that produces this object, authorized as patch. Admission sees an UPDATE, or a CREATE if the object does not exist.',
+      'PATCH that results in this object, authorized as patch. Admission receives it as UPDATE, or as CREATE if the object does not exist.',
   },
   { id: 'DELETE', label: 'delete', detail: 'DELETE of one object, authorized as delete' },
   { id: 'CONNECT', label: 'connect', detail: 'exec, attach, port-forward or proxy' },
@@ -83,7 +83,7 @@ export function QuestionBar(props: QuestionBarProps) {
         <UserChoice context={context} user={question.user} onChange={user => onChange({ user })} />
         {hasWebhooks && (
           <Select
-            label="Assume webhooks"
+            label="Assumed webhook response"
             options={assumptions}
             value={question.assumeWebhooks}
             onChange={id =>
@@ -197,7 +197,7 @@ function NamespaceChoice({ context, question, asked, onChange }: NamespaceChoice
       noneText="choose"
       onChange={namespace => onChange({ namespace })}
       allowsOthers
-      note={incomplete.length > 0 ? 'Cannot list namespaces. Type a name to use it.' : undefined}
+      note={incomplete.length > 0 ? 'Cannot list namespaces. Enter a namespace name to select it.' : undefined}
     />
   )
 }

@@ -94,7 +94,7 @@ function RequestBody({ context, question, request, sent, hasObject }: RequestBod
     <div className={styles.body}>
       <SplitPane
         direction="rows"
-        label="Resize steps"
+        label="Resize steps pane"
         share={shareOf(hasObject)}
         first={
           trace === null ? (

@@ -43,7 +43,7 @@ export function StepDetail({ context, compared: { step, predicted, differs }, ta
           <MeaningMark meaning="warning" />
           <span>
             {predicted === null
-              ? 'This was not predicted.'
+              ? 'The trace did not predict this result.'
               : `Predicted: ${outcomeInWords(predicted)}. ${visibleText(predicted.reason)}`}
           </span>
         </p>
@@ -129,7 +129,7 @@ function factsOf(step: TraceStep): readonly Definition[] {
   if (step.webhook !== undefined) add('Configuration', step.name)
   add('User', step.access?.user)
   add('Source', sourceInWords(step) ?? undefined)
-  add('Deciding field', step.field)
+  add('Decided by field', step.field)
   add('Binding', step.binding)
   add('Parameter', step.param)
   add('Actions', step.actions?.join(', '))

@@ -77,7 +77,7 @@ export function TraceResult(props: TraceResultProps) {
   return (
     <SplitPane
       direction="columns"
-      label="Resize object"
+      label="Resize object pane"
       share={54}
       first={
         trace === null ? null : (

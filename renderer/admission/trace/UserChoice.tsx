@@ -62,7 +62,7 @@ function UserDialog({ me, user, onChoose, onClose }: UserDialogProps) {
   const submit = () => onChoose(named === '' ? null : { username: named, groups: groupsOf(groups) })
   return (
     <Dialog
-      title="Request user"
+      title="Trace as user"
       isOpen
       onClose={onClose}
       actions={
@@ -82,7 +82,7 @@ function UserDialog({ me, user, onChoose, onClose }: UserDialogProps) {
         value={username}
         onChange={setUsername}
         onSubmit={submit}
-        description="Leave empty for the current user. The prediction reads RBAC rules and does not impersonate the user."
+        description="Leave empty for the current user. The trace evaluates RBAC rules and does not impersonate the user."
         isMono
         autoFocus
       />

@@ -30,7 +30,7 @@ export function VerdictActions({ context, request, canCheck }: VerdictActionsPro
     <span className={styles.place}>
       <span className={`${styles.verdicts} ${state.isOutdated ? styles.outdated : ''}`} role="status">
         {isReading && traced !== null && <Chip>loading…</Chip>}
-        {missing > 0 && <Chip>{`loading ${missing} more`}</Chip>}
+        {missing > 0 && <Chip>{`loading ${missing} more ${missing === 1 ? 'resource' : 'resources'}`}</Chip>}
         {verdict !== null && !isDecided && (
           <span className={`${styles.predicted} ${answer === null ? '' : styles.answered}`}>
             <Chip meaning={verdict.meaning}>{verdict.text}</Chip>

@@ -56,8 +56,8 @@ export function asPredicted(
   verdict: Trace['verdict'] | undefined,
 ): string {
   if (differences.length > 0) return ''
-  if (verdict === (allowed ? 'allowed' : 'denied')) return 'This matches the prediction.'
-  return 'The result could not be predicted, but all predicted steps match.'
+  if (verdict === (allowed ? 'allowed' : 'denied')) return 'The dry run result matches the prediction.'
+  return 'The trace could not predict the final result. The steps that it predicted match the dry run.'
 }
 
 /** The step that ended the request, rather than one that only may; null where none did. */
@@ -93,7 +93,7 @@ function unknownInWords({ verdict, steps }: Trace): string {
   const refusal = openRefusal({ verdict, steps })
   if (refusal !== null) {
     const values = refusal.values === null ? '' : ` (${refusal.values})`
-    return `${shortName(titleOf(refusal.step))} denies${values} unless ${unlessInWords(refusal, shortName)}`
+    return `denied by ${shortName(titleOf(refusal.step))}${values} unless ${unlessInWords(refusal, shortName)}`
   }
   const open = steps.filter(
     step => step.isNotReached !== true && ['called', 'unknown'].includes(step.outcome),
@@ -103,7 +103,7 @@ function unknownInWords({ verdict, steps }: Trace): string {
     return `depends on ${counted(webhooks.size, 'webhook')}`
   const may = endingStep(steps)
   if (open.length === 0 && may !== null) return `may be denied by ${titleOf(may)}`
-  return open.length === 0 ? 'cannot be predicted' : `depends on ${counted(open.length, 'unknown step')}`
+  return open.length === 0 ? 'cannot be predicted' : `depends on ${counted(open.length, 'step')} with an unknown result`
 }
 
 /** What would have to happen for the request not to be refused. */

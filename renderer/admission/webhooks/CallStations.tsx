@@ -123,7 +123,7 @@ const stateWords = {
   exists: 'exists',
   missing: 'does not exist',
   unreadable: 'unknown',
-  loading: 'reading…',
+  loading: 'loading…',
 } as const
 function wordsOf(state: keyof typeof stateWords, error: AppErrorBody | null): string {
   return state === 'unreadable' && isNotInDump(error) ? 'not in snapshot' : stateWords[state]

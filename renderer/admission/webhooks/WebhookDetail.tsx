@@ -40,10 +40,7 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
       </div>
       <div className={`${styles.part} ${entry.problems.length > 0 ? styles.urgent : ''}`}>
         <ProblemList problems={entry.problems} />
-        <p>
-          Calls to this webhook are not checked here. See <a href={addressOf.findings(context)}>Findings</a>{' '}
-          for failed and slow calls.
-        </p>
+        <p>This page does not check webhook calls. See <a href={addressOf.findings(context)}>Findings</a> for failed and slow calls.</p>
       </div>
     </div>
   )
@@ -86,7 +83,7 @@ function factsOf(context: ContextId, entry: WebhookEntry): readonly Definition[]
   }
   facts.push(
     { term: 'Side effects', description: <SettingValue setting={webhook.sideEffects} /> },
-    { term: 'Review versions', description: webhook.reviewVersions.value.join(', ') || 'not set' },
+    { term: 'AdmissionReview versions', description: webhook.reviewVersions.value.join(', ') || 'not set' },
     {
       term: 'Trace',
       description: <RequestLinks context={context} rules={webhook.rules} />,

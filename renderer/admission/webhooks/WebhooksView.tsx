@@ -80,7 +80,7 @@ function WebhookBody({
       ) : (
         <SplitPane
           direction="rows"
-          label="Resize details"
+          label="Resize details pane"
           share={46}
           first={
             <WebhookTable

@@ -145,5 +145,5 @@ export function waitingInWords(shown: readonly WebhookEntry[], filter: WebhookFi
   const seconds = secondsOf(mutating.map(entry => entry.webhook))
   const where = filter.namespace === '' ? '' : ` in ${filter.namespace}`
   const request = `${filter.operation.toLowerCase()} ${filter.resource}${where}`
-  return `${request}: webhook timeouts total ${seconds} s (limit ${requestLimitSeconds} s)`
+  return `${request}: mutating webhook timeouts add up to ${seconds} s (request timeout: ${requestLimitSeconds} s)`
 }

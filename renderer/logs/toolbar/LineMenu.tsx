@@ -22,7 +22,7 @@ export function LineMenu({ point, columns, tags, actions, onClose }: LineMenuPro
     'entry' in point
       ? lineEntries(point.entry, point.column, columns, tags, actions)
       : columnEntries(point.column, columns, actions)
-  const label = 'entry' in point ? 'Line menu' : `Menu for column ${point.column}`
+  const label = 'entry' in point ? 'Log line actions' : `Menu for column ${point.column}`
   return <PointMenu label={label} at={point.at} entries={entries} onClose={onClose} />
 }
 
@@ -43,7 +43,7 @@ function lineEntries(
     ...common,
     ...meant.flatMap(key => fieldEntries(entry, key, actions)),
     ...sourceEntries(entry, tags, actions),
-    { id: 'around', label: 'Show in context', run: actions.clearFilter },
+    { id: 'around', label: 'Show surrounding lines', run: actions.clearFilter },
   ]
 }
 

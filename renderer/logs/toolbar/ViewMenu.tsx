@@ -105,10 +105,10 @@ function Columns({ chosen, keys, onChange }: ColumnsProps) {
         ))}
       </div>
       <TextField
-        label="Add key"
+        label="Add JSON key as column"
         isLabelHidden
         isMono
-        placeholder="Type a key and press Enter"
+        placeholder="Enter a JSON key name"
         value={other}
         onChange={setOther}
         onSubmit={add}

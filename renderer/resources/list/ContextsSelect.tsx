@@ -121,9 +121,7 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
         onTake={entry => takeAll([...merged, entry.id])}
       />
       <div className={styles.foot}>
-        <Button isDisabled={open.every(stands)} onPress={() => takeAll([...new Set([...merged, ...open])])}>
-          Select all open
-        </Button>
+        <Button isDisabled={open.every(stands)} onPress={() => takeAll([...new Set([...merged, ...open])])}>Select open contexts</Button>
         <Button isDisabled={merged.length === 0} onPress={() => takeAll([])}>
           Only this context
         </Button>
@@ -185,14 +183,12 @@ function ClosedContexts({ entries, isSearch, first, onTake }: ClosedProps) {
           <Name entry={entry} apart={twins.get(entry.id)} />
           <Button
             {...(index === 0 ? { ref: first } : {})}
-            label={`Open and add ${fullName(entry.name, twins.get(entry.id))}`}
+            label={`Open ${fullName(entry.name, twins.get(entry.id))} and add it to this list`}
             onPress={() => {
               open(entry)
               onTake(entry)
             }}
-          >
-            Open and add
-          </Button>
+          >Open context</Button>
         </div>
       ))}
       {rest > 0 && (

@@ -117,7 +117,7 @@ export function ListPlace({
       <EmptyState
         meaning={notice.meaning}
         title={notice.title}
-        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a namespace, type its name in Namespaces above.' : ''}`}
+        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu above.' : ''}`}
         causes={notice.causes}
         actions={<NoticeActions notice={notice} change={change} />}
       />

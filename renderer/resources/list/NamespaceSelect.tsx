@@ -35,7 +35,7 @@ export function NamespaceSelect({ contexts, selected, onChange }: NamespaceSelec
 
 function incompleteText(contexts: number, incomplete: readonly string[]): string {
   const whose = contexts === 1 ? 'this cluster' : incomplete.join(', ')
-  return `No permission to list namespaces in ${whose}. Showing those from the kubeconfig and settings. Type a name to add another.`
+  return `No permission to list namespaces in ${whose}. Showing namespaces from the kubeconfig and settings. Enter a name to add another namespace.`
 }
 
 function remember(context: ContextId, namespaces: readonly string[]): void {

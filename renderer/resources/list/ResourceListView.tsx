@@ -118,7 +118,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
       )}
       <SplitPane
         direction="columns"
-        label="Details pane width"
+        label="Resize details pane"
         share={26}
         first={
           <ListRows {...place} kind={kind} onOpen={open} onCursor={setFocus} onKey={onKey} onMenu={setMenu} />

@@ -148,5 +148,5 @@ function Context({ words, query, change }: ContextProps) {
 function passingText(passing: readonly ContextWords[]): string {
   const [first] = passing
   if (passing.length === 1 && first !== undefined) return `${visibleText(first.name)} ${first.state}`
-  return `${passing.length} loading`
+  return `${passing.length} contexts loading`
 }

@@ -65,7 +65,7 @@ export function emptyReason(
   }
   return {
     title: isDump ? `The snapshot contains no ${plural}` : `No ${plural}`,
-    detail: isDump ? 'The saved list is empty.' : 'New objects appear here automatically.',
+    detail: isDump ? 'The list in the snapshot is empty.' : 'New objects appear here automatically.',
     isPassing: false,
     canClear: false,
   }

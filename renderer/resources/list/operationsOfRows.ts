@@ -47,7 +47,7 @@ export function deleteRows(operations: readonly OperationAction[]): void {
   if (deletion !== undefined) deletion.run()
   else
     announce(
-      'Cannot delete these rows together. They must be in one context, and you must have scrolled through all of them.',
+      'Cannot delete these rows together. Select rows from one context only, and scroll through the selection to load all rows.',
     )
 }
 

@@ -47,7 +47,7 @@ export function EventFilters({ events, filter, onFilter }: EventFiltersProps) {
         />
       </div>
       <p className={styles.quiet} role="status">
-        {`${events.matching.toLocaleString()} of ${events.total.toLocaleString()} rows from ${events.events.toLocaleString()} events`}
+        {`Showing ${events.matching.toLocaleString()} of ${events.total.toLocaleString()} rows (grouped from ${events.events.toLocaleString()} events)`}
       </p>
     </div>
   )

@@ -72,7 +72,7 @@ function Page({ context, events, filter, onFilter }: PageProps) {
       <EventNotes events={events} />
       <SplitPane
         direction={isRoomy ? 'columns' : 'rows'}
-        label="Details pane size"
+        label="Resize details pane"
         share={isRoomy ? 26 : 30}
         first={<EventTable context={context} events={events} onActive={setActive} />}
         second={detail}
@@ -95,7 +95,7 @@ function EventNotes({ events: { source, groups, matching, omitted } }: Pick<Page
       {omitted > 0 && (
         <p className={styles.note}>
           <Chip meaning="warning">incomplete</Chip>
-          {`${omitted.toLocaleString()} events were dropped because the limit was reached.`}
+          {`${omitted.toLocaleString()} events are not shown because Gatehouse reached its event limit.`}
         </p>
       )}
     </div>

@@ -105,14 +105,14 @@ function readField(text: string): Field {
 function unsureFields(name: string): readonly (readonly [string, string])[] {
   const gated = Object.entries(table.gated[name] ?? {}).map(([field, gate]): [string, string] => [
     field,
-    `The default for ${field} (${name}) assumes that feature gate ${gate} has its Kubernetes ${table.version} default.`,
+    `The default value of ${field} (${name}) assumes that feature gate ${gate} uses its default setting in Kubernetes ${table.version}.`,
   ])
   const clocked = (table.clocked[name] ?? '')
     .split(' ')
     .filter(field => field !== '')
     .map((field): [string, string] => [
       field,
-      `The API server sets ${field} (${name}) to the request time. It is omitted here.`,
+      `The API server sets ${field} (${name}) to the time of the request. The trace does not show this field.`,
     ])
   return [...gated, ...clocked]
 }

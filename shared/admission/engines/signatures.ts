@@ -41,7 +41,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'gatekeeper',
     name: 'Gatekeeper',
-    purpose: 'Validates objects with constraints and changes them with mutators.',
+    purpose: 'Validates and mutates objects using constraints and mutators.',
     labels: { 'gatekeeper.sh/system': /^yes$/, ...partOf(/^gatekeeper$/) },
     object: /^gatekeeper-/,
     webhook: /\.gatekeeper\.sh$/,
@@ -170,7 +170,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'prometheus-operator',
     name: 'Prometheus Operator',
-    purpose: 'Validates rules and alerting configurations.',
+    purpose: 'Validates PrometheusRule and AlertmanagerConfig objects.',
     labels: partOf(/^(kube-prometheus-stack|prometheus-operator).*/),
     object: /prometheus-operator-admission|kube-prometheus-.*-admission/,
     webhook: /prometheusrule.*\.monitoring\.coreos\.com$|^alertmanagerconfigs.*\.monitoring\.coreos\.com$/,

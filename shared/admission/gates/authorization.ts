@@ -27,12 +27,12 @@ function streamText(request: TraceRequest, world: World): string {
   const { answer } = decide(questionOf(request, other, request.name), world)
   const right =
     answer === undefined
-      ? `The user’s ${other} permission is unknown.`
-      : `The user ${answer.decision === 'allow' ? 'has' : 'does not have'} ${other} permission.`
+      ? `Cannot determine whether the user has the "${other}" permission.`
+      : `The user ${answer.decision === 'allow' ? 'has' : 'does not have'} the "${other}" permission.`
   if (other === 'get')
-    return `The stream is opened with POST, as in kubectl before 1.31. Clients that use GET need the get verb. ${right}`
-  const verbs = world.minor >= firstOfBothVerbs ? 'the get verb and, since 1.35, also create' : 'the get verb'
-  return `The stream is opened with GET, as in kubectl 1.31 and later, which requires ${verbs}. Clients that use POST (kubectl’s fallback) need only create. ${right}`
+    return `The trace assumes that the client connects with HTTP POST, like kubectl before 1.31. Clients that connect with HTTP GET need the "get" permission. ${right}`
+  const verbs = world.minor >= firstOfBothVerbs ? 'both the "get" and "create" permissions (Kubernetes 1.35 and later)' : 'the "get" permission'
+  return `The trace assumes that the client connects with HTTP GET, like kubectl 1.31 and later. This requires ${verbs}. Clients that connect with HTTP POST, as kubectl does when GET fails, need only "create". ${right}`
 }
 
 /** The questions that the server asks its authorizer of a request, in their order. */
@@ -121,7 +121,7 @@ function decide(question: AuthorizationQuestion, world: World): Decided {
   }
   const isNode = username.startsWith('system:node:') && groups.includes('system:nodes')
   if (isNode && local.answer?.decision === 'noOpinion') {
-    const why = 'No RBAC role allows it, and the Node authorizer’s decision cannot be predicted.'
+    const why = 'No RBAC role allows this action, and the Node authorizer’s decision cannot be predicted.'
     return { answer: undefined, isLocal: true, gaps: [], why }
   }
   return { ...local, isLocal: true }
@@ -149,7 +149,7 @@ function stepOf(question: AuthorizationQuestion, decided: Decided): TraceStep {
     }
   if (answer.decision === 'allow')
     return { ...base, outcome: 'passed', reason: `${user} can ${action}. ${allowedReason(answer, isLocal)}` }
-  const why = isLocal ? 'No role bound to the user allows it.' : 'Denied by an access review.'
+  const why = isLocal ? 'No role bound to the user allows this action.' : 'Denied by an access review.'
   const status = forbiddenAccess(question, answer)
   return { ...base, outcome: 'denied', reason: `${user} cannot ${action}. ${why}`, status }
 }

@@ -41,7 +41,7 @@ export const escalation: Gate = {
     if (operation === 'UPDATE' && onlyOwnersChange(object, objectOf(request.oldObject)))
       return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'The result depends on the permissions granted')
+      return dependsOnContent(plugin, object, 'The result depends on the permissions that the role or binding grants')
     return isRole ? writeRole(request, object, world) : writeBinding(request, object, world)
   },
 }
@@ -66,7 +66,7 @@ function writeRole(request: TraceRequest, object: JsonObject, world: World): Gat
   })
   const answer = answerOf(world, asked)
   if (answer?.decision === 'allow')
-    return passed(plugin, object, `${asked.subject.username} has the escalate verb for this role.`)
+    return passed(plugin, object, `${asked.subject.username} has the "escalate" permission for this role.`)
   const held = heldRules(world, request.user, request.namespace, groupResource(request.resource))
   const refused = confirm(
     request,
@@ -100,7 +100,7 @@ function writeBinding(request: TraceRequest, object: JsonObject, world: World): 
   const answer = answerOf(world, asked)
   const name = stringOf(reference.name)
   if (answer?.decision === 'allow')
-    return passed(plugin, object, `${request.user.username} has the bind verb for ${name}.`, { name })
+    return passed(plugin, object, `${request.user.username} has the "bind" permission for role ${name}.`, { name })
   const given = referencedRules(world, reference, request.namespace, groupResource(request.resource))
   if (given.state === 'unknown') return notKnown(plugin, object, given, { name })
   if (given.state === 'absent') {

@@ -12,12 +12,12 @@ const onByDefault: readonly OtherPlugin[] = [
   {
     plugin: 'CertificateApproval',
     on: ['certificates.k8s.io/certificatesigningrequests/approval'],
-    does: 'checks permission to approve for the signer',
+    does: 'checks the "approve" permission on the signer',
   },
   {
     plugin: 'CertificateSigning',
     on: ['certificates.k8s.io/certificatesigningrequests/status'],
-    does: 'checks permission to sign for the signer',
+    does: 'checks the "sign" permission on the signer',
   },
   {
     plugin: 'CertificateSubjectRestriction',
@@ -27,7 +27,7 @@ const onByDefault: readonly OtherPlugin[] = [
   {
     plugin: 'ClusterTrustBundleAttest',
     on: ['certificates.k8s.io/clustertrustbundles'],
-    does: 'checks permission to attest for the signer',
+    does: 'checks the "attest" permission on the signer',
   },
   {
     plugin: 'PodTopologyLabels',

@@ -29,7 +29,7 @@ export function matchBinding(binding: Binding, request: TraceRequest, world: Wor
 }
 
 function everything({ resource, kind }: TraceRequest): Match {
-  const reason = 'Matches everything that the policy matches.'
+  const reason = 'The binding matches every request that the policy matches.'
   return { type: 'matched', resource, kind, isEquivalent: false, dependsOnContent: false, field: '', reason }
 }
 

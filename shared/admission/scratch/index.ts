@@ -208,7 +208,7 @@ function paramsOf(
   return {
     object: first.param.object,
     assumptions: [
-      `\`params\` is ${named}, from binding ${first.binding.name}${invocations.length > 1 ? ` (${invocations.length - 1} more not used)` : ''}.`,
+      `\`params\` is ${named}, from binding ${first.binding.name}${invocations.length > 1 ? ` (the first of ${invocations.length} matching binding and parameter pairs)` : ''}.`,
     ],
   }
 }

@@ -155,7 +155,7 @@ class Pass {
     if (left !== null && !sameJson(run.object, left)) run.change(left)
     if ([...this.#views.values()].some(view => view !== last && view.isChanged))
       run.assume(
-        'Mutating policies match different API versions of this kind. The API server keeps only the changes made in the last version used.',
+        'Mutating policies match different API versions of this kind. The API server keeps only the mutations made in the API version that was evaluated last.',
       )
     if (!last.isChanged) return
     this.#passes.policies.requireAll()

@@ -41,7 +41,7 @@ export function traceRequest(request: TraceRequest, world: World, options: Trace
   storeObject(run)
   for (const assumption of assumedPlugins(request)) run.assume(assumption)
   run.assume(
-    'The API server is assumed to have the configuration shown here. Policy changes take about a second to apply, and webhook changes less.',
+    'The API server is assumed to have loaded the latest admission configuration. Policy changes take effect after about a second, and webhook changes sooner.',
   )
   return run.finish()
 }
@@ -62,7 +62,7 @@ function refusesConnection(run: Run): boolean {
     reason,
     status,
   })
-  run.end(status, 'the dry run')
+  run.end(status, 'the dry-run check')
   return true
 }
 

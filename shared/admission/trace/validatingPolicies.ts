@@ -58,7 +58,7 @@ function end(denials: readonly Denial[], run: Run): void {
   const messages = new Set(denials.map(each => each.status.message))
   if (messages.size > 1)
     run.assume(
-      'Several policies deny the request. The first by name is shown, but the API server may report any of them.',
+      'Several policies deny the request. The trace shows the first in alphabetical order, but the API server may report any of them.',
     )
   const certain = denials.find(each => each.isCertain)
   const shown = certain ?? first
@@ -196,7 +196,7 @@ function judged(
   const [refusal] = refusals
   if (refusal !== undefined) {
     const outcome = binding.validationActions.includes('Warn') ? 'warned' : 'audited'
-    const reason = `${sentenceOf(refusal.message)} The binding’s actions (${binding.validationActions.join(', ')}) allow the request.`
+    const reason = `${sentenceOf(refusal.message)} The request is still allowed because the binding’s validationActions (${binding.validationActions.join(', ')}) do not include Deny.`
     return { step: stepOf({ outcome, reason, field: refusal.field }), denials: [] }
   }
   const [error] = ignored

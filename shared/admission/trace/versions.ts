@@ -24,7 +24,7 @@ export function kindOf({ resource, kind }: TraceRequest, world: World): KindKnow
   }
   const custom = readDefinition(definition, kind.version, { minor: world.minor })
   if (custom !== null) return { type: 'custom', custom, definition: name }
-  const why = `CRD ${name} has no usable version ${kind.version}`
+  const why = `version ${kind.version} is missing or invalid in CRD ${name}`
   return { type: 'unknown', why, isAggregated: false }
 }
 

@@ -35,7 +35,7 @@ export function unknownResponse(
   isCertain: boolean,
   why: string,
 ): { readonly reason: string; readonly matchReason: string } {
-  const matchReason = isCertain ? match.reason : `${match.reason} An earlier mutation could change this.`
+  const matchReason = isCertain ? match.reason : `${match.reason} An earlier mutation could change whether the webhook matches.`
   return { reason: `${matchReason} ${why}`, matchReason }
 }
 
@@ -127,7 +127,7 @@ function rejection(
 const requestSeconds = 34
 
 const late = branch(
-  'this and earlier webhooks use their full timeouts',
+  'this webhook and the earlier webhooks all run until their timeouts',
   `After ${requestSeconds} seconds, the request fails with 504 regardless of failurePolicy: Timeout: request did not complete within requested timeout - context deadline exceeded`,
 )
 

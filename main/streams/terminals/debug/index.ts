@@ -152,6 +152,6 @@ async function remove(
 }
 
 function noPlan(): AppError {
-  const message = 'This preview has expired or was already used. Preview again.'
+  const message = 'This preview has expired or was already used. Run the preview again.'
   return new AppError({ kind: 'gone', reason: 'NoPlan', message })
 }

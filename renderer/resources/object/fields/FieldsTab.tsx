@@ -17,7 +17,7 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
     return (
       <EmptyState
         title="No field managers"
-        detail="This object has no metadata.managedFields. They may have been cleared, or the API server may not track them."
+        detail="This object has no metadata.managedFields. The field may have been cleared, or the API server may not track field managers."
       />
     )
   return (
@@ -50,9 +50,7 @@ function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
   if (shared.length === 0) return null
   return (
     <Section title="Shared fields" aside={shared.length}>
-      <p className={styles.hint}>
-        A manager that changes one of these fields gets a conflict, or takes ownership of the field.
-      </p>
+      <p className={styles.hint}>These fields have several field managers. A manager that changes one gets a conflict or takes ownership of it.</p>
       <table className={styles.table}>
         <caption className="visually-hidden">Fields with several managers</caption>
         <thead>

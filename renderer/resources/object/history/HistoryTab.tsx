@@ -37,7 +37,7 @@ export function HistoryTab({ state }: { readonly state: ObjectState }) {
   return (
     <SplitPane
       direction="columns"
-      label="Diff width"
+      label="Resize diff pane"
       share={72}
       first={list}
       second={pair === null ? <OneRevision /> : <Comparison {...pair} newest={revisions[0]?.id} />}
@@ -97,9 +97,7 @@ function Comparison({ before, after, newest }: ComparisonProps) {
           <Button
             isPressed={withoutServerFields}
             onPress={() => setWithoutServerFields(!withoutServerFields)}
-          >
-            Hide status and server fields
-          </Button>
+          >Hide status and server-set fields</Button>
         )}
         <Button isPressed={withoutDefaults} onPress={() => setWithoutDefaults(!withoutDefaults)}>
           Hide defaults

@@ -54,7 +54,7 @@ export function RevisionList({ revisions, before, after, onChoose }: RevisionLis
         Select the version to compare <strong>from</strong> on the left, and the version to compare{' '}
         <strong>to</strong> on the right.
       </p>
-      {group('Changes since opened', 'seen')}
+      {group('Changes since you opened this object', 'seen')}
       {group('Rollout revisions', 'kept')}
     </div>
   )
@@ -67,7 +67,7 @@ function PingPong({ revisions }: Pick<RevisionListProps, 'revisions'>) {
   return (
     <Banner meaning="warning">
       {visibleText(
-        `Repeatedly changed and reverted${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}.`,
+        `This object was repeatedly changed and reverted${managers.length > 0 ? ` by ${managers.sort().join(', ')}` : ''}.`,
       )}
     </Banner>
   )

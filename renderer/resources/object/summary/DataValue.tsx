@@ -68,7 +68,7 @@ function Base64Value({
   if (bytes === null)
     return (
       <Value name={name} text={base64}>
-        <Chip meaning="warning">not base64</Chip>
+        <Chip meaning="warning">invalid base64</Chip>
         {children}
       </Value>
     )

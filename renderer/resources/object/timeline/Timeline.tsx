@@ -47,7 +47,7 @@ export function Timeline({ entries }: { readonly entries: readonly Entry[] }) {
           <AxisLine axis={axis} />
         </div>
       )}
-      {hidden > 0 && <p className={styles.hint}>{`${hidden} more reasons are in the list below.`}</p>}
+      {hidden > 0 && <p className={styles.hint}>{`${hidden} more event reasons are shown only in the list below.`}</p>}
     </section>
   )
 }

@@ -1,3 +1,4 @@
+import { counted } from '../../../../shared/words/index.ts'
 import type { EventRecord, Meaning, Revision } from '../../../../shared/ipc/index.ts'
 import type { KubeObject } from '../../../../shared/kube/index.ts'
 import { at, listAt, numberAt, textAt } from '../../../../shared/kube/index.ts'
@@ -157,7 +158,7 @@ function startedEntry(name: string, status: unknown, restarts: number): readonly
       to: null,
       meaning: isReady ? 'good' : 'warning',
       title: `${name} started`,
-      detail: `${isReady ? 'Running and ready' : 'Running, not ready'}${restarts > 0 ? `, after ${restarts} restarts` : ''}.`,
+      detail: `${isReady ? 'Running and ready' : 'Running, not ready'}${restarts > 0 ? `, after ${counted(restarts, 'restart')}` : ''}.`,
     },
   ]
 }

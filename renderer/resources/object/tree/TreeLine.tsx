@@ -59,9 +59,7 @@ export function TreeLine({ id, line, top, height, isActive, onChoose, onToggle }
       <NodeName line={line} />
       {node.state !== '' && <Chip meaning={node.meaning ?? undefined}>{node.state}</Chip>}
       {hidden !== null && (
-        <span className={styles.hidden}>
-          <MeaningMark meaning={hidden} /> in children
-        </span>
+        <span className={styles.hidden}><MeaningMark meaning={hidden} /> in child objects</span>
       )}
     </div>
   )

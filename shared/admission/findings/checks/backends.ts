@@ -56,7 +56,7 @@ function conversion(scene: Scene, object: KubeObject): readonly Draft[] {
     client,
     {
       reviewVersions: { value: stringsOf(webhook.conversionReviewVersions), given: true },
-      consequence: `${name} objects stored in a different version cannot be read or written (${versions.join(', ')}).`,
+      consequence: `${name} objects cannot be read or written when they need conversion between API versions (${versions.join(', ')}).`,
     },
     object,
   )

@@ -92,9 +92,9 @@ function checks(owner: Owner, { field, compiled }: PlacedExpression): readonly D
   }
   if (!inLoop && count * checkCost <= expressionLimit) return []
   const evidence = inLoop
-    ? ['The expression calls the authorizer in a loop. A third call exceeds the cost limit.']
+    ? ['The expression calls the authorizer in a loop. Three or more calls exceed the CEL cost limit.']
     : [
-        `The expression calls the authorizer ${count} times, which costs up to ${(count * checkCost).toLocaleString('en')} of the 1,000,000 limit.`,
+        `The expression calls the authorizer ${count} times, for a CEL cost of up to ${(count * checkCost).toLocaleString('en')}. The limit is 1,000,000.`,
       ]
   return [{ id: 'cost-near-limit', objects: [owner.at(field)], evidence }]
 }

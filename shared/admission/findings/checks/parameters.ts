@@ -63,7 +63,7 @@ function deadlock(
       id: 'parameter-deadlock',
       objects: [objectOfPolicy(policy, 'spec.matchConstraints.resourceRules'), objectOfBinding(entry)],
       evidence: [
-        `Policy ${policy.policy.name} matches CREATE of ${resource.resource}, and binding ${entry.binding.name} uses ${what} as its parameter with parameterNotFoundAction Deny.`,
+        `Policy ${policy.policy.name} matches CREATE requests for ${resource.resource}. Its binding ${entry.binding.name} uses ${what} as the parameter and sets parameterNotFoundAction to Deny.`,
       ],
     },
   ]
@@ -84,7 +84,7 @@ function newNamespaces(
       id: 'parameter-locks-new-namespaces',
       objects: [object, objectOfPolicy(policy)],
       evidence: [
-        `Every namespace needs a ${lookup.resource.kind}: ${what}. Applies to: ${entry.reach?.where ?? ''}.`,
+        `Every matching namespace must contain a parameter of kind ${lookup.resource.kind} (${what}). The binding applies to: ${entry.reach?.where ?? ''}.`,
       ],
       change: { of, operations: [setting(of, ['spec', 'paramRef', 'parameterNotFoundAction'], 'Allow')] },
     },

@@ -96,7 +96,7 @@ function exempt(
       rule.resources.every(resource => (never.get(group) ?? []).includes(resource.split('/')[0] ?? '')),
     ),
   )
-  const what = `${who} lists ${[...new Set(named)].join(', ')}, which the API server never sends to it.`
+  const what = `${who} has rules for ${[...new Set(named)].join(', ')}, but the API server exempts these resources from such rules.`
   const evidence = isAll ? [what, 'The rules list no other resources, so they never match.'] : [what]
   return [{ id: 'rules-exempt', severity: isAll ? 'high' : 'medium', objects: [object], evidence }]
 }
@@ -144,7 +144,7 @@ function connects(list: readonly Rule[], selectsAll: boolean, object: FindingObj
 function reachesNothing(entry: WebhookEntry): readonly Draft[] {
   const { reach } = entry
   if (reach.namespaces === null || reach.namespaces.length > 0 || reach.clusterScopedKinds) return []
-  const evidence = [`No existing namespace matches: ${reach.where}.`]
+  const evidence = [`No existing namespace matches the namespaceSelector (${reach.where}).`]
   return [{ id: 'reaches-nothing', objects: [objectOfWebhook(entry, 'namespaceSelector')], evidence }]
 }
 
@@ -156,7 +156,7 @@ function excluded(entry: PolicyEntry): readonly Draft[] {
     {
       id: 'rules-excluded',
       objects: [object],
-      evidence: [`The policy matches ${entry.matches}, but excludes all of them.`],
+      evidence: [`resourceRules matches ${entry.matches}, but excludeResourceRules excludes all of them.`],
     },
   ]
 }

@@ -16,7 +16,7 @@ export function tried(scene: Scene): readonly Draft[] {
         severity: trial.failed === trial.tried && refuses(scene, trial.expression) ? 'high' : 'medium',
         objects: [trial.expression, object],
         evidence: [
-          `The expression failed on ${trial.failed} of ${counted(trial.tried, 'object')}, evaluated as unchanged ${trial.operation} requests.`,
+          `The expression failed on ${trial.failed} of ${counted(trial.tried, 'object')}. Each object was evaluated as is, in a simulated ${trial.operation} request.`,
           `${named(object)}: ${message}`,
         ],
       })
@@ -26,7 +26,7 @@ export function tried(scene: Scene): readonly Draft[] {
         id: 'cost-near-limit',
         objects: [trial.expression, trial.costliest],
         evidence: [
-          `On ${named(trial.costliest)}, the cost is ${trial.highestCost.toLocaleString('en')}; the limit is ${limit.toLocaleString('en')}.`,
+          `The CEL cost for ${named(trial.costliest)} is ${trial.highestCost.toLocaleString('en')}. The limit is ${limit.toLocaleString('en')}.`,
         ],
       })
     return found

@@ -74,7 +74,7 @@ function oddPath(entry: WebhookEntry, paths: ReadonlyMap<string, ReadonlySet<str
   if (service.path !== '' && service.path !== '/') return []
   const others = [...(paths.get(`${service.namespace}/${service.name}`) ?? [])]
   if (others.length === 0) return []
-  const seen = `No path is set, but other webhooks that use Service ${service.namespace}/${service.name} set ${others.slice(0, 4).join(', ')}.`
+  const seen = `This webhook has no clientConfig.service.path. Other webhooks that call Service ${service.namespace}/${service.name} use these paths: ${others.slice(0, 4).join(', ')}.`
   return [{ id: 'service-path-odd', severity: 'low', objects, evidence: [seen] }]
 }
 
@@ -125,7 +125,7 @@ function oldReviews(scene: Scene, entry: WebhookEntry): readonly Draft[] {
     {
       id: 'review-version-deprecated',
       objects: [objectOfWebhook(entry, 'admissionReviewVersions')],
-      evidence: [`${namedWebhook(entry)} accepts only ${value.join(', ')}.`],
+      evidence: [`${namedWebhook(entry)} accepts only these AdmissionReview versions: ${value.join(', ')}.`],
       change: { of, operations: [setting(of, path, ['v1', ...value])] },
     },
   ]

@@ -20,22 +20,22 @@ export const policyTexts = {
     severity: 'high',
     title: 'Parameter not found',
     means: 'The parameter object that the binding references does not exist.',
-    why: 'With parameterNotFoundAction Deny and failurePolicy Fail, every matching request is denied. With Allow, nothing is checked.',
+    why: 'With parameterNotFoundAction Deny and failurePolicy Fail, every matching request is denied. With parameterNotFoundAction Allow, requests are allowed unchecked.',
     fix: 'Create the parameter object, or correct `paramRef`.',
   },
   'parameter-kind-not-served': {
     severity: 'high',
     title: 'Parameter kind is not served',
     means: 'The API server does not serve the kind in the policy’s `paramKind`.',
-    why: 'The policy cannot be configured. With failurePolicy Fail, every matching request is denied. With Ignore, nothing is checked.',
+    why: 'The API server cannot evaluate the policy. With failurePolicy Fail, every matching request is denied. With Ignore, the policy is skipped.',
     fix: 'Install the CRD, or correct `apiVersion` and `kind` in `paramKind`.',
   },
   'parameter-invalid': {
     severity: 'high',
     title: 'Invalid parameter reference',
     means:
-      '`paramRef` does not fit the scope of the parameter kind, or does not set exactly one of `name` and `selector`.',
-    why: 'Every evaluation fails. With failurePolicy Fail, every matching request is denied. With Ignore, nothing is checked.',
+      '`paramRef` does not match the scope of the parameter kind (namespaced or cluster-scoped), or does not set exactly one of `name` and `selector`.',
+    why: 'Every evaluation of the policy fails. With failurePolicy Fail, every matching request is denied. With Ignore, the policy is skipped.',
     fix: 'Set either `name` or `selector`. Set `namespace` only for namespaced kinds.',
   },
   'parameter-ignored': {
@@ -49,14 +49,14 @@ export const policyTexts = {
     severity: 'medium',
     title: 'Binding has no parameter',
     means: 'The policy has a `paramKind`, but the binding has no `paramRef`, so `params` is null.',
-    why: 'Expressions that read `params` fail, and failurePolicy applies.',
+    why: 'Expressions that read `params` return an error, which is handled according to failurePolicy.',
     fix: 'Add a `paramRef`, or check `params != null` in the expressions.',
   },
   'parameter-action-unset': {
     severity: 'low',
     title: 'parameterNotFoundAction is not set',
     means: 'The binding does not specify what happens when the parameter is missing.',
-    why: 'Current API servers reject such a binding. Older versions default to Allow.',
+    why: 'Recent Kubernetes versions reject a binding without parameterNotFoundAction. Older versions default to Allow.',
     fix: 'Set `parameterNotFoundAction` to Deny or Allow.',
   },
   'parameter-deadlock': {
@@ -69,7 +69,7 @@ export const policyTexts = {
   },
   'parameter-locks-new-namespaces': {
     severity: 'medium',
-    title: 'New namespaces are blocked until they have a parameter',
+    title: 'Requests in new namespaces are denied until the parameter exists',
     means:
       'The parameter is looked up in each request’s namespace, with parameterNotFoundAction Deny and failurePolicy Fail.',
     why: 'In a namespace without the parameter, such as a new one, every matching request is denied.',
@@ -79,14 +79,14 @@ export const policyTexts = {
     severity: 'info',
     title: 'Only one binding uses a built-in parameter kind',
     means: 'The parameter is a built-in kind, and only one binding uses that kind.',
-    why: 'If that binding is deleted or replaced, the API server stops watching the kind until it restarts. New parameters are then not found, and deleted ones still apply.',
+    why: 'If that binding is deleted or replaced, the API server stops watching the parameter kind until the API server restarts. Policies then miss new parameter objects and keep using deleted ones.',
     fix: 'Keep a second policy and binding that use the kind, or use a custom resource for parameters.',
   },
   'expression-invalid': {
     severity: 'high',
     title: 'Expression does not compile',
     means: 'The API server would reject the CEL expression.',
-    why: 'If the expression is already stored, every evaluation fails and failurePolicy applies.',
+    why: 'If the expression is already stored in the cluster, every evaluation returns an error, which is handled according to failurePolicy.',
     fix: 'Correct the expression at the reported position.',
   },
   'expression-fails': {
@@ -108,7 +108,7 @@ export const policyTexts = {
     severity: 'high',
     title: 'namespaceObject is always null in match conditions',
     means: 'A match condition reads `namespaceObject`.',
-    why: 'The expression compiles, but the variable is always null here. The condition either fails on every request or is never true.',
+    why: 'The expression compiles, but `namespaceObject` is always null in match conditions. The condition either fails on every request or is never true.',
     fix: 'Use a namespaceSelector instead. In a policy, you can also move the check to a validation.',
   },
   'object-null-on-delete': {
@@ -123,14 +123,14 @@ export const policyTexts = {
     title: 'Policy has type-check warnings',
     means:
       'The API server checked the expressions against the schemas of the matched kinds and found a mismatch.',
-    why: 'Warnings do not block the policy, but the expression fails at run time on objects of that kind.',
+    why: 'The API server accepts a policy with type-check warnings, but the expression fails at run time on objects of the reported kind.',
     fix: 'Correct the field name, or limit the rules to kinds that have the field.',
   },
   'cost-near-limit': {
     severity: 'medium',
     title: 'Expression is close to the CEL cost limit',
-    means: 'The cost is more than half of the limit for one expression or for the whole policy.',
-    why: 'On a larger object, evaluation can exceed the limit and fail. Each `authorizer` check costs 350,000 of the 1,000,000 limit.',
+    means: 'The CEL cost is more than half of the per-expression or per-policy limit.',
+    why: 'On a larger object, evaluation can exceed the CEL cost limit and fail. The limit is 1,000,000, and each `authorizer` check costs 350,000.',
     fix: 'Move repeated parts into variables, put cheap conditions first, and limit loops and regular expressions.',
   },
   'cost-grows': {
@@ -182,7 +182,7 @@ export const policyTexts = {
     severity: 'info',
     title: 'Webhooks trigger each other’s reinvocation',
     means: 'Several mutating webhooks with reinvocationPolicy IfNeeded match the same requests.',
-    why: 'Each change causes the other webhooks to be called once more. There is no third round, so earlier webhooks do not see changes from the second round.',
+    why: 'When one webhook mutates the object, the others are called again. Each webhook is reinvoked at most once, so it does not see changes made after its second call.',
     fix: 'Use IfNeeded only for webhooks that depend on changes made by others.',
   },
   'duplicate-webhook-name': {
@@ -190,7 +190,7 @@ export const policyTexts = {
     title: 'Duplicate webhook name',
     means:
       'Webhooks of the same type (mutating or validating) have the same name in different configurations.',
-    why: 'Error messages, audit annotations and metrics can be hard to attribute to one of them. If one is a leftover copy, the webhook is called twice.',
+    why: 'Error messages, audit annotations and metrics may not show which of the webhooks was involved. If one configuration is a leftover copy, the webhook is called twice.',
     fix: 'Rename one webhook, or delete the leftover configuration.',
   },
   'deprecated-version': {
@@ -202,9 +202,9 @@ export const policyTexts = {
   },
   'declaration-refused': {
     severity: 'medium',
-    title: 'Current API servers would reject this object',
+    title: 'Object is invalid in recent Kubernetes versions',
     means: 'The object fails the API server’s validation.',
-    why: 'The object cannot be created or updated. A copy stored by an older API server remains in place.',
+    why: 'The API server rejects requests to create or update this object. If an older Kubernetes version already stored the object, it stays in the cluster.',
     fix: 'Correct the reported fields.',
   },
 } as const satisfies Record<string, CheckText>

@@ -8,7 +8,7 @@ export const reachTexts = {
     means:
       'The webhook matches Pods in its own namespace with failurePolicy Fail, and has no ready endpoints.',
     why: 'The webhook must be running before its own Pods can be created, so it cannot recover by itself.',
-    fix: 'Set failurePolicy to Ignore or delete the configuration until the webhook runs. Then exclude its namespace.',
+    fix: 'Temporarily set failurePolicy to Ignore, or delete the webhook configuration. When the webhook is running, exclude its namespace with namespaceSelector.',
   },
   'blocks-own-namespace': {
     severity: 'medium',
@@ -21,21 +21,21 @@ export const reachTexts = {
     severity: 'medium',
     title: 'Webhook could block kube-system Pods',
     means: 'The webhook matches Pods in kube-system with failurePolicy Fail.',
-    why: 'While the webhook is down, DNS and network Pods cannot be recreated. The webhook may need them to recover.',
+    why: 'While the webhook is down, DNS and CNI Pods cannot be recreated. The webhook may be unable to recover without those Pods.',
     fix: 'Exclude kube-system with namespaceSelector, or use failurePolicy Ignore for that namespace.',
   },
   'wildcard-blast-radius': {
     severity: 'medium',
     title: 'Webhook matches all resources',
     means: 'A rule matches all API groups and all resources with failurePolicy Fail.',
-    why: 'While the webhook is down, all matching writes fail, including node and controller Leases and the changes needed to repair it.',
+    why: 'While the webhook is down, all matching write requests fail. This includes Lease renewals by nodes and controllers, and the changes needed to repair the webhook.',
     fix: 'List only the resources that the webhook needs.',
   },
   'intercepts-reviews': {
     severity: 'medium',
-    title: 'Webhook intercepts token and access reviews',
-    means: 'The rules match token or access reviews, by name or wildcard, and failurePolicy is Fail.',
-    why: 'Cluster components use these reviews for authentication and authorization. While the webhook is down, they reject all users.',
+    title: 'Webhook intercepts TokenReviews or SubjectAccessReviews',
+    means: 'The rules match TokenReviews or access reviews such as SubjectAccessReview, by name or wildcard, and failurePolicy is Fail.',
+    why: 'Cluster components use TokenReviews and SubjectAccessReviews for authentication and authorization. While the webhook is down, these components reject all users.',
     fix: 'Remove the API groups authentication.k8s.io and authorization.k8s.io from the rules.',
   },
   'intercepts-leases': {
@@ -98,15 +98,15 @@ export const reachTexts = {
     severity: 'medium',
     title: 'Rules list resources that are exempt from admission',
     means:
-      'Webhooks never receive webhook configurations, policies or bindings. Policies never receive policies, bindings or access reviews. Mutating policies never receive DELETE requests.',
+      'Webhooks are never called for webhook configurations, admission policies or their bindings. Policies are never evaluated for admission policies, their bindings or access reviews. Mutating policies are never evaluated for DELETE requests.',
     why: 'The rule appears to protect these resources, but has no effect.',
-    fix: 'Remove the rule and protect these resources with RBAC. A policy can protect webhook configurations.',
+    fix: 'Remove the rule and protect these resources with RBAC. To protect webhook configurations, you can also use a ValidatingAdmissionPolicy.',
   },
   'rule-redundant': {
     severity: 'info',
     title: 'Redundant rule',
     means: 'Another rule in the same list matches everything that this rule matches.',
-    why: 'Removing or narrowing the rule has no effect, which can be confusing.',
+    why: 'Removing or narrowing this rule has no effect, because the other rule still matches the same requests.',
     fix: 'Remove the rule.',
   },
   'rules-excluded': {
@@ -125,7 +125,7 @@ export const reachTexts = {
   },
   'reaches-nothing': {
     severity: 'low',
-    title: 'No namespace matches',
+    title: 'Selector matches no namespace',
     means: 'No existing namespace has the labels that the selectors require.',
     why: 'The policy or webhook has no effect until a namespace has these labels. A label may be misspelled.',
     fix: 'Compare the selector with the namespace labels.',
@@ -139,39 +139,39 @@ export const reachTexts = {
   },
   'exact-misses-versions': {
     severity: 'medium',
-    title: 'Bypassed by other API versions',
+    title: 'Requests in other API versions bypass the rules',
     means:
       'matchPolicy is Exact, and the API server serves the kind in versions that the rule does not list.',
-    why: 'Requests in those versions are not validated or mutated.',
+    why: 'Requests that use the unlisted API versions are not validated or mutated.',
     fix: 'Use matchPolicy Equivalent, or list all versions.',
   },
   'equivalent-converts': {
     severity: 'info',
     title: 'Rules omit the preferred API version',
     means: 'The rules do not list the preferred version, so requests in that version are converted first.',
-    why: 'After conversion, fields can have different names or locations, or move into annotations. Patches are converted back in the same way.',
+    why: 'After conversion, fields can have different names or locations, or move into annotations. Mutated objects are then converted back to the requested version.',
     fix: 'List the preferred version if the webhook or the expressions support it.',
   },
   'object-selector-dodgeable': {
     severity: 'low',
-    title: 'Bypassed by changing a label',
+    title: 'Object labels can be changed to bypass the check',
     means:
       'The webhook or policy can deny requests, but its objectSelector uses labels that the object’s author controls.',
     why: 'Anyone who can write these objects can skip the check by changing their labels.',
-    fix: 'Exempt namespaces instead, exempt users with a match condition, or protect the label with a policy.',
+    fix: 'Use a namespaceSelector or a match condition on the user instead of objectSelector, or protect the label with a policy.',
   },
   'scale-not-covered': {
     severity: 'low',
-    title: 'Bypassed by scaling',
+    title: 'Rules do not cover the scale subresource',
     means: 'An expression reads `spec.replicas`, but the rules do not include the `scale` subresource.',
     why: '`kubectl scale` and autoscalers use the `scale` subresource, so their changes are not checked.',
-    fix: 'Also match `deployments/scale` and similar subresources. Their object is an autoscaling/v1 Scale.',
+    fix: 'Add `deployments/scale` and similar subresources to the rules. In these requests, `object` is an autoscaling/v1 Scale.',
   },
   'ephemeral-containers-not-covered': {
     severity: 'low',
-    title: 'Bypassed by ephemeral containers',
+    title: 'Rules do not cover ephemeral containers',
     means: 'An expression reads Pod containers, but the rules do not include `pods/ephemeralcontainers`.',
-    why: '`kubectl debug` uses that subresource to add containers to running Pods, so they are not checked.',
+    why: '`kubectl debug` adds containers to running Pods through `pods/ephemeralcontainers`, so those containers are not checked.',
     fix: 'Match UPDATE on `pods/ephemeralcontainers`, and also check `spec.ephemeralContainers`.',
   },
 } as const satisfies Record<string, CheckText>

@@ -120,7 +120,7 @@ function admit(
     ...(drawn
       ? {
           assumptions: [
-            `The token volume is shown as ${volumePrefix}${drawnLetters}. The API server generates the suffix.`,
+            `The API server generates a random suffix for the token volume name, shown here as ${volumePrefix}${drawnLetters}.`,
           ],
         }
       : {}),

@@ -47,9 +47,9 @@ export const defaultTolerationSeconds: Gate = {
     const tolerant = changed(object, 'spec', before => withField(before, 'tolerations', added))
     const seconds = `${defaultSeconds} s`
     return {
-      ...mutated(plugin, tolerant, `Adds tolerations for ${missing.join(' and ')} (${seconds}).`),
+      ...mutated(plugin, tolerant, `Adds tolerations for ${missing.join(' and ')} that last ${seconds} (tolerationSeconds).`),
       assumptions: [
-        `Default tolerations are assumed to last ${defaultSeconds} s. API server flags can change this.`,
+        `The default tolerationSeconds is assumed to be ${defaultSeconds}. API server flags can change this value.`,
       ],
     }
   },

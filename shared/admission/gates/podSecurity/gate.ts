@@ -61,7 +61,7 @@ function pods(request: TraceRequest, object: JsonObject, world: World): GateResu
         `The result of enforcing ${levelText(enforce)} depends on the Pod spec`,
       )
     if (request.operation === 'UPDATE' && !isSignificant(object, objectOf(request.oldObject)))
-      return passed(plugin, object, 'No images or containers change, so the Pod is not checked.', {
+      return passed(plugin, object, 'The update does not change images or containers, so PodSecurity does not check the Pod.', {
         name: request.namespace,
       })
     const metadata = objectOf(ownValue(object, 'metadata'))

@@ -59,7 +59,7 @@ function warnOfPods(object: JsonObject, world: World, name: string, enforce: Lev
   if (warnings.length === 0)
     return passed(plugin, object, `All Pods in the namespace comply with ${level}.`, { name, field })
   const first = `existing pods in namespace ${JSON.stringify(name)} violate the new PodSecurity enforce level ${JSON.stringify(level)}`
-  const reason = `Existing Pods in the namespace violate ${level}. They keep running.`
+  const reason = `Existing Pods in the namespace violate ${level}. These Pods are not evicted.`
   return {
     steps: [stepOf(plugin, 'warned', reason, { name, field })],
     object,

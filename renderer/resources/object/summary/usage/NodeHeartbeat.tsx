@@ -35,9 +35,7 @@ export function NodeHeartbeat() {
         )}
       </p>
       {!Number.isNaN(told) && (
-        <p className={objectStyles.hint}>
-          Status reported <Age since={told} /> ago.
-        </p>
+        <p className={objectStyles.hint}>Node status was last reported <Age since={told} /> ago.</p>
       )}
     </Section>
   )

@@ -87,7 +87,7 @@ function roomText(node: NodeUsage, unit: 'cpu' | 'memory', name: string): string
   const { capacity, allocatable } = node
   const [has, room] = [capacity[unit], allocatable[unit]]
   if (has === null || room === null) return name
-  return `${name}: ${amountText(unit, room)} allocatable of ${amountText(unit, has)}`
+  return `${name}: ${amountText(unit, room)} allocatable, ${amountText(unit, has)} capacity`
 }
 
 function linesOf(node: NodeUsage, unit: 'cpu' | 'memory'): readonly BarLine[] {

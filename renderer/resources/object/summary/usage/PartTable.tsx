@@ -17,7 +17,7 @@ export function PartTable({ parts, total, subject }: PartTableProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a group that may scroll sideways, no set of fields
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
-    <div className={objectStyles.tablePlace} role="group" aria-label="By container" tabIndex={0}>
+    <div className={objectStyles.tablePlace} role="group" aria-label="Usage by container" tabIndex={0}>
       <table className={`${objectStyles.table} ${styles.parts}`}>
         <caption className="visually-hidden">CPU and memory by container</caption>
         <thead>

@@ -52,10 +52,7 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
       return null
     case 'none':
       return (
-        <p className={objectStyles.hint}>
-          Gatehouse keeps up to one hour of metrics while you view them. Longer ranges need Prometheus, which
-          was not found.
-        </p>
+        <p className={objectStyles.hint}>Gatehouse collects up to one hour of metrics while you view them. Longer time ranges require Prometheus, which was not found.</p>
       )
     case 'unreadable':
       return (
@@ -84,7 +81,7 @@ function FoundBar({ prometheus: { services, agreed, isProtected } }: { readonly 
   if (used === undefined) return <Offer services={services} onAgree={change} />
   return (
     <p className={`${objectStyles.hint} ${styles.source}`}>
-      <span>{`Longer ranges come from ${nameOf(used)}, through the API server.`}</span>
+      <span>{`Metrics for longer time ranges come from ${nameOf(used)} through the API server proxy.`}</span>
       <Button look="quiet" onPress={() => void change(null)}>
         Disconnect Prometheus
       </Button>
