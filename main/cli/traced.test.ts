@@ -136,7 +136,7 @@ it('prints the authorization reason unchanged in text and JSON', () => {
 
 it.each([
   ['as predicted', 'denied', [], 'The dry run matches the prediction.'],
-  ['where it was open', 'unknown', [], 'the dry run matches all predicted steps'],
+  ['where it was open', 'unknown', [], 'the dry run agrees with every step that was predicted'],
   ['otherwise', 'denied', ['other words'], 'Differences from the prediction\n    other words'],
 ] as const)('a dry run that went %s says so', (_how, predicted, differences, said) => {
   const one = traced([step({})])

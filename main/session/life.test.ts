@@ -225,7 +225,7 @@ test('a certificate of the server that has expired is told with its date', async
   const tls = { authority: data(authority.pair.cert), serverName: '', insecure: false }
   const state = await stateWhen(open(contextTo(urlOf(server, 'https'), { tls })))
   expect(state.reason?.message).toBe(
-    `The certificate of ${urlOf(server, 'https')} has expired. It was valid until 2 January 2020 at 00:00 UTC.`,
+    `The certificate of ${urlOf(server, 'https')} has expired. The expiration date was 2 January 2020 at 00:00 UTC.`,
   )
   await expect.poll(() => server.openSockets).toBe(0)
 })

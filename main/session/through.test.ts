@@ -36,7 +36,7 @@ describe('nothing else passes, though it says that it reads from Prometheus:', (
     { method: 'DELETE', path: `${service}/api/v1/query` },
     { path: `${service}/api/v1/query`, body: 'query=up' },
   ])('%o', request => {
-    expect(() => refuseWrites(sent(request))).toThrow(/only reads/)
+    expect(() => refuseWrites(sent(request))).toThrow(/only read requests/)
   })
 })
 
@@ -45,7 +45,7 @@ it('only the service that the user agreed to is asked, and none in a protected c
   expect(() => refuseThrough(request, false, agreed)).not.toThrow()
   expect(() => refuseThrough(request, true, agreed)).toThrow(/is read-only/)
   for (const other of [undefined, '', 'monitoring/https:prometheus:9090', 'a/http:prometheus:9090'])
-    expect(() => refuseThrough(request, false, other)).toThrow(/have not allowed queries/)
+    expect(() => refuseThrough(request, false, other)).toThrow(/require your confirmation/)
 })
 
 it('a sign-in that the service wants is not taken for one of the server', () => {

@@ -46,7 +46,7 @@ it.each([
 ])('dry runs leave, and not without the word: %o', request => {
   expect(() => refuseWrites(sent({ ...request, query: all }))).not.toThrow()
   for (const query of [undefined, {}, { dryRun: '' }, { dryRun: true }, { dryrun: 'All' }, { dryRun: 'all' }])
-    expect(() => refuseWrites(sent({ ...request, query }))).toThrow(/only reads/)
+    expect(() => refuseWrites(sent({ ...request, query }))).toThrow(/only read requests/)
 })
 
 describe('nothing else leaves, whatever its query says:', () => {
@@ -129,7 +129,7 @@ describe('nothing else leaves, whatever its query says:', () => {
   }
   for (const [what, requests] of Object.entries(refused))
     it.each(requests)(`${what}: %o`, request => {
-      expect(() => refuseWrites(sent({ query: all, ...request }))).toThrow(/only reads/)
+      expect(() => refuseWrites(sent({ query: all, ...request }))).toThrow(/only read requests/)
     })
 })
 
@@ -141,7 +141,7 @@ it.each([
   '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews/',
   '/apis/authorization.k8s.io/v1/namespaces/a%2Fb/localsubjectaccessreviews',
 ])('what only ends like a review is none: %s', path => {
-  expect(() => refuseWrites(sent({ method: 'POST', path }))).toThrow(/only reads/)
+  expect(() => refuseWrites(sent({ method: 'POST', path }))).toThrow(/only read requests/)
 })
 
 it('why a token is not asked for is said', () => {
@@ -188,7 +188,7 @@ describe('a write that the user agreed to', () => {
     const agreed = sent({ ...request, consent: consentTo(request, 'p') })
     expect(() => refuseWrites(agreed, true)).toThrow(/is read-only/)
     expect(() => refuseWrites(agreed, false)).not.toThrow()
-    expect(() => refuseWrites(sent(request), false)).toThrow(/only reads/)
+    expect(() => refuseWrites(sent(request), false)).toThrow(/only read requests/)
   })
 
   it.each([
@@ -205,14 +205,14 @@ describe('a write that the user agreed to', () => {
     { consent: Object.freeze({ purpose: 'p' }) },
   ])('is no other than that, to the byte: %o', change => {
     const consent = consentTo(allowed[0], 'p')
-    expect(() => refuseWrites(sent({ ...allowed[0], consent, ...change }), false)).toThrow(/only reads/)
+    expect(() => refuseWrites(sent({ ...allowed[0], consent, ...change }), false)).toThrow(/only read requests/)
   })
 
   it('leaves once: sent again for renewed credentials, but not asked for a second time', () => {
     const consent = consentTo(allowed[0], 'p')
     const first = sent({ ...allowed[0], consent })
     for (let time = 0; time < 2; time++) expect(() => refuseWrites(first, false)).not.toThrow()
-    expect(() => refuseWrites(sent({ ...allowed[0], consent }), false)).toThrow(/only reads/)
+    expect(() => refuseWrites(sent({ ...allowed[0], consent }), false)).toThrow(/only read requests/)
   })
 
   it.each([
@@ -237,7 +237,7 @@ describe('a write that the user agreed to', () => {
   ] as const)('stays here where it is no write of a resource, whatever was agreed to: %o', request => {
     const asked = request as unknown as ApiRequest
     expect(() => refuseWrites(sent({ ...asked, consent: consentTo(asked, 'p') }), false)).toThrow(
-      /only reads/,
+      /only read requests/,
     )
   })
 })

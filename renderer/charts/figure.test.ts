@@ -48,7 +48,7 @@ describe('a figure', () => {
     expect(drawnFigure('cpu', { used: null, requests: null, limits: null })).toMatchObject({
       text: '',
       share: null,
-      words: 'no metrics, request and limit unknown or not set',
+      words: 'no metrics, resource request and limit are not set or unknown',
     })
   })
 })

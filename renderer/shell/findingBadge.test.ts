@@ -4,7 +4,7 @@ import { worstOf } from './findingBadge.ts'
 it.each([
   [[], null],
   [['info'], null],
-  [['low', 'info', 'low'], '2 low'],
+  [['low', 'info', 'low'], '2 low-severity findings'],
   [['medium', 'low'], '1 medium-severity finding'],
   [['low', 'high', 'medium', 'high'], '2 high-severity findings'],
 ] as const)('of findings %j the badge tells %s', (severities, text) => {

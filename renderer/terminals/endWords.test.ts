@@ -49,7 +49,7 @@ it('a terminal that protection ended is not called lost, and cannot be connected
     message: 'The context is now read-only.',
   } as const
   const ended = { ...terminal, phase: 'lost', canReopen: true, reason } as const
-  expect(endWords(ended)?.title).toBe('Closed by Gatehouse.')
+  expect(endWords(ended)?.title).toBe('Gatehouse closed the terminal.')
   expect(canConnectAgain(ended)).toBe(false)
   expect(canConnectAgain({ ...ended, reason: { kind: 'unreachable', message: 'x' } })).toBe(true)
 })

@@ -217,7 +217,7 @@ it('names a dropped field that another manager keeps', async () => {
   await kubectl('apply --server-side', configMap(ref, { a: '1', b: '2' }))
   await kubectl('apply --server-side --field-manager=operator', configMap(ref, { b: '2' }))
   expect((await app.plan(configMap(ref, { a: '1' }))).steps[0]?.warnings).toEqual([
-    'data.b is not in the manifest but stays, because it is also managed by operator.',
+    'data.b is not in the manifest, but will not be removed because it is also managed by operator.',
   ])
 })
 
@@ -248,7 +248,7 @@ it('honors an explicit field manager', async () => {
   expect(await dataOf(serverSide)).toEqual({ a: '1', b: '2' })
   await kubectl('apply', configMap(clientSide, { a: '1' }))
   const { stderr } = await gatehouse('apply --yes --field-manager ci', configMap(clientSide, { a: '1' }))
-  expect(stderr).toContain('removes the last-applied annotation')
+  expect(stderr).toContain('removes the last-applied-configuration annotation')
 })
 
 it('applies with the patch permission alone', async () => {

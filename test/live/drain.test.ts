@@ -147,7 +147,7 @@ it('what will not move is said before, with the reason, and not waited for', asy
     /danger: 2 Pods cannot be evicted\. PodDisruptionBudget all \(minAvailable: 2\) .* all 2 Pods to be healthy/,
     /danger: 1 Pod cannot be evicted\. .*multiple PodDisruptionBudgets: twice and twice-too/,
     /danger: 1 Pod will not be evicted\. Pods without a controller/,
-    /danger: 1 Pod will not be evicted\. Data in emptyDir volumes/,
+    /danger: 1 Pod will not be evicted\. Pods with emptyDir volumes/,
     /info: 1 Pod will not be evicted\. DaemonSet Pods/,
     /info: PodDisruptionBudget web \(minAvailable: 2\) allows evicting 1 of 3 Pods at a time/,
     /node-1 will be cordoned first/,
@@ -281,7 +281,7 @@ it('a pod that came after the review is named, and one that does not end says wh
   await test.cluster.apply(held('second'))
   const { steps } = await (await test.send(plan)).over()
   expect(steps.map(({ error }) => error?.message)).toEqual([
-    expect.stringContaining('1 Pod scheduled after the review will not be evicted: drain/second'),
+    expect.stringContaining('does not evict 1 Pod scheduled to it after your review: drain/second'),
     expect.stringContaining('is still terminating. Waiting for finalizer test.dev/hold'),
   ])
 })

@@ -494,7 +494,7 @@ it('revisions tell their cause and images, newest first', async () => {
 it('scaling says what an autoscaler will make of it', async () => {
   const { consequences } = await test.plan({ type: 'scale', replicas: 9 }, web())
   expect(consequences.map(({ text }) => text)).toContain(
-    'HorizontalPodAutoscaler web will scale back down to at most 4.',
+    'HorizontalPodAutoscaler web will scale the workload back down to at most 4 (maxReplicas).',
   )
 })
 

@@ -169,7 +169,7 @@ it('what is in a namespace is counted, a typed name is asked for, and what holds
   )
   expect(free.typed?.text).toBe('held')
   expect(texts(free)).toMatch(
-    /If you remove it: Resources that the controller would clean up may be left behind/,
+    /If you remove the finalizer manually: Resources that the controller would clean up may be left behind/,
   )
   expect((await (await test.send(free)).over()).phase).toBe('done')
   const service = test.ref('apiservices.apiregistration.k8s.io', 'v1.broken.test.dev')

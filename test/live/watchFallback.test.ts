@@ -82,9 +82,9 @@ function admissionObjects(name: string): readonly object[] {
 
 describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
   it.for<[string, Relay | 'nginx', WatchFallback, string]>([
-    ['nginx', 'nginx', 'polling', 'Using polling'],
-    ['buffered', bufferBody, 'polling', 'Using polling'],
-    ['no-bookmarks', dropBookmarks, 'listWatch', 'Using list and watch'],
+    ['nginx', 'nginx', 'polling', 'Falling back to polling'],
+    ['buffered', bufferBody, 'polling', 'Falling back to polling'],
+    ['no-bookmarks', dropBookmarks, 'listWatch', 'Falling back to list and watch'],
   ])('keeps views and the CLI current behind %s', async ([namespace, relay, mode, notice], test) => {
     const { expect } = test
     const kubeconfig = await prepare(namespace, relay, test)

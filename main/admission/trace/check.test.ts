@@ -96,7 +96,7 @@ it('a webhook that takes no dry runs is explained, and the prediction of the req
   expect(await check()).toMatchObject({
     allowed: false,
     code: 400,
-    differences: [expect.stringMatching(/rejected the dry run .* a\.b\.c has side effects/)],
+    differences: [expect.stringMatching(/rejected the dry run .* a\.b\.c may have side effects/)],
     // No Namespace is served here: that, and not the dry run, is what the request itself would meet.
     trace: { status: { code: 404 } },
   })

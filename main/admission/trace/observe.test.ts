@@ -174,14 +174,14 @@ it.each([
     { verdict: 'denied' as const },
     step({ outcome: 'denied' }),
     refused('violates PodSecurity "x"'),
-    /Denied by PodSecurity, but the prediction was /,
+    /denied by PodSecurity, but Gatehouse predicted a denial by /,
   ],
   [
     'it was to be allowed',
     {},
     step({}),
     refused(`ValidatingAdmissionPolicy 'p' with binding 'b' denied request: n`),
-    /was predicted to be allowed/,
+    /predicted that the request would be allowed/,
   ],
   [
     'it was to be refused',
@@ -221,7 +221,7 @@ it('a webhook whose failure is ignored let the request pass or could not be call
     /, or the call failed and was ignored/,
   )
   const unknown = step({ outcome: 'unknown', certainty: 'unknown' })
-  expect(observe(trace([unknown]), seen()).trace.steps[0]?.reason).toMatch(/Passed or did not match/)
+  expect(observe(trace([unknown]), seen()).trace.steps[0]?.reason).toMatch(/either passed or did not match/)
 })
 
 it('an error that its failure policy ignores is not left open', () => {

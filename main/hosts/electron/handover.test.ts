@@ -71,7 +71,7 @@ it.each([
   const { refused } = await take(handed)
   expect(refused).toHaveLength(1)
   expect(refused[0]?.split('\n')).toHaveLength(6)
-  expect(refused[0]).toContain('45 more could not be opened.')
+  expect(refused[0]).toContain('45 more files or links could not be opened.')
 })
 
 it('a link goes to the page as its address; what is no link is refused in words', async () => {

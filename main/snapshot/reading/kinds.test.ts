@@ -247,7 +247,7 @@ it('the newer of two is shown, and told of when they differ', async () => {
   ])
   expect(read.object('one')).toMatchObject({ data: { a: '2' } })
   expect(read.problems).toEqual([
-    `b.yaml:1 ConfigMap a/one appears twice with different content. This copy is older and was skipped. Using the one at ${folder.path}/a.yaml.`,
+    `b.yaml:1 ConfigMap a/one appears twice with different content. This copy was skipped because it is older. The copy at ${folder.path}/a.yaml is used.`,
   ])
   const same = await folder.read([
     await folder.write('c.json', JSON.stringify(old)),
@@ -309,7 +309,7 @@ it('reads a must-gather: its places give plurals, logs of containers are kept an
     'farm.example/v1/oxen shop/berta',
   ])
   expect(notes).toEqual([
-    '1 log is available on its Pod.',
+    '1 container log can be viewed from its Pod.',
     '1 log was skipped.',
     '1 other file contains no objects.',
   ])
@@ -346,7 +346,7 @@ it('reads what kubectl cluster-info dump writes, in folders and in one stream', 
       problems: [],
       kubeletVersion: 'v1.30.2',
     })
-    expect(notes[0]).toBe(dump.endsWith('tree') ? '1 log is available on its Pod.' : '1 log was skipped.')
+    expect(notes[0]).toBe(dump.endsWith('tree') ? '1 container log can be viewed from its Pod.' : '1 log was skipped.')
   }
 })
 

@@ -261,7 +261,7 @@ describe('a run that ends', () => {
     log.write('run 3')
     following.update({ ...running, run: 3, end: { exitCode: 1, reason: 'Error' } }, 'uid-1')
     await untilLines('run 0', 'run 3')
-    expect(marks.join(' ')).toContain('Logs from 2 other runs in between are missing')
+    expect(marks.join(' ')).toContain('Logs from 2 intermediate container instances are missing')
     expect(marks.join(' ')).toContain('may be missing')
   })
 

@@ -83,7 +83,7 @@ it.each([
 
 it.each([
   [{}, 0, []],
-  [{}, 2, ['2 smaller groups not shown. Save the results to see them.']],
+  [{}, 2, ['2 smaller result groups not shown. Save the results to get the full list.']],
   [
     { findings: 250_000, omitted: 50_000, ungrouped: 7 },
     0,

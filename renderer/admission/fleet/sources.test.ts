@@ -27,7 +27,7 @@ describe('the column of a context', () => {
 
   it('names the kinds that may not be read', () => {
     expect(lackInWords(member([{}, denied, denied]))).toBe(
-      'could not list ValidatingAdmissionPolicyBinding and ValidatingWebhookConfiguration objects. They are shown as unknown.',
+      'could not list ValidatingAdmissionPolicyBinding and ValidatingWebhookConfiguration objects. The missing objects are shown as unknown.',
     )
     expect(lackInWords(member([{}, {}, {}, denied]))).toBeNull()
   })

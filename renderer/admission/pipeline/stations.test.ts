@@ -142,7 +142,7 @@ it.each([
   [step({ outcome: 'denied' }), 'bad', 'denies'],
   [step({ outcome: 'denied', phase: 'authorization' }), 'bad', 'forbidden'],
   [step({ outcome: 'called' }), 'unknown', 'response unknown'],
-  [step({ outcome: 'error' }), 'warning', 'fails, ignored'],
+  [step({ outcome: 'error' }), 'warning', 'error ignored'],
   [step({ outcome: 'skipped', isNotReached: true }), 'idle', 'not reached'],
   [step({ outcome: 'mutated' }), 'good', 'mutates'],
   [step({ outcome: 'denied', certainty: 'unknown' }), 'unknown', 'may deny'],

@@ -83,7 +83,7 @@ it('the figure follows the filter', () => {
 it('says what the calls may cost once a request is chosen', () => {
   const filter = { ...noFilter, resource: 'pods', operation: 'CREATE', namespace: 'pay' }
   expect(waitingInWords(shownWebhooks(webhooks, filter), filter)).toBe(
-    'create pods in pay: webhook timeouts total 40 s (limit 34 s)',
+    'create pods in pay: mutating webhook timeouts add up to 40 s (request timeout: 34 s)',
   )
   expect(waitingInWords(webhooks, noFilter)).toBe('')
 })

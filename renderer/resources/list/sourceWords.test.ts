@@ -99,6 +99,6 @@ it('a kind that is served in another version is live, and names the version', ()
 
 it('the summary counts what is live', () => {
   const live = words(session('ready'), [{ phase: 'live' }])
-  expect(summaryText([live, live])).toBe('All 2 contexts live')
-  expect(summaryText([live, words(null)])).toBe('1 of 2 contexts live')
+  expect(summaryText([live, live])).toBe('Live updates from all 2 contexts')
+  expect(summaryText([live, words(null)])).toBe('Live updates from 1 of 2 contexts')
 })

@@ -178,7 +178,7 @@ it('says what depends on the clock or on a feature gate, where it is not given',
   expect(set({ maxUnavailable: 1 })).toEqual([])
   const taint = { spec: { taint: { key: 'a', effect: 'NoExecute' } } }
   expect(withDefaults(kind('resource.k8s.io', 'v1alpha3', 'DeviceTaintRule'), taint).assumptions).toEqual([
-    expect.stringMatching(/timeAdded .* request time/),
+    expect.stringMatching(/timeAdded .* time of the request/),
   ])
 })
 

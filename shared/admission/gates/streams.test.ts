@@ -27,13 +27,13 @@ it.each([
     36,
     ['get', 'create'],
     null,
-    'the get verb and, since 1.35, also create',
+    'both the "get" and "create" permissions (Kubernetes 1.35 and later)',
     'The user has create permission',
   ],
-  ['get', 36, ['get'], 'create', 'also create', 'does not have create permission'],
-  ['get', 36, ['create'], 'get', 'fallback', 'The user has create permission'],
-  ['get', 34, ['get'], null, 'requires the get verb.', 'does not have create permission'],
-  ['create', 30, ['create'], null, 'as in kubectl before 1.31', 'need the get verb. The user does not have'],
+  ['get', 36, ['get'], 'create', 'both the "get" and "create"', 'does not have create permission'],
+  ['get', 36, ['create'], 'get', 'when GET fails', 'The user has create permission'],
+  ['get', 34, ['get'], null, 'requires the "get" permission.', 'does not have create permission'],
+  ['create', 30, ['create'], null, 'like kubectl before 1.31', 'need the "get" permission. The user does not have'],
 ])(
   'a stream opened by %s at 1.%i with %j is refused for want of %s',
   (verb, minor, rights, lacks, ...said) => {

@@ -299,6 +299,6 @@ describe('versions of a custom resource', () => {
     const first = mutatingPolicy('a', addLabel('first'), through('v1'))
     const found = trace([definition, first, mutatingPolicy('b', addLabel('second'), through('v2'))], request)
     expect(labelsOf(found)).toEqual({ z: '1', second: '1' })
-    expect(found.assumptions.join()).toContain('keeps only the changes made in the last version used')
+    expect(found.assumptions.join()).toContain('keeps only the mutations made in the API version')
   })
 })

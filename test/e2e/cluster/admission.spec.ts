@@ -84,8 +84,8 @@ test('what is created elsewhere appears by itself: policies, webhooks and new ki
   await expect(policies.getByRole('option', { name: /replica-limit/ })).toBeVisible()
   const bindings = page.getByRole('listbox', { name: 'Bindings' })
   await expect(bindings.getByRole('option', { name: /replica-limit-strict .*Deny/ })).toBeVisible()
-  await expect(bindings.getByRole('option', { name: /replica-limit-warn .*param missing/ })).toBeVisible()
-  await expect(policies.getByRole('option', { name: /type warning/ })).toBeVisible({ timeout: 30_000 })
+  await expect(bindings.getByRole('option', { name: /replica-limit-warn .*parameter missing/ })).toBeVisible()
+  await expect(policies.getByRole('option', { name: /type-check warning/ })).toBeVisible({ timeout: 30_000 })
   await expectAccessible(page)
 
   await page.getByRole('link', { name: 'Webhooks' }).focus()

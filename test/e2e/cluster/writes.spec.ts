@@ -240,7 +240,7 @@ test('by keyboard: an object that changes every 100 ms is edited, its conflicts 
     await page.keyboard.press('Control+s')
     const conflicts = page.getByRole('region', { name: 'Conflicts' })
     await expect(conflicts).toBeFocused()
-    await conflicts.getByRole('button', { name: 'Take all' }).press('Enter')
+    await conflicts.getByRole('button', { name: 'Take all fields' }).press('Enter')
     await conflicts.getByRole('button', { name: 'Release ownership data.second' }).press('Enter')
     await expect(conflicts.getByRole('listitem')).toContainText(['override', 'release'])
     await expectAccessible(page)

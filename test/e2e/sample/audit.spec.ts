@@ -112,7 +112,7 @@ test('a draft is tried without being applied, and one that cannot be read is tol
   await page.getByRole('button', { name: 'Test draft' }).click()
   const result = page.getByRole('region', { name: 'Result' })
   const policy = result.getByRole('region', { name: 'three-at-most' })
-  await expect(policy.getByRole('button', { name: /new with draft/ })).toContainText('<b>three</b> at most')
+  await expect(policy.getByRole('button', { name: /caused by draft/ })).toContainText('<b>three</b> at most')
   await expect(result.getByText(/With the draft: \d+ new/)).toBeVisible()
   await expectAccessible(page)
   await editor.click()

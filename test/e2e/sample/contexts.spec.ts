@@ -235,8 +235,8 @@ test('a new link that is pasted over the old address is taken', async ({ page })
   await expect(page.getByText('Lost the connection to Gatehouse')).toBeVisible()
   const second = await startApp({ args: ['--port', port] })
   try {
-    await expect(page.getByText('This page needs a new link')).toBeVisible()
-    await expect(page.getByText('npx gatehouse serve')).toBeVisible()
+    await expect(page.getByText('This link is not valid')).toBeVisible()
+    await expect(page.getByText('gatehouse serve')).toBeVisible()
     await page.evaluate(address => {
       location.href = address
     }, second.address)

@@ -176,7 +176,7 @@ test('the command line leads into its dump, and a dump says of what it lacks tha
   const main = page.getByRole('main')
   await main.getByRole('heading', { name: 'Overview of old' }).waitFor()
   // Its clock is the newest time in it, and there is no server that could be alive.
-  await expect(main.getByRole('region', { name: "Warnings in the snapshot's last hour" })).toContainText(
+  await expect(main.getByRole('region', { name: 'Warnings in the hour before the snapshot' })).toContainText(
     'BackOff',
   )
   await expect(main.getByRole('region', { name: 'Nodes' })).toContainText('The snapshot contains no nodes')

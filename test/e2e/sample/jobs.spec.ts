@@ -84,7 +84,7 @@ test('policies, bindings and parameters are joined, and what is wrong is named',
       .getByRole('option', { name: /deploy-window .*not found.*parameter missing/ }),
   ).toBeVisible()
   await policies.getByRole('option', { name: /resource-hygiene/ }).click()
-  await expect(page.getByText(/type warning/).first()).toBeVisible()
+  await expect(page.getByText(/type-check warning/).first()).toBeVisible()
   await policies.getByRole('option', { name: /no-latest-tag/ }).click()
   await expect(page.getByRole('region', { name: 'no-latest-tag', exact: true })).toContainText(
     'type check outdated',

@@ -27,13 +27,13 @@ test('keys take text and files, are renamed, saved byte by byte and reviewed', a
   await page.keyboard.type('mixed.txt')
   await page.keyboard.press('Enter')
   await dialog.getByRole('button', { name: 'Remove mixed.txt' }).waitFor()
-  await dialog.getByLabel('File for mixed.txt').setInputFiles({
+  await dialog.getByLabel('Load file for key mixed.txt').setInputFiles({
     name: 'mixed.txt',
     mimeType: 'text/plain',
     buffer: Buffer.from('one\r\ntwo\nthree'),
   })
   await expect(dialog.getByText(/mixed line endings/)).toBeVisible()
-  await dialog.getByLabel('File for a new key').setInputFiles({
+  await dialog.getByLabel('Add file as a new key').setInputFiles({
     name: 'blob.bin',
     mimeType: 'application/octet-stream',
     buffer: Buffer.from([0, 255, 254, 65]),

@@ -211,10 +211,10 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
   await goTo(page, 'contexts')
-  await page.getByRole('textbox', { name: 'Typed confirmation pattern' }).fill('*')
-  await expect(page.getByRole('region', { name: 'Typed confirmation' })).toContainText(/1 context:/)
+  await page.getByRole('textbox', { name: 'Pattern that requires confirmation' }).fill('*')
+  await expect(page.getByRole('region', { name: 'Contexts that require typed confirmation' })).toContainText(/1 context:/)
   await page.keyboard.press('Enter')
-  const typed = page.getByRole('list', { name: 'Typed confirmation patterns' })
+  const typed = page.getByRole('list', { name: 'Patterns that require confirmation' })
   await expect(typed).toContainText('*')
   await page.evaluate(() => {
     location.hash = '#/c/sample/journal'
@@ -230,7 +230,7 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   await expect(page.getByRole('dialog').getByRole('textbox')).toBeVisible()
   await page.keyboard.press('Escape')
   await goTo(page, 'contexts')
-  await page.getByRole('button', { name: 'Remove * from Typed confirmation' }).click()
+  await page.getByRole('button', { name: 'Remove * from Contexts that require typed confirmation' }).click()
   await expect(typed.getByRole('listitem')).toHaveCount(0)
   await goTo(page, 'storage')
   const files = page.getByRole('list', { name: 'Files', exact: true })

@@ -313,7 +313,7 @@ test('a protected context asks in words before a dry run, each time, by keyboard
     const base = /^#\/c\/[^/]+/.exec(await page.evaluate(() => location.hash))?.[0] ?? ''
     await go(page, `${base}/whatif?object=yaml&yaml=${encodeURIComponent(checkout)}&as=jane`)
     await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
-    const dialog = page.getByRole('dialog', { name: 'Run a dry run in a read-only context?' })
+    const dialog = page.getByRole('dialog', { name: 'Send a dry-run request to a read-only context?' })
     for (const key of ['Escape', 'Enter']) {
       await view(page).getByRole('button', { name: 'Dry run' }).focus()
       await page.keyboard.press('Enter')
