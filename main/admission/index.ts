@@ -25,7 +25,6 @@ export {
   NoRequest,
   refuseUnlessTaken,
   resourceOfObject,
-  type Traced,
   type Traces,
 } from './trace/index.ts'
 export { bundleDecoder }

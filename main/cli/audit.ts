@@ -4,7 +4,7 @@ import { AppError } from '../../shared/errors/index.ts'
 import { systemClock } from '../../shared/flow/index.ts'
 import type { AuditGroup, AuditView } from '../../shared/ipc/index.ts'
 import { isMapping } from '../../shared/kube/index.ts'
-import { omittedWords } from '../../shared/words/index.ts'
+import { counted, omittedWords } from '../../shared/words/index.ts'
 import { Auditing, notThere, resourceOfObject } from '../admission/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import {
@@ -176,7 +176,7 @@ function auditText(view: AuditView): string {
   const { objects, findings } = totals
   const seconds = (took / 1000).toFixed(1)
   return [
-    `${count(objects, 'object')}, ${count(policies, 'policy', 'policies')}, ${count(findings, 'finding')} in ${seconds} s${gaps.length > 0 ? ' (incomplete)' : ''}`,
+    `${counted(objects, 'object')}, ${counted(policies, 'policy', 'policies')}, ${counted(findings, 'finding')} in ${seconds} s${gaps.length > 0 ? ' (incomplete)' : ''}`,
     ...groups.flatMap(groupLines),
     ...leftOut(view),
     '',
@@ -188,10 +188,10 @@ function leftOut({ totals, otherGroups }: AuditView): readonly string[] {
   const { ungrouped } = totals
   const lines = [
     ...(otherGroups > 0
-      ? [`… and ${count(otherGroups, 'more group')}. Use -o csv or -o json to see them.`]
+      ? [`… and ${counted(otherGroups, 'more group')}. Use -o csv or -o json to see them.`]
       : []),
     ...(ungrouped > 0
-      ? [`${count(ungrouped, 'more finding')} could not be grouped because there are too many groups.`]
+      ? [`${counted(ungrouped, 'more finding')} could not be grouped because there are too many groups.`]
       : []),
     ...omittedWords(totals),
   ]
@@ -208,15 +208,11 @@ function groupLines(group: AuditGroup): readonly string[] {
   const [first] = examples
   return [
     '',
-    `${change === undefined ? '' : changes[change]}${policy}${by === undefined ? '' : `, ${by}`}: ${count(group.count, 'object')} ${effects[effect]}`,
+    `${change === undefined ? '' : changes[change]}${policy}${by === undefined ? '' : `, ${by}`}: ${counted(group.count, 'object')} ${effects[effect]}`,
     `  ${message.replaceAll('\n', '\n  ')}`,
     `  ${where.join(', ')}${more > 0 ? ` and ${more} more namespaces` : ''}`,
     ...(first === undefined
       ? []
       : [`  e.g. ${first.kind} ${first.namespace === '' ? '' : `${first.namespace}/`}${first.name}`]),
   ]
-}
-
-function count(number: number, one: string, many = `${one}s`): string {
-  return `${number.toLocaleString('en')} ${number === 1 ? one : many}`
 }

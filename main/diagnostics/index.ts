@@ -6,7 +6,7 @@
 export type { BundleContext } from './bundleContent.ts'
 export { createDiagnostics, type Diagnostics } from './create.ts'
 export { createLog, type Log, silentLog } from './log.ts'
-export { type NewFile, writeNewFile } from './newFile.ts'
+export { writeNewFile } from './newFile.ts'
 export { Recorder, type RequestRecording, type SeenCertificates } from './recorder.ts'
 export { redact, redactText } from './redact.ts'
 export { secretsOfTarget } from './secretsOf.ts'

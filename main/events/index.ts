@@ -13,7 +13,7 @@ import type {
   ParamsOf,
 } from '../../shared/ipc/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
-import { MadeState } from '../live/index.ts'
+import { ComputedState } from '../live/index.ts'
 import type { Watches } from '../watch/index.ts'
 import { FollowedEvents } from './followed.ts'
 import { grouped, shownGroups } from './groups.ts'
@@ -50,12 +50,12 @@ function followed<Value>(
   { api, watches, clock, notify }: Open,
   scope: { readonly namespace: string; readonly uid: string },
   make: (events: FollowedEvents) => Value,
-): MadeState<Value> {
+): ComputedState<Value> {
   const changed = (): void => state.changed()
   const later = { api, watches, changed: () => queueMicrotask(changed) }
   const events = new FollowedEvents(later, scope)
   const unsubscribe = api.discovery.subscribe(() => events.look())
-  const state = new MadeState<Value>({
+  const state = new ComputedState<Value>({
     clock,
     notify,
     pause: gatherFor,
@@ -89,7 +89,7 @@ function eventGroups(first: EventFilter, open: Open): OpenState<EventFilter, Eve
 function objectEvents(
   { namespace, uid }: Omit<ParamsOf<Contract['events.object']>, 'context'>,
   open: Open,
-): MadeState<ObjectEvents> {
+): ComputedState<ObjectEvents> {
   return followed(open, { namespace, uid }, events => {
     const sorted = [...events.facts].sort((a, b) => b.last - a.last || (a.id < b.id ? -1 : 1))
     return {

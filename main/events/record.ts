@@ -1,5 +1,6 @@
 import type { EventRecord } from '../../shared/ipc/index.ts'
 import { at, numberAt, textAt } from '../../shared/kube/index.ts'
+import { truncate } from '../../shared/words/index.ts'
 import { factStores } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
 
@@ -36,11 +37,11 @@ function readEvent({ object, namespace, name, uid, created }: Received): EventFa
   const last = lasts.length === 0 ? created : Math.max(...lasts)
   return {
     id: uid === '' ? `${namespace}/${name}` : uid,
-    type: cut(textAt(object, 'type'), 64),
-    reason: cut(textAt(object, 'reason'), 128),
-    message: cut((textAt(object, 'message') || textAt(object, 'note')).trim()),
+    type: truncate(textAt(object, 'type'), 64),
+    reason: truncate(textAt(object, 'reason'), 128),
+    message: truncate((textAt(object, 'message') || textAt(object, 'note')).trim(), longest),
     source: sourceOf(object),
-    fieldPath: cut(textAt(about, 'fieldPath'), 200),
+    fieldPath: truncate(textAt(about, 'fieldPath'), 200),
     count: countOf(object),
     first: Math.min(last, firsts.length === 0 ? created || last : Math.min(...firsts)),
     last,
@@ -58,7 +59,7 @@ function sourceOf(event: unknown): string {
     textAt(event, 'reportingComponent') ||
     textAt(event, 'reportingController')
   const host = textAt(event, 'source', 'host') || textAt(event, 'deprecatedSource', 'host')
-  return cut(host === '' ? component : `${component}, ${host}`, 200)
+  return truncate(host === '' ? component : `${component}, ${host}`, 200)
 }
 
 function countOf(event: unknown): number {
@@ -68,10 +69,6 @@ function countOf(event: unknown): number {
     numberAt(event, 'deprecatedCount'),
   ]
   return counts.find(count => count !== null && count > 0) ?? 1
-}
-
-function cut(text: string, most = longest): string {
-  return text.length <= most ? text : `${text.slice(0, most - 1)}…`
 }
 
 export const eventFacts = factStores('objects', readEvent, mostEvents)

@@ -3,8 +3,8 @@
  * For large kinds, `FollowedKind` keeps one small fact per object instead of the object. Both can fall
  * back to the readable namespaces when a cluster-wide list is forbidden.
  */
-export { ComputedState as MadeState } from './computedState.ts'
-export { type CellsOf, type FactStore, factStores } from './factStore.ts'
+export { ComputedState } from './computedState.ts'
+export { type FactStore, factStores } from './factStore.ts'
 export { FollowedKind, type FollowSetup } from './followed.ts'
 export { type ListedObjects, sourceOf } from './listedObjects.ts'
 export { liveView, type Sources, sourcesOf } from './liveView.ts'

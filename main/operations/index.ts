@@ -4,4 +4,4 @@
  * it makes no sense, and becomes requests that change no more than they must, with what they bring about beside
  * themselves. Sends nothing: that is for `main/writes`.
  */
-export { createOperations, type OperationsSources } from './handlers.ts'
+export { createOperations } from './handlers.ts'

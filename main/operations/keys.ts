@@ -4,7 +4,7 @@ import { mapAtOnce } from '../../shared/flow/index.ts'
 import type { KeyValue, Operation } from '../../shared/ipc/index.ts'
 import { podSpecOf } from '../../shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '../../shared/kube/index.ts'
-import { counted } from '../../shared/words/index.ts'
+import { counted, decodeUtf8 } from '../../shared/words/index.ts'
 import { nameOf } from '../writes/index.ts'
 import { requireOperation } from './kinds.ts'
 import { listIfReadable } from './listing.ts'
@@ -25,7 +25,7 @@ export function keysOf(target: Target): readonly KeyValue[] {
     .map(([key, bytes]) => ({
       key,
       bytes: bytes.byteLength,
-      form: textOrNull(bytes) === null ? ('binary' as const) : ('text' as const),
+      form: decodeUtf8(bytes) === null ? ('binary' as const) : ('text' as const),
       isSecret,
     }))
     .sort((a, b) => (a.key < b.key ? -1 : 1))
@@ -55,15 +55,6 @@ function valuesOf({ kind, ref, object }: Target): ReadonlyMap<string, Uint8Array
   read('data', kind === 'Secret' ? 'base64' : 'utf8')
   if (kind === 'ConfigMap') read('binaryData', 'base64')
   return values
-}
-
-/** Text of bytes that are UTF-8 throughout, and give the same bytes back; a BOM belongs to it. */
-function textOrNull(bytes: Uint8Array): string | null {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-  } catch {
-    return null
-  }
 }
 
 /** Sets and removes keys, bytes as they are; other keys stay. */
@@ -144,7 +135,7 @@ function configPatch({ object }: Target, set: Changes) {
   const binaryData: Record<string, string | null> = {}
   const isIn = (field: string, key: string): boolean => at(object, field, key) !== undefined
   for (const [key, bytes] of Object.entries(set)) {
-    const text = bytes === null ? null : textOrNull(bytes)
+    const text = bytes === null ? null : decodeUtf8(bytes)
     if (text !== null || isIn('data', key)) define(data, key, text)
     if (bytes !== null && text === null) define(binaryData, key, base64(bytes))
     else if (isIn('binaryData', key)) define(binaryData, key, null)

@@ -1,4 +1,11 @@
-import { at, type FieldPath, formatPath, isMapping, type PathElement } from '../../shared/kube/index.ts'
+import {
+  at,
+  type FieldPath,
+  formatPath,
+  isMapping,
+  type PathElement,
+  parsePointer,
+} from '../../shared/kube/index.ts'
 import type { PlannedRequest } from '../writes/index.ts'
 
 /** A step of a JSON patch (RFC 6902). */
@@ -38,16 +45,9 @@ export function askedBy(form: PatchForm, patch: unknown): Pick<PlannedRequest, '
   const set = steps.filter(({ op, path }) => (op === 'add' || op === 'replace') && !path.endsWith('/-'))
   const removed = steps.filter(({ op }) => op === 'remove')
   return {
-    intent: set.reduce<unknown>((whole, { path, value }) => withField(whole, fieldsOf(path), value), {}),
-    dropped: removed.map(({ path }) => formatPath(fieldsOf(path))),
+    intent: set.reduce<unknown>((whole, { path, value }) => withField(whole, parsePointer(path), value), {}),
+    dropped: removed.map(({ path }) => formatPath(parsePointer(path))),
   }
-}
-
-function fieldsOf(pointer: string): readonly string[] {
-  return pointer
-    .split('/')
-    .slice(1)
-    .map(field => field.replaceAll('~1', '/').replaceAll('~0', '~'))
 }
 
 function withField(whole: unknown, [field, ...rest]: readonly string[], value: unknown): unknown {

@@ -2,8 +2,8 @@ import { AppError, isAppError } from '../../shared/errors/index.ts'
 import type { Clock, Timer, Unsubscribe } from '../../shared/flow/index.ts'
 import type { HealthCheck, HealthReport, ServerFacts } from '../../shared/ipc/index.ts'
 import { textAt } from '../../shared/kube/index.ts'
+import { truncate } from '../../shared/words/index.ts'
 import { type ApiClient, budgetOf } from '../api/index.ts'
-import { cut } from './cut.ts'
 
 /** The endpoints give no watch: they are asked again this often in milliseconds while somebody looks. */
 const askEvery = 30_000
@@ -129,7 +129,11 @@ export function readChecks(text: string): readonly HealthCheck[] {
       if (sign === undefined || name === undefined) return []
       const isHealthy = sign === '+'
       return [
-        { name: cut(name, 200), isHealthy, reason: isHealthy ? '' : cut(rest.replace(/^failed:\s*/, '')) },
+        {
+          name: truncate(name, 200),
+          isHealthy,
+          reason: isHealthy ? '' : truncate(rest.replace(/^failed:\s*/, ''), 400),
+        },
       ]
     })
     .slice(0, mostChecks)

@@ -1,8 +1,8 @@
 import type { Overview, TerminatingNamespace } from '../../shared/ipc/index.ts'
 import { listAt, textAt, timeAt } from '../../shared/kube/index.ts'
+import { truncate } from '../../shared/words/index.ts'
 import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
-import { cut } from './cut.ts'
 
 /** `active`, or what is known of one that is being deleted. */
 export type NamespaceFact = 'active' | TerminatingNamespace
@@ -15,7 +15,7 @@ export function readNamespace({ name, object }: Received): NamespaceFact {
   // The namespace controller says by conditions what it waits for.
   const reasons = listAt(object, 'status', 'conditions')
     .filter(condition => textAt(condition, 'status') === 'True')
-    .map(condition => cut(textAt(condition, 'message')))
+    .map(condition => truncate(textAt(condition, 'message'), 400))
     .filter(message => message !== '')
   return { name, since, reasons }
 }

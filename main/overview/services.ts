@@ -1,9 +1,9 @@
 import type { Overview, UnavailableService } from '../../shared/ipc/index.ts'
 import { at, listAt, textAt, timeAt } from '../../shared/kube/index.ts'
+import { truncate } from '../../shared/words/index.ts'
 import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
 import { type BundleFact, bundleFact, type Decode } from './certificates.ts'
-import { cut } from './cut.ts'
 import { equalFilter } from './filters.ts'
 
 /** What is kept of an APIService. */
@@ -31,8 +31,8 @@ export const readService =
         ? null
         : {
             name,
-            reason: cut(textAt(available, 'reason'), 128),
-            message: cut(textAt(available, 'message')),
+            reason: truncate(textAt(available, 'reason'), 128),
+            message: truncate(textAt(available, 'message'), 400),
             since: timeAt(available, 'lastTransitionTime'),
           },
       bundle: bundleFact(textAt(object, 'spec', 'caBundle'), name, decode),

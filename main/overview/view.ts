@@ -3,7 +3,7 @@ import type { OpenState, Overview } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { SeenCertificates } from '../diagnostics/index.ts'
-import { type FactStore, FollowedKind, type FollowSetup, factStores, MadeState } from '../live/index.ts'
+import { ComputedState, type FactStore, FollowedKind, type FollowSetup, factStores } from '../live/index.ts'
 import type { StoreKind, Watches } from '../watch/index.ts'
 import { type BundleFact, certificateFacts, type Decode, readConversion } from './certificates.ts'
 import { ServerHealth } from './health.ts'
@@ -62,13 +62,13 @@ export class OverviewView implements OpenState<unknown, Overview> {
   readonly #conversions: FollowedKind<BundleFact>
   readonly #health: ServerHealth
   readonly #unsubscribe: () => void
-  readonly #state: MadeState<Overview>
+  readonly #state: ComputedState<Overview>
   #ageing: Timer
 
   constructor(setup: ViewSetup) {
     this.#setup = setup
     const { api, watches, clock, stores } = setup
-    this.#state = new MadeState({
+    this.#state = new ComputedState({
       clock,
       notify: setup.notify,
       make: () => this.#compute(),

@@ -1,9 +1,9 @@
 import type { Overview, WarningGroup } from '../../shared/ipc/index.ts'
 import { at, type ObjectRef, parseApiVersion, textAt, timeAt } from '../../shared/kube/index.ts'
+import { truncate } from '../../shared/words/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
-import { cut } from './cut.ts'
 
 /** What is kept of a warning. */
 export interface WarningFact {
@@ -36,8 +36,8 @@ export function readWarning({ object, created }: Received): WarningFact | null {
     timeAt(object, 'eventTime'),
   ]
   return {
-    reason: cut(textAt(object, 'reason'), 128),
-    message: cut(textAt(object, 'message') || textAt(object, 'note')),
+    reason: truncate(textAt(object, 'reason'), 128),
+    message: truncate(textAt(object, 'message') || textAt(object, 'note'), 400),
     kind: textAt(about, 'kind'),
     apiVersion: textAt(about, 'apiVersion'),
     namespace: textAt(about, 'namespace'),

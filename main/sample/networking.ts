@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../shared/kube/index.ts'
+import { isPodReady, type KubeObject } from '../../shared/kube/index.ts'
 import { clusterAddress, domain, type SampleBuilder } from './builder.ts'
 import { applied } from './managedFields.ts'
 import { make, suffixOf } from './objects.ts'
@@ -65,13 +65,6 @@ export function addService(builder: SampleBuilder, choice: ServiceChoice): KubeO
     makeEndpointSlice(service, builder.pods(namespace, selector), created, targetPort, portName),
   )
   return service
-}
-
-export function isPodReady(pod: KubeObject): boolean {
-  const { conditions = [] } = (pod.status ?? {}) as {
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[]
-  }
-  return conditions.some(({ type, status }) => type === 'Ready' && status === 'True')
 }
 
 /** What kube-controller-manager makes of a service's pods. */

@@ -18,7 +18,6 @@ export {
 export type {
   ApiRequest,
   ApiResponse,
-  ChannelEnd,
   ChannelRequest,
   ChannelSocket,
   ClusterSession,

@@ -1,4 +1,5 @@
 import { AppError, type AppErrorBody, type AppErrorKind } from '../../shared/errors/index.ts'
+import { at, stringOf } from '../../shared/kube/index.ts'
 import { parseWarnings } from './warnings.ts'
 
 export interface FailedAnswer {
@@ -13,17 +14,17 @@ export interface FailedAnswer {
  */
 export function statusError(answer: FailedAnswer, context: string, purpose: string): AppError {
   const status = parseStatus(answer.text)
-  const reason = text(field(status, 'reason'))
-  const details = field(status, 'details')
+  const reason = stringOf(at(status, 'reason'))
+  const details = at(status, 'details')
   const causes = status === null ? failedChecks(answer.text) : causesOf(details)
   const warnings = parseWarnings([answer.headers.warning ?? ''])
-  const retryAfterSeconds = retryAfter(answer.headers, field(details, 'retryAfterSeconds'))
+  const retryAfterSeconds = retryAfter(answer.headers, at(details, 'retryAfterSeconds'))
   const body: AppErrorBody = {
     kind: kindOf(answer.status),
     context,
     resource: purpose,
     status: answer.status,
-    message: withoutEcho(text(field(status, 'message'))) || plainMessage(answer),
+    message: withoutEcho(stringOf(at(status, 'message'))) || plainMessage(answer),
     ...(reason === '' ? {} : { reason }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(answer.headers['audit-id'] ? { auditId: answer.headers['audit-id'] } : {}),
@@ -74,17 +75,17 @@ function failedChecks(body: string): readonly string[] {
 function parseStatus(body: string): unknown {
   try {
     const value: unknown = JSON.parse(body)
-    return text(field(value, 'kind')) === 'Status' ? value : null
+    return stringOf(at(value, 'kind')) === 'Status' ? value : null
   } catch {
     return null
   }
 }
 
 function causesOf(details: unknown): readonly string[] {
-  const causes = field(details, 'causes')
+  const causes = at(details, 'causes')
   if (!Array.isArray(causes)) return []
   return causes
-    .map(cause => [text(field(cause, 'field')), text(field(cause, 'message'))].filter(part => part !== ''))
+    .map(cause => [stringOf(at(cause, 'field')), stringOf(at(cause, 'message'))].filter(part => part !== ''))
     .map(parts => withoutEcho(parts.join(': ')))
     .filter(line => line !== '')
 }
@@ -105,13 +106,4 @@ function retryAfter(headers: FailedAnswer['headers'], detail: unknown): number |
 /** The three forms that HTTP knows all begin with the name of a day. */
 function isDate(header: string): boolean {
   return /^(mon|tue|wed|thu|fri|sat|sun)/i.test(header)
-}
-
-function field(value: unknown, name: string): unknown {
-  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) return undefined
-  return (value as Readonly<Record<string, unknown>>)[name]
-}
-
-function text(value: unknown): string {
-  return typeof value === 'string' ? value : ''
 }

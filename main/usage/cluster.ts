@@ -5,7 +5,7 @@ import type {
   PodUsage,
   QuotaLine,
 } from '../../shared/ipc/index.ts'
-import { FollowedKind, MadeState } from '../live/index.ts'
+import { ComputedState, FollowedKind } from '../live/index.ts'
 import { nodeFacts, type PodFact, podFacts, quotaFacts } from './facts.ts'
 import type { UsageSetup } from './rows.ts'
 import { count, emptyTally, figuresOf, nodeUsageOf, podUsageOf, type Tally } from './tallies.ts'
@@ -17,7 +17,7 @@ const mostIncomplete = 500
 const gatherFor = 2000
 
 /** What nodes and namespaces ask for, may use and use, live. */
-export function clusterUsage(setup: UsageSetup): MadeState<ClusterUsage> {
+export function clusterUsage(setup: UsageSetup): ComputedState<ClusterUsage> {
   const { api, watches, clock, feed, notify } = setup
   const changed = (): void => state.changed()
   const follow = { api, watches, changed }
@@ -56,7 +56,7 @@ export function clusterUsage(setup: UsageSetup): MadeState<ClusterUsage> {
     unsubscribe()
     for (const open of [pods, nodes, quotas, ...looks]) open.close()
   }
-  const state = new MadeState({ clock, notify, make, release, pause: gatherFor })
+  const state = new ComputedState({ clock, notify, make, release, pause: gatherFor })
   state.changed()
   return state
 }

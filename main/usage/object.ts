@@ -6,7 +6,7 @@ import type {
   ParamsOf,
   PartUsage,
 } from '../../shared/ipc/index.ts'
-import { FollowedKind, type FollowSetup, MadeState } from '../live/index.ts'
+import { ComputedState, FollowedKind, type FollowSetup } from '../live/index.ts'
 import { noPair, type Pair, plus } from './amounts.ts'
 import { worse } from './cluster.ts'
 import { type NodeFact, nodeFacts, type PodDetail, podDetails, quotaFacts } from './facts.ts'
@@ -23,7 +23,7 @@ type Params = ParamsOf<Contract['usage.object']>
 type Subject = 'pod' | 'workload' | 'node' | 'namespace'
 
 /** Figures of one object and of its pods, live. */
-export function objectUsage(params: Params, setup: UsageSetup): MadeState<ObjectUsage> {
+export function objectUsage(params: Params, setup: UsageSetup): ComputedState<ObjectUsage> {
   const { api, watches, clock, feed, notify } = setup
   const changed = (): void => state.changed()
   const subject = subjectOf(params)
@@ -39,7 +39,7 @@ export function objectUsage(params: Params, setup: UsageSetup): MadeState<Object
     unsubscribe()
     for (const open of [...followed.all, ...looks]) open.close()
   }
-  const state = new MadeState({ clock, notify, make, release, pause: gatherFor })
+  const state = new ComputedState({ clock, notify, make, release, pause: gatherFor })
   state.changed()
   return state
 }

@@ -1,5 +1,5 @@
 import { type DiffRow, unifiedDiff } from '../../shared/diff/index.ts'
-import { isMapping } from '../../shared/kube/index.ts'
+import { isEqual, isMapping } from '../../shared/kube/index.ts'
 
 /** The rows as a patch for `git apply` or `patch -p1`; empty if nothing differs. An empty object is a missing file. */
 export function unifiedPatch(rows: readonly DiffRow[], name: string): string {
@@ -24,20 +24,7 @@ export function mergePatch(before: unknown, after: unknown): unknown {
   const old = isMapping(before) ? before : {}
   const removed = Object.keys(old).flatMap(name => (name in after ? [] : [[name, null] as const]))
   const changed = Object.entries(after).flatMap(([name, value]) =>
-    isSame(old[name], value) ? [] : [[name, mergePatch(old[name], value)] as const],
+    isEqual(old[name], value) ? [] : [[name, mergePatch(old[name], value)] as const],
   )
   return Object.fromEntries([...changed, ...removed])
-}
-
-function isSame(one: unknown, other: unknown): boolean {
-  if (isMapping(one) && isMapping(other)) {
-    const names = Object.keys(one)
-    return (
-      names.length === Object.keys(other).length &&
-      names.every(name => name in other && isSame(one[name], other[name]))
-    )
-  }
-  if (Array.isArray(one) && Array.isArray(other))
-    return one.length === other.length && one.every((item, index) => isSame(item, other[index]))
-  return one === other
 }

@@ -10,5 +10,5 @@ export {
   keysOf,
   shownKeysOf,
 } from './keymap.ts'
-export { type ActionId, type Chord, type Shortcut, type ShortcutGroup, shortcutGroups } from './shortcuts.ts'
+export { type ActionId, type Chord, type Shortcut, shortcutGroups } from './shortcuts.ts'
 export { isHeardInTerminals, isInTerminal } from './terminalKeys.ts'

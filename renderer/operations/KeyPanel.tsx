@@ -1,12 +1,13 @@
 import { useState } from 'react'
 import { visibleText } from '../../shared/kube/index.ts'
+import { decodeUtf8 } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody } from '../live/index.ts'
 import { announce, Button, copyText, TextField } from '../ui/index.ts'
 import { FileButton } from './FileButton.tsx'
 import { type KeyPlace, KeySave } from './KeySave.tsx'
 import keyStyles from './Keys.module.css'
-import { hexOf, type KeyBytes, textOfBytes } from './keyBytes.ts'
+import { hexOf, type KeyBytes } from './keyBytes.ts'
 import type { KeyLine } from './keyEdits.ts'
 import { keepLineEnds, plainLineEnds } from './lineEnds.ts'
 import styles from './Operations.module.css'
@@ -57,7 +58,7 @@ export function KeyPanel({
   const show = async () => setIsShown((await reading()) !== null)
   const copy = async () => {
     const found = await reading()
-    const text = found === null ? null : textOfBytes(found)
+    const text = found === null ? null : decodeUtf8(found)
     if (text !== null) await copyText(text, 'the value')
     else if (found !== null) announce('Cannot copy a binary value. Save it as a file instead.')
   }
@@ -136,7 +137,7 @@ interface KeyTextProps {
 }
 
 function KeyText({ name, bytes, onSet }: KeyTextProps) {
-  const text = textOfBytes(bytes)
+  const text = decodeUtf8(bytes)
   if (text === null)
     return (
       <>

@@ -3,15 +3,6 @@ export type KeyBytes = Uint8Array<ArrayBuffer>
 /** Bytes of all values of one object together, at most. Source: kubernetes, pkg/apis/core, MaxSecretSize. */
 export const mostBytes = 1024 * 1024
 
-/** Text of bytes that are UTF-8 throughout, a BOM included; null where they are not. */
-export function textOfBytes(bytes: Uint8Array): string | null {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-  } catch {
-    return null
-  }
-}
-
 /** Offset, bytes and printable characters, 16 to the line. */
 export function hexOf(bytes: Uint8Array, most: number): string {
   const lines: string[] = []

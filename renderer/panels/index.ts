@@ -25,7 +25,6 @@ export {
 } from './operationQuestion.ts'
 export {
   closeReview,
-  type EditorPlace,
   editObject,
   editPlaceOf,
   followRun,

@@ -17,7 +17,6 @@ export {
   type PolicySnapshot,
   policyInventory,
   type TargetEntry,
-  typed,
 } from './policy-inventory.ts'
 export type { Problem } from './problem.ts'
 export { operations, patternInWords, resourceMatches } from './rules.ts'
@@ -28,16 +27,12 @@ export { isEmptySelector, namespacesInWords, objectsInWords, selectorQuery } fro
 export type { Served } from './served.ts'
 export { createsOnUpdate, scaleOf, subresourceKind } from './subresources.ts'
 export type {
-  Branch,
-  Certainty,
   ExpressionTrace,
   Phase,
-  StepOutcome,
   Trace,
   TraceRequest,
   TraceStatus,
   TraceStep,
-  Verdict,
   World,
 } from './trace/index.ts'
 // From its file: the page tells a trace and does not make one.

@@ -3,7 +3,6 @@ import {
   gapOf,
   itemsOf,
   type Known,
-  type KubeObject,
   noteOf,
   type ObjectRef,
   type SourceNote,
@@ -291,9 +290,4 @@ function parameterTargets(params: ParamResolution, problem: Problem | null): rea
     state: 'found',
     problem: null,
   }))
-}
-
-/** Kinds of the objects of a list are left out by servers; readers go by them. */
-export function typed(object: KubeObject, kind: string, apiVersion: string): KubeObject {
-  return object.kind === kind && object.apiVersion === apiVersion ? object : { ...object, kind, apiVersion }
 }

@@ -1,9 +1,9 @@
 import type { Shape } from '../diff/index.ts'
-import type { KubeObject } from '../kube/index.ts'
+import { isEqual, type KubeObject, withoutManagedFields } from '../kube/index.ts'
 import { type FieldSet, readFieldSet } from './fieldSet.ts'
 import { isAppliedBy, managersOf } from './owners.ts'
-import { type ApplyConflict, contentOf, predictApply } from './predict.ts'
-import { differenceOf, isEqual, isGranularMap, itemsOf } from './walk.ts'
+import { type ApplyConflict, predictApply } from './predict.ts'
+import { differenceOf, isGranularMap, itemsOf } from './walk.ts'
 
 interface Wish {
   readonly live: KubeObject
@@ -19,7 +19,7 @@ interface Wish {
  * between those that it does not name.
  */
 export function configurationFor({ live, wanted, manager, shape }: Wish): KubeObject | null {
-  const { added, modified } = differenceOf(contentOf(live), contentOf(wanted), shape)
+  const { added, modified } = differenceOf(withoutManagedFields(live), withoutManagedFields(wanted), shape)
   const own = readFieldSet(live.metadata.managedFields?.find(entry => isAppliedBy(entry, manager))?.fieldsV1)
   const { metadata, ...fields } = extracted(
     wanted,
@@ -34,12 +34,12 @@ export function configurationFor({ live, wanted, manager, shape }: Wish): KubeOb
     ...fields,
   }
   const { object } = predictApply({ live, applied, manager, shape, force: true, now: '' })
-  return isEqual(contentOf(object), contentOf(wanted)) ? applied : null
+  return isEqual(withoutManagedFields(object), withoutManagedFields(wanted)) ? applied : null
 }
 
 /** Fields of other managers that are changed or removed when the object is put as it is wanted. */
 export function conflictsOfUpdate({ live, wanted, manager, shape }: Wish): readonly ApplyConflict[] {
-  const { modified, removed } = differenceOf(contentOf(live), contentOf(wanted), shape)
+  const { modified, removed } = differenceOf(withoutManagedFields(live), withoutManagedFields(wanted), shape)
   const touched = modified.union(removed)
   const managersAt = managersOf(live)
   return touched

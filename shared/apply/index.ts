@@ -13,11 +13,5 @@ export {
 } from './kubectl.ts'
 export { appliedFields, isAppliedBy, managersOf, released, retainedFields } from './owners.ts'
 export { serverPath } from './pathText.ts'
-export {
-  type ApplyConflict,
-  type ApplyRequest,
-  predictApply,
-  predictUpdate,
-  type UpdateRequest,
-} from './predict.ts'
+export { type ApplyConflict, predictApply, predictUpdate } from './predict.ts'
 export { restoreManagers } from './restore.ts'

@@ -1,8 +1,14 @@
 import type { Shape } from '../diff/index.ts'
-import type { FieldPath, KubeObject, ManagedFieldsEntry } from '../kube/index.ts'
+import {
+  type FieldPath,
+  isEqual,
+  type KubeObject,
+  type ManagedFieldsEntry,
+  withoutManagedFields,
+} from '../kube/index.ts'
 import { FieldSet, printFieldSet, readFieldSet, setOf } from './fieldSet.ts'
 import { prunedOf } from './prune.ts'
-import { differenceOf, fieldSetOf, isEqual, mergedWith } from './walk.ts'
+import { differenceOf, fieldSetOf, mergedWith } from './walk.ts'
 
 interface Request {
   /** Null: the object does not exist. */
@@ -43,8 +49,8 @@ export function predictApply(request: ApplyRequest): {
   readonly conflicts: readonly ApplyConflict[]
 } {
   const { live, applied, manager, shape, now, force } = request
-  const before = contentOf(live ?? emptyOf(applied))
-  const config = contentOf(applied)
+  const before = withoutManagedFields(live ?? emptyOf(applied))
+  const config = withoutManagedFields(applied)
   const owners = ownersOf(live)
   const self = {
     manager,
@@ -77,8 +83,8 @@ export function predictApply(request: ApplyRequest): {
 /** The object as a create, put or patch leaves it, with whom its fields belong to. Source: the same, Update. */
 export function predictUpdate(request: UpdateRequest): KubeObject {
   const { live, updated, manager, shape, now } = request
-  const before = contentOf(live ?? emptyOf(updated))
-  const content = contentOf(updated)
+  const before = withoutManagedFields(live ?? emptyOf(updated))
+  const content = withoutManagedFields(updated)
   const { added, modified, removed } = differenceOf(before, content, shape)
   const changed = ignoring(modified.union(added), request)
   const gone = ignoring(removed, request)
@@ -129,12 +135,6 @@ function ownersOf(object: KubeObject | null): readonly Owner[] {
       set: readFieldSet(fieldsV1),
     }),
   )
-}
-
-/** Without managedFields, which are no part of what is owned. */
-export function contentOf(object: KubeObject): Readonly<Record<string, unknown>> {
-  const { managedFields: _owners, ...metadata } = object.metadata
-  return { ...object, metadata }
 }
 
 /** What a create is compared with. */

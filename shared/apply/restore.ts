@@ -1,7 +1,6 @@
 import type { Shape } from '../diff/index.ts'
-import type { KubeObject, ManagedFieldsEntry } from '../kube/index.ts'
+import { type KubeObject, type ManagedFieldsEntry, withoutManagedFields } from '../kube/index.ts'
 import { fieldsOf, withFields, withManagedFields } from './owners.ts'
-import { contentOf } from './predict.ts'
 import { differenceOf } from './walk.ts'
 
 /**
@@ -17,7 +16,11 @@ export function restoreManagers(
   const entries = object.metadata.managedFields ?? []
   const originals = (original.metadata.managedFields ?? []).filter(entry => entry.subresource !== 'status')
   const isOwn = (entry: ManagedFieldsEntry): boolean => entry.manager === manager
-  const { added, modified } = differenceOf(contentOf(original), contentOf(object), shape)
+  const { added, modified } = differenceOf(
+    withoutManagedFields(original),
+    withoutManagedFields(object),
+    shape,
+  )
   const taken = fieldsOf(entries.filter(isOwn))
     .difference(fieldsOf(originals.filter(isOwn)))
     .difference(added.union(modified))

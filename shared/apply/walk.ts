@@ -2,6 +2,7 @@ import type { Shape } from '../diff/index.ts'
 import {
   elementKey,
   type FieldPath,
+  isEqual,
   isMapping,
   isScalar,
   keyOfItem,
@@ -136,19 +137,6 @@ function compareInside(
     compareAt(of(old), of(now), shape.field(name), [...path, name], into)
   }
   return false
-}
-
-/** Equal as JSON, whatever the order of fields. */
-export function isEqual(one: unknown, other: unknown): boolean {
-  if (one === other) return true
-  if (Array.isArray(one) && Array.isArray(other))
-    return one.length === other.length && one.every((item, index) => isEqual(item, other[index]))
-  if (!isMapping(one) || !isMapping(other)) return false
-  const names = Object.keys(one)
-  return (
-    names.length === Object.keys(other).length &&
-    names.every(name => Object.hasOwn(other, name) && isEqual(one[name], other[name]))
-  )
 }
 
 /** What is applied laid over what is there. Source: structured-merge-diff, typed/merge.go. */

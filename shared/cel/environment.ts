@@ -19,8 +19,6 @@ import type { MacroFamily } from './syntax/macros.ts'
 import { parse } from './syntax/parser.ts'
 import { CelError, InvalidElement, type Result, ServerPanic, type Value } from './values/value.ts'
 
-export type { Library }
-
 export interface EnvironmentOptions {
   /** Minor of the server’s release, e.g. 36; an expression may use what servers of it know. */
   readonly minor: number

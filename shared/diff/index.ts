@@ -9,7 +9,7 @@ export {
   applyChanges,
 } from './apply.ts'
 export { type Change, changesOf } from './changes.ts'
-export { type CompareOptions, compare, type DiffItem, type DiffNode } from './compare.ts'
+export { compare, type DiffItem, type DiffNode } from './compare.ts'
 export { comparedPart, compareObjects, kindKey, type Overlooked, overlookedIn } from './comparison.ts'
 export { type DefaultRule, defaultsOfKind } from './defaults.ts'
 export { parseIgnored } from './ignore.ts'
@@ -21,9 +21,9 @@ export {
   diffTexts,
   foldUnchanged,
 } from './lines.ts'
-export { type MergeConflict, type Merged, mergeThreeWay } from './merge.ts'
+export { type Merged, mergeThreeWay } from './merge.ts'
 export { withoutBookkeeping, withoutServerFields } from './normal.ts'
-export { type ListPairing, type SchemaSet, type Shape, shapeOfSchema, unknownShape } from './shape.ts'
+export { type SchemaSet, type Shape, shapeOfSchema, unknownShape } from './shape.ts'
 export { unifiedDiff } from './unified.ts'
 export { type LinePath, maxImplicitKeyLength, printYaml, type YamlLine, yamlLines } from './yaml.ts'
 export { doubleQuoted, quotedString, yamlKey, yamlScalar } from './yamlScalar.ts'

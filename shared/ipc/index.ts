@@ -20,14 +20,12 @@ export type {
 } from './contexts.ts'
 export { type Contract, contract } from './contract.ts'
 export { defaultSettings } from './defaultSettings.ts'
-export type { Method, ParamsOf, ResultOf, Stream, StreamMode, UpdateOf, ValueOf } from './define.ts'
+export type { ParamsOf, ResultOf, UpdateOf, ValueOf } from './define.ts'
 export type {
   AppInfo,
-  BundleFile,
   BundlePreview,
   ConnectionFigures,
   ContextTimings,
-  ContextTotals,
   LogFrame,
   LogLevel,
   LogLine,
@@ -66,16 +64,7 @@ export type {
 } from './explorer.ts'
 export type { Forward, ForwardChoices, ForwardedPort, ForwardList } from './forwards.ts'
 export type { Meaning, Tree, TreeFrame, TreeNode } from './graph.ts'
-export type {
-  EngineHandlers,
-  Handlers,
-  HandlersOf,
-  MethodHandler,
-  MethodName,
-  OpenState,
-  StreamHandler,
-  StreamName,
-} from './handlers.ts'
+export type { EngineHandlers, Handlers, HandlersOf, MethodName, OpenState, StreamName } from './handlers.ts'
 export { type HostCommand, type HostRequest, hostCommands } from './host.ts'
 export type {
   LogEntry,
@@ -146,7 +135,6 @@ export type {
   Terminal,
   TerminalList,
   TerminalOutput,
-  TerminalPhase,
   TerminalTarget,
 } from './terminals.ts'
 export type { ContainerFile, ContainerFolder, Transfer } from './transfers.ts'

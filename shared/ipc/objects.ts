@@ -1,5 +1,5 @@
 import type { AppErrorBody } from '../errors/index.ts'
-import type { KubeObject, ObjectRef } from '../kube/index.ts'
+import type { KubeObject } from '../kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
@@ -51,5 +51,3 @@ export const objects = {
   /** One value of a Secret in clear (base64), on the user's explicit wish. */
   'objects.reveal': method<string>()(z.strictObject({ context: contextId, ref: objectRef, key: z.string() })),
 }
-
-export type { ObjectRef }

@@ -1,4 +1,4 @@
-import type { ContextId, ObjectRef } from '../kube/index.ts'
+import type { ObjectRef } from '../kube/index.ts'
 import { method } from './define.ts'
 import { contextId, objectRef, z } from './schemas.ts'
 import type { Consequence, Plan } from './writes.ts'
@@ -200,4 +200,3 @@ export const operations = {
     }),
   ),
 }
-export type { ContextId }

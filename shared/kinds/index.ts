@@ -7,17 +7,10 @@ export { bindingParameters } from './configuration.ts'
 export * from './health.ts'
 export { jobStatus, nodeStatus, nodeStatusHealth } from './healthRules.ts'
 export * from './info.ts'
-export {
-  type KindName,
-  type Lookup,
-  type MatchingLookup,
-  mapSelector,
-  type NamedLookup,
-  selectorAt,
-} from './lookup.ts'
+export { type KindName, type Lookup, mapSelector, type NamedLookup, selectorAt } from './lookup.ts'
 export { type ManagedBy, managedBy } from './managedBy.ts'
-export { finalizersOf, mainOwner, type Owner } from './owners.ts'
-export { isPortNumber, type PodPort, podPorts, portBehind, portOfPod, portOfService } from './podPorts.ts'
+export { finalizersOf, mainOwner } from './owners.ts'
+export { isPortNumber, podPorts, portBehind, portOfPod, portOfService } from './podPorts.ts'
 export { inapplicableToPod, summarizePod } from './podStatus.ts'
 export * from './types.ts'
 export { podClaims } from './workloads.ts'

@@ -1,4 +1,4 @@
-import { at, type KubeObject, listAt, numberAt, textAt } from '../kube/index.ts'
+import { at, hasCondition, type KubeObject, listAt, numberAt, textAt } from '../kube/index.ts'
 import type { ActionId } from './types.ts'
 
 export interface PodSummary {
@@ -15,12 +15,6 @@ export function summarizePod(pod: KubeObject): PodSummary {
   const { reason, ready, total, restarts, lastRestart } = summarize(pod)
   const status = statusOf(pod, reason)
   return { status, ready: `${ready}/${total}`, readinessGates: readinessGates(pod), restarts, lastRestart }
-}
-
-function hasCondition(pod: KubeObject, type: string): boolean {
-  return listAt(pod, 'status', 'conditions').some(
-    each => at(each, 'type') === type && at(each, 'status') === 'True',
-  )
 }
 
 interface Summary {

@@ -99,3 +99,16 @@ export function objectsAt(value: unknown, ...path: readonly string[]): readonly 
 export function isSet(value: unknown, ...path: readonly string[]): boolean {
   return (at(value, ...path) ?? null) !== null
 }
+
+/** Deep equality of JSON values. The order of fields is ignored. */
+export function isEqual(one: unknown, other: unknown): boolean {
+  if (one === other) return true
+  if (Array.isArray(one) && Array.isArray(other))
+    return one.length === other.length && one.every((item, index) => isEqual(item, other[index]))
+  if (!isMapping(one) || !isMapping(other)) return false
+  const names = Object.keys(one)
+  return (
+    names.length === Object.keys(other).length &&
+    names.every(name => Object.hasOwn(other, name) && isEqual(one[name], other[name]))
+  )
+}

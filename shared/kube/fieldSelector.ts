@@ -21,12 +21,6 @@ export function parseFieldSelector(text: string): ParsedSelector<FieldSelector> 
   )
 }
 
-export function printFieldSelector(selector: FieldSelector): string {
-  return selector
-    .map(({ field, negated, value }) => `${field}${negated ? '!=' : '='}${value.replace(/[\\,=]/g, '\\$&')}`)
-    .join(',')
-}
-
 /** @param textOf text of a field of the object; an absent field counts as empty, as on the server. */
 export function matchesFields(selector: FieldSelector, textOf: (field: string) => string): boolean {
   return selector.every(({ field, negated, value }) => (textOf(field) === value) !== negated)

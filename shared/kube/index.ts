@@ -4,23 +4,9 @@
  */
 
 export * from './access.ts'
-export { type AgeInText, formatAge, parseAge, parseAgo } from './age.ts'
-export {
-  type FieldRequirement,
-  type FieldSelector,
-  fieldText,
-  matchesFields,
-  parseFieldSelector,
-  printFieldSelector,
-} from './fieldSelector.ts'
-export {
-  type FieldOwner,
-  type OwnedFields,
-  type Ownership,
-  ownersAt,
-  readOwnedFields,
-  readOwnership,
-} from './fields.ts'
+export { formatAge, parseAge, parseAgo } from './age.ts'
+export { type FieldSelector, fieldText, matchesFields, parseFieldSelector } from './fieldSelector.ts'
+export { type FieldOwner, ownersAt, readOwnedFields, readOwnership } from './fields.ts'
 export { parseExact } from './json.ts'
 export * from './known.ts'
 export * from './lookups.ts'
@@ -39,8 +25,8 @@ export {
   keyOfItem,
   type PathElement,
   type Scalar,
-  type ValueElement,
 } from './path.ts'
+export { formatPointer, parsePointer } from './pointer.ts'
 export { quantityNumber } from './quantity.ts'
 export { isAllReady } from './readiness.ts'
 export { type ContextId, type ObjectRef, refKey } from './ref.ts'
@@ -52,18 +38,13 @@ export {
   type ResourceInfo,
   resourceKey,
   type SubresourceInfo,
-  type Verb,
 } from './resource.ts'
 export {
-  type LabelOperator,
-  type LabelRequirement,
   type LabelSelector,
   type LabelSelectorObject,
-  type Labels,
   labelSelectorOf,
   matchesLabels,
   parseLabelSelector,
   printLabelSelector,
 } from './selector.ts'
-export type { ParsedSelector, SelectorProblem } from './selectorSyntax.ts'
 export { hasHidden, hiddenCharacters, hiddenMark, visibleText } from './visible.ts'

@@ -1,4 +1,4 @@
-import { fieldsOf, listOf, numberOf, stringOf } from './access.ts'
+import { at, fieldsOf, listAt, listOf, numberOf, stringOf } from './access.ts'
 import type { KubeObject } from './object.ts'
 
 /** What of an object's metadata admission needs, read without trust. */
@@ -40,11 +40,25 @@ export function writersOf(object: KubeObject): readonly Writer[] {
     const fields = fieldsOf(entry)
     const manager = stringOf(fields.manager)
     if (manager === '' || stringOf(fields.subresource) !== '') continue
-    const at = Date.parse(stringOf(fields.time)) || 0
+    const time = Date.parse(stringOf(fields.time)) || 0
     const earlier = latest.get(manager)
-    if (earlier === undefined || earlier.at < at) {
-      latest.set(manager, { manager, operation: stringOf(fields.operation), at })
+    if (earlier === undefined || earlier.at < time) {
+      latest.set(manager, { manager, operation: stringOf(fields.operation), at: time })
     }
   }
   return [...latest.values()].sort((a, b) => b.at - a.at)
 }
+
+export function withoutManagedFields(object: KubeObject): KubeObject {
+  const { managedFields: _managedFields, ...metadata } = object.metadata
+  return { ...object, metadata }
+}
+
+/** Whether `status.conditions` has a condition of this type with status `True`. */
+export function hasCondition(object: unknown, type: string): boolean {
+  return listAt(object, 'status', 'conditions').some(
+    condition => at(condition, 'type') === type && at(condition, 'status') === 'True',
+  )
+}
+
+export const isPodReady = (pod: KubeObject): boolean => hasCondition(pod, 'Ready')

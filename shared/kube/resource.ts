@@ -10,8 +10,6 @@ export interface Resource extends GroupVersion {
   readonly resource: string
 }
 
-export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection'
-
 /** What discovery says of one resource (not a subresource). */
 export interface ResourceInfo extends Resource {
   readonly kind: string

@@ -5,7 +5,6 @@ import {
   matchesLabels,
   parseFieldSelector,
   parseLabelSelector,
-  printFieldSelector,
   printLabelSelector,
 } from './index.ts'
 
@@ -94,7 +93,6 @@ describe('field selectors', () => {
     const parsed = parseFieldSelector(text)
     if (!parsed.ok) throw new Error(parsed.problem.message)
     expect(matchesFields(parsed.selector, field => values.get(field) ?? '')).toBe(expected)
-    expect(parseFieldSelector(printFieldSelector(parsed.selector))).toEqual(parsed)
   })
 
   test.each([

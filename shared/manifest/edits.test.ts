@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { applyEdits, editsFor, parseManifest, placeAt, rangeOf } from './index.ts'
+import { applyEdits, editsFor, parseManifest, rangeOf } from './index.ts'
 
 type Changed = Record<string, unknown> & { [name: string]: never }
 
@@ -121,15 +121,9 @@ it('edits go from the end to the start and touch each place once', () => {
   ])
 })
 
-it('paths and places lead to each other', () => {
+it('finds the position of a path', () => {
   const text = 'a: &x\n  b:\n  - c: 1 # one\n  - c: 2\nd:\n  <<: *x\n  "e f": {g: h}\n'
-  for (const path of [['a'], ['a', 'b'], ['a', 'b', 1], ['a', 'b', 1, 'c'], ['d', 'e f', 'g']]) {
-    const range = rangeOf(text, 0, path)
-    expect(placeAt(text, range?.valueTo ?? 0)?.path.slice(0, path.length), path.join('.')).toEqual(path)
-  }
   expect(rangeOf(text, 0, ['a', 'b', 1, 'c'])).toMatchObject({ line: 4, column: 5 })
   expect(rangeOf(text, 0, ['d', 'b', 0])).toMatchObject({ line: 3 })
   expect(rangeOf(text, 0, ['d', 'nothing'])).toBeNull()
-  expect(placeAt(text, text.indexOf('e f'))).toEqual({ document: 0, path: ['d', 'e f'], on: 'key' })
-  expect(placeAt(text, text.indexOf('h}'))).toEqual({ document: 0, path: ['d', 'e f', 'g'], on: 'value' })
 })

@@ -1,7 +1,7 @@
 /**
  * The one reader for manifests: YAML and JSON with the values that kubectl gives them, within `manifestLimits`.
  * `parseManifest` returns documents and diagnostics; `readObjects` and `readValues` stop at the first error.
- * `rangeOf` and `placeAt` map between paths and positions, `editsFor` changes a value without touching
+ * `rangeOf` maps a path to its position, `editsFor` changes a value without touching
  * other lines, and `schemaProblems` validates a document against its schema.
  */
 
@@ -13,21 +13,8 @@ export { LimitError, manifestLimits, tooDeep } from './limits.ts'
 export { countLineFeeds } from './lines.ts'
 export { expandLists, listItems, type ManifestObject } from './lists.ts'
 export { type LocatedObject, readObjects, readValues } from './objects.ts'
-export {
-  type ManifestDocument,
-  notAnObject,
-  type ParsedManifest,
-  parseManifest,
-  parsePatch,
-} from './parse.ts'
-export {
-  type ManifestPath,
-  type ManifestPlace,
-  type PathRange,
-  placeAt,
-  positionOf,
-  rangeOf,
-} from './place.ts'
+export { notAnObject, parseManifest, parsePatch } from './parse.ts'
+export { positionOf, rangeOf } from './place.ts'
 export type { ManifestProblem, TextEdit } from './problems.ts'
 export { type KindSchemaLike, type SchemaPlace, schemaAt } from './schema.ts'
 export { schemaProblems } from './schemaProblems.ts'

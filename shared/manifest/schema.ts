@@ -1,5 +1,5 @@
 import type { SchemaSet } from '../diff/index.ts'
-import { isMapping } from '../kube/index.ts'
+import { isMapping, stringOf } from '../kube/index.ts'
 
 /** An OpenAPI v3 schema with everything it refers to, as `resources.schema` answers it. */
 export type KindSchemaLike = SchemaSet
@@ -57,7 +57,7 @@ function placeOf(outer: Fields, target: Fields, resolve: (node: unknown) => Sche
   return {
     type: typeof target.type === 'string' ? target.type : properties === null ? '' : 'object',
     format: typeof target.format === 'string' ? target.format : '',
-    description: textOf(said('description')),
+    description: stringOf(said('description')),
     isIntOrString: target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string',
     isOpen:
       isEmbedded ||
@@ -76,10 +76,6 @@ function placeOf(outer: Fields, target: Fields, resolve: (node: unknown) => Sche
     },
     item: () => resolve(target.items),
   }
-}
-
-function textOf(value: unknown): string {
-  return typeof value === 'string' ? value : ''
 }
 
 /** Follows `$ref`, and the `allOf` of one reference that carries a default beside it. */

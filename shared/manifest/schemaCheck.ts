@@ -1,6 +1,6 @@
 import { RE2JS } from 're2js'
 import { isMapping } from '../kube/index.ts'
-import { counted } from '../words/index.ts'
+import { counted, truncate } from '../words/index.ts'
 import { isNear } from './near.ts'
 import type { ProblemList } from './problems.ts'
 import type { SchemaPlace } from './schema.ts'
@@ -91,7 +91,7 @@ export class SchemaCheck {
   #checkScalar(node: ScalarNode, place: SchemaPlace, name: string, at: TreeNode): void {
     const { value } = node
     if (value === null) return
-    if (this.#isOtherType(typesOf(value), `the ${wordOf(value)} ${shortened(node.text)}`, place, name, at))
+    if (this.#isOtherType(typesOf(value), `the ${wordOf(value)} ${truncate(node.text, 60)}`, place, name, at))
       return
     if (place.choices !== null && !place.choices.includes(value)) {
       const choices = place.choices.map(choice => String(choice))
@@ -100,7 +100,12 @@ export class SchemaCheck {
         near === undefined || at !== node
           ? undefined
           : { title: `Change to ${near}`, edits: [{ from: node.start, to: node.to, insert: near }] }
-      this.#problems.add('error', `${name} must be ${listed(choices)}, not ${shortened(node.text)}.`, at, fix)
+      this.#problems.add(
+        'error',
+        `${name} must be ${listed(choices)}, not ${truncate(node.text, 60)}.`,
+        at,
+        fix,
+      )
     }
     if (typeof value === 'string') this.#checkText(value, place, name, at)
     else if (typeof value === 'number' || typeof value === 'bigint') this.#checkNumber(value, place, name, at)
@@ -117,7 +122,7 @@ export class SchemaCheck {
       value.length < longestMatched &&
       this.#pattern(pattern)?.matcher(value).find() === false
     )
-      this.#problems.add('error', `${name} does not match the pattern ${shortened(pattern)}.`, at)
+      this.#problems.add('error', `${name} does not match the pattern ${truncate(pattern, 60)}.`, at)
     if (format === 'byte' && !/^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(value))
       this.#problems.add('error', `${name} must be base64-encoded.`, at)
   }
@@ -223,10 +228,6 @@ function headOf(node: TreeNode, at: TreeNode): { readonly from: number; readonly
   if (node.type !== 'map' || node.entries[0] === undefined)
     return { from: node.from, to: Math.min(node.to, node.from + 1) }
   return node.isFlow ? { from: node.from, to: node.from + 1 } : node.entries[0].key
-}
-
-function shortened(text: string): string {
-  return text.length <= 60 ? text : `${text.slice(0, 59)}…`
 }
 
 function listed(choices: readonly string[]): string {

@@ -4,5 +4,5 @@
  */
 export { csvLine } from './csv.ts'
 export { findAll, findFirst, type JsonPath, JsonPathError, parseJsonPath } from './jsonPath.ts'
-export { defaultPrinter, type Printer, type PrinterColumn, printerOf } from './printer.ts'
+export { defaultPrinter, type Printer, printerOf } from './printer.ts'
 export { evaluateTemplate, parseTemplate, type Template } from './template.ts'

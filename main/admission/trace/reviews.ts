@@ -7,7 +7,7 @@ import {
 } from '../../../shared/cel/kubernetes/index.ts'
 import { AppError, isAppError } from '../../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
-import { isMapping } from '../../../shared/kube/index.ts'
+import { isMapping, stringsOf } from '../../../shared/kube/index.ts'
 import { budgetOf } from '../../api/index.ts'
 import {
   accessReviewRequest,
@@ -246,16 +246,12 @@ export async function readSelf(session: ClusterSession, signal: AbortSignal): Pr
   if (!isMapping(info) || typeof info.username !== 'string')
     throw new AppError({ kind: 'serverFault', message: 'The API server did not identify the current user.' })
   const extra = isMapping(info.extra)
-    ? new Map(Object.entries(info.extra).map(([key, values]) => [key, textsOf(values)] as const))
+    ? new Map(Object.entries(info.extra).map(([key, values]) => [key, stringsOf(values)] as const))
     : undefined
   return {
     username: info.username,
-    groups: textsOf(info.groups),
+    groups: stringsOf(info.groups),
     ...(typeof info.uid === 'string' && info.uid !== '' ? { uid: info.uid } : {}),
     ...(extra === undefined || extra.size === 0 ? {} : { extra }),
   }
-}
-
-function textsOf(value: unknown): readonly string[] {
-  return Array.isArray(value) ? value.filter(item => typeof item === 'string') : []
 }

@@ -1,5 +1,5 @@
 import { AppError, isAppError } from '../../../shared/errors/index.ts'
-import { isMapping } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, isMapping } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { type ApiRequest, noDryRunText, takesDryRun } from '../../session/index.ts'
 
@@ -84,12 +84,12 @@ async function isDescribed(
   const isPlural = method === 'POST' && subresource === ''
   const below = [isPlural ? '' : '/{name}', subresource === '' ? '' : `/${subresource}`].join('')
   const found = ['', '/namespaces/{namespace}']
-    .map(place => own(document.paths, `/apis/${group}/${version}${place}/${resource}${below}`))
+    .map(place => at(document.paths, `/apis/${group}/${version}${place}/${resource}${below}`))
     .filter(isMapping)
   return (
     found.length > 0 &&
     found.every(path =>
-      [path.parameters, fieldsOf(own(path, method.toLowerCase())).parameters].some(parameters =>
+      [path.parameters, fieldsOf(at(path, method.toLowerCase())).parameters].some(parameters =>
         hasDryRun(parameters, document),
       ),
     )
@@ -102,7 +102,7 @@ function hasDryRun(parameters: unknown, document: Readonly<Record<string, unknow
     const fields = fieldsOf(item)
     const reference = /^#\/components\/parameters\/([^/]+)$/.exec(String(fields.$ref ?? ''))?.[1]
     const { name, in: where } =
-      reference === undefined ? fields : fieldsOf(own(fieldsOf(document.components).parameters, reference))
+      reference === undefined ? fields : fieldsOf(at(fieldsOf(document.components).parameters, reference))
     return name === 'dryRun' && where === 'query'
   })
 }
@@ -144,12 +144,4 @@ async function readOrNull(
     if (isAppError(error) && (error.body.kind === 'gone' || error.body.kind === 'denied')) return null
     throw error
   }
-}
-
-function own(value: unknown, key: string): unknown {
-  return isMapping(value) && Object.hasOwn(value, key) ? value[key] : undefined
-}
-
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return isMapping(value) ? value : {}
 }

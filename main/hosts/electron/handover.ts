@@ -1,5 +1,6 @@
 import { open, stat } from 'node:fs/promises'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
+import { excerpt } from '../../../shared/words/index.ts'
 import type { Handed } from './argv.ts'
 import { contentOf, headSize } from './content.ts'
 import { addressOfLink } from './links.ts'
@@ -40,7 +41,7 @@ export class Handover {
   #takeLink(link: string): void {
     const address = addressOfLink(link)
     if (address !== null) this.#options.ask({ type: 'link', address })
-    else this.#refused.push(`“${shortened(link)}” is not a valid Gatehouse link.`)
+    else this.#refused.push(`“${excerpt(link, 200)}” is not a valid Gatehouse link.`)
   }
 
   async #takePaths(): Promise<void> {
@@ -54,7 +55,7 @@ export class Handover {
     }
     for (const [index, kind] of kinds.entries()) {
       if (kind instanceof Error)
-        this.#refused.push(`Cannot open “${shortened(paths[index] ?? '')}”: ${kind.message}`)
+        this.#refused.push(`Cannot open “${excerpt(paths[index] ?? '', 200)}”: ${kind.message}`)
     }
     this.#sayRefused()
   }
@@ -93,8 +94,4 @@ function reasonOf(error: unknown): string {
   if (code === 'ENOENT') return 'file not found.'
   if (code === 'EACCES' || code === 'EPERM') return 'permission denied.'
   return error instanceof Error ? error.message : String(error)
-}
-
-function shortened(text: string): string {
-  return text.length > 200 ? `${text.slice(0, 200)}…` : text
 }

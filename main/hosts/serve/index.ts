@@ -6,5 +6,5 @@
  */
 export { paced, wakePace } from '../pace.ts'
 export { browserHostHandlers } from './host-handlers.ts'
-export { type ServeHost, type ServeOptions, serve } from './serve.ts'
+export { type ServeHost, serve } from './serve.ts'
 export { reportUncaught } from './uncaught.ts'

@@ -1,5 +1,13 @@
 import { mapAtOnce } from '../../../shared/flow/index.ts'
-import { at, labelSelectorOf, listAt, matchesLabels, numberAt, textAt } from '../../../shared/kube/index.ts'
+import {
+  at,
+  isPodReady,
+  labelSelectorOf,
+  listAt,
+  matchesLabels,
+  numberAt,
+  textAt,
+} from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { listIfReadable } from '../listing.ts'
 import type { Setup, Target } from '../targets.ts'
@@ -79,9 +87,7 @@ export function judge(pod: Target, budgets: Budgets): Judgement {
 }
 
 export function isReady({ object }: Target): boolean {
-  return listAt(object, 'status', 'conditions').some(
-    condition => textAt(condition, 'type') === 'Ready' && textAt(condition, 'status') === 'True',
-  )
+  return isPodReady(object)
 }
 
 function numbersOf({ object }: Target) {

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { fieldsOf, isMapping, type KubeObject, objectsAt } from '../../../shared/kube/index.ts'
 import { quoteGo } from '../../../shared/words/index.ts'
 import { readCount, readFlag } from './query.ts'
 import { badRequest, StatusError } from './status.ts'
@@ -106,10 +106,7 @@ function invalid({ metadata }: KubeObject, field: string, message: string): Stat
 }
 
 type Fields = Readonly<Record<string, unknown>>
-
-const fieldsOf = (value: unknown): Fields => (isMapping(value) ? value : {})
-const listOf = (value: unknown): readonly Fields[] => (Array.isArray(value) ? value.map(fieldsOf) : [])
-const namesIn = (value: unknown): readonly string[] => listOf(value).map(({ name }) => String(name ?? ''))
+const namesIn = (value: unknown): readonly string[] => objectsAt(value).map(({ name }) => String(name ?? ''))
 
 function chosenContainer({ metadata, spec }: KubeObject, asked: string): string {
   const { containers, initContainers, ephemeralContainers } = fieldsOf(spec)
@@ -129,7 +126,7 @@ function chosenContainer({ metadata, spec }: KubeObject, asked: string): string 
 /** Status of a container, of whatever sort it is. */
 export function containerStatusOf({ status }: KubeObject, container: string): Fields {
   const { containerStatuses, initContainerStatuses, ephemeralContainerStatuses } = fieldsOf(status)
-  const all = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(listOf)
+  const all = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(objectsAt)
   return all.find(({ name }) => name === container) ?? {}
 }
 

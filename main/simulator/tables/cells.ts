@@ -1,4 +1,4 @@
-import { at, fieldsOf, listOf } from '../../../shared/kube/index.ts'
+import { fieldsOf } from '../../../shared/kube/index.ts'
 
 export function text(value: unknown, fallback = ''): string {
   if (typeof value === 'string') return value === '' ? fallback : value
@@ -12,12 +12,6 @@ export function integer(value: unknown, fallback = 0): number {
 /** Number of fields of a mapping. */
 export function count(value: unknown): number {
   return Object.keys(fieldsOf(value)).length
-}
-
-export function hasCondition(object: unknown, type: string): boolean {
-  return listOf(at(object, 'status', 'conditions')).some(
-    condition => at(condition, 'type') === type && at(condition, 'status') === 'True',
-  )
 }
 
 /** The first `limit` of the texts, then how many more there are. */

@@ -2,10 +2,10 @@
  * Tables as the API server prints them: columns (taken from a real server) and the cells of an
  * object, for the built-in kinds and for custom resources.
  */
-import { at, type Fields, type KubeObject } from '../../../shared/kube/index.ts'
+import { at, type Fields, hasCondition, type KubeObject } from '../../../shared/kube/index.ts'
 import { admissionPrinters } from './admission.ts'
 import { autoscalingPrinters } from './autoscaling.ts'
-import { hasCondition, integer, text } from './cells.ts'
+import { integer, text } from './cells.ts'
 import { clusterPrinters, printEventRow } from './cluster.ts'
 import { type ColumnDefinition, customTable } from './custom.ts'
 import { ageCell } from './duration.ts'

@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, stringOf } from '../../../shared/kube/index.ts'
+import { type Fields, fieldsOf, objectsAt, stringOf } from '../../../shared/kube/index.ts'
 
 /**
  * The newest time at which something happened by what an object says: who wrote it, its conditions,
@@ -10,7 +10,7 @@ export function newestTime(object: Fields, written: string, now = Date.now()): n
   const { status, spec, series, ...rest } = object
   const times = [
     written,
-    ...listOf(fieldsOf(status).conditions).flatMap(one => [one.lastTransitionTime, one.lastHeartbeatTime]),
+    ...objectsAt(fieldsOf(status).conditions).flatMap(one => [one.lastTransitionTime, one.lastHeartbeatTime]),
     fieldsOf(series).lastObservedTime,
     rest.lastTimestamp,
     rest.deprecatedLastTimestamp,
@@ -18,8 +18,4 @@ export function newestTime(object: Fields, written: string, now = Date.now()): n
     fieldsOf(spec).renewTime,
   ].map(time => Date.parse(stringOf(time)))
   return times.reduce((newest, time) => (time > newest && time <= now ? time : newest), 0)
-}
-
-function listOf(value: unknown): readonly Fields[] {
-  return Array.isArray(value) ? value.map(fieldsOf) : []
 }

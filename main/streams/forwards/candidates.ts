@@ -1,6 +1,5 @@
 import { isPortNumber, portBehind, portOfPod, portOfService } from '../../../shared/kinds/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, listAt, numberAt, textAt } from '../../../shared/kube/index.ts'
+import { at, isPodReady, type KubeObject, listAt, numberAt, textAt } from '../../../shared/kube/index.ts'
 import type { Target } from './target.ts'
 
 /** A pod that connections may go to. */
@@ -48,12 +47,6 @@ export function candidateOfPod(pod: KubeObject, { service, takesUnready }: PodRu
       return port === null ? null : portBehind(service, port, spec)
     },
   }
-}
-
-function isPodReady(pod: KubeObject): boolean {
-  return listAt(pod, 'status', 'conditions').some(
-    condition => textAt(condition, 'type') === 'Ready' && textAt(condition, 'status') === 'True',
-  )
 }
 
 /** Pods that the EndpointSlices of a Service without selector name; other addresses cannot be reached. */

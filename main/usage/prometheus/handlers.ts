@@ -3,7 +3,7 @@ import type { Clock } from '../../../shared/flow/index.ts'
 import type { Handlers, PrometheusService, PrometheusState } from '../../../shared/ipc/index.ts'
 import { ownValue } from '../../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../../api/index.ts'
-import { MadeState } from '../../live/index.ts'
+import { ComputedState } from '../../live/index.ts'
 import type { SettingsStore } from '../../settings/index.ts'
 import { readHistory } from './history.ts'
 import { type Found, idOf } from './products.ts'
@@ -41,7 +41,7 @@ export function prometheusHandlers({ contexts, clock, settings }: PrometheusSetu
       const search = searchOf(api)
       const changed = (): void => state.changed()
       const leave = [search.subscribe(changed), settings.value.subscribe(changed)]
-      const state = new MadeState<PrometheusState>({
+      const state = new ComputedState<PrometheusState>({
         clock,
         notify,
         pause: 100,

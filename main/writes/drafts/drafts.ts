@@ -2,9 +2,8 @@ import { randomUUID } from 'node:crypto'
 import { AppError } from '../../../shared/errors/index.ts'
 import { Observable } from '../../../shared/flow/index.ts'
 import type { Draft, DraftSummary } from '../../../shared/ipc/index.ts'
-import { type ContextId, type ObjectRef, refKey } from '../../../shared/kube/index.ts'
+import { type ContextId, type ObjectRef, refKey, withoutManagedFields } from '../../../shared/kube/index.ts'
 import { readLive } from '../plan/ask.ts'
-import { withoutOwners } from '../plan/fields.ts'
 import { nameOf } from '../plan/place.ts'
 import type { WritesSources } from '../types.ts'
 import { DraftDisk, type DraftHead, type PendingRequest } from './disk.ts'
@@ -209,7 +208,7 @@ export class Drafts {
       ...{ id: randomUUID(), context, ref, kind, source, state: 'open', pending: [] },
       title: title ?? (ref === null ? 'Manifest' : nameOf(kind, ref)),
       opened: opened === '' ? (text ?? '') : opened,
-      base: object === null ? null : withoutOwners(object),
+      base: object === null ? null : withoutManagedFields(object),
     }
     const draft: OpenDraft = {
       ...{ head, text: text ?? opened, version: 0, savedVersion: 0, changedAt: this.#sources.clock.now() },

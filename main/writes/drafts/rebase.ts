@@ -2,10 +2,10 @@ import { managersOf } from '../../../shared/apply/index.ts'
 import { withoutServerFields } from '../../../shared/diff/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
 import type { Contract, ParamsOf, Rebase } from '../../../shared/ipc/index.ts'
-import { formatPath, type KubeObject } from '../../../shared/kube/index.ts'
+import { formatPath, type KubeObject, withoutManagedFields } from '../../../shared/kube/index.ts'
 import { readLive } from '../plan/ask.ts'
 import { sides } from '../plan/conflicts.ts'
-import { withFieldFrom, withoutOwners, withoutValue } from '../plan/fields.ts'
+import { withFieldFrom, withoutValue } from '../plan/fields.ts'
 import { schemasOf } from '../plan/schemas.ts'
 import type { WritesSources } from '../types.ts'
 import type { Work } from '../work/index.ts'
@@ -79,7 +79,7 @@ export async function takeRebase(
   // What is not decided keeps its old base, so that it is asked about again: such a base is no version of the server's.
   const base = undecided.reduce<unknown>(
     (object, path) => withoutValue(withFieldFrom(object, head.base, path), ['metadata', 'resourceVersion']),
-    withoutOwners(told),
+    withoutManagedFields(told),
   ) as KubeObject
   // The text goes to disk first: beside the new base an old text would read as the wish to take the others' changes back.
   const saved = await drafts.save(id, text)

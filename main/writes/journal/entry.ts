@@ -1,7 +1,6 @@
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
-import type { KubeObject, ObjectRef } from '../../../shared/kube/index.ts'
+import { type KubeObject, type ObjectRef, withoutManagedFields } from '../../../shared/kube/index.ts'
 import { isObject } from '../plan/ask.ts'
-import { withoutOwners } from '../plan/fields.ts'
 import { placeOfRequest } from '../plan/place.ts'
 import { isOfSecret } from '../plan/shown.ts'
 import type { PlannedStep } from '../plan/step.ts'
@@ -58,10 +57,10 @@ function beforeOf(
 ): Before {
   const after = method !== 'DELETE' && isObject(answer) ? answer : null
   return {
-    object: before && withoutOwners(before),
+    object: before && withoutManagedFields(before),
     managedFields: before?.metadata.managedFields,
     uid: after?.metadata.uid ?? '',
-    after: after && withoutOwners(after),
+    after: after && withoutManagedFields(after),
   }
 }
 

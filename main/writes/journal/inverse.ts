@@ -9,11 +9,12 @@ import {
   type KubeObject,
   type ObjectRef,
   resourceKey,
+  withoutManagedFields,
 } from '../../../shared/kube/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import { readLive } from '../plan/ask.ts'
 import { asNew } from '../plan/asNew.ts'
-import { withFieldFrom, withoutOwners, withValue } from '../plan/fields.ts'
+import { withFieldFrom, withValue } from '../plan/fields.ts'
 import { ownershipPatch } from '../plan/ownership.ts'
 import { nameOf, ownManager, placeOfRequest } from '../plan/place.ts'
 import type { Wanted } from '../plan/plans.ts'
@@ -152,7 +153,7 @@ async function undo(
     const { resourceVersion: _version, generation: _generation, ...kept } = metadata
     return { ...rest, metadata: kept, ...(isOfStatus ? { status } : {}) }
   }
-  const sides = { base: written(after), mine: written(object), theirs: withoutOwners(live) }
+  const sides = { base: written(after), mine: written(object), theirs: withoutManagedFields(live) }
   const { merged, conflicts } = takenBack({ ...sides, shape })
   const fields = conflicts.map(conflict => formatPath(conflict.path)).join(', ')
   return {

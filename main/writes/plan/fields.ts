@@ -3,17 +3,10 @@ import {
   isMapping,
   isScalar,
   type KeyElement,
-  type KubeObject,
   type PathElement,
   parseExact,
   type Scalar,
 } from '../../../shared/kube/index.ts'
-
-/** The object without who manages it: that is neither kept nor sent back. */
-export function withoutOwners(object: KubeObject): KubeObject {
-  const { managedFields: _owners, ...metadata } = object.metadata
-  return { ...object, metadata }
-}
 
 /** What stands at a path; undefined where it leads nowhere. */
 export function valueAt(value: unknown, path: FieldPath): unknown {

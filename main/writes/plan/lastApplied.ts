@@ -1,9 +1,9 @@
 import { kubectlManager, lastAppliedOf, lastAppliedPath } from '../../../shared/apply/index.ts'
-import { formatPath, isMapping, type KubeObject, textsAt } from '../../../shared/kube/index.ts'
+import { formatPath, formatPointer, isMapping, type KubeObject, textsAt } from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { isSame } from './changes.ts'
 import { valueAt, withValue } from './fields.ts'
-import { applyBody, applyType, jsonPatchType, parsed, pointerOf } from './place.ts'
+import { applyBody, applyType, jsonPatchType, parsed } from './place.ts'
 import { changedSince } from './update.ts'
 
 /** Whether the API server will copy the request body into the last-applied annotation. */
@@ -40,7 +40,7 @@ export function withoutOldSecretValues(
     const value = parsed(text)
     return applyBody(
       contentType === jsonPatchType && Array.isArray(value)
-        ? [...value, { op: 'add', path: pointerOf(lastAppliedPath), value: annotation }]
+        ? [...value, { op: 'add', path: formatPointer(lastAppliedPath), value: annotation }]
         : withValue(value, lastAppliedPath, annotation),
     )
   }

@@ -14,11 +14,6 @@ export function applyBody(value: unknown): string {
   )
 }
 
-/** The JSON Pointer (RFC 6901) of a field. */
-export function pointerOf(path: readonly string[]): string {
-  return path.map(name => `/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('')
-}
-
 /** `Deployment shop/web`, `Node a`. */
 export function nameOf(kind: string, { namespace, name }: Pick<ObjectRef, 'namespace' | 'name'>): string {
   return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`

@@ -1,8 +1,12 @@
 import { mergeThreeWay, type Shape } from '../../../shared/diff/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
-import { type FieldPath, formatPath, type KubeObject } from '../../../shared/kube/index.ts'
+import {
+  type FieldPath,
+  formatPath,
+  type KubeObject,
+  withoutManagedFields,
+} from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
-import { withoutOwners } from './fields.ts'
 
 /**
  * The body of a PUT that makes what is live as it is wanted. Controllers write all the time: it is merged into the
@@ -16,7 +20,7 @@ export function updateTo(
   const body = JSON.stringify(wanted)
   const renewed = (present: KubeObject): string => {
     if (present.metadata.resourceVersion === live.metadata.resourceVersion) return body
-    const sides = { base: withoutOwners(live), mine: wanted, theirs: withoutOwners(present) }
+    const sides = { base: withoutManagedFields(live), mine: wanted, theirs: withoutManagedFields(present) }
     const { merged, conflicts } = mergeThreeWay({ ...sides, shape })
     if (conflicts.length > 0) throw changedSince(conflicts.map(({ path }) => path))
     return JSON.stringify(merged)

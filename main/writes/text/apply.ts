@@ -13,11 +13,17 @@ import {
 } from '../../../shared/apply/index.ts'
 import { withoutServerFields } from '../../../shared/diff/index.ts'
 import type { WriteMethod } from '../../../shared/ipc/index.ts'
-import { type FieldPath, formatPath, type KubeObject } from '../../../shared/kube/index.ts'
+import {
+  type FieldPath,
+  formatPath,
+  formatPointer,
+  type KubeObject,
+  withoutManagedFields,
+} from '../../../shared/kube/index.ts'
 import { isOwnConflict } from '../plan/conflicts.ts'
-import { valueAt, withoutOwners, withoutValue } from '../plan/fields.ts'
+import { valueAt, withoutValue } from '../plan/fields.ts'
 import { ownershipPatch } from '../plan/ownership.ts'
-import { applyBody, applyType, jsonPatchType, ownManager, pointerOf } from '../plan/place.ts'
+import { applyBody, applyType, jsonPatchType, ownManager } from '../plan/place.ts'
 import { updateTo } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
 import type { Document } from './types.ts'
@@ -135,10 +141,10 @@ function managerFor({ live, edit }: Document, { manager, isManagerExplicit }: Ap
 function replacingPatch(current: KubeObject, next: KubeObject): string {
   const removed = Object.keys(current).filter(key => !Object.hasOwn(next, key))
   return JSON.stringify([
-    ...removed.map(key => ({ op: 'remove', path: pointerOf([key]) })),
-    ...Object.entries(withoutOwners(next)).map(([key, value]) => ({
+    ...removed.map(key => ({ op: 'remove', path: formatPointer([key]) })),
+    ...Object.entries(withoutManagedFields(next)).map(([key, value]) => ({
       op: 'add',
-      path: pointerOf([key]),
+      path: formatPointer([key]),
       value,
     })),
   ])

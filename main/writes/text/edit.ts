@@ -1,7 +1,7 @@
 import { type ApplyConflict, configurationFor, conflictsOfUpdate } from '../../../shared/apply/index.ts'
 import { mergeThreeWay, type Shape, withoutServerFields } from '../../../shared/diff/index.ts'
-import type { FieldPath, KubeObject } from '../../../shared/kube/index.ts'
-import { withFieldFrom, withoutOwners } from '../plan/fields.ts'
+import { type FieldPath, type KubeObject, withoutManagedFields } from '../../../shared/kube/index.ts'
+import { withFieldFrom } from '../plan/fields.ts'
 
 export interface Editing {
   /** As it was opened or last merged, as the text has it, and as it is now. */
@@ -39,7 +39,7 @@ export function editOf({ base, edited, live, manager, left }: Editing, shape: Sh
   const { merged, conflicts } = mergeThreeWay({
     base: shown(base, live.status),
     mine: shown(edited, edited.status),
-    theirs: withoutOwners(live),
+    theirs: withoutManagedFields(live),
     shape,
   })
   const wanted = left.reduce((object, path) => withFieldFrom(object, live, path), merged) as KubeObject

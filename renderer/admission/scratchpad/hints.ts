@@ -1,4 +1,5 @@
 import type { EvaluatedExpression } from '../../../shared/ipc/index.ts'
+import { excerpt } from '../../../shared/words/index.ts'
 import { faultOf, issueInWords } from './faults.ts'
 import type { ExpressionPlace } from './places.ts'
 
@@ -41,17 +42,13 @@ export function hintsOf(expression: EvaluatedExpression, place: ExpressionPlace)
     const name = expression.source.slice(start, end)
     if (seen.has(name) || (/^[[{]/.test(text) && text.length > longestCollection)) return []
     seen.add(name)
-    return [{ at: place.at(end - 1), name, value: shortened(text) }]
+    return [{ at: place.at(end - 1), name, value: excerpt(text, longestValue) }]
   })
 }
 
 /** Whether the text of a part is the error of the whole. */
 function isErrorOf({ result }: EvaluatedExpression, text: string): boolean {
   return result.type === 'error' && text === faultOf(result.message)
-}
-
-function shortened(text: string): string {
-  return text.length > longestValue ? `${text.slice(0, longestValue)}…` : text
 }
 
 /** Texts at the ends of lines, by the offset of the line's end. */

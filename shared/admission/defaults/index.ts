@@ -7,5 +7,5 @@
  * for them.
  */
 export { convertBuiltIn } from './convert.ts'
-export { type Defaulted, isBuiltIn, withDefaults } from './decode.ts'
+export { isBuiltIn, withDefaults } from './decode.ts'
 export { builtInKinds, defaultsVersion } from './table.ts'

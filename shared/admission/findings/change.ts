@@ -1,5 +1,12 @@
 import { printYaml, withoutServerFields } from '../../diff/index.ts'
-import { isMapping, type KubeObject, ownValue, parseApiVersion } from '../../kube/index.ts'
+import {
+  formatPointer,
+  isMapping,
+  type KubeObject,
+  ownValue,
+  parseApiVersion,
+  parsePointer,
+} from '../../kube/index.ts'
 import type { FindingObject, FixDiff, FixOperation } from './types.ts'
 
 /** Longest text of a value that is shown in full where it does not change. */
@@ -14,10 +21,10 @@ export function diffOf(
   content: KubeObject,
   operations: readonly FixOperation[],
 ): FixDiff {
-  const paths = operations.map(({ path }) => steps(path))
+  const paths = operations.map(({ path }) => parsePointer(path))
   const before = withoutServerFields(content)
   const after = operations.reduce<unknown>(
-    (value, operation) => applied(value, steps(operation.path), operation),
+    (value, operation) => applied(value, parsePointer(operation.path), operation),
     before,
   )
   return {
@@ -42,16 +49,7 @@ export function creation(object: KubeObject): FixDiff {
 }
 
 /** A JSON pointer of names and positions. */
-export function pointer(...path: readonly (string | number)[]): string {
-  return path.map(step => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('')
-}
-
-function steps(path: string): readonly string[] {
-  return path
-    .split('/')
-    .slice(1)
-    .map(step => step.replaceAll('~1', '/').replaceAll('~0', '~'))
-}
+export const pointer = (...path: readonly (string | number)[]): string => formatPointer(path)
 
 function applied(value: unknown, path: readonly string[], operation: FixOperation): unknown {
   const [step = '', ...rest] = path

@@ -7,7 +7,6 @@
 export { ExpressionCache } from './cache.ts'
 export { conditionsHold } from './called.ts'
 export {
-  type CompiledExpressions,
   type Expressions,
   type ExpressionTexts,
   type SeenExpressions,
@@ -16,18 +15,9 @@ export {
   textsOfWebhook,
 } from './expressions.ts'
 export { findingsJson, findingsSarif, gapsOfFindings } from './files.ts'
-export { type Found, findings } from './find.ts'
-export type { FindingId } from './ids.ts'
+export { findings } from './find.ts'
 export type { Probe } from './probedRequest.ts'
 export { type FindingSources, objectOfPolicy, objectOfWebhook, type Scene } from './scene.ts'
-export { ExpressionTrial, type Trial, type TrialSubject, type TriedObject } from './trials.ts'
-export {
-  type Finding,
-  type FindingObject,
-  type FindingSeverity,
-  type Fix,
-  type FixDiff,
-  type FixOperation,
-  severities,
-} from './types.ts'
+export { ExpressionTrial, type Trial, type TrialSubject } from './trials.ts'
+export { type Finding, type FindingObject, type FindingSeverity, type FixDiff, severities } from './types.ts'
 export type { FindingsDepth, FindingsView } from './view.ts'

@@ -6,12 +6,4 @@ export { eventsOf } from './events.ts'
 export { webhookHealth } from './health.ts'
 export { AdmissionMetrics } from './metrics.ts'
 export { servingFaults } from './serving.ts'
-export type {
-  CallMeasures,
-  HealthEvent,
-  MeasuresNote,
-  PolicyHealth,
-  ServingCertificate,
-  ServingFault,
-  WebhookHealth,
-} from './types.ts'
+export type { CallMeasures, MeasuresNote, PolicyHealth, ServingCertificate, WebhookHealth } from './types.ts'

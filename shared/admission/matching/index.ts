@@ -4,7 +4,7 @@
  * taken comes with the field that decided, in one sentence; what depends on something that is not known is
  * `unknown`, never absent.
  */
-export { type NamespaceFound, namespaceOf } from './namespace.ts'
+export { namespaceOf } from './namespace.ts'
 export { matchBinding, matchPolicy } from './policy.ts'
-export type { Match, MatchError, NotMatched } from './result.ts'
+export type { Match } from './result.ts'
 export { matchWebhook } from './webhook.ts'

@@ -7,4 +7,3 @@
 export { sameJson } from '../values/index.ts'
 export { mergeApplyConfiguration } from './apply.ts'
 export { applyJsonPatch } from './jsonPatch.ts'
-export type { MergeResult, PatchOptions, PatchResult } from './result.ts'

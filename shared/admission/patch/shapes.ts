@@ -1,3 +1,4 @@
+import { once } from '../../flow/index.ts'
 import { isMapping, ownValue } from '../../kube/index.ts'
 
 /** What a structured merge knows of a type: the kinds of values that it takes (structured-merge-diff’s `Atom`). */
@@ -174,12 +175,4 @@ function listRelationship(schema: Fields): Pick<ListShape, 'isAtomic' | 'keys'> 
   if (strategy !== 'merge' && strategy !== 'merge,retainKeys') return { isAtomic: true, keys: [] }
   const key = ownValue(schema, 'x-kubernetes-patch-merge-key')
   return { isAtomic: false, keys: typeof key === 'string' ? [key] : [] }
-}
-
-function once<Made>(make: () => Made): () => Made {
-  let made: { readonly value: Made } | null = null
-  return () => {
-    made ??= { value: make() }
-    return made.value
-  }
 }

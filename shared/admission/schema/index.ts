@@ -4,9 +4,9 @@
  * rules (`readDefinition`). Problems are worded as the server words them; `statusOf` and `warningsOf`
  * make its answer of them.
  */
-export { builtInAssumption, type PublishedSchema, type ValidateOptions, validateAgainst } from './builtIn.ts'
-export type { Conversion, CustomKind } from './customKind.ts'
-export { convertible, type DefinitionOptions, readDefinition } from './definition.ts'
+export { builtInAssumption, type ValidateOptions, validateAgainst } from './builtIn.ts'
+export type { CustomKind } from './customKind.ts'
+export { convertible, readDefinition } from './definition.ts'
 export { builtInMetadataProblems } from './metadata.ts'
 
 export {
@@ -17,12 +17,9 @@ export {
   internal,
   invalid,
   notSupported,
-  type ProblemReason,
   required,
-  type Subject,
   statusOf,
   tooMany,
   warningsOf,
 } from './problem.ts'
-export type { RuleOutcome } from './rules.ts'
 export { prepareWrite } from './strategy.ts'

@@ -1,8 +1,8 @@
 import { LRUCache } from 'lru-cache'
 import type { Compiled } from '../../cel/index.ts'
 import { type DeclaredVariables, PolicyCompiler } from '../../cel/kubernetes/index.ts'
-import type { KubeObject } from '../../kube/index.ts'
-import { fieldsOf, stringOf } from '../../kube/index.ts'
+import { once } from '../../flow/index.ts'
+import { fieldsOf, type KubeObject, stringOf } from '../../kube/index.ts'
 import { type Binding, type Policy, readBinding, readPolicy } from '../policies.ts'
 import { byteOrder, readWebhooks, type Webhook } from '../webhooks.ts'
 
@@ -150,13 +150,5 @@ function compilePolicy(policy: Policy, minor: number): PolicyExpressions {
     mutations: policy.mutations.map(({ patchType, expression }) =>
       compiler.compile(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', expression),
     ),
-  }
-}
-
-function once<Made>(make: () => Made): () => Made {
-  let made: { readonly value: Made } | null = null
-  return () => {
-    made ??= { value: make() }
-    return made.value
   }
 }

@@ -4,5 +4,5 @@
  */
 export { CompiledPolicies } from './compiled.ts'
 export { staleText } from './stale.ts'
-export { type TraceOptions, traceRequest } from './traceRequest.ts'
+export { traceRequest } from './traceRequest.ts'
 export type * from './types.ts'

@@ -1,5 +1,6 @@
 import type { GroupVersionKind, JsonObject } from '../../cel/kubernetes/index.ts'
 import { fieldsOf, stringOf } from '../../kube/index.ts'
+import { groupResource } from '../gates/statuses.ts'
 import type { TraceRequest, TraceStatus } from './types.ts'
 
 /** A failure inside the server. */
@@ -14,11 +15,6 @@ export const internalError = (message: string): TraceStatus => ({
 export const connectionDropped = (why: string): TraceStatus => ({ code: 0, reason: '', message: why })
 
 export const badRequest = (message: string): TraceStatus => ({ code: 400, reason: 'BadRequest', message })
-
-/** `deployments.apps`, or `pods` for the core group. */
-function groupResource({ group, resource }: TraceRequest['resource']): string {
-  return group === '' ? resource : `${resource}.${group}`
-}
 
 /** A refusal that names the request's object; without its name where it is empty. */
 export function forbiddenNamed({ resource, name }: TraceRequest, why: string): TraceStatus {

@@ -33,21 +33,15 @@ export {
   requestJson,
 } from './activation.ts'
 export { KnownAnswers, reviewSpec } from './answers.ts'
-export { budgets, EvaluationGroup, type GroupOptions, type Outcome } from './evaluation.ts'
+export { budgets, EvaluationGroup, type Outcome } from './evaluation.ts'
 export { escapeName, unescapeName } from './fieldNames.ts'
 export { functionsOf, type KnownFunction } from './functions.ts'
 export { ForeignValue, type GoFields, type GoValue, goFieldsOf } from './goValue.ts'
 export { JsonPatchValue, misplacedTypes, ObjectValue } from './patchTypes.ts'
-export {
-  type ExpressionPlace,
-  PolicyCompiler,
-  type PolicyOptions,
-  type TypedVariables,
-  usableMinor,
-} from './policy.ts'
-export { type Rule, RuleCompiler, type RuleInput, type RuleOptions, rulesBudget } from './rules.ts'
-export { type ResolveReference, readSchema, type Schema } from './schema.ts'
-export { type DeclaredSchema, declareSchema } from './schemaTypes.ts'
+export { type ExpressionPlace, PolicyCompiler, usableMinor } from './policy.ts'
+export { type Rule, RuleCompiler, rulesBudget } from './rules.ts'
+export { readSchema } from './schema.ts'
+export { declareSchema } from './schemaTypes.ts'
 export { typedValue } from './schemaValues.ts'
 export { providerOf } from './structs.ts'
 export { type Json, type JsonObject, patchJson } from './toJson.ts'

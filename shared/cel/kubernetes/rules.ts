@@ -1,3 +1,4 @@
+import { once } from '../../flow/index.ts'
 import { type Type, types } from '../check/types.ts'
 import { type Compiled, Environment, type Evaluation, perExpressionLimit } from '../environment.ts'
 import { kubernetesLibraries } from '../libraries/index.ts'
@@ -113,12 +114,4 @@ function ruleEnvironment(minor: number, declared: DeclaredSchema, hasOptionalOld
     // A bare reserved word behind a dot means the field since 1.31.
     provider: providerOf(declared.structs, minor >= 31),
   })
-}
-
-function once<Made>(make: () => Made): () => Made {
-  let made: { readonly value: Made } | null = null
-  return () => {
-    made ??= { value: make() }
-    return made.value
-  }
 }

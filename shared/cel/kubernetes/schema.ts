@@ -1,3 +1,5 @@
+import { fieldsOf, ownValue } from '../../kube/index.ts'
+
 /** A schema of OpenAPI or of a custom resource, as far as values and their types go. */
 export interface Schema {
   /** Empty where it has none. */
@@ -42,13 +44,6 @@ export function readSchema(json: unknown, resolve: ResolveReference = () => unde
 
 type Fields = Readonly<Record<string, unknown>>
 
-function fieldsOf(json: unknown): Fields {
-  return typeof json === 'object' && json !== null && !Array.isArray(json) ? (json as Fields) : {}
-}
-
-const field = (fields: Fields, name: string): unknown =>
-  Object.hasOwn(fields, name) ? fields[name] : undefined
-
 class Reader {
   readonly #resolve: ResolveReference
   #depth = 0
@@ -73,18 +68,18 @@ class Reader {
 
   #own(fields: Fields, within: readonly string[]): Schema {
     const text = (name: string): string => {
-      const value = field(fields, name)
+      const value = ownValue(fields, name)
       return typeof value === 'string' ? value : ''
     }
-    const isSet = (name: string): boolean => field(fields, name) === true
+    const isSet = (name: string): boolean => ownValue(fields, name) === true
     const nested = (name: string): Schema | null => {
-      const value = field(fields, name)
+      const value = ownValue(fields, name)
       return typeof value === 'object' && value !== null && !Array.isArray(value)
         ? this.read(value, within)
         : null
     }
-    const properties = field(fields, 'properties')
-    const keys = field(fields, 'x-kubernetes-list-map-keys')
+    const properties = ownValue(fields, 'properties')
+    const keys = ownValue(fields, 'x-kubernetes-list-map-keys')
     return {
       type: typeOf(fields),
       format: text('format'),
@@ -107,21 +102,21 @@ class Reader {
 
 /** What a schema refers to, on its own or as the only one of `allOf`. */
 function referenceOf(fields: Fields): string | null {
-  const own = field(fields, '$ref')
+  const own = ownValue(fields, '$ref')
   if (typeof own === 'string') return own
-  const all = field(fields, 'allOf')
+  const all = ownValue(fields, 'allOf')
   if (!Array.isArray(all) || all.length !== 1) return null
-  const inside = field(fieldsOf(all[0]), '$ref')
+  const inside = ownValue(fieldsOf(all[0]), '$ref')
   return typeof inside === 'string' ? inside : null
 }
 
 /** The first of several types. Built-in kinds name a text or number, such as a quantity, by `oneOf`. */
 function typeOf(fields: Fields): string {
-  const type = field(fields, 'type')
+  const type = ownValue(fields, 'type')
   if (typeof type === 'string') return type
   if (Array.isArray(type)) return typeof type[0] === 'string' ? type[0] : ''
-  const choices = field(fields, 'oneOf')
-  const named = Array.isArray(choices) ? choices.map(choice => field(fieldsOf(choice), 'type')) : []
+  const choices = ownValue(fields, 'oneOf')
+  const named = Array.isArray(choices) ? choices.map(choice => ownValue(fieldsOf(choice), 'type')) : []
   return named.includes('string') && named.includes('number') ? 'string' : ''
 }
 

@@ -1,3 +1,4 @@
+import { once } from '../../flow/index.ts'
 import { isJsonObject } from '../../kube/index.ts'
 import { mapKey } from '../values/containers.ts'
 import { parseDuration, parseTimestamp } from '../values/time.ts'
@@ -202,14 +203,6 @@ function typedList(json: unknown, { items, listType, listKeys }: Schema): Result
 }
 
 type Element = () => Result
-
-function once(make: Element): Element {
-  let made: { readonly value: Result } | null = null
-  return () => {
-    made ??= { value: make() }
-    return made.value
-  }
-}
 
 /** How a kind of list tells which elements are the same one. Null keys nothing: order decides then. */
 type Identity = ((value: Value) => string) | null

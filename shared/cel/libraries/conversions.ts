@@ -1,3 +1,4 @@
+import { decodeUtf8 } from '../../words/index.ts'
 import { types } from '../check/types.ts'
 import type { Cost, FunctionDefinition } from '../run/functions.ts'
 import { codePoints, sizeOf, traversalFactor } from '../run/sizes.ts'
@@ -86,11 +87,7 @@ const truths = new Map([
 ])
 
 function bytesToString(value: Uint8Array): Result {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(value)
-  } catch {
-    return new CelError('invalid UTF-8 in bytes, cannot convert to string')
-  }
+  return decodeUtf8(value) ?? new CelError('invalid UTF-8 in bytes, cannot convert to string')
 }
 
 const same = (value: Value): Value => value

@@ -1,6 +1,7 @@
 import { type Type, types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { equal } from '../values/equality.ts'
+import { checkDuration } from '../values/time.ts'
 import {
   CelError,
   DurationValue,
@@ -55,14 +56,8 @@ function add(one: Value, other: Value): Result {
     return BigInt.asUintN(64, sum) === sum ? new UintValue(sum) : new CelError('unsigned integer overflow')
   }
   if (one instanceof DurationValue && other instanceof DurationValue)
-    return durationSum(one.nanoseconds + other.nanoseconds)
+    return checkDuration(one.nanoseconds + other.nanoseconds)
   return noOverload()
-}
-
-function durationSum(nanoseconds: bigint): Result {
-  return BigInt.asIntN(64, nanoseconds) === nanoseconds
-    ? new DurationValue(nanoseconds)
-    : new CelError('integer overflow')
 }
 
 function sum(zero: Value): (list: ListValue) => Result {

@@ -1,3 +1,4 @@
+import { decodeUtf8 } from '../../words/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { compareStrings } from '../values/equality.ts'
@@ -113,13 +114,10 @@ function formatString(value: Value): Text {
 }
 
 function decode(bytes: Uint8Array): Text {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-  } catch {
-    return new CelError(
-      'could not convert argument "invalid UTF-8 in bytes, cannot convert to string" to string',
-    )
-  }
+  return (
+    decodeUtf8(bytes) ??
+    new CelError('could not convert argument "invalid UTF-8 in bytes, cannot convert to string" to string')
+  )
 }
 
 /** A value inside a list or a map, where texts stand between quotes. */

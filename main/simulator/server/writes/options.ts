@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../../../shared/cel/kubernetes/index.ts'
-import { listOf } from '../../../../shared/kube/index.ts'
+import { listOf, objectOf } from '../../../../shared/kube/index.ts'
 import { text } from '../../tables/index.ts'
 import { badRequest, StatusError } from '../status.ts'
 
@@ -35,8 +35,7 @@ function deleteOptions(query: URLSearchParams): JsonObject {
 
 /** Options of a delete as its body says them. @throws StatusError 422 */
 export function bodyOptions(body: unknown): JsonObject {
-  const fields = typeof body === 'object' && body !== null && !Array.isArray(body) ? body : {}
-  const { kind: _kind, apiVersion: _version, ...rest } = fields as JsonObject
+  const { kind: _kind, apiVersion: _version, ...rest } = objectOf(body)
   return validated('DeleteOptions', rest)
 }
 

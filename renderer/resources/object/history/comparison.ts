@@ -9,7 +9,7 @@ import {
   withoutServerFields,
 } from '../../../../shared/diff/index.ts'
 import type { Revision } from '../../../../shared/ipc/index.ts'
-import { at, isMapping, type KubeObject } from '../../../../shared/kube/index.ts'
+import { at, isMapping, type KubeObject, withoutManagedFields } from '../../../../shared/kube/index.ts'
 
 export interface ComparisonOptions {
   /** Overlooks what the server or a controller sets by itself, status included. */
@@ -50,9 +50,4 @@ function templateOf(object: KubeObject): unknown {
   if (!isMapping(template) || metadata === null) return { spec: { template } }
   const { creationTimestamp: _none, ...rest } = metadata
   return { spec: { template: { ...template, metadata: rest } } }
-}
-
-function withoutManagedFields(object: KubeObject): KubeObject {
-  const { managedFields: _managedFields, ...metadata } = object.metadata
-  return { ...object, metadata }
 }

@@ -1,4 +1,5 @@
 import { isMapping, type KubeObject } from '../../../../shared/kube/index.ts'
+import { excerpt } from '../../../../shared/words/index.ts'
 import { code, type Fact, type FactPart, type Facts, modeText, text } from './fact.ts'
 
 /** Fields shown of a kind that nobody wrote a summary for. */
@@ -50,17 +51,14 @@ function flatten(path: string, value: unknown, facts: Fact[], depth: number): vo
 
 function listPart(list: readonly unknown[]): FactPart {
   if (list.every(item => typeof item !== 'object') && list.length <= 12)
-    return code(short(list.join(', ')) || '[]')
+    return code(excerpt(list.join(', '), maximumText) || '[]')
   const names = list.map(item => (isMapping(item) && typeof item.name === 'string' ? item.name : null))
-  if (names.every(name => name !== null) && names.length <= 12) return code(short(names.join(', ')))
+  if (names.every(name => name !== null) && names.length <= 12)
+    return code(excerpt(names.join(', '), maximumText))
   return text(`${list.length} items`)
 }
 
 function scalarPart(path: string, value: unknown): FactPart {
   if (typeof value === 'number' && /(^|\.)(defaultMode|mode)$/.test(path)) return text(modeText(value))
-  return typeof value === 'string' ? code(short(value) || '""') : text(String(value))
-}
-
-function short(value: string): string {
-  return value.length > maximumText ? `${value.slice(0, maximumText)}…` : value
+  return typeof value === 'string' ? code(excerpt(value, maximumText) || '""') : text(String(value))
 }

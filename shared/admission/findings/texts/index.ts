@@ -4,8 +4,6 @@ import { reachTexts } from './reach.ts'
 import type { CheckText } from './text.ts'
 import { wayTexts } from './way.ts'
 
-export type { CheckText }
-
 /** The words of every check. */
 export const checkTexts: Readonly<Record<FindingId, CheckText>> = {
   ...wayTexts,
