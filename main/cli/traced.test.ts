@@ -118,7 +118,13 @@ it('a refusal that something before may prevent is told with it', () => {
       certainty: 'unknown',
       field: 'f',
       expressions: [
-        { field: 'f', source: '', result: { type: 'value', text: 'false' }, explanation: 'a.b (7) <= 5' },
+        {
+          field: 'f',
+          source: '',
+          result: { type: 'value', text: 'false' },
+          explanation: 'a.b (7) <= 5',
+          comparison: { left: '7', operator: '<=', right: '5' },
+        },
       ],
     }),
   ])

@@ -1,5 +1,4 @@
-import type { Trace, TraceRequest, TraceStep } from '../../shared/admission/index.ts'
-import { openRefusal } from '../../shared/admission/index.ts'
+import { openRefusal, type Trace, type TraceRequest, type TraceStep } from '../../shared/admission/index.ts'
 import type { CheckAnswer } from '../../shared/ipc/index.ts'
 import { apiVersionOf } from '../../shared/kube/index.ts'
 import { alignColumns } from './columns.ts'

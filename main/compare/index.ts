@@ -4,8 +4,7 @@
  */
 import { AppError, isAppError } from '../../shared/errors/index.ts'
 import type { HandlersOf } from '../../shared/ipc/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
-import { fieldsOf } from '../../shared/kube/index.ts'
+import { fieldsOf, type KubeObject } from '../../shared/kube/index.ts'
 import type { OpenContexts } from '../api/index.ts'
 import { writeNewFile } from '../diagnostics/index.ts'
 import type { Writes } from '../writes/index.ts'

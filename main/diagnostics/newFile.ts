@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import path from 'node:path'
-import { AppError } from '../../shared/errors/index.ts'
+import { AppError, errorMessage } from '../../shared/errors/index.ts'
 
 export interface NewFile {
   /** Absolute, or below the home folder with `~/`. */
@@ -26,7 +26,7 @@ export async function writeNewFile({ folder, name, content, what }: NewFile): Pr
     await mkdir(place, { recursive: true, mode: 0o700 })
     return await writeNumbered(path.join(place, file), content)
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     throw new AppError({ kind: 'badConfig', message: `${what} could not be saved: ${reason}.` })
   }
 }

@@ -1,6 +1,7 @@
 import { isAppError } from '../../shared/errors/index.ts'
 import type { ApiAnswer } from '../../shared/ipc/index.ts'
 import { fieldsOf, parseExact } from '../../shared/kube/index.ts'
+import { hexDump } from '../../shared/words/index.ts'
 import { type ApiResponse, type ClusterSession, dryRunDeletion } from '../session/index.ts'
 import { answersSecrets, type Mask, maskedValue } from './masking.ts'
 import { isBinaryForm } from './operations.ts'
@@ -129,16 +130,4 @@ function parsed(text: string): unknown {
 
 function looksBinary(bytes: Buffer): boolean {
   return bytes.subarray(0, 1000).includes(0)
-}
-
-/** Offset, sixteen bytes, and what of them is text. */
-export function hexDump(bytes: Uint8Array): string {
-  const lines: string[] = []
-  for (let at = 0; at < bytes.byteLength; at += 16) {
-    const part = [...bytes.subarray(at, at + 16)]
-    const hex = part.map(byte => byte.toString(16).padStart(2, '0')).join(' ')
-    const text = part.map(byte => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '.')).join('')
-    lines.push(`${at.toString(16).padStart(6, '0')}  ${hex.padEnd(47)}  ${text}`)
-  }
-  return lines.join('\n')
 }

@@ -1,8 +1,8 @@
 import { isAppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import type { ChannelFrame, OpenState } from '../../shared/ipc/index.ts'
+import { hexDump } from '../../shared/words/index.ts'
 import type { ChannelSocket, ClusterSession } from '../session/index.ts'
-import { hexDump } from './answer.ts'
 import type { BuiltRequest } from './request.ts'
 
 type Message = ChannelFrame['messages'][number]

@@ -1,6 +1,5 @@
 import type { ApiAction, ApiMethod, ApiParameter } from '../../shared/ipc/index.ts'
-import type { Fields } from '../../shared/kube/index.ts'
-import { fieldsOf, listOf, stringOf } from '../../shared/kube/index.ts'
+import { type Fields, fieldsOf, listOf, stringOf } from '../../shared/kube/index.ts'
 
 type Type = ApiParameter['type']
 

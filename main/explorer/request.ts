@@ -1,4 +1,4 @@
-import { AppError } from '../../shared/errors/index.ts'
+import { AppError, errorMessage } from '../../shared/errors/index.ts'
 import type {
   ApiCall,
   ApiOperation,
@@ -190,7 +190,7 @@ function textProblem(text: string, contentType: string): string {
     JSON.parse(text)
     return ''
   } catch (error) {
-    return `The body is not valid JSON: ${error instanceof Error ? error.message : String(error)}.`
+    return `The body is not valid JSON: ${errorMessage(error)}.`
   }
 }
 

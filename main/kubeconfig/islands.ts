@@ -1,7 +1,6 @@
 import path from 'node:path'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
-import { at, isMapping } from '../../shared/kube/index.ts'
+import { at, type ContextId, isMapping } from '../../shared/kube/index.ts'
 import { type Cluster, readCluster } from './cluster.ts'
 import type { KubeconfigSource } from './files.ts'
 import { contextIdOf } from './id.ts'

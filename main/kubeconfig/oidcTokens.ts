@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { AppError } from '../../shared/errors/index.ts'
+import { AppError, errorMessage } from '../../shared/errors/index.ts'
 import { decodeText, encodeLike } from './decode.ts'
 import { setProviderField } from './editProvider.ts'
 import { type LockOptions, replaceFile, withFileLock } from './lockedFile.ts'
@@ -93,6 +93,6 @@ function withTokens(content: Buffer, provider: OidcProvider, tokens: OidcTokens)
 
 function failure(error: unknown, message: (reason: string) => string): AppError {
   if (error instanceof AppError) return error
-  const reason = error instanceof Error ? error.message : String(error)
+  const reason = errorMessage(error)
   return new AppError({ kind: 'loginNeeded', reason: 'Oidc', message: message(reason) }, { cause: error })
 }

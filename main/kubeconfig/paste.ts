@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
-import { AppError } from '../../shared/errors/index.ts'
+import { AppError, errorMessage } from '../../shared/errors/index.ts'
 import { parseKubeconfig } from './parse.ts'
 
 /**
@@ -21,7 +21,7 @@ export function keepPasted(text: string, folder: string): void {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     writeFileAtomic.sync(file, text, { mode: 0o600 })
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     throw new AppError({ kind: 'badConfig', message: `Cannot save the pasted kubeconfig: ${reason}.` })
   }
 }

@@ -1,11 +1,9 @@
-import type { AppErrorBody } from '../../shared/errors/index.ts'
-import { isAppError } from '../../shared/errors/index.ts'
+import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import type { Consequence, Plan } from '../../shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
-import type { Executor, PlannedRequest } from '../writes/index.ts'
-import { nameOf } from '../writes/index.ts'
+import { type Executor, nameOf, type PlannedRequest } from '../writes/index.ts'
 import { askedBy, type PatchForm } from './patches.ts'
 import type { Setup, Target, Targets } from './targets.ts'
 

@@ -1,7 +1,6 @@
 import { mapAtOnce } from '../../shared/flow/index.ts'
 import { at, textsAt } from '../../shared/kube/index.ts'
-import type { PlannedRequest } from '../writes/index.ts'
-import { nameOf } from '../writes/index.ts'
+import { nameOf, type PlannedRequest } from '../writes/index.ts'
 import { type PatchStep, replaceIfUnchanged } from './patches.ts'
 import { consequence, forEachTarget, type PlannedOperation, patchOf, titleOf } from './requests.ts'
 import { changeCause, type KnownRevision, listRevisions } from './revisions.ts'

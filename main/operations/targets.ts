@@ -1,6 +1,5 @@
 import { AppError, type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
-import type { Clock } from '../../shared/flow/index.ts'
-import { mapAtOnce } from '../../shared/flow/index.ts'
+import { type Clock, mapAtOnce } from '../../shared/flow/index.ts'
 import type { KubeObject, ObjectRef, ResourceInfo } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { Watches } from '../watch/index.ts'

@@ -91,7 +91,13 @@ export class ServerHealth {
   async #version(): Promise<ServerFacts> {
     try {
       const version: unknown = JSON.parse(await this.#read('/version', 'application/json'))
-      return { version: textAt(version, 'gitVersion'), platform: textAt(version, 'platform'), error: null }
+      const facts = {
+        version: textAt(version, 'gitVersion'),
+        platform: textAt(version, 'platform'),
+        error: null,
+      }
+      const kubeletVersion = textAt(version, 'kubeletVersion')
+      return kubeletVersion === '' ? facts : { ...facts, kubeletVersion }
     } catch (error) {
       if (error instanceof SyntaxError) return this.#server
       return { ...this.#server, error: expected(error).body }

@@ -1,6 +1,5 @@
 import type { CertificatePlace, TlsSecretCertificates } from '../../shared/ipc/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
-import { textAt } from '../../shared/kube/index.ts'
+import { type KubeObject, textAt } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { readCertificate } from './certificates.ts'
 

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { AppError } from '../../shared/errors/index.ts'
+import { AppError, errorMessage } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import type { ResolvedContext } from '../kubeconfig/index.ts'
 import { ExecCredential, type ExecOptions } from './execCredential.ts'
@@ -92,7 +92,7 @@ class TokenFile implements Credential {
   }
 
   #unreadable(error: unknown): AppError {
-    const reason = error instanceof Error ? error.message : String(error)
+    const reason = errorMessage(error)
     const message = `Cannot use the token file ${this.#file} of the ${this.#context.userLabel}: ${reason}.`
     return new AppError({ kind: 'badConfig', context: this.#context.id, message }, { cause: error })
   }

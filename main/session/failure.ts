@@ -1,4 +1,4 @@
-import { AppError, type AppErrorBody } from '../../shared/errors/index.ts'
+import { AppError, type AppErrorBody, errorMessage } from '../../shared/errors/index.ts'
 
 /** Where a request was going, for errors. */
 export interface Destination {
@@ -37,7 +37,7 @@ export function isConnectionLost(error: unknown): boolean {
 
 /** The innermost error that has a code: the one that says what happened. */
 function rootOf(error: unknown): { readonly code: string; readonly text: string } {
-  let found = { code: '', text: error instanceof Error ? error.message : String(error) }
+  let found = { code: '', text: errorMessage(error) }
   let at: unknown = error
   for (let depth = 0; depth < 8 && at instanceof Error; depth++) {
     if (at instanceof AggregateError && at.errors.length > 0) at = at.errors[0]

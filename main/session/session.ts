@@ -1,4 +1,4 @@
-import { AppError, type AppErrorBody } from '../../shared/errors/index.ts'
+import { AppError, type AppErrorBody, errorMessage } from '../../shared/errors/index.ts'
 import { type Backoff, backoffDelays, Observable, type Timer } from '../../shared/flow/index.ts'
 import type { ConnectionFigures, SessionPhase, SessionState, SessionTrouble } from '../../shared/ipc/index.ts'
 import { ownValue } from '../../shared/kube/index.ts'
@@ -476,5 +476,5 @@ class Session implements OpenedSession {
 
 function bodyOf(error: unknown): AppErrorBody {
   if (error instanceof AppError) return error.body
-  return { kind: 'serverFault', message: error instanceof Error ? error.message : String(error) }
+  return { kind: 'serverFault', message: errorMessage(error) }
 }

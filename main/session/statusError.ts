@@ -1,5 +1,5 @@
 import { AppError, type AppErrorBody, type AppErrorKind } from '../../shared/errors/index.ts'
-import { at, stringOf } from '../../shared/kube/index.ts'
+import { at, textAt } from '../../shared/kube/index.ts'
 import { parseWarnings } from './warnings.ts'
 
 export interface FailedAnswer {
@@ -14,7 +14,7 @@ export interface FailedAnswer {
  */
 export function statusError(answer: FailedAnswer, context: string, purpose: string): AppError {
   const status = parseStatus(answer.text)
-  const reason = stringOf(at(status, 'reason'))
+  const reason = textAt(status, 'reason')
   const details = at(status, 'details')
   const causes = status === null ? failedChecks(answer.text) : causesOf(details)
   const warnings = parseWarnings([answer.headers.warning ?? ''])
@@ -24,7 +24,7 @@ export function statusError(answer: FailedAnswer, context: string, purpose: stri
     context,
     resource: purpose,
     status: answer.status,
-    message: withoutEcho(stringOf(at(status, 'message'))) || plainMessage(answer),
+    message: withoutEcho(textAt(status, 'message')) || plainMessage(answer),
     ...(reason === '' ? {} : { reason }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(answer.headers['audit-id'] ? { auditId: answer.headers['audit-id'] } : {}),
@@ -75,7 +75,7 @@ function failedChecks(body: string): readonly string[] {
 function parseStatus(body: string): unknown {
   try {
     const value: unknown = JSON.parse(body)
-    return stringOf(at(value, 'kind')) === 'Status' ? value : null
+    return textAt(value, 'kind') === 'Status' ? value : null
   } catch {
     return null
   }
@@ -85,7 +85,7 @@ function causesOf(details: unknown): readonly string[] {
   const causes = at(details, 'causes')
   if (!Array.isArray(causes)) return []
   return causes
-    .map(cause => [stringOf(at(cause, 'field')), stringOf(at(cause, 'message'))].filter(part => part !== ''))
+    .map(cause => [textAt(cause, 'field'), textAt(cause, 'message')].filter(part => part !== ''))
     .map(parts => withoutEcho(parts.join(': ')))
     .filter(line => line !== '')
 }

@@ -1,4 +1,5 @@
 import tls from 'node:tls'
+import { errorMessage } from '../../shared/errors/index.ts'
 
 let systemTrust: tls.SecureContextOptions | undefined
 let signatures: tls.SecureContextOptions | undefined
@@ -54,7 +55,7 @@ function trustSystem(warn: (message: string) => void): tls.SecureContextOptions 
     systemTrust = canSetDefault ? {} : { ca }
     return systemTrust
   } catch (error) {
-    warn(`Cannot load the system CA certificates: ${error instanceof Error ? error.message : String(error)}`)
+    warn(`Cannot load the system CA certificates: ${errorMessage(error)}`)
     return {}
   }
 }

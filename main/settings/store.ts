@@ -1,4 +1,4 @@
-import type { AppErrorBody } from '../../shared/errors/index.ts'
+import { type AppErrorBody, errorMessage } from '../../shared/errors/index.ts'
 import { type Clock, Observable, type ReadonlyObservable } from '../../shared/flow/index.ts'
 import { defaultSettings, type Settings, settingsSchema } from '../../shared/ipc/index.ts'
 import { moveAside, readText, writeAtomically } from './file.ts'
@@ -53,7 +53,7 @@ function load(file: string, fallback: Settings, clock: Clock): Content {
   try {
     text = readText(file)
   } catch (error) {
-    const problem = badSettings(`Could not read the settings file ${file}: ${reasonOf(error)}.`)
+    const problem = badSettings(`Could not read the settings file ${file}: ${errorMessage(error)}.`)
     return { ...nothing, problem, mayWrite: false }
   }
   if (text === null) return { ...nothing, problem: null, mayWrite: true }
@@ -88,7 +88,7 @@ function setAside(file: string, clock: Clock, what: string): Pick<Content, 'prob
     const kept = moveAside(file, clock.now())
     return { problem: badSettings(`${what} The old file was saved as ${kept}.`), mayWrite: true }
   } catch (error) {
-    const why = `Could not back up the file, so it was left unchanged: ${reasonOf(error)}`
+    const why = `Could not back up the file, so it was left unchanged: ${errorMessage(error)}`
     return { problem: badSettings(`${what} ${why}.`), mayWrite: false }
   }
 }
@@ -99,7 +99,7 @@ function write(file: string, content: object): AppErrorBody | null {
     writeAtomically(file, `${JSON.stringify(content, null, 2)}\n`)
     return null
   } catch (error) {
-    return badSettings(`Could not save the settings to ${file}: ${reasonOf(error)}.`)
+    return badSettings(`Could not save the settings to ${file}: ${errorMessage(error)}.`)
   }
 }
 
@@ -123,8 +123,4 @@ function definedOnly(patch: SettingsPatch): Partial<Settings> {
 
 function badSettings(message: string): AppErrorBody {
   return { kind: 'badConfig', message }
-}
-
-function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
 }

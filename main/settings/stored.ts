@@ -1,6 +1,6 @@
 import { readdirSync, rmSync, statSync, truncateSync } from 'node:fs'
 import path from 'node:path'
-import { AppError } from '../../shared/errors/index.ts'
+import { AppError, errorMessage } from '../../shared/errors/index.ts'
 import type { StoredItem } from '../../shared/ipc/index.ts'
 
 /** Where Gatehouse keeps what it keeps. */
@@ -85,6 +85,6 @@ function orRefused(what: string, clear: () => void): void {
 }
 
 function notCleared(what: string, error: unknown): AppError {
-  const reason = error instanceof Error ? error.message : String(error)
+  const reason = errorMessage(error)
   return new AppError({ kind: 'badConfig', message: `Could not clear ${what}: ${reason}.` })
 }

@@ -3,6 +3,7 @@
  * sparklines, and lines over time. The plotting code is loaded with the first chart.
  */
 export { amountText, amountWords, shareText, type Unit } from './amounts.ts'
+export { onThemeChange } from './colours.ts'
 export {
   type BoundWord,
   type DrawnFigure,

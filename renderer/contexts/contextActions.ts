@@ -4,8 +4,7 @@ import { engine } from '../bridge/index.ts'
 import { changeSettings, currentSettings, errorBody } from '../live/index.ts'
 import { requestClose } from '../panels/index.ts'
 import { addressOf, copyLink } from '../routing/index.ts'
-import type { MenuEntry } from '../ui/index.ts'
-import { announce, copyText } from '../ui/index.ts'
+import { announce, copyText, type MenuEntry } from '../ui/index.ts'
 
 export interface ContextActionSources {
   readonly entry: ContextEntry

@@ -1,5 +1,4 @@
-import type { AppErrorBody } from '../../shared/errors/index.ts'
-import { assertNever } from '../../shared/errors/index.ts'
+import { type AppErrorBody, assertNever } from '../../shared/errors/index.ts'
 import type { ApiOperation, RequestPreview } from '../../shared/ipc/index.ts'
 import { Button, Checkbox, Chip, CodeBlock, copyText, Icon, KeyHint, Section } from '../ui/index.ts'
 import styles from './Explorer.module.css'

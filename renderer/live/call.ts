@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react'
-import { AppError, type AppErrorBody, isCancelled } from '../../shared/errors/index.ts'
+import { type AppErrorBody, errorBody, isCancelled } from '../../shared/errors/index.ts'
 import type { Contract, MethodName, ParamsOf, ResultOf } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
 import { useStable } from './stream.ts'
@@ -45,10 +45,4 @@ export function useCall<M extends MethodName>(
     isLoading: key !== null && (!isCurrent || state.round !== round),
     again,
   }
-}
-
-/** Any thrown value as what can be shown. */
-export function errorBody(error: unknown): AppErrorBody {
-  if (error instanceof AppError) return error.body
-  return { kind: 'internal', message: error instanceof Error ? error.message : String(error) }
 }

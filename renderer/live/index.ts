@@ -1,5 +1,7 @@
 /** Live data from the engine: stream and call hooks, and the stores that last as long as the page. */
-export { errorBody, useCall } from './call.ts'
+
+export { errorBody } from '../../shared/errors/index.ts'
+export { useCall } from './call.ts'
 export { useDiscovery } from './discovery.ts'
 export { askServersForFindings, readSecretsForFindings, useFindings } from './findings.ts'
 export { useNamespaces } from './namespaces.ts'

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../shared/kube/index.ts'
-import { isMapping } from '../../shared/kube/index.ts'
+import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 
 /** A container of a pod that a terminal could be opened in, or files be copied from. */
 export interface PodContainer {

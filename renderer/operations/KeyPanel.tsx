@@ -1,13 +1,13 @@
 import { useState } from 'react'
 import { visibleText } from '../../shared/kube/index.ts'
-import { decodeUtf8 } from '../../shared/words/index.ts'
+import { decodeUtf8, hexDump } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody } from '../live/index.ts'
 import { announce, Button, copyText, TextField } from '../ui/index.ts'
 import { FileButton } from './FileButton.tsx'
 import { type KeyPlace, KeySave } from './KeySave.tsx'
 import keyStyles from './Keys.module.css'
-import { hexOf, type KeyBytes } from './keyBytes.ts'
+import type { KeyBytes } from './keyBytes.ts'
 import type { KeyLine } from './keyEdits.ts'
 import { keepLineEnds, plainLineEnds } from './lineEnds.ts'
 import styles from './Operations.module.css'
@@ -143,7 +143,7 @@ function KeyText({ name, bytes, onSet }: KeyTextProps) {
       <>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must scroll by keyboard */}
         <pre className={keyStyles.hex} tabIndex={0}>
-          {hexOf(bytes, mostHex)}
+          {hexDump(bytes.subarray(0, mostHex))}
         </pre>
         {bytes.length > mostHex && (
           <p className={styles.quiet}>

@@ -1,6 +1,5 @@
 import type { Operation, OperationType } from '../../shared/ipc/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
-import { numberAt } from '../../shared/kube/index.ts'
+import { type KubeObject, numberAt } from '../../shared/kube/index.ts'
 
 /** Operations with nothing to choose: they go to their review at once. */
 export const plainTypes: ReadonlySet<OperationType> = new Set([

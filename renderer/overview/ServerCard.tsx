@@ -57,11 +57,11 @@ function DumpCard({ server, takenAt }: { readonly server: Overview['server']; re
             </>
           )}
         </dd>
-        {server.version.startsWith('nodes ') && (
+        {server.kubeletVersion !== undefined && (
           <>
             <dt>Kubelet version</dt>
             <dd>
-              <code>{visibleText(server.version.slice('nodes '.length))}</code>
+              <code>{visibleText(server.kubeletVersion)}</code>
             </dd>
           </>
         )}

@@ -1,3 +1,4 @@
+import { errorMessage } from '../../shared/errors/index.ts'
 import type { Settings } from '../../shared/ipc/index.ts'
 
 /** What a setting is: a preference goes along, an agreement and what belongs to this machine or this run do not. */
@@ -43,7 +44,7 @@ export function parseImport(text: string): Partial<Settings> | string {
   try {
     value = JSON.parse(text)
   } catch (error) {
-    return `Invalid JSON: ${error instanceof Error ? error.message : String(error)}`
+    return `Invalid JSON: ${errorMessage(error)}`
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return 'The settings must be a JSON object.'

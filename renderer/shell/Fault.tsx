@@ -1,4 +1,5 @@
 import { Component, type ReactNode } from 'react'
+import { errorMessage } from '../../shared/errors/index.ts'
 import { engine } from '../bridge/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
 import { Button, EmptyState } from '../ui/index.ts'
@@ -18,7 +19,7 @@ export class Fault extends Component<FaultProps, FaultState> {
   override state: FaultState = { message: null }
 
   static getDerivedStateFromError(error: unknown): FaultState {
-    return { message: error instanceof Error ? error.message : String(error) }
+    return { message: errorMessage(error) }
   }
 
   override componentDidCatch(error: unknown): void {
@@ -65,7 +66,7 @@ function WholeFault({ message, show }: { readonly message: string; readonly show
 
 /** Writes a mistake of the renderer to main's log. */
 export function reportFault(error: unknown): void {
-  const message = (error instanceof Error ? error.message : String(error)).slice(0, 2000)
+  const message = errorMessage(error).slice(0, 2000)
   const stack = (error instanceof Error ? (error.stack ?? '') : '').slice(0, 20_000)
   engine.call('diagnostics.report', { message, stack }).catch(() => {
     // Without an engine there is no log to write to; the console is what is left.

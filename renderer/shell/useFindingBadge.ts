@@ -1,8 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { useFindings, useSession } from '../live/index.ts'
-import type { FindingBadge } from './findingBadge.ts'
-import { worstOf } from './findingBadge.ts'
+import { type FindingBadge, worstOf } from './findingBadge.ts'
 
 /** Milliseconds from the connection on: what the user opened first is read before. */
 const patience = 4000

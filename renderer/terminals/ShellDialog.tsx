@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import type { ContextId, ObjectRef } from '../../shared/kube/index.ts'
-import { visibleText } from '../../shared/kube/index.ts'
+import { type ContextId, type ObjectRef, visibleText } from '../../shared/kube/index.ts'
 import {
   containersOf,
   errorBody,

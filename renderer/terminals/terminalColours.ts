@@ -63,15 +63,3 @@ function hexOf(probe: HTMLElement, value: string): string {
   const [red = 0, green = 0, blue = 0] = (colourOf(probe, value).match(/[\d.]+/g) ?? []).map(Number)
   return `#${[red, green, blue].map(part => Math.round(part).toString(16).padStart(2, '0')).join('')}`
 }
-
-/** Calls back when the page's colours became others; until the answer is called. */
-export function followColours(listener: () => void): () => void {
-  const dark = matchMedia('(prefers-color-scheme: dark)')
-  const observer = new MutationObserver(listener)
-  observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] })
-  dark.addEventListener('change', listener)
-  return () => {
-    observer.disconnect()
-    dark.removeEventListener('change', listener)
-  }
-}

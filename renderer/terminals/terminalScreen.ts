@@ -4,10 +4,11 @@ import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import { Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
+import { onThemeChange } from '../charts/index.ts'
 import { hasMod, isHeardInTerminals, shortcutKey } from '../keys/index.ts'
 import { makeInert } from './inertParser.ts'
 import { openWithinPolicy } from './policyStyles.ts'
-import { followColours, searchColours, terminalColours } from './terminalColours.ts'
+import { searchColours, terminalColours } from './terminalColours.ts'
 
 export interface ScreenListener {
   /** What was typed, or what a program that watches the pointer is told. */
@@ -75,7 +76,7 @@ export class TerminalScreen {
     openWithinPolicy(this.#terminal, place)
     this.#listen(label)
     this.#observer.observe(place)
-    this.#unfollow = followColours(() => {
+    this.#unfollow = onThemeChange(() => {
       this.#terminal.options.theme = terminalColours(place)
     })
     void this.#measureAgain()

@@ -1,6 +1,5 @@
 import type { GroupVersionResource } from '../cel/kubernetes/index.ts'
-import type { KubeObject } from '../kube/index.ts'
-import { identityOf, itemsOf } from '../kube/index.ts'
+import { identityOf, itemsOf, type KubeObject } from '../kube/index.ts'
 import type { World } from './trace/types.ts'
 
 export interface DefinitionFound {

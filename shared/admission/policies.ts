@@ -1,9 +1,9 @@
-import type { KubeObject } from '../kube/index.ts'
 import {
   type Fields,
   fieldsOf,
   identityOf,
   isMapping,
+  type KubeObject,
   listOf,
   stringOf,
   stringsOf,

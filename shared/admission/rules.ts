@@ -1,5 +1,4 @@
-import type { ResourceInfo } from '../kube/index.ts'
-import { fieldsOf, listOf, stringsOf } from '../kube/index.ts'
+import { fieldsOf, listOf, type ResourceInfo, stringsOf } from '../kube/index.ts'
 import { textSetting } from './setting.ts'
 
 /** One rule of a webhook or of matchConstraints. */

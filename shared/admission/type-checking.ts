@@ -1,5 +1,4 @@
-import type { KubeObject } from '../kube/index.ts'
-import { fieldsOf, isMapping, listOf, numberOf, stringOf } from '../kube/index.ts'
+import { fieldsOf, isMapping, type KubeObject, listOf, numberOf, stringOf } from '../kube/index.ts'
 import type { Rule } from './rules.ts'
 
 export interface TypeWarning {

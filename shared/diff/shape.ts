@@ -140,7 +140,7 @@ function mapPairing(keys: readonly string[], item: Shape): ListPairing {
 }
 
 /** Follows `$ref`, and the `allOf` of one reference that carries a default beside it. */
-function dereference(node: unknown, schema: SchemaSet): Schema | null {
+export function dereference(node: unknown, schema: SchemaSet): Schema | null {
   let current = node
   for (let step = 0; step < 16; step++) {
     if (!isMapping(current)) return null

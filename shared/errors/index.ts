@@ -70,3 +70,12 @@ export function isNotInDump(error: AppErrorBody | null | undefined): boolean {
 export function assertNever(value: never): never {
   throw new Error(`unexpected value: ${JSON.stringify(value)}`)
 }
+
+export function errorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error)
+}
+
+/** Converts any thrown value to an error body. Unexpected errors become `internal`. */
+export function errorBody(error: unknown): AppErrorBody {
+  return isAppError(error) ? error.body : { kind: 'internal', message: errorMessage(error) }
+}

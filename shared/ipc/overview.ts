@@ -60,6 +60,8 @@ export interface ServerFacts {
   readonly version: string
   /** e.g. `linux/amd64`; empty where the server does not say. */
   readonly platform: string
+  /** The newest kubelet version in a snapshot. Absent otherwise. */
+  readonly kubeletVersion?: string
   readonly error: AppErrorBody | null
 }
 

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../kube/index.ts'
-import { listAt, textAt } from '../kube/index.ts'
+import { type KubeObject, listAt, textAt } from '../kube/index.ts'
 import { type KindName, kinds, type Lookup, matching, named, namespaceOf } from './lookup.ts'
 
 const group = 'rbac.authorization.k8s.io'

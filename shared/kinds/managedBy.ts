@@ -1,5 +1,4 @@
-import type { KubeObject } from '../kube/index.ts'
-import { listAt, textAt } from '../kube/index.ts'
+import { type KubeObject, listAt, textAt } from '../kube/index.ts'
 
 /** The deployment tool that manages an object. */
 export interface ManagedBy {

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../kube/index.ts'
-import { at, listAt, textAt } from '../kube/index.ts'
+import { at, type KubeObject, listAt, textAt } from '../kube/index.ts'
 import { endpointsOfSlice } from './admission.ts'
 import {
   type KindName,

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../kube/index.ts'
-import { textAt } from '../kube/index.ts'
+import { type KubeObject, textAt } from '../kube/index.ts'
 import { type KindName, kinds, type Lookup, matching, named } from './lookup.ts'
 
 const storageClass: KindName = { group: 'storage.k8s.io', kind: 'StorageClass' }

@@ -1,4 +1,4 @@
-import type { SchemaSet } from '../diff/index.ts'
+import { dereference, type SchemaSet } from '../diff/index.ts'
 import { isMapping, stringOf } from '../kube/index.ts'
 
 /** An OpenAPI v3 schema with everything it refers to, as `resources.schema` answers it. */
@@ -24,8 +24,6 @@ export interface SchemaPlace {
   item(): SchemaPlace | null
 }
 
-const references = 16
-
 /** The schema of a kind as places that can be walked; null where it has none. */
 export function schemaRoot(set: KindSchemaLike): SchemaPlace | null {
   const known = new Map<unknown, SchemaPlace>()
@@ -33,7 +31,7 @@ export function schemaRoot(set: KindSchemaLike): SchemaPlace | null {
     if (!isMapping(node)) return null
     const found = known.get(node)
     if (found !== undefined) return found
-    const target = dereferenced(node, set)
+    const target = dereference(node, set)
     if (target === null) return null
     const place = placeOf(node, target, resolve)
     known.set(node, place)
@@ -76,22 +74,4 @@ function placeOf(outer: Fields, target: Fields, resolve: (node: unknown) => Sche
     },
     item: () => resolve(target.items),
   }
-}
-
-/** Follows `$ref`, and the `allOf` of one reference that carries a default beside it. */
-function dereferenced(node: Fields, set: KindSchemaLike): Fields | null {
-  let current: unknown = node
-  for (let step = 0; step < references; step++) {
-    if (!isMapping(current)) return null
-    const reference = referenceOf(current)
-    if (reference === null) return current
-    current = Object.hasOwn(set.schemas, reference) ? set.schemas[reference] : null
-  }
-  return null
-}
-
-function referenceOf(node: Fields): string | null {
-  if (typeof node.$ref === 'string') return node.$ref.slice(node.$ref.lastIndexOf('/') + 1)
-  const all = node.allOf
-  return Array.isArray(all) && all.length === 1 && isMapping(all[0]) ? referenceOf(all[0]) : null
 }

@@ -1,10 +1,10 @@
 import { CelError } from '../cel/index.ts'
-import type { JsonObject } from '../cel/kubernetes/index.ts'
 import {
   type Amount,
   addAmounts,
   compareAmounts,
   integerAmount,
+  type JsonObject,
   negated,
   parseAmount,
 } from '../cel/kubernetes/index.ts'

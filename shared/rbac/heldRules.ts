@@ -4,7 +4,6 @@ import type {
   AuthorizationQuestion,
   Subject,
 } from '../cel/kubernetes/index.ts'
-import type { ObjectSource } from '../kube/index.ts'
 import {
   compareNames,
   type Fields,
@@ -15,6 +14,7 @@ import {
   listOf,
   missingOf,
   type NotKnown,
+  type ObjectSource,
   stringOf,
   stringsOf,
 } from '../kube/index.ts'

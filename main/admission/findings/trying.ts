@@ -5,8 +5,7 @@ import {
   seen,
 } from '../../../shared/admission/findings/index.ts'
 import { assertNever } from '../../../shared/errors/index.ts'
-import type { KubeObject, WantedObjects } from '../../../shared/kube/index.ts'
-import { itemsOf } from '../../../shared/kube/index.ts'
+import { itemsOf, type KubeObject, type WantedObjects } from '../../../shared/kube/index.ts'
 import type { FactWorld } from '../trace/factWorld.ts'
 import { allOfKind, type FindingAnswers, type FindingJob, objectsOfKind, type Tried } from './messages.ts'
 

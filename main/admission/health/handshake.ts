@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import { connect, type DetailedPeerCertificate } from 'node:tls'
-import { AppError } from '../../../shared/errors/index.ts'
+import { AppError, errorMessage } from '../../../shared/errors/index.ts'
 import { signatureOptions } from '../../session/index.ts'
 
 /** Milliseconds that a server has for its part of the handshake. */
@@ -76,6 +76,6 @@ function notPresented(error: unknown): AppError {
   const isLate = error instanceof Error && error.name === 'TimeoutError'
   const message = isLate
     ? `The TLS handshake timed out after ${patience / 1000} s.`
-    : `The TLS handshake failed: ${error instanceof Error ? error.message : String(error)}.`
+    : `The TLS handshake failed: ${errorMessage(error)}.`
   return new AppError({ kind: 'unreachable', message })
 }

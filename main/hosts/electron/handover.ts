@@ -1,4 +1,5 @@
 import { open, stat } from 'node:fs/promises'
+import { errorMessage } from '../../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
 import { excerpt } from '../../../shared/words/index.ts'
 import type { Handed } from './argv.ts'
@@ -93,5 +94,5 @@ function reasonOf(error: unknown): string {
   const code = (error as NodeJS.ErrnoException).code
   if (code === 'ENOENT') return 'file not found.'
   if (code === 'EACCES' || code === 'EPERM') return 'permission denied.'
-  return error instanceof Error ? error.message : String(error)
+  return errorMessage(error)
 }

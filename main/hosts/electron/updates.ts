@@ -2,6 +2,7 @@ import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { app } from 'electron'
 import type { AppUpdater } from 'electron-updater'
+import { errorMessage } from '../../../shared/errors/index.ts'
 import type { RouterLog } from '../../ipc/index.ts'
 import { writeAtomically } from '../../settings/index.ts'
 import { showMessage } from './dialogs.ts'
@@ -63,7 +64,7 @@ export class Updates {
       } else if (isManual)
         await showMessage({ type: 'info', message: `Gatehouse ${app.getVersion()} is up to date` })
     } catch (error) {
-      const [reason = ''] = (error instanceof Error ? error.message : String(error)).split('\n')
+      const [reason = ''] = errorMessage(error).split('\n')
       this.#log.error('update failed', { reason })
       const detail = `${reason.slice(0, 400)}\n\nTry again later, or install the latest release manually.`
       if (showsErrors) await showMessage({ type: 'error', message: 'Update failed', detail })

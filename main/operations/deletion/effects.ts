@@ -1,7 +1,6 @@
 import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence } from '../../../shared/ipc/index.ts'
-import type { ResourceInfo } from '../../../shared/kube/index.ts'
-import { at, listAt, textAt } from '../../../shared/kube/index.ts'
+import { at, listAt, type ResourceInfo, textAt } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { budgetsOf, judge } from '../drain/budgets.ts'
 import { podsReading } from '../keys.ts'

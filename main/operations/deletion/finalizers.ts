@@ -1,8 +1,7 @@
 import { isAppError } from '../../../shared/errors/index.ts'
 import { at, formatAge, numberAt, ownersAt, readOwnership, textAt } from '../../../shared/kube/index.ts'
 import { nameOf } from '../../writes/index.ts'
-import type { Listing } from '../listing.ts'
-import { listIfReadable } from '../listing.ts'
+import { type Listing, listIfReadable } from '../listing.ts'
 import type { Setup, Target } from '../targets.ts'
 import { knownFinalizer, type Runner } from './knownFinalizers.ts'
 

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, listOf } from '../../../shared/kube/index.ts'
+import { at, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { type ColumnDefinition, customTable, text, withName } from '../tables/index.ts'
 import type { GroupDiscovery, ResourceDiscovery } from './discovery.ts'
 import type { ServedResource } from './served.ts'

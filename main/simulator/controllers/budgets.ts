@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf, listOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
 import { integer, selects, text } from '../tables/index.ts'
 import { type Cluster, controllerOf, hasEnded, isGoing, places, wanted } from './cluster.ts'

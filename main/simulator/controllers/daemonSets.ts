@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at } from '../../../shared/kube/index.ts'
+import { at, type KubeObject } from '../../../shared/kube/index.ts'
 import { text } from '../tables/index.ts'
 import { type Cluster, hasEnded, isGoing, places } from './cluster.ts'
 import { daemonTolerations, takesDaemon } from './nodes.ts'

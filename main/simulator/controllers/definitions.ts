@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf, listOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { definitionFinalizer } from '../lifecycle/index.ts'
 import { text } from '../tables/index.ts'
 import { type Cluster, isGoing, places } from './cluster.ts'

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf, listOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { integer, text } from '../tables/index.ts'
 import { type Cluster, controlledBy, isGoing, places, wanted } from './cluster.ts'
 import { adopt } from './replicas.ts'

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf, listOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { integer, selects, text } from '../tables/index.ts'
 import { type Cluster, controlledBy, hasEnded, isGoing, places } from './cluster.ts'
 import { isReady } from './replicas.ts'

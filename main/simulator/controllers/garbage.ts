@@ -1,5 +1,4 @@
-import type { KubeObject, ManagedFieldsEntry } from '../../../shared/kube/index.ts'
-import { at, fieldsOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, type ManagedFieldsEntry } from '../../../shared/kube/index.ts'
 import { foregroundFinalizer, orphanFinalizer } from '../lifecycle/index.ts'
 import type { Change, StoredResource } from '../store/index.ts'
 import { type Cluster, isGoing } from './cluster.ts'

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf, listOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { stampOf } from '../lifecycle/index.ts'
 import type { Change, StoredResource } from '../store/index.ts'
 import { integer, text } from '../tables/index.ts'

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject } from '../../../shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
 import { hasCondition, selects, text } from '../tables/index.ts'
 import {

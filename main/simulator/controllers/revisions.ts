@@ -1,6 +1,5 @@
 import { sameJson } from '../../../shared/admission/values/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject } from '../../../shared/kube/index.ts'
 import { integer, text } from '../tables/index.ts'
 import { type Cluster, controlledBy, places, wanted } from './cluster.ts'
 import { plainTemplate } from './templates.ts'

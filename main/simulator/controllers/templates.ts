@@ -1,7 +1,6 @@
 import { withDefaults } from '../../../shared/admission/defaults/index.ts'
 import { type JsonObject, sameJson } from '../../../shared/admission/values/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject } from '../../../shared/kube/index.ts'
 
 const generated = new Set(['pod-template-hash'])
 

@@ -126,7 +126,9 @@ function chosenContainer({ metadata, spec }: KubeObject, asked: string): string 
 /** Status of a container, of whatever sort it is. */
 export function containerStatusOf({ status }: KubeObject, container: string): Fields {
   const { containerStatuses, initContainerStatuses, ephemeralContainerStatuses } = fieldsOf(status)
-  const all = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(objectsAt)
+  const all = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(list =>
+    objectsAt(list),
+  )
   return all.find(({ name }) => name === container) ?? {}
 }
 

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf, listOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import { createdAt, type Printer } from './print.ts'

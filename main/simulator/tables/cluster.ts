@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, fieldsOf, listOf } from '../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { count, integer, text } from './cells.ts'
 import { ageCell, humanDuration } from './duration.ts'
 import { accessModesCell, createdAt, type Printer } from './print.ts'

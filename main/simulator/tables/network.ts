@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, listOf } from '../../../shared/kube/index.ts'
+import { at, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { integer, shortened, text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import { labelsCell, type Printer, selectorCell } from './print.ts'

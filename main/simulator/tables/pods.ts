@@ -1,6 +1,5 @@
 import { summarizePod } from '../../../shared/kinds/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, listOf } from '../../../shared/kube/index.ts'
+import { at, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { text } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Cell } from './print.ts'

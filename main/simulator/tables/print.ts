@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, type Fields, fieldsOf, listOf } from '../../../shared/kube/index.ts'
+import { at, type Fields, fieldsOf, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { text } from './cells.ts'
 
 export type Cell = string | number | boolean | null

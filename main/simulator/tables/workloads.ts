@@ -1,6 +1,5 @@
 import { jobStatus } from '../../../shared/kinds/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { at, listOf } from '../../../shared/kube/index.ts'
+import { at, type KubeObject, listOf } from '../../../shared/kube/index.ts'
 import { integer, text } from './cells.ts'
 import { ageCell, humanDuration } from './duration.ts'
 import { booleanCell, containerCells, labelsCell, type Printer, selectorCell } from './print.ts'

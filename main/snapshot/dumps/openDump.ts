@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises'
 import { freemem, tmpdir, totalmem } from 'node:os'
 import type { Worker } from 'node:worker_threads'
-import { AppError, type AppErrorBody } from '../../../shared/errors/index.ts'
+import { AppError, type AppErrorBody, errorMessage } from '../../../shared/errors/index.ts'
 import type { Snapshot } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { isOutOfMemory, spawnWorker } from '../../workers/index.ts'
@@ -168,6 +168,6 @@ function tooLarge(name: string): AppErrorBody {
 }
 
 function unexpected(error: unknown, name: string): AppErrorBody {
-  const why = error instanceof Error ? error.message : String(error)
+  const why = errorMessage(error)
   return { kind: 'internal', message: `Cannot open the snapshot ${name}: ${why}.` }
 }

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { fieldsOf, isMapping, stringOf } from '../../../shared/kube/index.ts'
+import { fieldsOf, isMapping, type KubeObject, stringOf } from '../../../shared/kube/index.ts'
 
 /** A kind as a CustomResourceDefinition of the dump has it. */
 export interface DefinedKind {

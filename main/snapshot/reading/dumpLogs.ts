@@ -1,7 +1,6 @@
 import { type FileHandle, open } from 'node:fs/promises'
 import { notInDump } from '../../../shared/errors/index.ts'
-import type { LogRequest, PodLogs } from '../../simulator/server/index.ts'
-import { StatusError } from '../../simulator/server/index.ts'
+import { type LogRequest, type PodLogs, StatusError } from '../../simulator/server/index.ts'
 import type { LogBytes, LogFile, LogFiles } from './logFiles.ts'
 import { failureWords } from './problems.ts'
 

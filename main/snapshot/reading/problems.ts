@@ -1,3 +1,4 @@
+import { errorMessage } from '../../../shared/errors/index.ts'
 import type { SnapshotProblem } from '../../../shared/ipc/index.ts'
 
 /** More are counted, not kept. */
@@ -49,6 +50,6 @@ export function failureWords(error: unknown): string {
     case 'ERR__ERROR_FORMAT_PADDING':
       return 'the compressed data is corrupt'
     default:
-      return error instanceof Error ? error.message : String(error)
+      return errorMessage(error)
   }
 }

@@ -82,5 +82,6 @@ function wordsFor(error: unknown, name: string): AppErrorBody | null {
 /** No object says which version the server had; its nodes' kubelets are as new as it, or older. */
 function versionOf({ kubeletVersion }: ReadDump): object {
   const [, major = '', minor = ''] = /^v(\d+)\.(\d+)/.exec(kubeletVersion) ?? []
-  return { major, minor, gitVersion: kubeletVersion === '' ? 'dump' : `nodes ${kubeletVersion}` }
+  if (kubeletVersion === '') return { major, minor, gitVersion: 'dump' }
+  return { major, minor, gitVersion: `nodes ${kubeletVersion}`, kubeletVersion }
 }

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { KubeObject } from '../../../shared/kube/index.ts'
-import { type Fields, fieldsOf } from '../../../shared/kube/index.ts'
+import { type Fields, fieldsOf, type KubeObject } from '../../../shared/kube/index.ts'
 
 /** Makes an object of what a file holds: fields of a wrong shape go, those that a server sets are given. */
 export function shaped(

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
-import { type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
+import { type AppErrorBody, errorBody } from '../../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
 
 /**
@@ -54,7 +54,7 @@ export function join(
   local.on('close', () => remote.destroy())
   remote.on('end', () => local.destroySoon())
   remote.on('error', error => {
-    failure = bodyOf(error)
+    failure = errorBody(error)
     // A reset tells the client that what came is not all.
     local.resetAndDestroy()
   })
@@ -64,9 +64,4 @@ export function join(
     resolve(failure)
   })
   return promise
-}
-
-function bodyOf(error: unknown): AppErrorBody {
-  if (isAppError(error)) return error.body
-  return { kind: 'internal', message: error instanceof Error ? error.message : String(error) }
 }

@@ -1,4 +1,4 @@
-import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
+import { AppError, type AppErrorBody, errorMessage, isAppError } from '../../../shared/errors/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
 import type { Terminal } from '../../../shared/ipc/index.ts'
 import type { RemoteProcess } from '../channels/index.ts'
@@ -176,5 +176,5 @@ export class LiveTerminal {
 }
 
 function bug(error: unknown): AppErrorBody {
-  return { kind: 'internal', message: error instanceof Error ? error.message : String(error) }
+  return { kind: 'internal', message: errorMessage(error) }
 }

@@ -4,8 +4,7 @@
  * of a container may be hostile, so each entry that leads out of the destination is refused by name. Copies
  * outlive the page that started them and end with their context.
  */
-import type { Clock } from '../../../shared/flow/index.ts'
-import { observeState } from '../../../shared/flow/index.ts'
+import { type Clock, observeState } from '../../../shared/flow/index.ts'
 import type { ContextEntry, HandlersOf } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import type { OpenContexts } from '../../api/index.ts'

@@ -1,7 +1,6 @@
 import type { Finding, FindingSeverity } from '../../../shared/admission/findings/index.ts'
 import type { FindingsView } from '../../../shared/ipc/index.ts'
-import type { ObjectRef } from '../../../shared/kube/index.ts'
-import { refKey } from '../../../shared/kube/index.ts'
+import { type ObjectRef, refKey } from '../../../shared/kube/index.ts'
 import type { Meaning } from '../../ui/index.ts'
 
 export interface FindingFilter {

@@ -1,6 +1,5 @@
 import type { MatchCondition, Setting } from '../../../shared/admission/index.ts'
-import type { Writer } from '../../../shared/kube/index.ts'
-import { visibleText } from '../../../shared/kube/index.ts'
+import { visibleText, type Writer } from '../../../shared/kube/index.ts'
 import { Age } from '../../ui/index.ts'
 import { CelExpression } from './CelExpression.tsx'
 import styles from './facts.module.css'

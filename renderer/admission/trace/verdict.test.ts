@@ -66,6 +66,7 @@ it.each<[Partial<Trace>, string]>([
               source: '',
               result: { type: 'value', text: 'false' },
               explanation: 'a.b (70) <= c (12)',
+              comparison: { left: '70', operator: '<=', right: '12' },
             },
           ],
         }),

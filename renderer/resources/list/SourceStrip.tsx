@@ -1,6 +1,5 @@
 import { useState } from 'react'
-import type { ContextId } from '../../../shared/kube/index.ts'
-import { visibleText } from '../../../shared/kube/index.ts'
+import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
 import { errorBody, useContextList, useSessions } from '../../live/index.ts'
 import { type ListQuery, useContextOpener } from '../../routing/index.ts'

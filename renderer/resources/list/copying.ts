@@ -1,5 +1,4 @@
-import type { Row, YamlCopy } from '../../../shared/ipc/index.ts'
-import { mostYamlObjects } from '../../../shared/ipc/index.ts'
+import { mostYamlObjects, type Row, type YamlCopy } from '../../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
 import { errorBody } from '../../live/index.ts'

@@ -1,5 +1,4 @@
-import type { Known, KubeObject, WantedObjects } from '../../kube/index.ts'
-import { parseApiVersion } from '../../kube/index.ts'
+import { type Known, type KubeObject, parseApiVersion, type WantedObjects } from '../../kube/index.ts'
 import type { World } from '../trace/types.ts'
 
 export const admissionGroup = 'admissionregistration.k8s.io'

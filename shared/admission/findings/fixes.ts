@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../kube/index.ts'
-import { fieldsOf, listOf, stringOf, stringsOf } from '../../kube/index.ts'
+import { fieldsOf, type KubeObject, listOf, stringOf, stringsOf } from '../../kube/index.ts'
 import { pointer, setting } from './change.ts'
 import type { FixOperation } from './types.ts'
 

@@ -1,5 +1,4 @@
-import type { KubeObject, ObjectRef } from '../../kube/index.ts'
-import { identityOf, itemsOf, type Known } from '../../kube/index.ts'
+import { identityOf, itemsOf, type Known, type KubeObject, type ObjectRef } from '../../kube/index.ts'
 import type { CallMeasures, ServingCertificate } from '../health/types.ts'
 import type { PolicyFlavour } from '../policies.ts'
 import {

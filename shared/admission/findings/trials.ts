@@ -1,7 +1,6 @@
 import { perExpressionLimit } from '../../cel/index.ts'
 import { budgets, EvaluationGroup, type RequestAttributes } from '../../cel/kubernetes/index.ts'
-import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
-import { identityOf } from '../../kube/index.ts'
+import { identityOf, type KubeObject, type ResourceInfo } from '../../kube/index.ts'
 import { type Rule, ruleMatches } from '../rules.ts'
 import { isEmptySelector, type LabelSelector, selectorMatches } from '../selectors.ts'
 import { type CompiledExpressions, isCondition, type RunnableExpression, rootsOf } from './expressions.ts'

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../kube/index.ts'
-import { fieldsOf, gapOf, itemsOf } from '../../kube/index.ts'
+import { fieldsOf, gapOf, itemsOf, type KubeObject } from '../../kube/index.ts'
 import type { TraceStatus, World } from '../trace/types.ts'
 
 export type NamespaceFound =

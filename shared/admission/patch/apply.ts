@@ -1,16 +1,11 @@
 import type { GoFields, GoValue } from '../../cel/kubernetes/index.ts'
+import type { SchemaSet } from '../../diff/index.ts'
 import { isMapping, ownValue } from '../../kube/index.ts'
 import { deepest, type JsonObject } from '../values/index.ts'
 import { conform, problemText } from './conform.ts'
 import { merged } from './merge.ts'
 import type { MergeResult } from './result.ts'
 import { type Shape, Shapes } from './shapes.ts'
-
-/** A schema as the server publishes it, `root` naming the entry of the kind. */
-export interface MergeSchema {
-  readonly root: string
-  readonly schemas: Readonly<Record<string, unknown>>
-}
 
 /** Reading a schema costs more than a merge: those of a world are the same objects from one to the next. */
 const known = new WeakMap<Readonly<Record<string, unknown>>, Shapes>()
@@ -22,7 +17,7 @@ const known = new WeakMap<Readonly<Record<string, unknown>>, Shapes>()
 export function mergeApplyConfiguration(
   live: JsonObject,
   configuration: GoFields,
-  { root, schemas }: MergeSchema,
+  { root, schemas }: SchemaSet,
 ): MergeResult {
   const shapes = known.get(schemas) ?? new Shapes(schemas)
   known.set(schemas, shapes)

@@ -1,3 +1,4 @@
+import type { SchemaSet } from '../../diff/index.ts'
 import { isMapping, ownValue } from '../../kube/index.ts'
 import { deepest, type JsonObject } from '../values/index.ts'
 import { codedProblems, codedUpdateProblems } from './coded.ts'
@@ -9,12 +10,6 @@ import { type FieldProblem, notSupported, required } from './problem.ts'
 import { evaluateRules } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
 import { type Fields, readStructural, type Structural } from './structural.ts'
-
-/** A schema as the server publishes it, `root` naming the entry of the kind. */
-export interface PublishedSchema {
-  readonly root: string
-  readonly schemas: Readonly<Record<string, unknown>>
-}
 
 export interface ValidateOptions {
   readonly isUpdate: boolean
@@ -36,7 +31,7 @@ export const builtInAssumption =
  * server’s own validation says the same. `builtInAssumption` says what is not looked at.
  */
 export function validateAgainst(
-  { root, schemas }: PublishedSchema,
+  { root, schemas }: SchemaSet,
   object: JsonObject,
   { isUpdate, old = null, subresource = '', minor = 36 }: ValidateOptions,
 ): readonly FieldProblem[] {
@@ -131,7 +126,7 @@ interface Published {
 /** Schemas of a world are the same objects from one trace to the next. */
 const known = new WeakMap<object, Map<string, Published>>()
 
-function readPublished({ root, schemas }: PublishedSchema, minor: number): Published {
+function readPublished({ root, schemas }: SchemaSet, minor: number): Published {
   const roots = known.get(schemas) ?? new Map<string, Published>()
   known.set(schemas, roots)
   const key = `${minor}/${root}`

@@ -1,6 +1,6 @@
-import { CelError } from '../../cel/index.ts'
-import { type Amount, compareAmounts, parseAmount } from '../../cel/kubernetes/index.ts'
+import { compareAmounts } from '../../cel/kubernetes/index.ts'
 import { fileNameFaults, isMapping, labelFaults, ownValue } from '../../kube/index.ts'
+import { amountOf } from '../../quantity/index.ts'
 import { sameJson } from '../values/index.ts'
 import { childPath } from './fieldPath.ts'
 import { duplicate, type FieldProblem, forbidden, invalid, required } from './problem.ts'
@@ -99,11 +99,6 @@ function* resources(requirements: Fields, path: string): Generator<FieldProblem>
     const text = `must be less than or equal to ${name} limit of ${String(limit)}`
     yield invalid(`${path}.requests`, request, text)
   }
-}
-
-function amountOf(value: unknown): Amount | null {
-  const amount = typeof value === 'string' || typeof value === 'number' ? parseAmount(String(value)) : null
-  return amount instanceof CelError ? null : amount
 }
 
 /** Sources in the order in which the server looks at them. */

@@ -1,4 +1,4 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { at, fieldsOf, isMapping } from '../../kube/index.ts'
 import type { Json } from '../values/index.ts'
 import { decodeProblems } from './decode.ts'
 import type { FieldProblem } from './problem.ts'
@@ -110,6 +110,5 @@ function isEmpty(value: Json): boolean {
 
 /** Fields of an object’s metadata, of which nothing is trusted. */
 export function metadataOf(object: unknown): Fields {
-  const metadata = isMapping(object) ? ownValue(object, 'metadata') : undefined
-  return isMapping(metadata) ? metadata : {}
+  return fieldsOf(at(object, 'metadata'))
 }

@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache'
 import { RE2JS } from 're2js'
+import { errorMessage } from '../../errors/index.ts'
 
 /** Compiled patterns, or the error message of an invalid one. */
 const compiled = new LRUCache<string, RE2JS | string>({ max: 500, memoMethod: compile })
@@ -8,7 +9,7 @@ function compile(pattern: string): RE2JS | string {
   try {
     return RE2JS.compile(pattern)
   } catch (error) {
-    return error instanceof Error ? error.message : String(error)
+    return errorMessage(error)
   }
 }
 

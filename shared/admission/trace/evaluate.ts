@@ -1,4 +1,4 @@
-import { type Compiled, explain, type Observed, type Value } from '../../cel/index.ts'
+import { type Compiled, childrenOf, type Expr, explain, type Observed, type Value } from '../../cel/index.ts'
 import {
   type AdmissionInput,
   budgets,
@@ -123,11 +123,26 @@ function explained(
   compiled: Compiled,
   trace: ReadonlyMap<number, Observed>,
   telling: Telling,
-): { explanation?: string } {
+): Pick<ExpressionTrace, 'explanation' | 'comparison'> {
   if (compiled.expr === undefined || trace.size === 0) return {}
-  const { text } = explain(compiled.source, compiled.expr, trace, telling.value)
-  return text === compiled.source ? {} : { explanation: text }
+  const { expr, source } = compiled
+  const { text, parts } = explain(source, expr, trace, telling.value)
+  if (text === source) return {}
+  const operator = expr.kind === 'call' ? comparisonOperators.get(expr.name) : undefined
+  if (operator === undefined || trace.get(expr.id)?.last !== false) return { explanation: text }
+  const [left, right] = childrenOf(expr).map((operand, index) => {
+    const part = parts.find(each => each.expr === operand)
+    if (part !== undefined && isFieldPath(operand)) return telling.value(part.value, operand)
+    return index === 1 && operand.kind === 'literal' ? source.slice(operand.start, operand.end) : undefined
+  })
+  if (left === undefined || right === undefined) return { explanation: text }
+  return { explanation: text, comparison: { left, operator, right } }
 }
+
+const comparisonOperators = new Map(['<', '<=', '>', '>=', '==', '!='].map(symbol => [`_${symbol}_`, symbol]))
+
+const isFieldPath = (expr: Expr): boolean =>
+  expr.kind === 'ident' || (expr.kind === 'select' && !expr.testOnly && isFieldPath(expr.operand))
 
 const usedVariables = new WeakMap<Compiled, ReadonlySet<string>>()
 

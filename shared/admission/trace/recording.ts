@@ -1,6 +1,5 @@
 import type { AppErrorBody } from '../../errors/index.ts'
-import type { WantedObjects } from '../../kube/index.ts'
-import { fieldsOf, gapOf, isMapping, type Known } from '../../kube/index.ts'
+import { fieldsOf, gapOf, isMapping, type Known, type WantedObjects } from '../../kube/index.ts'
 import type { Wish, World } from './types.ts'
 
 /** A world that writes down what was asked of it and is not there. */

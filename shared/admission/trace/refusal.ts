@@ -38,16 +38,14 @@ const opposites: Readonly<Record<string, string>> = {
   '!=': '=',
 }
 
-/** One comparison of a path with a path or a literal, each path followed by its value. */
-const comparison = /^[\w.]+ \(([^()]{1,24})\) (<=|>=|<|>|==|!=) (?:[\w.]+ \(([^()]{1,24})\)|([^\s()]{1,24}))$/
+const maxValueLength = 24
 
-/** The values of a comparison that is false, as they stand to each other. */
+/** A failed comparison with its operator negated, e.g. `70 > 12`. Null if a value is too long to show. */
 function decidingValues({ expressions = [], field }: TraceStep): string | null {
-  const decided = expressions.find(each => each.field === field)
-  const [, left, operator = '', right, literal] = comparison.exec(decided?.explanation ?? '') ?? []
-  const opposite = opposites[operator]
-  const other = right ?? literal
-  return left === undefined || other === undefined || opposite === undefined
+  const comparison = expressions.find(each => each.field === field)?.comparison
+  if (comparison === undefined) return null
+  const { left, operator, right } = comparison
+  return Math.max(left.length, right.length) > maxValueLength
     ? null
-    : `${left} ${opposite} ${other}`
+    : `${left} ${opposites[operator]} ${right}`
 }

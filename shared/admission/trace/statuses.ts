@@ -1,6 +1,6 @@
 import type { GroupVersionKind, JsonObject } from '../../cel/kubernetes/index.ts'
 import { fieldsOf, stringOf } from '../../kube/index.ts'
-import { groupResource } from '../gates/statuses.ts'
+import { forbidden as forbiddenStatus } from '../gates/statuses.ts'
 import type { TraceRequest, TraceStatus } from './types.ts'
 
 /** A failure inside the server. */
@@ -18,12 +18,7 @@ export const badRequest = (message: string): TraceStatus => ({ code: 400, reason
 
 /** A refusal that names the request's object; without its name where it is empty. */
 export function forbiddenNamed({ resource, name }: TraceRequest, why: string): TraceStatus {
-  const named = name === '' ? '' : ` ${JSON.stringify(name)}`
-  return {
-    code: 403,
-    reason: 'Forbidden',
-    message: `${groupResource(resource)}${named} is forbidden: ${why}`,
-  }
+  return forbiddenStatus(resource, name, why)
 }
 
 /**

@@ -189,6 +189,8 @@ export interface ExpressionTrace {
   readonly cost?: number
   /** Sub-expressions that decided, with their values, e.g. `object.spec.replicas (7) <= 5`. */
   readonly explanation?: string
+  /** Set when the expression is false and only compares a field with a field or literal. Secret values are masked. */
+  readonly comparison?: { readonly left: string; readonly operator: string; readonly right: string }
 }
 
 export interface Branch {

@@ -2,8 +2,7 @@ import { types } from '../check/types.ts'
 import { operators } from '../syntax/ast.ts'
 import { insertEntry } from '../values/containers.ts'
 import { isError, type MapValue, type Result, type Value } from '../values/value.ts'
-import type { Library } from './define.ts'
-import { global } from './define.ts'
+import { global, type Library } from './define.ts'
 
 const [K, V] = [types.param('K'), types.param('V')]
 const mapKV = types.map(K, V)

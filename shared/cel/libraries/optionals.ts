@@ -13,8 +13,7 @@ import {
   UintValue,
   type Value,
 } from '../values/value.ts'
-import type { Library } from './define.ts'
-import { global, member } from './define.ts'
+import { global, type Library, member } from './define.ts'
 
 const { bool, dyn, int, string } = types
 const [K, V] = [types.param('K'), types.param('V')]

@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache'
 import { RE2JS } from 're2js'
+import { errorMessage } from '../../errors/index.ts'
 import { CelError } from './value.ts'
 
 const compiled = new LRUCache<string, RE2JS | CelError>({ max: 500, memoMethod: compile })
@@ -13,6 +14,6 @@ function compile(pattern: string): RE2JS | CelError {
   try {
     return RE2JS.compile(pattern)
   } catch (error) {
-    return new CelError(error instanceof Error ? error.message : String(error))
+    return new CelError(errorMessage(error))
   }
 }

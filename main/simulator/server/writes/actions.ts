@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Json, JsonObject } from '../../../../shared/admission/values/index.ts'
-import type { KubeObject } from '../../../../shared/kube/index.ts'
-import { at, fieldsOf, listOf } from '../../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject, listOf } from '../../../../shared/kube/index.ts'
 import { stampOf } from '../../lifecycle/index.ts'
 import { integer, text } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'

@@ -1,6 +1,5 @@
 import { sameJson } from '../../../../shared/admission/values/index.ts'
-import type { KubeObject } from '../../../../shared/kube/index.ts'
-import { fieldsOf } from '../../../../shared/kube/index.ts'
+import { fieldsOf, type KubeObject } from '../../../../shared/kube/index.ts'
 import { isOver } from '../../lifecycle/index.ts'
 import type { SnapshotStore, StoredResource } from '../../store/index.ts'
 

@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../../shared/kube/index.ts'
-import { at, fieldsOf } from '../../../../shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject } from '../../../../shared/kube/index.ts'
 import { stampOf } from '../../lifecycle/index.ts'
 import type { SnapshotStore } from '../../store/index.ts'
 import { hasCondition, integer, selects, text } from '../../tables/index.ts'

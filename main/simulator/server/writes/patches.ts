@@ -1,10 +1,11 @@
 import { applyJsonPatch } from '../../../../shared/admission/patch/index.ts'
 import type { Json, JsonObject } from '../../../../shared/admission/values/index.ts'
+import type { SchemaSet } from '../../../../shared/diff/index.ts'
 import { isMapping } from '../../../../shared/kube/index.ts'
 import { readValues } from '../../../../shared/manifest/index.ts'
 import { parseJson, unsupportedMediaType } from '../body.ts'
 import { badRequest, StatusError } from '../status.ts'
-import { type PatchedType, strategicMerge } from './strategicMerge.ts'
+import { strategicMerge } from './strategicMerge.ts'
 
 const jsonPatch = 'application/json-patch+json'
 const mergePatch = 'application/merge-patch+json'
@@ -20,7 +21,7 @@ const mostOperations = 10_000
  * @param type of the object, for strategic merge patches; null where its kind takes none
  * @throws StatusError 415 for a patch of a type that is not taken
  */
-export function checkPatchType(mediaType: string, type: PatchedType | null): void {
+export function checkPatchType(mediaType: string, type: SchemaSet | null): void {
   const takes = [jsonPatch, mergePatch, ...(type === null ? [] : [strategicPatch]), applyPatch]
   if (!takes.includes(mediaType)) throw unsupportedMediaType(takes)
 }
@@ -40,7 +41,7 @@ export function patched(
   object: JsonObject,
   body: string,
   mediaType: string,
-  type: PatchedType | null,
+  type: SchemaSet | null,
 ): JsonObject {
   const patch = parseJson(body, 'error decoding patch')
   if (mediaType === jsonPatch) return byOperations(object, patch)

@@ -1,13 +1,8 @@
 import { type Json, type JsonObject, sameJson } from '../../../../shared/admission/values/index.ts'
+import type { SchemaSet } from '../../../../shared/diff/index.ts'
 import { at, isMapping, ownValue } from '../../../../shared/kube/index.ts'
 import { text } from '../../tables/index.ts'
 import { badRequest } from '../status.ts'
-
-/** Where a strategic merge patch finds how lists of a kind are merged. */
-export interface PatchedType {
-  readonly root: string
-  readonly schemas: Readonly<Record<string, unknown>>
-}
 
 /**
  * A strategic merge patch, as far as the published schemas say how: objects are merged, lists whose schema
@@ -15,7 +10,7 @@ export interface PatchedType {
  * `$deleteFromPrimitiveList`, `$setElementOrder`, `$retainKeys`. Source: apimachinery, strategicpatch/patch.go.
  * @throws StatusError 400 for a directive that makes no sense
  */
-export function strategicMerge(object: JsonObject, patch: JsonObject, type: PatchedType): JsonObject {
+export function strategicMerge(object: JsonObject, patch: JsonObject, type: SchemaSet): JsonObject {
   return new Merge(type).object(object, patch, ownValue(type.schemas, type.root))
 }
 
@@ -23,9 +18,9 @@ const setOrder = '$setElementOrder/'
 const deleteFrom = '$deleteFromPrimitiveList/'
 
 class Merge {
-  readonly #type: PatchedType
+  readonly #type: SchemaSet
 
-  constructor(type: PatchedType) {
+  constructor(type: SchemaSet) {
     this.#type = type
   }
 

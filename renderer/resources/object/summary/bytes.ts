@@ -1,3 +1,5 @@
+import { decodeUtf8 } from '../../../../shared/words/index.ts'
+
 /** Bytes of base64, or null where it is none. */
 export function bytesOfBase64(base64: string): Uint8Array | null {
   try {
@@ -9,12 +11,8 @@ export function bytesOfBase64(base64: string): Uint8Array | null {
 
 /** The text, or null when the bytes are no text a person could read. */
 export function textOfBytes(bytes: Uint8Array): string | null {
-  try {
-    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-    return /[\u0000-\u0008\u000e-\u001f]/.test(text) ? null : text
-  } catch {
-    return null
-  }
+  const text = decodeUtf8(bytes)
+  return text === null || /[\u0000-\u0008\u000e-\u001f]/.test(text) ? null : text
 }
 
 const width = 16

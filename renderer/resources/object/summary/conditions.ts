@@ -1,7 +1,6 @@
 import type { Meaning } from '../../../../shared/ipc/index.ts'
 import { conditionMeaning, kindOf } from '../../../../shared/kinds/index.ts'
-import type { KubeObject } from '../../../../shared/kube/index.ts'
-import { listAt, textAt } from '../../../../shared/kube/index.ts'
+import { type KubeObject, listAt, textAt } from '../../../../shared/kube/index.ts'
 
 export interface Condition {
   readonly type: string

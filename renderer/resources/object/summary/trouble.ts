@@ -1,5 +1,4 @@
-import type { KubeObject } from '../../../../shared/kube/index.ts'
-import { listAt, numberAt, textAt } from '../../../../shared/kube/index.ts'
+import { type KubeObject, listAt, numberAt, textAt } from '../../../../shared/kube/index.ts'
 
 /** What is wrong with one container, as evidence: its state, its last end, what it said. */
 export interface Trouble {

@@ -1,6 +1,5 @@
 import type { EventRecord, Meaning, Revision } from '../../../../shared/ipc/index.ts'
-import type { KubeObject } from '../../../../shared/kube/index.ts'
-import { at, listAt, numberAt, textAt } from '../../../../shared/kube/index.ts'
+import { at, type KubeObject, listAt, numberAt, textAt } from '../../../../shared/kube/index.ts'
 import { conditionsOf } from '../summary/conditions.ts'
 
 /** Something that happened to an object, or went on for a while. */

@@ -1,6 +1,5 @@
 import { portsOfService } from '../../../kinds/index.ts'
-import type { KubeObject } from '../../../kube/index.ts'
-import { identityOf, itemsOf } from '../../../kube/index.ts'
+import { identityOf, itemsOf, type KubeObject } from '../../../kube/index.ts'
 import type { BindingEntry, PolicyEntry } from '../../policy-inventory.ts'
 import type { Problem, ProblemCode, Severity } from '../../problem.ts'
 import { complaintsOf } from '../../type-checking.ts'

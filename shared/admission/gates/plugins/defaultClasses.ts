@@ -1,10 +1,10 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
-import type { KubeObject } from '../../../kube/index.ts'
 import {
   compareNames,
   fieldsOf,
   identityOf,
   isSet,
+  type KubeObject,
   type LookedFor,
   listObjects,
   missingOf,

@@ -1,9 +1,9 @@
 import type { Json, JsonObject } from '../../../cel/kubernetes/index.ts'
-import type { KubeObject } from '../../../kube/index.ts'
 import {
   compareNames,
   identityOf,
   isSet,
+  type KubeObject,
   listObjects,
   missingOf,
   objectOf,

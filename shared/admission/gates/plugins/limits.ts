@@ -1,6 +1,5 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
-import type { KubeObject } from '../../../kube/index.ts'
-import { compareNames, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
+import { compareNames, type KubeObject, objectOf, objectsAt, ownValue, textAt } from '../../../kube/index.ts'
 import {
   type Amount,
   type Amounts,

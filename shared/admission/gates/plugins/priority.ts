@@ -1,9 +1,9 @@
 import type { Json, JsonObject } from '../../../cel/kubernetes/index.ts'
-import type { KubeObject } from '../../../kube/index.ts'
 import {
   findObject,
   identityOf,
   isSet,
+  type KubeObject,
   listObjects,
   missingOf,
   numberOf,

@@ -1,8 +1,8 @@
 import type { JsonObject } from '../../../cel/kubernetes/index.ts'
-import type { KubeObject } from '../../../kube/index.ts'
 import {
   compareNames,
   identityOf,
+  type KubeObject,
   listObjects,
   missingOf,
   objectOf,
