@@ -19,7 +19,9 @@ const refusal = (comparison?: ExpressionTrace['comparison']): TraceStep =>
     outcome: 'denied',
     certainty: 'unknown',
     field,
-    expressions: [{ field, source: '', result: { type: 'value', text: 'false' }, ...(comparison && { comparison }) }],
+    expressions: [
+      { field, source: '', result: { type: 'value', text: 'false' }, ...(comparison && { comparison }) },
+    ],
   })
 const of = (...steps: readonly TraceStep[]) => openRefusal({ verdict: 'unknown', steps })
 
