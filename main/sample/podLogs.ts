@@ -1,4 +1,4 @@
-import type { Clock } from '../../shared/flow/index.ts'
+import { type Clock, pause } from '../../shared/flow/index.ts'
 import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 import { containerStatusOf, type LogRequest, type PodLogs } from '../simulator/server/index.ts'
 import { type Voice, voiceOf } from './voices.ts'
@@ -99,17 +99,4 @@ function numbers(seed: string): () => number {
     mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61)
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 4_294_967_296
   }
-}
-
-function pause(clock: Clock, milliseconds: number, signal: AbortSignal): Promise<void> {
-  return new Promise(resolve => {
-    const over = (): void => {
-      timer.cancel()
-      signal.removeEventListener('abort', over)
-      resolve()
-    }
-    const timer = clock.after(milliseconds, over)
-    signal.addEventListener('abort', over)
-    if (signal.aborted) over()
-  })
 }

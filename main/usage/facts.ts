@@ -1,7 +1,7 @@
 import type { Allocatable, PartUsage, QuotaLine } from '../../shared/ipc/index.ts'
 import { nodeStatus } from '../../shared/kinds/index.ts'
 import { at, listAt, textAt } from '../../shared/kube/index.ts'
-import { podSum } from '../../shared/quantity/index.ts'
+import { isPodLevelResource, podSum } from '../../shared/quantity/index.ts'
 import { factStores } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
 import { milliCores, type Pair, pairOf, wholeUnits } from './amounts.ts'
@@ -45,12 +45,8 @@ export interface QuotaFact {
 }
 
 type PodObject = Parameters<typeof podSum>[0]
-
-/** Resources that a pod may ask for as a whole. Source: k8s.io/component-helpers/resource, IsSupportedPodLevelResource. */
-const isPodLevel = (name: string): boolean =>
-  name === 'cpu' || name === 'memory' || name.startsWith('hugepages-')
 /** As the scheduler has it: what the kubelet gave counts where it is more. */
-const asScheduled = { podLevel: isPodLevel, withStatus: true, withOverhead: true }
+const asScheduled = { podLevel: isPodLevelResource, withStatus: true, withOverhead: true }
 
 /** Null for a pod that has ended: it holds nothing any more. */
 function readPod({ namespace, name, created, object }: Received): PodFact | null {

@@ -1,5 +1,5 @@
 import type { LogFilter, LogLevelName, LogOptions, LogSearch, LogTarget } from '../../shared/ipc/index.ts'
-import type { Resource } from '../../shared/kube/index.ts'
+import { parseResource } from '../../shared/kube/index.ts'
 
 /** A filter as an address carries it: what is left out by source holds for one reading alone. */
 export type LogPlaceFilter = Omit<LogFilter, 'hidden'>
@@ -145,14 +145,9 @@ function targetOf(params: URLSearchParams): LogTarget | null {
   const namespace = params.get('ns') ?? ''
   const labelSelector = params.get('selector')
   if (labelSelector !== null) return { type: 'selector', namespace, labelSelector }
-  const resource = resourceOf(params.get('kind') ?? '')
+  const resource = parseResource(params.get('kind') ?? '')
   const name = params.get('name') ?? ''
   return resource === null || name === '' ? null : { type: 'object', ref: { resource, namespace, name } }
-}
-
-function resourceOf(text: string): Resource | null {
-  const [group = '', version = '', resource = '', ...more] = text.split('/')
-  return version === '' || resource === '' || more.length > 0 ? null : { group, version, resource }
 }
 
 const fieldWays = ['is', 'differs', 'contains', 'exists'] as const

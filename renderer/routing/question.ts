@@ -1,5 +1,5 @@
 import type { TraceQuestion } from '../../shared/ipc/index.ts'
-import type { Resource } from '../../shared/kube/index.ts'
+import { parseResource, type Resource } from '../../shared/kube/index.ts'
 
 /** What an admission view asks, as its address carries it. Without a kind nothing is asked yet. */
 export interface AdmissionQuestion extends Omit<TraceQuestion, 'resource'> {
@@ -74,7 +74,7 @@ export function parseQuestion(params: URLSearchParams): AdmissionQuestion {
   const text = params.get('yaml') ?? keptTexts.get(kept ?? '') ?? ''
   return {
     ...operationOf(params.get('op')),
-    resource: resourceOf(params.get('kind') ?? ''),
+    resource: parseResource(params.get('kind') ?? ''),
     subresource: params.get('sub') ?? '',
     namespace: params.get('ns') ?? '',
     name: params.get('name') ?? '',
@@ -123,9 +123,4 @@ function operationOf(text: string | null): Pick<AdmissionQuestion, 'operation' |
 
 function assumptionOf(text: string | null): AdmissionQuestion['assumeWebhooks'] {
   return text === 'allow' || text === 'deny' ? text : 'unknown'
-}
-
-function resourceOf(text: string): Resource | null {
-  const [group = '', version = '', resource = '', ...more] = text.split('/')
-  return version === '' || resource === '' || more.length > 0 ? null : { group, version, resource }
 }

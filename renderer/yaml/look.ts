@@ -1,6 +1,7 @@
 import { type Extension, RangeSetBuilder } from '@codemirror/state'
-import { Decoration, type DecorationSet, EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { EditorSettings } from '../../shared/ipc/index.ts'
+import { viewportDecorations } from './viewportDecorations.ts'
 
 /** Wrapping, size and guides as extensions of the editor. */
 export function lookOf({ wraps, fontSize, indentGuides }: EditorSettings): Extension {
@@ -37,20 +38,7 @@ const guideTheme = EditorView.theme({
   ),
 })
 
-const guides = ViewPlugin.fromClass(
-  class {
-    decorations: DecorationSet
-
-    constructor(view: EditorView) {
-      this.decorations = guidesIn(view)
-    }
-
-    update(update: ViewUpdate): void {
-      if (update.docChanged || update.viewportChanged) this.decorations = guidesIn(update.view)
-    }
-  },
-  { decorations: plugin => plugin.decorations },
-)
+const guides = viewportDecorations(guidesIn)
 
 function guidesIn(view: EditorView): DecorationSet {
   const builder = new RangeSetBuilder<Decoration>()

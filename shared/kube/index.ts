@@ -34,6 +34,7 @@ export {
   apiVersionOf,
   type GroupVersion,
   parseApiVersion,
+  parseResource,
   type Resource,
   type ResourceInfo,
   resourceKey,
@@ -47,4 +48,5 @@ export {
   parseLabelSelector,
   printLabelSelector,
 } from './selector.ts'
+export { minorOf, newestMinor } from './version.ts'
 export { hasHidden, hiddenCharacters, hiddenMark, visibleText } from './visible.ts'

@@ -45,3 +45,9 @@ export function parseApiVersion(apiVersion: string): GroupVersion {
 export function resourceKey({ group, version, resource }: Resource): string {
   return `${group}/${version}/${resource}`
 }
+
+/** Parses `group/version/resource`. The group can be empty. */
+export function parseResource(text: string): Resource | null {
+  const [group = '', version = '', resource = '', ...more] = text.split('/')
+  return version === '' || resource === '' || more.length > 0 ? null : { group, version, resource }
+}

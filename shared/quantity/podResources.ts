@@ -82,3 +82,7 @@ function isInfeasible(status: JsonObject): boolean {
   const pending = objectsAt(status, 'conditions').find(each => textAt(each, 'type') === 'PodResizePending')
   return pending !== undefined && textAt(pending, 'reason') === 'Infeasible'
 }
+
+/** Resources that can be set at Pod level. Source: k8s.io/component-helpers/resource, IsSupportedPodLevelResource. */
+export const isPodLevelResource = (name: string): boolean =>
+  name === 'cpu' || name === 'memory' || name.startsWith('hugepages-')

@@ -3,7 +3,14 @@ import { staleText } from '../../../shared/admission/trace/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '../../../shared/ipc/index.ts'
-import { gapOf, type Known, type KubeObject, type ResourceInfo, textAt } from '../../../shared/kube/index.ts'
+import {
+  gapOf,
+  type Known,
+  type KubeObject,
+  minorOf,
+  type ResourceInfo,
+  textAt,
+} from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { Watches } from '../../watch/index.ts'
 import { sourcesOfDump } from '../dump.ts'
@@ -13,7 +20,6 @@ import {
   assumedVersion,
   ComputingThread,
   maskTexts,
-  minorOf,
   newWorld,
   WorldFeed,
   wishKey,

@@ -5,7 +5,7 @@ import type { Subject } from '../../../shared/cel/kubernetes/index.ts'
 import { isAppError } from '../../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
 import type { Scratch, ScratchAnswer, TraceQuestion, TraceView } from '../../../shared/ipc/index.ts'
-import type { Known, KubeObject, ResourceInfo } from '../../../shared/kube/index.ts'
+import { type Known, type KubeObject, minorOf, type ResourceInfo } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { Sources } from '../../live/index.ts'
 import type { Watches } from '../../watch/index.ts'
@@ -17,7 +17,7 @@ import { largeText, type OutlinedTexts } from './outline.ts'
 import { needsStored, placeOf, type RequestResult, requestOf } from './request.ts'
 import { readSelf } from './reviews.ts'
 import type { ComputingThread } from './thread.ts'
-import { assumedAdmin, assumedVersion, minorOf, subjectOf, unnamedSelf } from './user.ts'
+import { assumedAdmin, assumedVersion, subjectOf, unnamedSelf } from './user.ts'
 
 export interface TracingSetup {
   readonly api: ApiClient

@@ -1,5 +1,6 @@
 import type { Subject } from '../../../shared/cel/kubernetes/index.ts'
 import type { TraceQuestion } from '../../../shared/ipc/index.ts'
+import { newestMinor } from '../../../shared/kube/index.ts'
 
 /** Whom a trace goes by where nobody can say who asks, nor what the one may do. */
 export const assumedAdmin: Subject = {
@@ -24,17 +25,8 @@ export function subjectOf({ username, groups }: NonNullable<TraceQuestion['user'
   return { username, groups: [...new Set([...groups, ...own])] }
 }
 
-/** The newest minor that is known, which is taken where a server does not say its version. */
-const newestMinor = 36
-
 /** That a version is assumed, in a sentence; null where the server says it. */
 export function assumedVersion(serverVersion: string | undefined): string | null {
   if (/^v?1\.\d+/.test(serverVersion ?? '')) return null
   return `The Kubernetes version is unknown, so 1.${newestMinor} is assumed.`
-}
-
-/** Minor of a version such as `v1.36.3`; the newest one that is known where it does not say. */
-export function minorOf(serverVersion: string | undefined): number {
-  const minor = Number(/^v?1\.(\d+)/.exec(serverVersion ?? '')?.[1])
-  return Number.isInteger(minor) ? minor : newestMinor
 }

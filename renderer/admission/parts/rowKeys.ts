@@ -39,3 +39,7 @@ export function stepTo(key: string, at: number, count: number): number | null {
       return null
   }
 }
+
+export function cardElement(place: HTMLElement | null, card: string): HTMLElement | null {
+  return place?.querySelector<HTMLElement>(`[data-card="${CSS.escape(card)}"]`) ?? null
+}

@@ -4,7 +4,7 @@ import { commandOf } from '../../keys/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { MeaningMark } from '../../ui/index.ts'
 import { BreakableName } from '../parts/BreakableName.tsx'
-import { directionKeys } from '../parts/rowKeys.ts'
+import { cardElement, directionKeys } from '../parts/rowKeys.ts'
 import { movedCard } from './moves.ts'
 import { type CardHealth, StationCardContent } from './StationCardContent.tsx'
 import styles from './StationColumns.module.css'
@@ -116,10 +116,6 @@ function toggled(all: ReadonlySet<StationId>, id: StationId): ReadonlySet<Statio
   const next = new Set(all)
   if (!next.delete(id)) next.add(id)
   return next
-}
-
-function cardElement(place: HTMLElement | null, card: string): HTMLElement | null {
-  return place?.querySelector<HTMLElement>(`[data-card="${CSS.escape(card)}"]`) ?? null
 }
 
 interface CardsProps {

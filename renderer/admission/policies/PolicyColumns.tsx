@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
 import { commandOf } from '../../keys/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
-import { directionKeys } from '../parts/rowKeys.ts'
+import { cardElement, directionKeys } from '../parts/rowKeys.ts'
 import { BindingCardContent, PolicyCardContent, TargetCardContent } from './cards.tsx'
 import {
   bindingCard,
@@ -99,10 +99,6 @@ export function PolicyColumns({ graph, selected, onSelect, onOpen }: PolicyColum
       </div>
     </div>
   )
-}
-
-function cardElement(columns: HTMLElement | null, card: CardId): HTMLElement | null {
-  return columns?.querySelector<HTMLElement>(`[data-card="${CSS.escape(card)}"]`) ?? null
 }
 
 /** Scrolls as far as shows the chosen card, the first of them, and as much of its path as fits with it. */

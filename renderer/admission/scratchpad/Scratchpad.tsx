@@ -1,6 +1,6 @@
 import { lazy, type ReactNode, Suspense, useMemo } from 'react'
 import type { Discovery, KindSchema } from '../../../shared/ipc/index.ts'
-import { apiVersionOf, type ContextId, visibleText } from '../../../shared/kube/index.ts'
+import { apiVersionOf, type ContextId, minorOf, visibleText } from '../../../shared/kube/index.ts'
 import { useCall, useContextEntry, useDiscovery, useSession } from '../../live/index.ts'
 import type { AdmissionQuestion, ScratchPlace } from '../../routing/index.ts'
 import { SplitPane } from '../../ui/index.ts'
@@ -186,9 +186,4 @@ function lackOf(asked: Asked, question: AdmissionQuestion): string {
     default:
       return ''
   }
-}
-
-function minorOf(serverVersion: string | undefined): number {
-  const minor = Number(/^v?1\.(\d+)/.exec(serverVersion ?? '')?.[1])
-  return Number.isInteger(minor) ? minor : 36
 }

@@ -151,6 +151,8 @@ it.each([
     const step = told.steps.find(({ name }) => name === 'p')
     expect([step?.outcome, told.status]).toEqual(['denied', expect.objectContaining({ code: 422 })])
     expect(step?.expressions?.length).toBeGreaterThan(2)
+    const compared = step?.expressions?.find(({ source }) => source === "variables.v == 'x'")
+    expect(compared?.comparison).toEqual({ left: 'hidden', operator: '==', right: "'x'" })
     expect(leaksIn(told, '')).toEqual([])
   },
 )

@@ -59,6 +59,7 @@ describe('what a validation says', () => {
       explanation: 'size(object.data) (1) > 1',
       result: { type: 'value', text: 'false' },
     })
+    expect(step?.expressions?.[0]?.comparison).toBeUndefined()
     expect(step?.expressions?.[0]?.cost).toBeGreaterThan(0)
   })
 
@@ -180,6 +181,7 @@ describe('match conditions', () => {
       field: 'spec.matchConditions[0].expression',
     })
     expect(step?.expressions?.[0]?.explanation).toBe('object.metadata.labels.app ("x") == "web"')
+    expect(step?.expressions?.[0]?.comparison).toEqual({ left: '"x"', operator: '==', right: '"web"' })
   })
 })
 

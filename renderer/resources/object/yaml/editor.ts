@@ -14,13 +14,11 @@ import {
   hoverTooltip,
   keymap,
   lineNumbers,
-  ViewPlugin,
-  type ViewUpdate,
   WidgetType,
 } from '@codemirror/view'
 import type { EditorSettings } from '../../../../shared/ipc/index.ts'
 import { visibleText } from '../../../../shared/kube/index.ts'
-import { lookOf, replacementOf, yamlLook } from '../../../yaml/index.ts'
+import { lookOf, replacementOf, viewportDecorations, yamlLook } from '../../../yaml/index.ts'
 import type { FieldNote } from './fieldNotes.ts'
 
 export interface ViewerSources {
@@ -176,20 +174,7 @@ class ModeWidget extends WidgetType {
 const modeField = /^\s*(?:- )?(?:defaultMode|mode): (\d+)$/
 
 /** Behind file modes, which are stored as decimal numbers, the octal form that people write. */
-const fileModes = ViewPlugin.fromClass(
-  class {
-    decorations: DecorationSet
-
-    constructor(view: EditorView) {
-      this.decorations = modesIn(view)
-    }
-
-    update(update: ViewUpdate): void {
-      if (update.docChanged || update.viewportChanged) this.decorations = modesIn(update.view)
-    }
-  },
-  { decorations: plugin => plugin.decorations },
-)
+const fileModes = viewportDecorations(modesIn)
 
 function modesIn(view: EditorView): DecorationSet {
   const marks = []

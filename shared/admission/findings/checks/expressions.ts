@@ -1,4 +1,5 @@
 import type { Expr } from '../../../cel/index.ts'
+import { newestMinor } from '../../../kube/index.ts'
 import { isCondition, nodesOf, type PlacedExpression, rootsOf, type SeenExpressions } from '../expressions.ts'
 import { type Draft, objectOfPolicy, objectOfWebhook, type Scene } from '../scene.ts'
 import type { FindingObject } from '../types.ts'
@@ -9,9 +10,6 @@ interface Owner {
   readonly at: (field: string) => FindingObject
   readonly compiled: SeenExpressions
 }
-
-/** Newest release whose language is known here; of a newer one nothing is refused. */
-const newestMinor = 36
 
 /** Checks of expressions by themselves, without any object. */
 export function expressions(scene: Scene): readonly Draft[] {

@@ -6,6 +6,7 @@ import {
   amountsAt,
   compareAmounts,
   count,
+  isPodLevelResource,
   podSum,
   resourcesOf,
   roundedUp,
@@ -79,9 +80,6 @@ function podEvaluator(request: TraceRequest, object: JsonObject, world: World): 
 const isExtended = (name: string): boolean =>
   name.startsWith('requests.deviceclass.resource.kubernetes.io/') ||
   (name.startsWith('requests.') && name.includes('/') && !name.includes('kubernetes.io/'))
-
-const isPodLevelResource = (name: string): boolean =>
-  name === 'cpu' || name === 'memory' || name.startsWith('hugepages-')
 
 const hasPodLevel =
   (minor: number) =>

@@ -1,4 +1,4 @@
-import type { Clock } from '../../shared/flow/index.ts'
+import type { Clock } from './clock.ts'
 
 /** Resolves after the time, or at once when the signal aborts or `wake` calls back. */
 export function pause(
