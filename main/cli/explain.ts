@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 import type { SchemaField, SchemaPlace } from '../../shared/ipc/index.ts'
-import { parseApiVersion, visibleText } from '../../shared/kube/index.ts'
+import { type GroupVersionKind, parseApiVersion, visibleText } from '../../shared/kube/index.ts'
 import { WrongCommand } from './ending.ts'
 import { explainText } from './explainText.ts'
 import { findKind } from './kinds.ts'
@@ -38,18 +38,12 @@ async function explain(source: OpenedSource, asked: string, options: ExplainOpti
   console.log(visibleText(explainText(head, place, inside)).trimEnd())
 }
 
-interface Kind {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
-}
-
 /** The kind may have its group behind it, which has dots too: the longest name that is a kind counts. */
 function kindAndPath(
   { api }: OpenedSource,
   asked: string,
   apiVersion: string | undefined,
-): { readonly info: Kind; readonly path: readonly string[] } {
+): { readonly info: GroupVersionKind; readonly path: readonly string[] } {
   const segments = asked.split('.')
   if (segments.some(segment => segment === ''))
     throw new WrongCommand(`Invalid field path "${asked}": a segment is empty.`)
@@ -61,7 +55,7 @@ function kindAndPath(
   }
   return { info: inVersion(findKind(api, segments[0] ?? ''), wanted), path: segments.slice(1) }
 
-  function inVersion(found: Kind, gv: typeof wanted): Kind {
+  function inVersion(found: GroupVersionKind, gv: typeof wanted): GroupVersionKind {
     if (gv === null) return found
     const served = api.discovery
       .get()
@@ -85,7 +79,7 @@ const mostFields = 5000
 /** Fields inside a place with their depth; what holds itself is not gone into. */
 async function everyField(
   source: OpenedSource,
-  { group, version, kind }: Kind,
+  { group, version, kind }: GroupVersionKind,
   place: SchemaPlace,
 ): Promise<readonly { readonly depth: number; readonly field: SchemaField }[]> {
   const found: { depth: number; field: SchemaField }[] = []

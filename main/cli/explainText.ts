@@ -1,11 +1,5 @@
 import type { SchemaField, SchemaPlace } from '../../shared/ipc/index.ts'
-import { apiVersionOf } from '../../shared/kube/index.ts'
-
-interface Kind {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
-}
+import { apiVersionOf, type GroupVersionKind } from '../../shared/kube/index.ts'
 
 /** Columns of text. */
 const width = 96
@@ -15,7 +9,7 @@ const width = 96
  * @param inside every field below with its depth, in place of those right inside
  */
 export function explainText(
-  kind: Kind,
+  kind: GroupVersionKind,
   { field, fields }: SchemaPlace,
   inside: readonly { readonly depth: number; readonly field: SchemaField }[] | null,
 ): string {

@@ -1,6 +1,4 @@
-import type { KubeObject, ManagedFieldsEntry } from '../../shared/kube/index.ts'
-
-type Fields = Readonly<Record<string, unknown>>
+import type { Fields, KubeObject, ManagedFieldsEntry } from '../../shared/kube/index.ts'
 
 /** Key fields of the lists whose items have owners of their own; all other lists are atomic. */
 const listKeys: Readonly<Record<string, readonly string[]>> = {

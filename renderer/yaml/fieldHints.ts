@@ -1,6 +1,7 @@
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
 import type { Extension, Text } from '@codemirror/state'
 import { EditorView, hoverTooltip, type Tooltip } from '@codemirror/view'
+import { completionStyles } from './look.ts'
 import { hintAt, type KnownSchema, suggestionsAt } from './suggest.ts'
 
 /** Completion of fields and values, and documentation under the pointer, from the schemas of the kinds. */
@@ -62,14 +63,7 @@ function documentation(text: Text, position: number, known: KnownSchema): Toolti
 }
 
 const look = EditorView.theme({
-  '.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--font-mono)', maxHeight: '16em' },
-  '.cm-tooltip-autocomplete > ul > li': { padding: '3px 8px', lineHeight: '1.4' },
-  '.cm-tooltip-autocomplete > ul > li[aria-selected]': {
-    backgroundColor: 'var(--accent-wash)',
-    color: 'var(--text-1)',
-  },
-  '.cm-completionDetail': { color: 'var(--text-2)', fontStyle: 'normal', marginLeft: '1.5ch' },
-  '.cm-completionMatchedText': { textDecoration: 'none', color: 'var(--accent)' },
+  ...completionStyles,
   '.cm-completionInfo': {
     maxWidth: '360px',
     maxHeight: '240px',

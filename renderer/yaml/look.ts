@@ -52,3 +52,14 @@ function guidesIn(view: EditorView): DecorationSet {
   }
   return builder.finish()
 }
+
+export const completionStyles = {
+  '.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--font-mono)', maxHeight: '16em' },
+  '.cm-tooltip-autocomplete > ul > li': { padding: '3px 8px', lineHeight: '1.4' },
+  '.cm-tooltip-autocomplete > ul > li[aria-selected]': {
+    backgroundColor: 'var(--accent-wash)',
+    color: 'var(--text-1)',
+  },
+  '.cm-completionDetail': { color: 'var(--text-2)', fontStyle: 'normal', marginLeft: '1.5ch' },
+  '.cm-completionMatchedText': { textDecoration: 'none', color: 'var(--accent)' },
+}

@@ -1,9 +1,9 @@
 import { createBirpc } from 'birpc'
-import type { KindSchemaLike } from '../../shared/manifest/index.ts'
+import type { SchemaSet } from '../../shared/diff/index.ts'
 import { type Reading, schemaKey, type TextForm } from './reading.ts'
 import type { ReaderApi } from './reading.worker.ts'
 
-export type SchemaOf = (apiVersion: string, kind: string) => Promise<KindSchemaLike | null>
+export type SchemaOf = (apiVersion: string, kind: string) => Promise<SchemaSet | null>
 
 /**
  * Reads texts in a thread of its own, the latest one always and never two at once, and gets the
@@ -19,7 +19,7 @@ export class ManifestReader {
       timeout: -1,
     },
   )
-  readonly #schemas = new Map<string, KindSchemaLike | null>()
+  readonly #schemas = new Map<string, SchemaSet | null>()
   readonly #schemaOf: SchemaOf
   readonly #told: (reading: Reading, number: number) => void
   #number = 0
@@ -36,7 +36,7 @@ export class ManifestReader {
   }
 
   /** The schema of a kind as far as it is here; asks for it otherwise. */
-  readonly known = (apiVersion: string, kind: string): KindSchemaLike | null => {
+  readonly known = (apiVersion: string, kind: string): SchemaSet | null => {
     if (apiVersion === '' || kind === '') return null
     const schema = this.#schemas.get(schemaKey(apiVersion, kind))
     if (schema === undefined) void this.#ask(apiVersion, kind)

@@ -1,5 +1,5 @@
+import type { SchemaSet } from '../../shared/diff/index.ts'
 import {
-  type KindSchemaLike,
   type ManifestProblem,
   parseManifest,
   parsePatch,
@@ -18,11 +18,7 @@ export interface Reading {
 export const schemaKey = (apiVersion: string, kind: string): string => `${apiVersion} ${kind}`
 
 /** What is wrong with a text, by itself and against the schemas that are known. */
-export function readProblems(
-  text: string,
-  schemas: ReadonlyMap<string, KindSchemaLike>,
-  form: TextForm,
-): Reading {
+export function readProblems(text: string, schemas: ReadonlyMap<string, SchemaSet>, form: TextForm): Reading {
   if (form === 'patch') return { problems: parsePatch(text).problems, kinds: [] }
   const isPartial = form === 'partial'
   const { documents, problems } = parseManifest(text)

@@ -1,11 +1,11 @@
 import { createBirpc } from 'birpc'
-import type { KindSchemaLike } from '../../shared/manifest/index.ts'
+import type { SchemaSet } from '../../shared/diff/index.ts'
 import { type Reading, readProblems, type TextForm } from './reading.ts'
 
-const schemas = new Map<string, KindSchemaLike>()
+const schemas = new Map<string, SchemaSet>()
 
 const api = {
-  setSchema: (key: string, schema: KindSchemaLike): void => void schemas.set(key, schema),
+  setSchema: (key: string, schema: SchemaSet): void => void schemas.set(key, schema),
   read: (text: string, form: TextForm): Reading => readProblems(text, schemas, form),
 }
 

@@ -1,4 +1,5 @@
-import { type KindSchemaLike, type SchemaPlace, schemaAt } from '../../shared/manifest/index.ts'
+import type { SchemaSet } from '../../shared/diff/index.ts'
+import { type SchemaPlace, schemaAt } from '../../shared/manifest/index.ts'
 import { type Lines, placeOfLine, readLine } from './outline.ts'
 
 export interface Suggestion {
@@ -17,7 +18,7 @@ export interface Suggestions {
   readonly options: readonly Suggestion[]
 }
 
-export type KnownSchema = (apiVersion: string, kind: string) => KindSchemaLike | null
+export type KnownSchema = (apiVersion: string, kind: string) => SchemaSet | null
 
 /** What may stand where the cursor is: a field's name, or one of the values that a field takes. */
 export function suggestionsAt(

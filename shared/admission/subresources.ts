@@ -1,5 +1,4 @@
-import type { GroupVersionKind } from '../cel/kubernetes/index.ts'
-import { fieldsOf, type KubeObject } from '../kube/index.ts'
+import { fieldsOf, type GroupVersionKind, type KubeObject } from '../kube/index.ts'
 
 /**
  * Groups and versions of kinds that subresources of other groups take; discovery as it is kept has their names

@@ -2,6 +2,7 @@ import type { Shape } from '../diff/index.ts'
 import {
   elementKey,
   type FieldPath,
+  type Fields,
   isEqual,
   isMapping,
   isScalar,
@@ -9,8 +10,6 @@ import {
   type PathElement,
 } from '../kube/index.ts'
 import { type FieldSet, FieldSetBuilder } from './fieldSet.ts'
-
-type Fields = Readonly<Record<string, unknown>>
 
 /** A mapping whose fields are owned one by one. */
 export function isGranularMap(value: unknown, shape: Shape): value is Fields {

@@ -1,4 +1,11 @@
-import { elementKey, type FieldPath, isMapping, ownValue, type PathElement } from '../kube/index.ts'
+import {
+  elementKey,
+  type FieldPath,
+  type Fields,
+  isMapping,
+  ownValue,
+  type PathElement,
+} from '../kube/index.ts'
 import { isRespelt } from './normal.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
@@ -76,8 +83,6 @@ function changedSide({ base, mine, theirs }: Sides, shape: Shape): 'mine' | 'the
   if (isSame(base, mine, shape)) return 'theirs'
   return isSame(base, theirs, shape) ? 'mine' : null
 }
-
-type Fields = Readonly<Record<string, unknown>>
 
 function mergeFields(
   base: Fields,

@@ -1,4 +1,4 @@
-import { isMapping, isScalar, type Scalar } from '../kube/index.ts'
+import { type Fields, isMapping, isScalar, type Scalar } from '../kube/index.ts'
 
 /** How the items of two lists belong together. */
 export type ListPairing =
@@ -76,10 +76,8 @@ export function shapeOfSchema(schema: SchemaSet): Shape {
   return resolve(Object.hasOwn(schema.schemas, schema.root) ? schema.schemas[schema.root] : null)
 }
 
-type Schema = Readonly<Record<string, unknown>>
-
 /** @param outer the node that referred to `target`; its extensions and description count first. */
-function shapeOf(target: Schema, outer: Schema, resolve: (node: unknown) => Shape): Shape {
+function shapeOf(target: Fields, outer: Fields, resolve: (node: unknown) => Shape): Shape {
   const extension = (name: string): unknown => outer[name] ?? target[name]
   const properties = isMapping(target.properties) ? target.properties : null
   const item = (): Shape => resolve(target.items)
@@ -100,7 +98,7 @@ function shapeOf(target: Schema, outer: Schema, resolve: (node: unknown) => Shap
   }
 }
 
-function typeText(target: Schema, item: () => Shape): string {
+function typeText(target: Fields, item: () => Shape): string {
   if (target['x-kubernetes-int-or-string'] === true) return 'integer or string'
   if (target.type === 'array') return `list of ${item().type || 'any'}`
   const type = typeof target.type === 'string' ? target.type : isMapping(target.properties) ? 'object' : ''
@@ -123,7 +121,7 @@ function listTypeOf(extension: (name: string) => unknown, item: () => Shape): Li
 }
 
 /** Names of the two types whose values have several spellings, as every server publishes them. */
-function samenessOf(target: Schema, outer: Schema): Shape['sameness'] {
+function samenessOf(target: Fields, outer: Fields): Shape['sameness'] {
   // In custom resources a quantity is known by the pattern that controller-gen writes for it.
   if (typeof target.pattern === 'string' && target.pattern.includes('[KMGTPE]i')) return 'quantity'
   if (target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string') return 'intOrString'
@@ -140,7 +138,7 @@ function mapPairing(keys: readonly string[], item: Shape): ListPairing {
 }
 
 /** Follows `$ref`, and the `allOf` of one reference that carries a default beside it. */
-export function dereference(node: unknown, schema: SchemaSet): Schema | null {
+export function dereference(node: unknown, schema: SchemaSet): Fields | null {
   let current = node
   for (let step = 0; step < 16; step++) {
     if (!isMapping(current)) return null
@@ -151,7 +149,7 @@ export function dereference(node: unknown, schema: SchemaSet): Schema | null {
   return null
 }
 
-function referenceOf(node: Schema): string | null {
+function referenceOf(node: Fields): string | null {
   const direct = node.$ref
   if (typeof direct === 'string') return direct.slice(direct.lastIndexOf('/') + 1)
   const all = node.allOf

@@ -33,6 +33,7 @@ export { type ContextId, type ObjectRef, refKey } from './ref.ts'
 export {
   apiVersionOf,
   type GroupVersion,
+  type GroupVersionKind,
   parseApiVersion,
   parseResource,
   type Resource,

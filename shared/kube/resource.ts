@@ -51,3 +51,7 @@ export function parseResource(text: string): Resource | null {
   const [group = '', version = '', resource = '', ...more] = text.split('/')
   return version === '' || resource === '' || more.length > 0 ? null : { group, version, resource }
 }
+
+export interface GroupVersionKind extends GroupVersion {
+  readonly kind: string
+}

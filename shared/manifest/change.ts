@@ -1,5 +1,5 @@
 import { compare, type DiffNode, type Shape } from '../diff/index.ts'
-import { isMapping } from '../kube/index.ts'
+import { type Fields, isMapping } from '../kube/index.ts'
 import { BlockEntries } from './blockEntries.ts'
 import { FlowEntries } from './flowEntries.ts'
 import type { LineIndex } from './lines.ts'
@@ -11,8 +11,6 @@ import type { TextEdit } from './problems.ts'
 import { Replacing } from './replacing.ts'
 import { scalarText } from './scalarText.ts'
 import type { ListNode, MapNode, ScalarNode, TreeDocument, TreeNode } from './tree.ts'
-
-type Fields = Readonly<Record<string, unknown>>
 
 /** Makes the edits of one change: walks the text and the comparison side by side. */
 export class TextChange implements EditOwner {

@@ -1,9 +1,7 @@
 import { compare } from '../diff/index.ts'
-import { isMapping } from '../kube/index.ts'
+import { type Fields, isMapping } from '../kube/index.ts'
 import type { Addition } from './parts.ts'
 import type { MapEntry, MapNode, TreeNode } from './tree.ts'
-
-type Fields = Readonly<Record<string, unknown>>
 
 /** What becomes of the fields of a mapping. */
 export interface FieldStates {

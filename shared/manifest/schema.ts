@@ -1,10 +1,5 @@
 import { dereference, type SchemaSet } from '../diff/index.ts'
-import { isMapping, stringOf } from '../kube/index.ts'
-
-/** An OpenAPI v3 schema with everything it refers to, as `resources.schema` answers it. */
-export type KindSchemaLike = SchemaSet
-
-type Fields = Readonly<Record<string, unknown>>
+import { type Fields, isMapping, stringOf } from '../kube/index.ts'
 
 /** What a schema says of one place. */
 export interface SchemaPlace {
@@ -25,7 +20,7 @@ export interface SchemaPlace {
 }
 
 /** The schema of a kind as places that can be walked; null where it has none. */
-export function schemaRoot(set: KindSchemaLike): SchemaPlace | null {
+export function schemaRoot(set: SchemaSet): SchemaPlace | null {
   const known = new Map<unknown, SchemaPlace>()
   const resolve = (node: unknown): SchemaPlace | null => {
     if (!isMapping(node)) return null
@@ -41,7 +36,7 @@ export function schemaRoot(set: KindSchemaLike): SchemaPlace | null {
 }
 
 /** The place of a path; null where the schema says nothing. */
-export function schemaAt(set: KindSchemaLike, path: readonly (string | number)[]): SchemaPlace | null {
+export function schemaAt(set: SchemaSet, path: readonly (string | number)[]): SchemaPlace | null {
   let place = schemaRoot(set)
   for (const step of path) place = (typeof step === 'number' ? place?.item() : place?.field(step)) ?? null
   return place

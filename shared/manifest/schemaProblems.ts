@@ -1,6 +1,7 @@
+import type { SchemaSet } from '../diff/index.ts'
 import { readText } from './parse.ts'
 import { type ManifestProblem, ProblemList } from './problems.ts'
-import { type KindSchemaLike, schemaRoot } from './schema.ts'
+import { schemaRoot } from './schema.ts'
 import { SchemaCheck } from './schemaCheck.ts'
 
 /**
@@ -11,7 +12,7 @@ import { SchemaCheck } from './schemaCheck.ts'
 export function schemaProblems(
   text: string,
   document: number,
-  schema: KindSchemaLike,
+  schema: SchemaSet,
   { isPartial = false }: { readonly isPartial?: boolean } = {},
 ): readonly ManifestProblem[] {
   const { trees, lines } = readText(text)

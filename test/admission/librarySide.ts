@@ -7,7 +7,8 @@ import {
   type WebhookCall,
   type World,
 } from '../../shared/admission/trace/index.ts'
-import type { GroupVersionKind, JsonObject } from '../../shared/cel/kubernetes/index.ts'
+import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
+import type { GroupVersionKind } from '../../shared/kube/index.ts'
 import type { CaseRequest } from './case.ts'
 import type { Observed, ObservedCall } from './expectation.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'

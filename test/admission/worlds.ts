@@ -1,6 +1,6 @@
 import type { SchemaKnown, WebhookAnswer, WebhookCall, World } from '../../shared/admission/trace/index.ts'
-import type { GroupVersionKind, JsonObject } from '../../shared/cel/kubernetes/index.ts'
-import type { KubeObject, ResourceInfo } from '../../shared/kube/index.ts'
+import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
+import type { GroupVersionKind, KubeObject, ResourceInfo } from '../../shared/kube/index.ts'
 import { authorizerFromRbac } from '../../shared/rbac/index.ts'
 import { customResources, groupVersionOf } from './address.ts'
 import { fieldsOf, listOf } from './json.ts'

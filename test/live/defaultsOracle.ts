@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
-import type { GroupVersionKind, JsonObject } from '../../shared/cel/kubernetes/index.ts'
+import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
+import type { GroupVersionKind } from '../../shared/kube/index.ts'
 
 /** An object to decode, and the version to convert it to where one is given. */
 export interface DefaultsQuestion {

@@ -1,6 +1,5 @@
 import type { Wish } from '../../../shared/admission/trace/index.ts'
-import type { GroupVersionKind } from '../../../shared/cel/kubernetes/index.ts'
-import type { WantedObjects } from '../../../shared/kube/index.ts'
+import type { GroupVersionKind, WantedObjects } from '../../../shared/kube/index.ts'
 
 let worlds = 0
 

@@ -1,7 +1,6 @@
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
+import type { Fields } from '../../../shared/kube/index.ts'
 import { readObjects } from '../../../shared/manifest/index.ts'
-
-export type Fields = Readonly<Record<string, unknown>>
 
 /** An object of a text, with the line it begins at, from 1. */
 export interface ManifestObject {

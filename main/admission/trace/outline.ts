@@ -1,7 +1,7 @@
 import type { TraceRequest } from '../../../shared/admission/index.ts'
 import type { JsonObject } from '../../../shared/cel/kubernetes/index.ts'
-import { isMapping } from '../../../shared/kube/index.ts'
-import { type Fields, type Manifest, oneObject } from './manifest.ts'
+import { type Fields, isMapping } from '../../../shared/kube/index.ts'
+import { type Manifest, oneObject } from './manifest.ts'
 import { holdsCredential } from './mask.ts'
 
 /**

@@ -4,11 +4,13 @@ import {
   subresourceKind,
   type TraceRequest,
 } from '../../../shared/admission/index.ts'
-import type { GroupVersionKind, JsonObject, Subject } from '../../../shared/cel/kubernetes/index.ts'
+import type { JsonObject, Subject } from '../../../shared/cel/kubernetes/index.ts'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { TraceQuestion } from '../../../shared/ipc/index.ts'
 import {
   apiVersionOf,
+  type Fields,
+  type GroupVersionKind,
   isMapping,
   type Known,
   type KubeObject,
@@ -16,7 +18,7 @@ import {
   type ResourceInfo,
   stringOf,
 } from '../../../shared/kube/index.ts'
-import type { Fields, ManifestObject, Unreadable } from './manifest.ts'
+import type { ManifestObject, Unreadable } from './manifest.ts'
 
 /** What a question is turned into a request with. */
 export interface RequestInputs {

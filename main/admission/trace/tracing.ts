@@ -5,13 +5,19 @@ import type { Subject } from '../../../shared/cel/kubernetes/index.ts'
 import { isAppError } from '../../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
 import type { Scratch, ScratchAnswer, TraceQuestion, TraceView } from '../../../shared/ipc/index.ts'
-import { type Known, type KubeObject, minorOf, type ResourceInfo } from '../../../shared/kube/index.ts'
+import {
+  type Fields,
+  type Known,
+  type KubeObject,
+  minorOf,
+  type ResourceInfo,
+} from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { Sources } from '../../live/index.ts'
 import type { Watches } from '../../watch/index.ts'
 import { WorldFeed } from './feed.ts'
 import { newWorld } from './keys.ts'
-import { type Fields, type Manifest, oneObject, type Unreadable } from './manifest.ts'
+import { type Manifest, oneObject, type Unreadable } from './manifest.ts'
 import type { Answers } from './messages.ts'
 import { largeText, type OutlinedTexts } from './outline.ts'
 import { needsStored, placeOf, type RequestResult, requestOf } from './request.ts'

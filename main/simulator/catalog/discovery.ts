@@ -1,3 +1,5 @@
+import type { GroupVersionKind } from '../../../shared/kube/index.ts'
+
 /** The parts of `apidiscovery.k8s.io/v2` that are read here; the rest is passed on as it came. */
 export interface GroupDiscovery {
   readonly metadata: { readonly name?: string }
@@ -10,15 +12,9 @@ export interface VersionDiscovery {
   readonly resources: readonly ResourceDiscovery[]
 }
 
-interface ResponseKind {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
-}
-
 export interface ResourceDiscovery {
   readonly resource: string
-  readonly responseKind: ResponseKind
+  readonly responseKind: GroupVersionKind
   readonly scope: 'Namespaced' | 'Cluster'
   readonly singularResource: string
   readonly verbs: readonly string[]
@@ -29,7 +25,7 @@ export interface ResourceDiscovery {
 
 interface SubresourceDiscovery {
   readonly subresource: string
-  readonly responseKind: ResponseKind
+  readonly responseKind: GroupVersionKind
   readonly verbs: readonly string[]
 }
 
@@ -67,7 +63,7 @@ export function legacyResources(group: string, { version, resources }: VersionDi
 }
 
 /** A subresource whose kind is of another group-version says which. */
-function foreign(kind: ResponseKind, group: string, version: string): object {
+function foreign(kind: GroupVersionKind, group: string, version: string): object {
   const isHome = kind.version === '' || (kind.group === group && kind.version === version)
   return isHome ? {} : { group: kind.group, version: kind.version }
 }

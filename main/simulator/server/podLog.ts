@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { fieldsOf, isMapping, type KubeObject, objectsAt } from '../../../shared/kube/index.ts'
+import { type Fields, fieldsOf, isMapping, type KubeObject, objectsAt } from '../../../shared/kube/index.ts'
 import { quoteGo } from '../../../shared/words/index.ts'
 import { readCount, readFlag } from './query.ts'
 import { badRequest, StatusError } from './status.ts'
@@ -104,8 +104,6 @@ function invalid({ metadata }: KubeObject, field: string, message: string): Stat
     },
   )
 }
-
-type Fields = Readonly<Record<string, unknown>>
 const namesIn = (value: unknown): readonly string[] => objectsAt(value).map(({ name }) => String(name ?? ''))
 
 function chosenContainer({ metadata, spec }: KubeObject, asked: string): string {

@@ -21,7 +21,7 @@ import {
 import { celTokens } from '../../../shared/admission/index.ts'
 import type { EditorSettings } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
-import { lookOf, replacementOf, yamlLook } from '../../yaml/index.ts'
+import { completionStyles, lookOf, replacementOf, yamlLook } from '../../yaml/index.ts'
 import { type CompletionSources, suggestionsFor } from './completion.ts'
 import { type IssueMark, partAround, type ValuePart } from './hints.ts'
 import { type ExpressionPlace, expressionPlaces, wholePlace } from './places.ts'
@@ -311,14 +311,7 @@ const celTheme = EditorView.theme({
     color: 'var(--text-2)',
     fontSize: '0.92em',
   },
-  '.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--font-mono)', maxHeight: '16em' },
-  '.cm-tooltip-autocomplete > ul > li': { padding: '3px 8px', lineHeight: '1.4' },
-  '.cm-tooltip-autocomplete > ul > li[aria-selected]': {
-    backgroundColor: 'var(--accent-wash)',
-    color: 'var(--text-1)',
-  },
-  '.cm-completionDetail': { color: 'var(--text-2)', fontStyle: 'normal', marginLeft: '1.5ch' },
-  '.cm-completionMatchedText': { textDecoration: 'none', color: 'var(--accent)' },
+  ...completionStyles,
   '.cm-completionInfo': {
     maxWidth: '320px',
     padding: '6px 8px',

@@ -1,4 +1,5 @@
-import type { GroupVersionKind, JsonObject } from '../../cel/kubernetes/index.ts'
+import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import type { GroupVersionKind } from '../../kube/index.ts'
 import { apiVersionOf } from './decode.ts'
 import { type Fields, readStruct, Undecodable } from './read.ts'
 import { toVersion1, toVersion2 } from './rules/index.ts'

@@ -1,4 +1,5 @@
-import type { GroupVersionKind, JsonObject } from '../../cel/kubernetes/index.ts'
+import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import type { GroupVersionKind } from '../../kube/index.ts'
 import { readStruct, Undecodable } from './read.ts'
 import { structNameOf, structOf } from './table.ts'
 import { writeStruct } from './write.ts'

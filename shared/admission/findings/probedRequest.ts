@@ -1,4 +1,5 @@
-import type { GroupVersionKind, GroupVersionResource, Subject } from '../../cel/kubernetes/index.ts'
+import type { GroupVersionResource, Subject } from '../../cel/kubernetes/index.ts'
+import type { GroupVersionKind } from '../../kube/index.ts'
 
 /** A request of which it is asked whether a webhook would be called for it. */
 export interface Probe {

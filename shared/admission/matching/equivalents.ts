@@ -1,6 +1,13 @@
-import type { GroupVersionKind, GroupVersionResource } from '../../cel/kubernetes/index.ts'
-import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
-import { fieldsOf, isMapping, listOf, stringOf } from '../../kube/index.ts'
+import type { GroupVersionResource } from '../../cel/kubernetes/index.ts'
+import {
+  fieldsOf,
+  type GroupVersionKind,
+  isMapping,
+  type KubeObject,
+  listOf,
+  type ResourceInfo,
+  stringOf,
+} from '../../kube/index.ts'
 import { customDefinition } from '../customDefinition.ts'
 import { isCustomGroup } from '../served.ts'
 import { subresourceKind } from '../subresources.ts'

@@ -1,4 +1,5 @@
-import type { GroupVersionKind, GroupVersionResource } from '../../cel/kubernetes/index.ts'
+import type { GroupVersionResource } from '../../cel/kubernetes/index.ts'
+import type { GroupVersionKind } from '../../kube/index.ts'
 import type { TraceStatus } from '../trace/types.ts'
 
 /** Why a request is not taken. */

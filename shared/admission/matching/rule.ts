@@ -1,5 +1,5 @@
-import type { GroupVersionKind, GroupVersionResource } from '../../cel/kubernetes/index.ts'
-import { apiVersionOf } from '../../kube/index.ts'
+import type { GroupVersionResource } from '../../cel/kubernetes/index.ts'
+import { apiVersionOf, type GroupVersionKind } from '../../kube/index.ts'
 import { type RequestShape, type Rule, resourceMatches, ruleMatches } from '../rules.ts'
 import type { TraceRequest, World } from '../trace/types.ts'
 import { equivalentsOf } from './equivalents.ts'

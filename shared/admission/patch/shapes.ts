@@ -1,5 +1,5 @@
 import { once } from '../../flow/index.ts'
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 
 /** What a structured merge knows of a type: the kinds of values that it takes (structured-merge-diff’s `Atom`). */
 export interface Shape {
@@ -49,8 +49,6 @@ const wholeNames: ReadonlyMap<string, Shape> = new Map([
   ['io.k8s.apimachinery.pkg.api.resource.Quantity', { scalar: 'untyped', list: null, map: null }],
   ['io.k8s.apimachinery.pkg.runtime.RawExtension', untyped],
 ])
-
-type Fields = Readonly<Record<string, unknown>>
 
 /**
  * Types of a merge out of schemas of OpenAPI v3, made as they are met: schemas refer to each other in

@@ -1,5 +1,5 @@
 import type { SchemaSet } from '../../diff/index.ts'
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import { deepest, type JsonObject } from '../values/index.ts'
 import { codedProblems, codedUpdateProblems } from './coded.ts'
 import { Correlation } from './correlation.ts'
@@ -9,7 +9,7 @@ import { builtInMetadataProblems } from './metadata.ts'
 import { type FieldProblem, notSupported, required } from './problem.ts'
 import { evaluateRules } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
-import { type Fields, readStructural, type Structural } from './structural.ts'
+import { readStructural, type Structural } from './structural.ts'
 
 export interface ValidateOptions {
   readonly isUpdate: boolean

@@ -1,4 +1,4 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import { deepest, isInt64, sameJson } from '../values/index.ts'
 import { checkCombinations } from './combinations.ts'
 import type { Correlation } from './correlation.ts'
@@ -16,7 +16,6 @@ import {
 import { isOfFormat, knownFormat } from './formats.ts'
 import { checkNumber, isAlmostWhole } from './numbers.ts'
 import { matches, patternFault } from './patterns.ts'
-import type { Fields } from './structural.ts'
 
 /** Release whose library looks at the ranges of formats of numbers. */
 const rangesSince = 36

@@ -1,10 +1,9 @@
 import { compareAmounts } from '../../cel/kubernetes/index.ts'
-import { fileNameFaults, isMapping, labelFaults, ownValue } from '../../kube/index.ts'
+import { type Fields, fileNameFaults, isMapping, labelFaults, ownValue } from '../../kube/index.ts'
 import { amountOf } from '../../quantity/index.ts'
 import { sameJson } from '../values/index.ts'
 import { childPath } from './fieldPath.ts'
 import { duplicate, type FieldProblem, forbidden, invalid, required } from './problem.ts'
-import type { Fields } from './structural.ts'
 
 /**
  * Rules of built-in kinds that stand in the server’s code and in no schema: the few that many objects meet

@@ -1,7 +1,6 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import { quote } from '../values/index.ts'
 import { Findings, wholeFailure } from './failures.ts'
-import type { Fields } from './structural.ts'
 
 /** Checks `anyOf`, `oneOf`, `allOf` and `not`. */
 export function checkCombinations(

@@ -1,4 +1,4 @@
-import type { GroupVersionKind } from '../../cel/kubernetes/index.ts'
+import type { GroupVersionKind } from '../../kube/index.ts'
 import type { JsonObject } from '../values/index.ts'
 import type { FieldProblem } from './problem.ts'
 import type { RuleOutcome } from './rules.ts'

@@ -1,5 +1,4 @@
-import type { GroupVersionKind } from '../../cel/kubernetes/index.ts'
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type GroupVersionKind, isMapping, ownValue } from '../../kube/index.ts'
 import type { Json, JsonObject } from '../values/index.ts'
 import { check } from './check.ts'
 import { coerceEmbedded } from './coerce.ts'

@@ -1,8 +1,8 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import { base64Fault, deepest, isInt64 } from '../values/index.ts'
 import { type GoKind, goKind, goName, jsonKind } from './goTypes.ts'
 import { type FieldProblem, undecodable, unknownField } from './problem.ts'
-import type { Fields } from './structural.ts'
+import { referenceOf } from './structural.ts'
 
 /**
  * What the server’s decoder finds in an object of a built-in kind: the first value of a wrong type, and all
@@ -95,7 +95,7 @@ class Decoder {
     let [schema, name] = [given, givenName]
     for (let steps = 0; steps < 10; steps += 1) {
       if (!isMapping(schema)) return { schema: null, name }
-      const reference = referenceOf(schema)
+      const reference = referencedName(schema)
       if (reference === null) return { schema, name }
       name = reference
       schema = ownValue(this.#schemas, reference)
@@ -148,9 +148,6 @@ function isOfKind(kind: Exclude<GoKind, { kind: 'own' | 'anything' }>, value: un
   }
 }
 
-function referenceOf(schema: Fields): string | null {
-  const all = ownValue(schema, 'allOf')
-  const [only] = Array.isArray(all) && all.length === 1 ? all : []
-  const reference = ownValue(schema, '$ref') ?? (isMapping(only) ? ownValue(only, '$ref') : undefined)
-  return typeof reference === 'string' ? reference.slice(reference.lastIndexOf('/') + 1) : null
+function referencedName(schema: Fields): string | null {
+  return referenceOf(schema)?.split('/').at(-1) ?? null
 }

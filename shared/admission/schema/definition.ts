@@ -1,10 +1,10 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import type { JsonObject } from '../values/index.ts'
 import type { CustomKind } from './customKind.ts'
 import { CustomResource } from './customResource.ts'
 import { deprecationOf } from './deprecation.ts'
 import { readScale } from './scale.ts'
-import { type Fields, readStructural, type Structural } from './structural.ts'
+import { readStructural, type Structural } from './structural.ts'
 
 export interface DefinitionOptions {
   /** Minor of the server’s release. */

@@ -1,5 +1,4 @@
-import { ownValue } from '../../kube/index.ts'
-import type { Fields } from './structural.ts'
+import { type Fields, ownValue } from '../../kube/index.ts'
 
 /**
  * What the server says of a version of a custom kind that is deprecated; null for any other. Source:

@@ -1,9 +1,9 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import { deepest } from '../values/index.ts'
 import { metadataProblems } from './metadata.ts'
 import { decodeMetadata, metadataOf } from './objectMeta.ts'
 import { type FieldProblem, invalid, required } from './problem.ts'
-import type { Fields, Structural } from './structural.ts'
+import type { Structural } from './structural.ts'
 
 /** What is wrong with resources inside a resource (`schema/objectmeta/validation.go`). */
 export function embeddedProblems(

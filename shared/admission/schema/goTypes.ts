@@ -1,7 +1,6 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import { isInt64 } from '../values/index.ts'
 import { isDate } from './formats.ts'
-import type { Fields } from './structural.ts'
 
 /** How a schema’s values are held by the server’s Go types. */
 export type GoKind =

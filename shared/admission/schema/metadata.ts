@@ -1,6 +1,7 @@
 import {
   asPrefix,
   byteLength,
+  type Fields,
   isMapping,
   labelFaults,
   labelValueFaults,
@@ -12,7 +13,6 @@ import {
 import { byBytes, sameJson } from '../values/index.ts'
 import { metadataOf } from './objectMeta.ts'
 import { type FieldProblem, forbidden, invalid, required, tooLong } from './problem.ts'
-import type { Fields } from './structural.ts'
 
 export interface MetadataRules {
   readonly isNamespaced: boolean

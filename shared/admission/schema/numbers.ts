@@ -1,7 +1,6 @@
-import { ownValue } from '../../kube/index.ts'
+import { type Fields, ownValue } from '../../kube/index.ts'
 import { isInt64, numberText } from '../values/index.ts'
 import { type Failure, Findings, invalidFailure, otherFailure, wholeFailure } from './failures.ts'
-import type { Fields } from './structural.ts'
 
 /** Bounds and multiples. Whole numbers are compared with whole bounds, as the library does it. */
 export function checkNumber(

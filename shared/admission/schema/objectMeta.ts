@@ -1,8 +1,7 @@
-import { at, fieldsOf, isMapping } from '../../kube/index.ts'
+import { at, type Fields, fieldsOf, isMapping } from '../../kube/index.ts'
 import type { Json } from '../values/index.ts'
 import { decodeProblems } from './decode.ts'
 import type { FieldProblem } from './problem.ts'
-import type { Fields } from './structural.ts'
 
 const prefix = 'io.k8s.apimachinery.pkg.apis.meta.v1'
 const text = { type: 'string' }

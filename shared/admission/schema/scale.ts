@@ -1,7 +1,6 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import { isInt64, plain, typeName } from '../values/index.ts'
 import { type FieldProblem, invalid } from './problem.ts'
-import type { Fields } from './structural.ts'
 
 /** Where a definition says that replicas and their selector stand. */
 export interface ScalePaths {

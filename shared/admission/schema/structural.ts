@@ -1,4 +1,4 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import type { Json } from '../values/index.ts'
 
 /** A node of a schema, as far as pruning, defaults, lists and rules go. Nodes below are read when asked for. */
@@ -39,8 +39,6 @@ export interface ValidationRule {
   readonly fieldPath: string
   readonly hasOptionalOldSelf: boolean
 }
-
-export type Fields = Readonly<Record<string, unknown>>
 export type Resolve = (reference: string) => unknown
 
 /** Reads a schema of a custom resource, or with `resolve` one of OpenAPI, whatever shape it has. */
@@ -64,7 +62,7 @@ function resolved(json: Fields, resolve: Resolve): { readonly fields: Fields; re
   return { fields, name }
 }
 
-function referenceOf(json: Fields): string | null {
+export function referenceOf(json: Fields): string | null {
   const all = ownValue(json, 'allOf')
   const [only] = Array.isArray(all) && all.length === 1 ? all : []
   const reference = ownValue(json, '$ref') ?? (isMapping(only) ? ownValue(only, '$ref') : undefined)

@@ -1,5 +1,5 @@
-import type { GroupVersionKind, GroupVersionResource } from '../../cel/kubernetes/index.ts'
-import { gapOf, itemsOf, type Known } from '../../kube/index.ts'
+import type { GroupVersionResource } from '../../cel/kubernetes/index.ts'
+import { type GroupVersionKind, gapOf, itemsOf, type Known } from '../../kube/index.ts'
 import { type Match, matchBinding, matchPolicy } from '../matching/index.ts'
 import type { Binding, Policy, PolicyFlavour } from '../policies.ts'
 import type { CompiledPolicy } from './compiled.ts'

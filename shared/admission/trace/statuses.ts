@@ -1,5 +1,5 @@
-import type { GroupVersionKind, JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, stringOf } from '../../kube/index.ts'
+import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import { fieldsOf, type GroupVersionKind, stringOf } from '../../kube/index.ts'
 import { forbidden as forbiddenStatus } from '../gates/statuses.ts'
 import type { TraceRequest, TraceStatus } from './types.ts'
 

@@ -1,11 +1,10 @@
 import type {
   AdmissionInput,
   DeclaredVariables,
-  GroupVersionKind,
   GroupVersionResource,
   JsonObject,
 } from '../../cel/kubernetes/index.ts'
-import type { KubeObject } from '../../kube/index.ts'
+import type { GroupVersionKind, KubeObject } from '../../kube/index.ts'
 import { namespaceOf } from '../matching/index.ts'
 import type { Surroundings } from './evaluate.ts'
 import { attributesOf, type Run } from './run.ts'

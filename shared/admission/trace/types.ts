@@ -1,13 +1,12 @@
 import type {
   AuthorizationLookup,
   AuthorizationQuestion,
-  GroupVersionKind,
   GroupVersionResource,
   JsonObject,
   Subject,
 } from '../../cel/kubernetes/index.ts'
 import type { AppErrorBody } from '../../errors/index.ts'
-import type { Known, WantedObjects } from '../../kube/index.ts'
+import type { GroupVersionKind, Known, WantedObjects } from '../../kube/index.ts'
 import type { Operation } from '../rules.ts'
 import type { Served } from '../served.ts'
 

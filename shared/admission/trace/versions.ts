@@ -1,5 +1,5 @@
-import type { GroupVersionKind, JsonObject } from '../../cel/kubernetes/index.ts'
-import { isMapping } from '../../kube/index.ts'
+import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import { type GroupVersionKind, isMapping } from '../../kube/index.ts'
 import { customDefinition } from '../customDefinition.ts'
 import { convertBuiltIn, withDefaults } from '../defaults/index.ts'
 import { type CustomKind, convertible, readDefinition } from '../schema/index.ts'

@@ -1,3 +1,4 @@
+import type { GroupVersionKind } from '../../kube/index.ts'
 import {
   type AuthorizationLookup,
   authorizerOf,
@@ -8,12 +9,6 @@ import {
 import type { Activation } from '../run/frame.ts'
 import { fromJson } from '../values/json.ts'
 import type { Result, Value } from '../values/value.ts'
-
-export interface GroupVersionKind {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
-}
 
 export interface GroupVersionResource {
   readonly group: string

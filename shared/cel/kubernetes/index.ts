@@ -26,7 +26,6 @@ export {
 } from '../libraries/index.ts'
 export {
   type AdmissionInput,
-  type GroupVersionKind,
   type GroupVersionResource,
   namespaceJson,
   type RequestAttributes,

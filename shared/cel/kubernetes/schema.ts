@@ -1,4 +1,4 @@
-import { fieldsOf, ownValue } from '../../kube/index.ts'
+import { type Fields, fieldsOf, ownValue } from '../../kube/index.ts'
 
 /** A schema of OpenAPI or of a custom resource, as far as values and their types go. */
 export interface Schema {
@@ -41,8 +41,6 @@ const deepest = 100
 export function readSchema(json: unknown, resolve: ResolveReference = () => undefined): Schema {
   return new Reader(resolve).read(json, [])
 }
-
-type Fields = Readonly<Record<string, unknown>>
 
 class Reader {
   readonly #resolve: ResolveReference

@@ -1,9 +1,15 @@
 import { gunzipSync } from 'node:zlib'
 import type { Served, World } from '../../../../shared/admission/index.ts'
 import type { SchemaKnown } from '../../../../shared/admission/trace/index.ts'
-import type { GroupVersionKind } from '../../../../shared/cel/kubernetes/index.ts'
-import type { Known, ResourceInfo, WantedObjects } from '../../../../shared/kube/index.ts'
-import { at, fieldsOf, listOf } from '../../../../shared/kube/index.ts'
+import {
+  at,
+  fieldsOf,
+  type GroupVersionKind,
+  type Known,
+  listOf,
+  type ResourceInfo,
+  type WantedObjects,
+} from '../../../../shared/kube/index.ts'
 import { authorizerFromRbac } from '../../../../shared/rbac/index.ts'
 import { type Catalog, openApiDocument, type ServedResource } from '../../catalog/index.ts'
 import type { SnapshotStore } from '../../store/index.ts'
