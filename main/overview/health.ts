@@ -2,8 +2,8 @@ import { AppError, isAppError } from '../../shared/errors/index.ts'
 import type { Clock, Timer, Unsubscribe } from '../../shared/flow/index.ts'
 import type { HealthCheck, HealthReport, ServerFacts } from '../../shared/ipc/index.ts'
 import { textAt } from '../../shared/kube/index.ts'
+import { truncate } from '../../shared/words/index.ts'
 import { type ApiClient, budgetOf } from '../api/index.ts'
-import { cut } from './cut.ts'
 
 /** The endpoints give no watch: they are asked again this often in milliseconds while somebody looks. */
 const askEvery = 30_000
@@ -91,7 +91,13 @@ export class ServerHealth {
   async #version(): Promise<ServerFacts> {
     try {
       const version: unknown = JSON.parse(await this.#read('/version', 'application/json'))
-      return { version: textAt(version, 'gitVersion'), platform: textAt(version, 'platform'), error: null }
+      const facts = {
+        version: textAt(version, 'gitVersion'),
+        platform: textAt(version, 'platform'),
+        error: null,
+      }
+      const kubeletVersion = textAt(version, 'kubeletVersion')
+      return kubeletVersion === '' ? facts : { ...facts, kubeletVersion }
     } catch (error) {
       if (error instanceof SyntaxError) return this.#server
       return { ...this.#server, error: expected(error).body }
@@ -129,7 +135,11 @@ export function readChecks(text: string): readonly HealthCheck[] {
       if (sign === undefined || name === undefined) return []
       const isHealthy = sign === '+'
       return [
-        { name: cut(name, 200), isHealthy, reason: isHealthy ? '' : cut(rest.replace(/^failed:\s*/, '')) },
+        {
+          name: truncate(name, 200),
+          isHealthy,
+          reason: isHealthy ? '' : truncate(rest.replace(/^failed:\s*/, ''), 400),
+        },
       ]
     })
     .slice(0, mostChecks)

@@ -10,8 +10,6 @@ export interface Resource extends GroupVersion {
   readonly resource: string
 }
 
-export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection'
-
 /** What discovery says of one resource (not a subresource). */
 export interface ResourceInfo extends Resource {
   readonly kind: string
@@ -46,4 +44,14 @@ export function parseApiVersion(apiVersion: string): GroupVersion {
 /** Stable key of a resource, e.g. `apps/v1/deployments` or `/v1/pods`. */
 export function resourceKey({ group, version, resource }: Resource): string {
   return `${group}/${version}/${resource}`
+}
+
+/** Parses `group/version/resource`. The group can be empty. */
+export function parseResource(text: string): Resource | null {
+  const [group = '', version = '', resource = '', ...more] = text.split('/')
+  return version === '' || resource === '' || more.length > 0 ? null : { group, version, resource }
+}
+
+export interface GroupVersionKind extends GroupVersion {
+  readonly kind: string
 }

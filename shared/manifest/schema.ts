@@ -1,10 +1,5 @@
-import type { SchemaSet } from '../diff/index.ts'
-import { isMapping } from '../kube/index.ts'
-
-/** An OpenAPI v3 schema with everything it refers to, as `resources.schema` answers it. */
-export type KindSchemaLike = SchemaSet
-
-type Fields = Readonly<Record<string, unknown>>
+import { dereference, type SchemaSet } from '../diff/index.ts'
+import { type Fields, isMapping, stringOf } from '../kube/index.ts'
 
 /** What a schema says of one place. */
 export interface SchemaPlace {
@@ -24,16 +19,14 @@ export interface SchemaPlace {
   item(): SchemaPlace | null
 }
 
-const references = 16
-
 /** The schema of a kind as places that can be walked; null where it has none. */
-export function schemaRoot(set: KindSchemaLike): SchemaPlace | null {
+export function schemaRoot(set: SchemaSet): SchemaPlace | null {
   const known = new Map<unknown, SchemaPlace>()
   const resolve = (node: unknown): SchemaPlace | null => {
     if (!isMapping(node)) return null
     const found = known.get(node)
     if (found !== undefined) return found
-    const target = dereferenced(node, set)
+    const target = dereference(node, set)
     if (target === null) return null
     const place = placeOf(node, target, resolve)
     known.set(node, place)
@@ -43,7 +36,7 @@ export function schemaRoot(set: KindSchemaLike): SchemaPlace | null {
 }
 
 /** The place of a path; null where the schema says nothing. */
-export function schemaAt(set: KindSchemaLike, path: readonly (string | number)[]): SchemaPlace | null {
+export function schemaAt(set: SchemaSet, path: readonly (string | number)[]): SchemaPlace | null {
   let place = schemaRoot(set)
   for (const step of path) place = (typeof step === 'number' ? place?.item() : place?.field(step)) ?? null
   return place
@@ -57,7 +50,7 @@ function placeOf(outer: Fields, target: Fields, resolve: (node: unknown) => Sche
   return {
     type: typeof target.type === 'string' ? target.type : properties === null ? '' : 'object',
     format: typeof target.format === 'string' ? target.format : '',
-    description: textOf(said('description')),
+    description: stringOf(said('description')),
     isIntOrString: target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string',
     isOpen:
       isEmbedded ||
@@ -76,26 +69,4 @@ function placeOf(outer: Fields, target: Fields, resolve: (node: unknown) => Sche
     },
     item: () => resolve(target.items),
   }
-}
-
-function textOf(value: unknown): string {
-  return typeof value === 'string' ? value : ''
-}
-
-/** Follows `$ref`, and the `allOf` of one reference that carries a default beside it. */
-function dereferenced(node: Fields, set: KindSchemaLike): Fields | null {
-  let current: unknown = node
-  for (let step = 0; step < references; step++) {
-    if (!isMapping(current)) return null
-    const reference = referenceOf(current)
-    if (reference === null) return current
-    current = Object.hasOwn(set.schemas, reference) ? set.schemas[reference] : null
-  }
-  return null
-}
-
-function referenceOf(node: Fields): string | null {
-  if (typeof node.$ref === 'string') return node.$ref.slice(node.$ref.lastIndexOf('/') + 1)
-  const all = node.allOf
-  return Array.isArray(all) && all.length === 1 && isMapping(all[0]) ? referenceOf(all[0]) : null
 }

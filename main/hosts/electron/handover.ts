@@ -1,5 +1,7 @@
 import { open, stat } from 'node:fs/promises'
+import { errorMessage } from '../../../shared/errors/index.ts'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
+import { excerpt } from '../../../shared/words/index.ts'
 import type { Handed } from './argv.ts'
 import { contentOf, headSize } from './content.ts'
 import { addressOfLink } from './links.ts'
@@ -40,7 +42,7 @@ export class Handover {
   #takeLink(link: string): void {
     const address = addressOfLink(link)
     if (address !== null) this.#options.ask({ type: 'link', address })
-    else this.#refused.push(`“${shortened(link)}” is not a valid Gatehouse link.`)
+    else this.#refused.push(`“${excerpt(link, 200)}” is not a valid Gatehouse link.`)
   }
 
   async #takePaths(): Promise<void> {
@@ -54,7 +56,7 @@ export class Handover {
     }
     for (const [index, kind] of kinds.entries()) {
       if (kind instanceof Error)
-        this.#refused.push(`Cannot open “${shortened(paths[index] ?? '')}”: ${kind.message}`)
+        this.#refused.push(`Cannot open “${excerpt(paths[index] ?? '', 200)}”: ${kind.message}`)
     }
     this.#sayRefused()
   }
@@ -92,9 +94,5 @@ function reasonOf(error: unknown): string {
   const code = (error as NodeJS.ErrnoException).code
   if (code === 'ENOENT') return 'file not found.'
   if (code === 'EACCES' || code === 'EPERM') return 'permission denied.'
-  return error instanceof Error ? error.message : String(error)
-}
-
-function shortened(text: string): string {
-  return text.length > 200 ? `${text.slice(0, 200)}…` : text
+  return errorMessage(error)
 }

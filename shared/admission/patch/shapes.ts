@@ -1,4 +1,5 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { once } from '../../flow/index.ts'
+import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 
 /** What a structured merge knows of a type: the kinds of values that it takes (structured-merge-diff’s `Atom`). */
 export interface Shape {
@@ -48,8 +49,6 @@ const wholeNames: ReadonlyMap<string, Shape> = new Map([
   ['io.k8s.apimachinery.pkg.api.resource.Quantity', { scalar: 'untyped', list: null, map: null }],
   ['io.k8s.apimachinery.pkg.runtime.RawExtension', untyped],
 ])
-
-type Fields = Readonly<Record<string, unknown>>
 
 /**
  * Types of a merge out of schemas of OpenAPI v3, made as they are met: schemas refer to each other in
@@ -174,12 +173,4 @@ function listRelationship(schema: Fields): Pick<ListShape, 'isAtomic' | 'keys'> 
   if (strategy !== 'merge' && strategy !== 'merge,retainKeys') return { isAtomic: true, keys: [] }
   const key = ownValue(schema, 'x-kubernetes-patch-merge-key')
   return { isAtomic: false, keys: typeof key === 'string' ? [key] : [] }
-}
-
-function once<Made>(make: () => Made): () => Made {
-  let made: { readonly value: Made } | null = null
-  return () => {
-    made ??= { value: make() }
-    return made.value
-  }
 }

@@ -1,8 +1,7 @@
-import { isMapping, ownValue } from '../../kube/index.ts'
+import { at, type Fields, fieldsOf, isMapping } from '../../kube/index.ts'
 import type { Json } from '../values/index.ts'
 import { decodeProblems } from './decode.ts'
 import type { FieldProblem } from './problem.ts'
-import type { Fields } from './structural.ts'
 
 const prefix = 'io.k8s.apimachinery.pkg.apis.meta.v1'
 const text = { type: 'string' }
@@ -110,6 +109,5 @@ function isEmpty(value: Json): boolean {
 
 /** Fields of an object’s metadata, of which nothing is trusted. */
 export function metadataOf(object: unknown): Fields {
-  const metadata = isMapping(object) ? ownValue(object, 'metadata') : undefined
-  return isMapping(metadata) ? metadata : {}
+  return fieldsOf(at(object, 'metadata'))
 }

@@ -1,5 +1,6 @@
-import type { GroupVersionKind, JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, stringOf } from '../../kube/index.ts'
+import type { JsonObject } from '../../cel/kubernetes/index.ts'
+import { fieldsOf, type GroupVersionKind, stringOf } from '../../kube/index.ts'
+import { forbidden as forbiddenStatus } from '../gates/statuses.ts'
 import type { TraceRequest, TraceStatus } from './types.ts'
 
 /** A failure inside the server. */
@@ -15,19 +16,9 @@ export const connectionDropped = (why: string): TraceStatus => ({ code: 0, reaso
 
 export const badRequest = (message: string): TraceStatus => ({ code: 400, reason: 'BadRequest', message })
 
-/** `deployments.apps`, or `pods` for the core group. */
-function groupResource({ group, resource }: TraceRequest['resource']): string {
-  return group === '' ? resource : `${resource}.${group}`
-}
-
 /** A refusal that names the request's object; without its name where it is empty. */
 export function forbiddenNamed({ resource, name }: TraceRequest, why: string): TraceStatus {
-  const named = name === '' ? '' : ` ${JSON.stringify(name)}`
-  return {
-    code: 403,
-    reason: 'Forbidden',
-    message: `${groupResource(resource)}${named} is forbidden: ${why}`,
-  }
+  return forbiddenStatus(resource, name, why)
 }
 
 /**

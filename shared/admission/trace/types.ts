@@ -1,13 +1,12 @@
 import type {
   AuthorizationLookup,
   AuthorizationQuestion,
-  GroupVersionKind,
   GroupVersionResource,
   JsonObject,
   Subject,
 } from '../../cel/kubernetes/index.ts'
 import type { AppErrorBody } from '../../errors/index.ts'
-import type { Known, WantedObjects } from '../../kube/index.ts'
+import type { GroupVersionKind, Known, WantedObjects } from '../../kube/index.ts'
 import type { Operation } from '../rules.ts'
 import type { Served } from '../served.ts'
 
@@ -189,6 +188,8 @@ export interface ExpressionTrace {
   readonly cost?: number
   /** Sub-expressions that decided, with their values, e.g. `object.spec.replicas (7) <= 5`. */
   readonly explanation?: string
+  /** Set when the expression is false and only compares a field with a field or literal. Secret values are masked. */
+  readonly comparison?: { readonly left: string; readonly operator: string; readonly right: string }
 }
 
 export interface Branch {

@@ -1,0 +1,30 @@
+/** Limits text to `maxLength` characters, including the ellipsis. */
+export function truncate(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`
+}
+
+/** Keeps the first `length` characters and adds an ellipsis if there were more. */
+export function excerpt(text: string, length: number): string {
+  return text.length <= length ? text : `${text.slice(0, length)}…`
+}
+
+/** Decodes UTF-8 and keeps a BOM. Returns null for invalid input. */
+export function decodeUtf8(bytes: Uint8Array): string | null {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
+  } catch {
+    return null
+  }
+}
+
+/** One line per 16 bytes: offset, hex values and printable characters. */
+export function hexDump(bytes: Uint8Array): string {
+  const lines: string[] = []
+  for (let at = 0; at < bytes.byteLength; at += 16) {
+    const part = [...bytes.subarray(at, at + 16)]
+    const hex = part.map(byte => byte.toString(16).padStart(2, '0')).join(' ')
+    const text = part.map(byte => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '.')).join('')
+    lines.push(`${at.toString(16).padStart(6, '0')}  ${hex.padEnd(47)}  ${text}`)
+  }
+  return lines.join('\n')
+}
