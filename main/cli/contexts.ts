@@ -40,6 +40,8 @@ function cellsOf(entry: ContextEntry): readonly string[] {
     entry.namespace,
     entry.source,
     entry.problem?.message ??
-      (entry.needsConsent ? 'uses credentials from another kubeconfig file; open this context in Gatehouse to confirm' : ''),
+      (entry.needsConsent
+        ? 'uses credentials from another kubeconfig file; open this context in Gatehouse to confirm'
+        : ''),
   ]
 }

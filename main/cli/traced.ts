@@ -162,7 +162,9 @@ function agreementLine({ trace, check, predicted }: TracedRequest): readonly str
   if (check === null || predicted === undefined || check.differences.length > 0) return []
   return predicted === trace.verdict
     ? ['  The dry run matches the prediction.']
-    : ['  The overall result could not be predicted, but the dry run agrees with every step that was predicted.']
+    : [
+        '  The overall result could not be predicted, but the dry run agrees with every step that was predicted.',
+      ]
 }
 
 function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly string[] {

@@ -81,7 +81,9 @@ function statusOf(phase: SourcePhase): string | null {
   if (phase.phase !== 'live' || phase.fallback === 'unconfirmed') return null
   if (phase.fallback === 'polling')
     return 'Falling back to polling because watch requests are forbidden, unsupported, or buffered by a proxy.'
-  return phase.fallback === 'listWatch' ? 'Falling back to list and watch because streaming lists (WatchList) are unavailable.' : resumed
+  return phase.fallback === 'listWatch'
+    ? 'Falling back to list and watch because streaming lists (WatchList) are unavailable.'
+    : resumed
 }
 
 /** Reports new, changed and deleted objects. Listing an unchanged object again reports nothing. */

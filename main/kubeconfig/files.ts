@@ -98,7 +98,8 @@ export class FileReader {
     const known = this.#read.get(file)
     try {
       const stats = await this.#disk.stat(file)
-      if (stats === null) return failure('File not found. Gatehouse will load the file if it is created.', 'gone')
+      if (stats === null)
+        return failure('File not found. Gatehouse will load the file if it is created.', 'gone')
       if (stats.isDirectory()) return failure('The path is a folder, not a file.')
       if (!stats.isFile()) throw new NotRegular()
       const stamp = `${stats.mtimeMs} ${stats.ctimeMs} ${stats.size} ${stats.ino}`
@@ -125,7 +126,8 @@ function failure(message: string, kind: AppErrorBody['kind'] = 'badConfig') {
 
 /** By the code alone: the message of the system names the file once more. */
 export function unreadable(error: unknown): string {
-  if (error instanceof Stalled) return 'Timed out reading the file. Gatehouse will load it when the disk responds.'
+  if (error instanceof Stalled)
+    return 'Timed out reading the file. Gatehouse will load it when the disk responds.'
   if (error instanceof NotRegular) return 'The path is not a regular file.'
   if (error instanceof TooLarge) return 'The file is too large for a kubeconfig.'
   const { code } = error as NodeJS.ErrnoException

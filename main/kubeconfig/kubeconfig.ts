@@ -146,7 +146,8 @@ class KubeconfigFiles implements Kubeconfig {
       })
     }
     if (entry.needsConsent) {
-      const message = `${entry.consentQuestion ?? ''} To open the context, confirm that you allow this. You are asked only once.`.trim()
+      const message =
+        `${entry.consentQuestion ?? ''} To open the context, confirm that you allow this. You are asked only once.`.trim()
       throw new AppError({ kind: 'badConfig', context: id, message, reason: 'ConsentNeeded' })
     }
     return resolveContext(context, context.cluster, this.#options.impersonate)

@@ -175,8 +175,13 @@ function autoscalerText({ object }: Target, replicas: number): readonly ['info' 
   const owner = listAt(object, 'metadata', 'ownerReferences')[0]
   const who = `HorizontalPodAutoscaler ${object.metadata.name}${owner === undefined ? '' : ` (owned by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
   if (replicas === 0 && least > 0)
-    return ['warning', `${who} stops autoscaling while the workload has 0 replicas. Scale up manually to reactivate it.`]
-  if (replicas < least) return ['warning', `${who} will scale the workload back up to at least ${least} (minReplicas).`]
-  if (replicas > most) return ['warning', `${who} will scale the workload back down to at most ${most} (maxReplicas).`]
+    return [
+      'warning',
+      `${who} stops autoscaling while the workload has 0 replicas. Scale up manually to reactivate it.`,
+    ]
+  if (replicas < least)
+    return ['warning', `${who} will scale the workload back up to at least ${least} (minReplicas).`]
+  if (replicas > most)
+    return ['warning', `${who} will scale the workload back down to at most ${most} (maxReplicas).`]
   return ['warning', `${who} will override this replica count with a value from ${least} to ${most}.`]
 }

@@ -32,7 +32,10 @@ export function refuseThrough(
   if (isProtected) throw protectedThrough(purpose)
   const [, namespace, scheme, name, port] = historyRead.exec(path) ?? []
   if (agreed !== undefined && agreed === `${namespace}/${scheme}:${name}:${port}`) return
-  throw refused('NotAgreed', 'Requests to this Service through the API server proxy require your confirmation.')
+  throw refused(
+    'NotAgreed',
+    'Requests to this Service through the API server proxy require your confirmation.',
+  )
 }
 
 /** What is refused in a protected context, in words. */

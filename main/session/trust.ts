@@ -63,7 +63,10 @@ function trustSystem(warn: (message: string) => void): tls.SecureContextOptions 
 /** Checks the subject alternative names only. Node would fall back to the common name, and Go does not. */
 export function verifyHostname(host: string, certificate: tls.PeerCertificate): Error | undefined {
   if (!certificate.subjectaltname) {
-    return Object.assign(new Error('the certificate has a common name (CN) but no subject alternative names'), { code: 'CERT_WITHOUT_SAN' })
+    return Object.assign(
+      new Error('the certificate has a common name (CN) but no subject alternative names'),
+      { code: 'CERT_WITHOUT_SAN' },
+    )
   }
   return tls.checkServerIdentity(host, { ...certificate, subject: { ...certificate.subject, CN: '' } })
 }

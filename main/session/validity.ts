@@ -28,7 +28,9 @@ export async function validityText(
   const certificate = await peerCertificate(new URL(server), tlsServerName, signal)
   const date = new Date(String(isLate ? certificate?.valid_to : certificate?.valid_from))
   if (Number.isNaN(date.getTime())) return ''
-  return isLate ? ` The expiration date was ${dateText(date)}.` : ` The validity period starts on ${dateText(date)}.`
+  return isLate
+    ? ` The expiration date was ${dateText(date)}.`
+    : ` The validity period starts on ${dateText(date)}.`
 }
 
 function peerCertificate(

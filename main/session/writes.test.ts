@@ -205,7 +205,9 @@ describe('a write that the user agreed to', () => {
     { consent: Object.freeze({ purpose: 'p' }) },
   ])('is no other than that, to the byte: %o', change => {
     const consent = consentTo(allowed[0], 'p')
-    expect(() => refuseWrites(sent({ ...allowed[0], consent, ...change }), false)).toThrow(/only read requests/)
+    expect(() => refuseWrites(sent({ ...allowed[0], consent, ...change }), false)).toThrow(
+      /only read requests/,
+    )
   })
 
   it('leaves once: sent again for renewed credentials, but not asked for a second time', () => {

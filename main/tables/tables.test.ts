@@ -62,7 +62,7 @@ async function until(
   wanted: (frame: TableFrame) => boolean,
   more: Partial<ViewParams> = {},
 ): Promise<TableFrame> {
-  let notified = () => undefined as void
+  let notified: () => void = () => undefined
   open ??= tables['tables.view'](params(more), () => notified())
   const deadline = Date.now() + 4000
   for (;;) {

@@ -215,7 +215,8 @@ export class EngineClient {
       call.reject(
         new AppError({
           kind: 'unreachable',
-          message: 'Lost the connection to the Gatehouse backend before the request finished. Retry the action.',
+          message:
+            'Lost the connection to the Gatehouse backend before the request finished. Retry the action.',
         }),
       )
     }

@@ -12,7 +12,9 @@ export function OverlookedBar({ kind }: { readonly kind: string }) {
   const [isOpen, setIsOpen] = useState(false)
   return (
     <div className={styles.choices}>
-      <Button isPressed={serverFields} onPress={() => save(choose({ serverFields: !serverFields }))}>Hide server-set fields</Button>
+      <Button isPressed={serverFields} onPress={() => save(choose({ serverFields: !serverFields }))}>
+        Hide server-set fields
+      </Button>
       <Button isPressed={defaults} onPress={() => save(choose({ defaults: !defaults }))}>
         Hide defaults
       </Button>

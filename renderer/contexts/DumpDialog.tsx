@@ -71,7 +71,11 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
     >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the button below, not a control of its own */}
       <div className={styles.form} onKeyDown={onKeyDown}>
-        <p className={styles.note}>Open the output of <code>kubectl get -o yaml</code>, <code>-o json</code>, must-gather or{' '} <code>cluster-info dump</code> from files, folders, tar.gz or zip. A snapshot is read-only and stays on this computer. If you choose to apply the files, they open in the editor first.</p>
+        <p className={styles.note}>
+          Open the output of <code>kubectl get -o yaml</code>, <code>-o json</code>, must-gather or{' '}
+          <code>cluster-info dump</code> from files, folders, tar.gz or zip. A snapshot is read-only and stays
+          on this computer. If you choose to apply the files, they open in the editor first.
+        </p>
         {paths.length > 0 && (
           <ul className={styles.paths} aria-label="Paths to open">
             {paths.map(path => (

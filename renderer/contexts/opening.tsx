@@ -92,7 +92,10 @@ function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
           ))}
         </ul>
       )}
-      <p className={styles.note}>Allow this only if you trust the kubeconfig file. Do not allow it for a file that someone sent you. Your choice is saved, and you can revoke it in the context details or in Settings.</p>
+      <p className={styles.note}>
+        Allow this only if you trust the kubeconfig file. Do not allow it for a file that someone sent you.
+        Your choice is saved, and you can revoke it in the context details or in Settings.
+      </p>
     </Dialog>
   )
 }

@@ -163,7 +163,9 @@ export function statusChips(
     statusOf(entry, session),
     entry.origin === 'snapshot' ? { text: 'snapshot, read-only' } : null,
     entry.isCurrent ? { text: 'current' } : null,
-    entry.borrowed.length > 0 ? { text: 'uses multiple kubeconfig files', tooltip: entry.borrowed.join('\n') } : null,
+    entry.borrowed.length > 0
+      ? { text: 'uses multiple kubeconfig files', tooltip: entry.borrowed.join('\n') }
+      : null,
   ].filter(chip => chip !== null)
 }
 

@@ -93,7 +93,16 @@ export function Requests({ requests }: { readonly requests: readonly RequestTimi
       ) : (
         <Table
           label="Recent requests"
-          columns={['Request', 'Response', 'Time to first byte', 'Duration', 'Bytes', 'Retries', 'Warnings', 'Time']}
+          columns={[
+            'Request',
+            'Response',
+            'Time to first byte',
+            'Duration',
+            'Bytes',
+            'Retries',
+            'Warnings',
+            'Time',
+          ]}
         >
           {shown.map(request => (
             <RequestLine key={request.id} request={request} />

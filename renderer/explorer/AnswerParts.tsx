@@ -1,6 +1,6 @@
-import { counted } from '../../shared/words/index.ts'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { ApiAnswer } from '../../shared/ipc/index.ts'
+import { counted } from '../../shared/words/index.ts'
 import { Chip, CodeBlock, EmptyState } from '../ui/index.ts'
 import styles from './Explorer.module.css'
 
@@ -19,7 +19,9 @@ export function StatusChip({
 }) {
   const meaning = status === 0 ? 'unknown' : status < 400 ? 'good' : 'bad'
   return (
-    <Chip meaning={meaning}>{[status === 0 ? 'no status code' : status, reason].filter(Boolean).join(' ')}</Chip>
+    <Chip meaning={meaning}>
+      {[status === 0 ? 'no status code' : status, reason].filter(Boolean).join(' ')}
+    </Chip>
   )
 }
 

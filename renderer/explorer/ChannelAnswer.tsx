@@ -1,6 +1,6 @@
-import { counted } from '../../shared/words/index.ts'
 import { useState } from 'react'
 import type { ChannelFrame } from '../../shared/ipc/index.ts'
+import { counted } from '../../shared/words/index.ts'
 import { Button, Chip, CodeBlock, EmptyState, Section, TextField } from '../ui/index.ts'
 import { Refused } from './AnswerParts.tsx'
 import styles from './Explorer.module.css'

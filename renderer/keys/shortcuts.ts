@@ -30,7 +30,11 @@ const groups = [
       { id: 'keys', keys: ['?'], what: 'Show keyboard shortcuts' },
       { id: null, keys: ['Mod 1 … 9'], what: 'Switch to an open context' },
       { id: null, keys: ['Alt ←', 'Alt →'], what: 'Go back or forward' },
-      { id: null, keys: ['Esc'], what: 'Leave the filter field, clear the selection, or go back from an object page' },
+      {
+        id: null,
+        keys: ['Esc'],
+        what: 'Leave the filter field, clear the selection, or go back from an object page',
+      },
     ],
   },
   {

@@ -24,7 +24,8 @@ const phases: readonly { readonly phase: Phase; readonly word: string; readonly 
 export function StatusStrip(props: LogParts) {
   const { facts, error } = props.logs
   const { selected } = props.cursor
-  if (facts === null) return <div className={styles.strip}>{error === null ? 'loading…' : 'disconnected'}</div>
+  if (facts === null)
+    return <div className={styles.strip}>{error === null ? 'loading…' : 'disconnected'}</div>
   const { rate, total, held, pending, dropped, bytes, behind } = facts
   return (
     <fieldset className={styles.strip} aria-label="Log status">

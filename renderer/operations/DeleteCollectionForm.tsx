@@ -64,7 +64,9 @@ export function DeleteCollectionForm({
         onChange={grace => onChange({ ...operation, grace })}
         {...{ onProblem, onSubmit }}
       />
-      <p className={styles.quiet}>The next step shows the number of matching objects and asks you to confirm.</p>
+      <p className={styles.quiet}>
+        The next step shows the number of matching objects and asks you to confirm.
+      </p>
     </>
   )
 }

@@ -107,7 +107,9 @@ export function missingOf(operation: Operation): string | null {
       return operation.set.length + operation.remove.length === 0 ? 'Add or remove a taint first.' : null
     case 'resize':
     case 'containers':
-      return Object.keys(operation.containers).length === 0 ? 'Change at least one container setting first.' : null
+      return Object.keys(operation.containers).length === 0
+        ? 'Change at least one container setting first.'
+        : null
     case 'bind':
       return operation.node === '' ? 'Enter a node name.' : null
     case 'keys':

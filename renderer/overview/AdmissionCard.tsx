@@ -66,7 +66,9 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
           </AppLink>
         </Remark>
       )}
-      {unread !== null && <Remark meaning="unknown">{`${unread}. Webhooks and policies that are not shown may still be active.`}</Remark>}
+      {unread !== null && (
+        <Remark meaning="unknown">{`${unread}. Webhooks and policies that are not shown may still be active.`}</Remark>
+      )}
       {shown.length > 0 && (
         <ul className={styles.problems}>
           {shown.map(place => (

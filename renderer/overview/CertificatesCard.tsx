@@ -76,7 +76,9 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
         </Button>
       </div>
       {!isAsked && (
-        <p className={styles.hint}>TLS Secrets are not loaded automatically. The check uses only <code>tls.crt</code>.</p>
+        <p className={styles.hint}>
+          TLS Secrets are not loaded automatically. The check uses only <code>tls.crt</code>.
+        </p>
       )}
     </Card>
   )

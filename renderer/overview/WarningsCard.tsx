@@ -42,7 +42,9 @@ export function WarningsCard({
           ))}
         </ul>
       )}
-      {omitted > 0 && <Remark>{`${numberText(omitted)} more groups of warnings are listed on the Events page.`}</Remark>}
+      {omitted > 0 && (
+        <Remark>{`${numberText(omitted)} more groups of warnings are listed on the Events page.`}</Remark>
+      )}
     </Card>
   )
 }

@@ -16,7 +16,9 @@ export function CompareChoices() {
     <>
       <Section title="Hidden fields">
         <Note>These options apply to all comparisons. You can also change them above a comparison.</Note>
-        <Checkbox isChecked={compare.serverFields} onChange={serverFields => choose({ serverFields })}>Hide server-set fields</Checkbox>
+        <Checkbox isChecked={compare.serverFields} onChange={serverFields => choose({ serverFields })}>
+          Hide server-set fields
+        </Checkbox>
         <Checkbox isChecked={compare.defaults} onChange={defaults => choose({ defaults })}>
           Hide defaults
         </Checkbox>

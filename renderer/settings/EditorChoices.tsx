@@ -36,7 +36,9 @@ export function EditorChoices() {
         isChecked={editor.showsManagedFields}
         onChange={showsManagedFields => choose({ showsManagedFields })}
         description="Applies to objects that you open next. You can also change this in each YAML view."
-      >Show managedFields and the last-applied-configuration annotation</Checkbox>
+      >
+        Show managedFields and the last-applied-configuration annotation
+      </Checkbox>
       <EditorPreview editor={editor} />
     </Section>
   )

@@ -24,7 +24,9 @@ export function Shortcuts() {
   return (
     <>
       <div className={styles.head}>
-        <Note>Select Change, then press the new shortcut. If the shortcut is already in use, you can reassign it.</Note>
+        <Note>
+          Select Change, then press the new shortcut. If the shortcut is already in use, you can reassign it.
+        </Note>
         <Button isDisabled={changed === 0} onPress={() => save({ shortcuts: {} })}>
           Reset all
         </Button>
@@ -167,7 +169,9 @@ function Recorder({ id, what, chosen, onDone }: RecorderProps) {
         autoFocus
         aria-label={`New shortcut: ${what}`}
         onKeyDown={onKeyDown}
-      >Press the new shortcut, or Esc to cancel</button>
+      >
+        Press the new shortcut, or Esc to cancel
+      </button>
       <Button onPress={onDone}>Cancel</Button>
       {refused !== null && (
         <p className={styles.conflict} role="alert">

@@ -53,7 +53,9 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         </>
       }
     >
-      <label htmlFor={id} className={styles.note}>Paste the settings as JSON. Settings that are not included keep their current values.</label>
+      <label htmlFor={id} className={styles.note}>
+        Paste the settings as JSON. Settings that are not included keep their current values.
+      </label>
       <textarea
         id={id}
         className={styles.text}

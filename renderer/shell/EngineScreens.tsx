@@ -8,7 +8,10 @@ export function EngineRefused() {
       meaning="warning"
       title="This link is not valid"
       detail={
-        <>The link has no access token or was already used. For security, each link works only once. Run <code>gatehouse serve</code> again and open the new link.</>
+        <>
+          The link has no access token or was already used. For security, each link works only once. Run{' '}
+          <code>gatehouse serve</code> again and open the new link.
+        </>
       }
     />
   )
@@ -17,7 +20,11 @@ export function EngineRefused() {
 /** Above the views while the engine is away. */
 export function EngineLost({ since }: { readonly since: number }) {
   return (
-    <Banner meaning="bad"><strong>Lost the connection to the Gatehouse backend</strong> <Age since={since} /> ago. Data may be out of date. Reconnecting automatically. If Gatehouse has stopped, run <code>gatehouse serve</code> and open the new link.</Banner>
+    <Banner meaning="bad">
+      <strong>Lost the connection to the Gatehouse backend</strong> <Age since={since} /> ago. Data may be out
+      of date. Reconnecting automatically. If Gatehouse has stopped, run <code>gatehouse serve</code> and open
+      the new link.
+    </Banner>
   )
 }
 

@@ -128,7 +128,9 @@ function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }
       return <span>starting watch</span>
     case 'listWatch':
       return (
-        <span title="Streaming lists (WatchList) are unavailable, so Gatehouse uses list and watch. Changes still appear immediately.">list and watch</span>
+        <span title="Streaming lists (WatchList) are unavailable, so Gatehouse uses list and watch. Changes still appear immediately.">
+          list and watch
+        </span>
       )
     case 'polling':
       return (
@@ -201,7 +203,9 @@ function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
       )
     case 'partial':
       return (
-        <span className={styles.warning}><MeaningMark meaning="warning" /> some data not live</span>
+        <span className={styles.warning}>
+          <MeaningMark meaning="warning" /> some data not live
+        </span>
       )
   }
 }

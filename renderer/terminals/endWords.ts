@@ -17,7 +17,8 @@ export function endWords(terminal: Terminal): EndWords | null {
     case 'ended':
       return { ...exitWords(terminal.exitCode), ...(detail === '' ? {} : { detail }) }
     case 'lost':
-      if (isProtected(terminal)) return { meaning: 'warning', title: 'Gatehouse closed the terminal.', detail }
+      if (isProtected(terminal))
+        return { meaning: 'warning', title: 'Gatehouse closed the terminal.', detail }
       return {
         meaning: 'bad',
         title: 'Connection lost.',

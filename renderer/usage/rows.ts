@@ -26,7 +26,11 @@ export const nodeColumns = [
 export const namespaceColumns = [
   column('Name'),
   column('Pods', 'integer', 'Pods that have not terminated'),
-  column('Missing requests/limits', 'integer', 'Pods without a CPU request, a memory request or a memory limit'),
+  column(
+    'Missing requests/limits',
+    'integer',
+    'Pods without a CPU request, a memory request or a memory limit',
+  ),
   column('Quota usage', 'string', 'The CPU or memory ResourceQuota that is closest to its limit'),
 ]
 export const podColumns = [

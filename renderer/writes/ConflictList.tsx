@@ -42,12 +42,18 @@ export function ConflictList({ contested, namesObjects, onDecide, ref }: Conflic
               ? `${counted(open.length, 'unresolved conflict')}. `
               : 'All conflicts resolved. '}
           </strong>
-          <span className={styles.quiet}>If you take ownership of a field, the other field manager may overwrite it later.</span>
+          <span className={styles.quiet}>
+            If you take ownership of a field, the other field manager may overwrite it later.
+          </span>
         </span>
         {contested.length > 1 && (
           <>
-            <Button look="quiet" onPress={() => onDecide(contested, 'take')}>Take all fields</Button>
-            <Button look="quiet" onPress={() => onDecide(contested, 'leave')}>Keep live values</Button>
+            <Button look="quiet" onPress={() => onDecide(contested, 'take')}>
+              Take all fields
+            </Button>
+            <Button look="quiet" onPress={() => onDecide(contested, 'leave')}>
+              Keep live values
+            </Button>
           </>
         )}
       </div>

@@ -64,8 +64,12 @@ function Question({ conflict, merging }: { readonly conflict: FieldConflict; rea
       meaning="warning"
       actions={
         <>
-          <Button label={`Keep draft value: ${field}`} onPress={() => merging.decide(conflict, 'mine')}>Keep draft value</Button>
-          <Button label={`Use live value: ${field}`} onPress={() => merging.decide(conflict, 'theirs')}>Use live value</Button>
+          <Button label={`Keep draft value: ${field}`} onPress={() => merging.decide(conflict, 'mine')}>
+            Keep draft value
+          </Button>
+          <Button label={`Use live value: ${field}`} onPress={() => merging.decide(conflict, 'theirs')}>
+            Use live value
+          </Button>
         </>
       }
     >

@@ -93,7 +93,9 @@ function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly
         <Button onPress={() => ask('writes.resumeRun', { id })}>Resume</Button>
       )}
       {counts.failed > 0 && (
-        <Button onPress={() => void review(engine.call('writes.planRetry', { run: id }))}>Retry failed requests…</Button>
+        <Button onPress={() => void review(engine.call('writes.planRetry', { run: id }))}>
+          Retry failed requests…
+        </Button>
       )}
       {entries.length > 1 && (
         <Button onPress={() => void undo(entries)}>{`Undo all ${entries.length}…`}</Button>

@@ -79,7 +79,10 @@ function StepNotes({ step, isBeside }: StepDetailProps) {
         </div>
       ))}
       {step.isStatusIgnored && (
-        <Banner meaning="warning">This request does not change <code>status</code>, because status is a subresource. To change it, select “Update status…” in the editor. A controller may overwrite your values.</Banner>
+        <Banner meaning="warning">
+          This request does not change <code>status</code>, because status is a subresource. To change it,
+          select “Update status…” in the editor. A controller may overwrite your values.
+        </Banner>
       )}
       {warnings.map(warning => (
         <Banner key={warning} meaning="warning">

@@ -73,7 +73,9 @@ function StepTable({ steps, choice }: StepsProps) {
               onPress={() =>
                 choice.onChoose(new Set(rows.map(({ index }) => index).filter(index => sendable.has(index))))
               }
-            >Select visible</Button>
+            >
+              Select visible
+            </Button>
           </>
         )}
       </div>

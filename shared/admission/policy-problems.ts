@@ -254,6 +254,7 @@ function actionUnset(binding: Binding, params: ParamResolution): Problem | null 
     severity: 'warning',
     label: 'no parameterNotFoundAction',
     title: 'parameterNotFoundAction is not set',
-    detail: 'Recent Kubernetes versions reject a binding without parameterNotFoundAction. Older versions default to Allow.',
+    detail:
+      'Recent Kubernetes versions reject a binding without parameterNotFoundAction. Older versions default to Allow.',
   }
 }

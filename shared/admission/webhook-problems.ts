@@ -287,6 +287,9 @@ export function slowChainProblem(chain: SlowChain): Problem {
     severity: 'warning',
     label: `up to ${chain.seconds} s`,
     title: `Requests can wait up to ${chain.seconds} s`,
-    detail: `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${sum}), but the request times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${namesInWords(chain.webhooks.map(each => each.name), 6)}.`,
+    detail: `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${sum}), but the request times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${namesInWords(
+      chain.webhooks.map(each => each.name),
+      6,
+    )}.`,
   }
 }

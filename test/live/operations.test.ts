@@ -2,8 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Operation, Run } from '../../shared/ipc/index.ts'
 import { operation as operationForms } from '../../shared/ipc/operations.ts'
-import type { KubeObject, ObjectRef } from '../../shared/kube/index.ts'
-import { at, listAt, textAt } from '../../shared/kube/index.ts'
+import { at, type KubeObject, listAt, type ObjectRef, textAt } from '../../shared/kube/index.ts'
 import { figure } from './figures.ts'
 import { type EngineUnderTest, eventually, startEngine } from './operationsEngine.ts'
 import { binary, operationObjects, signingRequests, texts, widget } from './operationsObjects.ts'
@@ -18,14 +17,8 @@ beforeAll(async () => {
   await test.cluster.apply(operationObjects)
   await test.cluster.apply(signingRequests())
   await eventually('pods run', async () => {
-    const { stdout } = await test.cluster.kubectl([
-      'get',
-      'pods',
-      '-n',
-      ns,
-      '-o',
-      'jsonpath={.items[*].status.phase}',
-    ])
+    const phases = 'jsonpath={.items[*].status.phase}'
+    const { stdout } = await test.cluster.kubectl(['get', 'pods', '-n', ns, '-o', phases])
     return stdout.split(' ').filter(phase => phase === 'Running').length >= 6
   })
   await eventually(

@@ -74,7 +74,9 @@ export class ServingCertificates {
     if (key === '') return unknown(whyNone(entry))
     const known = this.#known.get(key)
     if (known === undefined)
-      return this.#asking.has(key) ? notLooked : unknown('The certificate was not checked because there are too many Services.')
+      return this.#asking.has(key)
+        ? notLooked
+        : unknown('The certificate was not checked because there are too many Services.')
     return chosen(known, entry)
   }
 

@@ -132,7 +132,8 @@ function isBeside(step: TraceStep, from: TraceStep): boolean {
 function beside(step: TraceStep): TraceStep {
   if (step.isNotReached !== true) return step
   const { isNotReached: _, ...rest } = step
-  const reason = 'This step ran, although Gatehouse predicted that it would not be reached. Its result is unknown.'
+  const reason =
+    'This step ran, although Gatehouse predicted that it would not be reached. Its result is unknown.'
   return rest.outcome === 'skipped' ? { ...rest, outcome: 'unknown', certainty: 'unknown', reason } : rest
 }
 
@@ -141,12 +142,18 @@ function passedBy(step: TraceStep, evidence: string): TraceStep {
   if (step.isNotReached === true) {
     const { isNotReached: _, ...rest } = step
     if (rest.outcome === 'notMatched') return rest
-    return observed(rest, 'passed', `This step passed, although Gatehouse predicted that it would not be reached. ${evidence}`)
+    return observed(
+      rest,
+      'passed',
+      `This step passed, although Gatehouse predicted that it would not be reached. ${evidence}`,
+    )
   }
   switch (step.outcome) {
     case 'called': {
       const result =
-        step.failurePolicy === 'Ignore' ? 'Either the webhook allowed the request, or the call failed and was ignored (failurePolicy Ignore).' : 'Passed.'
+        step.failurePolicy === 'Ignore'
+          ? 'Either the webhook allowed the request, or the call failed and was ignored (failurePolicy Ignore).'
+          : 'Passed.'
       return observed(step, 'passed', `${result} ${evidence} ${step.matchReason ?? step.reason}`)
     }
     case 'unknown':

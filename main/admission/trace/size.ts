@@ -68,7 +68,9 @@ function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: numbe
         ]
       : []),
     ...(bytes > mostStored
-      ? [`The object is ${inWords(bytes)} bytes. By default, etcd rejects objects larger than ${inWords(mostStored)} bytes.`]
+      ? [
+          `The object is ${inWords(bytes)} bytes. By default, etcd rejects objects larger than ${inWords(mostStored)} bytes.`,
+        ]
       : []),
   ]
 }

@@ -44,7 +44,10 @@ export async function planDeleteCollection(setup: Setup, wish: DeleteCollection)
         ? []
         : [consequence('warning', `Dependents were checked for only the first ${found.length} objects.`)]),
     ],
-    typed: { text: String(total), why: 'This is the number of objects that currently match the delete request.' },
+    typed: {
+      text: String(total),
+      why: 'This is the number of objects that currently match the delete request.',
+    },
   }
 }
 

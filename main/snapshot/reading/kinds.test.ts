@@ -346,7 +346,9 @@ it('reads what kubectl cluster-info dump writes, in folders and in one stream', 
       problems: [],
       kubeletVersion: 'v1.30.2',
     })
-    expect(notes[0]).toBe(dump.endsWith('tree') ? '1 container log can be viewed from its Pod.' : '1 log was skipped.')
+    expect(notes[0]).toBe(
+      dump.endsWith('tree') ? '1 container log can be viewed from its Pod.' : '1 log was skipped.',
+    )
   }
 })
 

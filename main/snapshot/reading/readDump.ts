@@ -75,7 +75,9 @@ function notesOf(
   return [
     ...(kept.size === 0
       ? []
-      : [`${count(kept.size, 'container log can be viewed from its Pod', 'container logs can be viewed from their Pods')}.`]),
+      : [
+          `${count(kept.size, 'container log can be viewed from its Pod', 'container logs can be viewed from their Pods')}.`,
+        ]),
     ...(kept.cut === 0
       ? []
       : [

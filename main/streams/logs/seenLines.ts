@@ -105,7 +105,8 @@ export class SeenLines {
     const bucket = this.#bucket(second)
     this.#lastHash = hash
     if (bucket.count >= mostRemembered) {
-      this.#doubt = 'Log lines arrive too fast to detect duplicates. Some lines may repeat after reconnecting.'
+      this.#doubt =
+        'Log lines arrive too fast to detect duplicates. Some lines may repeat after reconnecting.'
       return
     }
     if (bucket.count === bucket.hashes.length) {

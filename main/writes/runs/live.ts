@@ -65,7 +65,8 @@ export class LiveRun {
       throw new AppError({
         kind: 'conflict',
         reason: 'RunWentOn',
-        message: 'The status of the original requests changed after you opened this review. Check their results, then retry.',
+        message:
+          'The status of the original requests changed after you opened this review. Check their results, then retry.',
       })
     for (const step of leftOf(seen))
       this.#set(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })

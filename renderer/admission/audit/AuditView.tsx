@@ -138,7 +138,9 @@ function Choices({ context, place, onChange }: ChoicesProps) {
         selected={place.namespaces}
         onChange={chosen => onChange({ namespaces: chosen })}
         noneText="all"
-        note={incomplete.length > 0 ? 'Cannot list namespaces. Enter a namespace name to select it.' : undefined}
+        note={
+          incomplete.length > 0 ? 'Cannot list namespaces. Enter a namespace name to select it.' : undefined
+        }
         allowsOthers
       />
     </>

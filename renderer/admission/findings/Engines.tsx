@@ -28,7 +28,11 @@ export function Engines({ context, engines, isReading, unread }: EnginesProps) {
     return (
       <EmptyState
         title={isReading ? 'Detecting policy engines…' : 'No policy engines detected'}
-        detail={isReading ? undefined : 'No webhook or policy has the name or labels of a known policy engine or add-on.'}
+        detail={
+          isReading
+            ? undefined
+            : 'No webhook or policy has the name or labels of a known policy engine or add-on.'
+        }
       />
     )
   return (

@@ -92,7 +92,10 @@ function CertificatesLine({ context, view }: HealthProps) {
     <div className={styles.introLine}>
       <span className={styles.intro}>
         {!isKnown && (
-          <><MeaningMark meaning="unknown" /> Serving certificates are not checked. They are stored in Secrets, which Gatehouse does not load automatically.{' '}</>
+          <>
+            <MeaningMark meaning="unknown" /> Serving certificates are not checked. They are stored in
+            Secrets, which Gatehouse does not load automatically.{' '}
+          </>
         )}
         {mayAsk &&
           '“Check TLS” opens a port forward to one Pod of each Service and performs a TLS handshake. No HTTP request is sent.'}

@@ -84,7 +84,10 @@ function Sides({ reference, other, nameOf }: SidesProps) {
     )
   if (other === undefined)
     return (
-      <EmptyState title="No other context to compare with" detail="Open another context to compare this object." />
+      <EmptyState
+        title="No other context to compare with"
+        detail="Open another context to compare this object."
+      />
     )
   if (other.ref === null) return <EmptyState {...missing(other, nameOf(other.context))} />
   const failed = [before, after].find(state => state?.status.phase === 'failed')

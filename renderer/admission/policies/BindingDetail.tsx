@@ -123,7 +123,10 @@ function parameterFacts(
       description:
         paramRef.selector === null ? <code>{paramRef.name}</code> : objectsInWords(paramRef.selector),
     })
-    facts.push({ term: 'Namespace', description: <code>{paramRef.namespace || 'same as the request namespace'}</code> })
+    facts.push({
+      term: 'Namespace',
+      description: <code>{paramRef.namespace || 'same as the request namespace'}</code>,
+    })
     facts.push({ term: 'If parameter not found', description: paramRef.notFoundAction || 'not set' })
   }
   if (params.type === 'resolved' && params.found.length > 0) {

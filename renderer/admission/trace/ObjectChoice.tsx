@@ -64,7 +64,9 @@ export function NameChoice({ context, kind, asked, question, onChange }: NameCho
       onChange={name => onChange({ name })}
       onText={setText}
       allowsOthers
-      note={namespace === '' ? undefined : `Type at least two characters to search in namespace ${namespace}.`}
+      note={
+        namespace === '' ? undefined : `Type at least two characters to search in namespace ${namespace}.`
+      }
     />
   )
 }

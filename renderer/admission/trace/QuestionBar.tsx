@@ -197,7 +197,9 @@ function NamespaceChoice({ context, question, asked, onChange }: NamespaceChoice
       noneText="choose"
       onChange={namespace => onChange({ namespace })}
       allowsOthers
-      note={incomplete.length > 0 ? 'Cannot list namespaces. Enter a namespace name to select it.' : undefined}
+      note={
+        incomplete.length > 0 ? 'Cannot list namespaces. Enter a namespace name to select it.' : undefined
+      }
     />
   )
 }

@@ -4,8 +4,18 @@ import { asPredicted } from './verdict.ts'
 it.each<[boolean, readonly string[], Parameters<typeof asPredicted>[1], string]>([
   [true, [], 'allowed', 'The dry run result matches the prediction.'],
   [false, [], 'denied', 'The dry run result matches the prediction.'],
-  [false, [], 'unknown', 'The trace could not predict the final result. The steps that it predicted match the dry run.'],
-  [true, [], 'incomplete', 'The trace could not predict the final result. The steps that it predicted match the dry run.'],
+  [
+    false,
+    [],
+    'unknown',
+    'The trace could not predict the final result. The steps that it predicted match the dry run.',
+  ],
+  [
+    true,
+    [],
+    'incomplete',
+    'The trace could not predict the final result. The steps that it predicted match the dry run.',
+  ],
   [false, ['x'], 'allowed', ''],
 ])('an answer is told beside its prediction (%#)', (allowed, differences, verdict, text) => {
   expect(asPredicted({ allowed, differences }, verdict)).toBe(text)

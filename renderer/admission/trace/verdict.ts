@@ -103,7 +103,9 @@ function unknownInWords({ verdict, steps }: Trace): string {
     return `depends on ${counted(webhooks.size, 'webhook')}`
   const may = endingStep(steps)
   if (open.length === 0 && may !== null) return `may be denied by ${titleOf(may)}`
-  return open.length === 0 ? 'cannot be predicted' : `depends on ${counted(open.length, 'step')} with an unknown result`
+  return open.length === 0
+    ? 'cannot be predicted'
+    : `depends on ${counted(open.length, 'step')} with an unknown result`
 }
 
 /** What would have to happen for the request not to be refused. */

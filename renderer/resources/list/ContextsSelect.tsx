@@ -121,7 +121,9 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
         onTake={entry => takeAll([...merged, entry.id])}
       />
       <div className={styles.foot}>
-        <Button isDisabled={open.every(stands)} onPress={() => takeAll([...new Set([...merged, ...open])])}>Select open contexts</Button>
+        <Button isDisabled={open.every(stands)} onPress={() => takeAll([...new Set([...merged, ...open])])}>
+          Select open contexts
+        </Button>
         <Button isDisabled={merged.length === 0} onPress={() => takeAll([])}>
           Only this context
         </Button>
@@ -188,7 +190,9 @@ function ClosedContexts({ entries, isSearch, first, onTake }: ClosedProps) {
               open(entry)
               onTake(entry)
             }}
-          >Open context</Button>
+          >
+            Open context
+          </Button>
         </div>
       ))}
       {rest > 0 && (

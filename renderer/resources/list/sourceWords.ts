@@ -187,5 +187,7 @@ function worst(all: readonly Words[]): Words {
 /** `3 of 5 contexts live`. */
 export function summaryText(all: readonly ContextWords[]): string {
   const live = all.filter(({ meaning }) => meaning === 'good').length
-  return live === all.length ? `Live updates from all ${all.length} contexts` : `Live updates from ${live} of ${all.length} contexts`
+  return live === all.length
+    ? `Live updates from all ${all.length} contexts`
+    : `Live updates from ${live} of ${all.length} contexts`
 }

@@ -50,7 +50,10 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
           </>
         )}
         ⏎{error === null && value === null && ' Checking what blocks the deletion…'}⏎
-        {value !== null && (reasons.length === 0 ? ' Nothing was found that blocks the deletion.' : ' Deletion is blocked by:')}
+        {value !== null &&
+          (reasons.length === 0
+            ? ' Nothing was found that blocks the deletion.'
+            : ' Deletion is blocked by:')}
       </Banner>
       {reasons.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must scroll by keyboard

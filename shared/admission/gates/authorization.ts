@@ -31,7 +31,10 @@ function streamText(request: TraceRequest, world: World): string {
       : `The user ${answer.decision === 'allow' ? 'has' : 'does not have'} the "${other}" permission.`
   if (other === 'get')
     return `The trace assumes that the client connects with HTTP POST, like kubectl before 1.31. Clients that connect with HTTP GET need the "get" permission. ${right}`
-  const verbs = world.minor >= firstOfBothVerbs ? 'both the "get" and "create" permissions (Kubernetes 1.35 and later)' : 'the "get" permission'
+  const verbs =
+    world.minor >= firstOfBothVerbs
+      ? 'both the "get" and "create" permissions (Kubernetes 1.35 and later)'
+      : 'the "get" permission'
   return `The trace assumes that the client connects with HTTP GET, like kubectl 1.31 and later. This requires ${verbs}. Clients that connect with HTTP POST, as kubectl does when GET fails, need only "create". ${right}`
 }
 

@@ -41,7 +41,11 @@ export const escalation: Gate = {
     if (operation === 'UPDATE' && onlyOwnersChange(object, objectOf(request.oldObject)))
       return unconcerned(object)
     if (!request.isObjectKnown)
-      return dependsOnContent(plugin, object, 'The result depends on the permissions that the role or binding grants')
+      return dependsOnContent(
+        plugin,
+        object,
+        'The result depends on the permissions that the role or binding grants',
+      )
     return isRole ? writeRole(request, object, world) : writeBinding(request, object, world)
   },
 }
@@ -100,7 +104,9 @@ function writeBinding(request: TraceRequest, object: JsonObject, world: World): 
   const answer = answerOf(world, asked)
   const name = stringOf(reference.name)
   if (answer?.decision === 'allow')
-    return passed(plugin, object, `${request.user.username} has the "bind" permission for role ${name}.`, { name })
+    return passed(plugin, object, `${request.user.username} has the "bind" permission for role ${name}.`, {
+      name,
+    })
   const given = referencedRules(world, reference, request.namespace, groupResource(request.resource))
   if (given.state === 'unknown') return notKnown(plugin, object, given, { name })
   if (given.state === 'absent') {

@@ -33,7 +33,14 @@ it.each([
   ['get', 36, ['get'], 'create', 'both the "get" and "create"', 'does not have create permission'],
   ['get', 36, ['create'], 'get', 'when GET fails', 'The user has create permission'],
   ['get', 34, ['get'], null, 'requires the "get" permission.', 'does not have create permission'],
-  ['create', 30, ['create'], null, 'like kubectl before 1.31', 'need the "get" permission. The user does not have'],
+  [
+    'create',
+    30,
+    ['create'],
+    null,
+    'like kubectl before 1.31',
+    'need the "get" permission. The user does not have',
+  ],
 ])(
   'a stream opened by %s at 1.%i with %j is refused for want of %s',
   (verb, minor, rights, lacks, ...said) => {

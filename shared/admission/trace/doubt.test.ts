@@ -113,5 +113,7 @@ describe('a policy without a binding that is known', () => {
 
 it('the sentences of a failed validation that lets pass do not run into each other', () => {
   const told = trace([denying, binding('limits', { validationActions: ['Warn'] })])
-  expect(named(told, 'limits')?.reason).toBe('no. The request is still allowed because the binding’s validationActions (Warn) do not include Deny.')
+  expect(named(told, 'limits')?.reason).toBe(
+    'no. The request is still allowed because the binding’s validationActions (Warn) do not include Deny.',
+  )
 })

@@ -35,7 +35,9 @@ export function unknownResponse(
   isCertain: boolean,
   why: string,
 ): { readonly reason: string; readonly matchReason: string } {
-  const matchReason = isCertain ? match.reason : `${match.reason} An earlier mutation could change whether the webhook matches.`
+  const matchReason = isCertain
+    ? match.reason
+    : `${match.reason} An earlier mutation could change whether the webhook matches.`
   return { reason: `${matchReason} ${why}`, matchReason }
 }
 

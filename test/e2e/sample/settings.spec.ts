@@ -212,7 +212,9 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
   await goTo(page, 'contexts')
   await page.getByRole('textbox', { name: 'Pattern that requires confirmation' }).fill('*')
-  await expect(page.getByRole('region', { name: 'Contexts that require typed confirmation' })).toContainText(/1 context:/)
+  await expect(page.getByRole('region', { name: 'Contexts that require typed confirmation' })).toContainText(
+    /1 context:/,
+  )
   await page.keyboard.press('Enter')
   const typed = page.getByRole('list', { name: 'Patterns that require confirmation' })
   await expect(typed).toContainText('*')

@@ -50,7 +50,10 @@ function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
   if (shared.length === 0) return null
   return (
     <Section title="Shared fields" aside={shared.length}>
-      <p className={styles.hint}>These fields have several field managers. A manager that changes one gets a conflict or takes ownership of it.</p>
+      <p className={styles.hint}>
+        These fields have several field managers. A manager that changes one gets a conflict or takes
+        ownership of it.
+      </p>
       <table className={styles.table}>
         <caption className="visually-hidden">Fields with several managers</caption>
         <thead>

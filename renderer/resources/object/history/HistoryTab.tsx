@@ -97,7 +97,9 @@ function Comparison({ before, after, newest }: ComparisonProps) {
           <Button
             isPressed={withoutServerFields}
             onPress={() => setWithoutServerFields(!withoutServerFields)}
-          >Hide status and server-set fields</Button>
+          >
+            Hide status and server-set fields
+          </Button>
         )}
         <Button isPressed={withoutDefaults} onPress={() => setWithoutDefaults(!withoutDefaults)}>
           Hide defaults

@@ -47,7 +47,9 @@ export function Timeline({ entries }: { readonly entries: readonly Entry[] }) {
           <AxisLine axis={axis} />
         </div>
       )}
-      {hidden > 0 && <p className={styles.hint}>{`${hidden} more event reasons are shown only in the list below.`}</p>}
+      {hidden > 0 && (
+        <p className={styles.hint}>{`${hidden} more event reasons are shown only in the list below.`}</p>
+      )}
     </section>
   )
 }

@@ -1,6 +1,6 @@
-import { counted } from '../../../../shared/words/index.ts'
 import type { EventRecord, Meaning, Revision } from '../../../../shared/ipc/index.ts'
 import { at, type KubeObject, listAt, numberAt, textAt } from '../../../../shared/kube/index.ts'
+import { counted } from '../../../../shared/words/index.ts'
 import { conditionsOf } from '../summary/conditions.ts'
 
 /** Something that happened to an object, or went on for a while. */

@@ -59,7 +59,9 @@ export function TreeLine({ id, line, top, height, isActive, onChoose, onToggle }
       <NodeName line={line} />
       {node.state !== '' && <Chip meaning={node.meaning ?? undefined}>{node.state}</Chip>}
       {hidden !== null && (
-        <span className={styles.hidden}><MeaningMark meaning={hidden} /> in child objects</span>
+        <span className={styles.hidden}>
+          <MeaningMark meaning={hidden} /> in child objects
+        </span>
       )}
     </div>
   )

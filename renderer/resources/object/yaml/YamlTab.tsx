@@ -45,7 +45,9 @@ export function YamlTab() {
           Field managers
         </Button>
         {hasRecords(object) && (
-          <Button isPressed={withRecords} onPress={() => setWithRecords(!withRecords)}>managedFields and last-applied-configuration</Button>
+          <Button isPressed={withRecords} onPress={() => setWithRecords(!withRecords)}>
+            managedFields and last-applied-configuration
+          </Button>
         )}
         <span className={styles.gap} />
         <span className={styles.quiet}>{`${document.text.length.toLocaleString()} characters`}</span>

@@ -34,7 +34,8 @@ export const reachTexts = {
   'intercepts-reviews': {
     severity: 'medium',
     title: 'Webhook intercepts TokenReviews or SubjectAccessReviews',
-    means: 'The rules match TokenReviews or access reviews such as SubjectAccessReview, by name or wildcard, and failurePolicy is Fail.',
+    means:
+      'The rules match TokenReviews or access reviews such as SubjectAccessReview, by name or wildcard, and failurePolicy is Fail.',
     why: 'Cluster components use TokenReviews and SubjectAccessReviews for authentication and authorization. While the webhook is down, these components reject all users.',
     fix: 'Remove the API groups authentication.k8s.io and authorization.k8s.io from the rules.',
   },

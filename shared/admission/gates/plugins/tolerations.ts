@@ -47,7 +47,11 @@ export const defaultTolerationSeconds: Gate = {
     const tolerant = changed(object, 'spec', before => withField(before, 'tolerations', added))
     const seconds = `${defaultSeconds} s`
     return {
-      ...mutated(plugin, tolerant, `Adds tolerations for ${missing.join(' and ')} that last ${seconds} (tolerationSeconds).`),
+      ...mutated(
+        plugin,
+        tolerant,
+        `Adds tolerations for ${missing.join(' and ')} that last ${seconds} (tolerationSeconds).`,
+      ),
       assumptions: [
         `The default tolerationSeconds is assumed to be ${defaultSeconds}. API server flags can change this value.`,
       ],

@@ -61,9 +61,14 @@ function pods(request: TraceRequest, object: JsonObject, world: World): GateResu
         `The result of enforcing ${levelText(enforce)} depends on the Pod spec`,
       )
     if (request.operation === 'UPDATE' && !isSignificant(object, objectOf(request.oldObject)))
-      return passed(plugin, object, 'The update does not change images or containers, so PodSecurity does not check the Pod.', {
-        name: request.namespace,
-      })
+      return passed(
+        plugin,
+        object,
+        'The update does not change images or containers, so PodSecurity does not check the Pod.',
+        {
+          name: request.namespace,
+        },
+      )
     const metadata = objectOf(ownValue(object, 'metadata'))
     const pod = checkedPod(metadata, objectOf(ownValue(object, 'spec')))
     return evaluate(request, object, world, policy, pod, true)

@@ -35,7 +35,9 @@ export function NodeHeartbeat() {
         )}
       </p>
       {!Number.isNaN(told) && (
-        <p className={objectStyles.hint}>Node status was last reported <Age since={told} /> ago.</p>
+        <p className={objectStyles.hint}>
+          Node status was last reported <Age since={told} /> ago.
+        </p>
       )}
     </Section>
   )

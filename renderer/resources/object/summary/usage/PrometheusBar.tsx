@@ -52,7 +52,10 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
       return null
     case 'none':
       return (
-        <p className={objectStyles.hint}>Gatehouse collects up to one hour of metrics while you view them. Longer time ranges require Prometheus, which was not found.</p>
+        <p className={objectStyles.hint}>
+          Gatehouse collects up to one hour of metrics while you view them. Longer time ranges require
+          Prometheus, which was not found.
+        </p>
       )
     case 'unreadable':
       return (
