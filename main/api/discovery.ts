@@ -90,6 +90,7 @@ export class FollowedDiscovery {
 
   async #read(): Promise<void> {
     const failures = (await Promise.all(roots.map(root => this.#readHalf(root)))).flat()
+    await nextTurn()
     if (this.#ended.signal.aborted) return
     const halves = roots.flatMap(root => this.#halves.get(root) ?? [])
     const before = this.#value.get()

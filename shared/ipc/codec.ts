@@ -98,14 +98,16 @@ function isPlain(value: unknown): boolean {
 
 function isPlainObject(value: object): boolean {
   if (Array.isArray(value)) {
-    for (const item of value) if (!isPlain(item)) return false
+    // Indexed, with strings tested inline: large replies run this before the JIT has compiled it.
+    for (let index = 0; index < value.length; index++)
+      if (typeof value[index] !== 'string' && !isPlain(value[index])) return false
     return true
   }
   if (value instanceof Uint8Array) return false
   const members = value as Readonly<Record<string, unknown>>
   for (const key in members) {
     if (key.charCodeAt(0) === dollar && tags.test(key)) return false
-    if (!isPlain(members[key])) return false
+    if (typeof members[key] !== 'string' && !isPlain(members[key])) return false
   }
   return true
 }
