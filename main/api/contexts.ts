@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { AppError, isAppError } from '../../shared/errors/index.ts'
 import {
   type Clock,
@@ -160,8 +161,10 @@ class OpenedContexts implements Contexts {
       unfollow()
     }
     this.#open.set(context, { session, api, entry, target, change: null, wasReady: false, stop })
-    this.#sources.opened(context)
     this.#refresh()
+    // Creating a session and saving the settings are both slow the first time, so they get separate turns.
+    await nextTurn()
+    this.#sources.opened(context)
     return api
   }
 

@@ -41,7 +41,7 @@ export function benchManifests(): Promise<void> {
         for (const [command, args] of Object.entries(commands)) {
           const id = `manifests.${group}-${limit}.${command}`
           const { stderr } = await runCli([...args, file], { home, env })
-          if (/input is too large|larger than 15 MB/.test(stderr) !== (group === 'over'))
+          if (/input is too large|larger than the limit/.test(stderr) !== (group === 'over'))
             throw new Error(`${id}: ${stderr}`)
           report(`${id}.memory`, Number(/.*VmHWM:\s*(\d+)/s.exec(stderr)?.[1]) * 1024e-6, 'MB', bound)
           report(`${id}.cpu`, Number(/.*CPU: (\d+)/s.exec(stderr)?.[1]) / 1e6, 's')
