@@ -41,13 +41,13 @@ export function addAudit(
     .description('evaluate admission policies against existing objects; use -f or -k to test draft policies')
     .option(
       '--policy <name>',
-      'policies to evaluate, comma-separated or repeated; all bound policies if omitted',
+      'policies to evaluate, comma-separated or repeated (default: all policies that have a binding)',
       collect,
       [],
     )
     .option(
       '-n, --namespace <namespace>',
-      'namespaces to audit, comma-separated or repeated; all if omitted',
+      'namespaces to audit, comma-separated or repeated (default: all namespaces)',
       collect,
       [],
     )

@@ -41,7 +41,7 @@ function cellsOf(entry: ContextEntry): readonly string[] {
     entry.source,
     entry.problem?.message ??
       (entry.needsConsent
-        ? 'uses credentials from another kubeconfig file; open this context in Gatehouse to confirm'
+        ? 'needs your permission to use its credentials. Open the context in the Gatehouse app to allow this'
         : ''),
   ]
 }

@@ -114,7 +114,7 @@ function findingsText(view: FindingsView): string {
     findings.length === 0 ? `No findings${where}.` : `${total}${where}: ${counts.join(', ')}`,
     ...(engines.length === 0 ? [] : [`Engines: ${engines.map(({ name }) => name).join(', ')}`]),
     ...findings.flatMap(linesOf),
-    ...(omitted > 0 ? ['', `… and ${omitted} more.`] : []),
+    ...(omitted > 0 ? ['', `… and ${omitted} more ${omitted === 1 ? 'finding' : 'findings'}.`] : []),
     ...(notes.length === 0 ? [] : ['', ...notes.map(note => `note: ${oneLine(note)}`)]),
   ].join('\n')
 }

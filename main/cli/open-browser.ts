@@ -9,6 +9,6 @@ export function openBrowser(address: string): void {
         ? ['cmd', '/c', 'start', '', address]
         : ['xdg-open', address]
   const child = spawn(command ?? '', args, { stdio: 'ignore', detached: true })
-  child.once('error', () => console.error('Cannot open a browser. Open the URL manually.'))
+  child.once('error', () => console.error('Cannot open a browser. Copy the Gatehouse URL into your browser.'))
   child.unref()
 }

@@ -75,6 +75,6 @@ function notServed(
   const message =
     subresource === ''
       ? `The ${source} has no kind ${kind} in ${apiVersion}.`
-      : `Cannot determine which resource has a "${subresource}" subresource for ${kind} in ${apiVersion}. Specify it with --resource.`
+      : `Cannot determine which resource accepts ${kind} (${apiVersion}) on its "${subresource}" subresource. Specify the resource with --resource.`
   return inputError(placed, message, 'kind')
 }

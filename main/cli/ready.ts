@@ -29,8 +29,8 @@ export function chooseContexts(
     real.length === 0
       ? 'No contexts found in any kubeconfig. Specify a file with --kubeconfig, or a snapshot with --snapshot.'
       : missingCurrent === undefined
-        ? 'No current context is set. Specify one with --context.'
-        : `The current context “${missingCurrent}” was not found in any kubeconfig. Specify one with --context.`
+        ? 'No current context is set in the kubeconfig. Specify a context with --context.'
+        : `The current context “${missingCurrent}” was not found in any kubeconfig. Specify another context with --context.`
   throw new WrongCommand(message, problems)
 }
 

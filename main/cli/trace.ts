@@ -34,16 +34,16 @@ export function addTrace(program: Command, version: string, source: (command: Co
     .addOption(
       new Option(
         '--operation <operation>',
-        'operation to trace; update sends a whole object (PUT); for patch, which includes apply, provide the patched object',
+        'operation to trace. update replaces the whole object (PUT). For patch or apply, use patch and provide the object as it would be after the change',
       )
         .choices(['create', 'update', 'patch', 'delete', 'connect'])
         .default('create'),
     )
+    .option('--resource <kind>', 'resource type of the request, such as pods, deploy or deployments.apps')
     .option(
-      '--resource <kind>',
-      'resource to request: plural, singular or short name, optionally with .group',
+      '--old <file>',
+      'file with the object as it was before the request (default: read from the cluster)',
     )
-    .option('--old <file>', 'existing object (default: read from the cluster)')
     .option('--subresource <name>', 'subresource, such as status, scale, eviction or exec', '')
     .option('--name <name>', 'object name, if the input has none', '')
     .addOption(namespaceOption())

@@ -16,7 +16,7 @@ const known: Readonly<Record<string, readonly [Type, string]>> = {
   ],
   fieldValidation: [
     'string',
-    'How to handle unknown or duplicate fields: Ignore drops them, Warn (default) drops them with a warning, and Strict rejects the request.',
+    'How to handle unknown or duplicate fields. Ignore drops them. Warn (default) drops them with a warning. Strict rejects the request.',
   ],
   force: ['boolean', 'Take ownership of conflicting fields. Only valid for server-side apply.'],
   gracePeriodSeconds: [
@@ -25,7 +25,7 @@ const known: Readonly<Record<string, readonly [Type, string]>> = {
   ],
   propagationPolicy: [
     'string',
-    'How to handle dependents: Orphan keeps them, Background deletes them after the owner, and Foreground deletes them first.',
+    'How to handle dependents. Orphan keeps them. Background deletes them after the owner. Foreground deletes them before the owner.',
   ],
   orphanDependents: ['boolean', 'Orphan the dependents. Deprecated: use propagationPolicy.'],
   ignoreStoreReadErrorWithClusterBreakingPotential: [
@@ -45,7 +45,7 @@ const known: Readonly<Record<string, readonly [Type, string]>> = {
   ],
   resourceVersion: [
     'string',
-    'Resource version to read or to start watching from. Empty means the most recent, and 0 means any.',
+    'resourceVersion to read or to start watching from. Leave empty for the most recent version, or use 0 for any version.',
   ],
   resourceVersionMatch: ['string', 'How a list request matches resourceVersion: Exact or NotOlderThan.'],
   sendInitialEvents: [
@@ -53,7 +53,7 @@ const known: Readonly<Record<string, readonly [Type, string]>> = {
     'Start the watch with events for existing objects, followed by a bookmark. Requires resourceVersionMatch=NotOlderThan.',
   ],
   allowWatchBookmarks: ['boolean', 'Request periodic BOOKMARK events with the current resource version.'],
-  timeoutSeconds: ['integer', 'Timeout for the request, regardless of activity.'],
+  timeoutSeconds: ['integer', 'Timeout for the request in seconds, regardless of activity.'],
   watch: ['boolean', 'Stream changes instead of returning a single response.'],
 }
 

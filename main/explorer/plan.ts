@@ -101,7 +101,7 @@ function consequencesOf(request: BuiltRequest): readonly Consequence[] {
   if (operation.action === 'deletecollection')
     return say(
       'danger',
-      `Every ${operation.kind || operation.resource} that matches the selectors will be deleted. Without selectors, all will be deleted.`,
+      `Every ${operation.kind || operation.resource} that matches the selectors will be deleted. If no selector is set, all of them will be deleted.`,
     )
   return isSweeping(request)
     ? say('danger', `Deleting this ${operation.kind} also deletes all objects that belong to it.`)

@@ -107,7 +107,7 @@ test('what a file lacks comes from another of KUBECONFIG, told, and after a cons
   expect(entry.borrowed).toEqual([`user "u" comes from ${b}`])
   expect(entry.needsConsent).toBe(true)
   expect(entry.consentQuestion).toContain(b)
-  expect(() => kubeconfig.resolve(entry.id)).toThrow(/confirm that you allow this/)
+  expect(() => kubeconfig.resolve(entry.id)).toThrow(/needs your permission/)
   settings.change({ consents: [entry.id] })
   expect(named(kubeconfig, 'x').needsConsent).toBe(false)
   expect(kubeconfig.resolve(entry.id).authentication).toEqual({ type: 'token', token: 'of-b' })

@@ -147,7 +147,7 @@ class KubeconfigFiles implements Kubeconfig {
     }
     if (entry.needsConsent) {
       const message =
-        `${entry.consentQuestion ?? ''} To open the context, confirm that you allow this. You are asked only once.`.trim()
+        `${entry.consentQuestion ?? ''} Gatehouse needs your permission before it opens this context, and asks only once.`.trim()
       throw new AppError({ kind: 'badConfig', context: id, message, reason: 'ConsentNeeded' })
     }
     return resolveContext(context, context.cluster, this.#options.impersonate)

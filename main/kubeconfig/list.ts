@@ -100,7 +100,7 @@ function entryOf(context: JoinedContext, isCurrent: boolean): ContextEntry {
 function consentQuestion(context: JoinedContext): string {
   const { authentication } = context.user
   if (context.mixesFiles) {
-    return `The credentials of ${context.userLabel} would be sent to ${context.clusterLabel}.`
+    return `Opening this context sends the credentials of ${context.userLabel} to ${context.clusterLabel}.`
   }
   const isOwn = context.island.from === 'KUBECONFIG' || context.island.from === 'default'
   if (isOwn || authentication.type !== 'exec') return ''

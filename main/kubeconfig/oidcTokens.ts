@@ -60,7 +60,7 @@ export async function updateOidcTokens(
   } catch (error) {
     throw failure(error, reason =>
       isSpent
-        ? `Cannot save the refreshed OIDC tokens to ${file}: ${reason}. Fix the file and retry before Gatehouse exits, or sign in again.`
+        ? `Cannot save the refreshed OIDC tokens to ${file}: ${reason}. Fix the file and retry before you quit Gatehouse. Otherwise, you must sign in again.`
         : `Cannot save OIDC tokens to ${file}: ${reason}. The refresh token was not used. Fix the file and try again.`,
     )
   } finally {

@@ -130,7 +130,7 @@ function ignoredDocuments(
       .trim() === ''
   )
     return {}
-  const message = `Line ${lines.linePos(start).line}: only the first YAML document is read. Move the others to separate files.`
+  const message = `Line ${lines.linePos(start).line}: only the first YAML document is read. Move the other documents to separate files.`
   return { warning: { kind: 'badConfig', message } }
 }
 

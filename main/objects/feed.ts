@@ -312,7 +312,7 @@ function notFound(context: ContextId, ref: ObjectRef): AppErrorBody {
   return {
     kind: 'gone',
     status: 404,
-    message: `${ref.resource.resource} "${ref.name}" not found${where}. The object will appear here if it is created.`,
+    message: `${ref.resource.resource} "${ref.name}" not found${where}. Gatehouse will show the object if it is created.`,
     context,
     resource: `get ${ref.resource.resource} ${ref.name}${where}`,
   }

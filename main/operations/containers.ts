@@ -30,7 +30,7 @@ export async function planContainers(
   if (isPod && changed.some(([, { env, requests, limits }]) => env ?? requests ?? limits))
     throw refusal(
       'Immutable',
-      'Only the container image can be edited on a running Pod. Use Resize to change resources, or edit the owning workload to change environment variables.',
+      'Only the container image can be edited on a running Pod. To change CPU or memory, use Resize. To change environment variables, edit the workload that owns the Pod.',
     )
   for (const [name, { requests, limits }] of changed) checkQuantities(name, requests, limits)
   const requests = forEachTarget(setup, targets, 'edit containers of', target => {
@@ -114,7 +114,7 @@ function environmentPatch(container: unknown, env: NonNullable<Container['env']>
   if (twice !== undefined)
     throw refusal(
       'Ambiguous',
-      `Container ${textAt(container, 'name')} defines the environment variable ${twice} more than once. Remove the variable or edit the YAML.`,
+      `Container ${textAt(container, 'name')} defines the environment variable ${twice} more than once. Remove the variable, or fix the duplicate in the YAML editor.`,
     )
   const order = [...new Set([...present, ...Object.keys(env)])].filter(name => ownValue(env, name) !== null)
   return {
@@ -170,7 +170,7 @@ export async function planResize(
   if (!setup.info.subresources.some(({ name }) => name === 'resize'))
     throw refusal(
       'NoResize',
-      "Cannot resize Pods: this cluster has no resize subresource (Kubernetes 1.33 or later). Edit the workload's Pod template instead.",
+      'Cannot resize Pods: the resize subresource requires Kubernetes 1.33 or later, and this cluster does not serve it. Edit the workload’s Pod template instead.',
     )
   const names = Object.keys(containers)
   if (names.length === 0) throw refusal('NothingToDo', 'Specify a container to resize.')

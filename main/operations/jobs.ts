@@ -67,7 +67,7 @@ function suspendConsequences({ info }: Setup, targets: readonly Target[], suspen
         : [
             consequence(
               'warning',
-              'If a scheduled run was missed while the CronJob was suspended, a Job starts immediately unless startingDeadlineSeconds has passed.',
+              'If the CronJob missed a scheduled run while suspended, a Job starts immediately, unless startingDeadlineSeconds has passed.',
             ),
           ]
     default:
@@ -108,7 +108,10 @@ export async function planTrigger(
               busy,
             ),
           ]),
-      consequence('info', 'The CronJob owns the new Job, which counts toward its history limits.'),
+      consequence(
+        'info',
+        'The CronJob owns the new Job. The Job counts toward successfulJobsHistoryLimit or failedJobsHistoryLimit.',
+      ),
     ],
   }
 }

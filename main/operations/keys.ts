@@ -79,7 +79,7 @@ export async function planKeys(
     if (stale !== undefined)
       throw refusal(
         'ChangedMeanwhile',
-        `Another client changed ${stale} after you opened it. Copy your value, revert your edit and open the key again.`,
+        `Another client changed the key ${stale} after you opened it. Copy your new value, revert your edit, then open the key again.`,
       )
     const change = target.kind === 'Secret' ? secretPatch(set) : configPatch(target, set)
     const patchFor = ({ metadata: { resourceVersion } }: KubeObject) => ({

@@ -228,7 +228,10 @@ it.each([
   [{}, /^Pods will be replaced/],
   [{ paused: true }, /not be replaced while the rollout is paused/],
   [{ updateStrategy: { type: 'OnDelete' } }, /replaced only when you delete/],
-  [{ updateStrategy: { rollingUpdate: { partition: 2 } } }, /below the rolling update partition/],
+  [
+    { updateStrategy: { rollingUpdate: { partition: 2 } } },
+    /below spec.updateStrategy.rollingUpdate.partition/,
+  ],
 ])('of a changed template with %j one thing is said', (spec, text) => {
   expect(restartConsequences([targetFixture('Deployment', { spec })])).toMatchObject([
     { text: expect.stringMatching(text) },

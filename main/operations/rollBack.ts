@@ -39,7 +39,10 @@ export async function planRollBack(
 function wanted(target: Target, revisions: readonly KnownRevision[], revision: number): KnownRevision {
   const name = nameOf(target.kind, target.ref)
   if (at(target.object, 'spec', 'paused') === true)
-    throw refusal('Paused', `Cannot roll back ${name} because its rollout is paused. Resume it first.`)
+    throw refusal(
+      'Paused',
+      `Cannot roll back ${name} because its rollout is paused. Resume the rollout first.`,
+    )
   const found = revision > 0 ? revisions.find(one => one.revision === revision) : before(revisions)
   if (found === undefined) {
     const kept = revisions.map(one => one.revision).join(', ')

@@ -27,7 +27,10 @@ export async function planRestart(setup: Setup, targets: Targets): Promise<Plann
   const requests = forEachTarget(setup, targets, 'restart', target => {
     const name = nameOf(target.kind, target.ref)
     if (isOnHold(target))
-      throw refusal('Paused', `Cannot restart ${name} because its rollout is paused. Resume it first.`)
+      throw refusal(
+        'Paused',
+        `Cannot restart ${name} because its rollout is paused. Resume the rollout first.`,
+      )
     return patchOf(target, `restart ${name}`, 'merge', patch, { isAlwaysSent: true })
   })
   return {
@@ -46,7 +49,7 @@ export function restartConsequences(targets: readonly Target[]): readonly Conseq
     [
       isPartitioned,
       'warning',
-      'Pods with an ordinal below the rolling update partition will not be replaced.',
+      'Pods with an ordinal below spec.updateStrategy.rollingUpdate.partition will not be replaced.',
     ],
     [
       isRecreated,
@@ -89,7 +92,7 @@ export async function planPause(setup: Setup, targets: Targets, pauses: boolean)
   })
   const text = pauses
     ? 'Pod template changes will not roll out until you resume the Deployment. Any rollout in progress is paused. Scaling still works.'
-    : 'Pod template changes made while paused will roll out now.'
+    : 'Pod template changes made while the Deployment was paused will roll out now.'
   return {
     title: titleOf(pauses ? 'Pause' : 'Resume', setup, refsOf(targets)),
     requests,

@@ -177,7 +177,7 @@ function autoscalerText({ object }: Target, replicas: number): readonly ['info' 
   if (replicas === 0 && least > 0)
     return [
       'warning',
-      `${who} stops autoscaling while the workload has 0 replicas. Scale up manually to reactivate it.`,
+      `${who} stops autoscaling while the workload has 0 replicas. Scale the workload up manually to resume autoscaling.`,
     ]
   if (replicas < least)
     return ['warning', `${who} will scale the workload back up to at least ${least} (minReplicas).`]

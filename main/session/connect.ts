@@ -79,7 +79,7 @@ function refusalOf(
 ): AppError {
   const error = statusError({ status, headers: flatHeaders(headers), text }, context, purpose)
   if (status === 403 && error.body.message.includes('cannot get resource')) {
-    const message = `${error.body.message}. Gatehouse connects with a WebSocket, which requires both "get" and "create" on pods/${path.split('/').at(-1)}. kubectl can fall back to SPDY, which requires only "create". Add "get" to the role.`
+    const message = `${error.body.message}. Gatehouse connects with a WebSocket, which requires both "get" and "create" on pods/${path.split('/').at(-1)}. kubectl can fall back to SPDY, which requires only "create". Add the "get" verb to the user’s Role or ClusterRole.`
     return new AppError({ ...error.body, message })
   }
   if (status >= 300) return refusal(error, way)

@@ -21,7 +21,7 @@ export const webPage: AppErrorBody = {
   kind: 'serverFault',
   reason: 'WebPage',
   message:
-    'Received a web page instead of a Kubernetes API response. Check the server URL, and whether your network or proxy requires a login.',
+    'Received a web page instead of a Kubernetes API response. Check the server URL. Your network or proxy may also require a login.',
 }
 
 /** True for HTML where JSON was asked for. */

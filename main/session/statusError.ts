@@ -61,7 +61,7 @@ function plainMessage({ status, text: body, headers }: FailedAnswer): string {
   if (status >= 300 && status < 400 && headers.location) {
     // The query of a login redirect can hold session state.
     const [target] = headers.location.split(/[?#]/)
-    return `The API server redirected the request to ${target} (status ${status}). Gatehouse does not follow redirect loops, redirects to another host, or redirects that would alter a write request. Check the server URL in the kubeconfig.`
+    return `The API server redirected the request to ${target} (status ${status}). Gatehouse does not follow redirects that loop, go to another host, or would alter a write request. Check the server URL in the kubeconfig.`
   }
   if (isText) return body.trim()
   return `The API server returned status ${status}.`

@@ -45,7 +45,7 @@ it('only the service that the user agreed to is asked, and none in a protected c
   expect(() => refuseThrough(request, false, agreed)).not.toThrow()
   expect(() => refuseThrough(request, true, agreed)).toThrow(/is read-only/)
   for (const other of [undefined, '', 'monitoring/https:prometheus:9090', 'a/http:prometheus:9090'])
-    expect(() => refuseThrough(request, false, other)).toThrow(/require your confirmation/)
+    expect(() => refuseThrough(request, false, other)).toThrow(/needs your permission/)
 })
 
 it('a sign-in that the service wants is not taken for one of the server', () => {

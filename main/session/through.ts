@@ -34,7 +34,7 @@ export function refuseThrough(
   if (agreed !== undefined && agreed === `${namespace}/${scheme}:${name}:${port}`) return
   throw refused(
     'NotAgreed',
-    'Requests to this Service through the API server proxy require your confirmation.',
+    'Gatehouse needs your permission to send requests to this Service through the API server proxy.',
   )
 }
 

@@ -220,7 +220,7 @@ function whyNoDryRun(request: ApiRequest, place: ResourcePlace): string | null {
       // Read as any other form, the same bytes could say something else.
       return isDryRunDeletion(request.body) && (request.contentType ?? json) === json
         ? null
-        : 'The API server ignores query parameters when a DELETE has a body, so the body must also set dryRun.'
+        : 'A DELETE dry run must also set dryRun in the request body. The API server ignores query parameters when a DELETE has a body.'
     default:
       return `The Kubernetes API does not support the method ${String(method)}.`
   }

@@ -41,7 +41,7 @@ export async function copyRows(
   }
 }
 
-/** In slices: a hundred thousand rows are half a second of work. */
+/** Works in slices, because formatting 100,000 rows takes about half a second. */
 async function textOfRows(
   view: View,
   { keys, format }: CopyParams,
@@ -50,16 +50,23 @@ async function textOfRows(
 ): Promise<string> {
   const wanted = keys.length === 0 ? null : new Set(keys)
   const { columns } = view
+  const separator = format === 'csv' ? '' : '\n'
   const parts: string[] = format === 'csv' ? [csvHead(columns)] : []
+  let joined = 0
   for (const row of view.rows(0, Number.POSITIVE_INFINITY)) {
     if (slicer.isSpent()) {
+      // Join the lines of each slice now, so that the final join only copies a few large strings.
+      if (parts.length > joined) joined = parts.push(parts.splice(joined).join(separator))
       await slicer.pause()
       signal.throwIfAborted()
     }
     if (wanted?.has(rowKey(row)) === false) continue
     parts.push(format === 'csv' ? csvRow(columns, view.drawn(row)) : row.name)
   }
-  return parts.join(format === 'csv' ? '' : '\n')
+  const text = parts.join(separator)
+  // Encoding the reply is slow too, so it gets its own slice.
+  if (joined > 0) await slicer.pause()
+  return text
 }
 
 /** Header and rows with CRLF (RFC 4180). Times are ISO 8601. */

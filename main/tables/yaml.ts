@@ -123,6 +123,6 @@ function tooMuch(context: ContextId): AppError {
   return new AppError({
     kind: 'invalid',
     context,
-    message: 'Skipped because the text would be too long for the clipboard.',
+    message: 'Not copied because the YAML would be too long for the clipboard.',
   })
 }

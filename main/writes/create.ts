@@ -152,7 +152,7 @@ function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>,
           kind: 'invalid',
           reason: 'ProtectedContext',
           context: plan.context,
-          message: 'This context is read-only. Allow writes in the context settings to apply changes.',
+          message: 'This context is read-only. Allow writes in Settings to apply changes.',
         })
       if (plan.typed !== null && plan.typed.text !== typed)
         throw new AppError({

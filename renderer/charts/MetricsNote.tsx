@@ -21,7 +21,8 @@ export function MetricsNote({ metrics }: { readonly metrics: MetricsState }) {
         <p className={styles.note}>
           <Chip meaning="unknown">Metrics unavailable</Chip>
           <span>
-            The cluster does not serve metrics.k8s.io. Install metrics-server to see CPU and memory usage.
+            The cluster does not serve the metrics.k8s.io API. Install metrics-server to see CPU and memory
+            usage.
           </span>
         </p>
       )

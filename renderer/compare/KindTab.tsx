@@ -58,7 +58,7 @@ export function KindTab({ context, place, onChange }: CompareTabProps) {
       ) : (
         <EmptyState
           title="Select a kind and a second context"
-          detail="Lists objects that differ between the two contexts or exist in only one."
+          detail="The comparison lists objects that differ between the two contexts or exist in only one of them."
         />
       )}
     </div>

@@ -57,7 +57,7 @@ export function ManifestsTab({ context, place, onChange }: CompareTabProps) {
       {place.path === '' ? (
         <EmptyState
           title="Select a file or folder"
-          detail="Compares YAML and JSON manifests, including subfolders, with the cluster. Uses a server-side dry run and changes nothing."
+          detail="Gatehouse compares YAML and JSON manifests, including those in subfolders, with the cluster. It uses a server-side dry run and changes nothing."
         />
       ) : (
         <Result key={`${place.path} ${round}`} context={context} path={place.path} />

@@ -86,7 +86,7 @@ export function PasteDialog({ onClose }: DialogProps) {
       }
     >
       <label htmlFor={id} className={styles.note}>
-        Kubeconfig YAML. It is saved to a file that only you can read.
+        Kubeconfig YAML (saved to a file that only you can read)
       </label>
       <textarea
         id={id}

@@ -94,7 +94,7 @@ function Protection({ entry, pattern }: ProtectionProps) {
       </Checkbox>
       {pattern !== undefined && (
         <p className={styles.note}>
-          The name matches the read-only pattern <code>{visibleText(pattern)}</code>.{' '}
+          The context name matches the read-only pattern <code>{visibleText(pattern)}</code>.{' '}
           {isAlone && 'The context is also marked read-only individually. '}{' '}
           <a href={addressOf.settings('contexts')}>Edit patterns</a>
         </p>

@@ -73,8 +73,9 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
       <div className={styles.form} onKeyDown={onKeyDown}>
         <p className={styles.note}>
           Open the output of <code>kubectl get -o yaml</code>, <code>-o json</code>, must-gather or{' '}
-          <code>cluster-info dump</code> from files, folders, tar.gz or zip. A snapshot is read-only and stays
-          on this computer. If you choose to apply the files, they open in the editor first.
+          <code>cluster-info dump</code>. You can add files, folders, and tar.gz or zip archives. A snapshot
+          is read-only and stays on this computer. If you choose to apply the files, they open in the editor
+          first.
         </p>
         {paths.length > 0 && (
           <ul className={styles.paths} aria-label="Paths to open">
@@ -100,8 +101,8 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
             placeholder="~/Downloads/must-gather.tar.gz"
             hint={
               <>
-                A local path; <code>~/</code> is your home folder. Press Tab to complete, the arrow keys to
-                select, and Enter to add.
+                A local path (<code>~/</code> is your home folder). Press Tab to complete the path, the arrow
+                keys to select a suggestion, and Enter to add the path.
               </>
             }
             error={error}

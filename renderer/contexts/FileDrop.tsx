@@ -29,7 +29,9 @@ export function FileDrop({ children }: { readonly children: ReactNode }) {
     <div className={styles.place} onDragOver={onDragOver} onDragLeave={onDragLeave} onDrop={onDrop}>
       {children}
       {isOver && (
-        <div className={styles.sign}>Drop YAML files, a folder or an archive to open or apply them</div>
+        <div className={styles.sign}>
+          Drop YAML files, a folder or an archive to open as a snapshot or apply to a cluster
+        </div>
       )}
     </div>
   )

@@ -50,7 +50,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
       return (
         <EmptyState
           title={`${entry.name} is not open`}
-          detail="Open the snapshot to load its files. They are not changed or uploaded."
+          detail="Open the snapshot to load its files. Gatehouse does not change or upload the files."
           causes={snapshot.paths}
           actions={
             <>

@@ -84,7 +84,7 @@ export function protect(entry: ContextEntry, isProtected: boolean): void {
 
 export function forgetConsent(context: ContextId): void {
   save({ consents: (currentSettings()?.consents ?? []).filter(id => id !== context) })
-  announce('Confirmation revoked. You will be asked again when you open the context.')
+  announce('Confirmation revoked. Gatehouse will ask for confirmation the next time you open this context.')
 }
 
 /** @param colour null: derived from the name */

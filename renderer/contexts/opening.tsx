@@ -75,7 +75,7 @@ function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
         <>
           <Button onPress={onCancel}>Cancel</Button>
           <Button look="primary" onPress={onAgree}>
-            {mixes ? 'Allow and open' : 'Allow and open'}
+            Allow and open
           </Button>
         </>
       }
@@ -93,8 +93,8 @@ function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
         </ul>
       )}
       <p className={styles.note}>
-        Allow this only if you trust the kubeconfig file. Do not allow it for a file that someone sent you.
-        Your choice is saved, and you can revoke it in the context details or in Settings.
+        Select “Allow and open” only if you trust the kubeconfig file. If someone sent you the file, select
+        Cancel. Gatehouse saves your confirmation. You can revoke it in the context details or in Settings.
       </p>
     </Dialog>
   )

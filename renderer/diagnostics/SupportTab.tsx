@@ -26,7 +26,7 @@ export function SupportTab() {
       <div className={styles.intro}>
         <p>
           A support bundle is one file to attach to a bug report. Gatehouse does not upload it. It contains no
-          credentials, kubeconfig contents or cluster objects. You can review everything below.
+          credentials, kubeconfig contents or cluster objects. You can review its contents before you save it.
         </p>
         <Checkbox isChecked={hidesNames} onChange={setHidesNames}>
           Hide the names of contexts, clusters, servers, users, namespaces, objects and files

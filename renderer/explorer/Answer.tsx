@@ -139,7 +139,7 @@ function Body({ answer }: { readonly answer: ApiAnswer }) {
       : '',
     answer.isMasked && answer.body !== '' ? 'Secret values are masked.' : '',
     answer.isCut ? 'The response was truncated at 8 MB.' : '',
-    isCut ? 'Only the beginning is shown. Use Copy body to get the rest.' : '',
+    isCut ? 'Only the start of the response body is shown. Select “Copy body” to get the rest.' : '',
     answer.form === 'binary' ? 'The start of the binary response is shown in hexadecimal.' : '',
   ].filter(note => note !== '')
   const content =

@@ -38,7 +38,7 @@ export function OperationsTab({ context, operation, onGo }: OperationsTabProps) 
         operation === '' ? (
           <EmptyState
             title="Select an operation"
-            detail="Build a request, copy it as curl or kubectl, and see the response. You review changes before they are applied."
+            detail="Build an API request, copy it as a curl or kubectl command, and see the response. Requests that change the cluster open for review first."
           />
         ) : (
           <OperationPanel key={operation} context={context} operation={operation} />

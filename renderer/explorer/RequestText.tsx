@@ -106,7 +106,7 @@ function routeText({ method }: ApiOperation, route: RequestPreview['route']): st
       return 'Streams the response until you stop it.'
     case 'channel':
       return method === 'POST'
-        ? 'Connects over WebSocket with GET, because the POST version of this operation uses SPDY.'
+        ? 'Connects over WebSocket with GET instead of POST, because POST requires the SPDY protocol.'
         : 'Connects over WebSocket. Not available in read-only contexts.'
     case 'plan':
       return 'This request can change the cluster. You review it before it is sent.'

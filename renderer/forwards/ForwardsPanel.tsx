@@ -12,7 +12,7 @@ export function ForwardsPanel() {
     return (
       <EmptyState
         title="No port forwards"
-        detail="Choose “Port forward…” on a Pod, Service or workload. Port forwards stay in this list until you remove them. After a restart, start them manually."
+        detail="Choose “Port forward…” on a Pod, Service or workload. Port forwards stay in this list until you remove them. After Gatehouse restarts, you must start them again."
       />
     )
   return (

@@ -71,7 +71,7 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
             isMono
           />
           <TextField
-            label="Local port for the other Pod port"
+            label="Local port for the Pod port that you entered"
             isLabelHidden
             placeholder="any free port"
             value={draft.other.local}

@@ -171,7 +171,7 @@ function keyAction(
 async function find({ grid, place }: ActionParts, isBackward: boolean): Promise<void> {
   const { text } = place.looks.search
   if (text === '') {
-    announce('No search text. Press / to search')
+    announce('No search text. Press / to search the logs')
     return
   }
   try {

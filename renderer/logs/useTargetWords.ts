@@ -9,7 +9,7 @@ export function useTargetWords(context: ContextId, target: LogTarget): string {
     const where = target.namespace === '' ? 'all namespaces' : target.namespace
     return target.labelSelector === ''
       ? `all Pods in ${where}`
-      : `Pods with ${target.labelSelector} in ${where}`
+      : `Pods matching ${target.labelSelector} in ${where}`
   }
   const { resource, name } = target.ref
   const kind = discovery?.resources.find(

@@ -70,7 +70,9 @@ function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'o
   return (
     <>
       {asked.targets.length > 1000 && (
-        <Banner meaning="warning">Dependents were checked for only the first 1,000 objects.</Banner>
+        <Banner meaning="warning">
+          Gatehouse checked only the first 1,000 selected objects for dependents.
+        </Banner>
       )}
       <Consequences consequences={value.consequences} />
       {value.consequences.length === 0 && <p className={styles.quiet}>No dependents found.</p>}

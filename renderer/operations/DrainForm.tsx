@@ -8,8 +8,8 @@ export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProp
   return (
     <>
       <p className={styles.quiet}>
-        Cordons the node and evicts its Pods, respecting PodDisruptionBudgets. DaemonSet Pods are skipped. The
-        review lists the affected Pods.
+        Draining cordons the node and evicts its Pods, respecting PodDisruptionBudgets. DaemonSet Pods are
+        skipped. The next step lists the affected Pods.
       </p>
       <Checkbox
         isChecked={operation.deletesEmptyDir}
@@ -21,7 +21,7 @@ export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProp
       <Checkbox
         isChecked={operation.deletesUnmanaged}
         onChange={deletesUnmanaged => onChange({ ...operation, deletesUnmanaged })}
-        description="These Pods will not be recreated."
+        description="Pods without a controller are not recreated after eviction."
       >
         Evict Pods without a controller
       </Checkbox>

@@ -27,7 +27,7 @@ export function PairsForm({
     <>
       {isBulk && (
         <p className={styles.quiet}>
-          Changes apply to all {asked.targets.length} objects. The review shows their current values.
+          Changes apply to all {asked.targets.length} objects. The next step shows their current values.
         </p>
       )}
       <AddPair

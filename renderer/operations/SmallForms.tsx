@@ -19,14 +19,14 @@ export function ScaleForm({ object, asked, operation, onChange, onProblem, onSub
           asked.targets.length > 1
             ? `Applies to each of the ${asked.targets.length} objects.`
             : current === null
-              ? 'The review shows the current replica count.'
+              ? 'The next step shows the current replica count.'
               : `Current replicas: ${current}.`
         }
         onChange={replicas => onChange({ ...operation, replicas })}
         {...{ onProblem, onSubmit }}
       />
       <p className={styles.quiet}>
-        The review warns you if a HorizontalPodAutoscaler would override this value.
+        The next step warns you if a HorizontalPodAutoscaler would override the replica count.
       </p>
     </>
   )

@@ -80,21 +80,21 @@ export function pairKeyProblem(key: string): string | null {
     (domain === undefined || (domain.length <= 253 && prefix.test(domain)))
   return isGood
     ? null
-    : 'A key must be up to 63 letters, digits, “-”, “_” or “.”, and start and end with a letter or digit. It can have a DNS prefix, such as example.com/.'
+    : 'A key can have up to 63 letters, digits, “-”, “_” or “.”. It must start and end with a letter or digit. It can have a DNS prefix, such as example.com/.'
 }
 
 /** Why the server would refuse a label's value (IsValidLabelValue); null when it is good, as empty is. */
 export function labelValueProblem(value: string): string | null {
   return labelValue.test(value)
     ? null
-    : 'A value must be empty or up to 63 letters, digits, “-”, “_” or “.”, and start and end with a letter or digit.'
+    : 'A value can have up to 63 letters, digits, “-”, “_” or “.”. Unless it is empty, it must start and end with a letter or digit.'
 }
 
 /** Why the server would refuse a key of a ConfigMap or Secret (IsConfigMapKey); null when it is good. */
 export function dataKeyProblem(key: string): string | null {
   return dataKey.test(key) && key !== '.' && !key.startsWith('..')
     ? null
-    : 'A key must be up to 253 letters, digits, “-”, “_” or “.”, and must not be “.” or start with “..”.'
+    : 'A key can have up to 253 letters, digits, “-”, “_” or “.”. It must not be “.” or start with “..”.'
 }
 
 /** What still has to be chosen before a plan can be made; null when nothing. */

@@ -77,7 +77,8 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
       </div>
       {!isAsked && (
         <p className={styles.hint}>
-          TLS Secrets are not loaded automatically. The check uses only <code>tls.crt</code>.
+          TLS Secrets are not loaded automatically. “Check TLS Secrets” uses only the <code>tls.crt</code> key
+          of each Secret.
         </p>
       )}
     </Card>

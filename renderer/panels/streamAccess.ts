@@ -8,6 +8,6 @@ export function streamRefusal(
   if (entry.origin === 'sample') return 'The sample cluster has no running containers.'
   if (entry.origin === 'snapshot') return 'Snapshots have no running containers.'
   return entry.isProtected
-    ? `${entry.name} is read-only, so shells, file transfers and port forwards are disabled. You can allow writes in the context settings.`
+    ? `${entry.name} is read-only, so shells, file transfers and port forwards are disabled. To use them, turn off read-only mode in the context settings.`
     : null
 }

@@ -94,7 +94,9 @@ export function kindOf(
 export function writeRefusal(entry: ContextEntry | null): string | null {
   if (entry === null) return 'The context no longer exists.'
   if (entry.origin === 'snapshot') return 'Snapshots are read-only.'
-  return entry.isProtected ? `${entry.name} is read-only. You can allow writes in Settings.` : null
+  return entry.isProtected
+    ? `${entry.name} is read-only. To make changes, turn off read-only mode in the context settings.`
+    : null
 }
 
 function idsOf(kind: ResourceInfo): readonly OperationType[] {

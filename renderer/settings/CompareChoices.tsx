@@ -15,7 +15,7 @@ export function CompareChoices() {
   return (
     <>
       <Section title="Hidden fields">
-        <Note>These options apply to all comparisons. You can also change them above a comparison.</Note>
+        <Note>These options apply to all comparisons. You can also change them on the Compare page.</Note>
         <Checkbox isChecked={compare.serverFields} onChange={serverFields => choose({ serverFields })}>
           Hide server-set fields
         </Checkbox>
@@ -26,8 +26,8 @@ export function CompareChoices() {
       <Section title="Ignored fields" aside={String(leftOut.length)}>
         <Note>
           {leftOut.length === 0
-            ? 'No fields are ignored. Add one with “Ignored fields…” above a comparison.'
-            : 'Differences in these fields are hidden. Add more with “Ignored fields…” above a comparison.'}
+            ? 'No fields are ignored. To ignore a field, select “Ignored fields…” on the Compare page.'
+            : 'Differences in these fields are hidden. To ignore more fields, select “Ignored fields…” on the Compare page.'}
         </Note>
         <Lines label="Ignored fields">
           {leftOut.map(one => {

@@ -31,7 +31,7 @@ export function ContextChoices() {
         contexts={contexts}
         onChange={confirmTyping => save({ confirmTyping })}
       >
-        To apply a change to a context that matches one of these patterns, you must type the context name.
+        If a context name matches one of these patterns, you must type the name to confirm each change.
       </Patterns>
       <SingleContexts settings={settings} contexts={contexts} />
     </>

@@ -35,7 +35,7 @@ export function EditorChoices() {
       <Checkbox
         isChecked={editor.showsManagedFields}
         onChange={showsManagedFields => choose({ showsManagedFields })}
-        description="Applies to objects that you open next. You can also change this in each YAML view."
+        description="Applies to objects that you open from now on. You can also show or hide these fields in each YAML view."
       >
         Show managedFields and the last-applied-configuration annotation
       </Checkbox>

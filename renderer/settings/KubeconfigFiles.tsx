@@ -42,8 +42,8 @@ export function KubeconfigFiles({ onDoor }: { readonly onDoor: (door: AddDoor) =
       <Section title="Added paths" aside={String(added.length)}>
         <Note>
           {added.length === 0
-            ? 'No paths added. Gatehouse always loads the files in KUBECONFIG, or ~/.kube/config.'
-            : 'Loaded in addition to KUBECONFIG. For a folder, every kubeconfig in it is loaded.'}
+            ? 'No paths added. Gatehouse always loads the files listed in KUBECONFIG, or ~/.kube/config if KUBECONFIG is not set.'
+            : 'These paths are loaded in addition to KUBECONFIG. If a path is a folder, every kubeconfig in it is loaded.'}
         </Note>
         <Lines label="Added paths">
           {added.map(path => (

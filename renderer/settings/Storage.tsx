@@ -17,7 +17,7 @@ export function Storage() {
     <>
       <Note>
         Drafts and the change history are the only cluster content saved to disk. They contain no Secret
-        values, and the log contains no credentials. Only you can read these files.
+        values. The Gatehouse log contains no credentials. Only you can read these files.
       </Note>
       <StoredFiles />
       <Dumps />
@@ -42,7 +42,7 @@ function Dumps() {
         ) : undefined
       }
     >
-      <Note>Only the paths are saved. Snapshot files are never copied or changed.</Note>
+      <Note>Gatehouse saves only the paths of snapshots. It never copies or changes the snapshot files.</Note>
       <Lines label="Snapshots">
         {dumps.map(({ context, name, paths }) => (
           <Line

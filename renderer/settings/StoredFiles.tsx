@@ -37,7 +37,7 @@ const words: Readonly<Record<StoredWhat, Words>> = {
     clear: 'Delete…',
     ask: 'Delete all drafts?',
     consequence:
-      'Unapplied drafts in all contexts are deleted, including drafts of Secrets that are only in memory. Drafts that are being applied are kept.',
+      'Unapplied drafts in all contexts are deleted, including Secret drafts, which exist only in memory. Drafts that are being applied are kept.',
   },
   journal: {
     title: 'Change history',

@@ -12,7 +12,8 @@ export function Transfer({ settings }: { readonly settings: Settings }) {
   return (
     <Section title="Export and import">
       <Note>
-        The JSON contains preferences only: no credentials, confirmations, open tabs or recently used items.
+        The exported JSON contains only preferences. It has no credentials, confirmations, open tabs or
+        recently used items.
       </Note>
       <div className={styles.buttons}>
         <Button onPress={() => void copyText(exportedText(settings), 'settings')}>Copy as JSON</Button>

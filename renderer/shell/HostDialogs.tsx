@@ -169,9 +169,9 @@ export function AddFilesDialog({
           ))}
         </ul>
         <p>
-          The contexts are added to your list and reloaded when the file changes. Gatehouse connects and runs
-          credential plugins only when you open a context. It writes to the file only to save refreshed OIDC
-          tokens.
+          The contexts in the kubeconfig are added to your list and reloaded when the file changes. Gatehouse
+          connects and runs credential plugins only when you open a context. It writes to the file only to
+          save refreshed OIDC tokens.
         </p>
         {error !== null && (
           <p role="alert" className={styles.error}>

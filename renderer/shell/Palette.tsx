@@ -104,7 +104,7 @@ function Search({ onClose, ...source }: PaletteProps) {
       </div>
       {shown.length === 0 && (
         <p className={styles.none} role="status">
-          {`No results for “${text}”. Object search covers only lists that you opened recently.`}
+          {`No results for “${text}”. The search finds objects only in resource lists that you opened recently.`}
         </p>
       )}
     </>

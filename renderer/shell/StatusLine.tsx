@@ -128,7 +128,7 @@ function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }
       return <span>starting watch</span>
     case 'listWatch':
       return (
-        <span title="Streaming lists (WatchList) are unavailable, so Gatehouse uses list and watch. Changes still appear immediately.">
+        <span title="Streaming lists (WatchList) are unavailable, so Gatehouse sends a list request and then a watch request. Changes still appear immediately.">
           list and watch
         </span>
       )
@@ -136,7 +136,7 @@ function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }
       return (
         <span
           className={styles.warning}
-          title="Watches are forbidden, unsupported, or buffered by a proxy. Data refreshes every 5 to 30 seconds."
+          title="Gatehouse polls every 5 to 30 seconds because watches are forbidden, unsupported, or buffered by a proxy."
         >
           <MeaningMark meaning="warning" />
           polling

@@ -24,7 +24,8 @@ export interface DebugFieldsProps {
 }
 
 const profiles: Readonly<Record<DebugTarget['profile'], string>> = {
-  general: 'Can trace processes (SYS_PTRACE). On a node, can access host processes and files.',
+  general:
+    'Can trace processes (SYS_PTRACE). When debugging a node, can also access host processes and files.',
   baseline: 'Complies with the baseline Pod Security Standard.',
   restricted: 'Complies with the restricted Pod Security Standard: non-root, no capabilities.',
   netadmin: 'Can configure and capture network traffic (NET_ADMIN, NET_RAW).',

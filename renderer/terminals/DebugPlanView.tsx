@@ -36,7 +36,7 @@ export function DebugPlanView({ plan }: { readonly plan: DebugPlan }) {
               rows={rows}
               beforeLabel="request"
               afterLabel="dry run result"
-              sameDetail="The API server would store the request unchanged."
+              sameDetail="The API server would store the submitted object unchanged."
             />
           </div>
         </Section>

@@ -39,8 +39,8 @@ function Left({ left }: { readonly left: LeftPod }) {
       }
     >
       {left.isCertain
-        ? `Debug Pod ${place} from an earlier terminal was not deleted.`
-        : `Debug Pod ${place} may exist. No response was received to the request to create it.`}
+        ? `The debug Pod ${place} from an earlier terminal session was not deleted.`
+        : `The request to create the debug Pod ${place} got no response. The Pod may have been created. Delete it if you do not need it.`}
     </Banner>
   )
 }

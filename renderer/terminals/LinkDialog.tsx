@@ -40,7 +40,8 @@ export function LinkDialog({ address, onClose }: LinkDialogProps) {
     >
       <div className={styles.body}>
         <p>
-          This link comes from a process in the cluster. The URL may differ from the text in the terminal.
+          This link comes from a process in the cluster. The URL may differ from the link text in the
+          terminal. Check the URL before you open it.
         </p>
         <CodeBlock label="URL">{address}</CodeBlock>
       </div>

@@ -43,7 +43,8 @@ export function PasteDialog({ question, terminal, onPaste, onClose }: PasteDialo
             `The text will be sent to ${terminal.pod}/${terminal.container} in ${entry?.name ?? terminal.context}.`,
           )}
           {hasBreak && ' The shell may run each line immediately.'}
-          {hidden > 0 && ` ${counted(hidden, 'hidden or control character')} (marked below) will be removed.`}
+          {hidden > 0 &&
+            ` ${counted(hidden, 'hidden or control character')} (marked in the preview) will be removed.`}
         </p>
         <CodeBlock label="Text to paste">{text.slice(0, mostShown)}</CodeBlock>
         {rest > 0 && <p className={styles.quiet}>{`And ${bytesText(rest)} more.`}</p>}

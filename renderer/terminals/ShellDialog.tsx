@@ -143,7 +143,9 @@ function InPod({
         />
         {!one.isRunning && <Chip meaning="warning">not running</Chip>}
         {kind === 'attach' && !one.hasInput && (
-          <p className={styles.quiet}>This container does not set stdin, so you can only view its output.</p>
+          <p className={styles.quiet}>
+            This container does not have stdin: true, so you can only view its output.
+          </p>
         )}
       </div>
     </Dialog>

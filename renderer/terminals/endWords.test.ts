@@ -26,7 +26,11 @@ it.each([
   [0, 'good', ''],
   [1, 'warning', ''],
   [127, 'warning', 'The command was not found.'],
-  [137, 'warning', 'Killed (SIGKILL): out of memory, Pod deleted, or killed manually.'],
+  [
+    137,
+    'warning',
+    'Killed (SIGKILL). The process ran out of memory, the Pod was deleted, or the process was killed manually.',
+  ],
   [139, 'warning', 'Terminated by signal 11.'],
   [255, 'warning', ''],
 ])('exit code %i is said in words', (exitCode, meaning, detail) => {

@@ -53,7 +53,7 @@ const codes: Readonly<Record<number, string>> = {
   126: 'The command is not executable.',
   127: 'The command was not found.',
   130: 'Interrupted (SIGINT), for example by Ctrl+C.',
-  137: 'Killed (SIGKILL): out of memory, Pod deleted, or killed manually.',
+  137: 'Killed (SIGKILL). The process ran out of memory, the Pod was deleted, or the process was killed manually.',
   143: 'Terminated (SIGTERM), for example because the Pod was deleted.',
 }
 

@@ -33,8 +33,8 @@ export function CopyForm(props: CopyFormProps) {
       placeholder={isFrom ? '~/Downloads/' : '~/app.conf'}
       hint={
         isFrom
-          ? 'Enter an existing folder or a new path. Press Tab to complete.'
-          : 'Uploads to the folder shown above. Press Tab to complete.'
+          ? 'Enter an existing folder or a new path. Press Tab to complete the path.'
+          : 'Uploads to the folder in “Destination in container”. Press Tab to complete the path.'
       }
       isCompact
       onChange={onLocal}
@@ -45,7 +45,7 @@ export function CopyForm(props: CopyFormProps) {
     <div className={styles.fact}>
       <span className={styles.label}>{isFrom ? 'Source in container' : 'Destination in container'}</span>
       {isFrom && source === '' ? (
-        <span className={styles.quiet}>Select a file or folder above.</span>
+        <span className={styles.quiet}>Select a file or folder in the list.</span>
       ) : (
         <code className={styles.path}>{visibleText(isFrom ? source : folder)}</code>
       )}

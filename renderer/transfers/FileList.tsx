@@ -59,9 +59,9 @@ export function FileList({ open, files }: FileListProps) {
       </div>
       <p className={styles.count}>
         {isCut
-          ? `Showing the first ${counted(files.length, 'entry', 'entries')}. Type a path to reach the others.`
+          ? `Showing the first ${counted(files.length, 'entry', 'entries')}. To open an entry that is not shown, type its path.`
           : counted(files.length, 'entry', 'entries')}{' '}
-        <span className={styles.gap} /> Enter opens, Backspace goes up
+        <span className={styles.gap} /> Enter: open, Backspace: parent folder
       </p>
     </>
   )

@@ -112,7 +112,7 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
         )}
       </ListBox>
       {found.length > mostDrawn && (
-        <div className={styles.note}>{`${found.length - mostDrawn} more. Type to filter.`}</div>
+        <div className={styles.note}>{`${found.length - mostDrawn} more options. Type to filter.`}</div>
       )}
       {note !== undefined && <div className={styles.note}>{note}</div>}
       {canTake && (

@@ -129,7 +129,7 @@ const tables = {
   namespaces: {
     ...{ title: 'Namespaces', label: 'namespaces', columns: namespaceColumns, figures: allFigures },
     sort: { column: 'Memory requests', descending: true },
-    hint: 'Request and limit bars are relative to the ResourceQuota, if there is one.',
+    hint: 'Request and limit bars are relative to the ResourceQuota of the namespace, if it has one.',
   },
   incomplete: {
     ...{ title: 'Pods without requests or limits', label: 'Pods', columns: podColumns, figures: useFigures },

@@ -25,7 +25,7 @@ export function EditNotices({ draft, merging, error, isProtected }: EditNoticesP
       {draft?.isSending === false && (draft.state === 'sent' || draft.outcome !== undefined) && (
         <Banner meaning="warning">
           {draft.outcome ??
-            'This draft was sent, but no response was received. Checking whether it was applied…'}
+            'The request to apply this draft got no response. Checking whether the draft was applied…'}
         </Banner>
       )}
       {draft?.liveState === 'gone' && (

@@ -66,7 +66,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
     >
       <div ref={content} className={styles.review} tabIndex={-1}>
         {plan.isProtected && (
-          <Banner meaning="bad">{`${name} is read-only. Allow writes in the context settings to apply changes.`}</Banner>
+          <Banner meaning="bad">{`${name} is read-only. To apply changes, turn off read-only mode in the context settings.`}</Banner>
         )}
         {error !== null && <Banner meaning="bad">{error}</Banner>}
         <Consequences consequences={plan.consequences} />

@@ -104,7 +104,7 @@ function useCreation(context: ContextId, open: OpenDraft) {
   // Addresses, ports and quota may be held by the old object itself.
   const isPossible = /already allocated|exceeded quota/.test(problem.message)
   const words = isPossible
-    ? 'The dry run of the new object failed. It may succeed after the old object is deleted'
+    ? 'The new object may be accepted after the old object is deleted, but its dry run failed'
     : 'Fix the draft before deleting the object. The dry run of the new object failed'
   return { isPossible, doubt: `${words}: ${problem.message}` }
 }

@@ -17,7 +17,7 @@ export function RunsPanel() {
     return (
       <EmptyState
         title="No recent changes"
-        detail="Progress and results appear here when you apply a change. Earlier changes are in History."
+        detail="This panel shows progress and results when you apply a change. Earlier changes are on the History page."
       />
     )
   return (

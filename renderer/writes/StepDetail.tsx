@@ -80,8 +80,9 @@ function StepNotes({ step, isBeside }: StepDetailProps) {
       ))}
       {step.isStatusIgnored && (
         <Banner meaning="warning">
-          This request does not change <code>status</code>, because status is a subresource. To change it,
-          select “Update status…” in the editor. A controller may overwrite your values.
+          This request does not change <code>status</code>, because status is a subresource. To change the
+          status, select “Update status…” in the editor. A controller may later overwrite the status that you
+          set.
         </Banner>
       )}
       {warnings.map(warning => (
@@ -114,7 +115,7 @@ function ChangeList({ changes }: { readonly changes: readonly AttributedChange[]
         {changes.length > mostChanges && (
           <li
             className={styles.quiet}
-          >{`${counted(changes.length - mostChanges, 'more field')} in the diff below`}</li>
+          >{`${counted(changes.length - mostChanges, 'more field')} in the diff`}</li>
         )}
       </ul>
     </Section>

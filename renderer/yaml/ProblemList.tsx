@@ -49,7 +49,7 @@ export function ProblemList({ problems, onGoTo, onFix }: ProblemListProps) {
               )}
             </li>
           ))}
-          {rest > 0 && <li className={styles.more}>{counted(rest, 'more problem')} below</li>}
+          {rest > 0 && <li className={styles.more}>{counted(rest, 'more problem')} not listed</li>}
         </ul>
       )}
     </section>

@@ -84,7 +84,7 @@ describe('type checking', () => {
     [
       'more than ten kinds',
       { ...withRules(rule({ resources: [...'abcdefghijk'] })), status: { observedGeneration: 2 } },
-      { state: 'checked', gaps: 'only the first 10 kinds of a rule are checked' },
+      { state: 'checked', gaps: 'only the first 10 kinds of a rule are type-checked' },
     ],
   ])('%s', (_name, over, expected) => {
     expect(readPolicy(policy(over)).typeChecking).toMatchObject(expected)

@@ -26,7 +26,7 @@ export function problemsOfPolicy(policy: Policy): readonly Problem[] {
       severity: 'warning',
       label: counted(count, 'type-check warning'),
       title: `Policy has ${counted(count, 'type-check warning')}`,
-      detail: `The API server accepted the policy, but an expression fails at run time on objects of the reported kind. In that case, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
+      detail: `The API server accepted the policy, but an expression fails at run time on objects of the kind named in the warning. When the expression fails, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
     })
   }
   const deleteProblem = objectOnDelete(policy)
@@ -53,7 +53,7 @@ function objectOnDelete(policy: Policy): Problem | null {
     severity: 'warning',
     label: 'fails on DELETE',
     title: 'Expression reads object on DELETE',
-    detail: `The rules match DELETE, where object is null, so an expression that reads its fields fails. ${outcome}`,
+    detail: `The rules match DELETE requests, in which object is null. An expression that reads fields of object then fails. ${outcome}`,
   }
 }
 
@@ -109,7 +109,7 @@ export const reachesNothing: Problem = {
   severity: 'warning',
   label: 'no matching namespace',
   title: 'Selector matches no namespace',
-  detail: 'No existing namespace has the labels that the selectors require.',
+  detail: 'No existing namespace has the labels that namespaceSelector requires.',
 }
 
 /** What the state of its parameters means for a binding. */
@@ -142,7 +142,7 @@ function paramProblem(policy: Policy, binding: Binding, params: ParamResolution)
         severity: 'warning',
         label: 'params is null',
         title: 'Binding has no parameter',
-        detail: `The policy expects a ${policy.paramKind?.kind ?? 'parameter'}, but params is null. Expressions that read params fail.`,
+        detail: `The policy expects a ${policy.paramKind?.kind ?? 'parameter'}, but the binding has no paramRef, so params is null. Expressions that read params fail.`,
       }
     case 'kindNotServed':
       return configurationError(

@@ -69,9 +69,9 @@ function gapsOf(rules: readonly Rule[]): Gaps {
   const overflowing = named.some(rule => kindsOf(rule) > checkedKinds)
   const everything = resources.length === skipped.length
   const reasons = [
-    ...(wild.length > 0 ? ['rules with * as group or version are not checked'] : []),
+    ...(wild.length > 0 ? ['rules with * in apiGroups or apiVersions are not type-checked'] : []),
     ...(skipped.length > 0 ? [`not checked: ${[...new Set(skipped)].join(', ')}`] : []),
-    ...(overflowing ? [`only the first ${checkedKinds} kinds of a rule are checked`] : []),
+    ...(overflowing ? [`only the first ${checkedKinds} kinds of a rule are type-checked`] : []),
   ]
   const text = reasons.join('; ')
   return { everything, text: everything && text === '' ? 'the policy lists no resources' : text }

@@ -35,7 +35,7 @@ export function problemsOfPath(webhook: Callee, path: CallPath): readonly Proble
         'noTarget',
         'no Service or URL',
         'Webhook has no Service or URL',
-        'clientConfig has neither a Service nor a URL.',
+        'clientConfig has neither service nor url.',
       ),
     ]
   }
@@ -173,19 +173,21 @@ function expiring(webhook: Callee, subject: string, end: number, now: number): P
     severity: isSoon && webhook.failurePolicy.value !== 'Ignore' ? 'bad' : 'warning',
     label: `expires in ${spanInWords(end, now)}`,
     title: 'CA bundle expires soon',
-    detail: `${subject} expires in ${spanInWords(end, now)}. After that, calls will fail. ${whenCallsFail(webhook)}`,
+    detail: `${subject} expires in ${spanInWords(end, now)}. After that, calls to the webhook will fail. ${whenCallsFail(webhook)}`,
   }
 }
 
 function missingBundle(webhook: Callee, canBeFilled: boolean): readonly Problem[] {
   if (canBeFilled && webhook.client.type === 'service') {
-    const detail = 'The manifest has no caBundle. A controller may inject one after it is applied.'
+    const detail =
+      'The manifest has no caBundle. A controller may inject the CA bundle after the manifest is applied.'
     const title = 'CA bundle is unknown'
     return [{ code: 'bundleMissing', severity: 'unknown', label: 'CA not in snapshot', title, detail }]
   }
   // A URL may well be served with a certificate of a public authority; a Service's name cannot.
   if (webhook.client.type !== 'service') return []
-  const awaited = webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected it yet.`
+  const awaited =
+    webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected the CA bundle yet.`
   const what = `caBundle is not set, and public CAs do not issue certificates for Service names.${awaited}`
   return [failing(webhook, 'bundleMissing', 'no CA', 'CA bundle is missing', what)]
 }

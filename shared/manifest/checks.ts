@@ -67,7 +67,7 @@ function checkKey(entry: MapEntry, seen: Map<string, MapEntry>, { problems, line
   else
     problems.add(
       'error',
-      `Duplicate key "${name}" on lines ${lines.at(first.from).line} and ${lines.at(entry.from).line}. Remove one, or add --- if a new object starts here.`,
+      `Duplicate key "${name}" on lines ${lines.at(first.from).line} and ${lines.at(entry.from).line}. Remove one of the keys. If they belong to different objects, separate the objects with ---.`,
       key,
     )
   if (key.type !== 'scalar' || key.style !== 'plain' || key.tag !== null) return
@@ -98,7 +98,7 @@ function checkScalar(node: ScalarNode, { problems }: Walk): void {
   const { text, value } = node
   if (typeof value === 'string') return
   if (typeof value === 'number' && !Number.isFinite(value))
-    problems.add('error', `${text} is not a valid JSON number. Quote it to get a string.`, node)
+    problems.add('error', `${text} is not a valid JSON number. Quote it to make it a string.`, node)
   if (node.tag !== null) return
   if (norwayWord.test(text))
     problems.add(
@@ -194,13 +194,13 @@ function checkTexts(
     else if (read.type !== 'scalar')
       problems.add(
         severity,
-        `The ${word} ${name} must be a string; it is a ${read.type === 'map' ? 'mapping' : 'list'}.`,
+        `The ${word} ${name} must be a string, not a ${read.type === 'map' ? 'mapping' : 'list'}.`,
         value ?? key,
       )
     else if (typeof read.value !== 'string')
       problems.add(
         severity,
-        `The ${word} ${name} must be a string; ${read.text} is read as a ${typeof read.value === 'boolean' ? 'boolean' : 'number'}. Write "${read.text}".`,
+        `The ${word} ${name} must be a string, but ${read.text} is read as a ${typeof read.value === 'boolean' ? 'boolean' : 'number'}. Write "${read.text}".`,
         value ?? key,
         value?.type === 'scalar' ? quotes(value) : undefined,
       )

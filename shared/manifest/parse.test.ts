@@ -117,7 +117,7 @@ it.each([
   ['labels:\n    a: yes', 'error', /label a must be a string; yes is read as a boolean/],
   ['labels:\n    a: 1', 'error', /label a must be a string; 1 is read as a number. Write "1"/],
   ['annotations: {bool: true}', 'error', /annotation bool must be a string/],
-  ['annotations: {list: [a]}', 'error', /annotation list must be a string; it is a list/],
+  ['annotations: {list: [a]}', 'error', /annotation list must be a string, not a list/],
   ['annotations: {foo: x, bar: }', 'note', /annotation bar has no value/],
   ['labels: {"": x}', 'error', /label key must not be empty/],
 ] as const)('metadata with %j: %s', (fields, severity, message) => {

@@ -281,7 +281,7 @@ it('a pod that came after the review is named, and one that does not end says wh
   await test.cluster.apply(held('second'))
   const { steps } = await (await test.send(plan)).over()
   expect(steps.map(({ error }) => error?.message)).toEqual([
-    expect.stringContaining('does not evict 1 Pod scheduled to it after your review: drain/second'),
+    expect.stringContaining('1 Pod scheduled after your review will not be evicted: drain/second'),
     expect.stringContaining('is still terminating. Waiting for finalizer test.dev/hold'),
   ])
 })

@@ -74,7 +74,7 @@ export class Auditing {
   readonly #feed: WorldFeed
   readonly #gaps: AppErrorBody[] = []
   readonly #assumptions: string[] = [
-    'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE get an UPDATE request with no changes.',
+    'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE are evaluated with an UPDATE request that changes nothing.',
   ]
   #changed = Promise.withResolvers<void>()
   #state: AuditView['state'] = 'reading'

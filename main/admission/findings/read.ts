@@ -86,7 +86,7 @@ const notAskedFor: Known = { state: 'loading' }
 /** Not even the names of Secrets are read by themselves: that alone alarms whoever watches for it. */
 const secretsNotRead: Known = {
   state: 'unreadable',
-  error: { kind: 'denied', message: 'Gatehouse does not read Secrets unless you request it.' },
+  error: { kind: 'denied', message: 'Gatehouse reads Secrets only when you ask it to.' },
 }
 
 function isSecret({ group, resource }: ResourceInfo): boolean {

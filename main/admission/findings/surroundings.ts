@@ -21,7 +21,7 @@ import { Trials } from './trials.ts'
 const serversNotAsked =
   'Serving certificates were read from Secrets. The certificates that the webhooks actually present were not checked.'
 const notLookedAt =
-  'Serving certificates were not checked. To check them, Gatehouse must read Secrets or perform a TLS handshake over a port forward.'
+  'Serving certificates were not checked. The check requires reading Secrets, or a TLS handshake with each webhook over a port forward.'
 
 /** What somebody agreed to in this context. */
 export interface Agreed {
@@ -113,7 +113,7 @@ export class Surroundings {
   servingOf(id: string): ServingCertificate {
     const entry = this.#entries.get(id)
     return entry === undefined
-      ? { state: 'unknown', why: 'Looking for the certificate…' }
+      ? { state: 'unknown', why: 'Looking for the webhook’s serving certificate…' }
       : this.serving(entry)
   }
 

@@ -13,7 +13,7 @@ const longestLine = 65_536
 /** What passes by itself. */
 const passing: ReadonlySet<AppErrorKind> = new Set<AppErrorKind>(['unreachable', 'loginNeeded', 'throttled'])
 
-const oneReplica = 'Counts come from one API server replica and are cumulative since that replica started.'
+const oneReplica = 'Counts come from one API server replica and are totals since that replica started.'
 
 /** The API server's own measures of admission, read while somebody looks. */
 export class Measures {

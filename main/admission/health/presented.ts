@@ -79,7 +79,7 @@ export class PresentedCertificates {
         state: 'unknown',
         why: this.#waiting.has(key)
           ? 'Waiting for the TLS handshake…'
-          : 'The certificate was not checked because there are too many Services.',
+          : 'The serving certificate was not checked because there are too many webhook Services to check.',
       }
     return 'why' in known ? { state: 'unknown', why: known.why } : judged(known, entry)
   }
@@ -126,7 +126,7 @@ export class PresentedCertificates {
       const stream = await this.#openPort(this.#api.session, place, signal)
       return { chain: await presentedChain(stream, serverName, signal), pod, serverName }
     } catch (error) {
-      if (isCancelled(error)) return { why: 'The check was canceled.' }
+      if (isCancelled(error)) return { why: 'The certificate check was canceled.' }
       if (!isAppError(error)) throw error
       return { why: [error.body.message, ...(error.body.causes ?? []).slice(0, 1)].join(' ') }
     }

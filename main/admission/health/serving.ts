@@ -17,7 +17,7 @@ const mostSecrets = 6
 
 const core = { group: '', version: 'v1' }
 const unknown = (why: string): ServingCertificate => ({ state: 'unknown', why })
-const notLooked = unknown('Looking for the certificate…')
+const notLooked = unknown('Looking for the webhook’s serving certificate…')
 
 /** A Secret that may hold the serving certificate; of its contents the certificates alone are kept. */
 interface Candidate {
@@ -76,7 +76,9 @@ export class ServingCertificates {
     if (known === undefined)
       return this.#asking.has(key)
         ? notLooked
-        : unknown('The certificate was not checked because there are too many Services.')
+        : unknown(
+            'The serving certificate was not checked because there are too many webhook Services to check.',
+          )
     return chosen(known, entry)
   }
 

@@ -84,7 +84,7 @@ function consentNeeded(context: ContextId): AppError {
     context,
     reason: 'ConsentNeeded',
     message:
-      'This context is read-only. A dry run stores nothing but calls the cluster’s webhooks, so it needs confirmation.',
+      'Confirm the dry run first, because this context is read-only. A dry run stores nothing, but it calls the cluster’s webhooks.',
   })
 }
 

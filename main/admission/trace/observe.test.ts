@@ -188,7 +188,7 @@ it.each([
     { verdict: 'denied' as const },
     step({ outcome: 'denied' }),
     seen(),
-    /a denial was predicted/,
+    /predicted a denial/,
   ],
   ['the server does not warn', { warnings: ['w'] }, step({}), seen(), /Predicted warning not returned: w/],
   ['the server warns', {}, step({}), seen({ warnings: ['new'] }), /Unexpected warning: new/],
@@ -209,7 +209,7 @@ it('a warning of a policy is put to its step', () => {
 
 it('an observed webhook is told without what only a call could tell', () => {
   const matchReason = 'Matches rules[0] (pods).'
-  const reason = `${matchReason} Run a dry run to see the response.`
+  const reason = `${matchReason} Run a dry run to see the webhook’s response.`
   const [one] = observe(trace([{ ...hook('one'), reason, matchReason }], { verdict: 'unknown' }), seen())
     .trace.steps
   expect(one?.reason).toBe('Passed. The API server allowed the request. Matches rules[0] (pods).')

@@ -62,7 +62,7 @@ function withStored(
     return { steps: steps.with(only, step), objects }
   }
   const among = [...new Set(called.map(at => trace.steps[at]?.webhook ?? trace.steps[at]?.name ?? ''))]
-  const reason = `At least one of ${among.join(', ')} changed ${named(fields)}. The dry run does not show which.`
+  const reason = `At least one of ${among.join(', ')} changed ${named(fields)}. The dry run does not show which one made the change.`
   const marked = steps.map((step, at) => (called.includes(at) ? { ...step, reason } : step))
   const last = called.at(-1) ?? only
   return {

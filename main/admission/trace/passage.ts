@@ -159,7 +159,8 @@ function passedBy(step: TraceStep, evidence: string): TraceStep {
     case 'unknown':
       return observed(step, 'passed', `This step either passed or did not match the request. ${evidence}`)
     case 'denied': {
-      const result = step.certainty === 'unknown' ? 'Passed.' : 'Passed, although a denial was predicted.'
+      const result =
+        step.certainty === 'unknown' ? 'Passed.' : 'This step passed, although Gatehouse predicted a denial.'
       return observed(step, 'passed', `${result} ${evidence}`)
     }
     case 'error':
@@ -184,7 +185,7 @@ function addedStep(who: Attribution, status: NonNullable<Trace['status']>): Trac
     round: 0,
     outcome: 'denied',
     certainty: 'observed',
-    reason: `Denied by ${inWords(who)}, according to the API server. The loaded configuration does not explain why.`,
+    reason: `Denied by ${inWords(who)}, according to the API server. The admission configuration that Gatehouse loaded does not explain the denial.`,
     status,
   }
 }

@@ -237,7 +237,7 @@ export class Tracing {
       ...own,
       this.#setup.isDump
         ? 'A snapshot has no current user, so the request is assumed to come from a member of system:masters.'
-        : 'The API server did not identify the current user, so checks of the username, groups or permissions may give different results in a real request.',
+        : 'The API server did not identify the current user. Checks of the username, groups or permissions may give different results in a real request.',
     ]
   }
 

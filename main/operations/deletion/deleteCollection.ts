@@ -46,7 +46,7 @@ export async function planDeleteCollection(setup: Setup, wish: DeleteCollection)
     ],
     typed: {
       text: String(total),
-      why: 'This is the number of objects that currently match the delete request.',
+      why: 'The delete request currently matches this number of objects.',
     },
   }
 }

@@ -323,7 +323,7 @@ async function accountPods(setup: Setup, targets: readonly Target[]): Promise<re
   return [
     consequence(
       'danger',
-      `This ServiceAccount is used by ${counted(running.length, 'Pod')}. Its tokens will become invalid, and new Pods cannot use the ServiceAccount until it is recreated.`,
+      `This ServiceAccount is used by ${counted(running.length, 'Pod')}. The ServiceAccount’s tokens will become invalid, and new Pods cannot use it until it is recreated.`,
       running,
     ),
   ]
@@ -399,7 +399,7 @@ async function podsUsing(setup: Setup, targets: readonly Target[]): Promise<read
   return [
     consequence(
       'danger',
-      `This object is used by ${counted(pods.length, 'Pod')}. Containers keep running, but cannot restart unless the Pod spec marks the reference as optional.`,
+      `This object is used by ${counted(pods.length, 'Pod')}. After the deletion, their containers keep running but cannot restart, unless the Pod spec marks the reference as optional.`,
       pods,
     ),
   ]

@@ -92,7 +92,7 @@ export class FinalizerOwners {
     const isReady = found.some(isRunning)
     const said = found.slice(0, 3).map(one => `${nameOf(one.kind, one.ref)} (${readinessOf(one)})`)
     const more = found.length > 3 ? ` and ${found.length - 3} more` : ''
-    return { state: `the controller may be ${said.join(', ')}${more}`, isAlive: isReady }
+    return { state: `possible controller: ${said.join(', ')}${more}`, isAlive: isReady }
   }
 
   async #readWorkloads(): Promise<readonly Target[]> {

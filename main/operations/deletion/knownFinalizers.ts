@@ -44,7 +44,7 @@ const known: Readonly<Record<string, KnownFinalizer>> = {
   },
   'kubernetes.io/pvc-protection': {
     owner: 'the PVC protection controller in kube-controller-manager',
-    waitsFor: 'The finalizer waits until no Pod uses the claim.',
+    waitsFor: 'The finalizer waits until no Pod uses the PersistentVolumeClaim.',
     leftBehind: 'Running Pods that use the PVC can lose their volume.',
     runsIn: manager,
   },
@@ -80,7 +80,7 @@ const known: Readonly<Record<string, KnownFinalizer>> = {
   },
   'resource.kubernetes.io/delete-protection': {
     owner: 'the ResourceClaim controller in kube-controller-manager',
-    waitsFor: 'The finalizer waits until no Pod uses the claim.',
+    waitsFor: 'The finalizer waits until no Pod uses the ResourceClaim.',
     leftBehind: 'The device may stay allocated or be reallocated while in use.',
     runsIn: manager,
   },

@@ -120,7 +120,7 @@ function judgeBudget(budget: Target, isPodReady: boolean, pending: readonly Targ
     condition => textAt(condition, 'reason') === 'SyncFailed',
   )
   if (failure !== undefined && allowed === 0) {
-    const text = `PodDisruptionBudget ${ref.name} failed to sync and blocks all evictions: ${textAt(failure, 'message')}. Fix or delete it.`
+    const text = `PodDisruptionBudget ${ref.name} failed to sync and blocks all evictions: ${textAt(failure, 'message')}. Fix or delete the PodDisruptionBudget.`
     return { type: 'never', text, budgets }
   }
   if (allowed > 0) return { type: 'free', budget }
@@ -132,7 +132,7 @@ function judgeBudget(budget: Target, isPodReady: boolean, pending: readonly Targ
   }
   const own = isPodReady
     ? ''
-    : ' This Pod is not ready. Set unhealthyPodEvictionPolicy to AlwaysAllow to allow its eviction.'
+    : ' This Pod is not ready. To allow its eviction, set the PodDisruptionBudget’s unhealthyPodEvictionPolicy to AlwaysAllow.'
   const text = `PodDisruptionBudget ${ref.name} (${ruleOf(budget)}) requires ${counted(desired, 'healthy Pod')}. Currently healthy: ${healthy} of ${expected}.${own}${whyLacking(budget, pending)}`
   return { type: 'waits', text, budgets }
 }

@@ -89,7 +89,7 @@ async function closeNode(
       ({ object }) => !planned.has(object.metadata.uid),
     )
     if (late.length === 0) return null
-    const text = `The node is cordoned, but this drain does not evict ${counted(late.length, 'Pod')} scheduled to it after your review: ${late.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain the node again.`
+    const text = `The node is cordoned, but ${counted(late.length, 'Pod')} scheduled after your review will not be evicted: ${late.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain the node again.`
     const error = refusal('CameLater', text).body
     if (cordon === undefined) return error
     run.set(cordon, { phase: 'failed', error })

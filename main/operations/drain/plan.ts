@@ -90,7 +90,7 @@ function obstacleOf({ stays, judgement }: Sorted): Pick<PlannedRequest, 'problem
   if (stays !== null)
     return { problem: refusal('Stays', `The Pod will not be evicted. ${skipReasons[stays][1]}`).body }
   return judgement.type === 'never'
-    ? { problem: refusal('NeverMet', `${judgement.text} Then drain again.`).body }
+    ? { problem: refusal('NeverMet', `${judgement.text} Then drain the node again.`).body }
     : {}
 }
 

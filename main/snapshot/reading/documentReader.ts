@@ -111,7 +111,7 @@ export class DocumentReader implements SplitSink {
     const kind = stringOf(head.kind)
     // kubectl writes it behind the items.
     if (kind === '' && this.#options.format === 'yaml')
-      this.problem(line, 'The list that starts here has no kind field. The file may be truncated.')
+      this.problem(line, 'The list that starts on this line has no kind field. The file may be truncated.')
     this.#options.intake.listEnded(head)
     if (unnamed.length === 0) return
     const itemOf = ({ bytes }: Unnamed): unknown => parseExact(bytes.toString('utf8'))

@@ -215,7 +215,7 @@ it.each([
     'a key that is there twice',
     'a.yaml',
     'a: 1\n---\napiVersion: v1\nkind: Pod\nkind: Pod\n',
-    'a.yaml:5 Duplicate key "kind" on lines 4 and 5. Remove one, or add --- if a new object starts here.',
+    'a.yaml:5 Duplicate key "kind" on lines 4 and 5. Remove one of the keys. If they belong to different objects, separate the objects with ---.',
   ],
   [
     'JSON that is none',
@@ -227,7 +227,7 @@ it.each([
     'JSON that is cut off',
     'a.json',
     '{"kind": "List",\n "items": [\n{"a":',
-    'a.json:3 The JSON value that starts here is incomplete. The file is truncated, or a bracket is missing.',
+    'a.json:3 The JSON value that starts on this line is incomplete. The file is truncated, or a bracket is missing.',
   ],
   [
     'Latin-1',

@@ -59,7 +59,7 @@ it('logs in archives are served; of a long one the end is kept, from a line’s 
   const { logs, notes } = await folder.read([await folder.write('m.tgz', packed)])
   expect(notes).toContain('2 container logs can be viewed from their Pods.')
   expect(notes).toContain(
-    'Only the last 1 MB of 1 archived log was loaded. Extract the archive to see everything.',
+    'Only the last 1 MB of 1 archived log was loaded. Extract the archive to see the full logs.',
   )
   expect(await text(logs, 'app')).toBe('one\ntwo\n')
   const kept = await text(logs, 'long')

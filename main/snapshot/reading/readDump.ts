@@ -81,12 +81,12 @@ function notesOf(
     ...(kept.cut === 0
       ? []
       : [
-          `Only the last 1 MB of ${count(kept.cut, 'archived log', 'archived logs')} was loaded. Extract the archive to see everything.`,
+          `Only the last 1 MB of ${count(kept.cut, 'archived log', 'archived logs')} was loaded. Extract the archive to see the full logs.`,
         ]),
     ...(kept.left === 0
       ? []
       : [
-          `${count(kept.left, 'archived log was', 'archived logs were')} skipped to limit memory use. Extract the archive to see everything.`,
+          `${count(kept.left, 'archived log was', 'archived logs were')} skipped to limit memory use. Extract the archive to see all logs.`,
         ]),
     ...(logs === 0 ? [] : [`${count(logs, 'log was', 'logs were')} skipped.`]),
     ...(others === 0 ? [] : [`${count(others, 'other file contains', 'other files contain')} no objects.`]),

@@ -22,7 +22,7 @@ function split(format: 'json' | 'yaml', text: string, chunk: number, limit = 100
   return found
 }
 
-const cut = 'The JSON value that starts here is incomplete'
+const cut = 'The JSON value that starts on this line is incomplete'
 
 const cases: readonly (readonly [
   rule: string,
@@ -184,7 +184,11 @@ it.each([
   (format, text, next) => {
     for (const chunk of [1, 50, 1000]) {
       const found = split(format, text, chunk, 100)
-      expect(found[0]).toEqual(['problem', 'Skipped the document that starts here', expect.any(Number)])
+      expect(found[0]).toEqual([
+        'problem',
+        'Skipped the document that starts on this line',
+        expect.any(Number),
+      ])
       expect(found[1]?.[1]).toBe(next)
     }
   },

@@ -80,7 +80,7 @@ export class JsonSplitter implements Splitter {
     const line = isInItem ? this.#captureLine : this.#headLine
     this.#sink.problem(
       line,
-      'The JSON value that starts here is incomplete. The file is truncated, or a bracket is missing.',
+      'The JSON value that starts on this line is incomplete. The file is truncated, or a bracket is missing.',
     )
     // The items that came before are whole.
     if (this.#itemDepth > 0 || this.#hadItems) this.#sink.head(emptyHead, this.#headLine)
@@ -196,7 +196,10 @@ export class JsonSplitter implements Splitter {
   #emit(line: number, take: (text: Buffer) => void): void {
     const [first, second] = this.#captured
     if (this.#isTooLarge)
-      this.#sink.problem(line, `Skipped the document that starts here: it is ${tooLargeWords(this.#limit)}.`)
+      this.#sink.problem(
+        line,
+        `Skipped the document that starts on this line because it is ${tooLargeWords(this.#limit)}.`,
+      )
     else if (first !== undefined) take(second === undefined ? first : Buffer.concat(this.#captured))
     this.#captured = []
   }

@@ -150,7 +150,7 @@ export class YamlSplitter implements Splitter {
     if (part.isTooLarge)
       this.#sink.problem(
         part.line,
-        `Skipped the document that starts here: it is ${tooLargeWords(this.#limit)}.`,
+        `Skipped the document that starts on this line because it is ${tooLargeWords(this.#limit)}.`,
       )
     else take(part.text(), part.line)
   }

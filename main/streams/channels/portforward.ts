@@ -138,7 +138,10 @@ class PortStream extends Duplex {
   }
 
   #otherPort(): AppErrorBody {
-    return this.#body('serverFault', `The kubelet responded for a different port (${this.#number}).`)
+    return this.#body(
+      'serverFault',
+      `The kubelet responded for port ${this.#number} instead of the requested port ${this.#place.port}.`,
+    )
   }
 
   #body(kind: AppErrorBody['kind'], message: string): AppErrorBody {

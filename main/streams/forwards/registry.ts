@@ -271,7 +271,7 @@ export class ForwardRegistry {
 
 const contextClosed: AppErrorBody = {
   kind: 'notOpen',
-  message: 'The context was closed. Start the port forward to reopen it.',
+  message: 'The context was closed. Start the port forward again to reopen the context.',
 }
 
 function notStarted(): AppError {

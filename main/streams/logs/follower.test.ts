@@ -190,7 +190,7 @@ describe('a connection that is lost', () => {
     log.write('after the rotation')
     await untilLines('a', 'after the rotation')
     expect(marks).toHaveLength(1)
-    expect(marks[0]).toContain('Lines may be missing here')
+    expect(marks[0]).toContain('Log lines may be missing')
   })
 
   it('before a line came misses none that were written meanwhile', async () => {

@@ -90,7 +90,7 @@ function checkedPath(wanted: string, home: string): string {
   if (path.basename(file).startsWith('.') || /[/\\]$/.test(file))
     throw new AppError({
       kind: 'invalid',
-      message: `Cannot write to “${wanted}”. Enter a file path whose name does not start with a dot.`,
+      message: `Cannot write to “${wanted}”. The path must end with a file name that does not start with a dot.`,
     })
   return extension.test(file) ? file : `${file}.log`
 }

@@ -97,7 +97,7 @@ export function restartText({ container }: SourcePlace, end: RunEnd | null, unse
 }
 
 export const gapText =
-  'Lines may be missing here: the log was rotated or removed while the connection was down.'
+  'Log lines may be missing: the log was rotated or removed while the connection was down.'
 
 export function goneText({ pod }: SourcePlace): string {
   return `Pod ${pod} was deleted while the connection was down. Its last lines may be missing.`

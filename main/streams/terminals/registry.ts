@@ -41,7 +41,7 @@ export class Registry {
 
   #requireRoom(): void {
     if (this.#terminals.size + this.#reserved < mostTerminals) return
-    const message = `The limit of ${mostTerminals} terminals is reached. Close one first.`
+    const message = `You have reached the limit of ${mostTerminals} terminals. Close a terminal first.`
     throw new AppError({ kind: 'invalid', reason: 'TooManyTerminals', message })
   }
 

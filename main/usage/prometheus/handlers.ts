@@ -86,6 +86,6 @@ function foundService({ state }: PrometheusSearch, agreed: string | null): Found
     kind: 'invalid',
     reason: 'NotAgreed',
     message:
-      'Prometheus queries in this context require your confirmation, or the Prometheus Service no longer exists.',
+      'Cannot query Prometheus. Either you have not allowed Prometheus queries in this context, or the Prometheus Service no longer exists.',
   })
 }

@@ -127,7 +127,7 @@ export class Plans {
     if (own !== null)
       return {
         text: `${name}/${own.text}`,
-        why: `${own.why} Your settings also require the context name as a prefix.`,
+        why: `${own.why} Your settings also require you to type the context name as a prefix.`,
       }
     return {
       text: name,
@@ -167,13 +167,13 @@ function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedS
     })
   if (problem === undefined || awaited === undefined) return planned
   if (request.problem !== undefined || step.conflicts.length + step.immutable.length > 0) return planned
-  const warning = `This request depends on “${awaited.title}”, which will be applied first. Until then, the dry run fails: ${problem.message}`
+  const warning = `This request depends on “${awaited.title}”, which will be applied first. The dry run fails until that change is applied: ${problem.message}`
   return { ...planned, step: { ...step, isPreviewed: false, warnings: [...step.warnings, warning] } }
 }
 
 const protection: Consequence = {
   severity: 'info',
-  text: 'This context is read-only. Allow writes in the context settings to apply changes.',
+  text: 'This context is read-only. Allow writes in Settings to apply changes.',
   refs: [],
   total: 0,
 }

@@ -377,7 +377,7 @@ function worded(
     const fields = conflicts.length === 1 ? `${conflicts[0]?.field} is` : `${conflicts.length} fields are`
     return {
       ...problem,
-      message: `${fields} managed by ${managers}. Take ownership (force conflicts), keep the live values, or release ownership.`,
+      message: `${fields} managed by ${managers}. To resolve the conflict, take ownership (force conflicts), keep the live values, or release ownership.`,
     }
   }
   if (immutable.length > 0) {

@@ -66,7 +66,7 @@ export class LiveRun {
         kind: 'conflict',
         reason: 'RunWentOn',
         message:
-          'The status of the original requests changed after you opened this review. Check their results, then retry.',
+          'Cannot retry: the status of the original requests changed after you opened this review. Check their results, then try again.',
       })
     for (const step of leftOf(seen))
       this.#set(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })

@@ -119,7 +119,7 @@ function retentionWarnings(
     .filter(([field, ...key]) => field === 'stringData' && has(live, key) && !has(object, key))
     .map(
       path =>
-        `${formatPath(path)} is not in the manifest, but will not be removed because server-side apply cannot remove keys set with stringData. Edit the Secret to remove the key.`,
+        `${formatPath(path)} is not in the manifest, but will stay in the Secret. Server-side apply cannot remove keys that were set with stringData. Edit the Secret to remove the key.`,
     )
   return [...shared, ...keys]
 }

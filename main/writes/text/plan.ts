@@ -163,7 +163,7 @@ interface Reading extends Sending, Pick<Asked, 'leave' | 'release'> {
 const unnamed: AppErrorBody = {
   kind: 'invalid',
   reason: 'NoName',
-  message: 'metadata.name is required. generateName works only with the create method.',
+  message: 'metadata.name is required. metadata.generateName works only with create, not with apply.',
 }
 
 /** What is wrong with one document stands in its step, and keeps no other from being asked about. */

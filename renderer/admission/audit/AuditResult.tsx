@@ -58,16 +58,16 @@ export function AuditResult({ context, run, isOther }: AuditResultProps) {
       <Progress view={view} isEnded={error !== null} endedAt={run.endedAt} />
       {isOther && (
         <Banner meaning="unknown">
-          The selection has changed. Run the audit again to update these results.
+          The audit options have changed. Run the audit again to update these results.
         </Banner>
       )}
       {view.error !== undefined && <Banner meaning="bad">{`The audit failed: ${view.error.message}`}</Banner>}
       {error !== null && (
-        <Banner meaning="bad">{`${error.message} The results can no longer be saved.`}</Banner>
+        <Banner meaning="bad">{`${error.message} The audit results can no longer be saved. Run the audit again to save them.`}</Banner>
       )}
       {view.state === 'cancelled' && (
         <Banner meaning="unknown">
-          {`Canceled ${partialText(view)}. The results, including saved files, are marked incomplete.`}
+          {`The audit was canceled ${partialText(view)}. The results, including saved files, are marked incomplete.`}
         </Banner>
       )}
       {view.gaps.length > 0 && (
@@ -179,7 +179,10 @@ function NothingFound({
 }: Pick<GroupsProps, 'view' | 'isTrial'> & { readonly isWhole: boolean }) {
   if (policies === 0)
     return isWhole ? (
-      <EmptyState title="No bound policies" detail="Select Test a draft to see what a new policy would do." />
+      <EmptyState
+        title="No bound policies"
+        detail="Select “Test a draft” to see what a new policy would do."
+      />
     ) : (
       <EmptyState
         meaning="unknown"

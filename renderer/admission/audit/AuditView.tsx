@@ -92,7 +92,7 @@ export function AuditView({ context, place }: AuditViewProps) {
 }
 
 const placeholder =
-  'Paste policies, bindings or webhook configurations, separated by ---.\nFor this test, each one is added or replaces the existing one with the same name.\nNothing is applied to the cluster.'
+  'Paste policies, bindings or webhook configurations, separated by ---.\nIn this test, a pasted object replaces the existing object with the same name.\nNothing is applied to the cluster.'
 
 function requestOf(context: ContextId, { policies, namespaces, draft }: AuditPlace): AuditRequest {
   return {
@@ -139,7 +139,9 @@ function Choices({ context, place, onChange }: ChoicesProps) {
         onChange={chosen => onChange({ namespaces: chosen })}
         noneText="all"
         note={
-          incomplete.length > 0 ? 'Cannot list namespaces. Enter a namespace name to select it.' : undefined
+          incomplete.length > 0
+            ? 'Cannot list namespaces. Type the name of the namespace that you need.'
+            : undefined
         }
         allowsOthers
       />

@@ -19,7 +19,8 @@ export function DraftTools({ context, text, onChange }: DraftToolsProps) {
   const file = useRef<HTMLInputElement>(null)
   const open = async (chosen: File | undefined) => {
     if (chosen === undefined) return
-    if (chosen.size > longestFile) announce('The file is too large for a draft.')
+    if (chosen.size > longestFile)
+      announce('The file is too large to load as a draft. Select a smaller file.')
     else onChange(await chosen.text())
   }
   return (

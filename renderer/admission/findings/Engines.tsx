@@ -20,7 +20,7 @@ export function Engines({ context, engines, isReading, unread }: EnginesProps) {
       <EmptyState
         meaning="unknown"
         title="Cannot detect policy engines"
-        detail="Some webhooks or policies could not be loaded. Policy engine detection needs them."
+        detail="Policy engines are detected from webhooks and policies, and some of these could not be loaded."
         causes={unread}
       />
     )

@@ -184,7 +184,9 @@ function notLookedAt(view: Found): readonly string[] {
   const lookedAt = lookedAtInWords(view)
   const notServed = sources.filter(({ state }) => state === 'notServed').map(({ kind }) => kind)
   return [
-    ...(omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []),
+    ...(omitted > 0
+      ? [`${omitted} more findings are not shown. None is more severe than the findings in this list.`]
+      : []),
     ...(lookedAt === '' ? [] : [lookedAt]),
     ...notes,
     ...(notServed.length > 0 ? [`The API server does not serve ${notServed.join(', ')}.`] : []),

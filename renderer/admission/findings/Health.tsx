@@ -41,7 +41,7 @@ export function Health({ context, view }: HealthProps) {
     return (
       <EmptyState
         title="No webhooks or policies"
-        detail="Health data appears here when the cluster has a webhook or policy."
+        detail="Health data appears when the cluster has a webhook or policy."
       />
     )
   }

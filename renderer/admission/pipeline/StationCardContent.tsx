@@ -57,7 +57,9 @@ export const StationCardContent = memo(function StationCardContent({
         )}
         {card.rounds > 1 && <Chip>{counted(card.rounds, 'round')}</Chip>}
         {card.main.step.matchedAs !== undefined && (
-          <Chip title="Matched through an equivalent API version">matched as {card.main.step.matchedAs}</Chip>
+          <Chip title="Matched through another API version (matchPolicy: Equivalent)">
+            matched as {card.main.step.matchedAs}
+          </Chip>
         )}
         {card.isActing &&
           health?.chips.map(({ meaning, label, title }) => (

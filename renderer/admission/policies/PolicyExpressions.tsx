@@ -148,7 +148,7 @@ function explained(typeChecking: TypeChecking): string {
     case 'warnings':
       return typeChecking.gaps
     case 'stale':
-      return `Type-check results are hidden because they are for generation ${typeChecking.observed}. The policy is now at generation ${typeChecking.generation}.`
+      return `Type-check results are hidden because they are out of date. They are for policy generation ${typeChecking.observed}, and the current generation is ${typeChecking.generation}.`
     case 'notChecked':
       return typeChecking.reason
   }

@@ -70,7 +70,7 @@ function PolicyAudit({ context, entry }: PartProps) {
         <p className={styles.none}>
           {isBound
             ? 'Find existing objects that violate this policy. Nothing is changed in the cluster.'
-            : 'This policy has no binding, so it has no effect. Open it in Violations to test it with a temporary cluster-wide binding.'}
+            : 'This policy has no binding, so it has no effect. To test the policy with a simulated cluster-wide binding, select “Open in Violations”.'}
         </p>
       )}
     </div>

@@ -23,7 +23,7 @@ export function Results({ schema, evaluation: { answer, error, isOutdated }, lac
     return (
       <EmptyState
         title="Enter a CEL expression"
-        detail="The result and all intermediate values appear here. Expressions are evaluated locally for the cluster’s Kubernetes version."
+        detail="Shows the result and all intermediate values. Expressions are evaluated locally for the cluster’s Kubernetes version."
       />
     )
   if (answer === null)

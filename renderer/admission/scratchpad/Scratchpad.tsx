@@ -175,7 +175,7 @@ function requestWithout(question: AdmissionQuestion, home: string) {
 
 function lackOf(asked: Asked, question: AdmissionQuestion): string {
   if (asked.type === 'question')
-    return question.isTextAway ? 'The object’s YAML is not saved in this link. Paste it again.' : ''
+    return question.isTextAway ? 'This link does not include the object’s YAML. Paste the YAML again.' : ''
   switch (asked.what) {
     case 'kind':
       return 'No kind selected. An empty Pod is used, so only its kind and namespace are known.'

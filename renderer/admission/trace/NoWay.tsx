@@ -59,21 +59,21 @@ function Missing({ what }: { readonly what: 'kind' | 'text' | 'name' | 'discover
       return (
         <EmptyState
           title="Select a kind"
-          detail="The object has no kind, or the cluster does not serve it. Add apiVersion and kind, or select a kind above."
+          detail="The object has no kind, or the cluster does not serve its kind. Set apiVersion and kind in the YAML, or use the Kind menu."
         />
       )
     case 'name':
       return (
         <EmptyState
           title="Select an object"
-          detail="Select the kind, namespace and name of an existing object above."
+          detail="Use the Kind, Namespace and Name menus to select an existing object."
         />
       )
     case 'text':
       return (
         <EmptyState
           title="Trace a request through admission"
-          detail="Paste an object’s YAML below, or select an existing object, to see which policies and webhooks would change or deny it. Nothing is applied to the cluster."
+          detail="See which policies and webhooks would change or deny an object. Paste its YAML, or select “existing” in the Object menu. Nothing is applied to the cluster."
         />
       )
   }

@@ -162,7 +162,7 @@ function Changes({ trace, selected, isStep, elsewhere, isDelete }: ChangesProps)
         {elsewhere !== undefined && (
           <>
             {' '}
-            Open <a href={elsewhere}>Trace</a> to use a specific object.
+            To trace a specific object, open the <a href={elsewhere}>Trace</a> page.
           </>
         )}
       </p>

@@ -35,7 +35,7 @@ const operations = [
     id: 'PATCH',
     label: 'patch or apply',
     detail:
-      'PATCH that results in this object, authorized as patch. Admission receives it as UPDATE, or as CREATE if the object does not exist.',
+      'PATCH that results in this object, authorized as patch. In admission, the operation is UPDATE, or CREATE if the object does not exist.',
   },
   { id: 'DELETE', label: 'delete', detail: 'DELETE of one object, authorized as delete' },
   { id: 'CONNECT', label: 'connect', detail: 'exec, attach, port-forward or proxy' },
@@ -198,7 +198,9 @@ function NamespaceChoice({ context, question, asked, onChange }: NamespaceChoice
       onChange={namespace => onChange({ namespace })}
       allowsOthers
       note={
-        incomplete.length > 0 ? 'Cannot list namespaces. Enter a namespace name to select it.' : undefined
+        incomplete.length > 0
+          ? 'Cannot list namespaces. Type the name of the namespace that you need.'
+          : undefined
       }
     />
   )

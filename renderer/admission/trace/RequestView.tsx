@@ -46,7 +46,8 @@ export function RequestView({ context, question, onChange, hasObject }: RequestV
       </QuestionBar>
       {question.isTextAway && (
         <Banner meaning="unknown">
-          The YAML is not saved in this link because it is too long or is a Secret. Paste it again below.
+          This link does not include the object’s YAML, because the YAML is too long or contains a Secret.
+          Paste the YAML again.
         </Banner>
       )}
       {trace !== null && state.error !== null && (

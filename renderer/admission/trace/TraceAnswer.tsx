@@ -82,7 +82,7 @@ function CheckNote({ trace, check: { answer, error, askedAt, isStale, predicted 
       {isStale && (
         <p className={side.line} role="status">
           <MeaningMark meaning="warning" />
-          <span>The trace has changed since the dry run at {timeOf(askedAt)}. Run it again.</span>
+          <span>The trace has changed since the dry run at {timeOf(askedAt)}. Repeat the dry run.</span>
         </p>
       )}
       <p className={side.line} role="status">

@@ -82,7 +82,7 @@ function UserDialog({ me, user, onChoose, onClose }: UserDialogProps) {
         value={username}
         onChange={setUsername}
         onSubmit={submit}
-        description="Leave empty for the current user. The trace evaluates RBAC rules and does not impersonate the user."
+        description="Leave empty to trace as the current user. For another user, the trace evaluates RBAC rules and does not use impersonation."
         isMono
         autoFocus
       />

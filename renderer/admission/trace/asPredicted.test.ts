@@ -8,13 +8,13 @@ it.each<[boolean, readonly string[], Parameters<typeof asPredicted>[1], string]>
     false,
     [],
     'unknown',
-    'The trace could not predict the final result. The steps that it predicted match the dry run.',
+    'The trace could not predict the final result. The predictions for individual steps match the dry run.',
   ],
   [
     true,
     [],
     'incomplete',
-    'The trace could not predict the final result. The steps that it predicted match the dry run.',
+    'The trace could not predict the final result. The predictions for individual steps match the dry run.',
   ],
   [false, ['x'], 'allowed', ''],
 ])('an answer is told beside its prediction (%#)', (allowed, differences, verdict, text) => {

@@ -68,7 +68,7 @@ it.each<[Partial<AdmissionQuestion>, string]>([
 ])('%j lacks the %s', (part, what) => expect(ask(part)).toEqual({ type: 'missing', what }))
 
 it.each([
-  ['kind: [', 'The object has no kind. Add apiVersion and kind, or select a kind above.'],
+  ['kind: [', 'The object has no kind. Set apiVersion and kind in the YAML, or use the Kind menu.'],
   ['apiVersion: x.io/v1\nkind: Nope\n', 'The API server does not serve Nope in x.io/v1.'],
 ])('of %j it is asked whether it can be read, and told what it lacks', (yaml, lacksKind) => {
   expect(ask({ object: text(yaml) })).toMatchObject({ type: 'question', kind: null, lacksKind })

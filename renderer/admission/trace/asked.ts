@@ -55,7 +55,7 @@ const anyKind: Resource = { group: '', version: 'v1', resource: 'pods' }
 
 function lackInWords({ apiVersion, kind }: NamedObject): string {
   if (apiVersion === '' || kind === '')
-    return 'The object has no kind. Add apiVersion and kind, or select a kind above.'
+    return 'The object has no kind. Set apiVersion and kind in the YAML, or use the Kind menu.'
   return `The API server does not serve ${kind} in ${apiVersion}.`
 }
 

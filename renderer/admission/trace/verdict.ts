@@ -57,7 +57,7 @@ export function asPredicted(
 ): string {
   if (differences.length > 0) return ''
   if (verdict === (allowed ? 'allowed' : 'denied')) return 'The dry run result matches the prediction.'
-  return 'The trace could not predict the final result. The steps that it predicted match the dry run.'
+  return 'The trace could not predict the final result. The predictions for individual steps match the dry run.'
 }
 
 /** The step that ended the request, rather than one that only may; null where none did. */

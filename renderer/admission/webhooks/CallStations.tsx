@@ -22,19 +22,20 @@ export interface CallStationsProps {
 export function CallStations({ context, entry }: CallStationsProps) {
   const { path, webhook } = entry
   const { service } = path
-  if (path.address === '') return <p className={styles.note}>clientConfig has neither a Service nor a URL.</p>
+  if (path.address === '')
+    return <p className={styles.note}>Neither clientConfig.service nor clientConfig.url is set.</p>
   return (
     <ol className={styles.stations}>
       <Station>
         <span className={styles.address}>{path.address}</span>
       </Station>
       <li className={styles.between}>
-        the certificate must be valid for <code>{path.serverName}</code>
+        the serving certificate must be valid for <code>{path.serverName}</code>
       </li>
       <BundleStation entry={entry} />
       {service !== null && <ServiceStations context={context} service={service} />}
       {webhook.client.type === 'both' && (
-        <li className={styles.between}>both a URL and a Service are set; only one is allowed</li>
+        <li className={styles.between}>clientConfig sets both url and service, but only one is allowed</li>
       )}
     </ol>
   )

@@ -41,8 +41,8 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
       <div className={`${styles.part} ${entry.problems.length > 0 ? styles.urgent : ''}`}>
         <ProblemList problems={entry.problems} />
         <p>
-          This page does not check webhook calls. See <a href={addressOf.findings(context)}>Findings</a> for
-          failed and slow calls.
+          This page does not check whether calls to the webhook succeed. See{' '}
+          <a href={addressOf.findings(context)}>Findings</a> for failed and slow calls.
         </p>
       </div>
     </div>

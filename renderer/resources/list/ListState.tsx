@@ -109,7 +109,10 @@ export function ListPlace({
   }
   if (isTold && notice?.canRetry === true) {
     return (
-      <EmptyState title={`${plural} will load after reconnecting`} detail="See the connection error above." />
+      <EmptyState
+        title={`${plural} will load after reconnecting`}
+        detail="The connection banner shows the error."
+      />
     )
   }
   if (notice !== undefined) {
@@ -117,7 +120,7 @@ export function ListPlace({
       <EmptyState
         meaning={notice.meaning}
         title={notice.title}
-        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu above.' : ''}`}
+        detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
         causes={notice.causes}
         actions={<NoticeActions notice={notice} change={change} />}
       />

@@ -48,7 +48,7 @@ export function emptyReason(
   if (merged.length > 0 && !snapshot.sources.some(({ status }) => status.phase === 'live')) {
     return {
       title: `Could not load ${plural} from any context`,
-      detail: 'See the status of each context above.',
+      detail: 'Check the status of each context for the cause.',
       isPassing: false,
       canClear: false,
     }

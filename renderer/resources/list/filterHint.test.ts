@@ -33,10 +33,10 @@ it('a column that the list has not is named, with those it has', () => {
 })
 
 it.each([
-  ['status==Running', '“==” is not supported. Use status=Running.'],
-  ['status!==Running', '“!==” is not supported. Use status!=Running.'],
-  ['restarts>3', '“>” is not supported. Use = or !=, for example restarts=3.'],
-  ['name=~web.*', '“=~” is not supported. Use = or !=, for example name=web.*.'],
+  ['status==Running', 'The filter does not support “==”. Use status=Running.'],
+  ['status!==Running', 'The filter does not support “!==”. Use status!=Running.'],
+  ['restarts>3', 'The filter does not support “>”. Use = or !=, for example restarts=3.'],
+  ['name=~web.*', 'The filter does not support “=~”. Use = or !=, for example name=web.*.'],
 ])('an operator that there is not is named: %s', (filter, hint) => {
   expect(filterHint(filter, columns)).toBe(hint)
 })

@@ -28,8 +28,8 @@ function wordHint(word: string, known: ReadonlySet<string>, columns: readonly Co
   if (!isColumn) return null
   const meant = operator.startsWith('!') ? `${column}!=${value}` : `${column}=${value}`
   return operator === '==' || operator === '!=='
-    ? `“${operator}” is not supported. Use ${meant}.`
-    : `“${operator}” is not supported. Use = or !=, for example ${meant}.`
+    ? `The filter does not support “${operator}”. Use ${meant}.`
+    : `The filter does not support “${operator}”. Use = or !=, for example ${meant}.`
 }
 
 function columnHint(word: string, column: string, columns: readonly Column[]): string {

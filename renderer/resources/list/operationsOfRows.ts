@@ -47,7 +47,7 @@ export function deleteRows(operations: readonly OperationAction[]): void {
   if (deletion !== undefined) deletion.run()
   else
     announce(
-      'Cannot delete these rows together. Select rows from one context only, and scroll through the selection to load all rows.',
+      'Cannot delete the selected rows together. Select rows from only one context. If some selected rows are not loaded yet, scroll to load them.',
     )
 }
 

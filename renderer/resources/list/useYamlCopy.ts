@@ -39,7 +39,9 @@ export function useYamlCopy(refOf: (row: Row) => ObjectRef): YamlCopying {
         const copied = next.total - next.failures.length
         if (copied > 0) void copyText(next.text, `${copied} ${copied === 1 ? 'object' : 'objects'} as YAML`)
         if (rows.length > mostYamlObjects)
-          announce(`Copied the first ${mostYamlObjects} of ${rows.length} objects, which is the limit`)
+          announce(
+            `Copied the first ${mostYamlObjects} of ${rows.length} objects. You can copy up to ${mostYamlObjects} at a time.`,
+          )
       }
       const failed = (message: string) => {
         end()

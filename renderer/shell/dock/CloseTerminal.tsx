@@ -87,5 +87,5 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
 
 /** @param left e.g. `Pod debug/node-debugger-x` */
 function leftWords(left: string, node: string, context: string): string {
-  return `${left} was created for this terminal in ${context}. The Pod has access to node ${node} until it is deleted. To delete it later, open “Debug shell…” on that node before you quit Gatehouse, or find the Pod by the label app.kubernetes.io/managed-by=gatehouse.`
+  return `${left} was created for this terminal in ${context}. Until it is deleted, the Pod has access to node ${node}. To delete the Pod later, open “Debug shell…” on that node before you quit Gatehouse. You can also find the Pod by its label app.kubernetes.io/managed-by=gatehouse.`
 }

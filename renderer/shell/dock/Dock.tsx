@@ -47,7 +47,7 @@ export function Dock() {
       {items.length === 0 && (
         <EmptyState
           title="The dock is empty"
-          detail="Select a Pod and press l for logs or s for a shell. Port forwards and file transfers also appear here."
+          detail="Select a Pod, then press “l” for logs or “s” for a shell. The dock also shows port forwards and file transfers."
         />
       )}
       {items

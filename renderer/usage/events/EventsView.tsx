@@ -95,7 +95,7 @@ function EventNotes({ events: { source, groups, matching, omitted } }: Pick<Page
       {omitted > 0 && (
         <p className={styles.note}>
           <Chip meaning="warning">incomplete</Chip>
-          {`${omitted.toLocaleString()} events are not shown because Gatehouse reached its event limit.`}
+          {`${omitted.toLocaleString()} events are not shown because Gatehouse keeps only a limited number of events.`}
         </p>
       )}
     </div>

@@ -21,7 +21,7 @@ it('of ten thousand webhooks the first are looked at, which is said, in seconds 
   reportBudget('findings.many', performance.now() - begun, 'ms', 15_000)
   expect(found.findings.length).toBe(1000)
   expect(found.omitted).toBeGreaterThan(0)
-  expect(found.notes.join()).toContain('Only the first 2,000 of each type')
+  expect(found.notes.join()).toContain('Only the first 2,000 webhooks')
   expect(JSON.stringify(found.findings).length).toBeLessThan(8_000_000)
 })
 

@@ -83,7 +83,7 @@ function bounded(scene: Scene): { readonly scene: Scene; readonly notes: readonl
       bindings: policies.bindings.slice(0, mostLookedAt),
     },
   }
-  const note = `Only the first ${mostLookedAt.toLocaleString('en')} of each type (webhooks, policies, bindings) were checked.`
+  const note = `Only the first ${mostLookedAt.toLocaleString('en')} webhooks, ${mostLookedAt.toLocaleString('en')} policies and ${mostLookedAt.toLocaleString('en')} bindings were checked.`
   return { scene: first, notes: [note] }
 }
 

@@ -35,7 +35,7 @@ function streamText(request: TraceRequest, world: World): string {
     world.minor >= firstOfBothVerbs
       ? 'both the "get" and "create" permissions (Kubernetes 1.35 and later)'
       : 'the "get" permission'
-  return `The trace assumes that the client connects with HTTP GET, like kubectl 1.31 and later. This requires ${verbs}. Clients that connect with HTTP POST, as kubectl does when GET fails, need only "create". ${right}`
+  return `The trace assumes that the client connects with HTTP GET, like kubectl 1.31 and later. HTTP GET requires ${verbs}. HTTP POST, which kubectl uses when GET fails, requires only the "create" permission. ${right}`
 }
 
 /** The questions that the server asks its authorizer of a request, in their order. */

@@ -54,5 +54,9 @@ export function assumedPlugins(request: TraceRequest): readonly string[] {
   const restriction = isNode
     ? ['The NodeRestriction plugin is assumed to be disabled, which is the default. Many clusters enable it.']
     : []
-  return [...others, ...restriction, 'Only the default built-in admission plugins are assumed to be enabled.']
+  return [
+    ...others,
+    ...restriction,
+    'The trace assumes that only the default built-in admission plugins are enabled.',
+  ]
 }

@@ -23,7 +23,7 @@ export interface ValidateOptions {
 
 /** What a published schema does not hold, in a sentence for the assumptions of a trace. */
 export const builtInAssumption =
-  'Built-in kinds are checked against their OpenAPI schema (types, required fields, enums, unknown fields) and common rules for metadata, ports, replicas, volumes and selectors. The API server’s other validation rules are not checked.'
+  'Built-in kinds are checked against their OpenAPI schema (types, required fields, enums, unknown fields). Common rules for metadata, ports, replicas, volumes and selectors are also checked. The API server’s other validation rules are not checked.'
 
 /**
  * What the published schema of a built-in kind finds wrong with an object: what cannot be decoded and

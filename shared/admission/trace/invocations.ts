@@ -145,7 +145,8 @@ function matchOneBinding({ compiled, binding, match, kind }: Bound, run: Run): r
     }
     default: {
       if (found.params.length === 0) {
-        const reason = 'No parameter was found, and parameterNotFoundAction allows the request.'
+        const reason =
+          'No parameter object was found. The request is allowed because parameterNotFoundAction is not Deny.'
         return [
           {
             type: 'step',

@@ -201,7 +201,8 @@ class Pass {
       return
     }
     if (found.type === 'missing') {
-      const reason = 'The namespace does not exist, so the request fails regardless of failurePolicy.'
+      const reason =
+        'The request’s namespace does not exist, so the request fails regardless of failurePolicy.'
       this.note(stepOf({ outcome: 'denied', reason, status: found.status }))
       run.end(found.status, byPolicy(policy.policy))
       return

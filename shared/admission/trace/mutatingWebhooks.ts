@@ -199,7 +199,8 @@ class Turn {
     if (back === null) {
       this.#tell({
         outcome: 'unknown',
-        reason: 'The webhook’s changes are unknown because it received a different API version.',
+        reason:
+          'The webhook’s changes are unknown because the webhook received the object in a different API version than the request uses.',
       })
       this.#doubt()
       return false

@@ -90,7 +90,7 @@ function applyPatch(value: Value, { object, schema }: Mutating, { kind }: Reques
 }
 
 const panicText =
-  'The API server panics and drops the connection: a JSONPatch value is a list or map of Object values that is not inside another Object (kubernetes/kubernetes#142181).'
+  'The API server panics and drops the connection. A JSONPatch value is a list or map of Object values that is not wrapped in another Object (kubernetes/kubernetes#142181).'
 
 function unknownField(
   schema: Extract<SchemaKnown, { state: 'known' }>,

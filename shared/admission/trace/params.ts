@@ -124,5 +124,5 @@ const byName = (one: Param, other: Param): number =>
 /** What is taken for granted of parameters of a built-in kind; null for others. */
 export function paramAssumption(kind: ParamKindFound): string | null {
   if (kind.type !== 'served' || isCustomGroup(kind.resource.group)) return null
-  return `The API server’s cache of ${kind.resource.kind} parameters is assumed to be up to date. If the last binding that uses a built-in kind is removed, that cache is not updated again until the API server restarts.`
+  return `The trace assumes that the API server’s cache of ${kind.resource.kind} parameters is up to date. If the last binding that uses a built-in parameter kind is removed, the cache stops updating until the API server restarts.`
 }

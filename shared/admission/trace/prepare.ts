@@ -78,7 +78,9 @@ function withName(object: JsonObject, run: Run): JsonObject {
   if (prefix === '' || stringOf(metadata.name) !== '') return object
   const name = `${prefix}xxxxx`
   run.rename(name)
-  run.assume('The API server generates the last five characters of the name, shown here as xxxxx.')
+  run.assume(
+    'The API server generates the last five characters of metadata.name. The trace shows them as xxxxx.',
+  )
   return withMetadata(object, { name })
 }
 

@@ -41,7 +41,7 @@ export function traceRequest(request: TraceRequest, world: World, options: Trace
   storeObject(run)
   for (const assumption of assumedPlugins(request)) run.assume(assumption)
   run.assume(
-    'The API server is assumed to have loaded the latest admission configuration. Policy changes take effect after about a second, and webhook changes sooner.',
+    'The trace assumes that the API server has loaded the latest admission configuration. Policy changes take about a second to take effect. Webhook changes take less time.',
   )
   return run.finish()
 }

@@ -145,7 +145,7 @@ describe('failurePolicy and actions', () => {
     ])
     expect(found.status?.message).toContain("Policy 'a'")
     expect(outcomes(found.steps, 'validatingPolicy')).toEqual(['a denied', 'b denied'])
-    expect(found.assumptions.join()).toContain('may report any of them')
+    expect(found.assumptions.join()).toContain('may report any of the denials')
   })
 })
 

@@ -58,7 +58,7 @@ function end(denials: readonly Denial[], run: Run): void {
   const messages = new Set(denials.map(each => each.status.message))
   if (messages.size > 1)
     run.assume(
-      'Several policies deny the request. The trace shows the first in alphabetical order, but the API server may report any of them.',
+      'Several policies deny the request. The trace shows the denial from the first policy in alphabetical order, but the API server may report any of the denials.',
     )
   const certain = denials.find(each => each.isCertain)
   const shown = certain ?? first
@@ -114,7 +114,7 @@ function evaluateInvocation(
   const found = requestNamespace(run.request, run.world)
   const param_ = param.name === '' ? {} : { param: param.name }
   if (found.type === 'missing') {
-    const reason = 'The namespace does not exist, so the request fails regardless of failurePolicy.'
+    const reason = 'The request’s namespace does not exist, so the request fails regardless of failurePolicy.'
     run.add(policyStep(policy, binding, { outcome: 'denied', reason, status: found.status, ...param_ }))
     run.end(found.status, byPolicy(policy))
     return []

@@ -39,7 +39,7 @@ export function runValidatingWebhooks(run: Run): void {
   if (first === undefined) return
   if (rejections.length > 1)
     run.assume(
-      'Several validating webhooks deny the request. The trace shows the first in the list, but the API server reports the one that responds first.',
+      'Several validating webhooks deny the request. The trace shows the denial from the first webhook listed, but the API server reports the denial that arrives first.',
     )
   const certain = rejections.find(each => each.isCertain)
   const shown = certain ?? first

@@ -27,7 +27,7 @@ export type Called =
   | { readonly type: 'failed'; readonly message: string; readonly isAnswered: boolean }
   | { readonly type: 'unknown'; readonly why: string }
 
-const suggestDryRun = 'Run a dry run to see the response.'
+const suggestDryRun = 'Run a dry run to see the webhook’s response.'
 
 /** The reason of a step whose webhook is called but whose response is unknown. */
 export function unknownResponse(
@@ -65,7 +65,8 @@ export function call(
   const object = convertedTo(request.object, match.kind, request, world)
   const oldObject = convertedTo(request.oldObject, match.kind, request, world)
   for (const each of [object, oldObject])
-    if (each.type === 'unknown') return unanswered(webhook, run, `The response is unknown: ${each.why}.`)
+    if (each.type === 'unknown')
+      return unanswered(webhook, run, `The webhook’s response is unknown: ${each.why}.`)
   const asked: WebhookCall = {
     phase: webhook.phase,
     configuration: webhook.configuration,
@@ -129,7 +130,7 @@ function rejection(
 const requestSeconds = 34
 
 const late = branch(
-  'this webhook and the earlier webhooks all run until their timeouts',
+  'this webhook and all earlier webhooks time out',
   `After ${requestSeconds} seconds, the request fails with 504 regardless of failurePolicy: Timeout: request did not complete within requested timeout - context deadline exceeded`,
 )
 
@@ -146,7 +147,7 @@ export function branchesOf(
   )
   const unreachable =
     failurePolicy.value === 'Ignore'
-      ? 'The request continues, and the audit log records that the webhook failed open.'
+      ? 'The request continues, and the audit log records that the failed webhook call was ignored.'
       : `The request fails with 500: failed calling webhook "${name}".`
   return [
     branch('the webhook allows the request', 'The request continues.'),

@@ -118,7 +118,7 @@ test('a draft is tried without being applied, and one that cannot be read is tol
   await editor.click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.insertText('  x: [')
-  await expect(page.getByText(/The selection has changed/)).toBeVisible()
+  await expect(page.getByText(/The audit options have changed/)).toBeVisible()
   await page.getByRole('button', { name: 'Test draft' }).click()
   await expect(page.getByRole('heading', { name: 'Invalid draft' })).toBeVisible()
 })

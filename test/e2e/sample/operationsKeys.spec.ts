@@ -115,5 +115,5 @@ test('all that a selector matches is deleted after its count is typed', async ({
   ).toBeVisible()
   await expectAccessible(page)
   await dialog.getByRole('button', { name: 'Review' }).click()
-  await expect(page.getByText(/number of objects that currently match/)).toBeVisible()
+  await expect(page.getByText(/currently matches this number of objects/)).toBeVisible()
 })

@@ -30,7 +30,8 @@ export async function localTarget(
 ): Promise<LocalTarget> {
   const asked = localPath(written, places.home)
   const isInto = await isFolder(asked)
-  if (isInto && name === '') throw invalid(`“${asked}” is a folder. Add a name for the copy to the path.`)
+  if (isInto && name === '')
+    throw invalid(`“${asked}” is a folder. Add a file or folder name to the end of the path.`)
   if (!isInto && /[/\\]$/.test(written)) throw invalid(`The folder “${asked}” does not exist.`)
   const parent = isInto ? asked : path.dirname(asked)
   const folder = await writableFolder(parent)

@@ -7,7 +7,7 @@ export function noShell({ session, pod, container }: Container, wish: string): A
     kind: 'invalid',
     reason: 'NoShell',
     context: session.context,
-    message: `Container ${container} of Pod ${pod} has no shell (sh), which is required to ${wish}. Use a debug container and look under /proc/1/root.`,
+    message: `Container ${container} of Pod ${pod} has no shell (sh), which is required to ${wish}. Use a debug container instead, and find the files under /proc/1/root.`,
   })
 }
 
@@ -16,6 +16,6 @@ export function noTar({ session, pod, container }: Container): AppError {
     kind: 'invalid',
     reason: 'NoTar',
     context: session.context,
-    message: `Container ${container} of Pod ${pod} has no tar, so only single files can be copied. For folders, use a debug container and look under /proc/1/root.`,
+    message: `Container ${container} of Pod ${pod} has no tar command, so only single files can be copied. To copy a folder, use a debug container and find the folder under /proc/1/root.`,
   })
 }

@@ -51,8 +51,8 @@ function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
   return (
     <Section title="Shared fields" aside={shared.length}>
       <p className={styles.hint}>
-        These fields have several field managers. A manager that changes one gets a conflict or takes
-        ownership of it.
+        Each of these fields has several field managers. A manager that changes a shared field either gets a
+        conflict or takes ownership of the field.
       </p>
       <table className={styles.table}>
         <caption className="visually-hidden">Fields with several managers</caption>

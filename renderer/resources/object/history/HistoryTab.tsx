@@ -111,7 +111,7 @@ function Comparison({ before, after, newest }: ComparisonProps) {
           rows={result.rows}
           beforeLabel={before.label}
           afterLabel={after.label}
-          sameDetail="The compared fields are identical. Hidden fields may differ. Use the buttons above to show them."
+          sameDetail="The compared fields are identical. Hidden fields may differ. To compare them too, turn off the Hide buttons in the toolbar."
         />
       )}
     </div>

@@ -51,8 +51,8 @@ export function RevisionList({ revisions, before, after, onChoose }: RevisionLis
     <div className={styles.list}>
       <PingPong revisions={revisions} />
       <p className={styles.hint}>
-        Select the version to compare <strong>from</strong> on the left, and the version to compare{' '}
-        <strong>to</strong> on the right.
+        Select two versions to compare: the <strong>from</strong> version in the first column and the{' '}
+        <strong>to</strong> version in the second.
       </p>
       {group('Changes since you opened this object', 'seen')}
       {group('Rollout revisions', 'kept')}

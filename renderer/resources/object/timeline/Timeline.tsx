@@ -48,7 +48,9 @@ export function Timeline({ entries }: { readonly entries: readonly Entry[] }) {
         </div>
       )}
       {hidden > 0 && (
-        <p className={styles.hint}>{`${hidden} more event reasons are shown only in the list below.`}</p>
+        <p
+          className={styles.hint}
+        >{`${hidden} more event reasons appear only in the list, not in the chart.`}</p>
       )}
     </section>
   )

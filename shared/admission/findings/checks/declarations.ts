@@ -55,7 +55,9 @@ function refused(faults: readonly string[], object: FindingObject): readonly Dra
 function faultsOfWebhook({ webhook }: WebhookEntry, named: ReadonlyMap<string, number>): readonly string[] {
   const faults: string[] = []
   if (webhook.name.split('.').length < 3 || !/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(webhook.name))
-    faults.push(`The name “${webhook.name}” must be a domain name with at least three segments.`)
+    faults.push(
+      `The webhook name “${webhook.name}” must be a domain name with at least three segments, such as webhook.example.com.`,
+    )
   const timeout = webhook.timeoutSeconds.value
   if (timeout < 1 || timeout > 30) faults.push(`timeoutSeconds is ${timeout}; it must be from 1 to 30.`)
   const twins = named.get(`${webhook.phase}/${webhook.configuration}/${webhook.name}`) ?? 0
@@ -69,7 +71,9 @@ function faultsOfWebhook({ webhook }: WebhookEntry, named: ReadonlyMap<string, n
 function faultsOfConditions(conditions: readonly { readonly name: string }[]): readonly string[] {
   const names = conditions.map(({ name }) => name)
   const twice = names.find((name, at) => names.indexOf(name) !== at)
-  return twice === undefined ? [] : [`Two match conditions are named “${twice}”.`]
+  return twice === undefined
+    ? []
+    : [`Two entries in matchConditions are named “${twice}”. Each name must be unique.`]
 }
 
 function faultsOfRules(rules: readonly Rule[]): readonly string[] {
@@ -84,8 +88,12 @@ function faultsOfRules(rules: readonly Rule[]): readonly string[] {
       ([, values]) => values.length === 0,
     )
     return [
-      ...wild.map(([name]) => `Rule ${at + 1}: * cannot be combined with other values in ${name}.`),
-      ...empty.map(([name]) => `Rule ${at + 1}: ${name} is empty.`),
+      ...wild.map(
+        ([name]) => `The rule at index ${at} combines * with other values in ${name}, which is not allowed.`,
+      ),
+      ...empty.map(
+        ([name]) => `The rule at index ${at} has an empty ${name} list. At least one value is required.`,
+      ),
     ]
   })
 }
@@ -98,9 +106,9 @@ function faultsOfPolicy({ policy }: PolicyEntry): readonly string[] {
     faults.push('The policy has no mutations.')
   for (const [at, { message, reason }] of policy.validations.entries()) {
     if (message.trim().includes('\n'))
-      faults.push(`The message of validation ${at + 1} contains a line break.`)
+      faults.push(`validations[${at}].message must not contain a line break.`)
     if (!['Invalid', 'Forbidden', 'RequestEntityTooLarge'].includes(reason.value))
-      faults.push(`Validation ${at + 1} has an unsupported reason: ${reason.value}.`)
+      faults.push(`validations[${at}].reason has an unsupported value: ${reason.value}.`)
   }
   return faults
 }
@@ -110,7 +118,11 @@ function faultsOfBinding({ binding }: BindingEntry): readonly string[] {
   const actions = binding.validationActions
   if (actions.length === 0) return ['The binding has no validationActions.']
   const faults =
-    actions.includes('Deny') && actions.includes('Warn') ? ['Deny and Warn cannot be used together.'] : []
+    actions.includes('Deny') && actions.includes('Warn')
+      ? ['validationActions cannot contain both Deny and Warn.']
+      : []
   const other = actions.find(each => !['Deny', 'Warn', 'Audit'].includes(each))
-  return other === undefined ? faults : [...faults, `“${other}” is not a valid validation action.`]
+  return other === undefined
+    ? faults
+    : [...faults, `“${other}” is not a valid value for validationActions. Use Deny, Warn or Audit.`]
 }

@@ -64,8 +64,8 @@ function constant(
   // What refuses everything that its rules and conditions match may well be meant so.
   if (decides ? value !== false : value !== true) return []
   const evidence = decides
-    ? [`“${compiled.source}” is always false, so ${owner.name} never runs.`]
-    : [`“${compiled.source}” is always true, so it never denies a request.`]
+    ? [`The match condition “${compiled.source}” is always false, so ${owner.name} never runs.`]
+    : [`The validation “${compiled.source}” is always true, so it never denies a request.`]
   const severity = decides ? 'medium' : 'low'
   return [{ id: 'condition-constant', severity, objects: [owner.at(field)], evidence }]
 }

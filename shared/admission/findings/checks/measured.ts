@@ -12,7 +12,7 @@ export function measured(scene: Scene): readonly Draft[] {
     const objects = [objectOfWebhook(entry)]
     const found: Draft[] = []
     const failed = measures.rejectionsByErrorType.calling_webhook_error ?? 0
-    const of = `out of ${measures.calls.toLocaleString('en')} calls since this API server replica started`
+    const of = `out of ${measures.calls.toLocaleString('en')} calls since the API server replica started`
     // Counts go back to the start, so that what is repaired since still shows: never more than medium.
     if (failed > 0 && fails(entry))
       found.push({

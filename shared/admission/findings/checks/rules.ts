@@ -96,8 +96,10 @@ function exempt(
       rule.resources.every(resource => (never.get(group) ?? []).includes(resource.split('/')[0] ?? '')),
     ),
   )
-  const what = `${who} has rules for ${[...new Set(named)].join(', ')}, but the API server exempts these resources from such rules.`
-  const evidence = isAll ? [what, 'The rules list no other resources, so they never match.'] : [what]
+  const what = `${who} has rules for ${[...new Set(named)].join(', ')}, but these resources are exempt from this type of admission check.`
+  const evidence = isAll
+    ? [what, 'The rules list only exempt resources, so the rules never match a request.']
+    : [what]
   return [{ id: 'rules-exempt', severity: isAll ? 'high' : 'medium', objects: [object], evidence }]
 }
 
@@ -118,7 +120,9 @@ function redundant(
       (other, otherAt) => otherAt !== at && covers(other, rule) && (otherAt < at || !covers(rule, other)),
     )
     if (by < 0 || rule.operations.length === 0) return []
-    const evidence = [`Rule ${by + 1} already matches everything that rule ${at + 1} matches.`]
+    const evidence = [
+      `${object.field}[${by}] already matches everything that ${object.field}[${at}] matches.`,
+    ]
     const operations = [{ op: 'remove', path: pointer(...path, at) } as const]
     const field = `${object.field}[${at}]`
     return [
@@ -135,7 +139,7 @@ function redundant(
 function connects(list: readonly Rule[], selectsAll: boolean, object: FindingObject): readonly Draft[] {
   const at = list.findIndex(rule => rule.operations.includes('CONNECT'))
   if (selectsAll || at < 0) return []
-  const evidence = [`Rule ${at + 1} lists CONNECT, and objectSelector is not empty.`]
+  const evidence = [`${object.field}[${at}] lists CONNECT, and objectSelector is not empty.`]
   return [
     { id: 'connect-never-matches', objects: [{ ...object, field: `${object.field}[${at}]` }], evidence },
   ]

@@ -26,7 +26,7 @@ export function tried(scene: Scene): readonly Draft[] {
         id: 'cost-near-limit',
         objects: [trial.expression, trial.costliest],
         evidence: [
-          `The CEL cost for ${named(trial.costliest)} is ${trial.highestCost.toLocaleString('en')}. The limit is ${limit.toLocaleString('en')}.`,
+          `Evaluation on ${named(trial.costliest)} has a CEL cost of ${trial.highestCost.toLocaleString('en')}. The limit is ${limit.toLocaleString('en')}.`,
         ],
       })
     return found

@@ -86,7 +86,7 @@ function missed(
   if (all.length === 0) return []
   const evidence = all.map(
     ({ group, resource, named, others }) =>
-      `The rules list ${inWords(group, named, resource)}; requests for ${inWords(group, others, resource)} do not match.`,
+      `The rules list ${inWords(group, named, resource)}. Requests for ${inWords(group, others, resource)} do not match.`,
   )
   return [{ id: 'exact-misses-versions', objects: [object], evidence, change: { of, operations } }]
 }
@@ -96,7 +96,7 @@ function converted(rules: readonly Rule[], served: Served, object: FindingObject
   if (older.length === 0) return []
   const evidence = older.map(
     ({ group, resource, named, preferred }) =>
-      `The rules list ${inWords(group, named, resource)}; the preferred version is ${preferred}.`,
+      `The rules list ${inWords(group, named, resource)}, but the preferred API version is ${preferred}.`,
   )
   return [{ id: 'equivalent-converts', objects: [object], evidence }]
 }
@@ -121,7 +121,7 @@ function mutatedThroughOther(
       .filter(({ group, resource }) => isBuiltIn(group, resource))
       .map(
         ({ group, resource, named, others }) =>
-          `The rules list ${inWords(group, named, resource)}; the policy fails on requests for ${inWords(group, others, resource)}.`,
+          `The rules list ${inWords(group, named, resource)}. The policy fails on requests for ${inWords(group, others, resource)}.`,
       ),
     ...twinsMissed(policy.match.rules, served),
   ]
@@ -143,7 +143,7 @@ function twinsMissed(rules: readonly Rule[], served: Served): readonly string[] 
     if (twin === undefined || named.has(`${twin}|${resource}`)) return []
     if (!served.resources.some(kind => kind.group === twin && kind.resource === resource)) return []
     return [
-      `The rules list ${resource} in ${group || 'the core group'}; the policy fails on requests for ${resource} in ${twin || 'the core group'}.`,
+      `The rules list ${resource} in ${group || 'the core group'}. The policy fails on requests for ${resource} in ${twin || 'the core group'}.`,
     ]
   })
 }

@@ -29,15 +29,15 @@ function address(entry: WebhookEntry): readonly Draft[] {
   const { client } = entry.webhook
   if (client.type !== 'url' && client.type !== 'both') return []
   const faults: string[] = []
-  if (client.type === 'both')
-    faults.push('clientConfig has both a URL and a Service; exactly one is allowed.')
+  if (client.type === 'both') faults.push('clientConfig sets both url and service. Only one is allowed.')
   const url = partsOf(client.url)
   if (url === null) faults.push(`“${client.url.slice(0, 200)}” is not a valid URL.`)
   else {
-    if (url.scheme !== 'https') faults.push(`The URL uses ${url.scheme}://; only https is allowed.`)
-    if (url.user !== '') faults.push('The URL contains a username or password.')
-    if (url.query !== '') faults.push('The URL contains a query string.')
-    if (url.fragment !== '') faults.push('The URL contains a fragment.')
+    if (url.scheme !== 'https')
+      faults.push(`clientConfig.url uses ${url.scheme}://, but only https:// is allowed.`)
+    if (url.user !== '') faults.push('clientConfig.url must not contain a username or password.')
+    if (url.query !== '') faults.push('clientConfig.url must not contain a query string.')
+    if (url.fragment !== '') faults.push('clientConfig.url must not contain a fragment (#).')
   }
   const objects = [objectOfWebhook(entry, 'clientConfig.url')]
   if (faults.length > 0) return [{ id: 'address-refused', objects, evidence: faults }]
@@ -70,7 +70,10 @@ function oddPath(entry: WebhookEntry, paths: ReadonlyMap<string, ReadonlySet<str
   if (service === null) return []
   const objects = [objectOfWebhook(entry, 'clientConfig.service.path')]
   const fault = pathFault(service.path)
-  if (fault !== '') return [{ id: 'service-path-odd', objects, evidence: [`Path ${service.path}: ${fault}`] }]
+  if (fault !== '')
+    return [
+      { id: 'service-path-odd', objects, evidence: [`clientConfig.service.path ${service.path}: ${fault}`] },
+    ]
   if (service.path !== '' && service.path !== '/') return []
   const others = [...(paths.get(`${service.namespace}/${service.name}`) ?? [])]
   if (others.length === 0) return []
@@ -110,7 +113,7 @@ function single(entry: WebhookEntry): readonly Draft[] {
       id: 'service-single-endpoint',
       objects: [objectOfWebhook(entry, 'clientConfig.service'), serviceObject(service.ref)],
       evidence: [
-        `Service ${service.ref.namespace}/${service.ref.name} has one endpoint; failurePolicy is Fail.`,
+        `Service ${service.ref.namespace}/${service.ref.name} has only one endpoint, and the webhook’s failurePolicy is Fail.`,
       ],
     },
   ]

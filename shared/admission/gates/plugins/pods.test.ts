@@ -30,7 +30,7 @@ describe('ServiceAccount', () => {
       volumes: [{ name: 'kube-api-access-xxxxx', projected: { defaultMode: 420 } }],
     })
     expect(result.assumptions).toEqual([
-      'The API server generates a random suffix for the token volume name, shown here as kube-api-access-xxxxx.',
+      'The API server generates a random suffix for the token volume name. The trace shows the name as kube-api-access-xxxxx.',
     ])
   })
 

@@ -120,7 +120,7 @@ function admit(
     ...(drawn
       ? {
           assumptions: [
-            `The API server generates a random suffix for the token volume name, shown here as ${volumePrefix}${drawnLetters}.`,
+            `The API server generates a random suffix for the token volume name. The trace shows the name as ${volumePrefix}${drawnLetters}.`,
           ],
         }
       : {}),

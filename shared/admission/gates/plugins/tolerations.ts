@@ -50,7 +50,7 @@ export const defaultTolerationSeconds: Gate = {
       ...mutated(
         plugin,
         tolerant,
-        `Adds tolerations for ${missing.join(' and ')} that last ${seconds} (tolerationSeconds).`,
+        `Adds tolerations for ${missing.join(' and ')}, with a tolerationSeconds of ${seconds}.`,
       ),
       assumptions: [
         `The default tolerationSeconds is assumed to be ${defaultSeconds}. API server flags can change this value.`,

@@ -54,7 +54,7 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
       return (
         <p className={objectStyles.hint}>
           Gatehouse collects up to one hour of metrics while you view them. Longer time ranges require
-          Prometheus, which was not found.
+          Prometheus, but no Prometheus Service was found.
         </p>
       )
     case 'unreadable':
@@ -106,7 +106,7 @@ function Offer({ services, onAgree }: OfferProps) {
   return (
     <Panel>
       <p className={objectStyles.hint}>
-        {`${nameOf(service)} may have older CPU and memory metrics. Gatehouse can send it read-only queries through the API server proxy of ${visibleText(name)}, using your credentials. Your choice is saved for this context.`}
+        {`Prometheus (${nameOf(service)}) may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${visibleText(name)}. Your choice is saved for this context.`}
       </p>
       <div className={styles.offer}>
         {services.length > 1 && (
