@@ -143,7 +143,7 @@ test.each([
   [
     'a deletion without a name',
     { operation: 'DELETE', object: { type: 'stored' } },
-    { error: { message: expect.stringContaining('Name') } },
+    { error: { message: expect.stringContaining('Specify the name') } },
   ],
 ] as const)('is no request: %s', async (_name, over, expected) => {
   expect(await traced(over as Partial<TraceQuestion>)).toMatchObject({ state: 'invalid', ...expected })
@@ -207,7 +207,7 @@ test('a dump is traced, and cannot be asked', async () => {
   if (view.state !== 'traced') throw new Error(JSON.stringify(view))
   expect(view.trace.verdict).toMatch(/unknown|incomplete/)
   expect(view.trace.gaps.length).toBeGreaterThan(0)
-  expect(view.trace.assumptions.join(' ')).toContain('does not say who asks')
+  expect(view.trace.assumptions.join(' ')).toContain('A snapshot has no current user')
   const check = engine.handlers['admission.check']({ context: dump, question: question() }, none)
   await expect(check).rejects.toSatisfy(error => isAppError(error) && error.body.reason === 'NoDryRun')
 })
@@ -236,7 +236,7 @@ test('an audit goes through the objects of the cluster, its file holds what it f
   expect(engine.watches.openCount).toBe(before)
   await expect(
     engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, none),
-  ).rejects.toThrow(/not open/)
+  ).rejects.toThrow(/no longer available/)
 })
 
 test('a trial tells what a draft changes, and a draft that cannot be read where it is wrong', async () => {
@@ -255,7 +255,7 @@ spec:
     state: 'done',
     groups: [{ policy: 'few', change: 'new', message: 'too many' }],
   })
-  expect(view.assumptions.join(' ')).toContain('No binding names the policy of few')
+  expect(view.assumptions.join(' ')).toContain('Policy few has no binding')
   const wrong = await firstValue(notify => openAudit({ draft: 'a: 1\na: 2\n' }, notify), hasEnded)
   expect(wrong).toMatchObject({ state: 'invalid', line: 2, error: { kind: 'invalid' } })
 })

@@ -188,7 +188,7 @@ describe('the findings of a dump', () => {
     )
     const view = await settled(await dump('partial', lone))
     expect(view.findings).toEqual([])
-    expect(view.notes.join()).toContain('Whether its policy exists cannot be told')
+    expect(view.notes.join()).toContain('Cannot check that the policy exists')
   })
 })
 

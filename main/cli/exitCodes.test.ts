@@ -98,10 +98,10 @@ describe('what is wrong with the command or its input ends with 2, and says wher
     [
       'a draft of another kind',
       ['audit', '-f', deployment],
-      `${deployment}:1:1: There is no policy, binding, parameter`,
+      `${deployment}:1:1: The draft contains no policy, binding, parameter`,
     ],
-    ['a policy that is not there', ['audit', '--policy', 'nope'], 'No policy is called “nope”.'],
-    ['a namespace that is not there', ['audit', '-n', 'shop,nope'], 'No namespace is called “nope”.'],
+    ['a policy that is not there', ['audit', '--policy', 'nope'], 'Policy not found: “nope”.'],
+    ['a namespace that is not there', ['audit', '-n', 'shop,nope'], 'Namespace not found: “nope”.'],
   ])(
     '%s',
     async (_what, args, message) => {

@@ -129,7 +129,7 @@ it('a refusal that something before may prevent is told with it', () => {
     }),
   ])
   const text = traceText({ ...open, trace: { ...open.trace, verdict: 'unknown', status: null } }, false)
-  expect(text).toContain('Unknown: few denies the request (7 > 5) unless w.x changes the object.')
+  expect(text).toContain('Unknown: few will deny the request (7 > 5) unless w.x mutates the object first.')
   expect(text).toContain('?  may deny')
 })
 

@@ -123,7 +123,7 @@ function discoverySummary({ resources, failures, readAt }: Discovery): unknown {
   const kinds = new Map<string, number>()
   for (const { group, version } of resources) {
     // Groups of custom resources name products and companies; those of Kubernetes name neither.
-    const key = !isCustom(group) ? `${group === '' ? '' : `${group} `}${version}` : 'custom groups'
+    const key = !isCustom(group) ? `${group === '' ? '' : `${group} `}${version}` : 'custom API groups'
     kinds.set(key, (kinds.get(key) ?? 0) + 1)
   }
   return {

@@ -74,5 +74,5 @@ test('contexts of a file that stops answering stay, with the reason', async () =
   await stall(file)
   const { contexts, problem } = await reader.read(file)
   expect(contexts).toHaveLength(1)
-  expect(problem?.message).toMatch(/timed out/)
+  expect(problem?.message).toMatch(/Timed out/)
 })

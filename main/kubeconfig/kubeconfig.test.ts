@@ -179,7 +179,7 @@ test.each([
   ],
   ['exec and auth-provider', { user: '{exec: {command: x}, auth-provider: {name: oidc}}' }, /Remove one/],
   ['a removed auth-provider', { user: '{auth-provider: {name: gcp}}' }, /"gcp".*1\.26/],
-  ['impersonated groups without a user', { user: '{token: t, as-groups: [g]}' }, /without a user/],
+  ['impersonated groups without a user', { user: '{token: t, as-groups: [g]}' }, /no user to impersonate/],
   [
     'a user that occurs twice',
     { more: '- {name: u, user: {token: other}}\n' },

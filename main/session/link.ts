@@ -69,7 +69,7 @@ export class Link {
     this.#clock = options.clock
     if (target.type === 'socket') {
       this.#credential = noCredential
-      const server = 'the in-memory server'
+      const server = 'the in-memory API server'
       this.destination = { context, server, proxyUrl: '', clusterLabel: server, tlsServerName: '' }
     } else {
       this.#credential = createCredential(target.resolved, options)

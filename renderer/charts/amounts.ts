@@ -40,5 +40,5 @@ export function amountWords(unit: Unit, value: number): string {
 export function shareText(value: number, of: number): string {
   if (of <= 0) return ''
   const percent = (value / of) * 100
-  return percent > 0 && percent < 1 ? '<1 %' : `${Math.round(percent)} %`
+  return percent > 0 && percent < 1 ? '<1%' : `${Math.round(percent)}%`
 }

@@ -25,7 +25,7 @@ test('whole cores are named, small shares are not nothing', () => {
     '1.5 cores',
     '20m',
   ])
-  expect([shareText(1, 1000), shareText(500, 1000), shareText(1, 0)]).toEqual(['<1 %', '50 %', ''])
+  expect([shareText(1, 1000), shareText(500, 1000), shareText(1, 0)]).toEqual(['<1%', '50%', ''])
 })
 
 describe('a figure', () => {
@@ -35,7 +35,7 @@ describe('a figure', () => {
       share: 0.9,
       mark: 0.5,
       level: 'warning',
-      words: '90m used, 50m requested (180 %), limit 100m (90 %)',
+      words: '90m used, 50m requested (180%), limit 100m (90%)',
     })
   })
 

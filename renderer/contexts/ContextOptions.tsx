@@ -23,7 +23,7 @@ export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
         <div className={styles.option}>
           <span className={styles.label}>Confirmation</span>
           <p className={styles.note}>
-            {visibleText(entry.consentQuestion ?? '')} You allowed this context to be opened.
+            {visibleText(entry.consentQuestion ?? '')} You have already approved this context.
           </p>
           <div>
             <Button onPress={() => forgetConsent(entry.id)}>Revoke confirmation</Button>

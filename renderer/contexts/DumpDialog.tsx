@@ -64,7 +64,7 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
             isDisabled={isBusy || all.length === 0}
             onPress={() => void open()}
           >
-            {all.length > 1 ? `Open ${all.length} paths` : 'Open'}
+            {all.length > 1 ? `Open ${all.length} files and folders` : 'Open'}
           </Button>
         </>
       }

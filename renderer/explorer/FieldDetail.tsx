@@ -75,7 +75,7 @@ function Choices({ choices }: { readonly choices: readonly string[] }) {
 function listText({ listType, listKeys }: SchemaField): string {
   if (listType === 'map' || (listType === 'merge' && listKeys.length > 0))
     return `map, merged by ${listKeys.join(' and ')}`
-  if (listType === 'set' || listType === 'merge') return 'set, merged by value'
+  if (listType === 'set' || listType === 'merge') return 'set (merged by value)'
   return listType === 'atomic' ? 'atomic, replaced as a whole' : ''
 }
 

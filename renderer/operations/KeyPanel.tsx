@@ -88,7 +88,7 @@ export function KeyPanel({
     <fieldset className={styles.form}>
       <legend>{visibleText(key)}</legend>
       <div className={styles.row}>
-        {!isShown && <Button onPress={() => void show()}>Show and edit</Button>}
+        {!isShown && <Button onPress={() => void show()}>Reveal and edit</Button>}
         <FileButton label={`Load file for key ${key}`} onFile={onSet} onFailure={setFailure}>
           Load file…
         </FileButton>

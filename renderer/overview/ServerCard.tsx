@@ -44,7 +44,7 @@ function DumpCard({ server, takenAt }: { readonly server: Overview['server']; re
   return (
     <Card title="Snapshot">
       <dl className={styles.facts}>
-        <dt>Latest timestamp</dt>
+        <dt>Newest object timestamp</dt>
         <dd>
           {takenAt === 0 ? (
             'unknown'

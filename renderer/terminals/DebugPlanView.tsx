@@ -26,7 +26,7 @@ export function DebugPlanView({ plan }: { readonly plan: DebugPlan }) {
           <code>{`${plan.method} ${plan.path}`}</code>
         </p>
         <div className={styles.written}>
-          <CodeBlock label="Request YAML">{printYaml(plan.object)}</CodeBlock>
+          <CodeBlock label="Request body">{printYaml(plan.object)}</CodeBlock>
         </div>
       </Section>
       {plan.result !== null && (

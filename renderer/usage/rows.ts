@@ -163,7 +163,7 @@ function quotaText(quotas: readonly QuotaLine[]): string {
     (most, line) => (most === null || line.used / line.hard > most.used / most.hard ? line : most),
     null,
   )
-  return fullest === null ? '' : `${fullest.resource} ${shareText(fullest.used, fullest.hard) || '0 %'}`
+  return fullest === null ? '' : `${fullest.resource} ${shareText(fullest.used, fullest.hard) || '0%'}`
 }
 
 /** One resource over all nodes. */

@@ -141,7 +141,7 @@ function paramProblem(policy: Policy, binding: Binding, params: ParamResolution)
         code: 'parameterNull',
         severity: 'warning',
         label: 'params is null',
-        title: 'Binding has no parameter',
+        title: 'Binding has no paramRef',
         detail: `The policy expects a ${policy.paramKind?.kind ?? 'parameter'}, but the binding has no paramRef, so params is null. Expressions that read params fail.`,
       }
     case 'kindNotServed':
@@ -165,7 +165,7 @@ function paramProblem(policy: Policy, binding: Binding, params: ParamResolution)
         code: 'parameterUnreadable',
         severity: 'unknown',
         label: 'parameter unknown',
-        title: 'Cannot check that the parameter exists',
+        title: 'Cannot check whether the parameter object exists',
         detail: params.error.message,
       }
     case 'resolved':

@@ -146,7 +146,12 @@ export function checkObject(root: MapNode, problems: ProblemList): void {
   for (const name of ['name', 'namespace']) {
     const value = metadata?.type === 'map' ? findEntry(metadata, name)?.value : null
     if (value?.type === 'scalar' && value.value !== null && typeof value.value !== 'string')
-      problems.add('error', `metadata.${name} must be a string. Write "${value.text}".`, value, quotes(value))
+      problems.add(
+        'error',
+        `metadata.${name} must be a string. Quote the value: "${value.text}".`,
+        value,
+        quotes(value),
+      )
   }
   const version = findEntry(root, 'apiVersion')?.value
   const isBuiltIn =
@@ -200,7 +205,7 @@ function checkTexts(
     else if (typeof read.value !== 'string')
       problems.add(
         severity,
-        `The ${word} ${name} must be a string, but ${read.text} is read as a ${typeof read.value === 'boolean' ? 'boolean' : 'number'}. Write "${read.text}".`,
+        `The ${word} ${name} must be a string, but ${read.text} is read as a ${typeof read.value === 'boolean' ? 'boolean' : 'number'}. Quote the value: "${read.text}".`,
         value ?? key,
         value?.type === 'scalar' ? quotes(value) : undefined,
       )

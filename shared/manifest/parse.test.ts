@@ -114,8 +114,8 @@ it.each([
 })
 
 it.each([
-  ['labels:\n    a: yes', 'error', /label a must be a string; yes is read as a boolean/],
-  ['labels:\n    a: 1', 'error', /label a must be a string; 1 is read as a number. Write "1"/],
+  ['labels:\n    a: yes', 'error', /label a must be a string, but yes is read as a boolean/],
+  ['labels:\n    a: 1', 'error', /label a must be a string, but 1 is read as a number. Quote the value: "1"/],
   ['annotations: {bool: true}', 'error', /annotation bool must be a string/],
   ['annotations: {list: [a]}', 'error', /annotation list must be a string, not a list/],
   ['annotations: {foo: x, bar: }', 'note', /annotation bar has no value/],

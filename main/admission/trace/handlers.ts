@@ -44,7 +44,10 @@ export function createTraces(setup: TraceSetup): Traces {
         const asking = { dryRun: false, thread: scratches, scratch, signal, isForPage: true }
         const { state, held } = await askOnce(setup, api, question, asking)
         if (state.state === 'evaluated') return maskTexts(state.answer, held)
-        if (state.state !== 'invalid') throw new Error('A Playground evaluation returned a trace.')
+        if (state.state !== 'invalid')
+          throw new Error(
+            'Internal error: the Playground received an unexpected result. Evaluate the expression again.',
+          )
         return { ...state, part: 'request' }
       },
     },

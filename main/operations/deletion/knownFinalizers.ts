@@ -63,7 +63,7 @@ const known: Readonly<Record<string, KnownFinalizer>> = {
   'batch.kubernetes.io/job-tracking': {
     owner: 'the Job controller in kube-controller-manager',
     waitsFor: "The finalizer waits until the Pod is counted in the Job's status.",
-    leftBehind: 'The Job may count the Pod twice or not at all.',
+    leftBehind: 'The Job may count this Pod twice, or not at all, in status.succeeded or status.failed.',
     runsIn: manager,
   },
   'service.kubernetes.io/load-balancer-cleanup': {

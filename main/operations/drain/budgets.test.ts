@@ -128,7 +128,7 @@ describe('budgets, as the eviction API reads them', () => {
       { containerStatuses: [{ state: { waiting: { reason: 'ErrImagePull' } } }] },
       /Pod next has not started \(ErrImagePull\)/,
     ],
-    ['other', '', {}, /has 2 of 3\.$/],
+    ['other', '', {}, /Currently healthy: 2 of 3\.$/],
   ])(
     'a budget names what keeps a pod of its own, and of no other: %s on "%s"',
     (app, nodeName, status, text) => {
@@ -141,7 +141,7 @@ describe('budgets, as the eviction API reads them', () => {
 
   it('what holds a pod is told with its name and numbers', () => {
     expect(textOf(judged(pod(), budget()))).toBe(
-      'PodDisruptionBudget b (minAvailable: 2) requires 2 healthy Pods and has 2 of 3.',
+      'PodDisruptionBudget b (minAvailable: 2) requires 2 healthy Pods. Currently healthy: 2 of 3.',
     )
     const never = budget({
       spec: { minAvailable: undefined, maxUnavailable: '0%' },

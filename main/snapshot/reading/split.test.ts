@@ -186,7 +186,7 @@ it.each([
       const found = split(format, text, chunk, 100)
       expect(found[0]).toEqual([
         'problem',
-        'Skipped the document that starts on this line',
+        expect.stringContaining('it is larger than the limit'),
         expect.any(Number),
       ])
       expect(found[1]?.[1]).toBe(next)

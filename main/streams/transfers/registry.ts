@@ -92,7 +92,8 @@ export class TransferRegistry {
 
   #find(id: string): RunningTransfer {
     const transfer = this.#transfers.get(id)
-    if (transfer === undefined) throw new AppError({ kind: 'gone', message: 'This transfer was removed.' })
+    if (transfer === undefined)
+      throw new AppError({ kind: 'gone', message: 'This transfer is no longer in the transfer list.' })
     return transfer
   }
 

@@ -71,11 +71,15 @@ it.each([
     '1,200 requests would be denied or fail.',
   ],
   [{ findings: 3, byChange: { same: 3 } }, true, 'The draft has no effect on existing objects.'],
-  [{ findings: 3, byChange: { new: 2, gone: 1 } }, true, 'With the draft: 2 new, 1 resolved.'],
+  [
+    { findings: 3, byChange: { new: 2, gone: 1 } },
+    true,
+    'With the draft: 2 new violations, 1 violation resolved.',
+  ],
   [
     { findings: 3, byChange: { new: 2 }, newByEffect: { denied: 1 } },
     true,
-    'With the draft: 2 new (1 denied or failed).',
+    'With the draft: 2 new violations (1 denied or failed).',
   ],
 ] as const)('of %j (trial: %s) is told “%s”', (part, isTrial, text) => {
   expect(outcomeText(totals(part), isTrial)).toBe(text)

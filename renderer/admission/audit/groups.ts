@@ -101,8 +101,8 @@ export function outcomeText(totals: AuditTotals, isTrial: boolean): string {
     const [added = 0, gone = 0] = [byChange.new, byChange.gone]
     if (added + gone === 0) return 'The draft has no effect on existing objects.'
     const parts = [
-      added > 0 ? `${counted(added, 'new result')}${refusedText(totals)}` : '',
-      gone > 0 ? `${counted(gone, 'result')} resolved` : '',
+      added > 0 ? `${counted(added, 'new violation')}${refusedText(totals)}` : '',
+      gone > 0 ? `${counted(gone, 'violation')} resolved` : '',
     ]
     return `With the draft: ${parts.filter(part => part !== '').join(', ')}.`
   }

@@ -83,7 +83,7 @@ describe('findings', () => {
 
   it('say how far their making is', () => {
     expect(progressInWords(view)).toBe('')
-    expect(progressInWords({ ...view, loading: 3 })).toBe('Loading 3 more…')
+    expect(progressInWords({ ...view, loading: 3 })).toBe('Loading 3 more resources…')
     expect(progressInWords({ ...view, trials: { done: 4, wanted: 9 } })).toContain('4 of 9')
     expect(progressInWords({ ...view, depth: 'configuration' })).toContain('configuration')
   })

@@ -54,7 +54,7 @@ export function outcomeInWords(step: TraceStep): string {
     case 'denied':
       return deniedInWords(step)
     case 'mutated':
-      return step.phase === 'schema' ? 'applies defaults' : 'mutates'
+      return step.phase === 'schema' ? 'defaults' : 'mutates'
     case 'error':
       return 'error ignored'
     case 'unknown':

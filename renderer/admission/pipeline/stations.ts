@@ -43,14 +43,14 @@ export interface Station {
 
 const titles: readonly (readonly [StationId, string])[] = [
   ['authorization', 'Authorization'],
-  ['builtInFirst', 'Built-in plugins (early)'],
+  ['builtInFirst', 'Built-in plugins'],
   ['mutatingPolicy', 'Mutating policies'],
   ['mutatingWebhook', 'Mutating webhooks'],
   ['schema', 'Schema'],
   ['builtInChecks', 'Built-in checks'],
   ['validatingPolicy', 'Validating policies'],
   ['validatingWebhook', 'Validating webhooks'],
-  ['builtInLast', 'Built-in plugins (final)'],
+  ['builtInLast', 'ResourceQuota'],
 ]
 
 /** Where many cards stand or names are long there is more room. */

@@ -28,7 +28,7 @@ export function PolicyCardContent({ entry }: { readonly entry: PolicyEntry }) {
         <Chip>{policy.failurePolicy.value}</Chip>
         <Chip>{partsOf(entry)}</Chip>
         {policy.paramKind !== null && <Chip>paramKind: {policy.paramKind.kind}</Chip>}
-        {policy.reinvocationPolicy?.value === 'IfNeeded' && <Chip>reinvocation: IfNeeded</Chip>}
+        {policy.reinvocationPolicy?.value === 'IfNeeded' && <Chip>reinvocationPolicy: IfNeeded</Chip>}
         <VerdictChip verdict={typeVerdict(entry)} />
         {isUnbound(entry) && <Chip meaning="warning">not bound</Chip>}
         <ProblemChips problems={problems} most={2} />

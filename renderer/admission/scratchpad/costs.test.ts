@@ -20,4 +20,4 @@ it.each([
   [9_000_000, 100],
 ])('a cost of %i takes %i %% of the bar', (cost, share) => expect(costShare(cost)).toBe(share))
 
-it('a cost is told with the limit', () => expect(costText(1234)).toBe('cost 1,234 of 1,000,000'))
+it('a cost is told with the limit', () => expect(costText(1234)).toBe('CEL cost 1,234 (limit 1,000,000)'))

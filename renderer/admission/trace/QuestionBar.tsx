@@ -25,7 +25,7 @@ export interface QuestionBarProps {
 }
 
 const operations = [
-  { id: 'CREATE', label: 'create', detail: 'POST, authorized as create' },
+  { id: 'CREATE', label: 'create', detail: 'POST (RBAC verb: create)' },
   {
     id: 'UPDATE',
     label: 'update',
@@ -83,7 +83,7 @@ export function QuestionBar(props: QuestionBarProps) {
         <UserChoice context={context} user={question.user} onChange={user => onChange({ user })} />
         {hasWebhooks && (
           <Select
-            label="Assumed webhook response"
+            label="Assume webhooks"
             options={assumptions}
             value={question.assumeWebhooks}
             onChange={id =>

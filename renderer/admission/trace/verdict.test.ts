@@ -48,7 +48,7 @@ it.each<[Partial<Trace>, string]>([
   ],
   [
     { verdict: 'unknown', steps: [webhook('a'), step({ outcome: 'unknown' })] },
-    'unknown depends on 2 unknown steps',
+    'unknown depends on 2 steps with an unknown result',
   ],
   [{ verdict: 'unknown', steps: [webhook('a', { isNotReached: true })] }, 'unknown cannot be predicted'],
   [
@@ -72,14 +72,14 @@ it.each<[Partial<Trace>, string]>([
         }),
       ],
     },
-    'unknown limits denies (70 > 12) unless defaults.sidecar… changes the object',
+    'unknown denied by limits (70 > 12) unless defaults.sidecar… changes the object',
   ],
   [
     {
       verdict: 'unknown',
       steps: [webhook('a'), webhook('b'), step({ outcome: 'denied', certainty: 'unknown' })],
     },
-    'unknown limits denies unless one of 2 earlier steps changes the object',
+    'unknown denied by limits unless one of 2 earlier steps changes the object',
   ],
   [
     { verdict: 'unknown', steps: [step({ outcome: 'denied', certainty: 'unknown' })] },

@@ -64,7 +64,7 @@ describe('webhooks acting on', () => {
     // `roles` only skips its calls; the wildcard of `all` takes clusterroles in.
     [{ only: 'broken' as const, text: 'clusterroles' }, ['all']],
     [{ text: 'deploy' }, ['scale', 'all']],
-    [{ text: 'target' }, ['pods', 'scale', 'all', 'roles', 'shop']],
+    [{ text: 'no Service or URL' }, ['pods', 'scale', 'all', 'roles', 'shop']],
   ])('%j', (over, expected) => {
     expect(shown(over).map(entry => entry.webhook.name)).toEqual(expected)
   })

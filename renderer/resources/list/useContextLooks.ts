@@ -24,7 +24,7 @@ export function useContextLooks(sources: readonly SourceStatus[]): ContextLooks 
     return {
       name,
       nameOf: row => name(row.context),
-      cellOf: row => (old.has(row.context) ? `${name(row.context)} · old` : name(row.context)),
+      cellOf: row => (old.has(row.context) ? `${name(row.context)} · stale` : name(row.context)),
       colourOf: row => entries.get(row.context)?.colour ?? 0,
     }
   }, [list, twins, oldOnes])

@@ -278,7 +278,7 @@ it('what is beyond the limits is counted, and told in each file that tells remar
     gaps: ['pods: not read.'],
     assumptions: ['By somebody.'],
   }
-  const left = 'Files hold the first 2 findings; 2 more are counted and no more.'
+  const left = 'Exports include only the first 2 findings. 2 more are counted but not listed.'
   expect(JSON.parse(auditJson(report))).toMatchObject({
     gaps: ['pods: not read.', left],
     assumptions: ['By somebody.'],

@@ -166,7 +166,7 @@ test('one of 5,500 keys is changed without a wait, by a user who is told beforeh
   expect(await page.getByRole('option').count()).toBeLessThan(40)
   await timed('filter', 1000, () => page.getByLabel('Filter keys').fill('5499'), '1 of 5,500')
   await page.getByRole('option').click()
-  await page.getByRole('button', { name: 'Show and edit' }).click()
+  await page.getByRole('button', { name: 'Reveal and edit' }).click()
   await page.getByLabel('Value of key-5499').fill('changed')
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog')).toContainText('Select Cancel to discard them')

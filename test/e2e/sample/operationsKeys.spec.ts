@@ -38,7 +38,7 @@ test('keys take text and files, are renamed, saved byte by byte and reviewed', a
     mimeType: 'application/octet-stream',
     buffer: Buffer.from([0, 255, 254, 65]),
   })
-  await dialog.getByRole('button', { name: 'Show and edit' }).click()
+  await dialog.getByRole('button', { name: 'Reveal and edit' }).click()
   await expect(dialog.getByText('00 ff fe 41')).toBeVisible()
   await expectAccessible(page)
   await dialog.getByRole('textbox', { name: 'Name', exact: true }).fill('blob2.bin')

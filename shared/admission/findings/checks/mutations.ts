@@ -77,7 +77,9 @@ function panicking(scene: Scene, entry: PolicyEntry): readonly Draft[] {
     .map(({ field }) => ({
       id: 'mutation-panics-server',
       objects: [objectOfPolicy(entry, field)],
-      evidence: [`The value of a JSONPatch in ${field} is a list or map of Object values.`],
+      evidence: [
+        `In ${field}, a JSONPatch sets its value to a list or map that contains CEL Object{...} literals.`,
+      ],
     }))
 }
 

@@ -47,7 +47,7 @@ export const policyTexts = {
   },
   'parameter-null': {
     severity: 'medium',
-    title: 'Binding has no parameter',
+    title: 'Binding has no paramRef',
     means: 'The policy has a `paramKind`, but the binding has no `paramRef`, so `params` is null.',
     why: 'Expressions that read `params` return an error, which is handled according to failurePolicy.',
     fix: 'Add a `paramRef` to the binding, or check `params != null` in the policy’s expressions.',
