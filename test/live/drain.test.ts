@@ -207,7 +207,9 @@ it('budgets are respected, what is held is told with its numbers, and a cancel l
     })
   await looking
   const note = stepsOf(held, 'tight').find(({ phase }) => phase === 'held')?.note
-  expect(note).toContain('PodDisruptionBudget tight (minAvailable: 1) requires 1 healthy Pod and has 1 of 2.')
+  expect(note).toContain(
+    'PodDisruptionBudget tight (minAvailable: 1) requires 1 healthy Pod. Currently healthy: 1 of 2.',
+  )
   figure('operations.drainLeastReady', least, 'pods', '>= 2')
   expect(least).toBeGreaterThanOrEqual(2)
   const after = await podsOf('web')
