@@ -67,7 +67,7 @@ test('an audit that is cancelled keeps what it found, and says in view and file 
   const result = page.getByRole('region', { name: 'Result' })
   await expect(result.getByRole('region', { name: 'slow' })).toBeVisible({ timeout: 30_000 })
   await page.getByRole('button', { name: 'Cancel' }).click()
-  await expect(result.getByText(/Canceled after [\d,]+ of [\d,]+ objects\..*incomplete/)).toBeVisible({
+  await expect(result.getByText(/canceled after [\d,]+ of [\d,]+ objects\..*incomplete/)).toBeVisible({
     timeout: 8000,
   })
   await expect(result.getByRole('region', { name: 'slow' })).toBeVisible()

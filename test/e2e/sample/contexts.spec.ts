@@ -232,7 +232,7 @@ test('a new link that is pasted over the old address is taken', async ({ page })
   await openPods(page)
   const { port } = new URL(first.address)
   await first.stop()
-  await expect(page.getByText('Lost the connection to Gatehouse')).toBeVisible()
+  await expect(page.getByText('Lost the connection to the Gatehouse backend')).toBeVisible()
   const second = await startApp({ args: ['--port', port] })
   try {
     await expect(page.getByText('This link is not valid')).toBeVisible()
