@@ -153,9 +153,8 @@ test('hostile webhooks and policies are text, in lists, details and diagrams', a
   const rows = page
     .getByRole('grid', { name: 'Webhooks in call order' })
     .getByRole('row', { name: /U\+202E/ })
-  await expect(rows.first()).toBeVisible()
-  const count = await rows.count()
-  expect(count).toBe(6)
+  const count = 6
+  await expect(rows).toHaveCount(count)
   for (let index = 0; index < count; index++) {
     await rows.nth(index).click()
     await expectInert(page, `webhook ${index}`)
