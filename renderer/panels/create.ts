@@ -4,11 +4,17 @@ import { currentContexts, errorBody } from '../live/index.ts'
 import { announce } from '../ui/index.ts'
 import { openEditor } from './review.ts'
 
-/** Opens the editor with a starter manifest. The namespace defaults to the context's. */
+/** Opens a starter manifest with the create method, which never overwrites an object. The namespace defaults to the context's. */
 export function createObject(context: ContextId, kind: CreatableKind, namespace?: string): void {
   const entry = currentContexts().find(({ id }) => id === context)
-  const text = starterManifest(kind, namespace || entry?.namespace || 'default')
-  openEditor({ context, ref: null, text, title: `New ${kind.kind}` }).catch((error: unknown) =>
+  const target = namespace || entry?.namespace || 'default'
+  const text = starterManifest(kind, target)
+  const choices = {
+    name: 'create',
+    fieldValidation: 'Strict',
+    namespace: kind.namespaced ? target : '',
+  } as const
+  openEditor({ context, ref: null, text, choices, title: `New ${kind.kind}` }).catch((error: unknown) =>
     announce(errorBody(error).message),
   )
 }

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Plan } from '../../shared/ipc/index.ts'
+import type { DraftChoices, Plan } from '../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { currentContexts, errorBody } from '../live/index.ts'
@@ -48,6 +48,7 @@ export interface EditorPlace {
   readonly ref: ObjectRef | null
   readonly text?: string
   readonly title?: string
+  readonly choices?: DraftChoices
 }
 
 /** Opens an object for editing, or says why not. */

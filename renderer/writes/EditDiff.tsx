@@ -91,6 +91,10 @@ function Typed({ open: { draft, text, opened: base } }: { readonly open: OpenDra
     return () => clearTimeout(timer)
   }, [base, text])
   const rows = useMemo(() => (typed === opened ? [] : diffTexts(opened, typed)), [opened, typed])
+  if (draft?.ref === null && rows.length === 0)
+    return (
+      <EmptyState title="No preview yet" detail="Run a dry run to preview the result from the API server." />
+    )
   return (
     <>
       <div className={styles.sideHead}>

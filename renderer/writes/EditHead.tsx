@@ -36,11 +36,12 @@ export function EditHead({ open, planning }: EditHeadProps) {
         onChange={value => choose({ fieldValidation: value as Validation })}
       />
       {draft?.ref === null && (
-        <div className={styles.namespace}>
+        <div className={styles.namespace} title="Used for objects without metadata.namespace">
           <TextField
-            label="Default namespace"
+            label="Namespace"
             isLabelHidden
-            placeholder="namespace"
+            before={<span aria-hidden="true">Namespace</span>}
+            placeholder="from context"
             value={choices.namespace}
             onChange={namespace => choose({ namespace })}
           />

@@ -88,7 +88,7 @@ export interface PlanStep {
   readonly warnings: readonly string[]
   /** Why the server (or Gatehouse, before it) refuses it; the step cannot be sent, or will fail. */
   readonly problem?: AppErrorBody
-  /** Place of the problem in the text of the draft; lines and columns from 1. */
+  /** Place of the problem in the text of the draft; lines and columns from 1. Absent for API errors without a field. */
   readonly at?: { readonly line: number; readonly column: number }
   /** False where the server knows no dry run of it, so that nothing was asked. */
   readonly isPreviewed: boolean
@@ -258,6 +258,7 @@ export const writes = {
       ref: objectRef.nullable(),
       text: text.optional(),
       title: z.string().max(300).optional(),
+      choices: draftChoices.optional(),
     }),
   ),
   /** Opens manifests of files and folders as one text for editing. @throws AppError where they cannot be read, or are none */

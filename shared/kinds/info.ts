@@ -76,11 +76,11 @@ export function ownedKinds(kind: KindName): readonly KindName[] | null {
 
 export type CreatableKind = Pick<ResourceInfo, 'group' | 'version' | 'kind' | 'namespaced'>
 
-/** A manifest to start from. Kinds without a starter get only `apiVersion`, `kind` and `metadata`. */
-export function starterManifest(
-  { group, version, kind, namespaced }: CreatableKind,
-  namespace: string,
-): string {
+/**
+ * A manifest to start from. Kinds without a starter get only `apiVersion`, `kind` and `metadata`.
+ * `metadata.namespace` is omitted so that the Namespace field of the editor applies.
+ */
+export function starterManifest({ group, version, kind }: CreatableKind, namespace: string): string {
   const { starter = '' } = kindInfo({ group, kind })
   const values: Readonly<Record<string, string>> = {
     $apiVersion: group === '' ? version : `${group}/${version}`,
@@ -88,9 +88,8 @@ export function starterManifest(
     $namespace: namespace,
   }
   const head = `apiVersion: $apiVersion\nkind: ${yamlScalar(kind)}\nmetadata:\n  name: $name\n`
-  return `${head}${namespaced ? '  namespace: $namespace\n' : ''}${starter && `${starter}\n`}`.replace(
-    /\$(apiVersion|namespace|name)/g,
-    token => yamlScalar(values[token] ?? ''),
+  return `${head}${starter && `${starter}\n`}`.replace(/\$(apiVersion|namespace|name)/g, token =>
+    yamlScalar(values[token] ?? ''),
   )
 }
 

@@ -82,14 +82,14 @@ export const roleStarter = `rules:
   resources: [pods]
   verbs: [get, list, watch]`
 
+/** In a RoleBinding, a ServiceAccount subject defaults to the namespace of the binding. */
 export const bindingStarter = (roleKind: string): string => `roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ${roleKind}
   name: my-${roleKind.toLowerCase()}
 subjects:
 - kind: ServiceAccount
-  name: my-serviceaccount
-  namespace: $namespace`
+  name: my-serviceaccount${roleKind === 'Role' ? '' : '\n  namespace: $namespace'}`
 
 export const policyBindingStarter = `spec:
   policyName: my-validatingadmissionpolicy

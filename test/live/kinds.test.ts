@@ -32,9 +32,12 @@ it('the API server accepts every starter manifest, and the registry knows the pl
   )
   expect(kinds.length).toBeGreaterThanOrEqual(27)
   const input = kinds.map(kind => starterManifest(kind, '123')).join('---\n')
-  const result = await cluster.kubectl(['create', '--dry-run=server', '--validate=strict', '-f', '-'], {
-    input,
-  })
+  const result = await cluster.kubectl(
+    ['create', '-n', '123', '--dry-run=server', '--validate=strict', '-f', '-'],
+    {
+      input,
+    },
+  )
   expect(result).toMatchObject({ code: 0, stderr: '' })
   // The policy's starter also contains a binding.
   expect(result.stdout.trim().split('\n')).toHaveLength(kinds.length + 1)

@@ -25,7 +25,7 @@ export interface DraftHead {
   readonly state: 'open' | 'sent'
   readonly outcome?: string
   readonly opened: string
-  readonly choices?: DraftChoices
+  readonly choices?: DraftChoices | undefined
   /** The one file that it was opened from. */
   readonly source?: { readonly name: string; readonly encoding: FileEncoding } | undefined
   /** The object that the text was opened with, or last rebased on; without who manages it. */

@@ -10,7 +10,7 @@ import { DraftDisk, type DraftHead, type PendingRequest } from './disk.ts'
 import { draftOf, type OpenDraft, summaryOf, textOf } from './draft.ts'
 import { signsOfSecrets } from './secret.ts'
 
-interface Opening extends Pick<DraftHead, 'source'> {
+interface Opening extends Pick<DraftHead, 'source' | 'choices'> {
   readonly context: ContextId
   readonly ref: ObjectRef | null
   readonly text?: string | undefined
@@ -183,7 +183,7 @@ export class Drafts {
   }
 
   async #make(
-    { context, ref, text, title, source }: Opening,
+    { context, ref, text, title, source, choices }: Opening,
     signal: AbortSignal,
   ): Promise<{ readonly id: string }> {
     if (this.#drafts.size >= mostDrafts)
@@ -205,7 +205,7 @@ export class Drafts {
     const opened = object === null ? '' : textOf(object)
     const kind = object?.kind ?? ''
     const head: DraftHead = {
-      ...{ id: randomUUID(), context, ref, kind, source, state: 'open', pending: [] },
+      ...{ id: randomUUID(), context, ref, kind, source, choices, state: 'open', pending: [] },
       title: title ?? (ref === null ? 'Manifest' : nameOf(kind, ref)),
       opened: opened === '' ? (text ?? '') : opened,
       base: object === null ? null : withoutManagedFields(object),

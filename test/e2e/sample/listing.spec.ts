@@ -131,5 +131,6 @@ test('Create opens a starter manifest in the namespace of the list', async ({ pa
   await goTo(page, 'l/apps/v1/deployments?ns=shop')
   await expect(page.getByRole('row', { name: /catalog/ })).toContainText('2/2, FailedCreate')
   await page.getByRole('button', { name: 'Create', exact: true }).click()
-  await expect(page.locator('.cm-content')).toContainText(/kind: Deployment.*namespace: shop.*replicas: 1/s)
+  await expect(page.locator('.cm-content')).toContainText(/kind: Deployment.*replicas: 1/s)
+  await expect(page.getByRole('textbox', { name: 'Namespace', exact: true })).toHaveValue('shop')
 })
