@@ -14,7 +14,7 @@ import { DiffView, UnifiedDiff } from '../diff/index.ts'
 import { Banner, Button, Chip, CodeBlock, Section } from '../ui/index.ts'
 import { PatchMenu } from './PatchMenu.tsx'
 import styles from './Writes.module.css'
-import { briefly, causeText, problemText } from './words.ts'
+import { causeText, excerpt, problemText } from './words.ts'
 
 export interface StepDetailProps {
   readonly step: PlanStep
@@ -134,8 +134,8 @@ function Values({ field, before, after }: Pick<AttributedChange, 'field' | 'befo
   return (
     <span className={styles.values}>
       <code>{field}</code>
-      {before !== undefined && <del className={styles.before}>{briefly(before)}</del>}
-      {after !== undefined && <ins className={styles.after}>{briefly(after)}</ins>}
+      {before !== undefined && <del className={styles.before}>{excerpt(before)}</del>}
+      {after !== undefined && <ins className={styles.after}>{excerpt(after)}</ins>}
     </span>
   )
 }

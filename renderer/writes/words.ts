@@ -8,8 +8,15 @@ export function causeText({ by, text }: ChangeCause): string {
   return by === 'other' ? `other field manager: ${text}` : text
 }
 
+/** The start of a value, with its line breaks and indentation. The diff shows the whole value. */
+export function excerpt(value: string): string {
+  const lines = value.trimEnd().split('\n')
+  const shown = lines.slice(0, 8).map(line => (line.length > 80 ? `${line.slice(0, 80)}…` : line))
+  return [...shown, ...(lines.length > 8 ? ['…'] : [])].join('\n') || '""'
+}
+
 /** A value within a sentence; the diff has all of it. */
-export function briefly(value: string): string {
+function briefly(value: string): string {
   const line = value.trim().replaceAll(/\s+/g, ' ')
   return line.length > 80 ? `${line.slice(0, 80)}…` : line || '""'
 }
