@@ -71,11 +71,7 @@ export async function planScale(
     if (isAppError(scale)) throw scale
     const steps = scaleSteps(scale, replicas)
     const title = `scale ${nameOf(target.kind, target.ref)} from ${replicasOf(scale)} to ${replicas}`
-    return patchOf(target, title, 'json', steps, {
-      subresource: 'scale',
-      // Servers leave the field out where it is 0.
-      ...(replicas === 0 ? { dropped: ['spec.replicas'] } : {}),
-    })
+    return patchOf(target, title, 'json', steps, { subresource: 'scale' })
   })
   return {
     title: `${titleOf(

@@ -3,32 +3,26 @@ import { listAt, numberAt, textAt, visibleText } from '../../shared/kube/index.t
 import { Banner, Checkbox, DefinitionList, TextField } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
-import styles from './Operations.module.css'
 
 export function ScaleForm({ object, asked, operation, onChange, onProblem, onSubmit }: FormProps<'scale'>) {
   const current = numberAt(object, 'spec', 'replicas')
   return (
-    <>
-      <NumberField
-        label="Replicas"
-        value={operation.replicas}
-        least={0}
-        most={1_000_000}
-        autoFocus
-        description={
-          asked.targets.length > 1
-            ? `Applies to each of the ${asked.targets.length} objects.`
-            : current === null
-              ? 'The next step shows the current replica count.'
-              : `Current replicas: ${current}.`
-        }
-        onChange={replicas => onChange({ ...operation, replicas })}
-        {...{ onProblem, onSubmit }}
-      />
-      <p className={styles.quiet}>
-        The next step warns you if a HorizontalPodAutoscaler would override the replica count.
-      </p>
-    </>
+    <NumberField
+      label="Replicas"
+      value={operation.replicas}
+      least={0}
+      most={1_000_000}
+      autoFocus
+      description={
+        asked.targets.length > 1
+          ? `Applies to each of the ${asked.targets.length} objects.`
+          : current === null
+            ? 'The next step shows the current replica count.'
+            : `Current replicas: ${current}.`
+      }
+      onChange={replicas => onChange({ ...operation, replicas })}
+      {...{ onProblem, onSubmit }}
+    />
   )
 }
 

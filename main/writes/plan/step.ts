@@ -56,8 +56,8 @@ export async function planStep(
   const { api, sources } = asking
   const { request, seen } = await preview(original, asking)
   const isScale = placeOfRequest(request)?.subresource === 'scale'
-  const live = shownObject(seen.live, request, sources)
-  const result = shownObject(seen.result, request, sources)
+  const live = withReplicas(shownObject(seen.live, request, sources))
+  const result = withReplicas(shownObject(seen.result, request, sources))
   const intent = shownIntent(request, seen.live, sources)
   const changes = result === null ? [] : await changesOf(request, { live, result, intent, seen }, asking)
   const { problem } = seen
@@ -102,6 +102,12 @@ export async function planStep(
       after: request.after ?? [],
     },
   }
+}
+
+/** The API server omits `spec.replicas` from a Scale when the value is 0. */
+function withReplicas(object: KubeObject | null): KubeObject | null {
+  if (object?.kind !== 'Scale' || object.apiVersion !== 'autoscaling/v1') return object
+  return { ...object, spec: { replicas: valueAt(object, ['spec', 'replicas']) ?? 0 } }
 }
 
 /** Runs the dry run, and repeats it if the request must also clear old Secret values from an annotation. */
@@ -357,13 +363,15 @@ function pathWithQuery({ path, query = {} }: PlannedRequest): string {
   return text === '' ? path : `${path}?${text}`
 }
 
+/** The position of the field that an error names, or of the document. Undefined for API errors without a field. */
 async function placeInText(
-  { at, locate }: PlannedRequest,
+  { at, locate, problem: localProblem }: PlannedRequest,
   problem: AppErrorBody | undefined,
 ): Promise<PlanStep['at']> {
   const [cause = ''] = problem?.causes ?? []
   const [field = ''] = /^[\w.[\]"=/-]+(?=:)/.exec(cause) ?? []
-  return (field === '' ? null : await locate?.(field)) ?? at
+  if (field !== '') return (await locate?.(field)) ?? at
+  return problem === localProblem ? at : undefined
 }
 
 /** Long lists of the server's in one sentence, with what to do. */

@@ -22,7 +22,11 @@ export async function planFiles(
   const { plan, steps } = await planOf(text)
   const listed = steps
     .filter(({ step }) => !step.isOwnershipOnly || step.problem !== undefined)
-    .map(({ step, request }) => ({ ...step, ...placeOf(step.at), subject: request.subject ?? step.kind }))
+    .map(({ step, request }) => ({
+      ...step,
+      ...placeOf(step.at ?? request.at),
+      subject: request.subject ?? step.kind,
+    }))
   return { plan, faults, steps: listed }
 }
 

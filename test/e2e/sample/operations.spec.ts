@@ -37,8 +37,22 @@ test('rows are deleted, labelled and scaled from dialogs that work by keyboard',
   await page.getByRole('menuitem', { name: 'Scale…' }).press('Enter')
   const scale = page.getByRole('dialog', { name: /^Scale / })
   await expect(scale.getByRole('textbox', { name: 'Replicas' })).toBeFocused()
-  await expect(scale).toContainText(/Currently \d+/)
+  await expect(scale).toContainText(/Current replicas: \d+/)
   await expectAccessible(page)
+})
+
+test('scaling to 0 shows the old and new replica counts', async ({ page, open }) => {
+  await open()
+  await goTo(page, 'o/apps/v1/deployments/shop/cart/summary')
+  await operate(page, 'Scale…')
+  await expect(page.getByRole('dialog')).not.toContainText('HorizontalPodAutoscaler')
+  await page.getByRole('textbox', { name: 'Replicas' }).fill('0')
+  await page.keyboard.press('Enter')
+  const review = dialog(page, 'Scale Deployment shop/cart to 0')
+  const change = review.getByRole('listitem').filter({ hasText: 'spec.replicas' })
+  await expect(change.locator('del, ins')).toHaveText(['2', '0'])
+  await expect(change).toContainText('you')
+  await expect(review).toContainText('replicas: 0')
 })
 
 test('by keyboard: a workload is scaled and restarted through the review, and scaled back by undo', async ({

@@ -220,7 +220,7 @@ test('a field that cannot be changed is named with both values, marked at its li
   await expect(manifest(page)).toContainText('app: other')
 })
 
-test('what the server refuses is marked in the text beside what the schema says', async ({ page, open }) => {
+test('an API server error without a field is shown without a line number', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
   await page.keyboard.press('ControlOrMeta+k')
@@ -228,11 +228,27 @@ test('what the server refuses is marked in the text beside what the schema says'
   await page.keyboard.press('Enter')
   await write(page, config('  colour: green\nnothing: 1\n'))
   await page.keyboard.press('Control+s')
-  await expect(
-    active(page)
-      .getByText(/Cannot apply ConfigMap/)
-      .first(),
-  ).toBeVisible()
+  const preview = active(page).getByRole('region', { name: 'Preview' })
+  await expect(preview).toContainText('rejected')
+  await expect(preview).not.toContainText('Line 1')
+  await expect(active(page).getByText(/Cannot apply ConfigMap/)).toHaveCount(0)
+})
+
+test('Create uses the Namespace field and does not overwrite an object', async ({ page, open }) => {
+  await open()
+  await goTo(page, 'l/apps/v1/deployments?ns=shop')
+  await active(page).getByRole('button', { name: 'Create', exact: true }).click()
+  const preview = active(page).getByRole('region', { name: 'Preview' })
+  await expect(preview).toContainText('No preview yet')
+  await active(page).getByRole('textbox', { name: 'Namespace' }).fill('default')
+  await page.keyboard.press('Control+s')
+  const review = page.getByRole('dialog', { name: /^Create Deployment default\/my-deployment/ })
+  await expect(review.locator('ins', { hasText: 'matchLabels' })).toHaveText(/matchLabels:\n {2}app/)
+  await review.getByRole('button', { name: 'Cancel' }).click()
+  await write(page, 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: default\n')
+  await page.keyboard.press('Control+s')
+  await expect(preview).toContainText('already exists')
+  await expect(page.getByRole('dialog')).toHaveCount(0)
 })
 
 test('explains that status is a subresource and writes it there', async ({ page, open }) => {
