@@ -1,6 +1,6 @@
 import type { OperationType } from '../../shared/ipc/index.ts'
 import type { StreamActionId } from '../../shared/kinds/index.ts'
-import type { ContextId, ObjectRef } from '../../shared/kube/index.ts'
+import type { ContextId, ObjectRef, Resource } from '../../shared/kube/index.ts'
 import { useCall } from '../live/index.ts'
 
 export type GuardedAction = OperationType | StreamActionId | 'edit'
@@ -89,4 +89,12 @@ export function usePermissions(
       return needed.length === 0 || needed.some(check => !denied.has(JSON.stringify(check)))
     },
   }
+}
+
+/** True only if the API server denied `create` in all the namespaces. One call can check at most 40. */
+export function useIsCreateDenied(context: ContextId, kind: Resource, namespaces: readonly string[]) {
+  const create = { verb: 'create', group: kind.group, resource: kind.resource, subresource: '', name: '' }
+  const checks = namespaces.map(namespace => ({ ...create, namespace }))
+  const params = checks.length === 0 || checks.length > 40 ? null : { context, checks }
+  return useCall('tables.access', params).value?.every(isAllowed => isAllowed === false) ?? false
 }

@@ -1,11 +1,12 @@
 import type { Column, Row } from '../../../shared/ipc/index.ts'
 import { healthLabel, healthMeaning } from '../../../shared/kinds/index.ts'
 import { type ObjectRef, type ResourceInfo, visibleText } from '../../../shared/kube/index.ts'
-import { useStream } from '../../live/index.ts'
+import { useContextEntry, useStream } from '../../live/index.ts'
 import { CellContent } from '../../table/index.ts'
 import { Age, Button, Chip, DefinitionList, useLater } from '../../ui/index.ts'
 import { TroubleList } from '../object/summary/TroubleList.tsx'
 import { troublesOf } from '../object/summary/trouble.ts'
+import { usePermissions } from '../permissions.ts'
 import { InspectorUsage } from './InspectorUsage.tsx'
 import { inapplicableToRows } from './operationsOfRows.ts'
 import styles from './ResourceList.module.css'
@@ -28,6 +29,11 @@ export interface InspectorProps {
 export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: InspectorProps) {
   const { health } = row
   const inapplicable = inapplicableToRows([row], kind, columns)
+  const streams = streamActionsOfRow(row, refOf).filter(({ id }) => id === 'logs' || id === 'shell')
+  const isSnapshot = useContextEntry(row.context)?.origin === 'snapshot'
+  // One review covers all rows of a namespace. A row needs its own only if that review is denied.
+  const anyName = usePermissions(row.context, isSnapshot ? null : { ...refOf(row), name: '' }, streams)
+  const byName = usePermissions(row.context, streams.every(anyName.allows) ? null : refOf(row), streams)
   const facts = columns
     .map((column, index) => ({ column, cell: row.cells[index] }))
     .filter(
@@ -79,8 +85,9 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: I
         <Button keys="h" onPress={() => onOpen(row, 'history')}>
           History
         </Button>
-        {streamActionsOfRow(row, refOf)
-          .filter(({ id }) => (id === 'logs' || id === 'shell') && !inapplicable.has(id))
+        {streams
+          .filter(({ id }) => !inapplicable.has(id))
+          .filter(action => anyName.allows(action) || (!byName.isLoading && byName.allows(action)))
           .map(({ id, label, keys, run }) => (
             <Button key={id} keys={keys} onPress={run}>
               {label}

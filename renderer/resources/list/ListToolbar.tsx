@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { Row } from '../../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef, Resource, ResourceInfo } from '../../../shared/kube/index.ts'
-import { useContextEntry } from '../../live/index.ts'
+import { useContextEntry, useNamespaces } from '../../live/index.ts'
 import { createObject } from '../../panels/index.ts'
 import type { ListQuery } from '../../routing/index.ts'
 import { choosableColumns, focusRows, type TableSnapshot, type ViewParams } from '../../table/index.ts'
@@ -9,7 +9,7 @@ import { Button, Chip, FilterField, Icon, Menu, MultiSelect } from '../../ui/ind
 import { kindKey } from '../kinds.ts'
 import { operationEntries } from '../OperationButtons.tsx'
 import type { OperationAction } from '../operationActions.ts'
-import { usePermissions } from '../permissions.ts'
+import { useIsCreateDenied, usePermissions } from '../permissions.ts'
 import { ContextsSelect } from './ContextsSelect.tsx'
 import { CopyMenu } from './CopyMenu.tsx'
 import { filterHint } from './filterHint.ts'
@@ -130,9 +130,18 @@ function ListOperations({ context, operations, chosen, snapshot, refOf }: ListTo
   )
 }
 
-function CreateButton({ context, kind, query }: ListToolbarProps) {
-  const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
-  if (kind === null || isSnapshot || query.merged.length > 0 || !kind.verbs.includes('create')) return null
+/** Checks the namespace that a new draft starts in, and the list's other namespaces only if that is denied. */
+function CreateButton({ context, resource, kind, query }: ListToolbarProps) {
+  const entry = useContextEntry(context)
+  const { names, incomplete } = useNamespaces([context])
+  const isOffered =
+    kind?.verbs.includes('create') && entry?.origin !== 'snapshot' && query.merged.length === 0
+  const first = kind?.namespaced ? query.namespaces[0] || entry?.namespace || 'default' : ''
+  const all = incomplete.length === 0 ? names : []
+  const listed = first === '' ? [''] : query.namespaces.length > 0 ? query.namespaces : all
+  const isFirstDenied = useIsCreateDenied(context, resource, isOffered ? [first] : [])
+  const isDenied = useIsCreateDenied(context, resource, isFirstDenied ? listed : [])
+  if (kind === null || !isOffered || isDenied) return null
   return <Button onPress={() => createObject(context, kind, query.namespaces[0])}>Create</Button>
 }
 
