@@ -3,6 +3,7 @@ import { create } from 'zustand'
 import type { Settings } from '../../shared/ipc/index.ts'
 import { type ContextId, ownValue } from '../../shared/kube/index.ts'
 import { changeSettings, errorBody, useSettings } from '../live/index.ts'
+import { withoutLinkedFilters } from '../resources/index.ts'
 import { type Address, addressOf, formatAddress, navigate, withoutSecrets } from '../routing/index.ts'
 import { announce } from '../ui/index.ts'
 import {
@@ -76,12 +77,12 @@ export function addressOfContext(context: ContextId): string {
   return addresses[active] ?? addressOf.overview(context)
 }
 
-/** The address that the same view had when the user left it, with its filters. Otherwise `address`. */
+/** The address that the same view had when the user left it, with typed filters. Otherwise `address`. */
 export function lastAddress(context: ContextId, address: string): string {
   const state = store.getState()
   const identity = tabIdentity(address)
   const known = [...tabsOf(state, context).addresses, ...state.replaced]
-  return known.find(other => tabIdentity(other) === identity) ?? address
+  return withoutLinkedFilters(known.find(other => tabIdentity(other) === identity) ?? address)
 }
 
 /** Closed tabs of each context, the latest last. They end with the page. */

@@ -26,6 +26,7 @@ import { objectRefOf, servedResource, viewParams } from './params.ts'
 import styles from './ResourceList.module.css'
 import { type RowDeeds, RowMenu } from './RowMenu.tsx'
 import { SourceStrip } from './SourceStrip.tsx'
+import { noteTypedFilters } from './typedFilters.ts'
 import { useChosenRows } from './useChosenRows.ts'
 import { type ColumnChoice, useColumnChoice, useWidths } from './useColumnChoice.ts'
 import { type ContextLooks, useContextLooks } from './useContextLooks.ts'
@@ -63,8 +64,11 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const looks = useContextLooks(snapshot.sources)
   const columns = useColumnChoice(kindKey(resource), query)
   const change = useCallback(
-    (part: Partial<ListQuery>) =>
-      navigate(addressOf.list(context, resource, { ...query, ...part }), { replace: true }),
+    (part: Partial<ListQuery>) => {
+      const address = addressOf.list(context, resource, { ...query, ...part })
+      noteTypedFilters(address, part)
+      navigate(address, { replace: true })
+    },
     [context, resource, query],
   )
   const plural = kind === null ? resource.resource : pluralTitle(kind)

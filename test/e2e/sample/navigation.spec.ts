@@ -80,6 +80,16 @@ test('reuses the preview tab until it is kept', async ({ page, open }) => {
   await expect(openTabs(page).locator('[data-preview]')).toHaveText(['Overview'])
 })
 
+test('the sidebar does not restore a filter that came from a link', async ({ page, open }) => {
+  await open()
+  await goTo(page, 'l/apps/v1/deployments?q=is%3Adegraded')
+  const filter = page.getByRole('textbox', { name: 'Filter Deployments' })
+  await expect(filter).toHaveValue('is:degraded')
+  await openInSidebar(page, 'Pods')
+  await openInSidebar(page, 'Deployments')
+  await expect(filter).toHaveValue('')
+})
+
 test('editing keeps a tab', async ({ page, open }) => {
   await open()
   await goTo(page, 'scratchpad')
