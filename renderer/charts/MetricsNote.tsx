@@ -20,10 +20,7 @@ export function MetricsNote({ metrics }: { readonly metrics: MetricsState }) {
       return (
         <p className={styles.note}>
           <Chip meaning="unknown">Metrics unavailable</Chip>
-          <span>
-            The cluster does not serve the metrics.k8s.io API. Install metrics-server to see CPU and memory
-            usage.
-          </span>
+          <span>Install metrics-server to see CPU and memory usage.</span>
         </p>
       )
     case 'denied':

@@ -1,3 +1,4 @@
+import { healthOf } from '../../../../shared/kinds/index.ts'
 import { addressOf } from '../../../routing/index.ts'
 import { Section } from '../../../ui/index.ts'
 import { EventList } from '../EventList.tsx'
@@ -29,6 +30,9 @@ export function SummaryTab() {
   const { facts, tables } = factsOf(object)
   const data = dataOf(object)
   const measured = usageSubject(object)
+  const conditions = conditionsOf(object)
+  const isFailing =
+    healthOf(object).state !== 'healthy' && conditions.some(({ meaning }) => meaning === 'bad')
   return (
     <div className={styles.scrolled}>
       <div className={styles.summary}>
@@ -41,6 +45,7 @@ export function SummaryTab() {
               </div>
             </Section>
           )}
+          {isFailing && <ConditionList conditions={conditions} />}
           {measured !== null && <UsageSection subject={measured} />}
           {measured?.type === 'node' && <NodeSections />}
           {data !== null && <DataSection entries={data} />}
@@ -48,7 +53,7 @@ export function SummaryTab() {
           {tables.map(table => (
             <FactTableView key={table.title} table={table} />
           ))}
-          <ConditionList conditions={conditionsOf(object)} />
+          {!isFailing && <ConditionList conditions={conditions} />}
           <Section title="Events" actions={<a href={addressOf.object(context, ref, 'events')}>All events</a>}>
             <EventList limit={fewEvents} />
           </Section>

@@ -77,7 +77,9 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
       ) : (
         <NoLines usage={usage} isLive={isLive} isLoading={history.isLoading} />
       )}
-      <PrometheusBar prometheus={prometheus} />
+      {(usage.metrics.state === 'live' || prometheus?.state === 'found') && (
+        <PrometheusBar prometheus={prometheus} />
+      )}
       {usage.parts.length > 0 && <PartTable parts={usage.parts} total={usage.total} subject={subject} />}
       {usage.quotas.length > 0 && <QuotaTable quotas={usage.quotas} />}
     </Section>
