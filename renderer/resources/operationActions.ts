@@ -61,6 +61,8 @@ export function operationActions(
 export function inapplicableTo(object: KubeObject): ReadonlySet<ActionId> {
   const is = (field: string) => at(object, 'spec', field) === true
   const conditions = listAt(object, 'status', 'conditions')
+  const hasNoPods = at(object, 'spec', 'replicas') === 0 && !at(object, 'status', 'replicas')
+  const revision = object.metadata.annotations?.['deployment.kubernetes.io/revision']
   const has = (...types: readonly string[]) =>
     conditions.some(
       each => types.includes(textAt(each, 'type')) && (textAt(each, 'status') || 'True') === 'True',
@@ -72,6 +74,8 @@ export function inapplicableTo(object: KubeObject): ReadonlySet<ActionId> {
     ...(object.kind === 'Job' && has('Complete', 'Failed')
       ? (['suspend', 'unsuspend', 'shell'] as const)
       : []),
+    ...(hasNoPods ? (['shell', 'forward'] as const) : []),
+    ...(revision === '1' ? (['rollBack'] as const) : []),
     ...(has('Approved', 'Denied') ? (['approve', 'deny'] as const) : []),
     ...(object.kind === 'Pod'
       ? inapplicableToPod(textAt(object, 'spec', 'nodeName') !== '', summarizePod(object).status)

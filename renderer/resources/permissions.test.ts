@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { resourceInfo } from '../../shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '../../shared/kube/index.ts'
 import { inapplicableTo } from './operationActions.ts'
 import { checksFor } from './permissions.ts'
@@ -42,4 +43,29 @@ it.each([
   }
   const inapplicable = inapplicableTo(pod)
   expect((['bind', 'logs', 'shell', 'evict'] as const).filter(id => !inapplicable.has(id))).toEqual(expected)
+})
+
+it.each([
+  [0, '1', []],
+  [2, '1', ['shell']],
+  [0, '2', ['rollBack']],
+])('a Deployment with %i replicas at revision %s offers %j', (replicas, revision, expected) => {
+  const inapplicable = inapplicableTo({
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web', annotations: { 'deployment.kubernetes.io/revision': revision } },
+    spec: { replicas },
+  })
+  expect((['shell', 'rollBack'] as const).filter(id => !inapplicable.has(id))).toEqual(expected)
+})
+
+it.each(['deployments', 'statefulsets', 'replicasets'])('rows of %s scaled to 0 offer no shell', resource => {
+  const inapplicable = (ready: string) =>
+    resourceInfo(ref('apps', resource).resource)?.inapplicable?.(() => '', {
+      state: 'progressing',
+      reason: '',
+      ready,
+    })
+  expect(inapplicable('0/0')).toContain('shell')
+  expect(inapplicable('1/2')).not.toContain('shell')
 })

@@ -51,9 +51,11 @@ import {
   workloadStarter,
 } from './starters.ts'
 import { claimReferences, classUsers, volumeReferences, volumeUsers } from './storage.ts'
-import type { KindEntry } from './types.ts'
+import type { Health, KindEntry } from './types.ts'
 import { podsSelectedBy, podsUsing, scaleTarget, selectorUsers, workloadUsers } from './workloads.ts'
 
+const inapplicableWithoutPods = (health: Health | undefined) =>
+  health?.ready === '0/0' ? (['shell', 'forward'] as const) : []
 const workload: KindEntry = {
   navGroup: 'Workloads',
   podTemplate: ['spec', 'template'],
@@ -61,6 +63,7 @@ const workload: KindEntry = {
   owns: [kinds.pod],
   podNameSuffix: '-[a-z0-9]{5}',
   streams: ['logs', 'shell', 'forward'],
+  inapplicable: (_cell, health) => inapplicableWithoutPods(health),
 }
 const replicaSet: KindEntry = {
   ...workload,
@@ -111,8 +114,12 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     health: deploymentHealth,
     rowHealth: 'object',
     conditions: { positive: ['Progressing'], negative: ['ReplicaFailure'] },
-    inapplicable: (_cell, health) =>
-      health?.state === 'suspended' ? ['pause'] : health?.state === 'degraded' ? [] : ['resume'],
+    inapplicable: (_cell, health) => [
+      ...inapplicableWithoutPods(health),
+      ...(health?.state === 'degraded'
+        ? []
+        : ([health?.state === 'suspended' ? 'pause' : 'resume'] as const)),
+    ],
     starter: workloadStarter('  replicas: 1\n'),
     podNameSuffix: '-[a-z0-9]{1,10}-[a-z0-9]{5}',
   },

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goTo } from '../navigation.ts'
 
 async function openFirst(page: Page, kind: string, path: string) {
   await expect(page.getByRole('navigation', { name: 'Cluster' })).toBeVisible()
@@ -90,7 +91,7 @@ test('variables of containers are changed, added and removed', async ({ page, op
 
 test('rolling back shows what changes in the pod template', async ({ page, open }) => {
   await open()
-  await openFirst(page, 'Deployments', 'apps/v1/deployments')
+  await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
   await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
   await page.getByRole('menuitem', { name: 'Roll back…' }).click()
   const dialog = page.getByRole('dialog', { name: /^Roll back / })
