@@ -33,7 +33,7 @@ function Label({ name, value }: { readonly name: string; readonly value: string 
   return (
     <li className={styles.label}>
       <span className={styles.labelKey}>{visibleText(name)}</span>
-      <span className={styles.labelValue}>
+      <span className={styles.labelValue} data-long={isLong || undefined}>
         {shown === '' ? <i className={styles.quiet}>empty</i> : visibleText(shown)}
       </span>
       {isLong && (

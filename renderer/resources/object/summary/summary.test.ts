@@ -149,3 +149,7 @@ describe('troubles', () => {
     ])
   })
 })
+
+it('does not repeat the Suspended badge of a CronJob', () => {
+  expect(terms(object('batch/v1', 'CronJob', { spec: { suspend: true } }))).not.toContain('Suspended')
+})

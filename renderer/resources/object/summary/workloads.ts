@@ -88,7 +88,6 @@ export function cronJobFacts(job: KubeObject): Facts {
   return {
     facts: [
       ...fact('Schedule', scalar(at(job, 'spec', 'schedule')), scalar(at(job, 'spec', 'timeZone'))),
-      ...fact('Suspended', at(job, 'spec', 'suspend') === true ? chip('suspended', 'unknown') : null),
       ...fact('Last schedule', Number.isNaN(last) ? null : { type: 'time', at: last }),
       ...fact('Concurrency policy', scalar(at(job, 'spec', 'concurrencyPolicy'))),
       ...templateFacts(job, job.metadata.namespace ?? ''),

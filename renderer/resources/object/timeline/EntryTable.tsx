@@ -3,12 +3,8 @@ import { Age, Chip } from '../../../ui/index.ts'
 import styles from '../Object.module.css'
 import { type Entry, endOf } from './entries.ts'
 
-const words: Readonly<Record<Entry['type'], string>> = {
-  event: 'event',
-  change: 'change',
-  condition: 'condition',
-  container: 'container',
-}
+const eventType = ({ meaning }: Entry) =>
+  meaning === null ? 'Normal' : meaning === 'warning' ? 'Warning' : 'Other'
 
 /** What happened, one line each, the latest first. */
 export function EntryTable({
@@ -38,7 +34,7 @@ export function EntryTable({
             </td>
             <td className={styles.whole}>
               <Chip meaning={entry.meaning ?? undefined}>
-                {entry.type === 'event' && entry.meaning === 'warning' ? 'Warning' : words[entry.type]}
+                {entry.type === 'event' ? eventType(entry) : entry.type}
               </Chip>
             </td>
             <td className={entry.type === 'event' ? styles.whole : styles.short}>
