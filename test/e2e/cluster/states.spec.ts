@@ -200,6 +200,50 @@ test('menus omit what the user has no permission for', async ({ page, open }) =>
   await expect(page.getByRole('menuitem')).toHaveText(['No permission to change these objects'])
 })
 
+test('Create and Shell are hidden only where they are denied', async ({ page, open }) => {
+  for (const command of [
+    'create namespace own',
+    'create deployment denied --image=none',
+    'create clusterrole lister --verb=get,list,watch --resource=deployments,namespaces,pods/log',
+    'create clusterrolebinding lister --clusterrole=lister --user=team',
+    'create role creator -n own --verb=create --resource=deployments',
+    'create rolebinding creator -n own --role=creator --user=team',
+  ])
+    await cluster.kubectl(command.split(' '))
+  await open({ kubeconfig: cluster.userKubeconfig('team') })
+  await testCluster(page).dblclick()
+  const create = page.getByRole('button', { name: 'Create', exact: true })
+  await goTo(page, 'l/apps/v1/deployments?ns=default')
+  await page.getByRole('row', { name: /denied/ }).click()
+  const details = page.getByRole('complementary', { name: 'Row details' })
+  await expect(details.getByRole('button')).toHaveText([/^Open/, /^YAML/, /^History/, /^Logs/])
+  await expect(create).toBeHidden()
+  await goTo(page, 'l/core/v1/nodes')
+  await expect(page.getByRole('heading', { name: 'No permission to list Nodes', exact: true })).toBeVisible()
+  await expect(create).toBeHidden()
+  await goTo(page, 'l/apps/v1/deployments')
+  await page.getByRole('row', { name: /denied/ }).click()
+  await expect(details.getByRole('button', { name: /^Shell/ })).toBeHidden()
+  await expect(create).toBeVisible()
+  await cluster.kubectl(['delete', 'clusterrolebinding', 'lister'])
+})
+
+test('Summary shows a failing condition without scrolling at 1024×700', async ({ page, open }) => {
+  await cluster.kubectl(['create', 'deployment', 'broken', '--image=none'])
+  await cluster.kubectl(['annotate', 'deployment', 'broken', `long=${'x'.repeat(300)}`])
+  await cluster.kubectl(['set', 'serviceaccount', 'deployment', 'broken', 'missing'])
+  await page.setViewportSize({ width: 1024, height: 700 })
+  await open({ kubeconfig: cluster.kubeconfig })
+  await testCluster(page).dblclick()
+  await goTo(page, 'o/apps/v1/deployments/default/broken/summary')
+  const view = page.locator('[data-view-active]')
+  await expect(view).toContainText(/"missing" not found.*Metrics unavailable/, { timeout: 20_000 })
+  await expect(view.getByText('"missing" not found').first()).toBeInViewport()
+  await expect(view).not.toContainText('Prometheus')
+  await expect(view.getByRole('cell', { name: 'Normal', exact: true }).first()).toBeVisible()
+  expect((await view.getByText(/^x+…$/).boundingBox())?.width).toBeGreaterThan(600)
+})
+
 test('a clock that is an hour behind gives a notice and negative ages', async ({ page, open }) => {
   const hour = 3_600_000
   const lateClock = `const now = Date.now; Date.now = () => now() - ${hour}`
