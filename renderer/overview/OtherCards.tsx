@@ -1,3 +1,4 @@
+import { namesInWords } from '../../shared/admission/index.ts'
 import type { Overview, TerminatingNamespace } from '../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
 import { addressOf } from '../routing/index.ts'
@@ -109,7 +110,7 @@ function Terminating({
   )
 }
 
-/** What cannot be read, by name: what is missing on this page is missing for these reasons. */
+/** Explains missing data. Forbidden requests are normal under RBAC, so they are collapsed and kept apart from errors. */
 export function UnreadableCard({
   unreadable,
   isDump,
@@ -117,24 +118,35 @@ export function UnreadableCard({
   readonly unreadable: readonly Unreadable[]
   readonly isDump: boolean
 }) {
-  if (unreadable.length === 0) return null
+  const forbidden = unreadable.filter(({ isDenied, isAway }) => isDenied && !isAway)
+  const failed = unreadable.filter(each => !forbidden.includes(each))
+  const namespaces = [...new Set(forbidden.flatMap(each => each.namespaces))].map(visibleText)
   return (
-    <Card title={isDump ? 'Not in snapshot' : 'Could not load'} aside={numberText(unreadable.length)}>
-      <Unread
-        unreadable={unreadable.filter(({ isAway }) => !isAway)}
-        away={unreadable.filter(({ isAway }) => isAway)}
-      />
-    </Card>
+    <>
+      {failed.length > 0 && (
+        <Card title={isDump ? 'Not in snapshot' : 'Could not load'} aside={numberText(failed.length)}>
+          <Unread items={failed} />
+        </Card>
+      )}
+      {forbidden.length > 0 && (
+        <Card title="Limited access">
+          <details>
+            <summary className={styles.quiet}>
+              {namespaces.length > 0
+                ? `Your access is limited to ${namesInWords(namespaces, 6)}.`
+                : 'You do not have permission to read some resources.'}
+            </summary>
+            <Unread items={forbidden} />
+          </details>
+        </Card>
+      )}
+    </>
   )
 }
 
-function Unread({
-  unreadable,
-  away,
-}: {
-  readonly unreadable: readonly Unreadable[]
-  readonly away: readonly Unreadable[]
-}) {
+function Unread({ items }: { readonly items: readonly Unreadable[] }) {
+  const away = items.filter(({ isAway }) => isAway)
+  const unreadable = items.filter(({ isAway }) => !isAway)
   return (
     <>
       {away.length > 0 && (

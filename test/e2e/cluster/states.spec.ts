@@ -200,6 +200,21 @@ test('menus omit what the user has no permission for', async ({ page, open }) =>
   await expect(page.getByRole('menuitem')).toHaveText(['No permission to change these objects'])
 })
 
+test('the Overview collapses forbidden kinds for a user with one namespace', async ({ page, open }) => {
+  await cluster.kubectl(['create', 'role', 'pod-reader', '--verb=get,list,watch', '--resource=pods'])
+  await cluster.kubectl(['create', 'rolebinding', 'pod-reader', '--role=pod-reader', '--user=team'])
+  await open({ kubeconfig: cluster.userKubeconfig('team') })
+  await testCluster(page).dblclick()
+  const access = page.getByRole('region', { name: 'Limited access' })
+  const line = access.getByText('Your access is limited to default.')
+  await expect(line).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Could not load' })).toHaveCount(0)
+  await expect(access.getByText('Nodes forbidden')).toBeHidden()
+  await line.click()
+  await expect(access.getByText('Nodes forbidden')).toBeVisible()
+  await expectAccessible(page)
+})
+
 test('a clock that is an hour behind gives a notice and negative ages', async ({ page, open }) => {
   const hour = 3_600_000
   const lateClock = `const now = Date.now; Date.now = () => now() - ${hour}`
