@@ -74,7 +74,7 @@ describe('gatehouse findings', () => {
     const ended = await run('--snapshot', file, ...args)
     expect([ended.code, ended.stderr.includes('incomplete: ')]).toEqual([code, true])
     expect(ended.stdout.includes('[expression-invalid]')).toBe(file === dump)
-    expect(ended.stdout).toMatch(/^(?:No|\d+) findings? \(incomplete\)/)
+    expect(ended.stdout).toMatch(file === dump ? /^\d+ findings? \(incomplete\)/ : /^Check incomplete/)
   })
 
   it('prints JSON with a version, and gaps apart from findings', async () => {

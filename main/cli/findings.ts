@@ -105,13 +105,15 @@ function printed(view: FindingsView, output: FindingsOptions['output'], version:
 function findingsText(view: FindingsView): string {
   const { findings, omitted, notes, engines } = view
   const where = gapsOfFindings(view).length > 0 ? ' (incomplete)' : ''
+  const empty =
+    where === '' ? 'No findings.' : 'Check incomplete. The parts that were checked have no findings.'
   const counts = severities.flatMap(severity => {
     const count = findings.filter(each => each.severity === severity).length
     return count === 0 ? [] : [`${count} ${severity}`]
   })
   const total = findings.length === 1 ? '1 finding' : `${findings.length} findings`
   return [
-    findings.length === 0 ? `No findings${where}.` : `${total}${where}: ${counts.join(', ')}`,
+    findings.length === 0 ? empty : `${total}${where}: ${counts.join(', ')}`,
     ...(engines.length === 0 ? [] : [`Engines: ${engines.map(({ name }) => name).join(', ')}`]),
     ...findings.flatMap(linesOf),
     ...(omitted > 0 ? ['', `… and ${omitted} more ${omitted === 1 ? 'finding' : 'findings'}.`] : []),

@@ -206,8 +206,8 @@ function NoFindings({ context, view }: { readonly context: ContextId; readonly v
     return (
       <EmptyState
         meaning="unknown"
-        title="No findings, but the check is incomplete"
-        detail="Some resources could not be loaded and were not checked."
+        title="Check incomplete"
+        detail="Some resources could not be loaded, so they may have problems that are not shown."
         causes={unreadInWords(view)}
       />
     )
