@@ -26,7 +26,7 @@ export function problemsOfPolicy(policy: Policy): readonly Problem[] {
       severity: 'warning',
       label: counted(count, 'type-check warning'),
       title: `Policy has ${counted(count, 'type-check warning')}`,
-      detail: `The API server accepted the policy, but an expression fails at run time on objects of the kind named in the warning. When the expression fails, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
+      detail: `The API server accepted the policy, but an expression has a type error for at least one matched kind. The expression may fail at run time unless a guard, such as a check of object.kind, skips that part. If the expression fails, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
     })
   }
   const deleteProblem = objectOnDelete(policy)

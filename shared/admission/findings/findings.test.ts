@@ -21,6 +21,14 @@ describe('a check', () => {
     expect(found(quiet, quietAround).map(each => each.id)).not.toContain(id)
   })
 
+  it('names the kind of a type-check warning and does not claim that the expression fails', () => {
+    const findings = [cases['type-warnings']].flat().flatMap(({ fires }) => found(fires))
+    expect(findings.find(({ id }) => id === 'type-warnings')?.evidence).toEqual([
+      expect.stringContaining('may fail at run time unless a guard'),
+      "spec.validations[0].expression: undefined field 'x' (v1 ConfigMap)",
+    ])
+  })
+
   it('has an example each', () => {
     expect(Object.keys(cases).sort()).toEqual([...findingIds].sort())
   })

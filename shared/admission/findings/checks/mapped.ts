@@ -217,7 +217,10 @@ const mostComplaints = 5
 function complaints({ policy }: PolicyEntry): readonly string[] {
   if (policy.typeChecking.state !== 'warnings') return []
   const said = policy.typeChecking.warnings.flatMap(warning =>
-    complaintsOf(warning).map(({ message }) => `${warning.fieldRef}: ${message}`),
+    complaintsOf(warning).map(
+      ({ message, kinds }) =>
+        `${warning.fieldRef}: ${message}${kinds.length > 0 ? ` (${kinds.join(', ')})` : ''}`,
+    ),
   )
   return [...new Set(said)].slice(0, mostComplaints)
 }

@@ -127,8 +127,8 @@ export const policyTexts = {
     title: 'Policy has type-check warnings',
     means:
       'The API server found type errors when it checked the policy’s expressions against the schemas of the matched kinds.',
-    why: 'The API server accepts a policy with type-check warnings. However, the expression fails at run time on objects of the kind named in the warning.',
-    fix: 'Correct the field name in the expression, or limit the policy’s rules to kinds that have the field.',
+    why: 'The API server accepts a policy with type-check warnings. The expression may fail at run time unless a guard, such as a check of `object.kind`, skips the part with the type error. The type checker ignores guards.',
+    fix: 'Correct the field name in the expression, or limit the policy’s rules to kinds that have the field. If the expression is already guarded, no change is needed.',
   },
   'cost-near-limit': {
     severity: 'medium',
