@@ -36,6 +36,9 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
   const unread = unreadInWords(sources)
   const view = useFindings(context, { depth: 'configuration', isInFront: false }).value
   const findings = view?.findings.filter(({ severity }) => severity !== 'info') ?? []
+  const bySeverity = [...Map.groupBy(findings, ({ severity }) => severity)]
+    .map(([severity, group]) => `${numberText(group.length)} ${severity}`)
+    .join(', ')
   // The card never reports that all is well: the Findings view runs more checks than this page does.
   if (problems.length === 0 && findings.length === 0 && unread === null && !isReading) return null
   const fitting = problems.filter(({ worst }) => only === null || worst === only)
@@ -53,7 +56,7 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
               onPress={() => setOnly(only === severity ? null : severity)}
             >
               <MeaningMark meaning={severity} />
-              {`${numberText(count)} ${words[severity]}`}
+              {`${counted(count, 'object')} ${words[severity]}`}
             </Button>
           )
         })}
@@ -62,7 +65,7 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
       {findings.length > 0 && (
         <Remark meaning={findings.some(({ severity }) => severity === 'high') ? 'bad' : 'warning'}>
           <AppLink to={addressOf.findings(context)}>
-            {counted(findings.length, 'configuration finding')}
+            {`${counted(findings.length, 'configuration finding')}: ${bySeverity}`}
           </AppLink>
         </Remark>
       )}
@@ -78,7 +81,9 @@ export function AdmissionCard({ context, policies, webhooks }: AdmissionCardProp
       )}
       {shown.length < fitting.length && (
         <div>
-          <Button onPress={() => setIsWhole(true)}>{`Show all ${counted(fitting.length, 'problem')}`}</Button>
+          <Button
+            onPress={() => setIsWhole(true)}
+          >{`Show ${numberText(fitting.length - shown.length)} more`}</Button>
         </div>
       )}
     </Card>

@@ -72,8 +72,10 @@ test('an address of the overview opens it, a problem of admission leads to its o
   })
   await expect(page.getByRole('list', { name: 'Pods by health' })).toBeVisible()
   const admission = page.getByRole('region', { name: 'Admission' })
-  await expect(admission.getByRole('button', { name: /broken/ })).toBeVisible()
-  await expect(admission.getByRole('link', { name: /configuration findings/ })).toBeVisible()
+  await expect(admission.getByRole('button', { name: /\d+ objects broken/ })).toBeVisible()
+  await expect(
+    admission.getByRole('link', { name: /configuration findings: \d+ high, \d+ medium/ }),
+  ).toBeVisible()
   await expect(page.getByRole('region', { name: 'Could not load' })).toHaveCount(0)
   await expectAccessible(page)
   await admission.getByRole('button', { name: /at risk/ }).click()
