@@ -25,9 +25,9 @@ export const severityWords: Readonly<Record<FindingSeverity, string>> = {
 
 /** What a severity says, for those who see it first. */
 export const severityMeanings: Readonly<Record<FindingSeverity, string>> = {
-  high: 'Currently blocks requests or skips admission checks',
-  medium: 'Could block requests or skip admission checks',
-  low: 'Minor risk or confusing configuration',
+  high: 'Blocks requests or skips checks',
+  medium: 'May block requests or skip checks',
+  low: 'Minor risk or unclear configuration',
   info: 'For information only',
 }
 

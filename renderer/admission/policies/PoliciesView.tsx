@@ -125,7 +125,7 @@ function PolicyToolbar({ context, inventory, filter, onChange }: PolicyToolbarPr
   return (
     <div className={styles.toolbar}>
       <FilterText
-        label="Filter policies, bindings, parameters"
+        label="Filter policies"
         value={filter.text}
         onChange={text => onChange({ ...filter, text })}
       />

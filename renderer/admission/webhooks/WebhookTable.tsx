@@ -144,6 +144,8 @@ interface WebhookRowProps {
   readonly onOpen: (entry: WebhookEntry) => void
 }
 
+const maxProblems = 2
+
 function WebhookRow({ entry, isSelected, onSelect, onOpen }: WebhookRowProps) {
   const { webhook, certificate, endpoint } = entry
   const blocks = entry.problems.some(problem => problem.code === 'deadlock')
@@ -178,15 +180,17 @@ function WebhookRow({ entry, isSelected, onSelect, onOpen }: WebhookRowProps) {
       </td>
       <td className={styles.chips}>
         <Chip meaning={certificate.meaning}>{certificate.label}</Chip>
-        <span className={styles.ifNarrow}>
-          <Chip meaning={endpoint.meaning}>{endpoint.label}</Chip>
-        </span>
+        {!entry.problems.slice(0, maxProblems).some(({ label }) => label === endpoint.label) && (
+          <span className={styles.ifNarrow}>
+            <Chip meaning={endpoint.meaning}>{endpoint.label}</Chip>
+          </span>
+        )}
       </td>
       <td className={styles.ifWide}>
         <Chip meaning={endpoint.meaning}>{endpoint.label}</Chip>
       </td>
       <td className={styles.problems}>
-        <ProblemChips problems={entry.problems} most={2} />
+        <ProblemChips problems={entry.problems} most={maxProblems} />
       </td>
     </tr>
   )

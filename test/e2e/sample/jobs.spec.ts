@@ -101,7 +101,9 @@ test('webhooks stand in calling order with certificate, endpoint and problems', 
   await openInSidebar(page, 'Webhooks')
   const grid = page.getByRole('grid', { name: 'Webhooks in call order' })
   await expect(grid.getByRole('row', { name: /tenant-quota .*expired/ })).toBeVisible()
-  await expect(grid.getByRole('row', { name: /ledger-guard .*no Service/ })).toBeVisible()
+  await page.setViewportSize({ width: 1024, height: 700 })
+  const missing = grid.getByRole('row', { name: /ledger-guard .*no Service/ })
+  await expect(missing.getByText('no Service').filter({ visible: true })).toHaveCount(1)
   const deadlock = grid.getByRole('row', { name: /image-signatures .*deadlock/ })
   await deadlock.click()
   await expect(page.getByRole('region', { name: /Problems/ })).toContainText(
