@@ -203,6 +203,7 @@ test('menus omit what the user has no permission for', async ({ page, open }) =>
 test('the Overview collapses forbidden kinds for a user with one namespace', async ({ page, open }) => {
   await cluster.kubectl(['create', 'role', 'pod-reader', '--verb=get,list,watch', '--resource=pods'])
   await cluster.kubectl(['create', 'rolebinding', 'pod-reader', '--role=pod-reader', '--user=team'])
+  await cluster.kubectl(['config', 'set-context', '--current', '--namespace=default'], { user: 'team' })
   await open({ kubeconfig: cluster.userKubeconfig('team') })
   await testCluster(page).dblclick()
   const access = page.getByRole('region', { name: 'Limited access' })
