@@ -41,7 +41,6 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
           <thead className="visually-hidden">
             <tr>
               <th scope="col">Expires</th>
-              <th scope="col">Type</th>
               <th scope="col">Certificate</th>
             </tr>
           </thead>
@@ -111,13 +110,13 @@ function CertificateLine({
           {ends}
         </span>
       </td>
-      <td className={styles.quiet}>{placeWords(certificate)}</td>
       <td className={styles.clipped}>
         {ref === null ? (
           visibleText(commonName(subject))
         ) : (
           <AppLink to={addressOf.object(context, ref)}>{visibleText(where)}</AppLink>
         )}
+        <div className={styles.quiet}>{placeWords(certificate)}</div>
       </td>
     </tr>
   )

@@ -225,7 +225,7 @@ it('warns that a dropped stringData key stays', async () => {
   const ref = newRef('secrets')
   await send(app.plan(manifest('Secret', ref, { stringData: { a: '1', b: '2' } })))
   const plan = await app.plan(manifest('Secret', ref, { stringData: { a: '1' } }))
-  expect(plan.steps[0]?.warnings).toEqual([expect.stringMatching(/^stringData\.b .* stays/)])
+  expect(plan.steps[0]?.warnings).toEqual([expect.stringMatching(/^stringData\.b .* will stay/)])
   await send(plan)
   expect(await dataOf(ref)).toHaveProperty('b')
 })

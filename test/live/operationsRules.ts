@@ -54,7 +54,7 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
     expect(at(await test.get(ref), 'data')).toMatchObject({ mine: '1', theirs: '2' })
     const from = (shown: string) =>
       test.plan({ type: 'keys', set: { theirs: bytes('3') }, shown: { theirs: bytes(shown) } }, ref)
-    await expect(from('1')).rejects.toThrow(/Another client changed theirs/)
+    await expect(from('1')).rejects.toThrow(/Another client changed the key theirs/)
     expect((await from('2')).canSend).toBe(true)
   },
   'a taint that came since the review is not lost': async test => {
@@ -91,7 +91,9 @@ const rules: Readonly<Record<string, (test: EngineUnderTest) => Promise<void>>> 
         expect(plan.consequences).toMatchObject([
           {
             severity: 'danger',
-            text: expect.stringContaining('Identity: O=system:masters, CN=someone, DNS:a.test, IP:10.0.0.1.'),
+            text: expect.stringContaining(
+              'Subject and SANs: O=system:masters, CN=someone, DNS:a.test, IP:10.0.0.1.',
+            ),
           },
         ])
         expect((await (await viewer.send(plan)).over()).steps).toMatchObject([{ phase: 'done' }])

@@ -181,7 +181,7 @@ describe('what cannot be opened is told in words:', () => {
     const place = { namespace: found?.namespace ?? '', pod: found?.name ?? '' }
     const terminal = await terminalsOf(client, sample).open({ ...shell, ...place })
     const { reason } = await terminal.over()
-    expect([reason?.reason, reason?.message]).toEqual(['NothingRuns', expect.stringContaining('made up')])
+    expect([reason?.reason, reason?.message]).toEqual(['NothingRuns', expect.stringContaining('simulated')])
     await terminal.close()
     await client.call('contexts.close', { context: sample })
   })
