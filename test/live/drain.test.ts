@@ -232,7 +232,7 @@ it('what is not gone in time is reported with what holds it, and goes once that 
   const ended = await run.over()
   const [step] = ended.steps.filter(({ phase }) => phase !== 'done')
   expect(step?.error?.message).toMatch(
-    /^Timed out after 3 seconds\. PodDisruptionBudget tight .* has 1 of 2\. Pod tight-\S+ is not scheduled/,
+    /^Timed out after 3 seconds\. PodDisruptionBudget tight .* healthy: 1 of 2\. Pod tight-\S+ is not scheduled/,
   )
   await test.cluster.kubectl(['delete', 'pdb', 'tight', '-n', ns])
   const resumed = await run.retry()

@@ -159,7 +159,7 @@ it('connections that swallow everything: the list is stale, and the context says
   expect(stale.reason.message).toMatch(/has not responded for 3 seconds/)
   const state = await session('proxied', ({ phase: now }) => now !== 'ready')
   reportBudget('life.blackhole.session', since(start), 'ms', 12_000)
-  expect(state.reason?.message).toMatch(/has not answered/)
+  expect(state.reason?.message).toMatch(/has not responded/)
   expect(stale.since).toBeLessThan(Date.now())
   const row = await change()
   const back = performance.now()
@@ -224,12 +224,12 @@ it('an aggregated API that is down is named with what its APIService says; other
   const start = performance.now()
   await cluster.apply(downService)
   const { failures } = await discovery.until(
-    found => found.failures.some(({ error }) => error.message.includes('is not available')),
+    found => found.failures.some(({ error }) => error.message.includes('is unavailable')),
     30_000,
   )
   figure('life.aggregated.said', since(start), 'ms', 'report')
   const failure = failures.find(({ groupVersion }) => groupVersion === 'down.example.com/v1')
-  expect(failure?.error.message).toMatch(/service default\/nobody.*nobody/)
+  expect(failure?.error.message).toMatch(/Service default\/nobody.*nobody/)
   expect(viewNamed('direct').stream.value).toSatisfy(isLive)
   await cluster.kubectl(['delete', 'apiservice', 'v1.down.example.com'])
   await discovery.until(found => found.failures.length === 0, 30_000)

@@ -62,7 +62,7 @@ export async function runCall(handlers: Calls, call: ApiCall): Promise<Outcome> 
           ({ phase, steps: [sent] }) =>
             phase === 'running'
               ? null
-              : sent?.phase === 'done' && /^Status 2\d\d after \d+ ms, audit id/.test(sent.note ?? '')
+              : sent?.phase === 'done' && /^Status 2\d\d in \d+ ms, audit ID/.test(sent.note ?? '')
                 ? done
                 : failed(`${sent?.phase ?? phase}: ${textOf(sent?.error)}`),
         )

@@ -252,7 +252,7 @@ for (const key of ['P-521', 'Ed25519'] as const) {
 
 both("does not trust the intermediate CA's parent", async client =>
   expect(await get(client, await through(pass, { tls: root.issue('IP:127.0.0.1') }))).toEqual(
-    result(1, /authority/),
+    result(1, /unknown authority|not signed by the CA/),
   ),
 )
 
