@@ -149,9 +149,7 @@ test('the installed tarball works through nginx with an intermediate CA and a pr
   await navigation(page)
     .getByRole('link', { name: /^Webhooks/ })
     .click()
-  await expect(page.getByRole('grid', { name: 'Webhooks in calling order' })).toContainText(
-    'jobs.example.com',
-  )
+  await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toContainText('jobs.example.com')
 
   await navigation(page).getByRole('link', { name: 'Deployments' }).first().click()
   await page.getByRole('grid', { name: 'Deployments' }).getByRole('row', { name: /web/ }).dblclick()
