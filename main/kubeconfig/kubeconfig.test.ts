@@ -195,11 +195,11 @@ test.each([
 test.each([
   ['without a cluster', '{name: a, context: {user: u}}', /does not specify a cluster/],
   [
-    'with a cluster nobody has',
+    'with an undefined cluster',
     '{name: a, context: {cluster: zz, user: u}}',
     /"zz", which is not defined in/,
   ],
-  ['with a user nobody has', '{name: a, context: {cluster: c, user: zz}}', /"zz", which is not defined in/],
+  ['with an undefined user', '{name: a, context: {cluster: c, user: zz}}', /"zz", which is not defined in/],
   ['that is empty', '{name: a}', /is empty/],
   ['without a name', '{context: {cluster: c}}', /has no name/],
 ])('a context %s stays in the list with the reason', async (_what, context, message) => {

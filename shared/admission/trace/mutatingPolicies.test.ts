@@ -158,7 +158,7 @@ describe('one policy after another', () => {
     )
   })
 
-  it('goes does not guarantee an order, which is said', () => {
+  it('reports that the order of policies is not guaranteed', () => {
     const found = trace([
       mutatingPolicy('b', addLabel('x', "'b'")),
       mutatingPolicy('a', addLabel('x', "'a'")),
