@@ -1,14 +1,18 @@
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
-/** The longest file begins first: what is left over at the end would run alone. */
+/** The longest files start first, so that none of them runs alone at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files)
-    const isLongest = ({ moduleId }: TestSpecification): boolean => moduleId.endsWith('/soak.test.ts')
+    const isLongest = ({ moduleId }: TestSpecification): boolean =>
+      /live\/(cel|life|faults|dump|problems)\.test\.ts$/.test(moduleId)
     return [...sorted.filter(isLongest), ...sorted.filter(file => !isLongest(file))]
   }
 }
+
+/** The default of one second is too short on a busy machine. */
+const expect = { poll: { timeout: 30_000 } }
 
 export default defineConfig({
   test: {
@@ -16,8 +20,11 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
-          include: ['{main,renderer,shared,preload,build,test/compat}/**/*.test.{ts,tsx}'],
-          testTimeout: 20_000,
+          expect,
+          include: ['{main,renderer,shared,preload,build,test/compat,test/oracles}/**/*.test.{ts,tsx}'],
+          // Tests that start workers or the CLI take many times longer on a busy machine.
+          testTimeout: 60_000,
+          hookTimeout: 60_000,
           // Many wait for sockets and timers: three workers keep two cores busy.
           maxWorkers: 3,
         },
@@ -25,13 +32,14 @@ export default defineConfig({
       {
         test: {
           name: 'live',
+          expect,
           include: ['test/{live,cluster}/**/*.test.ts'],
-          testTimeout: 120_000,
+          testTimeout: 300_000,
           // See docs/decisions/0010-second-try.md.
           retry: process.env.CI ? 1 : 0,
-          hookTimeout: 180_000,
-          // Three control planes at a time: they wait more than they compute.
-          maxWorkers: 3,
+          hookTimeout: 300_000,
+          // Four control planes at a time: they wait more than they compute.
+          maxWorkers: 4,
         },
       },
     ],

@@ -55,6 +55,8 @@ function bundleMain(): Promise<readonly string[]> {
       cli: join(root, 'main/cli.ts'),
       'snapshot-worker': join(root, 'main/snapshot/worker.ts'),
       'admission-worker': join(root, 'main/admission/trace/worker.ts'),
+      'helm-worker': join(root, 'main/helm/worker.ts'),
+      'network-worker': join(root, 'main/network/worker.ts'),
       'writes-worker': join(root, 'main/writes/work/worker.ts'),
     },
     outdir: join(dist, 'main'),

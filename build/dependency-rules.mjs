@@ -13,7 +13,7 @@ const inMain = (folder, ...lower) =>
   only(
     `main-${folder.replace(/\W/g, '-')}`,
     `^main/${folder}/`,
-    `^(shared/|main/(settings|diagnostics|workers|${[folder, ...lower].join('|')})/)`,
+    `^(shared/|main/(settings|diagnostics|workers|opa|${[folder, ...lower].join('|')})/)`,
     'arrows in main point down only; siblings meet in engine.ts',
   )
 const inShared = (folder, ...lower) =>
@@ -32,7 +32,20 @@ const inRenderer = (folder, ...lower) =>
   )
 
 const base = ['errors', 'kube', 'flow', 'words']
-const rendererBase = ['table', 'charts', 'yaml', 'diff', 'panels', 'routing', 'keys', 'live', 'ui']
+const rendererBase = [
+  'table',
+  'charts',
+  'graph',
+  'problems',
+  'parts',
+  'yaml',
+  'diff',
+  'panels',
+  'routing',
+  'keys',
+  'live',
+  'ui',
+]
 const rendererDomains = readdirSync(new URL('../renderer', import.meta.url)).filter(
   name => !name.includes('.') && ![...rendererBase, 'shell', 'bridge', 'jsx'].includes(name),
 )
@@ -58,9 +71,10 @@ export default {
     ...['kinds', 'printing', 'diff', 'cel'].map(folder => inShared(folder, ...base)),
     ...['rbac', 'quantity'].map(folder => inShared(folder, ...base, 'cel')),
     inShared('admission', ...base, 'kinds', 'printing', 'diff', 'cel', 'rbac', 'quantity'),
+    inShared('network', ...base, 'kinds', 'cel'),
     inShared('manifest', ...base, 'diff'),
     inShared('apply', ...base, 'diff', 'admission', 'manifest'),
-    inShared('ipc', ...base, 'kinds', 'printing', 'diff', 'cel', 'admission'),
+    inShared('ipc', ...base, 'kinds', 'printing', 'diff', 'cel', 'admission', 'network', 'rbac'),
     inShared('logs', ...base, 'ipc'),
     never(
       'shared-is-pure',
@@ -82,14 +96,26 @@ export default {
       from: { path: '^(main|renderer|shared)/', pathNot: '^main/(index\\.ts|hosts/electron/)' },
       to: { path: '^electron$|node_modules/electron/' },
     },
+    inMain('opa'),
     inMain('kubeconfig'),
     inMain('session', 'kubeconfig'),
     inMain('api', 'session', 'kubeconfig'),
     inMain('watch', 'api', 'session', 'kubeconfig'),
     inMain('live', 'watch', 'api', 'session', 'kubeconfig'),
-    ...['tables', 'objects', 'graph', 'admission', 'overview', 'usage', 'events', 'streams'].map(folder =>
-      inMain(folder, 'live', 'watch', 'api', 'session', 'kubeconfig'),
-    ),
+    ...[
+      'tables',
+      'objects',
+      'graph',
+      'helm',
+      'access',
+      'network',
+      'search',
+      'admission',
+      'overview',
+      'usage',
+      'events',
+      'streams',
+    ].map(folder => inMain(folder, 'live', 'watch', 'api', 'session', 'kubeconfig')),
     inMain('writes', 'live', 'watch', 'api', 'session', 'kubeconfig'),
     ...['operations', 'explorer', 'compare'].map(folder =>
       inMain(folder, 'writes', 'live', 'watch', 'api', 'session', 'kubeconfig'),
@@ -130,6 +156,9 @@ export default {
     inRenderer('table', 'charts', 'routing', 'keys', 'live', 'bridge', 'ui'),
     inRenderer('yaml', 'keys', 'live', 'bridge', 'ui'),
     inRenderer('diff', 'ui'),
+    inRenderer('graph', 'keys', 'panels', 'live', 'bridge', 'ui'),
+    inRenderer('parts', 'table', 'routing', 'keys', 'live', 'bridge', 'ui'),
+    inRenderer('problems', 'routing', 'live', 'bridge', 'ui'),
     ...rendererDomains.map(folder => inRenderer(folder, ...rendererBase, 'bridge')),
     {
       name: 'one-bridge',

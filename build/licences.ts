@@ -22,6 +22,8 @@ const allowed: ReadonlySet<string> = new Set([
 const notices: Readonly<Record<string, string>> = {
   'lazy-val 1.0.5':
     'By Vladimir Krivosheev, under the MIT License, whose terms appear elsewhere in this file.',
+  'react-compiler-runtime 1.0.0':
+    'Copyright (c) Meta Platforms, Inc. and affiliates. Under the MIT License, whose terms appear elsewhere in this file.',
 }
 
 export interface Licensed {

@@ -38,6 +38,7 @@ it('reports a test that passes on retry as flaky', async ({ onTestFinished }) =>
     failed: 0,
     skipped: 0,
     flaky: ['unstable'],
+    failures: [],
   })
 })
 

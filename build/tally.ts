@@ -1,6 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
-import type { JSONReportSuite } from '@playwright/test/reporter'
+import { basename, join } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
+import type { JSONReportSuite, JSONReportTest } from '@playwright/test/reporter'
 import { root } from './root.ts'
 
 export interface Totals {
@@ -9,6 +10,8 @@ export interface Totals {
   readonly skipped: number
   /** Names of tests that passed only on retry. They do not count as passed. */
   readonly flaky?: readonly string[]
+  /** Names of failed tests, repeated at the end of a long log. */
+  readonly failures?: readonly string[]
 }
 
 export const none: Totals = { passed: 0, failed: 0, skipped: 0 }
@@ -19,6 +22,7 @@ export function add(a: Totals, b: Totals): Totals {
     failed: a.failed + b.failed,
     skipped: a.skipped + b.skipped,
     flaky: [...(a.flaky ?? []), ...(b.flaky ?? [])],
+    failures: [...(a.failures ?? []), ...(b.failures ?? [])],
   }
 }
 
@@ -33,7 +37,8 @@ const folder = join(root, 'test-results')
 export async function finish(name: string, totals: Totals): Promise<void> {
   await mkdir(folder, { recursive: true })
   await writeFile(join(folder, `totals-${name}.json`), JSON.stringify(totals))
-  const { flaky = [] } = totals
+  const { flaky = [], failures = [] } = totals
+  for (const failure of failures) console.log(`FAILED ${failure}`)
   console.log([`${flaky.length} flaky`, ...flaky].join('\n  '))
   console.log(closingLine(totals))
   process.exitCode = totals.failed === 0 ? 0 : 1
@@ -69,12 +74,15 @@ export async function vitestTotals(file: string): Promise<Totals> {
   const broken = report.testResults.filter(
     result => result.status === 'failed' && result.assertionResults.length === 0,
   ).length
-  const flaky = report.testResults
-    .flatMap(({ assertionResults }) => assertionResults)
+  const results = report.testResults.flatMap(({ assertionResults }) => assertionResults)
+  const flaky = results
     .filter(({ status, failureMessages }) => status === 'passed' && failureMessages?.length)
     .map(({ fullName }) => fullName)
   return {
     flaky,
+    failures: results
+      .filter(({ status }) => status === 'failed')
+      .map(({ fullName, failureMessages }) => `${fullName}: ${failureMessages?.[0]?.split('\n')[0]}`),
     passed: report.numPassedTests - flaky.length,
     failed: report.numFailedTests + broken,
     skipped: report.numPendingTests + report.numTodoTests,
@@ -93,13 +101,28 @@ export async function playwrightTotals(file: string): Promise<Totals> {
     passed: expected,
     failed: unexpected + report.errors.length,
     skipped,
-    flaky: report.suites.flatMap(flakyIn),
+    flaky: report.suites.flatMap(suite => namesWith('flaky', suite)),
+    failures: report.suites.flatMap(suite => namesWith('unexpected', suite)),
   }
 }
 
-function flakyIn({ specs, suites = [] }: JSONReportSuite): readonly string[] {
-  const flaky = specs.filter(({ tests }) => tests.some(({ status }) => status === 'flaky'))
-  return [...flaky.map(({ file, title }) => `${file}: ${title}`), ...suites.flatMap(flakyIn)]
+function namesWith(
+  status: 'flaky' | 'unexpected',
+  { specs, suites = [] }: JSONReportSuite,
+): readonly string[] {
+  return [
+    ...specs.flatMap(({ file, title, tests }) =>
+      tests.filter(test => test.status === status).map(test => `${file}: ${title}${firstError(test)}`),
+    ),
+    ...suites.flatMap(suite => namesWith(status, suite)),
+  ]
+}
+
+/** Where and why the first attempt failed, on one line. */
+function firstError({ results }: JSONReportTest): string {
+  const { message = '', location } = results[0]?.error ?? {}
+  const text = stripVTControlCharacters(message).replace(/\s+/g, ' ').slice(0, 300)
+  return `${location ? ` (${basename(location.file)}:${location.line})` : ''}: ${text}`
 }
 
 /** Totals of `go test -json` lines; only leaves count, not the tests that hold subtests. */

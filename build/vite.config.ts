@@ -17,8 +17,12 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 800,
     rolldownOptions: {
-      // The page needs the contract's types; its schemas, and zod with them, are for main.
-      treeshake: { moduleSideEffects: id => !/shared\/ipc\//.test(id) },
+      // React Flow's runtime has a directive for the React Compiler, which this build does not use.
+      onLog: (level, log, report) => {
+        if (log.code !== 'MODULE_LEVEL_DIRECTIVE') report(level, log)
+      },
+      // These modules are pure. Importing one function must not load the IPC schemas or the policy engines.
+      treeshake: { moduleSideEffects: id => !/shared\/(ipc|admission|rbac|network)\//.test(id) },
     },
   },
 })

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { engineGaps } from '../shared/admission/audit/index.ts'
 import { isAppError } from '../shared/errors/index.ts'
 import type { AuditView, OpenState, TraceQuestion, TraceView } from '../shared/ipc/index.ts'
 import { createEngine, type Engine } from './engine.ts'
@@ -228,10 +229,13 @@ test('an audit goes through the objects of the cluster, its file holds what it f
   }, hasEnded)
   expect(view.error).toBeUndefined()
   expect(view).toMatchObject({ state: 'done' })
-  expect(view.totals.objects).toBe(view.done)
+  expect(view.totals.objects).toBeGreaterThan(0)
+  expect(view.done).toBe(view.wanted)
   expect(view.groups.length).toBeGreaterThan(0)
   const { text } = await engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, none)
-  expect(text.split('\r\n').length - 2).toBe(view.totals.findings)
+  expect(text.split('\r\n').length - 2).toBe(
+    view.totals.findings + (view.engines?.totals.findings ?? 0) + engineGaps(view.engines).length,
+  )
   close()
   expect(engine.watches.openCount).toBe(before)
   await expect(

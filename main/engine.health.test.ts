@@ -8,6 +8,14 @@ import type { Resource } from '../shared/kube/index.ts'
 import { createEngine, type Engine } from './engine.ts'
 import { sampleEntry } from './snapshot/index.ts'
 
+const options = {
+  groupBy: 'application' as const,
+  expanded: [],
+  collapsed: [],
+  find: '',
+  problemsOnly: false,
+  group: '',
+}
 let home: string
 let engine: Engine
 
@@ -78,13 +86,13 @@ async function checkRow(resource: Resource, row: Row, tally: Tally): Promise<str
   const ref = { resource, namespace, name }
   const header = healthOf(await engine.contexts.get(context).get(ref))
   const tree = await settled(
-    notify => engine.handlers['graph.tree']({ context, ref }, notify),
-    ({ nodes }) => nodes.some(node => node.isSubject && node.exists === true),
+    notify => engine.handlers['graph.map']({ context, scope: { type: 'object', ref }, options }, notify),
+    ({ groups }) => groups[0]?.nodes[0]?.type === 'object',
   )
   const meaning = healthMeaning(header.state)
   expect(row.health?.state, name).toBe(header.state)
   expect(tally.meaning, name).toBe(meaning)
-  expect(tree.nodes.find(node => node.isSubject)).toMatchObject({ meaning, state: healthLabel(header) })
+  expect(tree.groups[0]?.nodes[0]).toMatchObject({ isSubject: true, health: header })
   return `${header.state}: ${healthLabel(header)}`
 }
 
@@ -93,6 +101,42 @@ test('list, header, tree and Overview agree on the sample cluster', async () => 
   expect(Object.keys(health).length).toBeGreaterThan(60)
   // All of its Pods are ready, but a policy denies the Pods of the new revision.
   expect(health['Deployment/catalog']).toMatch(/^degraded/)
+}, 120_000)
+
+test('list, header and map agree on custom resources and on kinds whose cells hide the state', async () => {
+  const conditions = (...entries: readonly (readonly [string, string])[]) => ({
+    conditions: entries.map(([type, status]) => ({ type, status })),
+  })
+  const cases = [
+    ['example.com/v1/widgets', 'Widget', { status: conditions(['Stalled', 'True']) }, 'degraded'],
+    ['example.com/v1/gadgets', 'Gadget', { status: { phase: 'Ready' } }, 'healthy'],
+    ['example.com/v1/settings', 'Setting', {}, null],
+    ['/v1/services', 'Service', { spec: { type: 'LoadBalancer' } }, 'progressing'],
+    ['/v1/nodes', 'Node', { status: conditions(['Ready', 'True'], ['DiskPressure', 'True']) }, 'degraded'],
+    [
+      'apps/v1/replicasets',
+      'ReplicaSet',
+      { status: { readyReplicas: 1, ...conditions(['ReplicaFailure', 'True']) } },
+      'degraded',
+    ],
+  ] as const
+  const items = cases.map(([path, kind, fields]) => ({
+    apiVersion: path.replace(/^\/|\/\w+$/g, ''),
+    kind,
+    metadata: { name: 'x', uid: kind, ...(kind !== 'Node' && { namespace: 'a' }) },
+    ...fields,
+  }))
+  const file = join(home, 'kinds.json')
+  await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+  const { context } = await engine.handlers['snapshots.add']({ paths: [file] }, new AbortController().signal)
+  expect(await agreedHealth(context)).toMatchObject({ 'Node/x': 'degraded: DiskPressure' })
+  for (const [path, kind, , state] of cases) {
+    const [group = '', version = '', resource = ''] = path.split('/')
+    const rows = await listRows(context, { group, version, resource }, `is:${state ?? 'none'}`)
+    expect(rows, kind).toHaveLength(1)
+    const tally = { state: '', count: 1, meaning: healthMeaning(state), filter: null }
+    for (const row of rows) await checkRow({ group, version, resource }, row, tally)
+  }
 }, 120_000)
 
 test('list, header, tree and Overview agree on partial, stuck and denied rollouts', async () => {

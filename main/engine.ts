@@ -1,14 +1,19 @@
 import { homedir } from 'node:os'
 import { join } from 'node:path'
+import type { PlannedChanges } from '../shared/admission/audit/index.ts'
 import { Observable, type ReadonlyObservable, systemClock } from '../shared/flow/index.ts'
 import type { AppInfo, ContextEntry, EngineHandlers, Settings } from '../shared/ipc/index.ts'
 import type { ContextId } from '../shared/kube/index.ts'
+import { accessImpact, createAccess } from './access/index.ts'
 import {
+  admissionImpact,
+  assertDryRunSupported,
   bundleDecoder,
   changedByAdmission,
   createAdmission,
   createTraces,
-  refuseUnlessTaken,
+  previewPods,
+  sourcesOfDump,
   type Traces,
 } from './admission/index.ts'
 import {
@@ -30,15 +35,20 @@ import {
 import { createEvents } from './events/index.ts'
 import { createExplorer } from './explorer/index.ts'
 import { createGraph } from './graph/index.ts'
+import { createHelm } from './helm/index.ts'
 import {
   createKubeconfig,
   type ImpersonationOverride,
   type Kubeconfig,
   tokenUpdatesSettled,
 } from './kubeconfig/index.ts'
+import type { Sources } from './live/index.ts'
+import { createNetwork, networkImpact } from './network/index.ts'
 import { createObjects, isSecret, maskSecret } from './objects/index.ts'
+import { Opa } from './opa/index.ts'
 import { createOperations } from './operations/index.ts'
 import { createOverview } from './overview/index.ts'
+import { createSearch } from './search/index.ts'
 import {
   createPluginPath,
   type OpenedSession,
@@ -58,7 +68,13 @@ import {
 import { createTables } from './tables/index.ts'
 import { createUsage } from './usage/index.ts'
 import { createWatches, followKinds, namespaceHandlers, type Watches } from './watch/index.ts'
-import { createWrites, readManifests, type Writes } from './writes/index.ts'
+import {
+  createWrites,
+  impactHandlers,
+  readManifests,
+  type Writes,
+  withPlanNamespaces,
+} from './writes/index.ts'
 
 export interface EngineOptions {
   readonly host: AppInfo['host']
@@ -88,6 +104,7 @@ export interface Engine {
   readonly dumps: Dumps
   /** Answers what admission does with a request. */
   readonly traces: Traces
+  readonly opa: Opa
   /** The one path on which clusters are changed. */
   readonly writes: Writes
   /** Whether a port-forward listens on a port of this machine. */
@@ -125,16 +142,11 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const watches = watchesOf(log)
   const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
   const signIns = new SignIns(options.usesTerminal)
-  const parts = { settings, env, folder, kubeconfig, diagnostics, dumps, watches, sample, signIns }
+  const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
+  const parts = { settings, env, folder, kubeconfig, diagnostics, dumps, watches, sample, signIns, opa }
   const sources = contextSources(parts)
   const contexts = createContexts(sources)
-  const traces = createTraces({
-    contexts,
-    watches,
-    clock,
-    isDump: context => dumps.has(context),
-    maskSecret,
-  })
+  const traces = createTraces({ contexts, watches, clock, maskSecret, opa, ...snapshotChecks(dumps) })
   const onBug = (error: unknown): void => log.error('objects', { error: String(error) })
   const objects = createObjects({ contexts, watches, clock, onBug })
   const streams = streamsOf(parts, contexts)
@@ -149,6 +161,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     watches,
     dumps,
     traces,
+    opa,
     writes: changes.writes,
     handlers: {
       ...contextHandlers(contexts, sources),
@@ -156,6 +169,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...objects.handlers,
       ...changes.handlers,
       ...viewHandlers(parts, contexts, traces, streams.openPort),
+      ...predictImpact(parts, contexts, changes.writes, streams.openPort),
       ...streams.handlers,
       ...snapshotHandlers(dumps, home),
       ...settingsHandlers(settings, {
@@ -184,6 +198,16 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       await sample.stop()
       log.close()
     },
+  }
+}
+
+function snapshotChecks(dumps: Dumps) {
+  return {
+    isDump: (context: ContextId): boolean => dumps.has(context),
+    isComplete: (context: ContextId): boolean => dumps.isComplete(context),
+    /** Marks what a snapshot may lack. */
+    sourcesFor: (context: ContextId, sources: Sources): Sources =>
+      dumps.has(context) ? sourcesOfDump(sources, dumps.isComplete(context)) : sources,
   }
 }
 
@@ -219,6 +243,7 @@ interface Parts {
   readonly watches: Watches
   readonly sample: SampleCluster
   readonly signIns: SignIns
+  readonly opa: Opa
   /** The settings folder. */
   readonly folder: string
 }
@@ -250,12 +275,13 @@ function contextSources({ settings, env, kubeconfig, diagnostics, dumps, watches
 
 /** Answers of the domains that show what open contexts hold. */
 function viewHandlers(
-  { kubeconfig, diagnostics, dumps, watches, settings }: Parts,
+  { kubeconfig, diagnostics, dumps, watches, settings, opa }: Parts,
   contexts: Contexts,
   traces: Traces,
   openPort: Forwards['openPort'],
 ) {
   const { log, recorder } = diagnostics
+  const setup = { contexts, watches, clock, ...snapshotChecks(dumps) }
   const usage = createUsage({ contexts, watches, clock, settings })
   return {
     ...resourceHandlers(contexts),
@@ -269,10 +295,14 @@ function viewHandlers(
       onBug: error => log.error('tables', { error: String(error) }),
       numbers: usage.follow,
     }),
-    ...createGraph({ contexts, watches, clock }),
+    ...createGraph({ contexts, watches, clock, takenAt: context => dumps.takenAt(context) }),
+    ...createHelm({ contexts, watches, clock, isSnapshot: context => dumps.has(context) }),
+    ...createAccess(setup, context => ownNamespace(kubeconfig, context)),
+    ...createNetwork(setup),
+    ...createSearch({ contexts, clock }),
     ...usage.handlers,
     ...createEvents({ contexts, watches, clock }),
-    ...createAdmission({ contexts, watches, clock, isDump: context => dumps.has(context), traces, openPort }),
+    ...createAdmission({ ...setup, traces, openPort, opa }),
     ...createOverview({
       contexts,
       watches,
@@ -282,6 +312,25 @@ function viewHandlers(
       takenAt: context => dumps.takenAt(context),
     }),
   }
+}
+
+/** Predicts what planned writes would do to the rest of the cluster. */
+function predictImpact(
+  { dumps, watches, opa }: Parts,
+  contexts: Contexts,
+  writes: Writes,
+  openPort: Forwards['openPort'],
+) {
+  const setup = { contexts, watches, clock, ...snapshotChecks(dumps) }
+  const setupFor = (planned: PlannedChanges): typeof setup => ({
+    ...setup,
+    sourcesFor: (context, sources) => setup.sourcesFor(context, withPlanNamespaces(sources, planned)),
+  })
+  return impactHandlers(writes, [
+    admissionImpact({ ...setup, openPort, opa }),
+    (planned, notify) => accessImpact(setupFor(planned), planned, notify),
+    (planned, notify) => networkImpact(setupFor(planned), planned, notify),
+  ])
 }
 
 /** Logs, terminals, port-forwards and copies of files. */
@@ -339,7 +388,7 @@ function changesOf(
       log.error(part, { error: String(error) })
   const contextName = (context: ContextId): string => kubeconfig.find(context)?.name ?? context
   const writes: Writes = createWrites({
-    ...{ contexts, clock, settings, folder, isSecret, maskSecret, refuseUnlessTaken, contextName },
+    ...{ contexts, clock, settings, folder, isSecret, maskSecret, assertDryRunSupported, contextName },
     namespaceOf: context => ownNamespace(kubeconfig, context),
     follow: objects.follow,
     watched: objects.watched,
@@ -349,6 +398,7 @@ function changesOf(
         { signal },
       ),
     admissionOf: (api, asked, signal) => changedByAdmission(traces, api, asked, signal),
+    previewPods: (api, objects, signal) => previewPods(traces, api, objects, signal),
     deletionOf: (context, refs, signal) => {
       const operation = {
         type: 'delete',

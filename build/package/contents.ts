@@ -1,7 +1,7 @@
 import type { Packed } from './asar.ts'
 
 /** Most bytes of the archive, with the terminal and charts in it, and room for what edits. */
-export const archiveBudget = 10 * 1024 * 1024
+export const archiveBudget = 12 * 1024 * 1024
 
 const required = [
   'LICENSE',

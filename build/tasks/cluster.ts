@@ -7,6 +7,12 @@ import { add, finish, type Totals } from '../tally.ts'
 /** Exit code of test/cluster/build.mjs where Go is absent or too old. */
 const withoutGo = 3
 
+/** Builds the Kubernetes code that tests compare with. A test reports it if its program is missing. */
+async function buildOracles(): Promise<void> {
+  for (const program of ['cel', 'defaults', 'manifest', 'patch', 'podsecurity'])
+    await run(process.execPath, ['test/cluster/build.mjs', program])
+}
+
 const filters = process.argv.slice(2)
 const built = await run(process.execPath, ['test/cluster/build.mjs'])
 let totals: Totals = none
@@ -16,12 +22,9 @@ if (built.code === withoutGo) {
 } else if (built.code !== 0) {
   totals = { passed: 0, failed: 1, skipped: 0 }
 } else {
-  // The server's own code, against which ours is compared; the tests say so where it is missing.
-  for (const program of ['cel', 'defaults', 'manifest', 'patch', 'podsecurity'])
-    await run(process.execPath, ['test/cluster/build.mjs', program])
+  const [goTotals] = await Promise.all([filters.length === 0 ? go() : none, buildOracles()])
   await bundleIfStale()
-  if (filters.length === 0) totals = add(totals, await go())
-  totals = add(totals, await vitest('live', filters))
+  totals = add(goTotals, await vitest('live', filters))
   if (filters.length === 0) totals = add(totals, await playwright(['cluster'], []))
 }
 await finish('cluster', totals)

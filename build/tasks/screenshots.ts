@@ -23,12 +23,24 @@ const screenshots: readonly Screenshot[] = [
     prepare: page => page.getByRole('row', { name: /CrashLoopBackOff/ }).click(),
   },
   {
+    name: 'policies',
+    path: 'policies?policy=validating/replica-limits',
+    prepare: page => page.locator('[data-map-complete="true"]').waitFor(),
+  },
+  { name: 'coverage', path: 'coverage' },
+  {
     name: 'webhooks',
     path: 'webhooks',
     prepare: page => page.getByRole('row', { name: /deadlock/ }).click(),
   },
   { name: 'findings', path: 'findings' },
-  { name: 'trace', path: `whatif?${new URLSearchParams({ object: 'yaml', yaml: catalogPod })}` },
+  {
+    name: 'trace',
+    path: `whatif?${new URLSearchParams({ object: 'yaml', yaml: catalogPod })}`,
+    prepare: page => page.getByRole('status', { name: 'Verdict' }).waitFor(),
+  },
+  { name: 'access', path: 'access?verb=get&resource=configmaps&namespace=shop' },
+  { name: 'network', path: 'network?from=shop/Deployment/catalog&to=shop/StatefulSet/search' },
   { name: 'edit', path: 'o/apps/v1/deployments/shop/web/yaml', prepare: editReplicas },
 ]
 

@@ -1,5 +1,7 @@
 // What takes hours: change and faults on a real control plane, with random seeds; with --fuzz admission, with
 // --streams terminals, forwards, copies and logs, with --apply predictions of server-side apply, and edits.
+// With --access, who-can is compared with access reviews.
+// With --engines, traces against the real Kyverno and Gatekeeper controllers.
 // With --install, every way to install the npm package on every supported Node version.
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
@@ -20,6 +22,26 @@ if (process.argv.includes('--fuzz')) {
     ...process.argv.slice(2),
   ])
   process.exit(fuzzed.code)
+}
+if (process.argv.includes('--engines'))
+  process.exit((await run(process.execPath, ['test/oracles/run.ts', ...process.argv.slice(2)])).code)
+if (process.argv.includes('--validation')) {
+  const seed = process.env.VALIDATION_SEED ?? String(Date.now() % 1_000_000_000)
+  const validated = await runPackage(
+    'vitest',
+    ['run', '--project', 'live', 'live/validation', '-t', 'mistakes'],
+    {
+      env: { VALIDATION_SEED: seed, VALIDATION_COUNT: process.env.VALIDATION_COUNT ?? '3000' },
+    },
+  )
+  process.exit(validated.code)
+}
+if (process.argv.includes('--access')) {
+  const seed = process.env.ACCESS_SEED ?? String(Date.now() % 1_000_000_000)
+  const compared = await runPackage('vitest', ['run', '--project', 'live', 'accessModel'], {
+    env: { ACCESS_SEED: seed, ACCESS_COUNT: process.env.ACCESS_COUNT ?? '5000' },
+  })
+  process.exit(compared.code)
 }
 if (process.argv.includes('--apply')) {
   const seed = process.env.APPLY_SEED ?? String(Date.now() % 1_000_000_000)

@@ -1,12 +1,14 @@
+import { bareNamespace, defaultServiceAccount } from '../../shared/admission/trace/index.ts'
 import { type AppErrorBody, notInDump } from '../../shared/errors/index.ts'
-import type { Known, KubeObject } from '../../shared/kube/index.ts'
+import { itemsOf, type Known, type KubeObject, type ResourceInfo, textAt } from '../../shared/kube/index.ts'
 import type { Sources, Wanted } from '../live/index.ts'
 
 /**
  * What a dump tells: that something is in it. That something is not there it tells only of a list
  * that a server gave; manifests, and namespaces that were not dumped, may be part of anything.
  */
-export function sourcesOfDump(sources: Sources): Sources {
+export function sourcesOfDump(sources: Sources, isComplete = false): Sources {
+  if (isComplete) return sourcesOfCompleteDump(sources)
   const namespaces = wholeNamespaces(sources.readKind('', 'Namespace', { form: 'metadata' }))
   const names =
     namespaces.state === 'known' ? new Set(namespaces.items.map(({ metadata }) => metadata.name)) : null
@@ -29,6 +31,54 @@ export function sourcesOfDump(sources: Sources): Sources {
         sources.read(withoutSelectors(wanted)),
       ),
   }
+}
+
+/** A snapshot that is assumed to be the whole cluster, in which every namespace exists. */
+function sourcesOfCompleteDump(sources: Sources): Sources {
+  const completed = (known: Known, group: string, kind: string, query: Omit<Wanted, 'info'>): Known => {
+    if (known.state !== 'known') return known
+    const isEmpty = kind === 'Namespace' ? known.items.every(isInferred) : known.items.length === 0
+    if (!isEmpty) return known
+    const { namespace = '', fieldSelector = '' } = query
+    const name = /^metadata\.name=(.+)$/.exec(fieldSelector)?.[1]
+    switch (`${group}/${kind}`) {
+      case '/Namespace':
+        return name === undefined ? known : { ...known, items: [bareNamespace(name)] }
+      case '/ServiceAccount':
+        return name === 'default' ? { ...known, items: [defaultServiceAccount(namespace)] } : known
+      case 'discovery.k8s.io/EndpointSlice': {
+        // Manifests never include the endpoints of their Services, so those Services are not known to be down.
+        const services = sources.readKind('', 'Service', { namespace })
+        if (services.state === 'loading') return services
+        return itemsOf(services).every(isFromServer) ? known : { state: 'notServed' }
+      }
+      default:
+        return known
+    }
+  }
+  return {
+    ...sources,
+    served: {
+      ...sources.served,
+      resources: withAutoscalingV1(sources.served.resources),
+      isPartial: true,
+      isComplete: true,
+    },
+    readKind: (group, kind, options = {}) =>
+      completed(sources.readKind(group, kind, options), group, kind, options),
+    read: wanted => completed(sources.read(wanted), wanted.info.group, wanted.info.kind, wanted),
+  }
+}
+
+function isInferred(namespace: KubeObject): boolean {
+  return textAt(namespace, 'status', 'phase') === notInDump
+}
+
+/** A real API server also serves autoscaling/v1, so rules for that version match every HPA. */
+function withAutoscalingV1(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
+  const [first, ...others] = resources.filter(({ group }) => group === 'autoscaling')
+  if (first?.version !== 'v2' || others.length > 0) return resources
+  return [...resources, { ...first, version: 'v1', preferred: false }]
 }
 
 const nothing: Known = { state: 'loading' }

@@ -3,41 +3,54 @@
  * calling order with certificates and endpoints. Everything they show is watched; a kind that may
  * not be read or is not served is named and never counts as empty.
  */
+
 import type { Clock } from '../../shared/flow/index.ts'
 import type { HandlersOf } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
 import { liveView, type Sources } from '../live/index.ts'
+import type { Opa } from '../opa/index.ts'
 import type { Watches } from '../watch/index.ts'
-import { auditHandlers } from './audit/index.ts'
+import { auditHandlers, OpenAudits } from './audit/index.ts'
+import { openBackends } from './backends.ts'
 import { bundleDecoder } from './bundle.ts'
+import { readCatalog } from './catalog.ts'
+import { causeReader, combineContexts } from './causes/index.ts'
 import { sourcesOfDump } from './dump.ts'
 import { openFindings } from './findings/index.ts'
 import type { OpenPort } from './health/index.ts'
 import { readPolicies } from './policies.ts'
-import { ComputingThread, type Traces } from './trace/index.ts'
-import { readWebhooks } from './webhooks.ts'
+import { AdmissionWorker, type Traces } from './trace/index.ts'
+import { violationHandlers } from './violations/index.ts'
+import { readBackend, readWebhooks } from './webhooks.ts'
 
 export { Auditing, notThere } from './audit/index.ts'
+export { admissionImpact } from './impact/index.ts'
 export {
+  assertDryRunSupported,
   changedByAdmission,
   createTraces,
-  NoRequest,
-  refuseUnlessTaken,
+  InvalidRequestError,
+  previewPods,
   resourceOfObject,
+  type TraceBatch,
   type Traces,
 } from './trace/index.ts'
-export { bundleDecoder }
+export { inScope, mergeResults, Reports, type ReportsState } from './violations/index.ts'
+export { bundleDecoder, sourcesOfDump }
 
 export interface AdmissionSetup {
   readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'objects'>
+  readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
   /** True for a context that is no cluster but what was once read of one. */
   readonly isDump: (context: ContextId) => boolean
+  /** True for a snapshot that is assumed to be the whole cluster. */
+  readonly isComplete?: (context: ContextId) => boolean
   readonly traces: Traces
   /** A TCP connection to a pod, for the certificates of servers that somebody agreed to ask. */
   readonly openPort: OpenPort
+  readonly opa: Pick<Opa, 'evaluate'>
 }
 
 export function createAdmission({
@@ -45,35 +58,58 @@ export function createAdmission({
   watches,
   clock,
   isDump,
+  isComplete = () => false,
   traces,
   openPort,
-}: AdmissionSetup): HandlersOf<'admission'> {
+  opa,
+}: AdmissionSetup): HandlersOf<'admission' | 'violations'> {
+  const audits = new OpenAudits()
   const decode = bundleDecoder()
   const mayReadSecrets = new WeakSet<ApiClient>()
   const mayAskServers = new WeakSet<ApiClient>()
   // One for all contexts: it ends itself when nothing is asked of it.
-  const thread = new ComputingThread()
+  const thread = new AdmissionWorker()
   const told = (context: ContextId, sources: Sources): Sources =>
-    isDump(context) ? sourcesOfDump(sources) : sources
+    isDump(context) ? sourcesOfDump(sources, isComplete(context)) : sources
+  const view = <Value>(context: ContextId, notify: () => void, read: (sources: Sources) => Value) =>
+    liveView({
+      api: contexts.get(context),
+      watches,
+      clock,
+      notify,
+      compute: sources => read(told(context, sources)),
+    })
   return {
     ...traces.handlers,
-    ...auditHandlers({ contexts, watches, clock, isDump }),
-    'admission.policies': ({ context }, notify) =>
-      liveView({
-        api: contexts.get(context),
-        watches,
-        clock,
-        notify,
-        compute: sources => readPolicies(told(context, sources)),
-      }),
+    ...auditHandlers({ contexts, watches, clock, opa, audits, isDump, isComplete }),
+    ...violationHandlers({ contexts, watches, clock, audits }),
+    'admission.policies': ({ context }, notify) => view(context, notify, readPolicies),
+    'admission.catalog': ({ context }, notify) =>
+      view(context, notify, sources => readCatalog(sources, decode)),
     'admission.webhooks': ({ context }, notify) =>
-      liveView({
+      view(context, notify, sources => readWebhooks(sources, decode)),
+    'admission.backend': ({ context, backend }, notify) =>
+      view(context, notify, sources => readBackend(sources, decode, backend)),
+    'admission.backends': ({ context }, notify) =>
+      openBackends({
         api: contexts.get(context),
         watches,
         clock,
         notify,
-        compute: sources => readWebhooks(told(context, sources), decode),
+        decode,
+        adapt: sources => told(context, sources),
       }),
+    'admission.causes': ({ contexts: ids, text, namespace }, notify) => {
+      const read = causeReader(text, namespace)
+      // A closed context throws, so get all clients before any view is opened.
+      const clients = ids.map(context => ({ context, api: contexts.get(context) }))
+      return combineContexts(
+        clients.map(({ context, api }) => {
+          const compute = (sources: Sources) => ({ context, causes: read(told(context, sources)) })
+          return liveView({ api, watches, clock, notify, compute })
+        }),
+      )
+    },
     'admission.findings': ({ context, ...wanted }, notify) =>
       openFindings(
         {

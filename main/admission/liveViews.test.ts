@@ -117,7 +117,18 @@ function harness(resources: readonly ResourceInfo[] = everything) {
   const isDump = () => false
   const traces = createTraces({ contexts, watches, clock, isDump, maskSecret: secret => secret })
   const openPort = () => Promise.reject(new Error('nobody is asked'))
-  const handlers = createAdmission({ contexts, watches, clock, isDump, traces, openPort })
+  const share = (): never => {
+    throw new Error('these views share no stores')
+  }
+  const handlers = createAdmission({
+    opa: { evaluate: async () => new Map() },
+    contexts,
+    watches: Object.assign(watches, { share }),
+    clock,
+    isDump,
+    traces,
+    openPort,
+  })
   return { discovery, watches, clock, handlers }
 }
 

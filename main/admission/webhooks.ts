@@ -1,4 +1,7 @@
 import {
+  type Backend,
+  type BackendHealth,
+  backendHealth,
   type CertificateBundle,
   type WebhookInventory,
   type WebhookSnapshot,
@@ -26,6 +29,23 @@ export function webhookSnapshot(
       validating: sources.readKind(group, 'ValidatingWebhookConfiguration'),
     },
     namespaces: sources.readKind('', 'Namespace', { form: 'metadata' }),
+    ...callSources(sources, decode),
+  }
+}
+
+export function readBackend(
+  sources: Sources,
+  decode: (caBundle: string) => CertificateBundle,
+  backend: Backend,
+): BackendHealth {
+  return backendHealth(backend, callSources(sources, decode))
+}
+
+function callSources(
+  sources: Sources,
+  decode: (caBundle: string) => CertificateBundle,
+): Omit<WebhookSnapshot, 'configurations' | 'namespaces'> {
+  return {
     served: sources.served,
     services: namespace => readIn(sources, '', 'Service', namespace),
     slices: namespace => readIn(sources, 'discovery.k8s.io', 'EndpointSlice', namespace),

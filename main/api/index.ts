@@ -8,6 +8,7 @@ export { createApi, isAllowed, type Right } from './client.ts'
 export { type Contexts, type ContextsSources, contextHandlers, createContexts } from './contexts.ts'
 export { resourceHandlers } from './handlers.ts'
 export { resourcePath } from './paths.ts'
-
+export { readSelf } from './reviewRequests.ts'
+export { Reviews } from './reviews.ts'
 export type { ApiClient, ListOptions, OpenContexts } from './types.ts'
 export { noteNamespaces } from './usedNamespaces.ts'

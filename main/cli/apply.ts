@@ -5,6 +5,7 @@ import { counted } from '../../shared/words/index.ts'
 import { nameOf } from '../writes/index.ts'
 import { diffOf } from './diff.ts'
 import { EndWith, WrongCommand } from './ending.ts'
+import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import type { OpenedSource } from './session.ts'
 
@@ -41,12 +42,14 @@ async function apply(options: ApplyOptions, version: string): Promise<void> {
     if (asksOnInput) for (const line of steps.flatMap(diffOf)) console.log(line)
     plan.consequences.forEach(printConsequence)
     for (const step of steps) if (step.problem === undefined) console.log(forecastOf(step))
+    if (isDry) await printImpact(opened, plan)
     const isRefused = steps.some(({ problem }) => problem !== undefined)
     if (isRefused && !isDry) console.error('No changes were applied.')
     if (isRefused) return false
     if (isDry) return !steps.some(step => step.isDryRunRejected)
     if (plan.isProtected) throw new WrongCommand(`Cannot apply: context ${opened.entry.name} is read-only.`)
     if (!plan.canSend) return true
+    if (asksOnInput) await printImpact(opened, plan)
     const typed = await confirmation(plan, options.yes)
     if (typed === null) console.error('Canceled. No changes were applied.')
     return typed !== null && carryOut(opened, plan, typed)

@@ -1,11 +1,12 @@
 import { type Command, Option } from 'commander'
-import { levelOf } from '../../shared/admission/audit/index.ts'
+import { engineGaps, levelOf, sumTotals } from '../../shared/admission/audit/index.ts'
 import { AppError } from '../../shared/errors/index.ts'
 import { systemClock } from '../../shared/flow/index.ts'
-import type { AuditGroup, AuditView } from '../../shared/ipc/index.ts'
+import type { AuditGroup, AuditTotals, AuditView } from '../../shared/ipc/index.ts'
 import { isMapping } from '../../shared/kube/index.ts'
 import { counted, omittedWords } from '../../shared/words/index.ts'
 import { Auditing, notThere, resourceOfObject } from '../admission/index.ts'
+import { type EngineResults, engineResults } from './auditEngines.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import {
   hasInput,
@@ -22,6 +23,7 @@ interface AuditOptions extends SourceOptions, InputOptions {
   readonly policy: readonly string[]
   readonly namespace: readonly string[]
   readonly failOn?: Severity
+  readonly failOnEngines?: boolean
   readonly output: 'text' | 'csv' | 'json' | 'sarif'
 }
 
@@ -56,6 +58,10 @@ export function addAudit(
         severities,
       ),
     )
+    .option(
+      '--fail-on-engines',
+      'count Kyverno, Gatekeeper and PolicyReport results and gaps toward the exit code',
+    )
     .addOption(
       new Option('-o, --output <format>', 'output format')
         .choices(['text', 'csv', 'json', 'sarif'])
@@ -67,15 +73,19 @@ export function addAudit(
 /** @throws EndWith 0 done, 1 findings as grave as asked for, 3 not everything could be read or handed out */
 async function audit(options: AuditOptions, version: string): Promise<void> {
   const draft = hasInput(options) ? await readInputObjects(options) : undefined
-  const { view, text } = await withSource(options, version, opened => run(opened, options, draft))
+  const { view, engines, text } = await withSource(options, version, opened => run(opened, options, draft))
   console.log(text.trimEnd())
   for (const { message } of view.gaps) console.error(`incomplete: ${message}`)
+  const gaps = engineGaps(engines?.report)
+  for (const gap of gaps) console.error(`incomplete (engines): ${gap}`)
   const omitted = options.output === 'text' ? [] : omittedWords(view.totals)
   for (const words of omitted) console.error(words)
   // The other formats have them in themselves.
   if (options.output === 'csv') for (const each of view.assumptions) console.error(`assumption: ${each}`)
-  if (reachesSeverity(view, options.failOn)) throw new EndWith(1)
-  if (view.gaps.length > 0 || omitted.length > 0) throw new EndWith(3)
+  const countsEngines = options.failOnEngines === true && engines !== null
+  const totals = countsEngines ? sumTotals(view.totals, engines.report.totals) : view.totals
+  if (reachesSeverity(totals, options.failOn)) throw new EndWith(1)
+  if (view.gaps.length > 0 || omitted.length > 0 || (countsEngines && gaps.length > 0)) throw new EndWith(3)
 }
 
 /** One line of JSON per object, so the line of an error identifies its object. */
@@ -98,14 +108,16 @@ async function run(
   opened: OpenedSource,
   options: AuditOptions,
   draft: readonly InputObject[] | undefined,
-): Promise<{ readonly view: AuditView; readonly text: string }> {
+): Promise<{ readonly view: AuditView; readonly engines: EngineResults | null; readonly text: string }> {
   const { engine, entry, api, ended } = opened
   const auditing = new Auditing(
     {
       api,
       watches: engine.watches,
       clock: systemClock,
+      opa: engine.opa,
       isDump: entry.origin === 'snapshot',
+      isComplete: engine.dumps.isComplete(entry.id),
       onChange: () => undefined,
     },
     {
@@ -122,9 +134,14 @@ async function run(
     await auditing.ended
     const view = auditing.view()
     refuse(view, draft)
-    const text =
-      options.output === 'text' ? auditText(view) : (await auditing.file(options.output, ended)).text
-    return { view, text }
+    const engines = await engineResults(opened, auditing, {
+      policies: [...options.policy],
+      namespaces: [...options.namespace],
+    })
+    const countsEngines = options.failOnEngines === true
+    if (options.output === 'text') return { view, engines, text: auditText(view, engines, countsEngines) }
+    const added = engines === null ? {} : { engines: engines.report, countsEngines }
+    return { view, engines, text: (await auditing.file(options.output, ended, added)).text }
   } finally {
     clearInterval(telling)
     auditing.close()
@@ -149,7 +166,7 @@ function refuse({ state, error, line }: AuditView, draft: readonly InputObject[]
   if (state !== 'done') throw new AppError(error ?? { kind: 'cancelled', message: 'The audit was canceled.' })
 }
 
-function reachesSeverity({ totals }: AuditView, failOn: Severity | undefined): boolean {
+function reachesSeverity(totals: AuditTotals, failOn: Severity | undefined): boolean {
   if (failOn === undefined) return false
   const most = severities.indexOf(failOn)
   // In a trial only what the draft brings counts.
@@ -167,24 +184,48 @@ const effects: Readonly<Record<AuditGroup['effect'], string>> = {
   mutated: 'mutated',
   called: 'would be sent to the webhook',
   unknown: 'with unknown result',
+  reported: 'failed',
 }
 
 const changes = { new: 'new: ', gone: 'resolved: ', same: '' } as const
 
-function auditText(view: AuditView): string {
-  const { totals, groups, policies, took, gaps, assumptions } = view
-  const { objects, findings } = totals
+function auditText(view: AuditView, engines: EngineResults | null, countsEngines: boolean): string {
+  const { groups, took, gaps, assumptions } = view
+  const objects = engines === null ? view.totals.objects : view.done
+  const policies = view.policies + (engines?.report.policies ?? 0)
+  const findings = view.totals.findings + (engines?.report.totals.findings ?? 0)
+  const isIncomplete = gaps.length + engineGaps(engines?.report).length > 0
   const seconds = (took / 1000).toFixed(1)
   return [
-    `${counted(objects, 'object')}, ${counted(policies, 'policy', 'policies')}, ${counted(findings, 'finding')} in ${seconds} s${gaps.length > 0 ? ' (incomplete)' : ''}`,
+    `${counted(objects, 'object')}, ${counted(policies, 'policy', 'policies')}, ${counted(findings, 'finding')} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,
     ...groups.flatMap(groupLines),
     ...leftOut(view),
+    ...(engines === null ? [] : engineLines(engines, countsEngines)),
     '',
     ...assumptions,
   ].join('\n')
 }
 
-function leftOut({ totals, otherGroups }: AuditView): readonly string[] {
+function engineLines(
+  { report, groups, otherGroups }: EngineResults,
+  countsEngines: boolean,
+): readonly string[] {
+  const { policies, totals, notEvaluated } = report
+  const counts = [
+    counted(policies, 'policy', 'policies'),
+    counted(totals.findings, 'finding'),
+    ...(notEvaluated.length > 0 ? [`${counted(notEvaluated.length, 'rule')} not evaluated`] : []),
+  ]
+  return [
+    '',
+    `Policy engines and reports: ${counts.join(', ')}`,
+    ...(countsEngines ? [] : ['These do not affect the exit code. Use --fail-on-engines to count them.']),
+    ...groups.flatMap(groupLines),
+    ...leftOut({ totals, otherGroups }),
+  ]
+}
+
+function leftOut({ totals, otherGroups }: Pick<AuditView, 'totals' | 'otherGroups'>): readonly string[] {
   const { ungrouped } = totals
   const lines = [
     ...(otherGroups > 0
@@ -200,7 +241,9 @@ function leftOut({ totals, otherGroups }: AuditView): readonly string[] {
 
 function groupLines(group: AuditGroup): readonly string[] {
   const { policy, binding, webhook, effect, message, change, namespaces, otherNamespaces, examples } = group
-  const by = webhook ?? binding
+  const by = webhook ?? binding ?? group.rule
+  const source =
+    group.source === undefined ? '' : ` (from ${group.source === 'report' ? 'reports' : 'constraint status'})`
   const where = namespaces
     .slice(0, 5)
     .map(({ namespace, count: of }) => `${namespace === '' ? '(no namespace)' : namespace} ${of}`)
@@ -208,7 +251,7 @@ function groupLines(group: AuditGroup): readonly string[] {
   const [first] = examples
   return [
     '',
-    `${change === undefined ? '' : changes[change]}${policy}${by === undefined ? '' : `, ${by}`}: ${counted(group.count, 'object')} ${effects[effect]}`,
+    `${change === undefined ? '' : changes[change]}${policy}${by === undefined ? '' : `, ${by}`}: ${counted(group.count, 'object')} ${effects[effect]}${source}`,
     `  ${message.replaceAll('\n', '\n  ')}`,
     `  ${where.join(', ')}${more > 0 ? ` and ${more} more namespaces` : ''}`,
     ...(first === undefined

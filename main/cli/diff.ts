@@ -3,6 +3,7 @@ import { printYaml, unifiedDiff, withoutBookkeeping } from '../../shared/diff/in
 import type { KubeObject } from '../../shared/kube/index.ts'
 import type { FileStep } from '../writes/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
+import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 
 /** Exit codes, as `kubectl diff` has them. */
@@ -18,11 +19,13 @@ export function addDiff(program: Command, version: string, source: (command: Com
 }
 
 async function diff(options: ManifestOptions, version: string): Promise<number> {
-  const steps = await withPlan(options, version, async all => all)
-  const lines = steps.flatMap(diffOf)
-  if (lines.length > 0) console.log(lines.join('\n'))
-  if (steps.some(step => step.problem !== undefined || step.isDryRunRejected)) return codes.failed
-  return lines.length > 0 ? codes.different : codes.same
+  return withPlan(options, version, async (steps, plan, opened) => {
+    const lines = steps.flatMap(diffOf)
+    if (lines.length > 0) console.log(lines.join('\n'))
+    await printImpact(opened, plan)
+    if (steps.some(step => step.problem !== undefined || step.isDryRunRejected)) return codes.failed
+    return lines.length > 0 ? codes.different : codes.same
+  })
 }
 
 /** No failure may pass for a difference, not even a bug, with which Node would end as 1. */

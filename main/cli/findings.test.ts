@@ -128,3 +128,17 @@ describe('gatehouse findings', () => {
     expect(stderr).toContain('error: ')
   })
 })
+
+it('counts engine findings toward the exit code only with --fail-on-engines', {
+  timeout: 60_000,
+}, async () => {
+  const file = join(folder, 'kyverno.yaml')
+  writeFileSync(
+    file,
+    '{apiVersion: kyverno.io/v1, kind: ClusterPolicy, metadata: {name: old}, spec: {rules: []}}',
+  )
+  const args = ['--snapshot', file, '--assume-complete', '--fail-on', 'low']
+  const stdout = expect.stringContaining('[kyverno-kind-deprecated]')
+  expect(await run(...args)).toMatchObject({ code: 0, stdout })
+  expect(await run(...args, '--fail-on-engines')).toMatchObject({ code: 1, stdout })
+})

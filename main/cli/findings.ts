@@ -6,23 +6,25 @@ import {
   findingsJson,
   findingsSarif,
   gapsOfFindings,
+  isEngineFinding,
   severities,
 } from '../../shared/admission/findings/index.ts'
 import { assertNever } from '../../shared/errors/index.ts'
 import type { FindingsView } from '../../shared/ipc/index.ts'
-import { visibleText } from '../../shared/kube/index.ts'
 import { EndWith } from './ending.ts'
+import { includedChecks } from './includedFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { settledValue } from './settled.ts'
+import { oneLine } from './terminal.ts'
 
 interface FindingsOptions extends SourceOptions {
   readonly failOn?: FindingSeverity
+  readonly failOnEngines?: true
+  readonly include?: readonly (keyof typeof includedChecks)[]
   readonly readSecrets?: true
   readonly handshake?: true
   readonly output: 'text' | 'json' | 'sarif'
 }
-
-/** Milliseconds after which what has not been read by then is named instead. */
-const patience = 60_000
 
 export function addFindings(program: Command, version: string, source: (command: Command) => Command): void {
   source(program.command('findings').description('report problems and risks in the admission configuration'))
@@ -30,6 +32,10 @@ export function addFindings(program: Command, version: string, source: (command:
       new Option('--fail-on <severity>', 'exit with code 1 on findings of this severity or higher').choices(
         severities,
       ),
+    )
+    .option('--fail-on-engines', 'count Kyverno and Gatekeeper findings toward the exit code')
+    .addOption(
+      new Option('--include <checks...>', 'also run these checks').choices(Object.keys(includedChecks)),
     )
     .option('--read-secrets', 'read Secrets to check webhook serving certificates')
     .option('--handshake', 'check webhook certificates with a TLS handshake over a port forward')
@@ -41,48 +47,45 @@ export function addFindings(program: Command, version: string, source: (command:
 
 /** @throws EndWith 0 done, 1 findings as grave as asked for, 3 not everything could be read */
 async function tellFindings(options: FindingsOptions, version: string): Promise<void> {
-  const view = await withSource(options, version, source => settledView(source, options))
+  const view = await withSource(options, version, source => allFindings(source, options))
   console.log(printed(view, options.output, version).trimEnd())
-  const gaps = gapsOfFindings(view)
-  for (const { message } of gaps) console.error(`incomplete: ${message}`)
-  if (isAsGrave(view, options.failOn)) throw new EndWith(1)
+  const engineGaps = options.failOnEngines ? (view.engineGaps ?? []) : []
+  const gaps = [...gapsOfFindings(view).map(({ message }) => message), ...engineGaps]
+  for (const message of gaps) console.error(`incomplete: ${oneLine(message)}`)
+  const counted = view.findings.filter(each => options.failOnEngines || !isEngineFinding(each))
+  if (isAsGrave(counted, options.failOn)) throw new EndWith(1)
   if (gaps.length > 0) throw new EndWith(3)
 }
 
-function isAsGrave({ findings }: FindingsView, failOn: FindingSeverity | undefined): boolean {
+function isAsGrave(findings: readonly Finding[], failOn: FindingSeverity | undefined): boolean {
   if (failOn === undefined) return false
   const most = severities.indexOf(failOn)
   return findings.some(({ severity }) => severities.indexOf(severity) <= most)
 }
 
+async function allFindings(source: OpenedSource, options: FindingsOptions): Promise<FindingsView> {
+  const view = await settledView(source, options)
+  const included = await Promise.all([...new Set(options.include)].map(name => includedChecks[name](source)))
+  const rank = ({ severity }: Finding): number => severities.indexOf(severity)
+  return {
+    ...view,
+    findings: [view, ...included].flatMap(({ findings }) => findings).sort((a, b) => rank(a) - rank(b)),
+    sources: [view, ...included].flatMap(({ sources }) => sources),
+  }
+}
+
 /** The findings once everything was read that can be, and expressions were tried. */
-async function settledView(
+function settledView(
   { engine, entry, ended }: OpenedSource,
   { readSecrets, handshake }: FindingsOptions,
 ): Promise<FindingsView> {
-  let wake: () => void = () => undefined
-  const state = engine.handlers['admission.findings'](
-    { context: entry.id, depth: 'whole', readsSecrets: readSecrets, asksServers: handshake },
-    () => wake(),
-  )
-  try {
-    const until = Date.now() + patience
-    let view: FindingsView | undefined
-    while (!ended.aborted) {
-      view = state.take() ?? view
-      if (view !== undefined && (isSettled(view) || Date.now() > until)) return view
-      await new Promise<void>(resolve => {
-        const timer = setTimeout(resolve, 1000)
-        wake = () => {
-          clearTimeout(timer)
-          resolve()
-        }
-      })
-    }
-    throw ended.reason
-  } finally {
-    state.close()
-  }
+  const params = {
+    context: entry.id,
+    depth: 'whole',
+    readsSecrets: readSecrets,
+    asksServers: handshake,
+  } as const
+  return settledValue(notify => engine.handlers['admission.findings'](params, notify), isSettled, ended)
 }
 
 function isSettled({ loading, trials }: FindingsView): boolean {
@@ -141,9 +144,4 @@ function named({ kind, ref, field }: FindingObject): string {
 
 function visible(text: string): string {
   return text.split('\n').map(oneLine).join('\n  ')
-}
-
-/** Whatever a cluster sends is one line of text on a terminal. */
-function oneLine(text: string): string {
-  return visibleText(text).replaceAll(/[\t\r\n]+/g, ' ')
 }

@@ -48,6 +48,8 @@ export function addGlobalFlags(program: Command): void {
     for (const flag of added)
       command.addOption(flag.helpGroup('Global flags:').hideHelp(ignored.includes(flag)))
     command.hook('preAction', () => {
+      if (command.getOptionValue('assumeComplete') === true && !command.getOptionValue('snapshot')?.length)
+        throw new WrongCommand('--assume-complete requires --snapshot.')
       for (const flag of ignored.filter(one => command.getOptionValue(one.attributeName()) !== undefined))
         console.error(`warning: ${flag.long} has no effect on "${command.name()}".`)
       if (findOption(added, '--as') !== undefined)

@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { podResults } from '../../shared/admission/index.ts'
 import type { Plan } from '../../shared/ipc/index.ts'
 import { type FilesPlan, faultText } from '../writes/index.ts'
 import { WrongCommand } from './ending.ts'
@@ -67,9 +68,13 @@ export async function withPlan<T>(
 }
 
 function printProblems(step: FilesPlan['steps'][number]): void {
-  const { title, warnings, problem, conflicts } = step
+  const { title, warnings, problem, conflicts, pods } = step
   const placed = (message: string): string => faultText({ ...step, message: `${title}: ${message}` })
   for (const warning of warnings) console.error(`warning: ${placed(warning)}`)
+  if (pods !== undefined && pods.outlook !== 'allowed') {
+    const level = pods.outlook === 'unknown' ? 'note' : 'warning'
+    console.error(`${level}: ${placed(`${podResults[pods.outlook].sentence} ${pods.cause}`)}`)
+  }
   if (problem === undefined) return
   const isContested = problem.kind === 'conflict' && conflicts.length > 0
   console.error(

@@ -9,8 +9,16 @@ import { addExplain } from './explain.ts'
 import { addFindings } from './findings.ts'
 import { addGlobalFlags, collect, normalizeArgs } from './flags.ts'
 import { addGet } from './get.ts'
+import { addHealth } from './health.ts'
+import { addNetwork } from './network.ts'
+import { addSearch } from './search.ts'
 import { type ServeCommandOptions, serveCommand } from './serve.ts'
+import { addTest } from './testCommand.ts'
 import { addTrace } from './trace.ts'
+import { addTree } from './tree.ts'
+import { addWhoCan } from './whoCan.ts'
+
+const assumeCompleteHelp = 'with --snapshot, treat the files as the whole cluster'
 
 const version = process.env.GATEHOUSE_VERSION ?? 'development'
 
@@ -27,11 +35,17 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
   addServe(program)
   addContexts(program)
   addGet(program, version)
+  addHealth(program, version, withSourceOptions)
+  addTree(program, version, withSourceOptions)
+  addSearch(program, version)
+  addWhoCan(program, version, withSourceOptions)
+  addNetwork(program, version, withSourceOptions)
   addDiff(program, version, withSourceOptions)
   addApply(program, version, withSourceOptions)
   addTrace(program, version, withSourceOptions)
   addAudit(program, version, withSourceOptions, collect)
   addFindings(program, version, withSourceOptions)
+  addTest(program)
   addExplain(program, version, withSourceOptions)
   addGlobalFlags(program)
   try {
@@ -57,11 +71,9 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
 }
 
 function withSourceOptions(command: Command): Command {
-  return command.option(
-    '--snapshot <path...>',
-    'read a snapshot (files, folders or archives) instead of a cluster',
-    [],
-  )
+  return command
+    .option('--snapshot <path...>', 'read a snapshot (files, folders or archives) instead of a cluster', [])
+    .option('--assume-complete', assumeCompleteHelp)
 }
 
 function addServe(program: Command): void {
@@ -71,6 +83,7 @@ function addServe(program: Command): void {
     .option('--port <n>', 'loopback port; 0 picks a free port', parsePort, 0)
     .option('--no-open', 'print the URL without opening a browser')
     .option('--snapshot <path...>', 'open a snapshot (files, folders or archives) as a context')
+    .option('--assume-complete', assumeCompleteHelp)
     .action((options: ServeCommandOptions) => serveCommand(options, version))
 }
 

@@ -1,6 +1,6 @@
 import type { TraceQuestion } from '../../shared/ipc/index.ts'
 import type { ResourceInfo } from '../../shared/kube/index.ts'
-import type { NoRequest } from '../admission/index.ts'
+import type { InvalidRequestError } from '../admission/index.ts'
 import { WrongCommand } from './ending.ts'
 import { type InputObject, inputError } from './input.ts'
 
@@ -16,7 +16,7 @@ export interface QuestionOptions {
 }
 
 /** Why no request can be made of an object, with the place in its file. */
-export function wrongObject({ problem }: NoRequest, placed: InputObject | null): WrongCommand {
+export function wrongObject({ problem }: InvalidRequestError, placed: InputObject | null): WrongCommand {
   const { error, field, line } = problem
   // Where the problem has no line it is not about what the file says.
   if (placed === null || line === undefined) return new WrongCommand(error.message)

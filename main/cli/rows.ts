@@ -21,11 +21,33 @@ export async function readRows(
   options: GetOptions,
   signal: AbortSignal,
 ): Promise<readonly Row[]> {
-  const { api, resource, namespace, name } = target
-  const form = formOf(options.output)
-  const decoder = new Decoder(form, target, resource.kind, { isExact: true, keepsRowObjects: true })
-  const fullObjects = form === 'table' && options.sortBy !== undefined ? { includeObject: 'Object' } : {}
+  const reading = {
+    form: formOf(options.output),
+    needsObjects: options.sortBy !== undefined,
+    showsWarnings: true,
+  }
   const rows: Row[] = []
+  for await (const page of readPages(target, reading, signal)) for (const row of page) rows.push(row)
+  return rows
+}
+
+interface ReadOptions {
+  readonly form: 'table' | 'objects'
+  /** Whether Table rows come with full objects instead of metadata. */
+  readonly needsObjects?: boolean
+  readonly showsWarnings: boolean
+}
+
+/** Yields a collection page by page, or one object. @throws AppError */
+export async function* readPages(
+  target: GetTarget,
+  { form, needsObjects, showsWarnings }: ReadOptions,
+  signal: AbortSignal,
+): AsyncGenerator<readonly Row[]> {
+  const { api, resource, namespace, name } = target
+  const decoder = new Decoder(form, target, resource.kind, { isExact: true, keepsRowObjects: true })
+  const fullObjects = form === 'table' && needsObjects ? { includeObject: 'Object' } : {}
+  let columns: readonly ReceivedColumn[] = []
   let token = ''
   do {
     const list = listRequest({ target, form, isNamespaced: resource.namespaced, signal }, pageSize, token)
@@ -40,7 +62,8 @@ export async function readRows(
             purpose: `get ${resource.resource} ${name}`,
           }),
     })
-    if (token === '') for (const warning of response.warnings) console.error(`Warning: ${warning}`)
+    if (token === '' && showsWarnings)
+      for (const warning of response.warnings) console.error(`Warning: ${warning}`)
     const body = await response.json(decoder.parseJson)
     const isList = name === undefined || (isMapping(body) && isTable(body))
     const page = decoder.page(isList ? body : { items: [body] })
@@ -49,11 +72,10 @@ export async function readRows(
         kind: 'serverFault',
         message: `The API server sent an invalid response for ${resource.resource}.`,
       })
-    const columns = page.columns ?? rows[0]?.columns ?? []
-    for (const item of page.items) rows.push({ ...item, target, columns })
+    columns = page.columns ?? columns
+    yield page.items.map(item => ({ ...item, target, columns }))
     token = page.continue
   } while (token !== '')
-  return rows
 }
 
 /** Sorts like kubectl: missing values first, quantities by amount, other strings by code. @throws JsonPathError */

@@ -20,6 +20,7 @@ export interface ServeCommandOptions extends GlobalOptions {
   readonly open: boolean
   /** Paths of a dump to list and open. */
   readonly snapshot?: readonly string[]
+  readonly assumeComplete?: boolean
 }
 
 /** Runs the serve host until it is interrupted. */
@@ -37,7 +38,7 @@ export async function serveCommand(options: ServeCommandOptions, version: string
   let place = ''
   try {
     if (options.snapshot !== undefined) {
-      const { id } = await addSnapshot(engine, options.snapshot)
+      const { id } = await addSnapshot(engine, options.snapshot, options.assumeComplete)
       await engine.contexts.open(id)
       place = `/c/${encodeURIComponent(id)}/overview`
     }

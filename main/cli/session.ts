@@ -12,6 +12,7 @@ export interface SourceOptions extends GlobalOptions {
   readonly context?: string
   /** Paths of a dump to read instead of a cluster. */
   readonly snapshot: readonly string[]
+  readonly assumeComplete?: boolean
 }
 
 export interface OpenedSource {
@@ -89,7 +90,8 @@ export async function openSource(
 }
 
 async function entryOf(engine: Engine, options: SourceOptions): Promise<ContextEntry> {
-  if (options.snapshot.length > 0) return addSnapshot(engine, options.snapshot)
+  if (options.snapshot.length > 0)
+    return addSnapshot(engine, options.snapshot, options.assumeComplete === true)
   const names = options.context === undefined ? [] : [options.context]
   const [entry] = chooseContexts(engine.kubeconfig.list.get(), names)
   if (entry === undefined) throw new WrongCommand('No context is available.')

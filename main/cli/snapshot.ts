@@ -4,9 +4,15 @@ import type { Engine } from '../engine.ts'
 import { WrongCommand } from './ending.ts'
 
 /** Lists the paths of a command line as one context, until the program ends. @throws WrongCommand for a path that is not there */
-export async function addSnapshot(engine: Engine, paths: readonly string[]): Promise<ContextEntry> {
+export async function addSnapshot(
+  engine: Engine,
+  paths: readonly string[],
+  assumeComplete?: boolean,
+): Promise<ContextEntry> {
   try {
     const context = await engine.dumps.add(paths, { isRemembered: false })
+    if (assumeComplete !== undefined)
+      engine.dumps.setComplete(context, assumeComplete, { isRemembered: false })
     const entry = engine.kubeconfig.find(context)
     if (entry === null) throw new Error('the added snapshot is not in the context list')
     return entry

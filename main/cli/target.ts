@@ -41,8 +41,8 @@ export interface GetTarget extends WatchTarget {
 }
 
 /** Parses `TYPE[,TYPE...] [NAME...]` or `TYPE/NAME...`. @throws WrongCommand */
-export function parseSelections(args: readonly string[]): readonly Selection[] {
-  if (args.some(arg => arg.includes('/'))) return args.map(parseTypeAndName)
+export function parseSelections(args: readonly string[], command = 'get'): readonly Selection[] {
+  if (args.some(arg => arg.includes('/'))) return args.map(arg => parseTypeAndName(arg, command))
   const [list = '', ...names] = args
   const types = [...new Set(list.split(','))].filter(type => type !== '')
   if (types.length === 0 || names.includes(''))
@@ -50,8 +50,10 @@ export function parseSelections(args: readonly string[]): readonly Selection[] {
   return types.map(type => ({ type, names }))
 }
 
-function parseTypeAndName(arg: string): Selection {
+function parseTypeAndName(arg: string, command: string): Selection {
   const [, type, name] = /^([^/,]+)\/([^/]+)$/.exec(arg) ?? []
   if (type !== undefined && name !== undefined) return { type, names: [name] }
-  throw new WrongCommand(`Invalid argument "${arg}". Use either "get TYPE NAME..." or "get TYPE/NAME...".`)
+  throw new WrongCommand(
+    `Invalid argument "${arg}". Use either "${command} TYPE NAME..." or "${command} TYPE/NAME...".`,
+  )
 }

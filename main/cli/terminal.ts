@@ -22,3 +22,8 @@ export function guardTerminal(stream: NodeJS.WriteStream): void {
   stream.write = ((chunk: unknown, ...rest: readonly unknown[]) =>
     write(typeof chunk === 'string' ? terminalText(chunk) : chunk, ...rest)) as typeof stream.write
 }
+
+/** Cluster content as one line of plain text. */
+export function oneLine(text: string): string {
+  return visibleText(text).replaceAll(/[\t\r\n]+/g, ' ')
+}

@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander'
 import { isAppError, isCancelled } from '../../shared/errors/index.ts'
-import type { CheckAnswer } from '../../shared/ipc/index.ts'
+import type { TraceQuestion } from '../../shared/ipc/index.ts'
 import type { ResourceInfo } from '../../shared/kube/index.ts'
-import { NoRequest, resourceOfObject } from '../admission/index.ts'
+import { InvalidRequestError, resourceOfObject, type TraceBatch } from '../admission/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import {
   hasInput,
@@ -14,6 +14,7 @@ import {
 } from './input.ts'
 import { findKind } from './kinds.ts'
 import { declaredNamespace, defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
+import { startProgress } from './progress.ts'
 import { type QuestionOptions, questionOf, wrongObject } from './questions.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { type TracedRequest, traceJson, traceText } from './traced.ts'
@@ -22,6 +23,7 @@ export interface TraceOptions extends SourceOptions, QuestionOptions, InputOptio
   readonly old?: string
   readonly dryRun: 'server' | 'client' | 'none'
   readonly all: boolean
+  readonly failOnPods: boolean
   readonly output: 'text' | 'json'
 }
 
@@ -60,6 +62,7 @@ export function addTrace(program: Command, version: string, source: (command: Co
         .preset('server')
         .default('none'),
     )
+    .option('--fail-on-pods', 'exit with code 1 if the Pods of a workload would be denied', false)
     .option('--all', 'also show steps that do not match', false)
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .action((options: TraceOptions) => trace(options, version))
@@ -81,15 +84,39 @@ async function trace(options: TraceOptions, version: string): Promise<void> {
     throw new WrongCommand('--old requires a single input object, but the input contains several.')
   const old = options.old === undefined ? undefined : await readOldObject(options.old)
   const traced = await withSource(options, version, async opened => {
-    const done: TracedRequest[] = []
-    for (const placed of objects) done.push(await tracedOf(opened, placed, old, options))
-    return done
+    const { engine, api, ended } = opened
+    const traceAll = async (batch: TraceBatch): Promise<readonly TracedRequest[]> => {
+      const done: TracedRequest[] = []
+      const progress = startProgress('Tracing', objects.length)
+      try {
+        for (const placed of objects) {
+          const each = await tracedOf({ ...opened, batch, isFirst: done.length === 0 }, placed, old, options)
+          if (each.trace.verdict !== 'denied' && each.trace.status === null) batch.accept()
+          progress.update(done.push(each))
+        }
+      } finally {
+        progress.end()
+      }
+      return done
+    }
+    if (objects.length > 1 && options.dryRun !== 'server') return engine.traces.series(api, ended, traceAll)
+    const batch = engine.traces.batch(api, { signal: ended })
+    return traceAll(batch).finally(() => batch.close())
   })
   if (options.output === 'json') console.log(JSON.stringify(traceJson(traced), null, 2))
   else console.log(traced.map(each => traceText(each, options.all)).join('\n\n'))
   if (traced.some(({ check }) => check?.reason === 'AlreadyExists'))
     console.error('note: To trace a change to an existing object, add --operation update.')
-  throw new EndWith(worstCode(traced))
+  if (
+    !options.failOnPods &&
+    options.output === 'text' &&
+    traced.some(({ trace }) => trace.pods?.verdict === 'denied')
+  )
+    console.error('note: Denied Pods do not affect the exit code unless you add --fail-on-pods.')
+  const traces = traced.flatMap(({ trace }) =>
+    options.failOnPods && trace.pods ? [trace, trace.pods] : [trace],
+  )
+  throw new EndWith(worstCode(traces))
 }
 
 async function readOldObject(path: string): Promise<string> {
@@ -111,13 +138,17 @@ function isDump({ entry }: OpenedSource): boolean {
   return entry.origin === 'snapshot'
 }
 
+interface BatchSource extends OpenedSource {
+  readonly batch: TraceBatch
+  readonly isFirst: boolean
+}
+
 async function tracedOf(
-  opened: OpenedSource,
+  opened: BatchSource,
   placed: InputObject | null,
   old: string | undefined,
   options: TraceOptions,
 ): Promise<TracedRequest> {
-  const { engine, api, ended } = opened
   const info = infoOf(opened, placed, options)
   const namespace = info?.namespaced ? requestNamespace(opened, placed, options.namespace) : ''
   const question = questionOf({
@@ -128,30 +159,45 @@ async function tracedOf(
     isDump: isDump(opened),
   })
   try {
-    const { request, trace } = await engine.traces.trace(api, question, ended)
-    const check: CheckAnswer | null =
-      options.dryRun === 'server' ? await engine.traces.check(api, question, ended) : null
-    return { request, trace: check?.trace ?? trace, check, predicted: trace.verdict }
+    const { request, trace } = await opened.batch.trace(question, placed?.object)
+    const predicted = { request, trace, check: null, predicted: trace.verdict }
+    return options.dryRun === 'server' ? await withDryRun(opened, question, predicted) : predicted
   } catch (error) {
     // What cannot be found out is neither allowed nor denied.
     if (!isAppError(error) || isCancelled(error)) throw error
     const { kind, message } = error.body
     if (kind !== 'invalid' && kind !== 'gone') throw error
-    throw error instanceof NoRequest ? wrongObject(error, placed) : new WrongCommand(message)
+    throw error instanceof InvalidRequestError ? wrongObject(error, placed) : new WrongCommand(message)
   }
 }
 
+/** A dry run cannot see earlier documents, so none is sent for a request whose result depends on them. */
+async function withDryRun(
+  { engine, api, entry, ended, isFirst }: BatchSource,
+  question: TraceQuestion,
+  predicted: TracedRequest,
+): Promise<TracedRequest> {
+  const { trace } = predicted
+  if (!isFirst && entry.origin !== 'snapshot') {
+    const alone = api.find(question.resource) && (await engine.traces.trace(api, question, ended)).trace
+    if (alone?.verdict !== trace.verdict || alone.status?.message !== trace.status?.message)
+      return { ...predicted, isDryRunSkipped: true }
+  }
+  const check = await engine.traces.check(api, question, ended)
+  return { ...predicted, trace: check.trace, check }
+}
+
 /** @throws WrongCommand for a kind that is not served; AppError where that is not known */
-function infoOf(
-  opened: OpenedSource,
-  placed: InputObject | null,
-  options: TraceOptions,
-): ResourceInfo | null {
+function infoOf(opened: BatchSource, placed: InputObject | null, options: TraceOptions): ResourceInfo | null {
   const { api } = opened
   if (options.resource === undefined)
     return placed === null
       ? null
-      : resourceOfObject(api.discovery.get().resources, placed.object, options.subresource)
+      : resourceOfObject(
+          [...api.discovery.get().resources, ...opened.batch.resources],
+          placed.object,
+          options.subresource,
+        )
   try {
     return findKind(api, options.resource, isDump(opened))
   } catch (error) {
@@ -161,8 +207,8 @@ function infoOf(
   }
 }
 
-function worstCode(traced: readonly TracedRequest[]): number {
-  const found = traced.map(({ trace: { verdict } }) => codes[verdict])
+function worstCode(traces: readonly { readonly verdict: keyof typeof codes }[]): number {
+  const found = traces.map(({ verdict }) => codes[verdict])
   return (
     found.find(code => code === codes.denied) ?? found.find(code => code !== codes.allowed) ?? codes.allowed
   )

@@ -1,6 +1,19 @@
-import { openRefusal, type Trace, type TraceRequest, type TraceStep } from '../../shared/admission/index.ts'
+import {
+  causeOfStep,
+  openRefusal,
+  originTitle,
+  originType,
+  type PolicyOrigin,
+  podCause,
+  podHeadline,
+  type Trace,
+  type TraceRequest,
+  type TraceStep,
+  unmodeledKind,
+} from '../../shared/admission/index.ts'
+import { podRequestOf } from '../../shared/admission/trace/index.ts'
 import type { CheckAnswer } from '../../shared/ipc/index.ts'
-import { apiVersionOf } from '../../shared/kube/index.ts'
+import { apiVersionOf, formatPath } from '../../shared/kube/index.ts'
 import { alignColumns } from './columns.ts'
 
 /** Version of the JSON of traces; see docs/trace.md. */
@@ -11,6 +24,8 @@ export interface TracedRequest {
   readonly trace: Trace
   /** What the server said, where it was asked. */
   readonly check: CheckAnswer | null
+  /** A dry run was requested, but the result depends on earlier documents. */
+  readonly isDryRunSkipped?: true
   /** The verdict before the server was asked. */
   readonly predicted?: Trace['verdict']
 }
@@ -22,7 +37,16 @@ export function traceJson(traced: readonly TracedRequest[]): unknown {
   return { version: traceJsonVersion, traces: traced.map(oneJson) }
 }
 
-function oneJson({ request, trace, check }: TracedRequest) {
+/** The Pod of a traced workload, or null. */
+function podOf({ request, trace }: TracedRequest): TracedRequest | null {
+  if (trace.pods === undefined) return null
+  const pod = podRequestOf(trace.objects.at(-1) ?? null, request.namespace)
+  return pod === null ? null : { request: pod, trace: trace.pods, check: null }
+}
+
+function oneJson(traced: TracedRequest): object {
+  const { request, trace, check } = traced
+  const pod = podOf(traced)
   const { operation, resource, kind, subresource, namespace, name, user } = request
   return {
     version: traceJsonVersion,
@@ -43,6 +67,8 @@ function oneJson({ request, trace, check }: TracedRequest) {
     object: trace.objects.at(-1) ?? null,
     assumptions: trace.assumptions,
     gaps: trace.gaps.map(({ message }) => message),
+    ...(traced.isDryRunSkipped ? { isDryRunSkipped: true } : {}),
+    ...(pod === null ? {} : { pods: oneJson(pod) }),
     ...(check === null
       ? {}
       : {
@@ -58,7 +84,7 @@ function oneJson({ request, trace, check }: TracedRequest) {
   }
 }
 
-function stepJson(step: TraceStep) {
+function stepJson(step: TraceStep): object {
   const { phase, kind, name, webhook, binding, param, round, outcome, certainty, field } = step
   return {
     phase,
@@ -73,11 +99,14 @@ function stepJson(step: TraceStep) {
     reason: step.reason,
     ...(field === undefined ? {} : { field }),
     ...(step.isNotReached === true ? { isNotReached: true } : {}),
+    ...(step.isUnmodeled === true ? { isUnmodeled: true } : {}),
     ...(step.status === undefined ? {} : { status: step.status }),
     ...(step.expressions === undefined || step.expressions.length === 0
       ? {}
       : { expressions: step.expressions }),
     ...(step.branches === undefined ? {} : { branches: step.branches }),
+    ...(step.origin === undefined ? {} : { origin: step.origin }),
+    ...(step.children === undefined ? {} : { children: step.children.map(stepJson) }),
   }
 }
 
@@ -106,12 +135,29 @@ const outcomes: Readonly<Record<TraceStep['outcome'], string>> = {
 
 /** A trace for readers: the verdict first, then each step that had a say. */
 export function traceText(traced: TracedRequest, showsAll: boolean): string {
+  const own = requestText(traced, showsAll)
+  const pod = podOf(traced)
+  if (pod === null || (pod.trace.verdict === 'allowed' && !showsAll)) return own
+  const assumptions = pod.trace.assumptions.filter(each => !traced.trace.assumptions.includes(each))
+  const text = requestText({ ...pod, trace: { ...pod.trace, assumptions } }, showsAll)
+  return `${own}\n\n${text.replaceAll(/^(?=.)/gm, '  ')}`
+}
+
+function podLines({ request, trace: { verdict, pods } }: TracedRequest): readonly string[] {
+  if (pods === undefined) return []
+  const lines = [`${podHeadline(request.kind.kind, verdict, pods)}.`, podCause(pods)]
+  return lines.filter(line => line !== '').map(line => `  ${line.replaceAll('\n', '\n  ')}`)
+}
+
+function requestText(traced: TracedRequest, showsAll: boolean): string {
   const { request, trace, check } = traced
   return [
     headline(request),
     `  ${verdictLine(trace, check)}`,
     ...(trace.status === null ? [] : [`  ${trace.status.message.replaceAll('\n', '\n  ')}`]),
+    ...deniedByLine(trace),
     ...agreementLine(traced),
+    ...podLines(traced),
     ...section('Differences from the prediction', check?.differences ?? []),
     '',
     ...stepLines(trace.steps, showsAll),
@@ -138,10 +184,14 @@ function verdictLine(trace: Trace, check: CheckAnswer | null): string {
   const { verdict, status } = trace
   const by = check === null ? '' : ' (server dry run)'
   switch (verdict) {
-    case 'allowed':
-      return `Allowed${by}.`
+    case 'allowed': {
+      const kind = check === null ? unmodeledKind(trace) : null
+      return kind === null
+        ? `Allowed${by}.`
+        : `Allowed. Validation rules for ${kind} were not checked; a dry run checks them.`
+    }
     case 'denied':
-      return `Denied${status === null ? '' : status.code === 0 ? ' without a response' : ` with ${status.code} ${status.reason}`}${by}.`
+      return `Denied${status === null ? '' : status.code === 0 ? ' without a response' : ` with ${status.code} ${status.reason}`.trimEnd()}${by}.`
     case 'unknown':
       return openLine(trace)
     case 'incomplete':
@@ -153,12 +203,15 @@ function openLine(trace: Trace): string {
   const refusal = openRefusal(trace)
   if (refusal === null) return 'Unknown: the result depends on admission steps that cannot be predicted.'
   const { step, values, unless } = refusal
-  const who = step.webhook ?? (step.name === '' || step.phase === 'builtIn' ? step.kind : step.name)
+  const { origin } = causeOfStep(step)
+  const own = step.webhook ?? (step.name === '' || step.phase === 'builtIn' ? step.kind : step.name)
+  const who = origin === undefined ? own : originText(origin)
   return `Unknown: ${who} will deny the request${values === null ? '' : ` (${values})`} unless ${unless.join(' or ')} mutates the object first.`
 }
 
 /** With no difference to tell it is told that there is none. */
-function agreementLine({ trace, check, predicted }: TracedRequest): readonly string[] {
+function agreementLine({ trace, check, predicted, isDryRunSkipped }: TracedRequest): readonly string[] {
+  if (isDryRunSkipped) return ['  No dry run was sent, because the result depends on earlier documents.']
   if (check === null || predicted === undefined || check.differences.length > 0) return []
   return predicted === trace.verdict
     ? ['  The dry run matches the prediction.']
@@ -186,21 +239,43 @@ function stepLines(steps: readonly TraceStep[], showsAll: boolean): readonly str
     }
     if (!showsAll && step.outcome === 'notMatched') unmatched++
     else if (!showsAll && step.isNotReached === true) unreached++
-    else lines.push(...linesOf(step))
+    else lines.push(...linesOf(step), ...ruleLines(step.children ?? [], showsAll))
   }
   flush()
   return lines
 }
 
+/** The rules behind an engine's webhook. */
+function ruleLines(rules: readonly TraceStep[], showsAll: boolean): readonly string[] {
+  const shown = rules.filter(({ outcome }) => showsAll || outcome !== 'notMatched')
+  const hidden = rules.length - shown.length
+  const rest = hidden === 0 ? [] : [`    ·  ${hidden} ${hidden === 1 ? 'does' : 'do'} not match`]
+  return [...shown.flatMap(linesOf), ...rest].map(line => line.replaceAll(/^/gm, '   '))
+}
+
+/** For example `Kyverno ClusterPolicy labels/team`. */
+const originText = (origin: PolicyOrigin): string => `${originType(origin)} ${originTitle(origin)}`
+
+/** Names the engine's rule that denies the request. */
+function deniedByLine({ verdict, steps }: Trace): readonly string[] {
+  const denials = steps.filter(({ outcome, isNotReached }) => outcome === 'denied' && !isNotReached)
+  const step = denials.find(({ certainty }) => certainty === 'observed') ?? denials[0]
+  const origin = verdict === 'denied' && step !== undefined ? causeOfStep(step).origin : undefined
+  return origin === undefined ? [] : [`  Denied by ${originText(origin)}.`]
+}
+
 function linesOf(step: TraceStep): readonly string[] {
   const { outcome, kind, name, webhook, binding, param, round, certainty, expressions = [] } = step
-  const who = [
+  const { origin } = step
+  const native = [
     name === '' || step.phase === 'builtIn' ? [kind, name].join(' ').trim() : name,
     webhook === undefined ? '' : `webhook ${webhook}`,
     binding === undefined ? '' : `binding ${binding}`,
     param === undefined || param === '' ? '' : `parameter ${param}`,
     round === 0 ? '' : 'reinvoked',
+    origin === undefined ? '' : `generated from ${originText(origin)}`,
   ].filter(part => part !== '')
+  const who = origin?.kind === kind ? [originText(origin)] : native
   const seen = certainty === 'observed' ? ' (observed)' : ''
   // What comes before it may still change what it decides on.
   const said = outcome === 'denied' && certainty === 'unknown' ? '?  may deny' : outcomes[outcome]
@@ -214,8 +289,14 @@ function linesOf(step: TraceStep): readonly string[] {
     ...(isTelling
       ? deciding.map(({ explanation = '' }) => `       ${explanation.replaceAll('\n', ' ')}`)
       : []),
+    ...(isTelling && origin !== undefined ? fieldLines(step) : []),
     ...(step.branches ?? []).map(({ when, then }) => `       if ${when}: ${then}`),
   ]
+}
+
+function fieldLines({ evidence = [] }: TraceStep): readonly string[] {
+  const fields = new Set(evidence.flatMap(({ paths }) => paths.map(path => formatPath(path))))
+  return fields.size === 0 ? [] : [`       at ${[...fields].join(', ')}`]
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {

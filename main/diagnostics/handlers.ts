@@ -12,6 +12,7 @@ import type { ContextId } from '../../shared/kube/index.ts'
 import type { SupportBundles } from './bundle.ts'
 import type { Log } from './log.ts'
 import type { LogMemory } from './logMemory.ts'
+import { writeNewFile } from './newFile.ts'
 import type { ProcessWatch } from './processFigures.ts'
 import type { Recorder } from './recorder.ts'
 
@@ -47,6 +48,9 @@ export function diagnosticsHandlers(sources: DiagnosticsSources): HandlersOf<'di
     'diagnostics.prepareBundle': async ({ hidesNames }) => bundles.prepare(hidesNames),
     'diagnostics.bundleFile': async ({ id, name }) => bundles.text(id, name),
     'diagnostics.writeBundle': async ({ id, folder }) => ({ path: await bundles.write(id, folder) }),
+    'diagnostics.saveImage': async ({ folder, name, base64 }) => ({
+      path: await writeNewFile({ folder, name, content: Buffer.from(base64, 'base64'), what: 'The image' }),
+    }),
   }
 }
 

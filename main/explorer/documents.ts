@@ -39,6 +39,8 @@ export class ApiDocuments {
 
   /** @throws AppError `gone` */
   async operation(id: string): Promise<ApiOperation> {
+    // A link can ask for an operation before the first discovery has finished.
+    if (this.#api.discovery.get().readAt === 0) await this.#api.refreshDiscovery()
     if (!this.#operations.has(id) || this.#pending > 0) await this.#isReading
     const found = this.#operations.get(id)
     if (found !== undefined) return found

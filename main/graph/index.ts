@@ -1,5 +1,63 @@
 /**
- * Trees around one object, live: owners above, everything owned below, and what it names,
- * selects or is used by. Reads by few shared watches, each given up as soon as no line needs it.
+ * The resource map and the problem list. Watches fill a graph of small facts (`graph.ts`), `diagnosis.ts`
+ * finds root causes in it, and `drawing.ts` turns the visible part into nodes and edges.
  */
-export { createGraph } from './handlers.ts'
+import { isNotInDump } from '../../shared/errors/index.ts'
+import type { Clock } from '../../shared/flow/index.ts'
+import type { HandlersOf, ResourceMap } from '../../shared/ipc/index.ts'
+import type { ContextId } from '../../shared/kube/index.ts'
+import type { OpenContexts } from '../api/index.ts'
+import type { Watches } from '../watch/index.ts'
+import { type Compute, LiveGraph, type LiveGraphSetup } from './liveGraph.ts'
+import { objectMap } from './objectMap.ts'
+import { findProblems } from './problems.ts'
+import { type MapContent, ScopeMap } from './scopeMap.ts'
+
+interface GraphSetup {
+  readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'share'>
+  readonly clock: Clock
+  /** The time of a snapshot in milliseconds since the epoch. Null for a cluster. */
+  readonly takenAt: (context: ContextId) => number | null
+}
+
+const mapIntervalMs = 100
+const problemsIntervalMs = 500
+
+export function createGraph({ contexts, watches, clock, takenAt }: GraphSetup): HandlersOf<'graph'> {
+  const setupOf = (context: ContextId, notify: () => void): LiveGraphSetup => ({
+    api: contexts.get(context),
+    watches,
+    clock,
+    notify,
+    now: () => takenAt(context) ?? clock.now(),
+  })
+  return {
+    'graph.map': ({ context, scope, options: initial }, notify) => {
+      let options = initial
+      const groups = new ScopeMap(scope.type === 'namespace' ? scope.namespace : '')
+      const compute: Compute<MapContent> =
+        scope.type === 'object'
+          ? objectMap(scope.ref, scope.isFlat === true, () => options)
+          : (...args) => groups.compute(...args, options)
+      const live = new LiveGraph(setupOf(context, notify), mapIntervalMs, compute)
+      return {
+        take: () => withoutAbsentKinds(live.take()),
+        update: next => {
+          options = next
+          live.restart()
+        },
+        close: () => live.close(),
+      }
+    },
+    'graph.problems': ({ context, isBackground }, notify) => {
+      const live = new LiveGraph(setupOf(context, notify), problemsIntervalMs, findProblems(isBackground))
+      return { take: () => live.take(), update: () => undefined, close: () => live.close() }
+    },
+  }
+}
+
+/** A snapshot lacks most kinds. Its map marks the affected references as unknown instead of listing the kinds. */
+function withoutAbsentKinds(map: ResourceMap | undefined): ResourceMap | undefined {
+  return map && { ...map, unreadable: map.unreadable.filter(({ error }) => !isNotInDump(error)) }
+}

@@ -1,122 +1,157 @@
-import { isAppError, isCancelled } from '../../shared/errors/index.ts'
-import type { Clock, Timer } from '../../shared/flow/index.ts'
-import { isMapping, listAt, type ResourceInfo, textAt } from '../../shared/kube/index.ts'
+import { type AppErrorBody, isAppError, isCancelled } from '../../shared/errors/index.ts'
+import { type Clock, mapAtOnce, type Timer } from '../../shared/flow/index.ts'
+import { isBuiltInGroup } from '../../shared/kinds/index.ts'
+import { listAt, numberAt, type ResourceInfo, resourceKey, textAt } from '../../shared/kube/index.ts'
 import { type ApiClient, budgetOf, resourcePath } from '../api/index.ts'
+import { acceptOf } from '../watch/index.ts'
 
-/** At most so many lists run at the same time: a tree must not crowd out what is on screen. */
-const parallel = 4
-/** Objects of one kind that are looked at; a namespace with more of a kind is not looked through. */
-const pageSize = 500
-const again = 60_000
-/** Kinds that nothing owns or of which there are too many to look through. */
-const skipped: ReadonlySet<string> = new Set(['events', 'bindings', 'endpoints', 'componentstatuses'])
+/** `instances` finds the custom kinds that have objects. `owners` finds the kinds that an object owns. */
+export type ScanPurpose = 'instances' | 'owners'
+
+/** What the first page of a list showed. */
+export interface Sample {
+  readonly count: number
+  readonly ownerUids: ReadonlySet<string>
+  readonly error: AppErrorBody | null
+}
+
+const concurrency = 4
+const pageSizes: Readonly<Record<ScanPurpose, number>> = { instances: 1, owners: 500 }
+const rescanAfterMs = 60_000
+/** Records of other objects. They are numerous, and not part of any application. */
+const records =
+  /^(Event|Endpoints|ComponentStatus|CiliumEndpoint|CiliumIdentity|PodMetrics|NodeMetrics|.*Report)$/
+
+/** The kinds that a scan covers. An empty namespace means the whole cluster. */
+export function scannedKinds(
+  api: ApiClient,
+  namespace: string,
+  purpose: ScanPurpose,
+): readonly ResourceInfo[] {
+  return api.discovery
+    .get()
+    .resources.filter(
+      info =>
+        info.preferred &&
+        (purpose === 'owners' || !isBuiltInGroup(info.group)) &&
+        (info.namespaced || namespace === '') &&
+        info.verbs.includes('watch') &&
+        !records.test(info.kind),
+    )
+}
+
+const scans = new WeakMap<ApiClient, Map<string, KindScan>>()
 
 /**
- * Looks through every kind of a namespace for owner references, by metadata alone: custom kinds
- * may own objects of any kind. Kinds that it finds are then watched. Later scans read one kind at a
- * time, within the request budget.
+ * Samples the metadata of many kinds, to find the few that are worth watching. After the first round
+ * it reads one kind at a time, within the request budget. Views share a scan.
  */
-export class OwnershipScan {
+export class KindScan {
   readonly #api: ApiClient
   readonly #namespace: string
+  readonly #purpose: ScanPurpose
   readonly #clock: Clock
-  readonly #onChange: () => void
+  readonly #listeners = new Set<() => void>()
   readonly #stop = new AbortController()
-  readonly #found = new Map<string, ReadonlySet<string>>()
-  #kinds: readonly ResourceInfo[] = []
+  readonly #samples = new Map<string, Sample>()
   #timer: Timer | null = null
-  #isComplete = false
+  #completedAt: number | null = null
 
-  constructor(api: ApiClient, namespace: string, clock: Clock, onChange: () => void) {
+  private constructor(api: ApiClient, namespace: string, purpose: ScanPurpose, clock: Clock) {
     this.#api = api
     this.#namespace = namespace
+    this.#purpose = purpose
     this.#clock = clock
-    this.#onChange = onChange
-    void this.#run()
+    void this.#scanAll()
   }
 
-  /** True once every kind was looked through. */
-  get isComplete(): boolean {
-    return this.#isComplete
+  /** Joins or starts a scan. Call `leave` with the same listener when done. */
+  static join(
+    api: ApiClient,
+    namespace: string,
+    purpose: ScanPurpose,
+    clock: Clock,
+    listener: () => void,
+  ): KindScan {
+    const own = scans.get(api) ?? new Map<string, KindScan>()
+    const key = `${purpose}|${namespace}`
+    const scan = own.get(key) ?? new KindScan(api, namespace, purpose, clock)
+    scans.set(api, own.set(key, scan))
+    scan.#listeners.add(listener)
+    if (scan.#completedAt !== null && clock.elapsed() - scan.#completedAt > rescanAfterMs)
+      void scan.#scanAll()
+    return scan
   }
 
-  /** Kinds with objects that name this owner. */
-  kindsOwnedBy(uid: string): readonly ResourceInfo[] {
-    return this.#kinds.filter(info => this.#found.get(keyOf(info))?.has(uid) === true)
-  }
-
-  close(): void {
+  leave(listener: () => void): void {
+    if (!this.#listeners.delete(listener) || this.#listeners.size > 0) return
+    scans.get(this.#api)?.delete(`${this.#purpose}|${this.#namespace}`)
     this.#stop.abort()
     this.#timer?.cancel()
   }
 
-  #listableKinds(): readonly ResourceInfo[] {
-    return this.#api.discovery
-      .get()
-      .resources.filter(
-        info =>
-          info.preferred &&
-          info.namespaced === (this.#namespace !== '') &&
-          info.verbs.includes('list') &&
-          !skipped.has(info.resource),
-      )
+  get isComplete(): boolean {
+    return this.#completedAt !== null
   }
 
-  async #run(): Promise<void> {
-    this.#kinds = this.#listableKinds()
-    const queue = [...this.#kinds]
-    await Promise.all(
-      Array.from({ length: parallel }, async () => {
-        for (let info = queue.shift(); info !== undefined && !this.#stop.signal.aborted; info = queue.shift())
-          await this.#look(info)
-      }),
+  /** Undefined for a kind that has not been read yet. */
+  sampleOf(info: ResourceInfo): Sample | undefined {
+    return this.#samples.get(resourceKey(info))
+  }
+
+  get #kinds(): readonly ResourceInfo[] {
+    return scannedKinds(this.#api, this.#namespace, this.#purpose)
+  }
+
+  async #scanAll(): Promise<void> {
+    this.#timer?.cancel()
+    this.#completedAt = null
+    await mapAtOnce(this.#kinds, concurrency, info => this.#read(info))
+    this.#completedAt = this.#clock.elapsed()
+    this.#continue(0)
+  }
+
+  #continue(index: number): void {
+    if (this.#stop.signal.aborted || !this.isComplete) return
+    for (const listener of this.#listeners) listener()
+    this.#timer?.cancel()
+    const next = async (): Promise<void> => {
+      const kinds = this.#kinds
+      if (kinds[index] !== undefined) await this.#read(kinds[index])
+      this.#continue(index + 1 < kinds.length ? index + 1 : 0)
+    }
+    this.#timer = budgetOf(this.#api.session, this.#clock).after(
+      index === 0 ? rescanAfterMs : 0,
+      1,
+      () => void next(),
     )
+  }
+
+  async #read(info: ResourceInfo): Promise<void> {
     if (this.#stop.signal.aborted) return
-    this.#isComplete = true
-    this.#onChange()
-    this.#scheduleRescan(0)
-  }
-
-  #scheduleRescan(index: number): void {
-    const budget = budgetOf(this.#api.session, this.#clock)
-    this.#timer = budget.after(index === 0 ? again : 0, 1, () => void this.#rescan(index))
-  }
-
-  async #rescan(index: number): Promise<void> {
-    if (index === 0) this.#kinds = this.#listableKinds()
-    const info = this.#kinds[index]
-    if (info !== undefined) await this.#look(info)
-    if (this.#stop.signal.aborted) return
-    this.#onChange()
-    this.#scheduleRescan(index + 1 < this.#kinds.length ? index + 1 : 0)
-  }
-
-  /** A kind that cannot be read is named by the watch that asks for it; here it is only skipped. */
-  async #look(info: ResourceInfo): Promise<void> {
     try {
       const response = await this.#api.session.request({
         method: 'GET',
         path: resourcePath(info, { namespace: this.#namespace }),
-        query: { limit: pageSize },
-        accept: 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json',
-        purpose: `list ${info.resource} in namespace ${this.#namespace}`,
+        query: { limit: pageSizes[this.#purpose] },
+        accept: acceptOf('metadata', 'list'),
+        purpose: `list ${info.resource}`,
         signal: this.#stop.signal,
       })
-      this.#found.set(keyOf(info), ownersIn(await response.json()))
+      const list = await response.json()
+      const items = listAt(list, 'items')
+      const owners = items.flatMap(item => listAt(item, 'metadata', 'ownerReferences'))
+      this.#samples.set(resourceKey(info), {
+        count: items.length + (numberAt(list, 'metadata', 'remainingItemCount') ?? 0),
+        ownerUids: new Set(owners.map(owner => textAt(owner, 'uid'))),
+        error: null,
+      })
     } catch (error) {
-      if (!isAppError(error) && !isCancelled(error)) throw error
+      if (isCancelled(error)) return
+      if (!isAppError(error)) throw error
+      // Keep an earlier result: a lost connection must not end the watch of this kind.
+      if (this.sampleOf(info)?.error !== null)
+        this.#samples.set(resourceKey(info), { count: 0, ownerUids: new Set(), error: error.body })
     }
   }
-}
-
-function ownersIn(list: unknown): ReadonlySet<string> {
-  const owners = new Set<string>()
-  for (const item of listAt(list, 'items'))
-    for (const owner of listAt(item, 'metadata', 'ownerReferences'))
-      if (isMapping(owner)) owners.add(textAt(owner, 'uid'))
-  return owners
-}
-
-function keyOf(info: ResourceInfo): string {
-  return `${info.group}/${info.resource}`
 }

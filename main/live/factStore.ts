@@ -21,7 +21,7 @@ export class FactStore<Fact> implements WatchStore {
   readonly #counts = new Map<Fact, number>()
   /** One copy of each word: as parsed, every object would hold its own. */
   readonly #words = new Map<Fact, Fact>()
-  readonly #listeners = new Set<() => void>()
+  readonly #listeners = new Set<(key?: string) => void>()
   #columns: ReadonlyMap<string, number> = new Map()
   #listed: Set<string> | null = null
   #left = 0
@@ -49,7 +49,8 @@ export class FactStore<Fact> implements WatchStore {
     return this.#counts
   }
 
-  subscribe(listener: () => void): Unsubscribe {
+  /** The listener receives the key of the changed fact, or nothing when a list completes. */
+  subscribe(listener: (key?: string) => void): Unsubscribe {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
@@ -89,8 +90,7 @@ export class FactStore<Fact> implements WatchStore {
   }
 
   clear(): void {
-    this.#facts.clear()
-    this.#counts.clear()
+    for (const key of this.#facts.keys()) this.#set(key, null)
     this.#announce()
   }
 
@@ -103,7 +103,7 @@ export class FactStore<Fact> implements WatchStore {
       this.#facts.set(key, fact)
       this.#count(fact, 1)
     }
-    this.#announce()
+    this.#announce(key)
   }
 
   #wordOf(word: Fact): Fact {
@@ -120,8 +120,8 @@ export class FactStore<Fact> implements WatchStore {
     else this.#counts.delete(fact)
   }
 
-  #announce(): void {
-    for (const listener of this.#listeners) listener()
+  #announce(key?: string): void {
+    for (const listener of this.#listeners) listener(key)
   }
 }
 

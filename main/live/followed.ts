@@ -64,6 +64,13 @@ export class FollowedKind<Fact> {
     return shares.map(({ shared }) => shared.store)
   }
 
+  /** True while a namespace that stands in for a forbidden cluster-wide list is still loading. */
+  get isFallbackLoading(): boolean {
+    return this.#fallbacks.some(
+      ({ shared }) => stateOf(shared.phase.get(), shared.isSynced).state === 'loading',
+    )
+  }
+
   get facts(): readonly Fact[] {
     return this.stores.flatMap(store => [...store.facts.values()])
   }

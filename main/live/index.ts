@@ -4,9 +4,9 @@
  * back to the readable namespaces when a cluster-wide list is forbidden.
  */
 export { ComputedState } from './computedState.ts'
-export { type FactStore, factStores } from './factStore.ts'
+export { FactStore, factStores } from './factStore.ts'
 export { FollowedKind, type FollowSetup } from './followed.ts'
 export { type ListedObjects, sourceOf } from './listedObjects.ts'
 export { liveView, type Sources, sourcesOf } from './liveView.ts'
-export { NamespaceFallback } from './namespaceFallback.ts'
+export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
 export { type Wanted, WatchSet } from './watchSet.ts'

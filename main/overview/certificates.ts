@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import type { CertificateBundle } from '../../shared/admission/index.ts'
-import type { CertificatePlace, Overview, OverviewSource } from '../../shared/ipc/index.ts'
+import type { CertificatePlace, ControlPlane, OverviewSource } from '../../shared/ipc/index.ts'
 import { type Resource, textAt } from '../../shared/kube/index.ts'
 import type { SeenCertificates } from '../diagnostics/index.ts'
 import type { FollowedKind } from '../live/index.ts'
@@ -20,7 +20,7 @@ export interface BundleFact {
 const mostShown = 200
 
 /** @returns null for an empty bundle */
-export function bundleFact(caBundle: string, name: string, decode: Decode): BundleFact | null {
+function bundleFact(caBundle: string, name: string, decode: Decode): BundleFact | null {
   if (caBundle === '') return null
   const [longest] = [...decode(caBundle).certificates].sort((a, b) => b.notAfter - a.notAfter)
   if (longest === undefined) return { name, certificate: null }
@@ -28,17 +28,14 @@ export function bundleFact(caBundle: string, name: string, decode: Decode): Bund
   return { name, certificate: { subject, issuer, notBefore, notAfter } }
 }
 
-/** Of a CustomResourceDefinition, the bundle of its conversion webhook; nothing of the others. */
-export const readConversion =
-  (decode: Decode) =>
+/** Reads the `caBundle` field at a path of each object. */
+export const readBundle =
+  (decode: Decode, ...path: readonly string[]) =>
   ({ name, object }: Received): BundleFact | null =>
-    bundleFact(textAt(object, 'spec', 'conversion', 'webhook', 'clientConfig', 'caBundle'), name, decode)
+    bundleFact(textAt(object, ...path, 'caBundle'), name, decode)
 
 interface CertificateInputs {
-  readonly services: {
-    readonly facts: readonly { readonly bundle: BundleFact | null }[]
-    source(): OverviewSource
-  }
+  readonly services: FollowedKind<BundleFact>
   readonly conversions: FollowedKind<BundleFact>
   readonly seen: SeenCertificates | null
 }
@@ -47,11 +44,11 @@ export function certificateFacts({
   services,
   conversions,
   seen,
-}: CertificateInputs): Overview['certificates'] {
+}: CertificateInputs): ControlPlane['certificates'] {
   const sources = [services.source(), conversions.source()]
   const [serviceSource, conversionSource] = sources
   const bundles = [
-    ...services.facts.flatMap(({ bundle }) => placed(bundle, 'apiService', serviceSource)),
+    ...services.facts.flatMap(bundle => placed(bundle, 'apiService', serviceSource)),
     ...conversions.facts.flatMap(bundle => placed(bundle, 'conversion', conversionSource)),
   ]
   const items = [...connectionCertificates(seen), ...bundles.flatMap(({ item }) => item ?? [])]
@@ -64,11 +61,10 @@ export function certificateFacts({
 }
 
 function placed(
-  bundle: BundleFact | null,
+  bundle: BundleFact,
   place: CertificatePlace['place'],
   source: OverviewSource | undefined,
 ): readonly { readonly name: string; readonly item: CertificatePlace | null }[] {
-  if (bundle === null) return []
   const { name, certificate } = bundle
   return [
     {
@@ -82,7 +78,7 @@ function refOf(resource: Resource | null, name: string): CertificatePlace['ref']
   return resource && { resource, namespace: '', name }
 }
 
-function connectionOf(seen: SeenCertificates | null): Overview['certificates']['connection'] {
+function connectionOf(seen: SeenCertificates | null): ControlPlane['certificates']['connection'] {
   if (seen === null || seen.how === 'plain') return 'plain'
   if (seen.server !== null) return ''
   return seen.how === 'notVerified' ? 'notVerified' : 'notYetSeen'

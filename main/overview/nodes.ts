@@ -1,5 +1,11 @@
 import type { NodeFacts, NodePressure, Tally } from '../../shared/ipc/index.ts'
-import { conditionMeaning, healthMeaning, nodeStatus, nodeStatusHealth } from '../../shared/kinds/index.ts'
+import {
+  conditionMeaning,
+  type HealthState,
+  healthMeaning,
+  healthOf,
+  nodeStatus,
+} from '../../shared/kinds/index.ts'
 import { at, listAt, textAt } from '../../shared/kube/index.ts'
 import type { FollowedKind } from '../live/index.ts'
 import type { Received } from '../watch/index.ts'
@@ -11,6 +17,7 @@ export interface NodeFact {
   readonly name: string
   /** `Ready`, `NotReady,SchedulingDisabled`, … */
   readonly status: string
+  readonly state: HealthState
   readonly roles: string
   readonly version: string
   /** Types of the conditions that are true and should not be: `MemoryPressure`, … */
@@ -24,6 +31,7 @@ export function readNode({ name, object }: Received): NodeFact {
   return {
     name,
     status: nodeStatus(object),
+    state: (object && healthOf({ ...object, apiVersion: 'v1', kind: 'Node' }).state) ?? 'unknown',
     roles: rolesOf(at(object, 'metadata', 'labels')),
     version: textAt(object, 'status', 'nodeInfo', 'kubeletVersion'),
     pressures: listAt(object, 'status', 'conditions')
@@ -48,24 +56,35 @@ export function nodeFacts(followed: FollowedKind<NodeFact>): NodeFacts {
   return {
     source: followed.source(),
     total: facts.length,
-    statuses: worstFirst(tallied(facts, 'status', status => healthMeaning(nodeStatusHealth(status).state))),
-    roles: worstFirst(tallied(facts, 'roles', () => null)),
-    versions: worstFirst(tallied(facts, 'version', () => null)),
+    statuses: worstFirst(statusTallies(facts)),
+    roles: worstFirst(tallied(facts, 'roles')),
+    versions: worstFirst(tallied(facts, 'version')),
     pressures: pressuresOf(facts),
   }
 }
 
-function tallied(
-  facts: readonly NodeFact[],
-  column: 'status' | 'roles' | 'version',
-  meaning: (value: string) => Tally['meaning'],
-): readonly Tally[] {
+/** A Ready node can still be degraded, for example by memory pressure. */
+function statusTallies(facts: readonly NodeFact[]): readonly Tally[] {
+  return [...Map.groupBy(facts, ({ state }) => state)].flatMap(([state, nodes]) =>
+    tallied(nodes, 'status').map(tally => ({
+      ...tally,
+      state:
+        state === 'degraded' && tally.state.startsWith('Ready')
+          ? `${tally.state}, with problems`
+          : tally.state,
+      meaning: healthMeaning(state),
+      filter: tally.filter && `${tally.filter} is:${state}`,
+    })),
+  )
+}
+
+function tallied(facts: readonly NodeFact[], column: 'status' | 'roles' | 'version'): readonly Tally[] {
   const counts = new Map<string, number>()
   for (const fact of facts) counts.set(fact[column], (counts.get(fact[column]) ?? 0) + 1)
   return [...counts].map(([state, count]) => ({
     state,
     count,
-    meaning: meaning(state),
+    meaning: null,
     filter: equalFilter(column, state),
   }))
 }

@@ -24,8 +24,6 @@ const kinds = [
   info('', 'pods', 'Pod'),
   info('apps', 'deployments', 'Deployment'),
   info('', 'nodes', 'Node', false),
-  info('', 'events', 'Event'),
-  info('', 'namespaces', 'Namespace', false),
   info('', 'persistentvolumeclaims', 'PersistentVolumeClaim'),
   info('apiregistration.k8s.io', 'apiservices', 'APIService', false),
 ]
@@ -159,7 +157,7 @@ function setup(answers: Readonly<Record<string, string | Error>> = {}) {
     if (value === undefined) throw new Error('nothing new')
     return value
   }
-  return { clock, watches, discovery, view, look, notified: () => notified }
+  return { clock, watches, discovery, handlers, view, look, notified: () => notified }
 }
 
 const podColumns = ['Name', 'Ready', 'Status', 'Restarts', 'Age']
@@ -245,12 +243,14 @@ test('nodes say state, roles, version and pressure as kubectl prints them', () =
   watches.objects('nodes', [
     node('a', 'True'),
     node('b', 'Unknown', {}, [{ type: 'MemoryPressure', status: 'True' }]),
+    node('e', 'True', {}, [{ type: 'DiskPressure', status: 'True' }]),
     node('c', 'True', { spec: { unschedulable: true } }),
     { metadata: { name: 'd' }, status: 'odd' } as unknown as KubeObject,
   ])
   const { nodes } = look()
   expect(nodes.statuses.map(({ state, count, meaning }) => [state, count, meaning])).toEqual([
     ['NotReady', 1, 'bad'],
+    ['Ready, with problems', 1, 'bad'],
     ['Ready,SchedulingDisabled', 1, 'warning'],
     ['Unknown', 1, 'unknown'],
     ['Ready', 1, 'good'],
@@ -259,45 +259,11 @@ test('nodes say state, roles, version and pressure as kubectl prints them', () =
     ['worker', 'roles=worker'],
     ['<none>', 'roles=<none>'],
   ])
-  expect(nodes.pressures).toEqual([{ condition: 'MemoryPressure', nodes: ['b'], filter: 'name=b' }])
+  expect(nodes.pressures).toEqual([
+    { condition: 'MemoryPressure', nodes: ['b'], filter: 'name=b' },
+    { condition: 'DiskPressure', nodes: ['e'], filter: 'name=e' },
+  ])
 })
-
-test('warnings of the last hour are grouped, and grow out of it without any event', () => {
-  const { clock, watches, look } = setup()
-  const event = (name: string, minutesAgo: number, about: string, count = 1) =>
-    ({
-      metadata: { name },
-      type: 'Warning',
-      reason: 'BackOff',
-      message: `message ${name}`,
-      count,
-      lastTimestamp: new Date(clock.time - minutesAgo * 60_000).toISOString(),
-      involvedObject: { kind: 'Pod', apiVersion: 'v1', namespace: 'shop', name: about },
-    }) as unknown as KubeObject
-  watches.objects('events', [
-    event('x', 5, 'web-1', 3),
-    event('y', 1, 'web-2'),
-    event('old', 61, 'web-3'),
-    { metadata: { name: 'n' }, type: 'Normal', reason: 'Pulled' } as unknown as KubeObject,
-  ])
-  const { warnings } = look()
-  expect(watches.of('events').target.fieldSelector).toBe('type=Warning')
-  expect(warnings.events).toBe(2)
-  expect(warnings.groups).toMatchObject([
-    {
-      reason: 'BackOff',
-      kind: 'Pod',
-      events: 2,
-      occurrences: 4,
-      objects: 2,
-      message: 'message y',
-      subjectName: 'web-2',
-    },
-  ])
-  expect(warnings.groups[0]?.subject?.resource.resource).toBe('pods')
-  clock.advance(57 * 60_000)
-  expect(look().warnings.events).toBe(1)
-}, 20_000)
 
 test('what is denied is named, and where namespaces may be read they stand for the rest', () => {
   const { watches, look } = setup()
@@ -329,40 +295,33 @@ test('a kind that is not served is said to be so, and followed once it is', () =
   ])
 })
 
-test('health is told check by check, a namespace by what holds it, an API service by its reason', async () => {
-  const { watches, look } = setup({ '/livez': '[+]ping ok\n[+]etcd ok\nlivez check passed\n' })
-  watches.objects('namespaces', [
-    { metadata: { name: 'a' } } as KubeObject,
-    {
-      metadata: { name: 'b', deletionTimestamp: '2027-01-01T00:00:00Z' },
-      status: { conditions: [{ type: 'NamespaceContentRemaining', status: 'True', message: 'pods. has 1' }] },
-    } as unknown as KubeObject,
-  ])
+test('reports each health check and unreadable CA bundles, and releases its watches', async () => {
+  const { clock, watches, handlers, view } = setup({
+    '/livez': '[+]ping ok\n[+]etcd ok\nlivez check passed\n',
+  })
+  view.close()
+  const stream = handlers['overview.controlPlane']({ context: 'test' }, () => undefined)
   watches.objects('apiservices', [
     { metadata: { name: 'v1.' } } as KubeObject,
-    {
-      metadata: { name: 'v1beta1.metrics.k8s.io' },
-      spec: { service: {} },
-      status: { conditions: [{ type: 'Available', status: 'False', reason: 'MissingEndpoints' }] },
-    } as unknown as KubeObject,
+    { metadata: { name: 'odd' }, spec: 'x' } as unknown as KubeObject,
+    { metadata: { name: 'v1beta1.metrics.k8s.io' }, spec: { caBundle: 'eA==' } } as unknown as KubeObject,
   ])
   await new Promise(resolve => setTimeout(resolve, 5))
-  const overview = look()
-  expect(overview.health[0]).toMatchObject({ state: 'good', checks: [{ name: 'ping' }, { name: 'etcd' }] })
-  expect(overview.namespaces).toMatchObject({
-    total: 2,
-    terminating: [{ name: 'b', reasons: ['pods. has 1'] }],
+  clock.advance(600)
+  const controlPlane = stream.take()
+  expect(controlPlane?.health[0]).toMatchObject({
+    state: 'good',
+    checks: [{ name: 'ping' }, { name: 'etcd' }],
   })
-  expect(overview.apiServices).toMatchObject({
-    total: 2,
-    unavailable: [{ name: 'v1beta1.metrics.k8s.io', reason: 'MissingEndpoints' }],
-    filter: 'name=v1beta1.metrics.k8s.io',
-  })
+  expect(controlPlane?.certificates.undecodable).toEqual(['v1beta1.metrics.k8s.io'])
+  stream.close()
+  expect(watches.open.size).toBe(0)
+  expect(clock.timers.size).toBe(0)
 })
 
 test('closing the view releases every watch and every timer', async () => {
   const { clock, watches, view } = setup()
-  expect(watches.open.size).toBe(kinds.length)
+  expect(watches.open.size).toBe(4)
   await new Promise(resolve => setTimeout(resolve, 5))
   view.close()
   expect(watches.open.size).toBe(0)
@@ -379,7 +338,7 @@ test('objects of any shape are read without a fault', () => {
     {},
     { metadata: 1, spec: 'x', status: [], involvedObject: 3, type: 'Warning' },
   ]
-  for (const key of ['nodes', 'events', 'namespaces', 'apiservices']) {
+  for (const key of ['nodes', 'deployments']) {
     const { store } = watches.of(key)
     store.begin()
     odd.forEach((object, index) => {

@@ -1,13 +1,17 @@
 import type { KubeObject } from '../../shared/kube/index.ts'
 import { SnapshotStore } from '../simulator/store/index.ts'
+import { addApplications } from './applications.ts'
 import { SampleBuilder } from './builder.ts'
 import { addDefinitions } from './definitions.ts'
+import { addEnginePolicies } from './enginePolicies.ts'
+import { addFlowControl } from './flowControl.ts'
 import { addFoundation } from './foundation.ts'
 import { addIncidents } from './incidents.ts'
 import { storedAs } from './kinds.ts'
 import { addMutatingPolicies } from './mutatingPolicies.ts'
 import { addPayments } from './payments.ts'
 import { addPlatform } from './platform.ts'
+import { addPolicyEngines } from './policyEngines.ts'
 import { addShop } from './shop.ts'
 import { addSigningRequests } from './signingRequests.ts'
 import { addValidatingPolicies } from './validatingPolicies.ts'
@@ -21,11 +25,15 @@ export function sampleObjects(now: number): readonly KubeObject[] {
   addPlatform(builder)
   addShop(builder)
   addPayments(builder)
+  addApplications(builder)
   addSigningRequests(builder)
   addWebhooks(builder)
   addValidatingPolicies(builder)
   addMutatingPolicies(builder)
   addIncidents(builder)
+  addPolicyEngines(builder)
+  addEnginePolicies(builder)
+  addFlowControl(builder)
   return builder.objects
 }
 

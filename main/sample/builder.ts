@@ -21,6 +21,19 @@ export class SampleBuilder {
     this.#objects.push(...objects)
   }
 
+  /** Replaces the matching objects, and returns the new ones. */
+  update(
+    matches: (object: KubeObject) => boolean,
+    change: (object: KubeObject) => KubeObject,
+  ): readonly KubeObject[] {
+    return this.#objects.flatMap((object, index) => {
+      if (!matches(object)) return []
+      const changed = change(object)
+      this.#objects[index] = changed
+      return [changed]
+    })
+  }
+
   get objects(): readonly KubeObject[] {
     return this.#objects
   }

@@ -5,18 +5,24 @@ import { days, make, minutes, stamp } from './objects.ts'
 
 interface DefinitionChoice {
   readonly group: string
+  readonly version?: string
   readonly plural: string
   readonly kind: string
   readonly shortNames: readonly string[]
   readonly columns: readonly object[]
   readonly spec: object
   readonly status?: object
+  readonly scope?: 'Cluster' | 'Namespaced'
+  /** The kind has top-level fields other than `spec` and `status`. */
+  readonly hasOtherFields?: boolean
 }
 
-/** Custom kinds: parameters of a policy, and certificates. */
+/** Custom kinds: policy parameters, certificates, and Argo CD and Flux objects. */
 export function addDefinitions(builder: SampleBuilder): void {
   addDefinition(builder, replicaLimits)
   addDefinition(builder, certificates)
+  addDefinition(builder, applications)
+  addDefinition(builder, kustomizations)
   addReplicaLimit(builder, 'shop', 'default', 12, 2)
   addReplicaLimit(builder, 'payments', 'default', 6, 1)
   addCertificate(builder, 'shop', 'web-tls', 'shop.lanternfish.example', 70)
@@ -100,15 +106,56 @@ const certificates: DefinitionChoice = {
   },
 }
 
-function addDefinition(
+export const anyObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
+
+const applications: DefinitionChoice = {
+  group: 'argoproj.io',
+  version: 'v1alpha1',
+  plural: 'applications',
+  kind: 'Application',
+  shortNames: ['app'],
+  columns: [
+    { name: 'Sync Status', type: 'string', jsonPath: '.status.sync.status' },
+    { name: 'Health Status', type: 'string', jsonPath: '.status.health.status' },
+  ],
+  spec: anyObject,
+  status: anyObject,
+}
+
+const kustomizations: DefinitionChoice = {
+  group: 'kustomize.toolkit.fluxcd.io',
+  plural: 'kustomizations',
+  kind: 'Kustomization',
+  shortNames: ['ks'],
+  columns: [
+    { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+    { name: 'Ready', type: 'string', jsonPath: '.status.conditions[?(@.type=="Ready")].status' },
+    { name: 'Status', type: 'string', jsonPath: '.status.conditions[?(@.type=="Ready")].message' },
+  ],
+  spec: anyObject,
+  status: anyObject,
+}
+
+export function addDefinition(
   builder: SampleBuilder,
-  { group, plural, kind, shortNames, columns, spec, status }: DefinitionChoice,
+  {
+    group,
+    version = 'v1',
+    plural,
+    kind,
+    shortNames,
+    columns,
+    spec,
+    status,
+    scope = 'Namespaced',
+    hasOtherFields,
+  }: DefinitionChoice,
 ): void {
   const created = builder.ago(340 * days)
   const names = { plural, singular: kind.toLowerCase(), kind, listKind: `${kind}List`, shortNames }
   const schema = {
     openAPIV3Schema: {
-      type: 'object',
+      ...(hasOtherFields ? anyObject : { type: 'object' }),
       properties: {
         apiVersion: text,
         kind: text,
@@ -131,10 +178,10 @@ function addDefinition(
     spec: {
       group,
       names,
-      scope: 'Namespaced',
+      scope,
       versions: [
         {
-          name: 'v1',
+          name: version,
           served: true,
           storage: true,
           schema,
@@ -150,7 +197,7 @@ function addDefinition(
         condition('NamesAccepted', 'NoConflicts', 'no conflicts found'),
         condition('Established', 'InitialNamesAccepted', 'the initial names have been accepted'),
       ],
-      storedVersions: ['v1'],
+      storedVersions: [version],
     },
   })
   builder.add(applied(object, 'argocd-controller', created, 'kube-apiserver'))

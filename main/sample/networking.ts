@@ -32,7 +32,8 @@ export function addService(builder: SampleBuilder, choice: ServiceChoice): KubeO
   } = choice
   const created = builder.ago(age)
   const address = isHeadless ? 'None' : clusterAddress(namespace, name)
-  const labels = choice.labels ?? selector
+  const partOf = builder.pods(namespace, selector)[0]?.metadata.labels?.['app.kubernetes.io/part-of']
+  const labels = { ...(choice.labels ?? selector), ...(partOf && { 'app.kubernetes.io/part-of': partOf }) }
   const spec = {
     ports: [
       {

@@ -87,17 +87,18 @@ export function addPlatform(builder: SampleBuilder): void {
   addRoles(builder)
 }
 
-function addWebhookBackend(
+export function addWebhookBackend(
   builder: SampleBuilder,
   back: Pick<WorkloadChoice, 'namespace' | 'name' | 'tags' | 'age'>,
   authority: AuthorityName,
+  args?: readonly string[],
 ): void {
   const choice: WorkloadChoice = {
     ...back,
     team,
     image: `${registry}/platform/${back.name}`,
     replicas: 2,
-    container: { name: back.name, port: 9443 },
+    container: { name: back.name, port: 9443, ...(args && { args }) },
   }
   addDeployment(builder, choice)
   addService(builder, {

@@ -7,6 +7,13 @@ import {
   labelSelectorOf,
   matchesLabels,
 } from '../../shared/kube/index.ts'
+import {
+  accessRequest,
+  classifyRequest,
+  identityOfSubject,
+  orderFlowSchemas,
+  userSubject,
+} from '../../shared/rbac/index.ts'
 import { sampleObjects, sampleStore } from './build.ts'
 import { certificate } from './certificates.ts'
 import { kinds, storedAs } from './kinds.ts'
@@ -86,6 +93,22 @@ describe('the sample', () => {
     ])
     expect(new Set(objects.flatMap(managers)).size).toBeGreaterThan(6)
   })
+})
+
+it.each([
+  ['system:serviceaccount:kube-system:coredns', 'events', 'control-plane'],
+  ['system:serviceaccount:shop:web', 'events', 'bulk-reads'],
+  ['system:serviceaccount:shop:web', 'pods', 'workloads'],
+  ['ada', 'pods', 'interactive'],
+  ['system:anonymous', 'pods', 'catch-all'],
+])('gives %s a priority level for listing %s', (username, resource, level) => {
+  const schemas = orderFlowSchemas(of('FlowSchema'), of('PriorityLevelConfiguration'))
+  const found = classifyRequest(
+    schemas,
+    identityOfSubject(userSubject(username)),
+    accessRequest('list', resource, 'shop'),
+  )
+  expect(found?.schema.priorityLevel).toBe(level)
 })
 
 interface Hook {

@@ -4,7 +4,7 @@ import { base64, certificate, privateKey } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
 import { applied } from './managedFields.ts'
 import { addIngress, addService } from './networking.ts'
-import { days, hours, lastRuns, make, minutes } from './objects.ts'
+import { days, hours, lastRuns, make, minutes, stamp } from './objects.ts'
 import { addStatefulSet } from './stateful.ts'
 import { addDeployment, selectorOf, type WorkloadChoice } from './workloads.ts'
 
@@ -68,18 +68,20 @@ function addWeb(builder: SampleBuilder): void {
   builder.add(applied(secret, 'cert-manager-certificates-issuing', from))
 }
 
+export const cartChoice: WorkloadChoice = {
+  namespace,
+  team,
+  name: 'cart',
+  age: 180 * days,
+  image: `${registry}/shop/cart`,
+  tags: ['1.8.0', '1.8.2'],
+  replicas: 2,
+  container: { name: 'cart', port: 8080, secret: 'cart-store' },
+  states: [{ is: 'running' }, { is: 'running', restarts: 2, lastRestartAge: 26 * hours }],
+}
+
 function addCart(builder: SampleBuilder): void {
-  const choice: WorkloadChoice = {
-    namespace,
-    team,
-    name: 'cart',
-    age: 180 * days,
-    image: `${registry}/shop/cart`,
-    tags: ['1.8.0', '1.8.2'],
-    replicas: 2,
-    container: { name: 'cart', port: 8080, secret: 'cart-store' },
-    states: [{ is: 'running' }, { is: 'running', restarts: 2, lastRestartAge: 26 * hours }],
-  }
+  const choice = cartChoice
   addDeployment(builder, choice)
   addService(builder, {
     namespace,
@@ -247,7 +249,10 @@ function addAutoscaler(
           resource: { name: 'cpu', current: { averageUtilization: current, averageValue: '152m' } },
         },
       ],
-      conditions: [],
+      conditions: [
+        { type: 'AbleToScale', reason: 'ReadyForNewScale' },
+        { type: 'ScalingActive', reason: 'ValidMetricFound' },
+      ].map(condition => ({ ...condition, status: 'True', lastTransitionTime: stamp(created) })),
     },
   })
   builder.add(applied(object, 'argocd-controller', created, 'kube-controller-manager', builder.ago(minutes)))

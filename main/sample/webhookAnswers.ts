@@ -2,6 +2,7 @@ import { at, fieldsOf, listOf } from '../../shared/kube/index.ts'
 import type { WebhookScript } from '../simulator/server/index.ts'
 import { text } from '../simulator/tables/index.ts'
 import { registry } from './builder.ts'
+import { engineMessages } from './enginePolicies.ts'
 
 /** What the programs behind the sample's webhooks would answer; nobody runs them, and each says so. */
 
@@ -85,10 +86,44 @@ const guardWorkloads: WebhookScript = ({ object }) => {
   }
 }
 
+const denied = (code: number, message: string): ReturnType<WebhookScript> => ({
+  type: 'answered',
+  allowed: false,
+  status: { code, reason: '', message },
+})
+
+const requireOwner: WebhookScript = ({ object }) => {
+  const pod = at(object, 'kind') === 'Pod' ? object : at(object, 'spec', 'template')
+  const isExempt = text(at(object, 'metadata', 'name')).startsWith('old-report')
+  return isExempt || at(pod, 'metadata', 'labels', 'owner') !== undefined
+    ? allowed
+    : denied(400, `Policy require-owner failed: ${engineMessages.owner}`)
+}
+
+const requireDataClass: WebhookScript = ({ object }) => {
+  if (at(object, 'metadata', 'labels', 'data-class')) return allowed
+  const resource = `ConfigMap/labs/${text(at(object, 'metadata', 'name'))}`
+  const rules = `require-data-class:\n  check-label: '${engineMessages.dataClass}'\n`
+  return denied(400, `\n\nresource ${resource} was blocked due to the following policies \n\n${rules}`)
+}
+
+const checkConstraints: WebhookScript = ({ object }) => {
+  if (at(object, 'metadata', 'annotations', 'expires') === undefined)
+    return denied(403, `[labs-expiry] ${engineMessages.expires}`)
+  const warnings = listOf(at(object, ...template, 'containers'))
+    .map(container => text(at(container, 'image')))
+    .filter(image => !image.startsWith(`${registry}/`))
+    .map(image => `[labs-registry] ${engineMessages.registry(image)}`)
+  return { ...allowed, warnings }
+}
+
 /** By name of the webhook; all others let every request pass. */
 export const sampleWebhooks: ReadonlyMap<string, WebhookScript> = new Map([
   ['proxy.sidecar.lanternfish.example', injectProxy],
   ['defaults.sidecar.lanternfish.example', markTemplate],
   ['images.guard.lanternfish.example', guardImages],
   ['workloads.guard.lanternfish.example', guardWorkloads],
+  ['vpol.validate.kyverno.svc-fail', requireOwner],
+  ['validate.kyverno.svc-fail', requireDataClass],
+  ['validation.gatekeeper.sh', checkConstraints],
 ])

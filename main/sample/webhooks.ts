@@ -9,7 +9,7 @@ type Webhook = Readonly<Record<string, unknown>> & { readonly name: string; read
 const suffix = 'lanternfish.example'
 
 /** Every field that the API server fills in, so that the objects look as stored ones do. */
-function webhook(
+export function webhook(
   name: string,
   clientConfig: object,
   rules: readonly object[],
@@ -30,12 +30,12 @@ function webhook(
   }
 }
 
-const service = (namespace: string, name: string, path: string, bundle?: string): object => ({
+export const service = (namespace: string, name: string, path: string, bundle?: string): object => ({
   service: { namespace, name, path, port: 443 },
   ...(bundle === undefined ? {} : { caBundle: bundle }),
 })
 
-const rule = (
+export const rule = (
   apiGroups: readonly string[],
   resources: readonly string[],
   operations: readonly string[],

@@ -79,3 +79,7 @@ test.each([
 ])('an answer without a Status (%j) still has a message', (text, message) => {
   expect(answered(502, text).message).toBe(message)
 })
+
+test('keeps the FlowSchema of a throttled request', () => {
+  expect(answered(429, '', { 'x-kubernetes-pf-flowschema-uid': 'abc' }).flowSchema).toBe('abc')
+})

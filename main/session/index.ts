@@ -13,6 +13,7 @@ export {
   accessReviewRequest,
   selfAccessReviewRequest,
   selfReviewRequest,
+  selfRulesReviewRequest,
   tokenRequest,
 } from './typed/index.ts'
 export type {

@@ -19,6 +19,7 @@ export function statusError(answer: FailedAnswer, context: string, purpose: stri
   const causes = status === null ? failedChecks(answer.text) : causesOf(details)
   const warnings = parseWarnings([answer.headers.warning ?? ''])
   const retryAfterSeconds = retryAfter(answer.headers, at(details, 'retryAfterSeconds'))
+  const flowSchema = answer.status === 429 ? answer.headers['x-kubernetes-pf-flowschema-uid'] : undefined
   const body: AppErrorBody = {
     kind: kindOf(answer.status),
     context,
@@ -28,6 +29,7 @@ export function statusError(answer: FailedAnswer, context: string, purpose: stri
     ...(reason === '' ? {} : { reason }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(answer.headers['audit-id'] ? { auditId: answer.headers['audit-id'] } : {}),
+    ...(flowSchema ? { flowSchema: flowSchema.slice(0, 64) } : {}),
     ...(causes.length === 0 ? {} : { causes }),
     ...(retryAfterSeconds === null ? {} : { retryAfterSeconds }),
   }

@@ -5,6 +5,7 @@
  * any `SnapshotStore`. Its clients reach it over HTTP alone, as they reach any cluster.
  */
 
+export { builtInResources, builtInSchema } from '../simulator/catalog/index.ts'
 export { createSnapshotServer, type SnapshotServer } from '../simulator/server/index.ts'
 export { SnapshotStore } from '../simulator/store/index.ts'
 export { createDumps, type Dumps, snapshotHandlers } from './dumps/index.ts'

@@ -16,6 +16,8 @@ export type WorkerStart =
       readonly paths: readonly string[]
       /** Name of the dump in sentences. */
       readonly name: string
+      /** The files are the whole cluster: a kind without objects is empty. */
+      readonly assumeComplete?: boolean
     }
 
 export interface DumpProgress {

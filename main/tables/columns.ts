@@ -1,4 +1,5 @@
 import type { Cell, Column, Row } from '../../shared/ipc/index.ts'
+import { healthText } from '../../shared/kinds/index.ts'
 import { type RowStore, rowKey, type StoredRow } from './rowStore.ts'
 
 const contextColumn: Column = {
@@ -13,15 +14,22 @@ const namespaceColumn: Column = {
   type: 'string',
   priority: 0,
 }
+const healthColumn: Column = {
+  name: 'Health',
+  description: 'Health, computed from the status of the object',
+  type: 'string',
+  priority: 0,
+}
 
 /**
  * Columns of a view over several stores: those of the first, then what others add, by name;
- * before them the context, where there are several, and the namespace.
+ * before them the context, where there are several, and the namespace; after them Health, if needed.
  */
 export class ViewColumns {
   readonly columns: readonly Column[]
   readonly #showsContext: boolean
   readonly #showsNamespace: boolean
+  readonly #showsHealth: boolean
   readonly #contextName: (context: string) => string
   /** For each store, where the cell of each column is; -1 for none. */
   readonly #places = new Map<RowStore, readonly number[]>()
@@ -47,10 +55,12 @@ export class ViewColumns {
         own.map(({ name }) => store.columns.findIndex(column => column.name === name)),
       )
     const hasColumns = own.length > 0
+    this.#showsHealth = !byName.has(healthColumn.name) && stores.some(store => store.needsHealthColumn)
     this.columns = [
       ...(hasColumns && this.#showsContext ? [contextColumn] : []),
       ...(hasColumns && this.#showsNamespace ? [namespaceColumn] : []),
       ...own,
+      ...(this.#showsHealth ? [healthColumn] : []),
     ]
   }
 
@@ -62,6 +72,7 @@ export class ViewColumns {
     if (this.#showsNamespace) cells.push(namespace)
     for (const place of places) cells.push(row.cells[place] ?? null)
     const health = store.healthOf(row)
+    if (this.#showsHealth) cells.push(healthText(health))
     return {
       key: rowKey(row),
       context: store.context,

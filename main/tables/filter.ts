@@ -1,3 +1,4 @@
+import { healthText } from '../../shared/kinds/index.ts'
 import { isAllReady } from '../../shared/kube/index.ts'
 import { textOfCell } from './cells.ts'
 import type { StoredRow } from './rowStore.ts'
@@ -80,6 +81,7 @@ class RowReading {
     if (name === 'name') return this.#row.name.toLowerCase()
     if (name === 'namespace') return this.#row.namespace.toLowerCase()
     if (name === 'context') return contextName(store.context).toLowerCase()
+    if (name === 'health' && store.needsHealthColumn) return healthText(this.#row.health).toLowerCase()
     const index = store.columns.findIndex(column => columnKey(column.name) === name)
     return index < 0 ? null : textOfCell(cells[index] ?? null).toLowerCase()
   }
@@ -91,7 +93,7 @@ class RowReading {
       // What ticks has no lasting text.
       if (store.columns[index]?.type !== 'date') text += `\n${textOfCell(cells[index] ?? null)}`
     }
-    return text
+    return store.needsHealthColumn ? `${text}\n${healthText(this.#row.health)}` : text
   }
 }
 

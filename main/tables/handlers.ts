@@ -1,4 +1,3 @@
-import { isAppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import type { HandlersOf } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '../../shared/kube/index.ts'
@@ -8,12 +7,11 @@ import { copyRows } from './copy.ts'
 import { ViewFrames } from './frames.ts'
 import { labelTerms } from './labels.ts'
 import type { FollowNumbers } from './numbers.ts'
-import { type RowStore, rowStores } from './rowStore.ts'
-import { searchStores } from './search.ts'
+import { rowStores } from './rowStore.ts'
 import type { TableEnvironment } from './source.ts'
 import { YamlCopying } from './yaml.ts'
 
-/** The tables of a process: views, copies of them, and the search over what is in memory. */
+/** The tables of a process: views and copies of them. */
 export function createTables(options: {
   readonly contexts: OpenContexts
   readonly watches: Watches
@@ -32,7 +30,6 @@ export function createTables(options: {
     watches,
     clock,
     stores: rowStores(clock),
-    inUse: new Map(),
   }
   const viewOptions = {
     environment,
@@ -50,22 +47,5 @@ export function createTables(options: {
       Promise.all(
         checks.map(check => isAllowed(contexts.get(context).session, check, signal).catch(() => null)),
       ),
-    'tables.search': (params, signal) =>
-      searchStores(
-        environment.inUse.keys(),
-        params,
-        store => kindOf(contexts, store),
-        viewOptions.slicer,
-        signal,
-      ),
-  }
-}
-
-function kindOf(contexts: OpenContexts, { context, resource }: RowStore): string {
-  try {
-    return contexts.get(context).find(resource)?.kind ?? ''
-  } catch (error) {
-    if (isAppError(error)) return ''
-    throw error
   }
 }

@@ -3,7 +3,9 @@ import type { Cell, Column } from '../../shared/ipc/index.ts'
 import {
   type CellText,
   type Health,
+  isBuiltInGroup,
   type KindInfo,
+  kindInfo,
   needsObjectForHealth,
   resourceInfo,
   rowHealthOf,
@@ -37,6 +39,8 @@ export interface RowListener {
   columnsChanged(): void
 }
 
+const maxSharedHealths = 1000
+
 /** Rows of one collection, without the objects behind them. */
 export class RowStore implements WatchStore {
   readonly context: ContextId
@@ -44,25 +48,33 @@ export class RowStore implements WatchStore {
   /** By discovery, or by the rows themselves where discovery does not know the kind. */
   isNamespaced: boolean
   readonly #clock: Clock
-  readonly #info: KindInfo | undefined
+  readonly #info: KindInfo
+  readonly #healths = new Map<string, Health>()
   readonly #rows = new Map<string, StoredRow>()
   readonly #listeners = new Set<RowListener>()
   #cells: CellReader
   /** Keys of the list that is being read, when there were rows before it. */
   #listed: Set<string> | null = null
   #isComplete = false
+  #hasStoredHealth = false
 
   constructor(context: ContextId, resource: Resource, isNamespaced: boolean, clock: Clock) {
     this.context = context
     this.isNamespaced = isNamespaced
     this.resource = resource
     this.#clock = clock
-    this.#info = resourceInfo(resource)
+    this.#info = infoOf(resource)
     this.#cells = new CellReader(resource, [])
   }
 
   get columns(): readonly Column[] {
     return this.#cells.columns
+  }
+
+  /** Whether views add a Health column, because rows have a health that no column of the server shows. */
+  get needsHealthColumn(): boolean {
+    const own = isBuiltInGroup(this.resource.group) ? ['Status', 'Ready'] : ['Health']
+    return this.#hasStoredHealth && !this.columns.some(({ name }) => own.includes(name))
   }
 
   get size(): number {
@@ -101,6 +113,7 @@ export class RowStore implements WatchStore {
     const row = this.#rowOf(item, previous)
     if (row === previous) return
     if (row.namespace !== '' && !this.isNamespaced) this.#foundNamespaced()
+    if (row.health?.state && !this.#hasStoredHealth) this.#foundHealth()
     this.#rows.set(key, row)
     for (const listener of this.#listeners) listener.put(row, previous)
   }
@@ -128,6 +141,22 @@ export class RowStore implements WatchStore {
     for (const listener of this.#listeners) listener.columnsChanged()
   }
 
+  #foundHealth(): void {
+    this.#hasStoredHealth = true
+    if (this.needsHealthColumn) for (const listener of this.#listeners) listener.columnsChanged()
+  }
+
+  /** Rows share equal values and drop the message, so that health adds almost no memory. */
+  #storedHealth(item: Received): Health | undefined {
+    const full = needsObjectForHealth(this.#info) ? rowHealthOf(this.#info, item, () => '') : undefined
+    if (full === undefined) return undefined
+    const { state, reason, ready } = full
+    const key = `${state} ${ready} ${reason}`
+    const health = this.#healths.get(key) ?? { state, reason, ready }
+    if (this.#healths.size < maxSharedHealths) this.#healths.set(key, health)
+    return health
+  }
+
   #delete(key: string): void {
     const row = this.#rows.get(key)
     if (row === undefined) return
@@ -139,11 +168,12 @@ export class RowStore implements WatchStore {
     const now = this.#clock.now()
     const isSameObject = previous !== undefined && previous.uid === item.uid
     const cells = this.#cells.read(item, now, isSameObject ? previous.cells : undefined)
-    const health = needsObjectForHealth(this.#info) ? rowHealthOf(this.#info, item, () => '') : undefined
+    const health = this.#storedHealth(item)
     if (
       isSameObject &&
       health?.state === previous.health?.state &&
       health?.reason === previous.health?.reason &&
+      health?.ready === previous.health?.ready &&
       cells === previous.cells &&
       previous.deleting === item.deleting &&
       previous.created === item.created
@@ -170,7 +200,7 @@ export class RowStore implements WatchStore {
 export function rowStores(clock: Clock): StoreKind<RowStore> {
   return {
     form: 'table',
-    needsRowObjects: resource => needsObjectForHealth(resourceInfo(resource)),
+    needsRowObjects: resource => needsObjectForHealth(infoOf(resource)),
     create: (api, { resource, namespace }) => {
       const isNamespaced = namespace !== '' || api.find(resource)?.namespaced === true
       return new RowStore(api.context, resource, isNamespaced, clock)
@@ -182,6 +212,10 @@ export function rowStores(clock: Clock): StoreKind<RowStore> {
 export function rowKey({ store, namespace, name }: StoredRow): string {
   const { group, resource } = store.resource
   return `${store.context}|${group}/${resource}|${namespace}|${name}`
+}
+
+function infoOf(resource: Resource): KindInfo {
+  return resourceInfo(resource) ?? kindInfo({ group: resource.group, kind: '' })
 }
 
 function keyOf(namespace: string, name: string): string {

@@ -45,10 +45,17 @@ function primaryOrder({ column, descending }: Sort): Compare {
       return (a, b) => sign * compareNatural(a.store.context, b.store.context)
     case 'age':
       return (a, b) => compareValues(ageOf(a.created), ageOf(b.created), sign)
+    case 'health': {
+      const byCell = columnOrder(key, sign)
+      return (a, b) => compareValues(severityOf(a), severityOf(b), sign) || byCell(a, b)
+    }
     default:
       return columnOrder(key, sign)
   }
 }
+
+const worstFirst = { degraded: 0, unknown: 1, progressing: 2, suspended: 3, healthy: 4 } as const
+const severityOf = ({ health }: StoredRow): number | null => (health?.state ? worstFirst[health.state] : null)
 
 function columnOrder(key: string, sign: number): Compare {
   // A view has few stores; their columns are looked up once each.

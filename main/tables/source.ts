@@ -13,8 +13,6 @@ export interface TableEnvironment {
   readonly watches: Watches
   readonly clock: Clock
   readonly stores: StoreKind<RowStore>
-  /** Stores in use, with the number of their users: what `tables.search` looks through. */
-  readonly inUse: Map<RowStore, number>
 }
 
 /** Told of rows, and of stores that come and go with all their rows. */
@@ -135,10 +133,9 @@ export class ViewSource {
   }
 
   #take(api: ApiClient, target: WatchTarget): Share {
-    const { watches, stores, inUse } = this.#environment
+    const { watches, stores } = this.#environment
     const shared = watches.share(api, target, stores)
     const { store } = shared
-    inUse.set(store, (inUse.get(store) ?? 0) + 1)
     const isMain = target === this.#served
     const subscriptions = [
       store.subscribe(this.#listener),
@@ -149,9 +146,6 @@ export class ViewSource {
     ]
     this.#listener.opened(store)
     const release = (): void => {
-      const users = (inUse.get(store) ?? 0) - 1
-      if (users > 0) inUse.set(store, users)
-      else inUse.delete(store)
       for (const unsubscribe of subscriptions) unsubscribe()
       this.#listener.closed(store)
       shared.release()

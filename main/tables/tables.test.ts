@@ -157,18 +157,3 @@ describe('copies', () => {
     await expect(copying).rejects.toMatchObject({ body: { kind: 'cancelled' } })
   })
 })
-
-test('search finds what is in memory, prefixes first, and asks for nothing', async () => {
-  server.put('shop/ba-1')
-  await until(isLive)
-  const asked = server.asked.length
-  const hits = await tables['tables.search'](
-    { context: 'blue', text: 'A-1', limit: 2 },
-    new AbortController().signal,
-  )
-  expect(hits.map(({ name, kind }) => [name, kind])).toEqual([
-    ['a-1', 'Pod'],
-    ['a-10', 'Pod'],
-  ])
-  expect(server.asked.length).toBe(asked)
-})

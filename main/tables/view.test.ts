@@ -68,7 +68,6 @@ function scene(contexts: readonly string[]) {
     watches,
     clock,
     stores: rowStores(clock),
-    inUse: new Map(),
   }
   const params = (more: Partial<ViewParams> = {}): ViewParams => ({
     sources: contexts.map(context => ({ context, resource: pods, namespaces: [] })),

@@ -163,6 +163,7 @@ export class MetricsFeed {
 
   /** Asks at once where somebody waits for a first answer, else when it is time; never while nobody looks. */
   #plan(): void {
+    const wasScheduled = this.#timer !== null
     this.#timer?.cancel()
     this.#timer = null
     const wanted = this.#wanted
@@ -177,13 +178,14 @@ export class MetricsFeed {
     const requests = wanted.reduce((sum, { allowed }) => sum + (allowed?.namespaces.length ?? 1), 0)
     // A view that was just opened does not wait for the request budget.
     this.#timer =
-      isNew || delayMs <= 0
+      isNew || (delayMs <= 0 && !wasScheduled)
         ? this.#clock.after(Math.max(0, delayMs), ask)
         : budgetOf(this.#api.session, this.#clock).after(delayMs, requests, ask)
   }
 
   async #ask(wanted: readonly Followed[]): Promise<void> {
     this.#isAsking = true
+    this.#timer = null
     this.#askedAt = this.#clock.elapsed()
     const beat = this.beats.take(this.#clock.now())
     try {

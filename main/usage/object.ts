@@ -9,7 +9,7 @@ import type {
 import { ComputedState, FollowedKind, type FollowSetup } from '../live/index.ts'
 import { noPair, type Pair, plus } from './amounts.ts'
 import { worse } from './cluster.ts'
-import { type NodeFact, nodeFacts, type PodDetail, podDetails, quotaFacts } from './facts.ts'
+import { type NodeFact, nodeFacts, type PodDetail, podDetails } from './facts.ts'
 import type { Measured } from './measured.ts'
 import type { Scope } from './metricsFeed.ts'
 import type { UsageSetup } from './rows.ts'
@@ -68,7 +68,6 @@ function scopesOf({ ref }: Params, subject: Subject): readonly Scope[] {
 interface FollowedParts {
   readonly pods: FollowedKind<PodDetail>
   readonly node: FollowedKind<NodeFact> | null
-  readonly quotas: FollowedKind<Parameters<typeof quotasIn>[0][number]> | null
   readonly all: readonly Pick<FollowedKind<unknown>, 'look' | 'close'>[]
 }
 
@@ -90,17 +89,13 @@ function followedOf({ ref, labelSelector }: Params, subject: Subject, follow: Fo
           fieldSelector: `metadata.name=${ref.name}`,
         })
       : null
-  const quotas =
-    subject === 'namespace'
-      ? new FollowedKind(follow, { ...core('ResourceQuota'), stores: quotaFacts, namespace })
-      : null
-  return { pods, node, quotas, all: [pods, ...(node ? [node] : []), ...(quotas ? [quotas] : [])] }
+  return { pods, node, all: node ? [pods, node] : [pods] }
 }
 
 function madeOf(
   { ref }: Params,
   subject: Subject,
-  { pods, node, quotas }: FollowedParts,
+  { pods, node }: FollowedParts,
   metrics: MetricsState,
   { feed }: UsageSetup,
 ): ObjectUsage {
@@ -137,17 +132,12 @@ function madeOf(
     pods: source,
     total,
     node: fact === undefined ? null : nodeUsageOf(fact, tally, ofNode, source),
-    quotas: quotasIn(quotas?.facts ?? []),
     parts,
     podList: list.slice(0, mostPods).map(({ pod, measured }) => podUsageOf(pod, measured)),
     podsInAll: facts.length,
     times,
     lines,
   }
-}
-
-function quotasIn(quotas: readonly { readonly lines: ObjectUsage['quotas'] }[]): ObjectUsage['quotas'] {
-  return quotas.flatMap(({ lines }) => lines)
 }
 
 type Listed = readonly { readonly pod: PodDetail; readonly measured: Measured | undefined }[]

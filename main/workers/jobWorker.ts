@@ -2,11 +2,10 @@ import type { Worker } from 'node:worker_threads'
 import { type BirpcReturn, createBirpc } from 'birpc'
 import { AppError } from '../../shared/errors/index.ts'
 import { nestedTooDeeply, type WorkerApi } from './serveJobs.ts'
-import { isOutOfMemory, spawnWorker } from './spawn.ts'
+import { isOutOfMemory, spawnWorker, type WorkerLimits } from './spawn.ts'
 
-interface JobWorkerOptions {
+interface JobWorkerOptions extends WorkerLimits {
   readonly url: URL
-  readonly memoryMb: number
   readonly timeoutMs: number
   /** An idle worker stops after this time. Null keeps it, for state that later jobs need. */
   readonly idleMs?: number | null | undefined

@@ -1,15 +1,21 @@
 import { Worker } from 'node:worker_threads'
 
-interface SpawnOptions {
-  readonly url: URL
+export interface WorkerLimits {
   readonly memoryMb: number
+  /** V8 grows the young generation on demand and keeps it. A limit saves memory in a long-lived worker. */
+  readonly youngMemoryMb?: number
+}
+
+interface SpawnOptions extends WorkerLimits {
+  readonly url: URL
   readonly data: unknown
   /** Called once if the worker crashes or exits, including after `terminate`. */
   readonly onExit: (error: unknown) => void
 }
 
-export function spawnWorker({ url, memoryMb, data, onExit }: SpawnOptions): Worker {
-  const worker = new Worker(url, { workerData: data, resourceLimits: { maxOldGenerationSizeMb: memoryMb } })
+export function spawnWorker({ url, memoryMb, youngMemoryMb, data, onExit }: SpawnOptions): Worker {
+  const resourceLimits = { maxOldGenerationSizeMb: memoryMb, maxYoungGenerationSizeMb: youngMemoryMb }
+  const worker = new Worker(url, { workerData: data, resourceLimits })
   let failure: unknown
   worker.on('error', error => {
     failure = error

@@ -9,11 +9,12 @@ import { Drafts } from './drafts/drafts.ts'
 import { rebase, takeRebase } from './drafts/rebase.ts'
 import { endDraft, pendingOf, tellOutcomes } from './drafts/sent.ts'
 import { inverseOf, Journal } from './journal/index.ts'
+import { plannedChanges } from './plan/objectChanges.ts'
 import { Plans } from './plan/plans.ts'
 import { planRetry } from './runs/retry.ts'
 import { Runs } from './runs/runs.ts'
 import { joinedText, planFiles, titleOfFiles } from './text/files.ts'
-import { planText } from './text/plan.ts'
+import { planPatch, planText } from './text/plan.ts'
 import type { Writes, WritesSources } from './types.ts'
 import { Work } from './work/index.ts'
 
@@ -33,10 +34,12 @@ export function createWrites(sources: WritesSources): Writes {
         const { id } = await planText(parts, { ...asked, text, draft: null, leave: [] }, signal)
         return plans.find(id)
       }),
+    changesOf: (plan, steps) => plannedChanges(plans.find(plan), steps),
     handlers: {
       ...draftHandlers(parts),
       ...runHandlers(parts),
       'writes.plan': (asked, signal) => planText({ sources, plans, drafts, work }, asked, signal),
+      'writes.planPatch': (asked, signal) => planPatch({ sources, plans }, asked, signal),
       'writes.journal': asked => journal.search(asked),
       'writes.journalVersion': (_params, notify) => observeState(journal.version, notify),
       'writes.undo': async ({ entries }, signal) => {

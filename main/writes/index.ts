@@ -5,7 +5,9 @@
  * sent is an entry of the journal, which knows its inverse. Texts that are not written yet are drafts on disk.
  */
 export { createWrites } from './create.ts'
+export { impactHandlers } from './impact.ts'
 export { nameOf } from './plan/place.ts'
+export { withPlanNamespaces } from './planSources.ts'
 export { type FileStep, type FilesPlan, faultText } from './text/filePlan.ts'
 export { type ManifestFile, readManifests } from './text/folders.ts'
 export type { Executor, PlannedRequest, PlanRequest, RunHandle, Writes } from './types.ts'

@@ -1,7 +1,8 @@
+import type { PlannedChanges } from '../../shared/admission/audit/index.ts'
 import type { ApplyConflict } from '../../shared/apply/index.ts'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
-import type { Consequence, HandlersOf, Plan, StepPhase } from '../../shared/ipc/index.ts'
+import type { Consequence, HandlersOf, Plan, PodPreview, StepPhase } from '../../shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
 import type { ApiRequest } from '../session/index.ts'
@@ -125,6 +126,8 @@ export interface Writes {
   plan(context: ContextId, request: PlanRequest, signal: AbortSignal): Promise<Plan>
   /** The same for manifests, each step and fault with its place in its file. */
   planFiles(files: readonly ManifestFile[], asked: FilesAsked, signal: AbortSignal): Promise<FilesPlan>
+  /** The objects that the given steps of a plan would write, unmasked. @throws AppError `gone` */
+  changesOf(plan: string, steps: readonly number[]): PlannedChanges
   readonly handlers: HandlersOf<'writes'>
   /** Where they are on disk: the folder of drafts, and the latest file of the journal. */
   readonly places: { readonly drafts: string; readonly journal: string }
@@ -174,7 +177,7 @@ export interface WritesSources {
     listener: () => void,
   ) => { state(): FollowedObject; close(): void }
   /** @throws AppError where a server could act on a dry run of it */
-  readonly refuseUnlessTaken: (
+  readonly assertDryRunSupported: (
     api: ApiClient,
     method: ApiRequest['method'],
     target: {
@@ -196,6 +199,12 @@ export interface WritesSources {
     },
     signal: AbortSignal,
   ) => Promise<readonly AdmissionChange[]>
+  /** The result for the Pods of each workload once all objects are stored; null for other objects. */
+  readonly previewPods: (
+    api: ApiClient,
+    objects: readonly { readonly ref: ObjectRef; readonly object: KubeObject }[],
+    signal: AbortSignal,
+  ) => Promise<readonly (PodPreview | null)[]>
   /** What it would bring about to delete objects of one kind. @throws AppError */
   readonly deletionOf: (
     context: ContextId,

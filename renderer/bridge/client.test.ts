@@ -159,6 +159,29 @@ describe('streams', () => {
     expect(heard.seen).toEqual(['reopened'])
   })
 
+  it('reopen with the params that an update names, if they differ from its fields', () => {
+    const engine = setUp()
+    engine.ready()
+    const options = {
+      groupBy: 'application' as const,
+      expanded: [],
+      collapsed: [],
+      find: '',
+      problemsOnly: false,
+      group: '',
+    }
+    const params = { context: 'c', scope: { type: 'namespace' as const, namespace: '' }, options }
+    const changed = { ...options, find: 'web' }
+    engine.client.openStream('graph.map', params, listener()).update(changed, { options: changed })
+    expect(engine.requests.at(-1)).toMatchObject({ type: 'update', params: changed })
+    engine.requests.length = 0
+    engine.events().lost()
+    engine.ready()
+    expect(engine.requests).toEqual([
+      { type: 'open', id: expect.any(Number), stream: 'graph.map', params: { ...params, options: changed } },
+    ])
+  })
+
   it('hold acknowledgements back in the background and give them on return', () => {
     const engine = setUp()
     engine.ready()

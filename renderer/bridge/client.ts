@@ -37,8 +37,11 @@ export interface StreamListener<Value> {
 }
 
 export interface OpenedStream<Update> {
-  /** Changes what the stream shows; its fields replace those of the params. */
-  update(update: Update): void
+  /**
+   * Changes what the stream shows.
+   * @param changedParams the params to replace if the stream is reopened. Defaults to the update's fields.
+   */
+  update(update: Update, changedParams?: object): void
   /** In the background, values come at most once a second. */
   setBackground(isBackground: boolean): void
   close(): void
@@ -163,7 +166,7 @@ export class EngineClient {
     this.#streams.set(record.id, record)
     this.#send({ type: 'open', id: record.id, stream: name, params })
     return {
-      update: update => this.#update(record, update as object),
+      update: (update, changedParams) => this.#update(record, update as object, changedParams),
       setBackground: isBackground => {
         record.isBackground = isBackground
         if (!isBackground) this.#release(record)
@@ -179,9 +182,9 @@ export class EngineClient {
     return this.#connection.get().status === 'ready'
   }
 
-  #update(record: StreamRecord, update: object): void {
+  #update(record: StreamRecord, update: object, changedParams = update): void {
     if (!this.#streams.has(record.id)) return
-    record.params = { ...record.params, ...update }
+    record.params = { ...record.params, ...changedParams }
     record.seq += 1
     this.#send({ type: 'update', id: record.id, seq: record.seq, params: update })
   }

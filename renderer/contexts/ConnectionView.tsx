@@ -1,6 +1,6 @@
 import type { ContextEntry, SessionState, SessionTrouble } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { useSnapshot } from '../live/index.ts'
+import { useSnapshot, useStream } from '../live/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
 import { Age, Banner, Button, EmptyState, useLater } from '../ui/index.ts'
 import { DumpBanner } from './DumpProblems.tsx'
@@ -150,8 +150,11 @@ function TroubleBanner({
   readonly trouble: SessionTrouble
 }) {
   const isThrottled = trouble.reason.kind === 'throttled'
+  const uid = trouble.reason.flowSchema
+  const name = useStream('access.flowSchemaName', uid === undefined ? null : { context: entry.id, uid }).value
+  const showSchema = () => navigate(addressOf.access(entry.id, { tab: 'flow', schema: uid ?? '' }))
   return (
-    <Banner meaning="warning">
+    <Banner meaning="warning" actions={uid && <Button onPress={showSchema}>Show flow control</Button>}>
       <strong>
         {' '}
         {isThrottled
@@ -159,6 +162,7 @@ function TroubleBanner({
           : `The API server of ${entry.name} is returning errors.`}{' '}
       </strong>{' '}
       {ended(trouble.reason.message)} Started <Age since={trouble.since} /> ago. Retrying automatically.
+      {name && ` The requests match FlowSchema ${name}.`}
     </Banner>
   )
 }

@@ -6,6 +6,7 @@ import { requestClose } from '../panels/index.ts'
 import {
   Age,
   Button,
+  Checkbox,
   Chip,
   copyText,
   type Definition,
@@ -16,7 +17,7 @@ import {
 } from '../ui/index.ts'
 import styles from './ContextDetails.module.css'
 import { ContextOptions } from './ContextOptions.tsx'
-import { contextActions } from './contextActions.ts'
+import { assumeComplete, contextActions } from './contextActions.ts'
 import { originText, signInText, statusOf } from './rows.ts'
 
 export interface ContextDetailsProps {
@@ -80,7 +81,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
           </ul>
         </Section>
       )}
-      {entry.origin === 'snapshot' && <DumpFacts entry={entry} />}
+      {entry.origin === 'snapshot' && <DumpFacts entry={entry} isOpen={isOpen} />}
       <Section title="Context settings">
         <ContextOptions entry={entry} />
       </Section>
@@ -117,7 +118,7 @@ function factsOf(entry: ContextEntry): readonly Definition[] {
   return facts.filter(fact => fact !== null)
 }
 
-function DumpFacts({ entry }: { readonly entry: ContextEntry }) {
+function DumpFacts({ entry, isOpen }: { readonly entry: ContextEntry; readonly isOpen: boolean }) {
   const snapshot = useSnapshot(entry.id)
   if (snapshot === null) return null
   return (
@@ -127,6 +128,13 @@ function DumpFacts({ entry }: { readonly entry: ContextEntry }) {
           <li key={path}>{visibleText(path)}</li>
         ))}
       </ul>
+      <Checkbox
+        isChecked={snapshot.assumeComplete === true}
+        onChange={isChecked => assumeComplete(entry.id, isChecked, isOpen)}
+        description="Treat the files as the whole cluster. Kinds without objects are empty instead of unknown."
+      >
+        Assume complete
+      </Checkbox>
     </Section>
   )
 }

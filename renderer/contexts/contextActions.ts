@@ -76,6 +76,14 @@ export function removeDump(entry: ContextEntry): void {
     .then(() => announce(`Removed ${entry.name} from the list. Its files were not deleted.`), tell)
 }
 
+/** Changing the assumption closes the snapshot, so an open snapshot is opened again. */
+export function assumeComplete(context: ContextId, isComplete: boolean, isOpen: boolean): void {
+  engine
+    .call('snapshots.assumeComplete', { context, assumeComplete: isComplete })
+    .then(() => (isOpen ? engine.call('contexts.open', { context }) : null))
+    .catch(tell)
+}
+
 export function protect(entry: ContextEntry, isProtected: boolean): void {
   const others = (currentSettings()?.protectedIds ?? []).filter(id => id !== entry.id)
   save({ protectedIds: isProtected ? [...others, entry.id] : others })

@@ -74,7 +74,7 @@ const groups = [
     shortcuts: [
       { id: 'summary', keys: ['d'], what: 'Summary' },
       { id: 'yaml', keys: ['y'], what: 'YAML' },
-      { id: 'tree', keys: ['t'], what: 'Tree' },
+      { id: 'tree', keys: ['t'], what: 'Map' },
       { id: 'admission', keys: ['a'], what: 'Admission' },
       { id: 'history', keys: ['h'], what: 'History' },
       { id: 'fields', keys: ['f'], what: 'Fields' },
@@ -87,6 +87,10 @@ const groups = [
       { id: null, keys: ['Delete'], what: 'Delete, with a review first (also Ctrl D in lists)' },
       { id: null, keys: ['1 … 8'], what: 'Switch to an object tab by number' },
     ],
+  },
+  {
+    title: 'Map',
+    shortcuts: [{ id: null, keys: ['+', '-', '0'], what: 'Zoom in, zoom out, or fit the graph' }],
   },
   {
     title: 'Logs',

@@ -1,6 +1,6 @@
 import { createContext, use, useEffect, useMemo, useRef, useState } from 'react'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
-import type { Contract, ParamsOf, StreamName, ValueOf } from '../../shared/ipc/index.ts'
+import type { Contract, ParamsOf, StreamName, UpdateOf, ValueOf } from '../../shared/ipc/index.ts'
 import { engine, type OpenedStream } from '../bridge/index.ts'
 
 /** Latest value of a stream. `null` before the first one came. */
@@ -10,7 +10,7 @@ export interface StreamState<Value> {
   readonly error: AppErrorBody | null
 }
 
-const nothingYet: StreamState<never> = { value: null, error: null }
+const nothingYet = { value: null, params: null, error: null }
 
 /** Whether the view around is the one on screen. Streams of others come once a second. */
 export const ViewActiveContext = createContext(true)
@@ -20,30 +20,39 @@ export function useIsViewActive(): boolean {
 }
 
 /**
- * Follows a stream while the component is mounted. Params that are equal as JSON keep the
- * stream; others open a new one, with the old value gone. `null` params: nothing is opened.
+ * Subscribes to a stream while the component is mounted. `null` params open nothing. When the params
+ * change (compared as JSON), the stream is reopened and its value is cleared.
+ *
+ * @param options.updateWith the param that is sent as a stream update instead, which keeps the stream
+ * open and keeps the last value until the next one arrives
+ * @returns also the params that the value was computed for
  */
 export function useStream<S extends StreamName>(
   name: S,
   params: ParamsOf<Contract[S]> | null,
-): StreamState<ValueOf<Contract[S]>> {
-  const key = params === null ? null : `${name} ${JSON.stringify(params)}`
-  const stable = useStable(key, params)
+  { updateWith }: { readonly updateWith?: keyof ParamsOf<Contract[S]> & string } = {},
+): StreamState<ValueOf<Contract[S]>> & { readonly params: ParamsOf<Contract[S]> | null } {
+  const json = JSON.stringify(params)
+  const fixed =
+    updateWith === undefined ? json : JSON.stringify({ ...(params as object), [updateWith]: null })
+  const key = params === null ? null : `${name} ${fixed}`
+  const stable = useStable(json, params)
   const isActive = useIsViewActive()
-  const opened = useRef<Pick<OpenedStream<never>, 'setBackground'> | null>(null)
-  const [state, setState] = useState<{ readonly key: string | null } & StreamState<ValueOf<Contract[S]>>>({
-    key,
-    ...nothingYet,
-  })
+  const opened = useRef<OpenedStream<UpdateOf<Contract[S]>> | null>(null)
+  const sent = useRef(stable)
+  const [state, setState] = useState<
+    StreamState<ValueOf<Contract[S]>> & { readonly key: string | null; readonly params: typeof params }
+  >({ key, ...nothingYet })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the params that reopen the stream
   useEffect(() => {
     if (key === null || stable === null) return
+    sent.current = stable
     const stream = engine.openStream(name, stable, {
       value: (value, isOutdated) => {
-        if (!isOutdated) setState({ key, value, error: null })
+        if (!isOutdated) setState({ key, value, params: sent.current, error: null })
       },
       end: error => {
-        if (error !== undefined)
-          setState(last => ({ key, value: last.key === key ? last.value : null, error }))
+        if (error !== undefined) setState(last => ({ ...(last.key === key ? last : nothingYet), key, error }))
       },
     })
     opened.current = stream
@@ -51,7 +60,13 @@ export function useStream<S extends StreamName>(
       opened.current = null
       stream.close()
     }
-  }, [name, key, stable])
+  }, [name, key])
+  useEffect(() => {
+    if (updateWith === undefined || stable === null || sent.current === stable) return
+    sent.current = stable
+    const update = stable[updateWith] as UpdateOf<Contract[S]>
+    opened.current?.update(update, { [updateWith]: update })
+  }, [stable, updateWith])
   useEffect(() => opened.current?.setBackground(!isActive))
   return state.key === key ? state : nothingYet
 }

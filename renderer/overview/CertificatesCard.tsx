@@ -1,41 +1,37 @@
 import { useState } from 'react'
 import { commonName, spanInWords } from '../../shared/admission/index.ts'
-import type {
-  CertificatePlace,
-  Overview,
-  TlsSecretCertificates,
-  WebhookInventory,
-} from '../../shared/ipc/index.ts'
+import type { CertificatePlace, ControlPlane, TlsSecretCertificates } from '../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { useCall } from '../live/index.ts'
+import { useCall, useStream } from '../live/index.ts'
 import { addressOf } from '../routing/index.ts'
 import { Button, MeaningMark, momentText } from '../ui/index.ts'
-import { authorityCertificates, bySoonness, meaningOf, placeWords } from './certificates.ts'
+import { authorityCertificates, meaningOf, placeWords } from './certificates.ts'
 import styles from './Overview.module.css'
-import { AppLink, Card, numberText, Remark } from './parts.tsx'
+import { AppLink, Card, Remark } from './parts.tsx'
 
 export interface CertificatesCardProps {
   readonly context: ContextId
-  readonly certificates: Overview['certificates']
-  readonly webhooks: WebhookInventory | null
+  readonly certificates: ControlPlane['certificates']
 }
 
-/** Certificates that run out, the nearest first; those of TLS Secrets only when asked for. */
-export function CertificatesCard({ context, certificates, webhooks }: CertificatesCardProps) {
+/** All certificates by expiry date, collapsed at first. TLS Secrets are read only on request. */
+export function CertificatesCard({ context, certificates }: CertificatesCardProps) {
   const [isAsked, setIsAsked] = useState(false)
-  const [isWhole, setIsWhole] = useState(false)
+  const [isExpanded, setIsExpanded] = useState(false)
   const asked = useCall('overview.tlsSecrets', isAsked ? { context } : null)
-  const all = [
-    ...certificates.items,
-    ...authorityCertificates(webhooks),
-    ...(asked.value === null ? [] : asked.value.items),
-  ]
-  const { soon, later } = bySoonness(all, Date.now())
-  const shown = isWhole ? [...soon, ...later] : soon
+  const webhooks = useStream('admission.webhooks', { context }).value
+  const all = [...certificates.items, ...authorityCertificates(webhooks), ...(asked.value?.items ?? [])].sort(
+    (a, b) => a.notAfter - b.notAfter,
+  )
+  const checkSecrets = () => {
+    setIsExpanded(true)
+    if (isAsked) asked.again()
+    else setIsAsked(true)
+  }
   return (
-    <Card title="Certificates" sources={certificates.sources} aside={numberText(all.length)}>
-      {shown.length > 0 ? (
+    <Card title="Certificates" sources={certificates.sources}>
+      {isExpanded && all.length > 0 && (
         <table className={styles.table}>
           <caption className="visually-hidden">Certificates by expiry date</caption>
           <thead className="visually-hidden">
@@ -45,7 +41,7 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
             </tr>
           </thead>
           <tbody>
-            {shown.map((certificate, index) => (
+            {all.map((certificate, index) => (
               <CertificateLine
                 // biome-ignore lint/suspicious/noArrayIndexKey: one object may hold several equal ones
                 key={`${certificate.place} ${certificate.name} ${certificate.ref?.namespace} ${index}`}
@@ -55,8 +51,6 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
             ))}
           </tbody>
         </table>
-      ) : (
-        all.length > 0 && <Remark meaning="good">No certificate expires within 90 days.</Remark>
       )}
       <ConnectionRemark connection={certificates.connection} />
       {certificates.undecodable.length > 0 && (
@@ -65,16 +59,16 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
       {asked.error !== null && <Remark meaning="unknown">{asked.error.message}</Remark>}
       {asked.value !== null && <Secrets asked={asked.value} />}
       <div className={styles.wrap}>
-        {later.length > 0 && (
-          <Button isPressed={isWhole} onPress={() => setIsWhole(!isWhole)}>
-            {laterText(soon.length, later.length, isWhole)}
+        {all.length > 0 && (
+          <Button onPress={() => setIsExpanded(!isExpanded)}>
+            {isExpanded ? 'Hide certificates' : `Show ${counted(all.length, 'certificate')}`}
           </Button>
         )}
-        <Button isDisabled={asked.isLoading} onPress={() => (isAsked ? asked.again() : setIsAsked(true))}>
+        <Button isDisabled={asked.isLoading} onPress={checkSecrets}>
           {asked.isLoading ? 'Checking TLS Secrets…' : isAsked ? 'Recheck TLS Secrets' : 'Check TLS Secrets'}
         </Button>
       </div>
-      {!isAsked && (
+      {isExpanded && !isAsked && (
         <p className={styles.hint}>
           TLS Secrets are not loaded automatically. “Check TLS Secrets” uses only the <code>tls.crt</code> key
           of each Secret.
@@ -82,11 +76,6 @@ export function CertificatesCard({ context, certificates, webhooks }: Certificat
       )}
     </Card>
   )
-}
-
-function laterText(soon: number, later: number, isWhole: boolean): string {
-  if (isWhole) return soon === 0 ? 'Hide' : 'Show fewer'
-  return soon === 0 ? `Show ${counted(later, 'certificate')}` : `Show ${numberText(later)} more`
 }
 
 function CertificateLine({
@@ -122,7 +111,11 @@ function CertificateLine({
   )
 }
 
-function ConnectionRemark({ connection }: { readonly connection: Overview['certificates']['connection'] }) {
+function ConnectionRemark({
+  connection,
+}: {
+  readonly connection: ControlPlane['certificates']['connection']
+}) {
   switch (connection) {
     case '':
     case 'plain':

@@ -1,96 +1,69 @@
-import { useEffect, useState } from 'react'
+import type { ReactNode } from 'react'
 import type { Overview } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { useContextEntry, useIsViewActive, useStream } from '../live/index.ts'
+import { CapacityTotals, useIsLooked, useLooked } from '../charts/index.ts'
+import { useContextEntry } from '../live/index.ts'
+import { useForegroundProblems, useProblems } from '../problems/index.ts'
 import { ClockSkewNotice } from '../table/index.ts'
-import { Age, Banner, EmptyState, useLater } from '../ui/index.ts'
-import { AdmissionCard } from './AdmissionCard.tsx'
+import { Age, Banner } from '../ui/index.ts'
 import { CertificatesCard } from './CertificatesCard.tsx'
 import { NodesCard } from './NodesCard.tsx'
-import { StorageCard, UnreadableCard } from './OtherCards.tsx'
 import styles from './Overview.module.css'
-import { admissionSources } from './problems.ts'
+import { ProblemsCard } from './ProblemsCard.tsx'
 import { ServerCard } from './ServerCard.tsx'
-import { staleSince, unreadableOf } from './sources.ts'
-import { WarningsCard } from './WarningsCard.tsx'
 import { WorkloadsCard } from './WorkloadsCard.tsx'
 
-/** One context at a glance, live. */
-export function OverviewView({ context }: { readonly context: ContextId }) {
-  const isFollowed = useIsFollowed()
-  const { value, error } = useStream('overview.view', isFollowed ? { context } : null)
-  const isPatient = useLater(200)
-  if (value === null) {
-    if (error !== null)
-      return (
-        <EmptyState
-          meaning="bad"
-          title="Could not load the Overview"
-          detail={error.message}
-          causes={error.causes}
-        />
-      )
-    return isPatient ? <EmptyState title="Loading…" /> : null
-  }
-  return (
-    <>
-      {error !== null && <Banner meaning="bad">{error.message} This data may be out of date.</Banner>}
-      <Page context={context} overview={value} />
-    </>
-  )
-}
+/** Capacity needs a watch of whole Pods. In larger clusters it is shown only on the Usage tab. */
+const maxPodsForCapacity = 5000
 
-/** A view that was left stays current for this long in milliseconds: one often comes right back. */
-const lingers = 30_000
-
-/** Whether to watch the cluster: while the view is in front, and a little longer. */
-function useIsFollowed(): boolean {
-  const isActive = useIsViewActive()
-  const [isLingering, setIsLingering] = useState(true)
-  useEffect(() => {
-    if (isActive) {
-      setIsLingering(true)
-      return
-    }
-    const timer = setTimeout(() => setIsLingering(false), lingers)
-    return () => clearTimeout(timer)
-  }, [isActive])
-  return isActive || isLingering
-}
-
-function Page({ context, overview }: { readonly context: ContextId; readonly overview: Overview }) {
-  const policies = useStream('admission.policies', { context }).value
-  const webhooks = useStream('admission.webhooks', { context }).value
+/** The landing page of a context: problems first, then capacity and inventory. */
+export function OverviewView({ context }: { readonly context: ContextId }): ReactNode {
+  useForegroundProblems(context, useIsLooked())
+  const report = useProblems(context)
+  const { value: overview, error } = useLooked('overview.view', { context })
+  const usage = useLooked(
+    'usage.cluster',
+    overview !== null && hasCapacity(overview) ? { context } : null,
+  ).value
   const name = useContextEntry(context)?.name ?? context
-  const since = staleSince(overview)
-  const unreadable = unreadableOf(overview, admissionSources(policies, webhooks))
+  const namespaces = [...new Set(overview?.workloads.flatMap(({ source }) => source.namespaces))]
   return (
     <div className={styles.view}>
-      {since !== null && (
+      {error !== null && <Banner meaning="bad">{`Could not load the Overview: ${error.message}`}</Banner>}
+      {report !== null && report.staleSince !== null && (
         <Banner meaning="warning">
-          Connection lost. This data is <Age since={since} /> old. Reconnecting…
+          Connection lost. This data is <Age since={report.staleSince} /> old. Reconnecting…
         </Banner>
       )}
       <ClockSkewNotice context={context} />
       <h1 className="visually-hidden">{`Overview of ${name}`}</h1>
-      <div className={styles.columns}>
-        <div className={styles.front}>
-          <div className={styles.column}>
-            <WorkloadsCard context={context} workloads={overview.workloads} />
-            <StorageCard context={context} overview={overview} />
+      <div className={styles.page}>
+        <ProblemsCard context={context} report={report} namespaces={namespaces} />
+        {usage !== null && <CapacityTotals usage={usage} />}
+        {overview !== null && (
+          <div className={styles.columns}>
+            <div className={styles.column}>
+              <WorkloadsCard context={context} workloads={[...overview.workloads, overview.claims]} />
+            </div>
+            <div className={styles.column}>
+              <NodesCard context={context} overview={overview} />
+              {report?.controlPlane && (
+                <>
+                  <ServerCard controlPlane={report.controlPlane} />
+                  <CertificatesCard context={context} certificates={report.controlPlane.certificates} />
+                </>
+              )}
+            </div>
           </div>
-          <div className={styles.column}>
-            <WarningsCard context={context} overview={overview} />
-            <AdmissionCard context={context} policies={policies} webhooks={webhooks} />
-          </div>
-        </div>
-        <div className={styles.column}>
-          <ServerCard context={context} overview={overview} />
-          <NodesCard context={context} overview={overview} />
-          <CertificatesCard context={context} certificates={overview.certificates} webhooks={webhooks} />
-          <UnreadableCard unreadable={unreadable} isDump={overview.takenAt !== null} />
-        </div>
+        )}
       </div>
     </div>
   )
+}
+
+/** Totals are correct only if all nodes and Pods are readable. */
+function hasCapacity({ nodes, workloads }: Overview): boolean {
+  const pods = workloads.find(({ source }) => source.kind === 'Pod')
+  if (pods === undefined || pods.total > maxPodsForCapacity || nodes.total === 0) return false
+  return ['live', 'stale'].includes(pods.source.state) && pods.source.namespaces.length === 0
 }

@@ -1,46 +1,32 @@
-import type { HealthReport, Overview } from '../../shared/ipc/index.ts'
-import { type ContextId, visibleText } from '../../shared/kube/index.ts'
-import { addressOf } from '../routing/index.ts'
+import type { ControlPlane, HealthReport } from '../../shared/ipc/index.ts'
+import { visibleText } from '../../shared/kube/index.ts'
 import { Age, MeaningMark, momentText } from '../ui/index.ts'
 import styles from './Overview.module.css'
-import { Absent, AppLink, Card, isAbsent, listOf, numberText } from './parts.tsx'
+import { Card, numberText } from './parts.tsx'
 
-/** Version, health by check, and the API services that are not available. */
-export function ServerCard({
-  context,
-  overview,
-}: {
-  readonly context: ContextId
-  readonly overview: Overview
-}) {
-  const { server, health, apiServices, takenAt } = overview
+/** The API server's version and health. The problem list names the checks that fail. */
+export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPlane }) {
+  const { server, health, takenAt } = controlPlane
   if (takenAt !== null) return <DumpCard server={server} takenAt={takenAt} />
   return (
-    <Card title="API server" sources={[apiServices.source]}>
+    <Card title="API server" aside={`${server.version || 'version unknown'} ${server.platform}`}>
       <dl className={styles.facts}>
-        <dt>Version</dt>
-        <dd>
-          <code>{server.version === '' ? 'unknown' : visibleText(server.version)}</code>
-          {server.platform !== '' && <span className={styles.quiet}>{visibleText(server.platform)}</span>}
-        </dd>
         {health.map(report => (
           <HealthLine key={report.path} report={report} />
         ))}
-        {apiServices.source.state !== 'notServed' && (
-          <>
-            <dt>APIServices</dt>
-            <dd>
-              <ApiServices context={context} services={apiServices} />
-            </dd>
-          </>
-        )}
       </dl>
     </Card>
   )
 }
 
 /** In place of a server, which a dump is not: when it was taken, as far as it tells. */
-function DumpCard({ server, takenAt }: { readonly server: Overview['server']; readonly takenAt: number }) {
+function DumpCard({
+  server,
+  takenAt,
+}: {
+  readonly server: ControlPlane['server']
+  readonly takenAt: number
+}) {
   return (
     <Card title="Snapshot">
       <dl className={styles.facts}>
@@ -71,7 +57,6 @@ function DumpCard({ server, takenAt }: { readonly server: Overview['server']; re
 }
 
 function HealthLine({ report }: { readonly report: HealthReport }) {
-  const failed = report.checks.filter(({ isHealthy }) => !isHealthy)
   const name = report.path === '/livez' ? 'Liveness' : 'Readiness'
   return (
     <>
@@ -80,13 +65,6 @@ function HealthLine({ report }: { readonly report: HealthReport }) {
       </dt>
       <dd>
         <HealthWords report={report} />
-        {failed.map(check => (
-          <span key={check.name} className={styles.line}>
-            <MeaningMark meaning="bad" />
-            <code>{visibleText(check.name)}</code>
-            <span className={styles.quiet}>{visibleText(check.reason)}</span>
-          </span>
-        ))}
       </dd>
     </>
   )
@@ -122,47 +100,4 @@ function HealthWords({ report }: { readonly report: HealthReport }) {
         </span>
       )
   }
-}
-
-function ApiServices({
-  context,
-  services,
-}: {
-  readonly context: ContextId
-  readonly services: Overview['apiServices']
-}) {
-  const { source, total, unavailable, filter } = services
-  if (isAbsent(source) || source.state === 'loading') return <Absent source={source} what="APIServices" />
-  if (unavailable.length === 0) {
-    const to = listOf(context, source)
-    const text = `all ${numberText(total)} available`
-    return (
-      <span className={styles.line}>
-        <MeaningMark meaning="good" />
-        {to === null ? text : <AppLink to={to}>{text}</AppLink>}
-      </span>
-    )
-  }
-  const to = filter === null ? null : listOf(context, source, { filter })
-  const text = `${numberText(unavailable.length)} of ${numberText(total)} unavailable`
-  return (
-    <>
-      <span className={styles.line}>
-        <MeaningMark meaning="bad" />
-        {to === null ? text : <AppLink to={to}>{text}</AppLink>}
-      </span>
-      {unavailable.map(service => (
-        <span key={service.name} className={styles.line} title={service.message}>
-          {source.resource !== null && (
-            <AppLink
-              to={addressOf.object(context, { resource: source.resource, namespace: '', name: service.name })}
-            >
-              {visibleText(service.name)}
-            </AppLink>
-          )}
-          <span className={styles.quiet}>{visibleText(service.reason)}</span>
-        </span>
-      ))}
-    </>
-  )
 }

@@ -3,7 +3,6 @@ import type { KindTallies, Overview } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import styles from './Overview.module.css'
 import { Absent, AppLink, Card, isAbsent, listOf, numberText, Tallies } from './parts.tsx'
-import { pluralOf } from './sources.ts'
 
 /** Workloads by state, a line for each kind. */
 export function WorkloadsCard({
@@ -34,9 +33,9 @@ export function WorkloadsCard({
   )
 }
 
-export function KindLine({ context, kind }: { readonly context: ContextId; readonly kind: KindTallies }) {
+function KindLine({ context, kind }: { readonly context: ContextId; readonly kind: KindTallies }) {
   const { source, total, tallies } = kind
-  const what = pluralOf(source.kind)
+  const what = `${source.kind}s`
   const to = listOf(context, source)
   const count = isAbsent(source) || (source.state === 'loading' && total === 0) ? '–' : numberText(total)
   return (

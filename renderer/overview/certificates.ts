@@ -2,8 +2,6 @@ import type { CertificatePlace, WebhookInventory } from '../../shared/ipc/index.
 import type { Meaning } from '../ui/index.ts'
 
 const day = 86_400_000
-/** What ends within this time is shown without being asked for. */
-const soon = 90 * day
 
 /** The bundles of webhooks as certificates: of each the one that lasts longest, equal ones of an object once. */
 export function authorityCertificates(webhooks: WebhookInventory | null): readonly CertificatePlace[] {
@@ -16,18 +14,6 @@ export function authorityCertificates(webhooks: WebhookInventory | null): readon
     found.set(key, { place: 'authority', ref, name: ref.name, subject, issuer, notBefore, notAfter })
   }
   return [...found.values()]
-}
-
-/** Those that end soon or have ended, and how many last longer; the shortest first. */
-export function bySoonness(
-  certificates: readonly CertificatePlace[],
-  now: number,
-): { readonly soon: readonly CertificatePlace[]; readonly later: readonly CertificatePlace[] } {
-  const sorted = [...certificates].sort((a, b) => a.notAfter - b.notAfter)
-  return {
-    soon: sorted.filter(({ notAfter }) => notAfter < now + soon),
-    later: sorted.filter(({ notAfter }) => notAfter >= now + soon),
-  }
 }
 
 export function meaningOf({ notBefore, notAfter }: CertificatePlace, now: number): Meaning {

@@ -1,2 +1,2 @@
-/** The Overview of a context: one page that says how it stands, each number a way to its rows. */
+/** The Overview of a context: ranked problems with their causes, then capacity and inventory. */
 export { OverviewView } from './OverviewView.tsx'

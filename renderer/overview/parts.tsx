@@ -18,11 +18,13 @@ export interface CardProps {
   readonly aside?: ReactNode
   /** The kinds it stands on: what one of them lacks is said in the head. */
   readonly sources?: readonly OverviewSource[]
+  /** Shown at the end of the heading line. */
+  readonly status?: ReactNode
   readonly children: ReactNode
 }
 
 /** A framed part of the page with a heading, and in its head how its figures are doing. */
-export function Card({ title, aside, sources = [], children }: CardProps) {
+export function Card({ title, aside, sources = [], status, children }: CardProps) {
   const id = useId()
   return (
     <section className={styles.card} aria-labelledby={id}>
@@ -33,6 +35,7 @@ export function Card({ title, aside, sources = [], children }: CardProps) {
         {aside !== undefined && <span className={styles.aside}>{aside}</span>}
         <span className={styles.gap} />
         <SourceState sources={sources} />
+        {status}
       </div>
       {children}
     </section>
@@ -78,19 +81,16 @@ function progressText(loading: readonly OverviewSource[]): string {
 export function AppLink({
   to,
   children,
-  label,
   className = styles.link,
 }: {
   readonly to: string
   readonly children: ReactNode
-  readonly label?: string | undefined
   readonly className?: string | undefined
 }) {
   return (
     <a
       className={className}
       href={to}
-      aria-label={label}
       onClick={event => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return
         event.preventDefault()
@@ -106,11 +106,7 @@ export function AppLink({
 export function listOf(
   context: ContextId,
   { resource, namespaces }: OverviewSource,
-  query: {
-    readonly filter?: string
-    readonly fieldSelector?: string
-    readonly namespaces?: readonly string[]
-  } = {},
+  query: { readonly filter?: string } = {},
 ): string | null {
   return resource === null ? null : addressOf.list(context, resource, { namespaces, ...query })
 }

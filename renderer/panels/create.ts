@@ -1,3 +1,4 @@
+import { type PolicyTemplate, templateManifest } from '../../shared/admission/authoring/index.ts'
 import { type CreatableKind, starterManifest } from '../../shared/kinds/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { currentContexts, errorBody } from '../live/index.ts'
@@ -17,4 +18,16 @@ export function createObject(context: ContextId, kind: CreatableKind, namespace?
   openEditor({ context, ref: null, text, choices, title: `New ${kind.kind}` }).catch((error: unknown) =>
     announce(errorBody(error).message),
   )
+}
+
+/** Opens a policy template and its binding with the create method. */
+export function createPolicy(context: ContextId, template: PolicyTemplate): void {
+  const choices = { name: 'create', fieldValidation: 'Strict', namespace: '' } as const
+  openEditor({
+    context,
+    ref: null,
+    text: templateManifest(template),
+    choices,
+    title: `New policy ${template.name}`,
+  }).catch((error: unknown) => announce(errorBody(error).message))
 }

@@ -1,7 +1,7 @@
 /** Lets any view open the dock, an editor, a review or a dialog without importing it. */
 
 export { endClosing, requestClose, useClosing } from './closing.ts'
-export { createObject } from './create.ts'
+export { createObject, createPolicy } from './create.ts'
 export {
   changeDock,
   clearNews,

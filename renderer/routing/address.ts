@@ -1,4 +1,4 @@
-import type { LogTarget } from '../../shared/ipc/index.ts'
+import type { CauseTarget, LogTarget } from '../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef, Resource } from '../../shared/kube/index.ts'
 import { type AuditPlace, plainAudit, plainScratch, type ScratchPlace } from './admissionPlaces.ts'
 import { type ComparePlace, plainCompare } from './comparePlace.ts'
@@ -7,7 +7,7 @@ import { type ListQuery, plainQuery } from './listQuery.ts'
 import { type LogPlace, plainLogFilter, plainLogLooks, plainLogOptions } from './logPlace.ts'
 import { type AdmissionQuestion, plainQuestion } from './question.ts'
 import { contextPath, type Route } from './route.ts'
-import { defaultDiagnosticsTab, defaultObjectTab, routes } from './routes.ts'
+import { type AccessPlace, defaultDiagnosticsTab, defaultObjectTab, routes } from './routes.ts'
 
 /**
  * A parsed URL fragment. Routes added with `registerRoute` produce further values of `view`, so do
@@ -38,6 +38,10 @@ export const addressOf = {
   /** The context's active tab, or Overview if it has none. */
   context: pathOnly(''),
   overview: pathOnly('overview'),
+  map: (context: ContextId, namespace: string | null = null, group = ''): string =>
+    formatAddress({ view: 'map', context, namespace, group }),
+  helm: (context: ContextId, namespace = '', name = '', tab = ''): string =>
+    formatAddress({ view: 'helm', context, namespace, name, tab }),
   policies: pathOnly('policies'),
   webhooks: pathOnly('webhooks'),
   events: pathOnly('events'),
@@ -71,14 +75,58 @@ export const addressOf = {
       scratch: { ...plainScratch, ...scratch },
       question: { ...plainQuestion, ...question },
     }),
-  pipeline: (context: ContextId, question: Partial<AdmissionQuestion> = {}): string =>
-    formatAddress({ view: 'pipeline', context, question: { ...plainQuestion, ...question } }),
-  whatIf: (context: ContextId, question: Partial<AdmissionQuestion> = {}): string =>
+  trace: (context: ContextId, question: Partial<AdmissionQuestion> = {}): string =>
     formatAddress({ view: 'whatif', context, question: { ...plainQuestion, ...question } }),
   list: (context: ContextId, resource: Resource, query: Partial<ListQuery> = {}): string =>
     formatAddress({ view: 'list', context, resource, query: { ...plainQuery, ...query } }),
   object: (context: ContextId, ref: ObjectRef, tab = defaultObjectTab): string =>
     formatAddress({ view: 'object', context, ref, tab }),
+  cause: causeAddress,
+  access: accessAddress,
+  /** Who can read an object. `list` and `watch` also return its contents. */
+  whoCan: (context: ContextId, ref: ObjectRef): string => accessAddress(context, accessTarget(ref)),
+  /** Why the current user cannot make a request. */
+  forbidden: (context: ContextId, verb: string, ref: ObjectRef): string =>
+    accessAddress(context, { ...accessTarget(ref), verb, tab: 'check' }),
+}
+
+function accessAddress(context: ContextId, place: Partial<AccessPlace>): string {
+  const blank = {
+    tab: '',
+    verb: '',
+    resource: '',
+    name: '',
+    namespace: '',
+    subject: '',
+    other: '',
+    cluster: '',
+    schema: '',
+  }
+  return formatAddress({ view: 'access', context, place: { ...blank, ...place } })
+}
+
+function accessTarget({ resource, namespace, name }: ObjectRef): Partial<AccessPlace> {
+  return {
+    resource: [resource.resource, resource.group].filter(Boolean).join('.'),
+    namespace: namespace || '*',
+    name,
+  }
+}
+
+/** The address that shows the cause of a denial. */
+function causeAddress(context: ContextId, target: CauseTarget): string {
+  switch (target.type) {
+    case 'policy':
+      return formatAddress({ view: 'policies', context, selection: target.selection })
+    case 'webhook':
+      return formatAddress({ view: 'webhooks', context, selection: target.selection })
+    case 'object': {
+      const { ref, violation } = target
+      return formatAddress({ view: 'object', context, ref, tab: defaultObjectTab, violation })
+    }
+    case 'access':
+      return accessAddress(context, { ...target.request, tab: 'check' })
+  }
 }
 
 export function formatAddress(address: Address): string {

@@ -29,4 +29,4 @@ export { currentAddress, goBack, historyReach, navigate, startNavigation, useAdd
 export { ContextOpener, useContextOpener } from './opener.ts'
 export { type AdmissionQuestion, plainQuestion } from './question.ts'
 export { contextRoute, type Route } from './route.ts'
-export { routes } from './routes.ts'
+export { type AccessPlace, type NetworkPlace, routes } from './routes.ts'

@@ -6,6 +6,7 @@ import { parseQuery, queryText } from './listQuery.ts'
 import { logTargetKey, logText, parseLogPlace } from './logPlace.ts'
 import { type AdmissionQuestion, parseQuestion, questionText } from './question.ts'
 import { contextRoute, encode, type Route } from './route.ts'
+import { coverageParams, parseViolation, policyParams, violationText, webhookParams } from './selections.ts'
 
 export const defaultObjectTab = 'summary'
 export const defaultDiagnosticsTab = 'log'
@@ -43,6 +44,43 @@ const questionParams = {
   format: ({ question }: { readonly question: AdmissionQuestion }) => questionText(question),
 }
 
+/** A released address of the Trace view. It shares the tab of `whatif`. */
+const pipeline: Route<{
+  readonly view: 'pipeline'
+  readonly context: string
+  readonly question: AdmissionQuestion
+}> = {
+  ...contextRoute('pipeline', questionParams),
+  identity: ({ context }) => `${context} whatif`,
+}
+
+/** A `place` of text parameters, each empty if it is absent. */
+function textParams<Field extends string>(fields: readonly Field[]) {
+  type Params = { readonly place: Readonly<Record<Field, string>> }
+  return {
+    parse: (query: URLSearchParams) =>
+      ({ place: Object.fromEntries(fields.map(field => [field, query.get(field) ?? ''])) }) as Params,
+    format: ({ place }: Params) =>
+      searchText(Object.fromEntries(fields.map(field => [field, place[field] || null]))),
+  }
+}
+
+const accessFields = [
+  'tab',
+  'verb',
+  'resource',
+  'name',
+  'namespace',
+  'subject',
+  'other',
+  'cluster',
+  'schema',
+] as const
+export type AccessPlace = Readonly<Record<(typeof accessFields)[number], string>>
+
+const networkFields = ['from', 'to', 'port', 'tab', 'cell', 'focus'] as const
+export type NetworkPlace = Readonly<Record<(typeof networkFields)[number], string>>
+
 /**
  * The routes that other folders link to through `addressOf`. Any other view declares its route in
  * the view registry (`renderer/shell/views.tsx`).
@@ -54,15 +92,37 @@ export const routes = {
   /** Redirects to the context's active tab. */
   start: contextRoute('start', { path: '', maxSegments: 1 }),
   overview: contextRoute('overview'),
+  /** `namespace` is null for the context's default, and empty for all namespaces. `group` is a map group's ID. */
+  map: contextRoute('map', {
+    parse: query => ({ namespace: query.get('namespace'), group: query.get('group') ?? '' }),
+    format: ({ namespace, group }) => searchText({ namespace, group: group || null }),
+  }),
+  /** The list of releases if `name` is empty. */
+  helm: contextRoute('helm', {
+    parse: query => ({
+      namespace: query.get('namespace') ?? '',
+      name: query.get('name') ?? '',
+      tab: query.get('tab') ?? '',
+    }),
+    format: ({ namespace, name, tab }) =>
+      searchText({ namespace: namespace || null, name: name || null, tab: tab || null }),
+    key: ({ namespace, name }) => (name === '' ? '' : `${namespace}/${name}`),
+  }),
   events: contextRoute('events'),
   usage: contextRoute('usage'),
-  policies: contextRoute('policies'),
-  webhooks: contextRoute('webhooks'),
+  policies: contextRoute('policies', policyParams),
+  coverage: contextRoute('coverage', coverageParams),
+  webhooks: contextRoute('webhooks', webhookParams),
+  /** `other` and `cluster` are the subject and the context to compare with. `schema` is a FlowSchema's UID. */
+  access: contextRoute('access', textParams(accessFields)),
+  /** `cell` is two namespaces, as `FROM/TO`. `focus` is the workload or policy whose peers are shown. */
+  network: contextRoute('network', textParams(networkFields)),
   fleet: contextRoute('fleet'),
   drafts: contextRoute('drafts'),
   journal: contextRoute('journal'),
-  pipeline: contextRoute('pipeline', questionParams),
+  /** The Trace view. */
   whatif: contextRoute('whatif', questionParams),
+  pipeline,
   findings: contextRoute('findings', {
     parse: query => ({ finding: query.get('finding') ?? '' }),
     format: ({ finding }) => (finding === '' ? '' : `?${new URLSearchParams({ finding })}`),
@@ -110,14 +170,18 @@ export const routes = {
   object: contextRoute('object', {
     path: 'o',
     maxSegments: 6,
-    parse: (_, segments) => {
+    parse: (query, segments) => {
       const resource = parseResource(segments)
       const [namespace, name, tab = defaultObjectTab] = segments.slice(3)
       if (resource === null || !namespace || !name) return null
-      return { ref: { resource, namespace: namespace === '_' ? '' : namespace, name }, tab }
+      return {
+        ref: { resource, namespace: namespace === '_' ? '' : namespace, name },
+        tab,
+        ...parseViolation(query),
+      }
     },
-    format: ({ ref, tab }) =>
-      `${resourcePath(ref.resource)}/${[ref.namespace || '_', ref.name, tab].map(encode).join('/')}`,
+    format: ({ ref, tab, violation }) =>
+      `${resourcePath(ref.resource)}/${[ref.namespace || '_', ref.name, tab].map(encode).join('/')}${violationText(violation)}`,
     key: ({ ref }) => refKey(ref),
   }),
 }
@@ -128,4 +192,12 @@ function parseResource([group, version, resource]: readonly string[]): Resource 
 
 function resourcePath({ group, version, resource }: Resource): string {
   return `/${[group || 'core', version, resource].map(encode).join('/')}`
+}
+
+/** A query string without the null values. */
+function searchText(values: Readonly<Record<string, string | null>>): string {
+  const query = new URLSearchParams(
+    Object.entries(values).flatMap(([key, value]) => (value === null ? [] : [[key, value]])),
+  )
+  return query.size === 0 ? '' : `?${query}`
 }

@@ -7,6 +7,7 @@ import { CompareChoices } from './CompareChoices.tsx'
 import { ContextChoices } from './ContextChoices.tsx'
 import { EditorChoices } from './EditorChoices.tsx'
 import { type AddDoor, KubeconfigFiles } from './KubeconfigFiles.tsx'
+import { PolicyEngines } from './PolicyEngines.tsx'
 import styles from './SettingsView.module.css'
 import { Shortcuts } from './Shortcuts.tsx'
 import { Storage } from './Storage.tsx'
@@ -17,6 +18,7 @@ const sections = [
   { id: 'contexts', title: 'Contexts' },
   { id: 'editor', title: 'Editor' },
   { id: 'compare', title: 'Compare' },
+  { id: 'engines', title: 'Policy engines' },
   { id: 'shortcuts', title: 'Shortcuts' },
   { id: 'storage', title: 'Storage' },
   { id: 'about', title: 'About' },
@@ -82,6 +84,8 @@ function Content({ id, onDoor }: { readonly id: SectionId; readonly onDoor: (doo
       return <EditorChoices />
     case 'compare':
       return <CompareChoices />
+    case 'engines':
+      return <PolicyEngines />
     case 'shortcuts':
       return <Shortcuts />
     case 'storage':

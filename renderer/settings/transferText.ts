@@ -25,6 +25,7 @@ export const natures: Readonly<Record<keyof Settings, Nature>> = {
   pinned: 'preference',
   snapshots: 'local',
   prometheus: 'agreement',
+  opaPath: 'local',
   forwards: 'local',
   editor: 'preference',
   dock: 'local',

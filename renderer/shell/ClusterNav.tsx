@@ -102,6 +102,7 @@ function Resources(props: ResourcesProps) {
   const { context, address, discovery } = props
   const [filter, setFilter] = useState('')
   const isFiltered = filter.trim() !== ''
+  const matchesHelm = 'helm releases'.includes(filter.trim().toLowerCase())
   const kinds = preferredKinds(discovery.resources)
   const pinned = (useSettings()?.pinned ?? []).flatMap(key => kinds.find(kind => kindKey(kind) === key) ?? [])
   const groups = groupKinds(kinds.filter(kind => kindMatches(kind, filter)))
@@ -125,6 +126,7 @@ function Resources(props: ResourcesProps) {
       <ul>
         {!isFiltered &&
           pinned.map(kind => <KindItem key={kindKey(kind)} {...props} kind={kind} icon={iconOf(kind)} />)}
+        {matchesHelm && <Entries group="Resources" context={context} address={address} />}
         {groups.filter(group => !custom.includes(group) && group.title !== 'More').map(renderGroup)}
         {custom.length > 0 && (
           <Group title="Custom resources" hasCurrent={custom.some(hasCurrent)} isForcedOpen={isFiltered}>
@@ -133,7 +135,7 @@ function Resources(props: ResourcesProps) {
         )}
         {groups.filter(group => group.title === 'More').map(renderGroup)}
       </ul>
-      {groups.length === 0 && <p className={styles.note}>{`No kinds match “${filter}”.`}</p>}
+      {groups.length === 0 && !matchesHelm && <p className={styles.note}>{`No kinds match “${filter}”.`}</p>}
       {failures.map(({ groupVersion, error }) => (
         <p key={groupVersion} className={styles.failure} title={error.message}>
           <MeaningMark meaning="warning" />

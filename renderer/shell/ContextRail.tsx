@@ -2,14 +2,25 @@ import { type DragEvent, type KeyboardEvent, useEffect, useRef, useState } from 
 import type { ContextId } from '../../shared/kube/index.ts'
 import { fullName, useTwins } from '../live/index.ts'
 import { requestClose } from '../panels/index.ts'
+import { useProblemBadge } from '../problems/index.ts'
 import { type Address, addressOf, navigate } from '../routing/index.ts'
-import { announce, Icon, keyLabel, MeaningMark, type MenuEntry, PointMenu, Tooltip } from '../ui/index.ts'
+import {
+  announce,
+  Icon,
+  keyLabel,
+  type Meaning,
+  MeaningMark,
+  type MenuEntry,
+  PointMenu,
+  Tooltip,
+} from '../ui/index.ts'
 import { ask } from './actions.ts'
 import styles from './ContextRail.module.css'
 import { initialsAmong } from './initials.ts'
 import { moveOnRail, type RailPlace, useRail } from './rail.ts'
 import { tileWords } from './railWords.ts'
 import { addressOfContext } from './tabStore.ts'
+import { joinParts } from './tabTitles.ts'
 
 /** Open contexts as tiles, with home above and settings below. */
 export function ContextRail({ current }: { readonly current: Address }) {
@@ -95,6 +106,7 @@ function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
   const [menuAt, setMenuAt] = useState<{ readonly x: number; readonly y: number } | null>(null)
   const [isTarget, setIsTarget] = useState(false)
   const { state, badge } = tileWords(session, entry)
+  const problems = useProblemBadge(context)
   const move = (to: number) => {
     const count = places.length
     if (to < 0 || to >= count) return
@@ -116,15 +128,18 @@ function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
     const dragged = event.dataTransfer.getData(dragType)
     if (dragged !== '') moveOnRail(contextsOf(places), dragged, index)
   }
-  const hint = index < 9 ? ` · ${keyLabel(`Mod ${index + 1}`)}` : ''
+  const hint = index < 9 ? keyLabel(`Mod ${index + 1}`) : ''
   return (
     <>
-      <Tooltip text={`${name} · ${state}${entry?.isProtected ? ' · read-only' : ''}${hint}`}>
+      <Tooltip
+        text={joinParts(name, state, problems?.text ?? '', entry?.isProtected ? 'read-only' : '', hint)}
+      >
         <button
           type="button"
           className={tileClass(session !== null, isCurrent, isTarget)}
           data-context-colour={entry?.colour ?? 0}
           aria-label={session?.phase === 'ready' && badge === null ? name : `${name}, ${state}`}
+          aria-description={problems?.text}
           aria-current={isCurrent ? 'true' : undefined}
           draggable
           onClick={() => navigate(addressOfContext(context))}
@@ -144,11 +159,7 @@ function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
           onDrop={onDrop}
         >
           {initials}
-          {badge !== null && (
-            <span className={styles.badge}>
-              <MeaningMark meaning={badge} />
-            </span>
-          )}
+          <TileBadge connection={badge} problems={problems} />
           {entry?.isProtected && (
             <span className={styles.lock}>
               <Icon name="lock" />
@@ -165,6 +176,27 @@ function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
         />
       )}
     </>
+  )
+}
+
+interface TileBadgeProps {
+  readonly connection: Meaning | null
+  readonly problems: { readonly meaning: Meaning; readonly count: number } | null
+}
+
+/** A connection problem replaces the problem count, which would be out of date. */
+function TileBadge({ connection, problems }: TileBadgeProps) {
+  if (connection !== null)
+    return (
+      <span className={styles.badge}>
+        <MeaningMark meaning={connection} />
+      </span>
+    )
+  if (problems === null) return null
+  return (
+    <span className={styles.problems} data-meaning={problems.meaning} aria-hidden="true">
+      {problems.count}
+    </span>
   )
 }
 

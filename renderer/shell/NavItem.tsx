@@ -2,9 +2,11 @@ import type { LucideIcon } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { useStream } from '../live/index.ts'
+import { useProblemBadge } from '../problems/index.ts'
 import { navigate } from '../routing/index.ts'
 import { MeaningMark } from '../ui/index.ts'
 import styles from './ClusterNav.module.css'
+import type { FindingBadge } from './findingBadge.ts'
 import { keepTabOpen, lastAddress } from './tabStore.ts'
 import { useFindingBadge } from './useFindingBadge.ts'
 import type { BadgeProps } from './viewRegistry.ts'
@@ -66,7 +68,14 @@ export function DraftsBadge({ context }: BadgeProps) {
 }
 
 export function FindingsBadge({ context, isCurrent }: BadgeProps) {
-  const badge = useFindingBadge(context, isCurrent)
+  return <StatusBadge badge={useFindingBadge(context, isCurrent)} />
+}
+
+export function ProblemsBadge({ context }: BadgeProps) {
+  return <StatusBadge badge={useProblemBadge(context)} />
+}
+
+function StatusBadge({ badge }: { readonly badge: FindingBadge | null }) {
   if (badge === null) return null
   return (
     <span className={styles.badge} title={badge.text}>

@@ -1,17 +1,17 @@
-import { type KeyboardEvent, useEffect, useId, useMemo, useState } from 'react'
+import { type KeyboardEvent, useEffect, useId } from 'react'
 import { Dialog, Modal, ModalOverlay } from 'react-aria-components'
 import { currentAddress } from '../routing/index.ts'
 import { Icon, KeyHint, overlayPlace } from '../ui/index.ts'
 import styles from './Palette.module.css'
-import { bestItems, type PaletteItem } from './palette.ts'
+import type { PaletteItem } from './palette.ts'
+import { SearchStatus } from './SearchStatus.tsx'
 import { callForView } from './useFocusAsLeft.ts'
-import { type PaletteSource, usePaletteItems } from './usePaletteItems.ts'
+import { usePalette } from './usePalette.ts'
+import type { PaletteSource } from './usePaletteItems.ts'
 
 export interface PaletteProps extends PaletteSource {
   readonly onClose: () => void
 }
-
-const mostShown = 60
 
 /** Goes to a kind by any of its names, an object, a context, or does an action. */
 export function Palette({ onClose, ...source }: PaletteProps) {
@@ -34,25 +34,21 @@ export function Palette({ onClose, ...source }: PaletteProps) {
 
 function Search({ onClose, ...source }: PaletteProps) {
   const id = useId()
-  const [text, setText] = useState('')
-  const [active, setActive] = useState(0)
-  const items = usePaletteItems(source, text)
-  const shown = useMemo(() => bestItems(items, text, mostShown), [items, text])
-  const current = Math.min(active, shown.length - 1)
-  useEffect(() => {
-    document.getElementById(`${id}${current}`)?.scrollIntoView({ block: 'nearest' })
-  }, [id, current])
-  const run = (item: PaletteItem | undefined) => {
-    if (item === undefined) return
+  const run = (item: PaletteItem) => {
     const before = currentAddress()
     onClose()
     item.run()
     if (currentAddress() !== before) callForView()
   }
+  const palette = usePalette(source, run)
+  const { text, items: shown, selected: current } = palette
+  useEffect(() => {
+    document.getElementById(`${id}${current}`)?.scrollIntoView({ block: 'nearest' })
+  }, [id, current])
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key === 'ArrowDown') setActive(Math.min(current + 1, shown.length - 1))
-    else if (event.key === 'ArrowUp') setActive(Math.max(current - 1, 0))
-    else if (event.key === 'Enter') run(shown[current])
+    if (event.key === 'ArrowDown') palette.select(Math.min(current + 1, shown.length - 1))
+    else if (event.key === 'ArrowUp') palette.select(Math.max(current - 1, 0))
+    else if (event.key === 'Enter') palette.submit()
     else return
     event.preventDefault()
   }
@@ -63,21 +59,18 @@ function Search({ onClose, ...source }: PaletteProps) {
         <input
           className={styles.input}
           role="combobox"
-          aria-label="Search kinds, objects, contexts and commands"
+          aria-label="Search objects, run a command, or paste an error"
           aria-expanded={shown.length > 0}
           aria-controls={`${id}list`}
           aria-activedescendant={current >= 0 ? `${id}${current}` : undefined}
           aria-autocomplete="list"
-          placeholder="Search kinds, objects, contexts and commands"
+          placeholder="Search objects, run a command, or paste an error"
           autoComplete="off"
           spellCheck={false}
           // biome-ignore lint/a11y/noAutofocus: the one field of a dialog that was asked for
           autoFocus
           value={text}
-          onChange={event => {
-            setText(event.target.value)
-            setActive(0)
-          }}
+          onChange={event => palette.type(event.target.value)}
           onKeyDown={onKeyDown}
         />
         <KeyHint keys="Esc" />
@@ -90,28 +83,40 @@ function Search({ onClose, ...source }: PaletteProps) {
             role="option"
             aria-selected={index === current}
             tabIndex={-1}
-            className={`${styles.item} ${index === current ? styles.current : ''}`}
-            onMouseMove={() => setActive(index)}
+            className={`${styles.item} ${index === current ? styles.current : ''} ${item.group === 'Causes' ? styles.cause : ''}`}
+            onMouseMove={() => palette.select(index)}
             onMouseDown={event => event.preventDefault()}
             onClick={() => run(item)}
             onKeyDown={onKeyDown}
           >
             <span className={styles.title}>{item.title}</span>
             <span className={styles.detail}>{item.detail}</span>
-            <span className={styles.group}>{singular[item.group]}</span>
+            <span className={styles.group}>{item.object?.contextName ?? singular[item.group]}</span>
           </div>
         ))}
       </div>
-      {shown.length === 0 && (
-        <p className={styles.none} role="status">
-          {`No results for “${text}”. The search finds objects only in resource lists that you opened recently.`}
-        </p>
+      {palette.errorNotes !== null && <ErrorNotes notes={palette.errorNotes} />}
+      {palette.errorNotes === null && text.trim() !== '' && (
+        <SearchStatus search={palette.search} hasItems={shown.length > 0} isWaiting={palette.isWaiting} />
       )}
     </>
   )
 }
 
+function ErrorNotes({ notes }: { readonly notes: readonly string[] }) {
+  if (notes.length === 0) return null
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the notes scroll
+    <div className={`${styles.status} ${styles.notes}`} role="status" tabIndex={0}>
+      {notes.map(note => (
+        <p key={note}>{note}</p>
+      ))}
+    </div>
+  )
+}
+
 const singular: Readonly<Record<PaletteItem['group'], string>> = {
+  Causes: 'cause',
   Kinds: 'kind',
   Objects: 'object',
   Contexts: 'context',

@@ -4,6 +4,7 @@ import { Doors, OpenDialog, SignInPrompts, useOpenContext } from '../contexts/in
 import { shownKeysOf } from '../keys/index.ts'
 import { useContextEntry, useContextList, useEngineConnection, useSettings } from '../live/index.ts'
 import { useDock } from '../panels/index.ts'
+import { ProblemWatchers } from '../problems/index.ts'
 import { ContextOpener, useAddress } from '../routing/index.ts'
 import { ShownKeysContext } from '../ui/index.ts'
 import { CheatSheet } from './CheatSheet.tsx'
@@ -98,6 +99,7 @@ export function Shell() {
         <ReviewDialog />
         <OperationDialogs />
         <CloseContext />
+        <ProblemWatchers />
       </div>
     </ShownKeysContext>
   )

@@ -33,11 +33,11 @@ export function TopBar({ context, onSearch }: TopBarProps) {
         type="button"
         className={styles.search}
         aria-keyshortcuts="Control+K Meta+K"
-        aria-label={`Search kinds, objects, contexts and commands (${keyLabel('Mod+K')})`}
+        aria-label={`Search objects, run a command, or paste an error (${keyLabel('Mod+K')})`}
         onClick={onSearch}
       >
         <Icon name="search" />
-        <span className={styles.searchText}>Search kinds, objects, contexts and commands</span>
+        <span className={styles.searchText}>Search objects, run a command, or paste an error</span>
         <KeyHint keys="Mod K" />
       </button>
       <div className={styles.end}>{context !== null && <Connection context={context} />}</div>

@@ -3,10 +3,11 @@ import type { ContextId } from '../../shared/kube/index.ts'
 import { ConnectionBanner, ConnectionView } from '../contexts/index.ts'
 import { useContextEntry, useContextList, useSession, ViewActiveContext } from '../live/index.ts'
 import { type Address, addressOf, identityOf, navigate } from '../routing/index.ts'
-import { Button, EmptyState, useLater } from '../ui/index.ts'
+import { Button, EmptyState } from '../ui/index.ts'
 import { closeContext } from './actions.ts'
 import { Fault } from './Fault.tsx'
 import { useKeptViews } from './keptViews.ts'
+import { Loading } from './lazyView.tsx'
 import { closeAllTabs, keepTabOpen, useOpenIdentities } from './tabStore.ts'
 import { useFocusAsLeft } from './useFocusAsLeft.ts'
 import styles from './ViewHost.module.css'
@@ -121,8 +122,4 @@ function NoSuchContext({ context }: { readonly context: ContextId }) {
       }
     />
   )
-}
-
-function Loading() {
-  return useLater(200) ? <EmptyState title="Loading…" /> : null
 }

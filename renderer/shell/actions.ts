@@ -1,9 +1,10 @@
+import { policyTemplates } from '../../shared/admission/authoring/index.ts'
 import type { Settings } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { showDoor } from '../contexts/index.ts'
 import { changeSettings, currentSettings, errorBody } from '../live/index.ts'
-import { openEditor, requestClose } from '../panels/index.ts'
+import { createPolicy, openEditor, requestClose } from '../panels/index.ts'
 import { kindKey, listActions } from '../resources/index.ts'
 import { addressOf, copyLink, currentAddress, formatAddress, navigate } from '../routing/index.ts'
 import { announce } from '../ui/index.ts'
@@ -53,6 +54,9 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
     ...navViews().map(view => viewItem(view, context)),
     action('Apply YAML…', ['apply', 'kubectl apply', 'manifest'], () => write(context, 'Apply YAML')),
     action('New object…', ['create', 'new'], () => write(context, 'New object')),
+    ...policyTemplates.map(template =>
+      action(`Create policy: ${template.title}`, [], () => createPolicy(context, template)),
+    ),
     action('Explain a kind', ['schema', 'fields', 'explain'], () =>
       navigate(addressOf.explorer(context, { tab: 'schema' })),
     ),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { reportBudget } from '../../test/support/budget.ts'
-import { bestItems, type PaletteItem, rank } from './palette.ts'
+import { bestItems, keepOrder, type PaletteItem, rank } from './palette.ts'
 
 const item = (title: string, aliases: string[] = [], group: PaletteItem['group'] = 'Kinds'): PaletteItem => ({
   id: title,
@@ -84,6 +84,28 @@ describe('the palette', () => {
       expect(rank(item('Use dark theme', [], group), 'dark')).toBeGreaterThan(0)
     },
   )
+
+  it('ranks an exact object name between exact and partial names of kinds', () => {
+    const object = (name: string): PaletteItem => ({
+      ...item(name, [], 'Objects'),
+      object: { match: 'exact', contextName: 'prod' },
+    })
+    expect(
+      bestItems([object('po'), ...items], 'po', 3)
+        .map(({ title }) => title)
+        .slice(0, 2),
+    ).toEqual(['Pods', 'po'])
+    expect(bestItems([...items, object('pods-a'), object('a')], 'podd', 2).map(({ title }) => title)).toEqual(
+      ['pods-a', 'a'],
+    )
+  })
+
+  it('adds late rows after those that the user has seen', () => {
+    const [a, b, c] = [item('a'), item('b'), item('c')]
+    expect(keepOrder([c, b, a], [a, b], false)).toEqual([a, b, c])
+    expect(keepOrder([c, b], [a, b], false)).toEqual([b, c])
+    expect(keepOrder([c, b], [a, b], true)).toEqual([a, b, c])
+  })
 
   it('needs every word', () => {
     expect(rank(item('Close tab'), 'tab close')).toBeGreaterThan(0)

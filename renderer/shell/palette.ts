@@ -1,9 +1,10 @@
+import type { SearchHit } from '../../shared/ipc/index.ts'
 import { matchScore } from '../ui/index.ts'
 
 /** Something that the palette can do or go to. */
 export interface PaletteItem {
   readonly id: string
-  readonly group: 'Contexts' | 'Kinds' | 'Objects' | 'Views' | 'Actions'
+  readonly group: 'Causes' | 'Contexts' | 'Kinds' | 'Objects' | 'Views' | 'Actions'
   readonly title: string
   /** Behind the title: the API group, the namespace, the file. */
   readonly detail: string
@@ -11,11 +12,22 @@ export interface PaletteItem {
   readonly aliases: readonly string[]
   /** What stands behind the title finds it too, but after all that is called so. */
   readonly isFoundByDetail?: boolean
+  /** Set for objects, which the search has already matched and ranked. */
+  readonly object?: { readonly match: SearchHit['match']; readonly contextName: string }
   readonly run: () => void
+}
+
+/** On the scale of `matchScore`. An exact object name beats the prefix of a kind, but not its exact name. */
+const objectScores: Readonly<Record<SearchHit['match'], number>> = {
+  exact: 90,
+  prefix: 55,
+  substring: 35,
+  label: 35,
 }
 
 /** Only kinds match abbreviations, so that Enter never runs an action the user did not type. */
 export function rank(item: Omit<PaletteItem, 'id' | 'run'>, text: string): number {
+  if (item.object !== undefined) return objectScores[item.object.match]
   const detail = item.isFoundByDetail ? item.detail : ''
   return matchScore({ ...item, detail, isAbbreviable: item.group === 'Kinds' }, text)
 }
@@ -35,8 +47,38 @@ export function bestItems(
       (a, b) =>
         b.score - a.score ||
         groupOrder.indexOf(a.item.group) - groupOrder.indexOf(b.item.group) ||
-        a.item.title.length - b.item.title.length,
+        (a.item.object === undefined ? a.item.title.length - b.item.title.length : 0),
     )
     .slice(0, limit)
     .map(({ item }) => item)
+}
+
+/** Whether the text is the full name of a kind, context, view or command, which no object can outrank. */
+export function isExactMatch(item: PaletteItem | undefined, text: string): boolean {
+  return item !== undefined && rank(item, text) > objectScores.exact
+}
+
+/** How long after the last keystroke Enter waits for a better match than `best` while the search is running. */
+export function enterDelayMs(best: PaletteItem | undefined, text: string): number {
+  if (best === undefined) return Number.POSITIVE_INFINITY
+  if (best.object !== undefined) return 3000
+  // Several words that match a command are not the name of an object.
+  return /\s/.test(text.trim()) ? 0 : 500
+}
+
+/**
+ * Keeps the rows that the user has seen in their order, and puts new rows after them.
+ * @param isTruncated a row that is missing from `items` may only have been pushed out, so it stays
+ */
+export function keepOrder(
+  items: readonly PaletteItem[],
+  seen: readonly PaletteItem[],
+  isTruncated: boolean,
+): readonly PaletteItem[] {
+  const isIn = (list: readonly PaletteItem[], { id }: PaletteItem): boolean =>
+    list.some(item => item.id === id)
+  return [
+    ...seen.filter(item => isTruncated || isIn(items, item)),
+    ...items.filter(item => !isIn(seen, item)),
+  ]
 }

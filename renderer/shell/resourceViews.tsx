@@ -2,14 +2,25 @@ import type { ContextId, ObjectRef, Resource, ResourceInfo } from '../../shared/
 import { useDiscovery, useIsViewActive, useSessions } from '../live/index.ts'
 import { ResourceListView } from '../resources/index.ts'
 import type { Address } from '../routing/index.ts'
-import { lazyView } from './viewRegistry.ts'
+import { lazyView } from './lazyView.tsx'
 
 const LogsPanel = lazyView(async () => (await import('../logs/index.ts')).LogsPanel)
 const AdmissionTab = lazyView(async () => (await import('../admission/index.ts')).AdmissionTab)
+const NamespaceCoverage = lazyView(async () => (await import('../admission/index.ts')).NamespaceCoverage)
 const ObjectView = lazyView(async () => (await import('../resources/object/index.ts')).ObjectView)
 
-export function ObjectPage({ context, ref, tab }: Extract<Address, { readonly view: 'object' }>) {
-  return <ObjectView context={context} objectRef={ref} tab={tab} admission={AdmissionTab} logs={LogsTab} />
+export function ObjectPage({ context, ref, tab, violation }: Extract<Address, { readonly view: 'object' }>) {
+  return (
+    <ObjectView
+      context={context}
+      objectRef={ref}
+      tab={tab}
+      violation={violation}
+      admission={AdmissionTab}
+      coverage={NamespaceCoverage}
+      logs={LogsTab}
+    />
+  )
 }
 
 function LogsTab({ context, objectRef }: { readonly context: ContextId; readonly objectRef: ObjectRef }) {

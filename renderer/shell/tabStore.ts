@@ -11,6 +11,7 @@ import {
   closeOthers,
   closeTab,
   keepTab,
+  mergeDuplicates,
   moveTab,
   noTabs,
   tabIdentity,
@@ -214,7 +215,7 @@ function scrubbed(contexts: TabState['contexts']): TabState['contexts'] {
   return Object.fromEntries(
     Object.entries(contexts).map(([context, tabs]) => [
       context,
-      { ...tabs, addresses: tabs.addresses.map(withoutSecrets) },
+      mergeDuplicates({ ...tabs, addresses: tabs.addresses.map(withoutSecrets) }),
     ]),
   )
 }

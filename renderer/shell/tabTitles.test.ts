@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { ResourceInfo } from '../../shared/kube/index.ts'
 import { plainQuestion } from '../routing/index.ts'
-import { ambiguousGroup, askedOf, listDetail } from './tabTitles.ts'
+import { ambiguousGroup, listDetail, tracedName } from './tabTitles.ts'
 
 it.each([
   [[], [], ''],
@@ -21,7 +21,7 @@ it.each([
   [{ resource: pods, subresource: 'exec' }, 'pods/exec'],
   [{ resource: pods, name: 'web-0' }, 'web-0'],
 ])('a question of admission %j is told by “%s”', (part, detail) => {
-  expect(askedOf({ ...plainQuestion, ...part })).toBe(detail)
+  expect(tracedName({ ...plainQuestion, ...part })).toBe(detail)
 })
 
 it('shows the API group only for kinds that share a name', () => {

@@ -18,8 +18,8 @@ export function joinParts(...parts: readonly string[]): string {
   return parts.filter(part => part !== '').join(' · ')
 }
 
-/** What an admission view asks about: the object's name, else the kind. */
-export function askedOf({ resource, subresource, name }: AdmissionQuestion): string {
+/** The name of the traced object, or else its resource. */
+export function tracedName({ resource, subresource, name }: AdmissionQuestion): string {
   if (name !== '') return name
   return resource === null ? '' : [resource.resource, subresource].filter(part => part !== '').join('/')
 }

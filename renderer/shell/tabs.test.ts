@@ -1,5 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { closeOthers, closeTab, keepTab, moveTab, noTabs, tabIdentity, visit } from './tabs.ts'
+import {
+  closeOthers,
+  closeTab,
+  keepTab,
+  mergeDuplicates,
+  moveTab,
+  noTabs,
+  tabIdentity,
+  visit,
+} from './tabs.ts'
 
 const pods = '#/c/dev/l/core/v1/pods'
 const shopPods = '#/c/dev/l/core/v1/pods?ns=shop'
@@ -41,7 +50,13 @@ describe('tabs of a context', () => {
     const asked = visit(noTabs, '#/c/dev/whatif', true)
     const next = '#/c/dev/whatif?op=delete&ns=shop'
     expect(visit(asked, next)).toEqual({ addresses: [next], active: 0 })
-    expect(visit(asked, '#/c/dev/pipeline').addresses).toHaveLength(2)
+    expect(visit(asked, '#/c/dev/pipeline').addresses).toEqual(['#/c/dev/pipeline'])
+  })
+
+  it('merge stored Pipeline and What happens if tabs into one', () => {
+    const addresses = ['#/c/dev/whatif?ns=shop', pods, '#/c/dev/pipeline?op=delete']
+    expect(mergeDuplicates({ addresses, active: 2 })).toEqual({ addresses: addresses.slice(1), active: 1 })
+    expect(mergeDuplicates({ addresses, active: 1 })).toEqual({ addresses: addresses.slice(0, 2), active: 1 })
   })
 
   it('follow an object whose tab changes', () => {

@@ -35,6 +35,16 @@ export function visit(tabs: ContextTabs, address: string, keep = false): Context
   return { addresses: addresses.with(preview, address), active: preview, preview }
 }
 
+/** Merges stored tabs whose addresses now open the same view. The active tab wins, or else the first. */
+export function mergeDuplicates(tabs: ContextTabs): ContextTabs {
+  const identities = tabs.addresses.map(tabIdentity)
+  const keptIndex = (identity = '') =>
+    identity === identities[tabs.active] ? tabs.active : identities.indexOf(identity)
+  const addresses = tabs.addresses.filter((_, index) => keptIndex(identities[index]) === index)
+  if (addresses.length === identities.length) return tabs
+  return rearrange(tabs, addresses, newIndex(tabs, addresses, tabs.active) ?? -1)
+}
+
 /** Makes a tab permanent. */
 export function keepTab(tabs: ContextTabs, index: number): ContextTabs {
   return index === tabs.preview ? { ...tabs, preview: undefined } : tabs

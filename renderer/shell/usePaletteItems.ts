@@ -1,8 +1,8 @@
-import { useEffect, useMemo, useState } from 'react'
-import type { ContextEntry, SearchHit } from '../../shared/ipc/index.ts'
-import { type ContextId, type ResourceInfo, refKey } from '../../shared/kube/index.ts'
-import { engine } from '../bridge/index.ts'
-import { useContextList, useDiscovery, useSessions } from '../live/index.ts'
+import { useMemo } from 'react'
+import type { ContextEntry } from '../../shared/ipc/index.ts'
+import { type ContextId, kindNames, type ResourceInfo } from '../../shared/kube/index.ts'
+import { useContextList, useDiscovery, useNamespaces, useSessions } from '../live/index.ts'
+import { createObject } from '../panels/index.ts'
 import { kindKey, pluralTitle, preferredKinds } from '../resources/index.ts'
 import { addressOf, firstListOf, navigate } from '../routing/index.ts'
 import { actionItems, viewItem } from './actions.ts'
@@ -11,17 +11,13 @@ import { addressOfContext, lastAddress } from './tabStore.ts'
 import { ambiguousGroup, joinParts } from './tabTitles.ts'
 import { viewOf } from './viewRegistry.ts'
 
-/** Typing settles for this long before objects are searched, in milliseconds. */
-const settle = 60
-const mostHits = 30
-
 export interface PaletteSource {
   readonly context: ContextId | null
   readonly open: (entry: ContextEntry) => void
   readonly showKeys: () => void
 }
 
-/** Everything the palette offers for a text, not yet ranked. */
+/** The kinds, contexts, views and commands that the palette offers, not yet ranked. */
 export function usePaletteItems(
   { context, open, showKeys }: PaletteSource,
   text: string,
@@ -29,7 +25,6 @@ export function usePaletteItems(
   const list = useContextList()
   const sessions = useSessions()
   const discovery = useDiscovery(context)
-  const hits = useHits(context, text)
   const fixed = useMemo(() => {
     const isOpen = (id: ContextId) =>
       sessions?.some(session => session.context === id && session.phase !== 'closed')
@@ -44,35 +39,18 @@ export function usePaletteItems(
     const fleet = context === null && ready && fleetView ? [viewItem(fleetView, ready.context)] : []
     return [...kinds, ...contexts, ...fleet, ...actionItems(context, showKeys)]
   }, [list, sessions, discovery, context, open, showKeys])
+  const { names, incomplete } = useNamespaces(context === null ? [] : [context])
+  const namespaces = incomplete.length === 0 && names.length > 0 ? names : null
+  const isSnapshot = list?.contexts.find(({ id }) => id === context)?.origin === 'snapshot'
   return useMemo(() => {
-    const objects =
-      context === null ? [] : hits.map(hit => objectItem(context, hit, discovery?.resources ?? []))
-    const scoped = context === null ? null : kindInNamespace(context, discovery?.resources ?? [], text)
-    return [...(scoped === null ? [] : [scoped]), ...fixed, ...objects]
-  }, [fixed, hits, context, discovery, text])
-}
-
-function useHits(context: ContextId | null, text: string): readonly SearchHit[] {
-  const [hits, setHits] = useState<readonly SearchHit[]>([])
-  const wanted = text.trim()
-  useEffect(() => {
-    if (context === null || wanted.length < 2) {
-      setHits([])
-      return
-    }
-    const controller = new AbortController()
-    const timer = setTimeout(() => {
-      engine
-        .call('tables.search', { context, text: wanted.slice(0, 253), limit: mostHits }, controller.signal)
-        // Objects are an addition: without them the palette still has all the rest.
-        .then(setHits, () => setHits([]))
-    }, settle)
-    return () => {
-      clearTimeout(timer)
-      controller.abort()
-    }
-  }, [context, wanted])
-  return hits
+    if (context === null) return fixed
+    const resources = discovery?.resources ?? []
+    return [
+      ...kindInNamespace(context, resources, namespaces, text),
+      ...(isSnapshot ? [] : createItems(context, resources, text)),
+      ...fixed,
+    ]
+  }, [fixed, context, discovery, namespaces, isSnapshot, text])
 }
 
 function contextItem(entry: ContextEntry, run: () => void): PaletteItem {
@@ -93,48 +71,57 @@ function kindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
     group: 'Kinds',
     title: pluralTitle(kind),
     detail: kind.group === '' ? kind.version : `${kind.group}/${kind.version}`,
-    aliases: [kind.resource, kind.singular, kind.kind.toLowerCase(), ...kind.shortNames],
+    // `map` is the Map view.
+    aliases: kindNames(kind).filter(name => name !== 'map'),
     run: () => navigate(lastAddress(context, firstListOf(context, kind))),
   }
 }
 
-function objectItem(context: ContextId, hit: SearchHit, kinds: readonly ResourceInfo[]): PaletteItem {
-  const ref = { resource: hit.resource, namespace: hit.namespace, name: hit.name }
-  return {
-    id: `object ${refKey(ref)}`,
-    group: 'Objects',
-    title: hit.name,
-    detail: joinParts(
-      hit.kind,
-      ambiguousGroup(kinds, { group: hit.resource.group, kind: hit.kind }),
-      hit.namespace,
-    ),
-    aliases: [],
-    run: () => navigate(addressOf.object(context, ref)),
-  }
-}
-
-/** `po shop`: a kind by its exact name, then a namespace, as in k9s. */
+/**
+ * `po shop`: a kind by its exact name, then a namespace, as in k9s.
+ * @param namespaces null if they are loading or cannot be listed, in which case any name is accepted
+ */
 function kindInNamespace(
   context: ContextId,
   resources: readonly ResourceInfo[],
+  namespaces: readonly string[] | null,
   text: string,
-): PaletteItem | null {
-  const [word, namespace, ...more] = text.trim().split(/\s+/)
-  if (word === undefined || namespace === undefined || more.length > 0) return null
-  const named = word.toLowerCase()
-  const kind = preferredKinds(resources).find(
-    one =>
-      one.namespaced &&
-      [one.resource, one.singular, one.kind.toLowerCase(), ...one.shortNames].includes(named),
-  )
-  if (kind === undefined) return null
-  return {
-    id: `scoped ${kindKey(kind)} ${namespace}`,
-    group: 'Kinds',
-    title: `${pluralTitle(kind)} in namespace ${namespace}`,
-    detail: ambiguousGroup(resources, kind),
-    aliases: [text.trim().toLowerCase()],
-    run: () => navigate(addressOf.list(context, kind, { namespaces: [namespace] })),
-  }
+): readonly PaletteItem[] {
+  const [word, namespace, ...more] = text.trim().toLowerCase().split(/\s+/)
+  if (word === undefined || namespace === undefined || more.length > 0) return []
+  const kind = preferredKinds(resources).find(one => one.namespaced && kindNames(one).includes(word))
+  if (kind === undefined || namespaces?.includes(namespace) === false) return []
+  return [
+    {
+      id: `scoped ${kindKey(kind)} ${namespace}`,
+      group: 'Kinds',
+      title: `${pluralTitle(kind)} in namespace ${namespace}`,
+      detail: ambiguousGroup(resources, kind),
+      aliases: [text.trim().toLowerCase()],
+      run: () => navigate(addressOf.list(context, kind, { namespaces: [namespace] })),
+    },
+  ]
+}
+
+/** `create netpol`: offered only once the text names a kind, because there are hundreds of kinds. */
+function createItems(
+  context: ContextId,
+  resources: readonly ResourceInfo[],
+  text: string,
+): readonly PaletteItem[] {
+  const [verb, ...words] = text.trim().toLowerCase().split(/\s+/)
+  const name = words.join('')
+  // `create policy` lists the policy templates.
+  if ((verb !== 'create' && verb !== 'new') || name === '' || name === 'policy') return []
+  return preferredKinds(resources)
+    .filter(kind => kind.verbs.includes('create') && kindNames(kind).some(each => each.startsWith(name)))
+    .map(kind => ({
+      id: `create ${kindKey(kind)}`,
+      group: 'Actions',
+      title: `Create ${kind.kind}…`,
+      detail: ambiguousGroup(resources, kind),
+      // Matches the text as typed: exactly for a full name, and as a prefix otherwise.
+      aliases: [`${text.trim().toLowerCase()}${kindNames(kind).includes(name) ? '' : '…'}`],
+      run: () => createObject(context, kind),
+    }))
 }

@@ -2,7 +2,8 @@ import { MapIcon } from 'lucide-react'
 import { expect, it, vi } from 'vitest'
 import { addressOf, contextRoute, formatAddress, identityOf, parseAddress, routes } from '../routing/index.ts'
 import { actionItems } from './actions.ts'
-import { defaultAddress, lazyView, navViews, registerView, viewOf } from './viewRegistry.ts'
+import { lazyView } from './lazyView.tsx'
+import { defaultAddress, navViews, registerView, viewOf } from './viewRegistry.ts'
 import './views.tsx'
 
 it('has a view for every route except the redirect', () => {

@@ -1,5 +1,5 @@
 import type { LucideIcon } from 'lucide-react'
-import { type FunctionComponent, lazy } from 'react'
+import type { FunctionComponent } from 'react'
 import type { ContextId, ResourceInfo } from '../../shared/kube/index.ts'
 import { addressOf, type Route, registerRoute } from '../routing/index.ts'
 
@@ -21,7 +21,7 @@ export interface BadgeProps {
 
 /** A sidebar entry. Views that share an entry are shown as its tabs, in the order of registration. */
 export interface NavEntry {
-  readonly group: 'top' | 'Policy' | 'Tools'
+  readonly group: 'top' | 'Policy' | 'Resources' | 'Tools'
   readonly title: string
   readonly icon: LucideIcon
   readonly badge?: FunctionComponent<BadgeProps>
@@ -39,6 +39,8 @@ interface ViewOptions<A> {
   readonly nav?: NavEntry
   /** Other words that find the view in the palette. */
   readonly keywords?: readonly string[]
+  /** A second address of another view. It gets no section tab or palette entry. */
+  readonly isAlias?: boolean
   /** The view never opens in the preview tab. */
   readonly keepsTab?: boolean
   tabTitle?(address: A, data: TitleData): Partial<TabTitle>
@@ -55,18 +57,15 @@ export function registerView<A extends AnyAddress>(route: Route<A>, options: Vie
   views.set(route.view, { ...options, route } as unknown as View)
 }
 
-/** Loads a component's code when it is first rendered. */
-export function lazyView<Props>(load: () => Promise<FunctionComponent<Props>>): FunctionComponent<Props> {
-  return lazy(async () => ({ default: await load() })) as FunctionComponent<Props>
-}
-
 export function viewOf(address: AnyAddress): View | undefined {
   return views.get(address.view)
 }
 
 /** The views of one sidebar entry, or of all entries. */
 export function navViews(entry?: NavEntry): readonly View[] {
-  return [...views.values()].filter(({ nav }) => nav !== undefined && (entry === undefined || nav === entry))
+  return [...views.values()].filter(
+    ({ nav, isAlias }) => nav !== undefined && !isAlias && (entry === undefined || nav === entry),
+  )
 }
 
 /** The address of a view without parameters. */

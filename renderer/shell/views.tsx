@@ -1,14 +1,27 @@
 /** Every view. To add one, add a `registerView` call here; the order is the sidebar's. */
-import { Braces, FileClock, Gauge, GitCompare, Route, ScrollText, TriangleAlert, Webhook } from 'lucide-react'
+import {
+  Braces,
+  FileClock,
+  Gauge,
+  GitCompare,
+  KeyRound,
+  Network,
+  Package,
+  Route,
+  ScrollText,
+  TriangleAlert,
+  Waypoints,
+  Webhook,
+} from 'lucide-react'
 import { ContextsView, showDoor } from '../contexts/index.ts'
 import { pluralTitle } from '../resources/index.ts'
-import { routes } from '../routing/index.ts'
-import { DraftsBadge, FindingsBadge } from './NavItem.tsx'
+import { type AdmissionQuestion, routes } from '../routing/index.ts'
+import { lazyView } from './lazyView.tsx'
+import { DraftsBadge, FindingsBadge, ProblemsBadge } from './NavItem.tsx'
 import { ListOfKind, ObjectPage } from './resourceViews.tsx'
 import { leaveTab } from './tabStore.ts'
 import {
   ambiguousGroup,
-  askedOf,
   comparedName,
   explorerDetail,
   findKind,
@@ -16,14 +29,15 @@ import {
   knownTitle,
   listDetail,
   logTitle,
+  tracedName,
 } from './tabTitles.ts'
-import { lazyView, type NavEntry, registerView } from './viewRegistry.ts'
+import { type NavEntry, registerView } from './viewRegistry.ts'
 
-const overview: NavEntry = { group: 'top', title: 'Overview', icon: Gauge }
+const overview: NavEntry = { group: 'top', title: 'Overview', icon: Gauge, badge: ProblemsBadge }
 registerView(routes.overview, {
   title: 'Overview',
   nav: overview,
-  keywords: ['dashboard', 'health', 'summary'],
+  keywords: ['dashboard', 'health', 'summary', 'problems'],
   component: lazyView(async () => (await import('../overview/index.ts')).OverviewView),
 })
 registerView(routes.events, {
@@ -39,12 +53,33 @@ registerView(routes.usage, {
   component: lazyView(async () => (await import('../usage/index.ts')).UsageView),
 })
 
+registerView(routes.map, {
+  title: 'Map',
+  nav: { group: 'top', title: 'Map', icon: Network },
+  keywords: ['graph', 'topology', 'applications', 'tree'],
+  tabTitle: ({ namespace }) => ({ detail: namespace ?? '' }),
+  component: lazyView(async () => (await import('../resources/map/index.ts')).MapView),
+})
+registerView(routes.helm, {
+  title: 'Helm releases',
+  nav: { group: 'Resources', title: 'Helm releases', icon: Package },
+  keywords: ['chart', 'upgrade'],
+  tabTitle: ({ name }) => (name === '' ? {} : { title: name, detail: 'Helm release' }),
+  component: lazyView(async () => (await import('../helm/index.ts')).HelmView),
+})
+
 const policies: NavEntry = { group: 'Policy', title: 'Policies', icon: ScrollText }
 registerView(routes.policies, {
   title: 'Policies',
   nav: policies,
   keywords: ['policy', 'bindings'],
   component: lazyView(async () => (await import('../admission/index.ts')).PoliciesView),
+})
+registerView(routes.coverage, {
+  title: 'Coverage',
+  nav: policies,
+  keywords: ['namespaces', 'exempt', 'enforced', 'matrix'],
+  component: lazyView(async () => (await import('../admission/index.ts')).CoverageView),
 })
 const AuditView = lazyView(async () => (await import('../admission/index.ts')).AuditView)
 registerView(routes.audit, {
@@ -75,27 +110,34 @@ registerView(routes.webhooks, {
   component: lazyView(async () => (await import('../admission/index.ts')).WebhooksView),
 })
 
-const trace: NavEntry = { group: 'Policy', title: 'Trace', icon: Route }
-registerView(routes.whatif, {
+const trace = {
   title: 'Trace',
-  nav: trace,
-  keywords: ['admission', 'dry run', 'whatif', 'what happens if'],
-  tabTitle: ({ question }) => ({ detail: askedOf(question) }),
-  component: lazyView(async () => (await import('../admission/index.ts')).WhatIfView),
-})
-registerView(routes.pipeline, {
-  title: 'Pipeline',
-  nav: trace,
-  keywords: ['admission'],
-  tabTitle: ({ question }) => ({ detail: askedOf(question) }),
-  component: lazyView(async () => (await import('../admission/index.ts')).PipelineView),
-})
+  nav: { group: 'Policy', title: 'Trace', icon: Route } satisfies NavEntry,
+  keywords: ['admission', 'dry run', 'pipeline', 'whatif', 'what happens if'],
+  tabTitle: ({ question }: { readonly question: AdmissionQuestion }) => ({ detail: tracedName(question) }),
+  component: lazyView(async () => (await import('../admission/index.ts')).TraceView),
+}
+registerView(routes.whatif, trace)
+registerView(routes.pipeline, { ...trace, isAlias: true })
 
 registerView(routes.findings, {
   title: 'Findings',
   nav: { group: 'Policy', title: 'Findings', icon: TriangleAlert, badge: FindingsBadge },
   keywords: ['problems', 'risks', 'lint'],
   component: lazyView(async () => (await import('../admission/index.ts')).FindingsView),
+})
+
+registerView(routes.access, {
+  title: 'Access',
+  nav: { group: 'Policy', title: 'Access', icon: KeyRound },
+  keywords: ['rbac', 'who can', 'can-i', 'permissions', 'escalation', 'flow control'],
+  component: lazyView(async () => (await import('../access/index.ts')).AccessView),
+})
+registerView(routes.network, {
+  title: 'Network',
+  nav: { group: 'Policy', title: 'Network', icon: Waypoints },
+  keywords: ['reachability', 'connections', 'can reach', 'firewall'],
+  component: lazyView(async () => (await import('../network/index.ts')).NetworkView),
 })
 
 registerView(routes.explorer, {

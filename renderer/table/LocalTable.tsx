@@ -8,9 +8,9 @@ import type { RowFigures } from './figures.ts'
 import { type LocalRow, sortedRows } from './localRows.ts'
 import type { TableSnapshot } from './snapshot.ts'
 import type { Sort } from './TableHead.tsx'
-import { VirtualTable } from './VirtualTable.tsx'
+import { VirtualTable, type VirtualTableProps } from './VirtualTable.tsx'
 
-export interface LocalTableProps {
+export interface LocalTableProps extends Pick<VirtualTableProps, 'reveal' | 'renderCell'> {
   readonly label: string
   readonly context: ContextId
   /** Those of the cells, in their order; `Name` shows the name. */
@@ -65,6 +65,8 @@ export function LocalTable(props: LocalTableProps) {
       contextName={noName}
       contextColour={noColour}
       figures={drawn}
+      reveal={props.reveal}
+      {...(props.renderCell && { renderCell: props.renderCell })}
     />
   )
 }

@@ -20,6 +20,7 @@ export interface GridView extends RowLooks {
   readonly setWindow: (window: RowWindow) => void
   readonly onOpen: (row: Row) => void
   readonly onCursor: (cursor: Cursor) => void
+  readonly reveal?: { readonly key: string } | undefined
 }
 
 export interface GridPlace {
@@ -120,6 +121,11 @@ export class TableGrid {
       this.#seen = new WeakSet()
     }
     if (!hasSameLooks(this.#looks, view)) this.#looks = looksOf(view)
+    if (view.reveal !== undefined && view.reveal !== before.reveal) {
+      // The body needs its height before it can scroll.
+      this.#layOut(this.#snapshot)
+      if (this.#carryOut(this.#cursor.reveal(view.reveal.key, this.#snapshot))) return
+    }
     this.#paint()
   }
 

@@ -51,6 +51,8 @@ export interface VirtualTableProps {
   readonly onKey: (event: KeyboardEvent, row: Row | undefined, selected: ReadonlySet<string>) => void
   /** The menu of the active row is asked for, by the secondary button, Shift+F10, the menu key or `m`. */
   readonly onMenu?: (asked: MenuAsked) => void
+  /** Each new object activates the row with this key and scrolls to it. */
+  readonly reveal?: { readonly key: string } | undefined
   readonly contextName: (row: Row) => string
   readonly contextColour: (row: Row) => number
   /** Draws a cell of its own; undefined leaves it to the table. */

@@ -1,5 +1,5 @@
 import type { Cell, Column, Row } from '../../shared/ipc/index.ts'
-import { healthLabel } from '../../shared/kinds/index.ts'
+import { healthLabel, healthText } from '../../shared/kinds/index.ts'
 import { formatDuration } from '../ui/index.ts'
 
 /** A column as drawn: one of the server's, or the namespace or context that we add. */
@@ -40,13 +40,15 @@ export function isStatusColumn(name: string): boolean {
   return /^(status|phase|state|health|ready status|type|sync status|health status)$/i.test(name)
 }
 
-/** A Ready cell also shows the reason, because `3/3` does not explain a stuck rollout. */
+/** Adds the reason where the cell does not explain the state, as with `3/3` for a stuck rollout. */
 export function healthCellText(
   { health, cells }: Row,
   column: { readonly name: string; readonly index: number },
 ): string {
   const text = String(cells[column.index] ?? '')
-  return column.name === 'Ready' && health !== undefined ? healthLabel({ ...health, ready: text }) : text
+  if (health === undefined) return text
+  const hidesReason = column.name === 'Ready' || (health.state === 'degraded' && text.startsWith('Ready'))
+  return hidesReason ? healthLabel({ ...health, ready: text }) : text || healthText(health)
 }
 
 /** Tells columns apart, also those of one name, which a definition may give to several. */
@@ -73,7 +75,9 @@ export function choosableColumns(columns: readonly Column[]): readonly Column[] 
 
 /** The columns to draw, in the order of the server. There is always one for the name. */
 export function shownColumns(columns: readonly Column[], choice: ColumnChoice): readonly ShownColumn[] {
-  const healthColumn = ['Status', 'Ready', 'Suspend'].find(name => columns.some(each => each.name === name))
+  const healthColumn = ['Health', 'Status', 'Ready', 'Suspend'].find(name =>
+    columns.some(each => each.name === name),
+  )
   const shown = columns.flatMap((column, index): readonly ShownColumn[] => {
     const { name, description } = column
     if (column.priority > 0 && !choice.isWide) return []
@@ -99,8 +103,14 @@ export function shownColumns(columns: readonly Column[], choice: ColumnChoice): 
     ]
   })
   // Events have a name that is of no use; kinds without any column still have theirs.
-  if (columns.some(({ name }) => name === 'Name')) return shown
+  if (columns.some(({ name }) => name === 'Name')) return withHealthAfterName(shown)
   return [{ type: 'name', name: 'Name', description: 'Name of the object' }, ...shown]
+}
+
+function withHealthAfterName(columns: readonly ShownColumn[]): readonly ShownColumn[] {
+  const health = columns.filter(({ name }) => name === 'Health')
+  const others = columns.filter(column => !health.includes(column))
+  return others.toSpliced(others.findIndex(({ type }) => type === 'name') + 1, 0, ...health)
 }
 
 /** Plain text of a cell at a moment, as it stands on screen. */
@@ -117,8 +127,8 @@ const sans = 6.7
 const chip = 6.5
 /** Space to both sides of a cell in pixels, as in VirtualTable.module.css. */
 const padding = 18
-/** Shape, gap and inner space of a state's chip. */
-const chipFrame = 27
+/** A chip's icon, gap and padding, plus slack for short words with wide letters. */
+const chipFrame = 31
 /** A mark before a name, with the gap behind it. */
 const mark = 16
 /** The arrow of a sorted column. */

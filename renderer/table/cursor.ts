@@ -99,6 +99,12 @@ export class TableCursor {
     return marked
   }
 
+  /** Makes the row with this key active, if it is loaded. */
+  reveal(key: string, snapshot: TableSnapshot): Outcome {
+    const index = snapshot.rows.findIndex(row => row?.key === key)
+    return index < 0 ? nothing : this.#moveTo(snapshot.start + index, false, snapshot)
+  }
+
   clearSelection(): void {
     this.#selected = noKeys
   }

@@ -45,6 +45,13 @@ describe('columns', () => {
     expect(places.map(({ width }) => width)).toEqual([200, 200, 180, 380])
   })
 
+  it('do not cut short names to make room for a message', () => {
+    const message: ShownColumn = { type: 'cell', name: 'Message', description: '', index: 0, isNumber: false }
+    const widths = new Map(Object.entries({ Name: 90, Message: 600 }))
+    const { places } = placeColumns([columns[1]!, message], widths, new Map(), 500)
+    expect(places.map(({ width }) => width)).toEqual([90, 410])
+  })
+
   it('stand side by side on whole pixels', () => {
     const { places, width } = placeColumns(columns, fitted, new Map(), 777)
     let left = 0

@@ -19,7 +19,7 @@ export const narrowest = 48
 /** Share of its own width by which the column of names grows before any other does. */
 const nameGrowth = 0.5
 
-/** A column of text is narrowed to this at most, in pixels, and one of names to this share of itself. */
+/** Text and names keep at least this many pixels, and names at least this share of their width. */
 const leastText = 130
 const leastName = 0.75
 
@@ -82,7 +82,7 @@ function narrowed(
 }
 
 function leastOf(column: ShownColumn, width: number): number {
-  if (column.type === 'name') return width * leastName
+  if (column.type === 'name') return Math.max(width * leastName, Math.min(width, leastText))
   const isText =
     column.type === 'cell' && !column.isNumber && !column.showsHealth && !isStatusColumn(column.name)
   return isText ? Math.min(width, leastText) : width

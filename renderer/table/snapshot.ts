@@ -94,6 +94,8 @@ function isSameRow(a: Row, b: Row): boolean {
     a.uid === b.uid &&
     a.changed === b.changed &&
     a.deleting === b.deleting &&
+    a.health?.state === b.health?.state &&
+    a.health?.reason === b.health?.reason &&
     a.cells.length === b.cells.length &&
     a.cells.every((cell, index) => isSameCell(cell, b.cells[index]))
   )

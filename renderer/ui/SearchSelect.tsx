@@ -3,19 +3,10 @@ import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import { focusFirstOption } from './MultiSelect.tsx'
-import { matchScore } from './match.ts'
 import styles from './Overlay.module.css'
 import { overlayPlace } from './overlayPlace.ts'
+import { type SearchOption, searchOptions } from './searchOptions.ts'
 import { TextField } from './TextField.tsx'
-
-export interface SearchOption {
-  readonly id: string
-  readonly label: string
-  /** Behind the label, fainter: a group, a namespace. */
-  readonly detail?: string
-  /** Further words by which it is found, e.g. short names. */
-  readonly words?: readonly string[]
-}
 
 export interface SearchSelectProps {
   readonly label: string
@@ -25,6 +16,8 @@ export interface SearchSelectProps {
   readonly onChange: (id: string) => void
   /** Text of the button when nothing is chosen. */
   readonly noneText: string
+  /** The label and detail that the button shows for a value. By default, it shows only the option's label. */
+  readonly describeValue?: (id: string) => Pick<SearchOption, 'label' | 'detail'>
   /** What is typed, for options that are looked for. */
   readonly onText?: (text: string) => void
   /** Under the list, e.g. why it may be incomplete. */
@@ -38,13 +31,16 @@ const mostDrawn = 100
 
 /** One of many, found by typing. The label stands in front of the value on the button itself. */
 export function SearchSelect(props: SearchSelectProps) {
-  const { label, value, options, noneText } = props
+  const { label, value, options, noneText, describeValue } = props
   const [isOpen, setIsOpen] = useState(false)
-  const shown = value === '' ? noneText : (options.find(({ id }) => id === value)?.label ?? value)
+  const described = value === '' ? undefined : describeValue?.(value)
+  const title = described?.detail === undefined ? label : `${label} ${described.detail}`
+  const shown =
+    value === '' ? noneText : (described?.label ?? options.find(({ id }) => id === value)?.label ?? value)
   return (
     <DialogTrigger isOpen={isOpen} onOpenChange={setIsOpen}>
-      <Button label={`${label} ${shown}`}>
-        {label}
+      <Button label={`${title} ${shown}`}>
+        {title}
         <span className={styles.value}>{shown}</span>
         <Icon name="chevronDown" />
       </Button>
@@ -61,11 +57,11 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
   const { label, options, value, onChange, onText, note, allowsOthers = false, onDone } = props
   const [text, setText] = useState('')
   const list = useRef<HTMLDivElement>(null)
-  const found = matching(options, text)
+  const { found, isExact } = searchOptions(options, text)
   const wanted = text.trim()
   const canTake = allowsOthers && wanted !== '' && !options.some(({ id }) => id === wanted)
   const [first] = found
-  const takesOther = canTake && (first === undefined || first.label !== wanted)
+  const takesOther = canTake && !isExact
   const takesFirst = first !== undefined && !takesOther
   const choose = (id: string) => {
     onChange(id)
@@ -102,6 +98,8 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
         items={found.slice(0, mostDrawn)}
         selectedKeys={value === '' ? [] : [value]}
         onAction={key => choose(String(key))}
+        // Once an option is selected, a click changes the selection instead of running the action.
+        onSelectionChange={([key = value]) => choose(String(key))}
         renderEmptyState={() => <div className={styles.none}>{noneOf(text, canTake)}</div>}
       >
         {option => (
@@ -127,15 +125,4 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
 function noneOf(text: string, canTake: boolean): string {
   if (text.trim() === '') return 'No options.'
   return canTake ? `Press Enter to use “${text.trim()}”.` : `No results for “${text}”.`
-}
-
-function matching(options: readonly SearchOption[], text: string): readonly SearchOption[] {
-  return options
-    .map(option => ({
-      option,
-      score: matchScore({ title: option.label, aliases: option.words, detail: option.detail }, text),
-    }))
-    .filter(({ score }) => score > 0)
-    .sort((a, b) => b.score - a.score)
-    .map(({ option }) => option)
 }

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { ClusterUsage, OverviewSource } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { MetricsNote, useLooked } from '../charts/index.ts'
+import { CapacityTotals, MetricsNote, useLooked } from '../charts/index.ts'
 import { useContextEntry } from '../live/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
 import { filteredRows, type LocalRow, LocalTable } from '../table/index.ts'
@@ -17,7 +17,6 @@ import {
   useFigures,
 } from './rows.ts'
 import { SourceNotes } from './SourceNotes.tsx'
-import { Totals } from './Totals.tsx'
 import styles from './Usage.module.css'
 
 type Tab = 'nodes' | 'namespaces' | 'incomplete'
@@ -67,7 +66,7 @@ function Page({ context, usage }: PageProps) {
     <div className={styles.view}>
       <h1 className="visually-hidden">{`Usage of ${name}`}</h1>
       <div className={styles.top}>
-        <Totals usage={usage} />
+        <CapacityTotals usage={usage} />
         <MetricsNote metrics={usage.metrics} />
         <SourceNotes sources={usage.sources} />
       </div>

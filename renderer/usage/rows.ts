@@ -1,5 +1,4 @@
 import type {
-  ClusterUsage,
   Column,
   Figures,
   NamespaceUsage,
@@ -164,29 +163,4 @@ function quotaText(quotas: readonly QuotaLine[]): string {
     null,
   )
   return fullest === null ? '' : `${fullest.resource} ${shareText(fullest.used, fullest.hard) || '0%'}`
-}
-
-/** One resource over all nodes. */
-export interface Total {
-  readonly unit: Unit
-  readonly title: string
-  readonly used: number | null
-  readonly requests: number | null
-  readonly limits: number | null
-  readonly allocatable: number
-}
-
-export function totalsOf({ nodes }: ClusterUsage): readonly Total[] {
-  const summed = (values: readonly (number | null)[]): number | null => {
-    const known = values.filter(value => value !== null)
-    return known.length === 0 ? null : known.reduce((sum, value) => sum + value, 0)
-  }
-  return units.map(([unit, title]) => ({
-    unit,
-    title,
-    used: summed(nodes.map(node => node[unit].used)),
-    requests: summed(nodes.map(node => node[unit].requests)),
-    limits: summed(nodes.map(node => node[unit].limits)),
-    allocatable: summed(nodes.map(node => node.allocatable[unit])) ?? 0,
-  }))
 }

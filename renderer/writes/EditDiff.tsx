@@ -4,9 +4,10 @@ import type { Plan } from '../../shared/ipc/index.ts'
 import { parseManifest } from '../../shared/manifest/index.ts'
 import { UnifiedDiff } from '../diff/index.ts'
 import { Button, Chip, Consequences, EmptyState } from '../ui/index.ts'
+import { ImpactSection } from './ImpactSection.tsx'
 import { PatchMenu } from './PatchMenu.tsx'
 import { Steps } from './StepTable.tsx'
-import { listedSteps, mainStepOf } from './sendable.ts'
+import { listedSteps, mainStepOf, sendableOf } from './sendable.ts'
 import type { OpenDraft } from './useDraft.ts'
 import styles from './Writes.module.css'
 import { stepState } from './words.ts'
@@ -17,19 +18,22 @@ export interface EditDiffProps {
   readonly plan: Plan | null
   /** The text is a patch, and no version of what was opened. */
   readonly isPatch: boolean
+  /** The review is open and shows the impact itself. */
+  readonly isReviewing: boolean
   /** The object is to be deleted and created anew, as its field cannot be changed. */
   readonly onRecreate: () => void
   readonly onUpdateStatus: () => void
 }
 
 /** What was typed against what was opened; after a dry run what the server would make of it. */
-export function EditDiff({ open, plan, isPatch, onRecreate, onUpdateStatus }: EditDiffProps) {
+export function EditDiff({ open, plan, isPatch, isReviewing, onRecreate, onUpdateStatus }: EditDiffProps) {
   return (
     <section className={styles.side} aria-label="Preview">
       {plan !== null && (
         <Planned
           key={plan.id}
           plan={plan}
+          isReviewing={isReviewing}
           onRecreate={open.draft?.ref === null ? null : onRecreate}
           onUpdateStatus={onUpdateStatus}
         />
@@ -45,12 +49,12 @@ export function EditDiff({ open, plan, isPatch, onRecreate, onUpdateStatus }: Ed
   )
 }
 
-interface PlannedProps extends Pick<EditDiffProps, 'onUpdateStatus'> {
+interface PlannedProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isReviewing'> {
   readonly plan: Plan
   readonly onRecreate: (() => void) | null
 }
 
-function Planned({ plan, onRecreate, onUpdateStatus }: PlannedProps) {
+function Planned({ plan, isReviewing, onRecreate, onUpdateStatus }: PlannedProps) {
   const main = mainStepOf(plan.steps)
   const states = Map.groupBy(
     listedSteps(plan.steps).map(step => stepState(step)),
@@ -74,8 +78,9 @@ function Planned({ plan, onRecreate, onUpdateStatus }: PlannedProps) {
         )}
       </div>
       <div className={styles.sideBody}>
+        {!isReviewing && <ImpactSection plan={plan} steps={sendableOf(plan.steps)} />}
         {plan.canSend && <Consequences consequences={plan.consequences} />}
-        <Steps steps={plan.steps} choice={null} />
+        <Steps steps={plan.steps} links={{ context: plan.context }} choice={null} />
       </div>
     </>
   )

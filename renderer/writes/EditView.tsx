@@ -15,6 +15,7 @@ import { EditNotices } from './EditNotices.tsx'
 import { formOf, type MethodName } from './methods.ts'
 import { PlanReview } from './PlanReview.tsx'
 import { Recreation } from './Recreation.tsx'
+import { useCelSetup } from './useCelSetup.ts'
 import { type OpenDraft, useDraft } from './useDraft.ts'
 import { useMerging } from './useMerging.ts'
 import { type Planning, usePlanning } from './usePlanning.ts'
@@ -55,6 +56,7 @@ function Editing({ context, open }: EditingProps) {
   const entry = useContextEntry(context)
   const editor = useRef<ManifestEditorHandle>(null)
   const planning = usePlanning(context, open)
+  const cel = useCelSetup(context)
   const { plan } = planning
   const form = formOf(planning.choices.name, draft?.ref !== null)
   const [reviewed, setReviewed] = useState<Plan | null>(null)
@@ -101,6 +103,7 @@ function Editing({ context, open }: EditingProps) {
               autoFocus
               placeholder="Paste or type YAML. Separate documents with ---"
               form={form}
+              cel={cel}
               isReadOnly={isSending}
               problems={planning.problems}
               schemaOf={(apiVersion, kind) => schemaOf(context, apiVersion, kind)}
@@ -113,6 +116,7 @@ function Editing({ context, open }: EditingProps) {
             open={open}
             plan={plan}
             isPatch={form === 'patch'}
+            isReviewing={reviewed !== null}
             onRecreate={recreation.start}
             onUpdateStatus={updateStatus}
           />
@@ -135,11 +139,16 @@ function Editing({ context, open }: EditingProps) {
 /** Asks the server, and goes on to what comes next: conflicts to decide, or the review where there is something to send. */
 function useReviewing(planning: Planning, onReview: (plan: Plan) => void) {
   const conflicts = useRef<HTMLElement>(null)
+  // The list may not be rendered yet when the plan arrives, so an effect moves the focus.
+  const [focusRequests, setFocusRequests] = useState(0)
+  useEffect(() => {
+    if (focusRequests > 0) conflicts.current?.focus()
+  }, [focusRequests])
   const review = async (method?: MethodName): Promise<void> => {
     const asked = await planning.ask(method)
     if (asked === null) return
     const { plan, isDecided } = asked
-    if (!isDecided) requestAnimationFrame(() => conflicts.current?.focus())
+    if (!isDecided) setFocusRequests(count => count + 1)
     else if (plan.canSend || plan.isProtected) onReview(plan)
     else announce(nothingToApply(plan))
   }

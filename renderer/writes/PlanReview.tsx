@@ -4,6 +4,7 @@ import { engine } from '../bridge/index.ts'
 import { errorBody, useContextEntry } from '../live/index.ts'
 import { followRun } from '../panels/index.ts'
 import { Banner, Button, Consequences, ContextName, Dialog, TextField } from '../ui/index.ts'
+import { ImpactSection } from './ImpactSection.tsx'
 import { Steps } from './StepTable.tsx'
 import { sendableOf, sentOf } from './sendable.ts'
 import styles from './Writes.module.css'
@@ -69,8 +70,13 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
           <Banner meaning="bad">{`${name} is read-only. To apply changes, turn off read-only mode in the context settings.`}</Banner>
         )}
         {error !== null && <Banner meaning="bad">{error}</Banner>}
+        <ImpactSection plan={plan} steps={chosen} onLeave={onClose} />
         <Consequences consequences={plan.consequences} />
-        <Steps steps={plan.steps} choice={{ chosen, onChoose: setChosen }} />
+        <Steps
+          steps={plan.steps}
+          links={{ context: plan.context, onLeave: onClose }}
+          choice={{ chosen, onChoose: setChosen }}
+        />
       </div>
       {plan.typed !== null && !plan.isProtected && (
         <TextField

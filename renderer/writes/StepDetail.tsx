@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { podResults } from '../../shared/admission/index.ts'
 import {
   compare,
   diffLines,
@@ -8,15 +9,23 @@ import {
   withoutServerFields,
 } from '../../shared/diff/index.ts'
 import type { AttributedChange, PlanStep } from '../../shared/ipc/index.ts'
-import type { KubeObject } from '../../shared/kube/index.ts'
+import type { ContextId, KubeObject } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { DiffView, UnifiedDiff } from '../diff/index.ts'
+import { LinkedMessage } from '../problems/index.ts'
 import { Banner, Button, Chip, CodeBlock, Section } from '../ui/index.ts'
 import { PatchMenu } from './PatchMenu.tsx'
 import styles from './Writes.module.css'
 import { causeText, excerpt, problemText } from './words.ts'
 
+export interface StepLinks {
+  readonly context: ContextId
+  /** Called when the user follows a link to the rule that denied a request. */
+  readonly onLeave?: () => void
+}
+
 export interface StepDetailProps {
+  readonly links: StepLinks
   readonly step: PlanStep
   /** All requests for the object, in order, if some only change field ownership. */
   readonly requests?: readonly PlanStep[]
@@ -25,10 +34,10 @@ export interface StepDetailProps {
 }
 
 /** What one request would do: who changes what, what the server says, the diff, and the request as sent. */
-export function StepDetail({ step, requests = [step], isBeside = false }: StepDetailProps) {
+export function StepDetail({ step, links, requests = [step], isBeside = false }: StepDetailProps) {
   return (
     <div className={styles.detail}>
-      <StepNotes step={step} isBeside={isBeside} />
+      <StepNotes step={step} links={links} isBeside={isBeside} />
       <ChangeList changes={step.changes} />
       <StepDiff step={step} isBeside={isBeside} />
       {requests.map(each => each.path !== '/' && <Request key={each.index} step={each} />)}
@@ -39,7 +48,7 @@ export function StepDetail({ step, requests = [step], isBeside = false }: StepDe
 /** Folded away where a dry run says more than it does. */
 function Request({
   step: { title, method, path, body, isPreviewed, isOwnershipOnly, problem },
-}: StepDetailProps) {
+}: Pick<StepDetailProps, 'step'>) {
   const [isOpen, setIsOpen] = useState(!isPreviewed && !isOwnershipOnly && problem === undefined)
   return (
     <details className={styles.request} open={isOpen} onToggle={event => setIsOpen(event.currentTarget.open)}>
@@ -55,14 +64,15 @@ function Request({
 }
 
 /** Why it is refused, which fields cannot change, and what the server warns of. */
-function StepNotes({ step, isBeside }: StepDetailProps) {
-  const { problem, immutable, conflicts, warnings, isPreviewed, at } = step
+function StepNotes({ step, links, isBeside }: StepDetailProps) {
+  const namespace = step.ref?.namespace ?? ''
+  const { problem, immutable, conflicts, warnings, isPreviewed, at, pods } = step
   return (
     <>
       {problem !== undefined && (
         <Banner meaning="bad">
           {at === undefined ? '' : `Line ${at.line}: `}
-          {problemText(problem)}
+          <LinkedMessage {...links} namespace={namespace} text={problemText(problem)} />
         </Banner>
       )}
       {problem === undefined &&
@@ -72,6 +82,11 @@ function StepNotes({ step, isBeside }: StepDetailProps) {
             {`Takes ownership of ${all.map(({ field }) => field).join(', ')} from ${managers}.`}
           </Banner>
         ))}
+      {pods !== undefined && pods.outlook !== 'allowed' && (
+        <Banner meaning={pods.outlook === 'denied' ? 'bad' : 'unknown'}>
+          {`${podResults[pods.outlook].sentence} ${pods.cause}`}
+        </Banner>
+      )}
       {immutable.map(({ field, before, after }) => (
         <div key={field} className={styles.change}>
           <Values field={field} before={before} after={after} />
@@ -143,7 +158,7 @@ function Values({ field, before, after }: Pick<AttributedChange, 'field' | 'befo
 /** Rows of the list; the diff shows all. */
 const mostChanges = 200
 
-function StepDiff({ step, isBeside = false }: StepDetailProps) {
+function StepDiff({ step, isBeside = false }: Omit<StepDetailProps, 'links'>) {
   const [isUnified, setIsUnified] = useState(isBeside || step.live === null || step.result === null)
   const rows = useRows(step.live, step.result)
   // What is refused, or not known beforehand, has no result: that is no removal.

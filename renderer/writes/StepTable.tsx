@@ -4,7 +4,7 @@ import type { PlanStep } from '../../shared/ipc/index.ts'
 import { refKey, visibleText } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { Button, Checkbox, Chip, FilterField } from '../ui/index.ts'
-import { StepDetail } from './StepDetail.tsx'
+import { StepDetail, type StepLinks } from './StepDetail.tsx'
 import { heldBy, listedSteps, mainStepOf, sendableOf } from './sendable.ts'
 import styles from './Writes.module.css'
 import { stepState } from './words.ts'
@@ -16,21 +16,22 @@ interface Choice {
 }
 
 export interface StepsProps {
+  readonly links: StepLinks
   readonly steps: readonly PlanStep[]
   /** Null beside the editor, where they are only looked at. */
   readonly choice: Choice | null
 }
 
 /** What the steps of a plan would do: of one object in detail, of many as a list. */
-export function Steps({ steps, choice }: StepsProps) {
+export function Steps({ steps, links, choice }: StepsProps) {
   const main = mainStepOf(steps)
   if (steps.length === 0) return <p>No changes to apply.</p>
-  if (main === null) return <StepTable steps={steps} choice={choice} />
-  return <StepDetail step={main} requests={steps} isBeside={choice === null} />
+  if (main === null) return <StepTable steps={steps} links={links} choice={choice} />
+  return <StepDetail step={main} links={links} requests={steps} isBeside={choice === null} />
 }
 
 /** Many requests: which of them are sent, what the server said of each, and the detail of one. */
-function StepTable({ steps, choice }: StepsProps) {
+function StepTable({ steps, links, choice }: StepsProps) {
   const [filter, setFilter] = useState('')
   const [shown, setShown] = useState<number | null>(null)
   const words = filter.toLowerCase()
@@ -52,6 +53,7 @@ function StepTable({ steps, choice }: StepsProps) {
         </p>
         <StepDetail
           step={detail}
+          links={links}
           requests={steps.filter(step => step === detail || isOwnershipOf(step, detail))}
           isBeside={choice === null}
         />

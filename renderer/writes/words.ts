@@ -1,3 +1,4 @@
+import { podResults } from '../../shared/admission/index.ts'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { ChangeCause, PlanStep, StepPhase } from '../../shared/ipc/index.ts'
 import type { Meaning } from '../ui/index.ts'
@@ -52,11 +53,14 @@ export function stepState(
   if (step.immutable.length > 0) return { text: 'immutable field', meaning: 'bad' }
   if (step.problem !== undefined) return { text: 'rejected', meaning: 'bad' }
   if (held.has(step.index)) return { text: 'blocked', meaning: 'warning' }
+  const outlook = step.pods?.outlook ?? 'allowed'
+  if (outlook === 'denied') return { text: podResults.denied.label, meaning: 'bad' }
   if (step.conflicts.length > 0) return { text: 'takes ownership', meaning: 'warning' }
   if (!step.isPreviewed && step.after.length > 0) return { text: 'has dependencies', meaning: undefined }
   if (!step.isPreviewed) return { text: 'no dry run', meaning: 'unknown' }
   if (step.isStatusIgnored) return { text: 'status ignored', meaning: 'warning' }
   if (step.isUnchanged) return { text: 'unchanged', meaning: undefined }
   if (step.warnings.length > 0) return { text: 'warnings', meaning: 'warning' }
+  if (outlook !== 'allowed') return { text: `accepted · ${podResults[outlook].label}`, meaning: 'unknown' }
   return { text: 'accepted', meaning: 'good' }
 }

@@ -2,6 +2,7 @@ import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useS
 import { defaultSettings } from '../../shared/ipc/index.ts'
 import type { TextEdit } from '../../shared/manifest/index.ts'
 import { useSettings } from '../live/index.ts'
+import type { CelSetup } from './cel/targets.ts'
 import styles from './ManifestEditor.module.css'
 import { type EditorProblem, ManifestView } from './manifestView.ts'
 import { ProblemList } from './ProblemList.tsx'
@@ -29,6 +30,8 @@ export interface ManifestEditorProps {
   readonly problems?: readonly EditorProblem[]
   /** The schema of a kind, for checks, completion and documentation; null where there is none. Asked once for each kind. */
   readonly schemaOf?: SchemaOf
+  /** Turns on CEL checks and completion in policies and webhook configurations. */
+  readonly cel?: CelSetup | null
   readonly onProblems?: (problems: readonly EditorProblem[]) => void
   readonly ref?: Ref<ManifestEditorHandle>
 }
@@ -40,7 +43,7 @@ const none: readonly EditorProblem[] = []
  * completion and documentation from the schemas of the kinds. Tab indents; Escape, then Tab, leaves.
  */
 export function ManifestEditor(props: ManifestEditorProps) {
-  const { text, problems = none, isReadOnly = false, form = 'whole', ref } = props
+  const { text, problems = none, isReadOnly = false, form = 'whole', cel = null, ref } = props
   const place = useRef<HTMLDivElement>(null)
   const view = useRef<ManifestView | null>(null)
   const latest = useRef(props)
@@ -61,6 +64,7 @@ export function ManifestEditor(props: ManifestEditorProps) {
   useEffect(() => view.current?.setLook(look), [look])
   useEffect(() => view.current?.setReadOnly(isReadOnly), [isReadOnly])
   useEffect(() => view.current?.setForm(form), [form])
+  useEffect(() => view.current?.setCel(cel), [cel])
   useEffect(() => view.current?.setProblems(problems), [problems])
   useImperativeHandle(ref, () => handleOf(view), [])
   const fix = ({ fix: offered }: EditorProblem): void => {

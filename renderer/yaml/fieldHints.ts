@@ -1,13 +1,24 @@
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
 import type { Extension, Text } from '@codemirror/state'
 import { EditorView, hoverTooltip, type Tooltip } from '@codemirror/view'
+import { completeCel, placeAtCursor } from './cel/index.ts'
+import { documentPlaces, maxParsedLength } from './cel/places.ts'
+import type { CelScope, CelSetup, KindName } from './cel/targets.ts'
 import { completionStyles } from './look.ts'
 import { hintAt, type KnownSchema, suggestionsAt } from './suggest.ts'
 
+interface CelHints {
+  readonly scopes: readonly CelScope[]
+  readonly functions: CelSetup['functions']
+}
+
 /** Completion of fields and values, and documentation under the pointer, from the schemas of the kinds. */
-export function fieldHints(known: KnownSchema): Extension {
+export function fieldHints(known: KnownSchema, cel: () => CelHints): Extension {
   return [
-    autocompletion({ override: [context => complete(context, known)], icons: false }),
+    autocompletion({
+      override: [context => completeExpression(context, known, cel()) ?? complete(context, known)],
+      icons: false,
+    }),
     hoverTooltip((view, position) => documentation(view.state.doc, position, known), { hideOnChange: true }),
     look,
   ]
@@ -15,6 +26,28 @@ export function fieldHints(known: KnownSchema): Extension {
 
 function linesOf(text: Text) {
   return { count: text.lines, line: (number: number) => text.line(number).text }
+}
+
+/** Completes CEL with the fields of the first kind that the policy or webhook matches. */
+function completeExpression(
+  context: CompletionContext,
+  known: KnownSchema,
+  { scopes, functions }: CelHints,
+): CompletionResult | null {
+  if (scopes.length === 0 || context.state.doc.length > maxParsedLength) return null
+  const text = context.state.doc.toString()
+  const schemaOf = (name: KindName | null = null) => name && known(name.apiVersion, name.kind)
+  for (const { document, prefix, kinds, paramKind, variables } of scopes) {
+    const place = placeAtCursor(context, documentPlaces(text, document))
+    if (place?.field.startsWith(prefix))
+      return completeCel(context, place, {
+        functions,
+        variables,
+        schema: schemaOf(kinds[0]),
+        params: schemaOf(paramKind),
+      })
+  }
+  return null
 }
 
 function complete({ state, pos, explicit }: CompletionContext, known: KnownSchema): CompletionResult | null {

@@ -3,6 +3,7 @@
  * editor shares; `YamlEditor`, in which an object is written; and `ManifestEditor`, in which manifests
  * are, with problems, completion and documentation. Large: import it when it is shown.
  */
+export type { CelSetup } from './cel/targets.ts'
 export { completionStyles, lookOf } from './look.ts'
 export { ManifestEditor, type ManifestEditorHandle, type ManifestEditorProps } from './ManifestEditor.tsx'
 export type { EditorProblem } from './manifestView.ts'

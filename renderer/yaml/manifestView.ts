@@ -7,6 +7,7 @@ import { EditorView, keymap, placeholder } from '@codemirror/view'
 import type { EditorSettings } from '../../shared/ipc/index.ts'
 import type { TextEdit } from '../../shared/manifest/index.ts'
 import { announce } from '../ui/index.ts'
+import type { CelScope, CelSetup } from './cel/targets.ts'
 import { fieldHints } from './fieldHints.ts'
 import { insideOffset, joinEnds, splitEnds } from './lineEnds.ts'
 import { lookOf } from './look.ts'
@@ -61,6 +62,8 @@ export class ManifestView {
   #lineEnd: '\n' | '\r\n'
   #read: readonly EditorProblem[] = []
   #outside: readonly EditorProblem[] = []
+  #scopes: readonly CelScope[] = []
+  #functions: CelSetup['functions'] = []
   #timer: number | undefined
   #wanted = 0
   /** Set while the text comes from outside, so that it is not told as written. */
@@ -93,7 +96,7 @@ export class ManifestView {
       problemMarks,
       writing,
       placeholder(hint),
-      fieldHints(this.#reader.known),
+      fieldHints(this.#reader.known, () => ({ scopes: this.#scopes, functions: this.#functions })),
       EditorView.updateListener.of(update => {
         if (update.docChanged) this.#changed()
       }),
@@ -160,6 +163,11 @@ export class ManifestView {
     this.#wanted = this.#reader.setForm(form)
   }
 
+  setCel(setup: CelSetup | null): void {
+    this.#functions = setup?.functions ?? []
+    this.#wanted = this.#reader.setCel(setup)
+  }
+
   /** What others say of the text, such as the server: marked beside what was read in it. */
   setProblems(problems: readonly EditorProblem[]): void {
     this.#outside = problems
@@ -196,7 +204,8 @@ export class ManifestView {
     }, wait)
   }
 
-  #take({ problems }: Reading, number: number): void {
+  #take({ problems, scopes }: Reading, number: number): void {
+    this.#scopes = scopes
     // A schema that came in between makes the reader read once more.
     this.#wanted = Math.max(this.#wanted, number)
     if (number !== this.#wanted) return

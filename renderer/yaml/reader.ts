@@ -1,7 +1,9 @@
 import { createBirpc } from 'birpc'
 import type { SchemaSet } from '../../shared/diff/index.ts'
-import { type Reading, schemaKey, type TextForm } from './reading.ts'
+import type { CelSetup } from './cel/targets.ts'
+import type { Reading, TextForm } from './reading.ts'
 import type { ReaderApi } from './reading.worker.ts'
+import { schemaKey } from './schemaKey.ts'
 
 export type SchemaOf = (apiVersion: string, kind: string) => Promise<SchemaSet | null>
 
@@ -56,6 +58,11 @@ export class ManifestReader {
     return this.read(this.#latest)
   }
 
+  setCel(setup: CelSetup | null): number {
+    void this.#rpc.setCel(setup)
+    return this.read(this.#latest)
+  }
+
   close(): void {
     this.#isClosed = true
     this.#thread.terminate()
@@ -78,7 +85,7 @@ export class ManifestReader {
     this.#schemas.set(key, null)
     // Without a schema there is less to say; the dry run says the rest.
     const schema = await this.#schemaOf(apiVersion, kind).catch(() => null)
-    if (schema === null || this.#isClosed) return
+    if (this.#isClosed) return
     this.#schemas.set(key, schema)
     void this.#rpc.setSchema(key, schema)
     this.read(this.#latest)

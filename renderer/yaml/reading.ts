@@ -6,6 +6,10 @@ import {
   schemaProblems,
 } from '../../shared/manifest/index.ts'
 
+import { celProblems } from './cel/problems.ts'
+import type { CelScope, CelSetup, KindName } from './cel/targets.ts'
+import { schemaKey } from './schemaKey.ts'
+
 /** `partial`: what its kind requires may be missing, since it is applied to what has it. A `patch` need be no object. */
 export type TextForm = 'whole' | 'partial' | 'patch'
 
@@ -13,26 +17,37 @@ export interface Reading {
   readonly problems: readonly ManifestProblem[]
   /** Kinds of the documents: what schemas are wanted of. */
   readonly kinds: readonly { readonly apiVersion: string; readonly kind: string }[]
+  readonly scopes: readonly CelScope[]
 }
 
-export const schemaKey = (apiVersion: string, kind: string): string => `${apiVersion} ${kind}`
-
 /** What is wrong with a text, by itself and against the schemas that are known. */
-export function readProblems(text: string, schemas: ReadonlyMap<string, SchemaSet>, form: TextForm): Reading {
-  if (form === 'patch') return { problems: parsePatch(text).problems, kinds: [] }
+export function readProblems(
+  text: string,
+  schemas: ReadonlyMap<string, SchemaSet | null>,
+  form: TextForm,
+  cel: CelSetup | null,
+): Reading {
+  if (form === 'patch') return { problems: parsePatch(text).problems, kinds: [], scopes: [] }
   const isPartial = form === 'partial'
   const { documents, problems } = parseManifest(text)
   const found = [...problems]
-  const kinds = new Map<string, { readonly apiVersion: string; readonly kind: string }>()
-  for (const { index, object } of documents) {
-    if (object === null) continue
-    const { apiVersion, kind } = object
+  const kinds = new Map<string, KindName>()
+  const scopes: CelScope[] = []
+  const schemaOf = ({ apiVersion, kind }: KindName): SchemaSet | null | undefined => {
     const key = schemaKey(apiVersion, kind)
     kinds.set(key, { apiVersion, kind })
-    const schema = schemas.get(key)
-    if (schema !== undefined) found.push(...schemaProblems(text, index, schema, { isPartial }))
+    return schemas.get(key)
   }
-  return { problems: withoutDoubles(found), kinds: [...kinds.values()] }
+  for (const { index, object } of documents) {
+    if (object === null) continue
+    const schema = schemaOf(object)
+    if (schema) found.push(...schemaProblems(text, index, schema, { isPartial }))
+    if (cel === null) continue
+    const checked = celProblems(text, index, object, cel, schemaOf)
+    found.push(...checked.problems)
+    scopes.push(...checked.scopes)
+  }
+  return { problems: withoutDoubles(found), kinds: [...kinds.values()], scopes }
 }
 
 const grade = { error: 0, warning: 1, note: 2 } as const

@@ -88,7 +88,13 @@ function servicePathOf(target: ServiceTarget, sources: ServiceSources): ServiceP
     portGiven: target.port.given,
     servicePort: port === undefined ? null : { name: port.name, target: port.targetPort },
     externalName: spec.type === 'ExternalName' ? stringOf(spec.externalName) : '',
-    slicesState: slices.length === 0 ? absence(knownSlices) : 'exists',
+    // Without the EndpointSlice API, nothing is known about the endpoints.
+    slicesState:
+      knownSlices.state === 'notServed'
+        ? 'unreadable'
+        : slices.length === 0
+          ? absence(knownSlices)
+          : 'exists',
     slicesError: gapOf(knownSlices),
     slices: slices.map(sliceStation),
     pods: podsOf(slices),

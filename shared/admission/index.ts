@@ -3,11 +3,20 @@
  * their order, rules, selectors and parameters in words, what they reach, and what is wrong.
  * What may not be read is `unreadable` and never counts as absent.
  */
+export {
+  type Backend,
+  type BackendEntry,
+  type BackendHealth,
+  type BackendInventory,
+  backendHealth,
+  backendOf,
+} from './backendHealth.ts'
 export type { ServicePath } from './call-path.ts'
 export { celTokens, type Token } from './cel-tokens.ts'
 export { type Certificate, type CertificateBundle, commonName, spanInWords } from './certificates.ts'
 export { actsOn, requestLimitSeconds, secondsOf } from './chains.ts'
 export type { MatchCondition } from './conditions.ts'
+export type { RegoAnswer, RegoProgram, RegoQuery } from './engines/index.ts'
 export type { ParamLookup, ParamResolution } from './params.ts'
 export type { Policy } from './policies.ts'
 export {
@@ -16,7 +25,6 @@ export {
   type PolicyInventory,
   type PolicySnapshot,
   policyInventory,
-  type TargetEntry,
 } from './policy-inventory.ts'
 export type { Problem } from './problem.ts'
 export { operations, patternInWords, resourceMatches } from './rules.ts'
@@ -26,17 +34,41 @@ export type { Setting } from './setting.ts'
 export { isEmptySelector, namespacesInWords, objectsInWords, selectorQuery } from './selectors.ts'
 export type { Served } from './served.ts'
 export { createsOnUpdate, scaleOf, subresourceKind } from './subresources.ts'
+export {
+  type Attribution,
+  attributionOf,
+  engineRuleKind,
+  inWords,
+  isBy,
+  whoRefused,
+  whoWarned,
+} from './trace/attribution.ts'
+export { causeOfStep, originSelection, originTitle, originType, withChildren } from './trace/children.ts'
+export { type Denial, findDenials } from './trace/denials.ts'
+export { looksLikeError, maxErrorLength } from './trace/errorText.ts'
+export {
+  type PodOutlook,
+  podCause,
+  podHeadline,
+  podOutlook,
+  podResults,
+  unmodeledKind,
+} from './trace/headline.ts'
 export type {
   ExpressionTrace,
+  ObjectPath,
   Phase,
+  PolicyOrigin,
   Trace,
   TraceRequest,
   TraceStatus,
   TraceStep,
   World,
 } from './trace/index.ts'
+export { findMentions } from './trace/mentions.ts'
 // From its file: the page tells a trace and does not make one.
-export { type OpenRefusal, openRefusal } from './trace/refusal.ts'
+export { openRefusal, templateStepKind } from './trace/refusal.ts'
+export { matchRules } from './trace/ruleMatch.ts'
 export { complaintsOf, type TypeChecking, type TypeComplaint, type TypeWarning } from './type-checking.ts'
 export {
   type WebhookEntry,
@@ -45,4 +77,4 @@ export {
   webhookInventory,
 } from './webhook-inventory.ts'
 export type { WebhookPhase } from './webhooks.ts'
-export { type MatrixRow, namesInWords, ruleMatrix } from './words.ts'
+export { type MatrixRow, namesInWords, resourcesInWords, ruleMatrix, rulesInWords } from './words.ts'

@@ -152,7 +152,7 @@ describe('parameters', () => {
       bound: [binding('a', 'p', { paramRef: { parameterNotFoundAction: 'Deny', ...ref } })],
       parameters,
     })
-    return { entry: all.bindings[0], targets: all.targets.filter(each => each.type === 'parameter') }
+    return { entry: all.bindings[0], params: all.bindings[0]?.params }
   }
 
   it.each([
@@ -160,11 +160,11 @@ describe('parameters', () => {
     ['Deny and Ignore', { failurePolicy: 'Ignore' }, {}, 'warning', 'skipped'],
     ['Allow and Fail', {}, { parameterNotFoundAction: 'Allow' }, 'warning', 'allowed unchecked'],
   ])('missing under %s', (_name, spec, ref, severity, words) => {
-    const { entry, targets } = one(spec, { name: 'limits', namespace: 'shop', ...ref })
+    const { entry, params } = one(spec, { name: 'limits', namespace: 'shop', ...ref })
     expect(entry?.problems[0]).toMatchObject({ code: 'parameterMissing', severity })
     expect(entry?.problems[0]?.detail).toContain('ConfigMap limits was not found in namespace shop.')
     expect(entry?.problems[0]?.detail).toContain(words)
-    expect(targets).toMatchObject([{ state: 'missing', namespace: 'shop', name: 'limits' }])
+    expect(params).toMatchObject({ found: [], lookup: { namespace: 'shop', name: 'limits' } })
   })
 
   it('of the same name in another namespace do not count', () => {
@@ -173,41 +173,23 @@ describe('parameters', () => {
   })
 
   it('that may not be read are unknown, not missing', () => {
-    const { entry, targets } = one({}, { name: 'limits', namespace: 'shop' }, () => denied)
+    const { entry, params } = one({}, { name: 'limits', namespace: 'shop' }, () => denied)
     expect(entry?.problems).toMatchObject([{ code: 'parameterUnreadable', severity: 'unknown' }])
-    expect(targets).toMatchObject([{ state: 'unreadable' }])
+    expect(params?.type).toBe('unreadable')
   })
 
   it('are found by name', () => {
-    const { entry, targets } = one({}, { name: 'limits', namespace: 'shop' }, () =>
+    const { entry, params } = one({}, { name: 'limits', namespace: 'shop' }, () =>
       known(configMap('shop', 'limits')),
     )
     expect(entry?.problems).toEqual([])
-    expect(targets).toMatchObject([{ state: 'found', refs: [{ namespace: 'shop', name: 'limits' }] }])
+    expect(params).toMatchObject({ found: [{ namespace: 'shop', name: 'limits' }] })
   })
 
   it('by selector are all that match', () => {
     const found = known(configMap('shop', 'x'), configMap('shop', 'y'))
-    const { targets } = one({}, { selector: {}, namespace: 'shop' }, () => found)
-    expect(targets.map(each => each.name)).toEqual(['x', 'y'])
-  })
-
-  it('by selector share a card when they are many', () => {
-    const many = known(...[...'abcdefg'].map(name => configMap('shop', name)))
-    const { targets } = one({}, { selector: {}, namespace: 'shop' }, () => many)
-    expect(targets).toHaveLength(1)
-    expect(targets[0]?.refs).toHaveLength(7)
-  })
-
-  it('without a namespace are one card', () => {
-    const everywhere = known(
-      configMap('shop', 'limits'),
-      configMap('pay', 'limits'),
-      configMap('kube-system', 'limits'),
-    )
-    const { targets } = one({}, { name: 'limits' }, () => everywhere)
-    expect(targets).toMatchObject([{ state: 'found', note: 'in each request’s namespace' }])
-    expect(targets[0]?.refs).toHaveLength(3)
+    const { params } = one({}, { selector: {}, namespace: 'shop' }, () => found)
+    expect(params).toMatchObject({ found: [{ name: 'x' }, { name: 'y' }] })
   })
 
   it('without a namespace are looked for in the namespace of each request', () => {

@@ -1,12 +1,4 @@
-import {
-  apiVersionOf,
-  gapOf,
-  itemsOf,
-  type Known,
-  noteOf,
-  type ObjectRef,
-  type SourceNote,
-} from '../kube/index.ts'
+import { gapOf, itemsOf, type Known, noteOf, type ObjectRef, type SourceNote } from '../kube/index.ts'
 import { type ParamLookup, type ParamResolution, paramQuery, resolveParams } from './params.ts'
 import {
   type Binding,
@@ -55,34 +47,13 @@ export interface BindingEntry {
   readonly params: ParamResolution
   /** `null` without a policy. */
   readonly reach: Reach | null
-  readonly targets: readonly string[]
   readonly problems: readonly Problem[]
 }
-
-/** A card of the third column: a parameter, or what bindings reach. */
-export type TargetEntry =
-  | {
-      readonly type: 'parameter'
-      readonly id: string
-      readonly kind: string
-      /** Name, or what the selector asks for. */
-      readonly name: string
-      /** Empty: cluster-scoped or per request. */
-      readonly namespace: string
-      /** The objects: none, one, or several that share the card. */
-      readonly refs: readonly ObjectRef[]
-      /** What is to be said of several, e.g. `in the namespace of each request`; else empty. */
-      readonly note: string
-      readonly state: 'found' | 'missing' | 'unreadable' | 'loading'
-      readonly problem: Problem | null
-    }
-  | { readonly type: 'reach'; readonly id: string; readonly reach: Reach }
 
 export interface PolicyInventory {
   readonly sources: readonly SourceNote[]
   readonly policies: readonly PolicyEntry[]
   readonly bindings: readonly BindingEntry[]
-  readonly targets: readonly TargetEntry[]
   /** Namespaces of today, sorted; `null` when they may not be read. */
   readonly namespaces: readonly string[] | null
 }
@@ -109,7 +80,6 @@ export function policyInventory(snapshot: PolicySnapshot): PolicyInventory {
     for (const object of itemsOf(snapshot.policies[flavour])) policies.set(...identified(readPolicy(object)))
     for (const object of itemsOf(snapshot.bindings[flavour])) bindings.set(...identified(readBinding(object)))
   }
-  const targets = new Map<string, TargetEntry>()
   const cluster = surroundingsOf(snapshot.namespaces, snapshot.served)
   const bindingEntries = [...bindings].map(([id, binding]) =>
     bindingEntry(
@@ -118,7 +88,6 @@ export function policyInventory(snapshot: PolicySnapshot): PolicyInventory {
       policies.get(`${binding.flavour}/${binding.policyName}`) ?? null,
       snapshot,
       cluster,
-      targets,
     ),
   )
   const boundBy = Map.groupBy(bindingEntries, entry => entry.policy)
@@ -131,7 +100,6 @@ export function policyInventory(snapshot: PolicySnapshot): PolicyInventory {
       .concat(noteOf('Namespace', snapshot.namespaces)),
     policies: [...policies].map(([id, policy]) => policyEntry(id, policy, boundBy.get(id) ?? [], snapshot)),
     bindings: bindingEntries,
-    targets: [...targets.values()],
     namespaces: cluster.namespaces?.map(each => each.name).sort() ?? null,
   }
 }
@@ -192,7 +160,6 @@ function bindingEntry(
   policy: Policy | null,
   snapshot: PolicySnapshot,
   cluster: Surroundings,
-  targets: Map<string, TargetEntry>,
 ): BindingEntry {
   const entry = { id, ref: refOf(binding, 'binding'), binding, where: narrowingInWords(binding.match) }
   if (policy === null) {
@@ -200,7 +167,7 @@ function bindingEntry(
     const gap = gapOf(known)
     const problem = gap === null ? bindsNothing(binding) : policyUnreadable(gap)
     const problems = known.state === 'loading' ? [] : [problem]
-    return { ...entry, policy: null, params: { type: 'none' }, reach: null, targets: [], problems }
+    return { ...entry, policy: null, params: { type: 'none' }, reach: null, problems }
   }
   const reach = reachOf(binding.match === null ? [policy.match] : [policy.match, binding.match], cluster)
   const query = paramQuery(policy, binding, snapshot.served.resources)
@@ -221,7 +188,6 @@ function bindingEntry(
     policy: `${policy.flavour}/${policy.name}`,
     params,
     reach,
-    targets: targetsOf(params, paramProblems[0] ?? null, reach, targets),
     problems: bySeverity([...paramProblems, ...(unserved === null ? [] : [unserved]), ...empty]),
   }
 }
@@ -234,60 +200,4 @@ function narrowingInWords(match: MatchResources | null): string {
   if (!isEmptySelector(match.namespaceSelector)) parts.push(namespacesInWords(match.namespaceSelector))
   if (!isEmptySelector(match.objectSelector)) parts.push(objectsInWords(match.objectSelector))
   return parts.length === 0 ? 'everything the policy matches' : parts.join('; ')
-}
-
-function targetsOf(
-  params: ParamResolution,
-  problem: Problem | null,
-  reach: Reach,
-  targets: Map<string, TargetEntry>,
-): readonly string[] {
-  const entries: TargetEntry[] = [...parameterTargets(params, problem)]
-  entries.push({ type: 'reach', id: `reach/${reach.where}|${reach.what}`, reach })
-  for (const entry of entries) {
-    const earlier = targets.get(entry.id)
-    // A problem seen through one binding stays visible when another shares the card.
-    if (earlier === undefined || (entry.type === 'parameter' && entry.problem?.severity === 'bad')) {
-      targets.set(entry.id, entry)
-    }
-  }
-  return entries.map(entry => entry.id)
-}
-
-/** Parameters of one selector that get a card each; more share one. */
-const ownCards = 5
-
-function parameterTargets(params: ParamResolution, problem: Problem | null): readonly TargetEntry[] {
-  if (params.type !== 'resolved' && params.type !== 'loading' && params.type !== 'unreadable') return []
-  const { lookup } = params
-  const kind = lookup.resource.kind
-  const prefix = `param/${apiVersionOf(lookup.resource)}/${kind}`
-  const name = lookup.name || (lookup.selector === null ? '' : objectsInWords(lookup.selector))
-  const id = `${prefix}/${lookup.namespace}/${name}`
-  const note = lookup.perNamespace ? 'in each request’s namespace' : ''
-  const card = {
-    type: 'parameter',
-    id,
-    kind,
-    name,
-    namespace: lookup.namespace,
-    refs: [],
-    note,
-    problem,
-  } as const
-  if (params.type !== 'resolved') return [{ ...card, state: params.type }]
-  const { found, missingIn } = params
-  const isMissing = missingIn === null ? found.length === 0 : missingIn.length > 0
-  if (isMissing) return [{ ...card, id: `${id}/missing`, refs: found, state: 'missing' }]
-  if (lookup.perNamespace || found.length > ownCards)
-    return [{ ...card, refs: found, state: 'found', problem: null }]
-  return found.map(ref => ({
-    ...card,
-    id: `${prefix}/${ref.namespace}/${ref.name}`,
-    name: ref.name,
-    namespace: ref.namespace,
-    refs: [ref],
-    state: 'found',
-    problem: null,
-  }))
 }

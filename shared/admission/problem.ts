@@ -35,6 +35,7 @@ export type ProblemCode =
   | 'slowChain'
   | 'blocksDryRun'
   | 'reviewVersions'
+  | 'policyEngine'
 
 /** Something wrong or risky in the configuration, with what it means. */
 export interface Problem {

@@ -10,6 +10,8 @@ export interface Served {
   readonly failedGroups: ReadonlySet<string>
   /** True for a dump, which may lack the definitions of kinds that the cluster has. */
   readonly isPartial?: boolean
+  /** True for a snapshot that is assumed to be the whole cluster. */
+  readonly isComplete?: boolean
 }
 
 /**

@@ -32,7 +32,7 @@ import { inCallingOrder, readWebhooks, type Webhook, type WebhookPhase } from '.
 import { rulesInWords } from './words.ts'
 
 /** A value with its meaning, as a chip shows it. */
-interface Verdict {
+export interface Verdict {
   readonly meaning: 'good' | 'warning' | 'bad' | 'unknown'
   readonly label: string
 }
@@ -178,8 +178,8 @@ function whereInWords(webhook: Webhook, reach: Reach, blocking: Problem | null):
   return isNamespacedOnly ? `${where}; namespaced only` : where
 }
 
-function certificateVerdict(
-  webhook: Webhook,
+export function certificateVerdict(
+  webhook: Pick<Webhook, 'client' | 'caInjector'>,
   bundle: CertificateBundle | null,
   now: number,
   canBeFilled: boolean,
@@ -209,7 +209,7 @@ function certificateVerdict(
   }
 }
 
-function endpointVerdict(path: CallPath): Verdict {
+export function endpointVerdict(path: CallPath): Verdict {
   const { service } = path
   if (service === null) {
     return path.address === ''

@@ -125,6 +125,7 @@ function readLanguage(given: readonly Library[], minor: number): Language {
       ...(minor >= 28 ? (['optional'] as const) : []),
       ...(minor >= 32 ? (['twoVariables'] as const) : []),
       ...(minor >= 34 ? (['lists'] as const) : []),
+      ...libraries.flatMap(({ macros }) => macros ?? []),
     ]),
   }
 }
@@ -136,6 +137,7 @@ export class Environment {
   readonly #declarations: Declarations
   readonly #macros: ReadonlySet<MacroFamily>
   readonly #validators: readonly Validator[]
+  readonly #checksLiterals: boolean
 
   constructor(options: EnvironmentOptions) {
     this.#options = options
@@ -143,6 +145,7 @@ export class Environment {
     this.#functions = functions
     this.#validators = validators
     this.#macros = macros
+    this.#checksLiterals = options.minor >= 29 && !options.libraries.some(each => each.allowsMixedLiterals)
     this.#declarations = {
       variable: name => options.variables.get(name),
       signatures: name => this.#functions.named(name),
@@ -158,7 +161,7 @@ export class Environment {
       const checked = check(expr, this.#declarations, { homogeneousLiterals: false })
       if (checked.issues.length > 0) return refused(source, checked.issues, expr)
       const invalid = [
-        ...validate(expr, checked.types, { literals: this.#options.minor >= 29 }),
+        ...validate(expr, checked.types, { literals: this.#checksLiterals }),
         ...this.#validators.flatMap(validator => validator(expr, checked.types)),
       ]
       if (invalid.length > 0) return refused(source, invalid, expr)

@@ -12,6 +12,7 @@ export { childrenOf, type Expr } from './syntax/ast.ts'
 export { placeOf } from './syntax/issue.ts'
 export { describeValue } from './values/describe.ts'
 export { fromJson } from './values/json.ts'
+export { compilePattern } from './values/patterns.ts'
 export { showValue } from './values/show.ts'
 export {
   CelError,

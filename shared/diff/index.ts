@@ -23,6 +23,7 @@ export {
 } from './lines.ts'
 export { type Merged, mergeThreeWay } from './merge.ts'
 export { withoutBookkeeping, withoutServerFields } from './normal.ts'
+export { pairItems } from './pairing.ts'
 export { dereference, type SchemaSet, type Shape, shapeOfSchema, unknownShape } from './shape.ts'
 export { unifiedDiff } from './unified.ts'
 export { type LinePath, maxImplicitKeyLength, printYaml, type YamlLine, yamlLines } from './yaml.ts'

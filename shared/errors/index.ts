@@ -34,6 +34,8 @@ export interface AppErrorBody {
   readonly warnings?: readonly string[]
   /** Name under which the server's audit log has the request. */
   readonly auditId?: string
+  /** With status 429: the UID of the FlowSchema that the request matched. */
+  readonly flowSchema?: string
   /** Seconds until a retry makes sense (Retry-After); absent when a retry is pointless. */
   readonly retryAfterSeconds?: number
 }

@@ -15,7 +15,7 @@ export const systemClock: Clock = {
   now: () => Date.now(),
   elapsed: () => performance.now(),
   after: (milliseconds, run) => {
-    const handle = setTimeout(run, milliseconds)
+    const handle = setTimeout(run, Math.max(0, milliseconds))
     return { cancel: () => clearTimeout(handle) }
   },
 }

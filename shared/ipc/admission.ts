@@ -1,6 +1,13 @@
-import type { AuditGroup, AuditTotals } from '../admission/audit/index.ts'
+import type { AuditGroup, AuditTotals, EngineAudit } from '../admission/audit/index.ts'
+import type { PolicyCatalog } from '../admission/catalog/index.ts'
 import type { FindingsDepth, FindingsView } from '../admission/findings/index.ts'
-import type { PolicyInventory, Trace, WebhookInventory } from '../admission/index.ts'
+import type {
+  BackendHealth,
+  BackendInventory,
+  PolicyInventory,
+  Trace,
+  WebhookInventory,
+} from '../admission/index.ts'
 import type { EvaluatedExpression } from '../admission/scratch/index.ts'
 import type { KnownFunction } from '../cel/kubernetes/index.ts'
 import type { AppErrorBody } from '../errors/index.ts'
@@ -124,8 +131,11 @@ export interface AuditView {
   readonly wanted: number
   /** Milliseconds since it began. */
   readonly took: number
+  /** `policies`, `totals`, `groups` and `gaps` cover native policies only. */
   readonly policies: number
   readonly totals: AuditTotals
+  /** Absent if the cluster has no policy engine. */
+  readonly engines?: EngineAudit
   /** Most findings first; as many as a view can show. */
   readonly groups: readonly AuditGroup[]
   readonly otherGroups: number
@@ -172,8 +182,25 @@ const agreements = { readsSecrets: z.literal(true).optional(), asksServers: z.li
 export const admission = {
   /** Policies, bindings, parameters and reach of a context, live. */
   'admission.policies': stateStream<PolicyInventory>()(z.strictObject({ context: contextId }), nothing),
+  /** The policies of all engines in one model, live. */
+  'admission.catalog': stateStream<PolicyCatalog>()(z.strictObject({ context: contextId }), nothing),
   /** Webhooks in calling order with where their calls go, live. */
   'admission.webhooks': stateStream<WebhookInventory>()(z.strictObject({ context: contextId }), nothing),
+  /** All conversion webhooks and aggregated APIs with their health, live. */
+  'admission.backends': stateStream<BackendInventory>()(z.strictObject({ context: contextId }), nothing),
+  /** The certificate and endpoints of a conversion webhook or an aggregated API. */
+  'admission.backend': stateStream<BackendHealth>()(
+    z.strictObject({
+      context: contextId,
+      backend: z.strictObject({
+        clientConfig: z.record(z.string(), z.unknown()),
+        skipsVerification: z.boolean(),
+        isInjected: z.boolean(),
+        isManifest: z.boolean(),
+      }),
+    }),
+    nothing,
+  ),
   /**
    * What is wrong or risky in the configuration, the engines behind it and how they do, live. No Secret
    * is read before `readsSecrets` is sent, and no pod connected to before `asksServers` is, which then hold
@@ -196,6 +223,10 @@ export const admission = {
       /** True once the user agreed that webhooks are called: a protected context asks for it. */
       consented: z.boolean().optional(),
     }),
+  ),
+  /** Writes a request, its policies and its predicted verdict to a new PolicyTest file. */
+  'admission.saveTest': method<{ readonly path: string }>()(
+    z.strictObject({ context: contextId, question: traceQuestion, folder: z.string().min(1).max(4096) }),
   ),
   /** Policies against objects that exist. An update ends the run; what was found stays. */
   'admission.audit': stateStream<AuditView>()(auditRequest, z.strictObject({ cancelled: z.literal(true) })),

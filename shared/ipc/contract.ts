@@ -1,17 +1,23 @@
+import { access } from './access.ts'
 import { admission } from './admission.ts'
+import { causes } from './causes.ts'
 import { compare } from './compare.ts'
 import { contexts } from './contexts.ts'
 import { diagnostics } from './diagnostics.ts'
 import { events } from './events.ts'
 import { explorer } from './explorer.ts'
 import { forwards } from './forwards.ts'
-import { graph } from './graph.ts'
+import { helm } from './helm.ts'
 import { host } from './host.ts'
+import { impact } from './impact.ts'
 import { logs } from './logs.ts'
+import { map } from './map.ts'
+import { network } from './network.ts'
 import { objects } from './objects.ts'
 import { operations } from './operations.ts'
 import { overview } from './overview.ts'
 import { resources } from './resources.ts'
+import { search } from './search.ts'
 import { settings } from './settings.ts'
 import { signIns } from './signIns.ts'
 import { snapshots } from './snapshots.ts'
@@ -19,11 +25,13 @@ import { tables } from './tables.ts'
 import { terminals } from './terminals.ts'
 import { transfers } from './transfers.ts'
 import { usage } from './usage.ts'
+import { violations } from './violations.ts'
 import { writes } from './writes.ts'
 
 /** Every method and stream between renderer and main. */
 export const contract = {
   ...admission,
+  ...causes,
   ...compare,
   ...contexts,
   ...signIns,
@@ -31,8 +39,13 @@ export const contract = {
   ...events,
   ...explorer,
   ...forwards,
-  ...graph,
+  ...helm,
+  ...map,
+  ...access,
+  ...network,
+  ...search,
   ...host,
+  ...impact,
   ...logs,
   ...objects,
   ...operations,
@@ -44,6 +57,7 @@ export const contract = {
   ...terminals,
   ...transfers,
   ...usage,
+  ...violations,
   ...writes,
 } as const
 export type Contract = typeof contract

@@ -22,6 +22,7 @@ export const defaultSettings: Settings = {
   snapshots: [],
   forwards: [],
   prometheus: {},
+  opaPath: '',
   compare: { serverFields: true, defaults: true, paths: {} },
   editor: { wraps: false, fontSize: 12, showsManagedFields: false, indentGuides: true },
   dock: { isOpen: false, height: 280, logs: [] },

@@ -180,4 +180,12 @@ export const diagnostics = {
   'diagnostics.writeBundle': method<{ readonly path: string }>()(
     z.strictObject({ id: z.int(), folder: z.string().min(1).max(4096) }),
   ),
+  /** Saves an exported image of at most 9 MB as a new file, and returns its path. */
+  'diagnostics.saveImage': method<{ readonly path: string }>()(
+    z.strictObject({
+      folder: z.string().min(1).max(4096),
+      name: z.string().regex(/^[\w.-]{1,100}\.(svg|png)$/),
+      base64: z.string().max(12_000_000),
+    }),
+  ),
 }

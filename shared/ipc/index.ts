@@ -3,7 +3,9 @@
  * that carry them, and one codec for Electron IPC and WebSocket alike.
  */
 
+export type * from './access.ts'
 export type * from './admission.ts'
+export type * from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
 export { encode, FrameDecoder, framesOf } from './codec.ts'
 export type { Drift, DriftRow, KindComparison, KindDifference } from './compare.ts'
@@ -63,9 +65,10 @@ export type {
   VersionDifference,
 } from './explorer.ts'
 export type { Forward, ForwardChoices, ForwardedPort, ForwardList } from './forwards.ts'
-export type { Meaning, Tree, TreeFrame, TreeNode } from './graph.ts'
 export type { EngineHandlers, Handlers, HandlersOf, MethodName, OpenState, StreamName } from './handlers.ts'
+export type * from './helm.ts'
 export { type HostCommand, type HostRequest, hostCommands } from './host.ts'
+export type { Impact, ImpactCause, ImpactEffect, ImpactObject } from './impact.ts'
 export type {
   LogEntry,
   LogFilter,
@@ -79,7 +82,10 @@ export type {
   PodLogFrame,
   PodLogLine,
 } from './logs.ts'
+export type * from './map.ts'
+export type { Meaning } from './meaning.ts'
 export type { Reply, Request } from './message.ts'
+export type * from './network.ts'
 export type { ObjectPhase, ObjectState, Revision } from './objects.ts'
 export type {
   DeletionPreview,
@@ -90,6 +96,7 @@ export type {
 } from './operations.ts'
 export type {
   CertificatePlace,
+  ControlPlane,
   HealthCheck,
   HealthReport,
   KindTallies,
@@ -99,12 +106,10 @@ export type {
   OverviewSource,
   ServerFacts,
   Tally,
-  TerminatingNamespace,
   TlsSecretCertificates,
-  UnavailableService,
-  WarningGroup,
 } from './overview.ts'
 export type { Discovery, DiscoveryFailure, KindSchema, NamespaceList } from './resources.ts'
+export type * from './search.ts'
 export {
   type EditorSettings,
   mostUsedNamespaces,
@@ -121,7 +126,6 @@ export {
   type LabelTerms,
   mostYamlObjects,
   type Row,
-  type SearchHit,
   type SourcePhase,
   type SourceStatus,
   type TableFrame,
@@ -157,6 +161,7 @@ export type {
   RowsUsage,
   RowUsage,
 } from './usage.ts'
+export type * from './violations.ts'
 export type {
   AttributedChange,
   ChangeCause,
@@ -168,6 +173,7 @@ export type {
   JournalEntry,
   Plan,
   PlanStep,
+  PodPreview,
   Rebase,
   Run,
   RunStep,

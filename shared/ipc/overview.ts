@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '../errors/index.ts'
 import type { ObjectRef, Resource } from '../kube/index.ts'
 import { method, stateStream } from './define.ts'
-import type { Meaning } from './graph.ts'
+import type { Meaning } from './meaning.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
 /** How one kind that a card needs is doing. */
@@ -81,43 +81,6 @@ export interface NodeFacts {
   readonly pressures: readonly NodePressure[]
 }
 
-/** Warning events of one reason about one kind in one namespace, within the last hour. */
-export interface WarningGroup {
-  readonly reason: string
-  readonly kind: string
-  readonly namespace: string
-  /** Event objects, which are the rows of a list of them. */
-  readonly events: number
-  /** How often it happened, by the counts that the events carry. */
-  readonly occurrences: number
-  /** Different objects concerned. */
-  readonly objects: number
-  /** Milliseconds since the epoch of the newest one. */
-  readonly last: number
-  /** Text of the newest one. */
-  readonly message: string
-  /** What the newest one is about; null where its kind is not served. */
-  readonly subject: ObjectRef | null
-  readonly subjectName: string
-}
-
-export interface TerminatingNamespace {
-  readonly name: string
-  /** Milliseconds since the epoch. */
-  readonly since: number
-  /** Why it is still there, by its conditions; empty where they say nothing. */
-  readonly reasons: readonly string[]
-}
-
-export interface UnavailableService {
-  /** e.g. `v1beta1.metrics.k8s.io`. */
-  readonly name: string
-  readonly reason: string
-  readonly message: string
-  /** Milliseconds since the epoch; 0 when unknown. */
-  readonly since: number
-}
-
 /** A certificate with where it stands. */
 export interface CertificatePlace {
   readonly place: 'server' | 'client' | 'authority' | 'apiService' | 'conversion' | 'tlsSecret'
@@ -132,34 +95,19 @@ export interface CertificatePlace {
   readonly notAfter: number
 }
 
-/** One context at a glance. Bounded: lists are cut to their first few dozen, with totals beside. */
+/** Nodes, workloads and PVCs, counted by state. */
 export interface Overview {
-  /** For a dump, its newest time in milliseconds since the epoch, which stands for now; null for a cluster. */
-  readonly takenAt: number | null
-  readonly server: ServerFacts
-  readonly health: readonly HealthReport[]
-  readonly apiServices: {
-    readonly source: OverviewSource
-    readonly total: number
-    readonly unavailable: readonly UnavailableService[]
-    readonly filter: string | null
-  }
   readonly nodes: NodeFacts
   readonly workloads: readonly KindTallies[]
   readonly claims: KindTallies
-  readonly namespaces: {
-    readonly source: OverviewSource
-    readonly total: number
-    readonly terminating: readonly TerminatingNamespace[]
-  }
-  readonly warnings: {
-    readonly source: OverviewSource
-    /** Event objects of the last hour. */
-    readonly events: number
-    readonly groups: readonly WarningGroup[]
-    /** Groups left out of `groups`. */
-    readonly omitted: number
-  }
+}
+
+/** The API server and the certificates that the cluster depends on. */
+export interface ControlPlane {
+  /** The newest timestamp in a snapshot, in milliseconds since the epoch. Null for a cluster. */
+  readonly takenAt: number | null
+  readonly server: ServerFacts
+  readonly health: readonly HealthReport[]
   readonly certificates: {
     readonly sources: readonly OverviewSource[]
     /** Those that last the shortest first. */
@@ -182,6 +130,7 @@ export interface TlsSecretCertificates {
 
 export const overview = {
   'overview.view': stateStream<Overview>()(z.strictObject({ context: contextId }), nothing),
+  'overview.controlPlane': stateStream<ControlPlane>()(z.strictObject({ context: contextId }), nothing),
   /**
    * Reads the Secrets of the type `kubernetes.io/tls`, and of each only `tls.crt`; nothing else of
    * them is kept. Only when a person asks.

@@ -58,7 +58,13 @@ export const settingsSchema = z.strictObject({
   /** Pinned kinds as `group/version/resource` keys without version: `apps/deployments`. */
   pinned: z.array(z.string()),
   /** Dumps that are listed as contexts until removed: their context ids and paths. */
-  snapshots: z.array(z.strictObject({ id: z.string(), paths: z.array(z.string()) })),
+  snapshots: z.array(
+    z.strictObject({
+      id: z.string(),
+      paths: z.array(z.string()),
+      assumeComplete: z.literal(true).optional(),
+    }),
+  ),
   /** The Service that may be asked for histories through the API server, by context id: `namespace/scheme:name:port`. */
   prometheus: z.record(z.string(), z.string()),
   /** Port-forwards that were started and not forgotten; none of them starts by itself. */
@@ -80,6 +86,8 @@ export const settingsSchema = z.strictObject({
       ),
     }),
   ),
+  /** The absolute path of the opa program. Empty means that PATH is searched. */
+  opaPath: z.string().max(4096),
   editor: editorSchema,
   /** What comparisons overlook; paths by kind as `apps/deployments`, empty for all kinds. */
   compare: z.strictObject({

@@ -42,6 +42,8 @@ export interface Snapshot {
   readonly context: ContextId
   readonly name: string
   readonly paths: readonly string[]
+  /** The files are assumed to be the whole cluster. */
+  readonly assumeComplete?: true
   readonly status: SnapshotPhase
   /** The first thousand problems of the last reading. */
   readonly problems: readonly SnapshotProblem[]
@@ -59,6 +61,10 @@ export const snapshots = {
    */
   'snapshots.add': method<{ readonly context: ContextId }>()(
     z.strictObject({ paths: z.array(z.string().min(1).max(4096)).min(1).max(100) }),
+  ),
+  /** Sets whether the files are assumed to be the whole cluster. A change closes the context. */
+  'snapshots.assumeComplete': method<null>()(
+    z.strictObject({ context: contextId, assumeComplete: z.boolean() }),
   ),
   'snapshots.remove': method<null>()(z.strictObject({ context: contextId })),
   /** Entries of the file system that complete a path being typed; folders end with the separator. */

@@ -201,15 +201,4 @@ export const tables = {
   'tables.access': method<readonly (boolean | null)[]>()(
     z.strictObject({ context: contextId, checks: z.array(accessCheck).max(40) }),
   ),
-  /** Objects whose name holds the text, among those in memory; nothing is requested for it. */
-  'tables.search': method<readonly SearchHit[]>()(
-    z.strictObject({ context: contextId, text: z.string().max(253), limit: z.int().min(1).max(100) }),
-  ),
-}
-
-export interface SearchHit {
-  readonly resource: Resource
-  readonly kind: string
-  readonly namespace: string
-  readonly name: string
 }

@@ -125,8 +125,6 @@ export interface ObjectUsage {
   readonly total: Figures
   /** Of a node alone. */
   readonly node: NodeUsage | null
-  /** Of a namespace alone. */
-  readonly quotas: readonly QuotaLine[]
   readonly parts: readonly PartUsage[]
   readonly podList: readonly PodUsage[]
   readonly podsInAll: number

@@ -1,3 +1,4 @@
+import type { PodOutlook } from '../admission/index.ts'
 import type { AppErrorBody } from '../errors/index.ts'
 import type { ContextId, FieldPath, KubeObject, ObjectRef } from '../kube/index.ts'
 import { method, stateStream } from './define.ts'
@@ -64,6 +65,13 @@ export interface AttributedChange {
   readonly cause: ChangeCause
 }
 
+/** The predicted admission result for the new Pods of a workload. */
+export interface PodPreview {
+  readonly outlook: PodOutlook
+  /** The API server's message, or what the result depends on. Empty if the Pods are allowed. */
+  readonly cause: string
+}
+
 /** One request of a plan, and what the server says that it would do. */
 export interface PlanStep {
   readonly index: number
@@ -98,6 +106,8 @@ export interface PlanStep {
   readonly isOwnershipOnly?: boolean
   /** The text sets `status`, which only the status subresource can change. */
   readonly isStatusIgnored?: boolean
+  /** Set for a manifest of a workload. */
+  readonly pods?: PodPreview
   /** True when nothing would change. */
   readonly isUnchanged: boolean
   /** Index of steps that go first: a namespace, a CustomResourceDefinition. */
@@ -297,6 +307,10 @@ export const writes = {
       /** Write only the text's `status`, to the status subresource. The draft stays open. */
       subresource: z.literal('status').optional(),
     }),
+  ),
+  /** Plans a JSON patch of one object, which fails if the object changes after the review. */
+  'writes.planPatch': method<Plan>()(
+    z.strictObject({ context: contextId, ref: objectRef, kind: z.string().max(200), patch: text }),
   ),
   /** Sends what was planned. `typed` must equal the plan's text where it has one. @throws AppError when the plan is gone, used or refused */
   'writes.send': method<{ readonly run: string }>()(

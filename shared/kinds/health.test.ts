@@ -16,6 +16,8 @@ const groups: Record<string, string> = {
   DaemonSet: 'apps/',
   StatefulSet: 'apps/',
   Job: 'batch/',
+  Certificate: 'example.com/',
+  Thing: 'example.com/',
   EndpointSlice: 'discovery.k8s.io/',
 }
 
@@ -40,7 +42,12 @@ describe('health', () => {
       '2/3',
       'warning',
     ],
-    ['a deployment without pods', object('Deployment', { spec: { replicas: 3 } }), '0/3', 'bad'],
+    [
+      'a deployment without pods',
+      object('Deployment', { spec: { replicas: 3 }, ...status({ observedGeneration: 1 }) }),
+      '0/3',
+      'bad',
+    ],
     ['a deployment scaled to nothing', object('Deployment', { spec: { replicas: 0 } }), '0/0', null],
     [
       'one replica where none is named',
@@ -143,7 +150,7 @@ describe('health', () => {
       'bad',
     ],
     ['a lost claim', object('PersistentVolumeClaim', status({ phase: 'Lost' })), 'Lost', 'bad'],
-    ['a slice without endpoints', object('EndpointSlice', { endpoints: null }), '0/0 ready', 'bad'],
+    ['a slice without endpoints', object('EndpointSlice', { endpoints: null }), '0/0 ready', null],
     [
       'any kind by its conditions',
       object('Certificate', status({ conditions: [{ type: 'Ready', status: 'False', reason: 'Expired' }] })),
@@ -169,7 +176,7 @@ it('does not apply the rules of a built-in kind to a custom resource with the sa
     ...object('Job', status({ state: { phase: 'Completed' } })),
     apiVersion: 'batch.volcano.sh/v1alpha1',
   }
-  expect(healthOf(job)).toEqual({ state: null, reason: '', ready: '' })
+  expect(healthOf(job)).toEqual({ state: 'healthy', reason: 'Completed', ready: '' })
 })
 
 it.each([

@@ -1,7 +1,10 @@
 /** Health for every view: `healthOf` for objects and `rowHealthOf` for Table rows. The two must agree. */
-import type { KubeObject } from '../kube/index.ts'
-import { conditionOf, health } from './healthRules.ts'
-import { kindInfo, kindOf } from './info.ts'
+import { at, type KubeObject, parseApiVersion, textAt } from '../kube/index.ts'
+import { generalHealth } from './healthGeneral.ts'
+import { overrideFor } from './healthOverrides.ts'
+import { explained, health } from './healthRules.ts'
+import { polarityOf } from './healthWords.ts'
+import { isBuiltInGroup, kindInfo } from './info.ts'
 import type { KindName } from './lookup.ts'
 import type { CellText, Health, HealthState, KindInfo } from './types.ts'
 
@@ -9,53 +12,37 @@ type Meaning = 'good' | 'warning' | 'bad' | 'unknown'
 
 const terminating = health('progressing', 'Terminating')
 
-/** Conditions that should be True on any kind, most significant first. */
-const positiveConditions = [
-  'Ready',
-  'Available',
-  'Established',
-  'Healthy',
-  'Accepted',
-  'Programmed',
-  'Succeeded',
-]
-/** Conditions that should be False on any kind. */
-const negativeConditions = ['Stalled', 'Degraded', 'Failed']
-
+/** Never throws, whatever the shape of the object. */
 export function healthOf(object: KubeObject): Health {
-  if (typeof object.metadata?.deletionTimestamp === 'string') return terminating
-  return (kindInfo(kindOf(object)).health ?? conditionHealth)(object)
+  const deleted = at(object, 'metadata', 'deletionTimestamp')
+  if (typeof deleted === 'string') return explained(terminating, { lastTransitionTime: deleted })
+  const kind = { group: parseApiVersion(textAt(object, 'apiVersion')).group, kind: textAt(object, 'kind') }
+  return ruleOf(kind)?.(object) ?? health(null)
 }
 
-function conditionHealth(object: KubeObject): Health {
-  for (const type of negativeConditions) {
-    const { status, reason } = conditionOf(object, type)
-    if (status === 'True') return health('degraded', reason || type)
-  }
-  for (const type of positiveConditions) {
-    const { status, reason } = conditionOf(object, type)
-    if (status === 'True') return health('healthy', type)
-    if (status === 'False') return health('degraded', reason || `Not ${type}`)
-    if (status !== '') return health('unknown', `${type}: Unknown`)
-  }
-  return health(null)
+function ruleOf(kind: KindName): KindInfo['health'] {
+  const own = kindInfo(kind).health
+  return own !== undefined || isBuiltInGroup(kind.group) ? own : (overrideFor(kind) ?? generalHealth)
+}
+
+/** False for built-in kinds that report no state, such as ConfigMap. */
+export function canHaveHealth(kind: KindName): boolean {
+  return ruleOf(kind) !== undefined
 }
 
 /** Whether lists of this kind must request full objects, because its Table cells do not determine its health. */
-export function needsObjectForHealth(info: KindInfo | undefined): boolean {
-  return info?.rowHealth === 'object'
+export function needsObjectForHealth(info: KindInfo): boolean {
+  return info.rowHealth === undefined && canHaveHealth(info)
 }
 
 /** The health of a Table row, or undefined if the row does not determine it. */
 export function rowHealthOf(
-  info: KindInfo | undefined,
+  info: KindInfo,
   row: { readonly deleting: boolean; readonly object?: KubeObject | null },
   cell: CellText,
 ): Health | undefined {
-  if (info?.rowHealth === undefined) return undefined
-  if (row.deleting) return terminating
-  if (info.rowHealth !== 'object') return info.rowHealth(cell)
-  return row.object ? info.health?.(row.object) : undefined
+  if (info.rowHealth !== undefined) return row.deleting ? terminating : info.rowHealth(cell)
+  return row.object && canHaveHealth(info) ? healthOf(row.object) : undefined
 }
 
 const meanings: Readonly<Record<HealthState, Meaning>> = {
@@ -76,13 +63,22 @@ export function healthLabel({ ready, reason }: Health): string {
   return ready !== '' && reason !== '' ? `${ready}, ${reason}` : ready || reason
 }
 
+/** The text of a Health column: the label, or else the state. */
+export function healthText(health: Health | undefined): string {
+  return health === undefined ? '' : healthLabel(health) || (health.state ?? '')
+}
+
 /** Null (neutral) if it is unknown whether the condition should be True or False. */
 export function conditionMeaning(kind: KindName, type: string, status: string): Meaning | null {
   if (status !== 'True' && status !== 'False') return 'unknown'
   const { positive = [], negative = [] } = kindInfo(kind).conditions ?? {}
-  const isNegative = negative.includes(type) || negativeConditions.includes(type)
-  if (!isNegative && !positive.includes(type) && !positiveConditions.includes(type)) return null
-  return (status === 'True') === isNegative ? 'bad' : 'good'
+  const polarity = negative.includes(type)
+    ? 'negative'
+    : positive.includes(type)
+      ? 'positive'
+      : polarityOf(type)
+  if (polarity === null || polarity === 'activity' || polarity === 'paused') return null
+  return (status === 'True') === (polarity === 'negative' || polarity === 'unready') ? 'bad' : 'good'
 }
 
 const warningWords =

@@ -1,21 +1,59 @@
-/** The health rules that registry entries refer to. Views call `health.ts` instead. */
-import { at, type KubeObject, listAt, numberAt, textAt } from '../kube/index.ts'
+/** Building blocks for health rules, and the rules of built-in workloads. Views call `health.ts` instead. */
+import { at, fieldsOf, type KubeObject, listAt, numberAt, textAt, timeAt } from '../kube/index.ts'
+import { truncate } from '../words/index.ts'
 import { summarizePod } from './podStatus.ts'
 import type { CellText, Health, HealthState } from './types.ts'
 
+const maxReasonLength = 60
+const maxMessageLength = 500
+
 export function health(state: HealthState | null, reason = '', ready = ''): Health {
-  return { state, reason, ready }
+  return { state, reason: truncate(reason, maxReasonLength), ready }
 }
 
-export function conditionOf(object: unknown, type: string): { status: string; reason: string } {
-  const found = listAt(object, 'status', 'conditions').find(each => textAt(each, 'type') === type)
-  return { status: textAt(found, 'status'), reason: textAt(found, 'reason') }
+/** Adds the message and the time of a condition or a similar object. `fallback` can supply the message. */
+export function explained(base: Health, source: unknown, fallback?: unknown): Health {
+  if (base.state === 'healthy' || base.state === null) return base
+  const message = textAt(source, 'message') || textAt(fallback, 'message')
+  const since = timeAt(source, 'lastTransitionTime') || timeAt(source, 'lastUpdateTime')
+  return {
+    ...base,
+    ...(message !== '' && { message: truncate(message, maxMessageLength) }),
+    ...(since > 0 && { since }),
+  }
+}
+
+/** Also accepts booleans and lowercase text, which some controllers write. */
+export function statusOf(condition: unknown): 'True' | 'False' | 'Unknown' {
+  const status = at(condition, 'status')
+  if (status === 'True' || status === true || status === 'true') return 'True'
+  return status === 'False' || status === false || status === 'false' ? 'False' : 'Unknown'
+}
+
+/** The status and reason of a condition, which are empty if it is absent, and the condition itself. */
+export function conditionOf(
+  object: unknown,
+  type: string,
+): { readonly status: string; readonly reason: string; readonly source: unknown } {
+  const source = listAt(object, 'status', 'conditions').find(each => textAt(each, 'type') === type)
+  return { status: source === undefined ? '' : statusOf(source), reason: textAt(source, 'reason'), source }
+}
+
+export const noStatus: Health = health('unknown', 'No status')
+
+/** False for a manifest, whose status is absent or has only zero counts. */
+export function hasStatus(object: unknown): boolean {
+  return Object.values(fieldsOf(at(object, 'status'))).some(value =>
+    Array.isArray(value) ? value.length : value,
+  )
 }
 
 const count = (object: KubeObject, field: string): number => numberAt(object, 'status', field) ?? 0
 const desiredReplicas = (object: KubeObject): number => numberAt(object, 'spec', 'replicas') ?? 1
 
-function replicaHealth(ready: number, desired: number): Health {
+function replicaHealth(object: KubeObject, readyField: string, desired: number): Health {
+  const ready = count(object, readyField)
+  if (desired > 0 && !hasStatus(object)) return noStatus
   const text = `${ready}/${desired}`
   if (desired === 0) return health(ready === 0 ? null : 'progressing', '', text)
   return health(ready >= desired ? 'healthy' : ready === 0 ? 'degraded' : 'progressing', '', text)
@@ -23,22 +61,29 @@ function replicaHealth(ready: number, desired: number): Health {
 
 /** Ready Pods of an old template do not make a workload healthy. */
 function withRollout(object: KubeObject, base: Health, updated: number, desired: number): Health {
-  if (base.state === null || base.state === 'degraded') return base
+  if (base.state === null || base.state === 'degraded' || base === noStatus) return base
   const observed = numberAt(object, 'status', 'observedGeneration')
   if (observed !== null && observed < (numberAt(object, 'metadata', 'generation') ?? 0))
     return health('progressing', 'Updating', base.ready)
   return updated >= desired ? base : health('progressing', `${updated} updated`, base.ready)
 }
 
+function replicaFailure(object: KubeObject, { ready }: Health): Health | undefined {
+  const { status, reason, source } = conditionOf(object, 'ReplicaFailure')
+  if (status !== 'True') return undefined
+  return explained(health('degraded', reason || 'ReplicaFailure', ready), source)
+}
+
 export function deploymentHealth(object: KubeObject): Health {
   const desired = desiredReplicas(object)
-  const base = replicaHealth(count(object, 'readyReplicas'), desired)
-  const failure = conditionOf(object, 'ReplicaFailure')
+  const base = replicaHealth(object, 'readyReplicas', desired)
+  const failure = replicaFailure(object, base)
+  if (failure !== undefined) return failure
   const progress = conditionOf(object, 'Progressing')
-  if (failure.status === 'True') return health('degraded', failure.reason || 'ReplicaFailure', base.ready)
-  if (progress.status === 'False') return health('degraded', progress.reason || 'Stalled', base.ready)
-  if (at(object, 'spec', 'paused') === true && base.state !== 'degraded')
-    return health('suspended', 'Paused', base.ready)
+  if (progress.status === 'False')
+    return explained(health('degraded', progress.reason || 'Stalled', base.ready), progress.source)
+  if (base.state === 'degraded') return explained(base, conditionOf(object, 'Available').source)
+  if (at(object, 'spec', 'paused') === true) return health('suspended', 'Paused', base.ready)
   const rollout = withRollout(object, base, count(object, 'updatedReplicas'), desired)
   const unavailable = count(object, 'unavailableReplicas')
   return rollout.state === 'healthy' && unavailable > 0
@@ -50,30 +95,38 @@ export function statefulSetHealth(object: KubeObject): Health {
   const desired = desiredReplicas(object)
   const isCurrent = textAt(object, 'status', 'updateRevision') === textAt(object, 'status', 'currentRevision')
   const partition = numberAt(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0
-  const base = replicaHealth(count(object, 'readyReplicas'), desired)
+  const base = replicaHealth(object, 'readyReplicas', desired)
   return withRollout(object, base, count(object, 'updatedReplicas'), isCurrent ? 0 : desired - partition)
 }
 
 export function daemonSetHealth(object: KubeObject): Health {
+  if (!hasStatus(object)) return noStatus
   const desired = count(object, 'desiredNumberScheduled')
-  const base = replicaHealth(count(object, 'numberReady'), desired)
+  const base = replicaHealth(object, 'numberReady', desired)
   return withRollout(object, base, count(object, 'updatedNumberScheduled'), desired)
 }
 
 export function replicaSetHealth(object: KubeObject): Health {
-  return replicaHealth(count(object, 'readyReplicas'), desiredReplicas(object))
-}
-
-export function replicaSetRowHealth(cell: CellText): Health {
-  return replicaHealth(Number(cell('ready')), Number(cell('desired')))
+  const base = replicaHealth(object, 'readyReplicas', desiredReplicas(object))
+  return replicaFailure(object, base) ?? base
 }
 
 export function podHealth(pod: KubeObject): Health {
   const { status, ready, readinessGates } = summarizePod(pod)
   const scheduled = conditionOf(pod, 'PodScheduled')
   if (status === 'Pending' && scheduled.status === 'False')
-    return health('progressing', scheduled.reason || status)
-  return podStatusHealth(status, ready, readinessGates)
+    return explained(health('progressing', scheduled.reason || status), scheduled.source)
+  const base = podStatusHealth(status, ready, readinessGates)
+  if (base.state === 'healthy') return base
+  const waiting = [
+    ...listAt(pod, 'status', 'initContainerStatuses'),
+    ...listAt(pod, 'status', 'containerStatuses'),
+  ]
+    .map(container => textAt(container, 'state', 'waiting', 'message'))
+    .find(message => message !== '')
+  const condition = conditionOf(pod, 'Ready').source
+  const message = waiting ?? (textAt(pod, 'status', 'message') || textAt(condition, 'message'))
+  return explained(base, { message, lastTransitionTime: at(condition, 'lastTransitionTime') })
 }
 
 export function podRowHealth(cell: CellText): Health {
@@ -101,7 +154,7 @@ function podStatusHealth(status: string, ready: string, readinessGates: string):
 export function jobStatus(job: KubeObject): string {
   const isTrue = (type: string): boolean => conditionOf(job, type).status === 'True'
   const finished = ['Complete', 'Failed'].find(isTrue)
-  if (finished === undefined && job.metadata.deletionTimestamp !== undefined) return 'Terminating'
+  if (finished === undefined && at(job, 'metadata', 'deletionTimestamp') !== undefined) return 'Terminating'
   return finished ?? ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'].find(isTrue) ?? 'Running'
 }
 
@@ -116,7 +169,9 @@ function jobStatusHealth(status: string, failureReason = ''): Health {
 }
 
 export function jobHealth(job: KubeObject): Health {
-  return jobStatusHealth(jobStatus(job), conditionOf(job, 'Failed').reason)
+  if (at(job, 'status') === undefined) return health('progressing', noStatus.reason)
+  const { reason, source } = conditionOf(job, 'Failed')
+  return explained(jobStatusHealth(jobStatus(job), reason), source)
 }
 
 export function jobRowHealth(cell: CellText): Health {
@@ -125,30 +180,4 @@ export function jobRowHealth(cell: CellText): Health {
 
 export function suspendHealth(isSuspended: boolean): Health {
   return isSuspended ? health('suspended', 'Suspended') : health(null)
-}
-
-/** The STATUS column of `kubectl get nodes`. */
-export function nodeStatus(node: unknown): string {
-  const { status } = conditionOf(node, 'Ready')
-  const word = status === '' ? 'Unknown' : status === 'True' ? 'Ready' : 'NotReady'
-  return at(node, 'spec', 'unschedulable') === true ? `${word},SchedulingDisabled` : word
-}
-
-export function nodeStatusHealth(status: string): Health {
-  if (status === 'Ready') return health('healthy', status)
-  if (status.startsWith('Ready')) return health('suspended', 'Cordoned')
-  return health(status.startsWith('NotReady') ? 'degraded' : 'unknown', status)
-}
-
-export function phaseHealth(phase: string): Health {
-  if (phase === '' || phase === 'Available') return health(null, phase)
-  if (phase === 'Active' || phase === 'Bound') return health('healthy', phase)
-  return health(phase === 'Lost' || phase === 'Failed' ? 'degraded' : 'progressing', phase)
-}
-
-export function sliceHealth(slice: KubeObject): Health {
-  const endpoints = listAt(slice, 'endpoints')
-  const ready = endpoints.filter(endpoint => at(endpoint, 'conditions', 'ready') !== false).length
-  const state = ready === 0 ? 'degraded' : ready < endpoints.length ? 'progressing' : 'healthy'
-  return health(state, `${ready}/${endpoints.length} ready`)
 }

@@ -3,14 +3,27 @@
  * objects, actions, navigation groups and starter manifests.
  */
 export * from './admission.ts'
-export { bindingParameters } from './configuration.ts'
+export { applicationGroupId, applicationOf } from './applications.ts'
+export { bindingParameters, webhookKinds } from './configuration.ts'
+export type * from './graphTypes.ts'
 export * from './health.ts'
-export { jobStatus, nodeStatus, nodeStatusHealth } from './healthRules.ts'
+export { nodeStatus } from './healthCluster.ts'
+export { jobStatus } from './healthRules.ts'
 export * from './info.ts'
-export { type KindName, type Lookup, mapSelector, type NamedLookup, selectorAt } from './lookup.ts'
+export {
+  edgeTypes,
+  type KindName,
+  kinds,
+  kindsIn,
+  mapSelector,
+  type Reference,
+  type Relation,
+  selectorAt,
+} from './lookup.ts'
 export { type ManagedBy, managedBy } from './managedBy.ts'
-export { finalizersOf, mainOwner } from './owners.ts'
+export { routeKinds } from './network.ts'
+export { finalizersOf, mainOwner, ownersOf } from './owners.ts'
 export { isPortNumber, podPorts, portBehind, portOfPod, portOfService } from './podPorts.ts'
 export { inapplicableToPod, summarizePod } from './podStatus.ts'
 export * from './types.ts'
-export { podClaims } from './workloads.ts'
+export { podSelectorKinds, workloadKinds } from './workloads.ts'

@@ -1,5 +1,6 @@
 import { at, type KubeObject, parseApiVersion, type ResourceInfo } from '../kube/index.ts'
-import type { KindName, Lookup } from './lookup.ts'
+import type { KindName, Reference } from './lookup.ts'
+import { constraintEntry, constraintGroup } from './policyEngines.ts'
 import { registry } from './registry.ts'
 import type { KindEntry, KindInfo } from './types.ts'
 import { podReferences } from './workloads.ts'
@@ -12,16 +13,18 @@ const builtInGroups: ReadonlySet<string> = new Set([
     .map(name => `${name}.k8s.io`),
 ])
 
+export function isBuiltInGroup(group: string): boolean {
+  return builtInGroups.has(group)
+}
+
 function withDefaults(name: KindName, entry: KindEntry, navOrder: number): KindInfo {
   const defaults: KindEntry = builtInGroups.has(name.group) ? { navGroup: 'More', owns: [] } : {}
   return { ...defaults, ...entry, group: name.group, kind: name.kind, navOrder }
 }
 
-function pluralOf(kind: string): string {
-  return `${kind
-    .toLowerCase()
-    .replace(/s$/, 'se')
-    .replace(/(?<![aeiou])y$/, 'ie')}s`
+/** The English plural of a kind, such as `NetworkPolicies`. */
+export function pluralOf(kind: string): string {
+  return `${kind.replace(/s$/, 'se').replace(/(?<![aeiou])y$/, 'ie')}s`
 }
 
 const byKind = new Map<string, KindInfo>()
@@ -30,12 +33,15 @@ for (const [key, entry] of Object.entries(registry)) {
   const [group = '', kind = ''] = key.split('/')
   const info = withDefaults({ group, kind }, entry, byKind.size)
   byKind.set(key, info)
-  byResource.set(`${group}/${entry.resource ?? pluralOf(kind)}`, info)
+  byResource.set(`${group}/${entry.resource ?? pluralOf(kind).toLowerCase()}`, info)
 }
 
 /** The registry entry of a kind. Kinds without one get the defaults. */
 export function kindInfo(name: KindName): KindInfo {
-  return byKind.get(`${name.group}/${name.kind}`) ?? withDefaults(name, {}, byKind.size)
+  return (
+    byKind.get(`${name.group}/${name.kind}`) ??
+    withDefaults(name, name.group === constraintGroup ? constraintEntry : {}, byKind.size)
+  )
 }
 
 /** The registry entry for a resource such as `apps/deployments`, if there is one. */
@@ -55,23 +61,11 @@ export function podSpecOf(object: KubeObject): unknown {
   return at(object, ...(kindInfo(kindOf(object)).podTemplate ?? ['spec', 'template']), 'spec') ?? null
 }
 
-/** Lookups for the objects that this one references or selects. */
-export function referencesOf(object: KubeObject): readonly Lookup[] {
-  const { podTemplate, references } = kindInfo(kindOf(object))
-  return [
-    ...(podTemplate === undefined ? [] : podReferences(object, at(object, ...podTemplate, 'spec'))),
-    ...(references?.(object) ?? []),
-  ]
-}
-
-/** Lookups for the objects that reference or select this one. */
-export function usersOf(object: KubeObject): readonly Lookup[] {
-  return kindInfo(kindOf(object)).users?.(object) ?? []
-}
-
-/** The kinds that an object can own. Null for custom resources, which can own any kind. */
-export function ownedKinds(kind: KindName): readonly KindName[] | null {
-  return kindInfo(kind).owns ?? null
+/** The objects that this one references or selects. An object can appear more than once. */
+export function referencesOf(object: KubeObject): readonly Reference[] {
+  const { references } = kindInfo(kindOf(object))
+  const spec = podSpecOf(object)
+  return [...(spec === null ? [] : podReferences(object, spec)), ...(references?.(object) ?? [])]
 }
 
 export type CreatableKind = Pick<ResourceInfo, 'group' | 'version' | 'kind' | 'namespaced'>

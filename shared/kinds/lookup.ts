@@ -4,10 +4,9 @@ import {
   type KubeObject,
   type LabelSelector,
   labelSelectorOf,
-  matchesLabels,
-  printLabelSelector,
   textsAt,
 } from '../kube/index.ts'
+import type { EdgeType } from './graphTypes.ts'
 
 /** A kind in whichever version the server prefers. */
 export interface KindName {
@@ -15,72 +14,93 @@ export interface KindName {
   readonly kind: string
 }
 
-/** One object that another names. It may not exist. */
-export interface NamedLookup {
-  readonly type: 'named'
-  /** Why, in a word or two: `mounts`, `calls`, `binds`. */
-  readonly relation: string
+/** Each relation as it reads between two objects, with the type of edge that draws it. */
+export const edgeTypes = {
+  owns: 'owns',
+  manages: 'owns',
+  selects: 'selects',
+  'routes to': 'routes',
+  'attached to': 'routes',
+  calls: 'routes',
+  'converted by': 'routes',
+  'served by': 'routes',
+  mounts: 'mounts',
+  'bound to': 'mounts',
+  reads: 'configures',
+  'pulls images with': 'configures',
+  'uses TLS Secret': 'configures',
+  'uses parameters': 'configures',
+  scales: 'scales',
+  'runs as': 'runsAs',
+  'runs on': 'uses',
+  'uses class': 'uses',
+  'uses source': 'uses',
+  claims: 'uses',
+  binds: 'uses',
+  'exempts from': 'uses',
+  grants: 'uses',
+  'grants to': 'uses',
+  'blocked by': 'blockedBy',
+} as const satisfies Record<string, EdgeType>
+export type Relation = keyof typeof edgeTypes
+
+/** A reference to one object by name, or to several by selector. The objects may not exist. */
+export interface Reference {
+  readonly relation: Relation
   readonly kind: KindName
-  /** Empty for a cluster-scoped kind. */
+  /** Empty for a cluster-scoped kind, or for any namespace. */
   readonly namespace: string
+  /** Empty if there is a selector. */
   readonly name: string
+  readonly selector: LabelSelector | null
+  /** The referring object works without the target. */
+  readonly isOptional: boolean
 }
-
-/** Those objects of a kind that pass a test. */
-export interface MatchingLookup {
-  readonly type: 'matching'
-  readonly relation: string
-  readonly kind: KindName
-  /** Empty: cluster-scoped, or all namespaces. */
-  readonly namespace: string
-  /** Narrows what the server sends; empty for everything. */
-  readonly labelSelector: string
-  /** Whether `matches` looks further than metadata. */
-  readonly needs: 'objects' | 'metadata'
-  readonly matches: (candidate: KubeObject) => boolean
-}
-
-/** What to look up for an object, declared so that a reader can share its requests. */
-export type Lookup = NamedLookup | MatchingLookup
 
 export const kinds = {
   configMap: { group: '', kind: 'ConfigMap' },
   endpointSlice: { group: 'discovery.k8s.io', kind: 'EndpointSlice' },
+  event: { group: '', kind: 'Event' },
   namespace: { group: '', kind: 'Namespace' },
   node: { group: '', kind: 'Node' },
   pod: { group: '', kind: 'Pod' },
+  resourceClaim: { group: 'resource.k8s.io', kind: 'ResourceClaim' },
   secret: { group: '', kind: 'Secret' },
   service: { group: '', kind: 'Service' },
   serviceAccount: { group: '', kind: 'ServiceAccount' },
+  storageClass: { group: 'storage.k8s.io', kind: 'StorageClass' },
   volume: { group: '', kind: 'PersistentVolume' },
   volumeClaim: { group: '', kind: 'PersistentVolumeClaim' },
 } as const satisfies Record<string, KindName>
 
-export function named(relation: string, kind: KindName, namespace: string, name: string): readonly Lookup[] {
-  return name === '' ? [] : [{ type: 'named', relation, kind, namespace, name }]
+/** The kinds of one API group. */
+export function kindsIn(group: string, ...names: readonly string[]): readonly KindName[] {
+  return names.map(kind => ({ group, kind }))
 }
 
-/** Objects of a kind that pass a test on their whole content. */
-export function matching(
-  relation: string,
+/** No reference if the name or the kind is empty. */
+export function named(
+  relation: Relation,
   kind: KindName,
   namespace: string,
-  matches: (candidate: KubeObject) => boolean,
-): Lookup {
-  return { type: 'matching', relation, kind, namespace, labelSelector: '', needs: 'objects', matches }
+  name: string,
+  isOptional = false,
+): readonly Reference[] {
+  return name === '' || kind.kind === ''
+    ? []
+    : [{ relation, kind, namespace, name, selector: null, isOptional }]
 }
 
-/** Pods of a namespace by their labels. */
-export function selectedPods(relation: string, namespace: string, selector: LabelSelector): Lookup {
-  return {
-    type: 'matching',
-    relation,
-    kind: kinds.pod,
-    namespace,
-    labelSelector: printLabelSelector(selector),
-    needs: 'metadata',
-    matches: candidate => candidate.metadata.namespace === namespace && selects(selector, candidate),
-  }
+/** No reference if the selector is null. */
+export function selectedPods(
+  object: KubeObject,
+  selector: LabelSelector | null,
+  isOptional = true,
+): readonly Reference[] {
+  const namespace = namespaceOf(object)
+  return selector === null
+    ? []
+    : [{ relation: 'selects', kind: kinds.pod, namespace, name: '', selector, isOptional }]
 }
 
 /** A plain map of labels as a selector, as Services have it. Null when absent or empty: it selects nothing. */
@@ -102,10 +122,6 @@ export function selectorAt(object: unknown, ...path: readonly string[]): LabelSe
       : {}),
   })
   return parsed.ok ? parsed.selector : null
-}
-
-export function selects(selector: LabelSelector, candidate: KubeObject): boolean {
-  return matchesLabels(selector, textsAt(candidate, 'metadata', 'labels') ?? {})
 }
 
 export function namespaceOf(object: KubeObject): string {

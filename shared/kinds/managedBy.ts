@@ -1,4 +1,5 @@
 import { type KubeObject, listAt, textAt } from '../kube/index.ts'
+import { argoApplication } from './applications.ts'
 
 /** The deployment tool that manages an object. */
 export interface ManagedBy {
@@ -16,12 +17,10 @@ export function managedBy(object: KubeObject): ManagedBy | null {
   if (listAt(object, 'metadata', 'ownerReferences').length > 0) return null
   const label = (key: string): string => textAt(object, 'metadata', 'labels', key)
   const annotation = (key: string): string => textAt(object, 'metadata', 'annotations', key)
-  const trackingId = annotation('argocd.argoproj.io/tracking-id')
-  const [application = ''] = trackingId.endsWith(`/${object.metadata.name}`) ? trackingId.split(':') : []
   const candidates: readonly ManagedBy[] = [
     { tool: 'Flux', kind: 'HelmRelease', name: label('helm.toolkit.fluxcd.io/name') },
     { tool: 'Flux', kind: 'Kustomization', name: label('kustomize.toolkit.fluxcd.io/name') },
-    { tool: 'Argo CD', kind: 'Application', name: application || label('argocd.argoproj.io/instance') },
+    { tool: 'Argo CD', kind: 'Application', name: argoApplication(object) },
     { tool: 'Helm', kind: 'release', name: annotation('meta.helm.sh/release-name') },
   ]
   const named = candidates.find(({ name }) => name !== '')

@@ -1,57 +1,21 @@
 import { at, type KubeObject, listAt, textAt } from '../kube/index.ts'
-import { endpointsOfSlice } from './admission.ts'
-import {
-  type KindName,
-  kinds,
-  type Lookup,
-  mapSelector,
-  matching,
-  named,
-  namespaceOf,
-  selectedPods,
-} from './lookup.ts'
+import { kinds, kindsIn, mapSelector, named, namespaceOf, type Reference, selectedPods } from './lookup.ts'
 
-const serviceNameLabel = 'kubernetes.io/service-name'
+const gatewayGroup = 'gateway.networking.k8s.io'
+const ingressClass = { group: 'networking.k8s.io', kind: 'IngressClass' }
+export const gatewayRouteKinds = kindsIn(gatewayGroup, 'HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute')
+export const routeKinds = [{ group: 'networking.k8s.io', kind: 'Ingress' }, ...gatewayRouteKinds]
 
-/** Slices of a Service; they tell what traffic reaches, unlike its selector. */
-export function serviceReferences(service: KubeObject): readonly Lookup[] {
-  const namespace = namespaceOf(service)
-  const { name } = service.metadata
-  const selector = mapSelector(service, 'spec', 'selector')
-  return [
-    {
-      type: 'matching',
-      relation: 'endpoints listed in',
-      kind: kinds.endpointSlice,
-      namespace,
-      labelSelector: '',
-      needs: 'objects',
-      matches: slice =>
-        slice.metadata.namespace === namespace && slice.metadata.labels?.[serviceNameLabel] === name,
-    },
-    ...(selector === null ? [] : [selectedPods('selects', namespace, selector)]),
-  ]
+/** Headless Services and those of an operator often select nothing on purpose, as for absent replicas. */
+export function serviceReferences(service: KubeObject): readonly Reference[] {
+  if (textAt(service, 'spec', 'type') === 'ExternalName') return []
+  const isOptional =
+    textAt(service, 'spec', 'clusterIP') === 'None' ||
+    listAt(service, 'metadata', 'ownerReferences').length > 0
+  return selectedPods(service, mapSelector(service, 'spec', 'selector'), isOptional)
 }
 
-/** Pods behind a slice, by `targetRef`; slices of outside addresses have none. */
-export function sliceReferences(slice: KubeObject): readonly Lookup[] {
-  return endpointsOfSlice(slice).flatMap(({ pod }) =>
-    pod === null ? [] : named('reaches', kinds.pod, pod.namespace, pod.name),
-  )
-}
-
-/** The Service a slice belongs to. */
-export function sliceUsers(slice: KubeObject): readonly Lookup[] {
-  return named(
-    'publishes',
-    kinds.service,
-    namespaceOf(slice),
-    slice.metadata.labels?.[serviceNameLabel] ?? '',
-  )
-}
-
-/** Services, secrets and class of an Ingress. */
-export function ingressReferences(ingress: KubeObject): readonly Lookup[] {
+export function ingressReferences(ingress: KubeObject): readonly Reference[] {
   const namespace = namespaceOf(ingress)
   const backends = [
     at(ingress, 'spec', 'defaultBackend'),
@@ -60,90 +24,48 @@ export function ingressReferences(ingress: KubeObject): readonly Lookup[] {
     ),
   ]
   return [
-    ...named('uses class', ingressClass, '', textAt(ingress, 'spec', 'ingressClassName')),
-    ...unique(backends.map(backend => textAt(backend, 'service', 'name'))).flatMap(name =>
-      named('routes to', kinds.service, namespace, name),
+    ...backends
+      // The AWS Load Balancer Controller uses this port name for actions that have no Service.
+      .filter(backend => textAt(backend, 'service', 'port', 'name') !== 'use-annotation')
+      .flatMap(backend => named('routes to', kinds.service, namespace, textAt(backend, 'service', 'name'))),
+    ...listAt(ingress, 'spec', 'tls').flatMap(tls =>
+      named('uses TLS Secret', kinds.secret, namespace, textAt(tls, 'secretName')),
     ),
-    ...unique(listAt(ingress, 'spec', 'tls').map(tls => textAt(tls, 'secretName'))).flatMap(name =>
-      named('uses TLS Secret', kinds.secret, namespace, name),
-    ),
+    // Some controllers accept a class name without an IngressClass.
+    ...named('uses class', ingressClass, '', textAt(ingress, 'spec', 'ingressClassName'), true),
   ]
 }
 
-const ingressClass: KindName = { group: 'networking.k8s.io', kind: 'IngressClass' }
-const gatewayGroup = 'gateway.networking.k8s.io'
-
-/** Gateways above and Services below a route of the Gateway API. */
-export function routeReferences(route: KubeObject): readonly Lookup[] {
-  const namespace = namespaceOf(route)
-  const parents = listAt(route, 'spec', 'parentRefs').flatMap(parent =>
-    textAt(parent, 'kind') === 'Service'
-      ? named('attached to', kinds.service, textAt(parent, 'namespace') || namespace, textAt(parent, 'name'))
-      : named(
-          'attached to',
-          { group: gatewayGroup, kind: 'Gateway' },
-          textAt(parent, 'namespace') || namespace,
-          textAt(parent, 'name'),
-        ),
-  )
-  const backends = listAt(route, 'spec', 'rules')
-    .flatMap(rule => listAt(rule, 'backendRefs'))
-    .filter(backend => ['', 'Service'].includes(textAt(backend, 'kind')))
-    .map(backend => `${textAt(backend, 'namespace') || namespace}/${textAt(backend, 'name')}`)
-  const services = unique(backends).flatMap(key => {
-    const [inNamespace = '', name = ''] = key.split('/')
-    return named('routes to', kinds.service, inNamespace, name)
-  })
-  return [...parents, ...services]
+/** A Gateway API reference, whose group, kind and namespace have defaults. */
+function gatewayReference(
+  relation: Reference['relation'],
+  from: KubeObject,
+  target: unknown,
+  defaults: Reference['kind'],
+): readonly Reference[] {
+  const kind = textAt(target, 'kind') || defaults.kind
+  const group = textAt(target, 'group') || (kind === 'Service' ? '' : defaults.group)
+  const namespace = textAt(target, 'namespace') || namespaceOf(from)
+  return named(relation, { group: group === 'core' ? '' : group, kind }, namespace, textAt(target, 'name'))
 }
 
-/** Class and certificates of a Gateway. */
-export function gatewayReferences(gateway: KubeObject): readonly Lookup[] {
-  const namespace = namespaceOf(gateway)
-  const certificates = listAt(gateway, 'spec', 'listeners').flatMap(listener =>
-    listAt(listener, 'tls', 'certificateRefs'),
-  )
+export function routeReferences(route: KubeObject): readonly Reference[] {
   return [
-    ...named(
-      'uses class',
-      { group: gatewayGroup, kind: 'GatewayClass' },
-      '',
-      textAt(gateway, 'spec', 'gatewayClassName'),
+    ...listAt(route, 'spec', 'parentRefs').flatMap(parent =>
+      gatewayReference('attached to', route, parent, { group: gatewayGroup, kind: 'Gateway' }),
     ),
-    ...certificates.flatMap(reference =>
-      named(
-        'uses TLS Secret',
-        kinds.secret,
-        textAt(reference, 'namespace') || namespace,
-        textAt(reference, 'name'),
-      ),
-    ),
+    ...listAt(route, 'spec', 'rules')
+      .flatMap(rule => listAt(rule, 'backendRefs'))
+      .flatMap(backend => gatewayReference('routes to', route, backend, kinds.service)),
   ]
 }
 
-/** Ingresses and routes that lead to a Service. */
-export function serviceUsers(service: KubeObject): readonly Lookup[] {
-  const namespace = namespaceOf(service)
-  const leadsHere =
-    (references: (object: KubeObject) => readonly Lookup[]) =>
-    (candidate: KubeObject): boolean =>
-      references(candidate).some(
-        lookup =>
-          lookup.type === 'named' &&
-          lookup.kind === kinds.service &&
-          lookup.namespace === namespace &&
-          lookup.name === service.metadata.name,
-      )
+export function gatewayReferences(gateway: KubeObject): readonly Reference[] {
+  const gatewayClass = { group: gatewayGroup, kind: 'GatewayClass' }
   return [
-    matching('backend for', ingress, namespace, leadsHere(ingressReferences)),
-    ...['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute'].map(kind =>
-      matching('backend for', { group: gatewayGroup, kind }, namespace, leadsHere(routeReferences)),
-    ),
+    ...named('uses class', gatewayClass, '', textAt(gateway, 'spec', 'gatewayClassName')),
+    ...listAt(gateway, 'spec', 'listeners')
+      .flatMap(listener => listAt(listener, 'tls', 'certificateRefs'))
+      .flatMap(certificate => gatewayReference('uses TLS Secret', gateway, certificate, kinds.secret)),
   ]
-}
-
-const ingress: KindName = { group: 'networking.k8s.io', kind: 'Ingress' }
-
-function unique(names: readonly string[]): readonly string[] {
-  return [...new Set(names)].filter(name => name !== '')
 }

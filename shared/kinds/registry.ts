@@ -1,40 +1,51 @@
 import { at, textAt } from '../kube/index.ts'
-import { accountReferences, bindingReferences, roleUsers } from './access.ts'
+import { bindingReferences, roleBindingKinds } from './access.ts'
+import { argoReferences, fluxReferences } from './applications.ts'
 import {
   apiServiceReferences,
   definitionReferences,
-  policyBindingUsers,
-  policyReferences,
-  serviceCallers,
+  policyBindingReferences,
+  webhookKinds,
   webhookReferences,
 } from './configuration.ts'
 import {
+  apiServiceHealth,
+  attachmentHealth,
+  autoscalerHealth,
+  budgetHealth,
+  definitionHealth,
+  flowSchemaHealth,
+  nodeHealth,
+  nodeProblems,
+  phaseHealth,
+  resourceClaimHealth,
+  serviceHealth,
+  signingRequestHealth,
+  sliceHealth,
+} from './healthCluster.ts'
+import {
   daemonSetHealth,
   deploymentHealth,
+  explained,
   jobHealth,
   jobRowHealth,
-  nodeStatus,
-  nodeStatusHealth,
-  phaseHealth,
   podHealth,
   podRowHealth,
   replicaSetHealth,
-  replicaSetRowHealth,
-  sliceHealth,
   statefulSetHealth,
   suspendHealth,
 } from './healthRules.ts'
-import { kinds, namespaceOf } from './lookup.ts'
+import { kinds, kindsIn, selectedPods, selectorAt } from './lookup.ts'
 import {
   gatewayReferences,
+  gatewayRouteKinds,
   ingressReferences,
+  routeKinds,
   routeReferences,
   serviceReferences,
-  serviceUsers,
-  sliceReferences,
-  sliceUsers,
 } from './network.ts'
 import { inapplicableToPod } from './podStatus.ts'
+import { policyEngineEntries } from './policyEngines.ts'
 import {
   autoscalerStarter,
   bindingStarter,
@@ -50,16 +61,16 @@ import {
   serviceStarter,
   workloadStarter,
 } from './starters.ts'
-import { claimReferences, classUsers, volumeReferences, volumeUsers } from './storage.ts'
+import { claimReferences, volumeReferences } from './storage.ts'
 import type { Health, KindEntry } from './types.ts'
-import { podsSelectedBy, podsUsing, scaleTarget, selectorUsers, workloadUsers } from './workloads.ts'
+import { podSelectorKinds, scaleTarget, workloadKinds } from './workloads.ts'
 
 const inapplicableWithoutPods = (health: Health | undefined) =>
   health?.ready === '0/0' ? (['shell', 'forward'] as const) : []
 const workload: KindEntry = {
   navGroup: 'Workloads',
   podTemplate: ['spec', 'template'],
-  users: workloadUsers,
+  usedBy: [...podSelectorKinds, { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' }],
   owns: [kinds.pod],
   podNameSuffix: '-[a-z0-9]{5}',
   streams: ['logs', 'shell', 'forward'],
@@ -68,24 +79,23 @@ const workload: KindEntry = {
 const replicaSet: KindEntry = {
   ...workload,
   health: replicaSetHealth,
-  rowHealth: replicaSetRowHealth,
   fieldSelectors: { 'status.replicas': ['0'] },
   conditions: { negative: ['ReplicaFailure'] },
 }
 const phased: KindEntry = {
-  health: object => phaseHealth(textAt(object, 'status', 'phase')),
+  health: object => explained(phaseHealth(textAt(object, 'status', 'phase')), at(object, 'status')),
   rowHealth: cell => phaseHealth(cell('status')),
 }
 const revision = { group: 'apps', kind: 'ControllerRevision' }
-const route: KindEntry = { references: routeReferences }
+const route: KindEntry = { references: routeReferences, owns: [] }
 
 /** One entry for each kind, keyed by `group/Kind`. The sidebar lists kinds in this order. */
 export const registry: Readonly<Record<string, KindEntry>> = {
   '/Pod': {
     navGroup: 'Workloads',
     podTemplate: [],
-    users: pod => selectorUsers(namespaceOf(pod), pod),
-    owns: [kinds.volumeClaim, { group: 'resource.k8s.io', kind: 'ResourceClaim' }],
+    usedBy: podSelectorKinds,
+    owns: [kinds.volumeClaim, kinds.resourceClaim],
     operations: ['evict', 'resize', 'containers', 'bind'],
     streams: ['logs', 'shell', 'attach', 'debug', 'forward', 'files'],
     health: podHealth,
@@ -112,7 +122,6 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     owns: [{ group: 'apps', kind: 'ReplicaSet' }],
     operations: ['restart', 'pause', 'resume', 'rollBack', 'containers'],
     health: deploymentHealth,
-    rowHealth: 'object',
     conditions: { positive: ['Progressing'], negative: ['ReplicaFailure'] },
     inapplicable: (_cell, health) => [
       ...inapplicableWithoutPods(health),
@@ -128,7 +137,6 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     owns: [kinds.pod, kinds.volumeClaim, revision],
     operations: ['restart', 'rollBack', 'containers'],
     health: statefulSetHealth,
-    rowHealth: 'object',
     starter: workloadStarter('  replicas: 1\n  serviceName: my-service\n'),
     podNameSuffix: '-[0-9]+',
   },
@@ -137,7 +145,6 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     owns: [kinds.pod, revision],
     operations: ['restart', 'rollBack', 'containers'],
     health: daemonSetHealth,
-    rowHealth: 'object',
     starter: workloadStarter(''),
   },
   'apps/ReplicaSet': { ...replicaSet, starter: workloadStarter('  replicas: 1\n') },
@@ -173,20 +180,28 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   'autoscaling/HorizontalPodAutoscaler': {
     navGroup: 'Workloads',
+    health: autoscalerHealth,
     references: scaleTarget,
     conditions: { positive: ['AbleToScale', 'ScalingActive'] },
     starter: autoscalerStarter,
   },
   'policy/PodDisruptionBudget': {
     navGroup: 'Workloads',
-    references: budget => podsSelectedBy(budget, 'spec', 'selector'),
+    health: budgetHealth,
+    references: budget => selectedPods(budget, selectorAt(budget, 'spec', 'selector')),
     starter: 'spec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n      app: my-deployment',
   },
 
   '/Service': {
     navGroup: 'Networking',
+    health: serviceHealth,
     references: serviceReferences,
-    users: service => [...serviceUsers(service), ...serviceCallers(service)],
+    usedBy: [
+      ...routeKinds,
+      ...webhookKinds,
+      { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' },
+      { group: 'apiregistration.k8s.io', kind: 'APIService' },
+    ],
     owns: [kinds.endpointSlice],
     streams: ['logs', 'forward'],
     starter: serviceStarter,
@@ -194,14 +209,10 @@ export const registry: Readonly<Record<string, KindEntry>> = {
       'spec.type': ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'],
       'spec.clusterIP': ['None'],
     },
-    expandsInTree: true,
   },
   'discovery.k8s.io/EndpointSlice': {
     navGroup: 'Networking',
-    references: sliceReferences,
-    users: sliceUsers,
     health: sliceHealth,
-    expandsInTree: true,
   },
   'networking.k8s.io/Ingress': {
     navGroup: 'Networking',
@@ -211,19 +222,19 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'networking.k8s.io/IngressClass': { navGroup: 'Networking' },
   'networking.k8s.io/NetworkPolicy': {
     navGroup: 'Networking',
-    references: policy => podsSelectedBy(policy, 'spec', 'podSelector'),
+    references: policy => selectedPods(policy, selectorAt(policy, 'spec', 'podSelector')),
     starter: networkPolicyStarter,
   },
 
   '/ConfigMap': {
     navGroup: 'Config',
-    users: podsUsing,
+    usedBy: workloadKinds,
     operations: ['keys'],
     starter: 'data:\n  key: value',
   },
   '/Secret': {
     navGroup: 'Config',
-    users: podsUsing,
+    usedBy: [...workloadKinds, { group: 'networking.k8s.io', kind: 'Ingress' }],
     operations: ['keys'],
     starter: 'type: Opaque\nstringData:\n  key: value',
     fieldSelectors: {
@@ -248,80 +259,54 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   '/PersistentVolumeClaim': {
     navGroup: 'Storage',
     references: claimReferences,
-    users: podsUsing,
+    usedBy: workloadKinds,
     ...phased,
     starter: claimStarter,
-    expandsInTree: true,
   },
   '/PersistentVolume': {
     navGroup: 'Storage',
     references: volumeReferences,
-    users: volumeUsers,
+    usedBy: [kinds.volumeClaim],
     ...phased,
-    expandsInTree: true,
   },
   'storage.k8s.io/StorageClass': {
     navGroup: 'Storage',
-    users: classUsers,
+    usedBy: [kinds.volume, kinds.volumeClaim],
     starter: 'provisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForFirstConsumer',
   },
 
   '/ServiceAccount': {
     navGroup: 'RBAC',
-    references: accountReferences,
-    users: podsUsing,
+    usedBy: [...workloadKinds, ...roleBindingKinds],
     operations: ['token'],
   },
   'rbac.authorization.k8s.io/Role': {
     navGroup: 'RBAC',
-    users: roleUsers,
+    usedBy: roleBindingKinds,
     starter: roleStarter,
   },
   'rbac.authorization.k8s.io/RoleBinding': {
     navGroup: 'RBAC',
     references: bindingReferences,
     starter: bindingStarter('Role'),
-    expandsInTree: true,
   },
   'rbac.authorization.k8s.io/ClusterRole': {
     navGroup: 'RBAC',
-    users: roleUsers,
+    usedBy: roleBindingKinds,
     starter: roleStarter,
   },
   'rbac.authorization.k8s.io/ClusterRoleBinding': {
     navGroup: 'RBAC',
     references: bindingReferences,
     starter: bindingStarter('ClusterRole'),
-    expandsInTree: true,
   },
 
   '/Node': {
     navGroup: 'Cluster',
     operations: ['cordon', 'uncordon', 'drain', 'taints'],
     streams: ['debug'],
-    health: node => nodeStatusHealth(nodeStatus(node)),
-    rowHealth: cell => nodeStatusHealth(cell('status')),
-    conditions: {
-      negative: [
-        'MemoryPressure',
-        'DiskPressure',
-        'PIDPressure',
-        'NetworkUnavailable',
-        // Reported by node-problem-detector.
-        'KernelDeadlock',
-        'ReadonlyFilesystem',
-        'CorruptDockerOverlay2',
-        'FrequentKubeletRestart',
-        'FrequentContainerdRestart',
-        'FrequentUnregisterNetDevice',
-        'KubeletUnhealthy',
-        'ContainerRuntimeUnhealthy',
-        'KubeletProblem',
-        'ContainerRuntimeProblem',
-        'FilesystemCorruptionProblem',
-        'NTPProblem',
-      ],
-    },
+    health: nodeHealth,
+    conditions: { negative: nodeProblems },
     inapplicable: cell => [cell('status').includes('SchedulingDisabled') ? 'cordon' : 'uncordon'],
     fieldSelectors: { 'spec.unschedulable': ['true', 'false'] },
   },
@@ -355,32 +340,35 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   'apiextensions.k8s.io/CustomResourceDefinition': {
     navGroup: 'Cluster',
+    health: definitionHealth,
     references: definitionReferences,
     conditions: {
       positive: ['NamesAccepted', 'KubernetesAPIApprovalPolicyConformant'],
       negative: ['NonStructuralSchema', 'Terminating'],
     },
   },
-  'apiregistration.k8s.io/APIService': { navGroup: 'Cluster', references: apiServiceReferences },
+  'apiregistration.k8s.io/APIService': {
+    navGroup: 'Cluster',
+    health: apiServiceHealth,
+    references: apiServiceReferences,
+  },
   'admissionregistration.k8s.io/ValidatingAdmissionPolicy': {
     navGroup: 'Cluster',
-    references: policyReferences,
+    usedBy: kindsIn('admissionregistration.k8s.io', 'ValidatingAdmissionPolicyBinding'),
     starter: policyStarter,
   },
   'admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding': {
     navGroup: 'Cluster',
-    references: policyBindingUsers,
+    references: policyBindingReferences,
     starter: policyBindingStarter,
-    expandsInTree: true,
   },
   'admissionregistration.k8s.io/MutatingAdmissionPolicy': {
     navGroup: 'Cluster',
-    references: policyReferences,
+    usedBy: kindsIn('admissionregistration.k8s.io', 'MutatingAdmissionPolicyBinding'),
   },
   'admissionregistration.k8s.io/MutatingAdmissionPolicyBinding': {
     navGroup: 'Cluster',
-    references: policyBindingUsers,
-    expandsInTree: true,
+    references: policyBindingReferences,
   },
   'admissionregistration.k8s.io/ValidatingWebhookConfiguration': {
     navGroup: 'Cluster',
@@ -392,6 +380,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   'certificates.k8s.io/CertificateSigningRequest': {
     navGroup: 'Cluster',
+    health: signingRequestHealth,
     operations: ['approve', 'deny'],
     conditions: { positive: ['Approved'], negative: ['Denied'] },
     inapplicable: cell => (/Approved|Denied/.test(cell('condition')) ? ['approve', 'deny'] : []),
@@ -410,11 +399,17 @@ export const registry: Readonly<Record<string, KindEntry>> = {
 
   '/ReplicationController': { ...replicaSet, navGroup: 'More' },
   '/PodTemplate': { podTemplate: ['template'] },
-  'flowcontrol.apiserver.k8s.io/FlowSchema': { conditions: { negative: ['Dangling'] } },
+  'flowcontrol.apiserver.k8s.io/FlowSchema': { health: flowSchemaHealth },
+  'resource.k8s.io/ResourceClaim': { health: resourceClaimHealth },
+  'storage.k8s.io/VolumeAttachment': { health: attachmentHealth },
   '/Endpoints': { resource: 'endpoints' },
 
+  ...policyEngineEntries,
+  'argoproj.io/Application': { references: argoReferences, owns: [] },
   'argoproj.io/Rollout': { podTemplate: ['spec', 'template'] },
-  'gateway.networking.k8s.io/Gateway': { references: gatewayReferences },
+  'helm.toolkit.fluxcd.io/HelmRelease': { references: fluxReferences, owns: [] },
+  'kustomize.toolkit.fluxcd.io/Kustomization': { references: fluxReferences, owns: [] },
+  'gateway.networking.k8s.io/Gateway': { references: gatewayReferences, usedBy: gatewayRouteKinds },
   'gateway.networking.k8s.io/HTTPRoute': route,
   'gateway.networking.k8s.io/GRPCRoute': route,
   'gateway.networking.k8s.io/TLSRoute': route,

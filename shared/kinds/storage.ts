@@ -1,42 +1,15 @@
 import { type KubeObject, textAt } from '../kube/index.ts'
-import { type KindName, kinds, type Lookup, matching, named } from './lookup.ts'
+import { kinds, named, type Reference } from './lookup.ts'
 
-const storageClass: KindName = { group: 'storage.k8s.io', kind: 'StorageClass' }
-
-/** The volume a claim is bound to and its class. */
-export function claimReferences(claim: KubeObject): readonly Lookup[] {
+/** The volume of a bound PVC, or the StorageClass that an unbound one waits for. */
+export function claimReferences(claim: KubeObject): readonly Reference[] {
   const volume = textAt(claim, 'spec', 'volumeName')
-  return [
-    ...named('bound to', kinds.volume, '', volume),
-    // A bound volume carries the class itself; naming it twice would say nothing.
-    ...(volume === ''
-      ? named('uses class', storageClass, '', textAt(claim, 'spec', 'storageClassName'))
-      : []),
-  ]
+  return volume === ''
+    ? named('uses class', kinds.storageClass, '', textAt(claim, 'spec', 'storageClassName'))
+    : named('bound to', kinds.volume, '', volume)
 }
 
-export function volumeReferences(volume: KubeObject): readonly Lookup[] {
-  return named('uses class', storageClass, '', textAt(volume, 'spec', 'storageClassName'))
-}
-
-/** The claim a volume is bound to. */
-export function volumeUsers(volume: KubeObject): readonly Lookup[] {
-  return named(
-    'claimed by',
-    kinds.volumeClaim,
-    textAt(volume, 'spec', 'claimRef', 'namespace'),
-    textAt(volume, 'spec', 'claimRef', 'name'),
-  )
-}
-
-/** Volumes of a class. */
-export function classUsers(object: KubeObject): readonly Lookup[] {
-  return [
-    matching(
-      'used by',
-      kinds.volume,
-      '',
-      volume => textAt(volume, 'spec', 'storageClassName') === object.metadata.name,
-    ),
-  ]
+/** A statically provisioned volume can name a class that does not exist. */
+export function volumeReferences(volume: KubeObject): readonly Reference[] {
+  return named('uses class', kinds.storageClass, '', textAt(volume, 'spec', 'storageClassName'), true)
 }

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../kube/index.ts'
-import type { KindName, Lookup } from './lookup.ts'
+import type { KindName, Reference } from './lookup.ts'
 
 /** The sidebar's groups of built-in kinds, in order. */
 export const navGroups = ['Workloads', 'Networking', 'Config', 'Storage', 'RBAC', 'Cluster', 'More'] as const
@@ -39,6 +39,10 @@ export interface Health {
   readonly reason: string
   /** For example `2/3`. Empty where a count does not apply. */
   readonly ready: string
+  /** The object's own explanation, usually a condition message. Truncated. Absent for healthy objects. */
+  readonly message?: string
+  /** When the state began, in milliseconds since the epoch. Absent if the object does not report it. */
+  readonly since?: number
 }
 
 /** The text of a Table cell by lowercase column name. Empty if there is no such column. */
@@ -52,30 +56,28 @@ export interface KindEntry {
   readonly resource?: string
   /** Defaults to More for built-in API groups. Custom resources are listed by API group. */
   readonly navGroup?: NavGroup
-  /** Defaults to the standard conditions, such as Ready. */
+  /** Custom resources default to the general rules in `healthGeneral.ts`. */
   readonly health?: (object: KubeObject) => Health
   /**
-   * How lists get the same state as `health`: from the Table cells, or by requesting the full `object`
-   * with each row. Use cells for kinds with many or large objects. Without it, lists never show green.
+   * Gets the same state as `health` from the Table cells. Use it for kinds with many objects. Without it,
+   * lists request the full object with each row.
    */
-  readonly rowHealth?: ((cell: CellText) => Health) | 'object'
-  /** Condition types that should be True (positive) or False (negative), beyond the standard ones. */
+  readonly rowHealth?: (cell: CellText) => Health
+  /** Condition types that should be True (positive) or False (negative), if their names do not show it. */
   readonly conditions?: { readonly positive?: readonly string[]; readonly negative?: readonly string[] }
   /** The starter manifest below `metadata`. See `starters.ts`. */
   readonly starter?: string
   /** Path to the Pod template. Empty for a Pod, which is its own template. */
   readonly podTemplate?: readonly string[]
   /** The objects that this one references or selects, in addition to those in its Pod template. */
-  readonly references?: (object: KubeObject) => readonly Lookup[]
-  /** The objects that reference or select this one. */
-  readonly users?: (object: KubeObject) => readonly Lookup[]
-  /** Whether the tree of another object also shows this object's references. */
-  readonly expandsInTree?: boolean
+  readonly references?: (object: KubeObject) => readonly Reference[]
+  /** The kinds that can reference or select this one. The map of an object searches them. */
+  readonly usedBy?: readonly KindName[]
   /** A pattern for what its controller appends to Pod names. Prometheus queries use it to find deleted Pods. */
   readonly podNameSuffix?: string
   /** Supported field selectors beyond name and namespace, with the values to suggest. */
   readonly fieldSelectors?: Readonly<Record<string, readonly string[]>>
-  /** The kinds that its controller creates. */
+  /** The kinds that its controller creates. Without it, a custom resource can own any kind. */
   readonly owns?: readonly KindName[]
   /** In menu order. */
   readonly operations?: readonly KindOperation[]

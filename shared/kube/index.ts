@@ -44,10 +44,12 @@ export {
 export {
   type LabelSelector,
   type LabelSelectorObject,
+  type Labels,
   labelSelectorOf,
   matchesLabels,
   parseLabelSelector,
   printLabelSelector,
 } from './selector.ts'
+export * from './users.ts'
 export { minorOf, newestMinor } from './version.ts'
 export { hasHidden, hiddenCharacters, hiddenMark, visibleText } from './visible.ts'

@@ -51,3 +51,10 @@ export function noteOf(kind: string, known: Known): SourceNote {
     ? { kind, state: known.state, error: known.error }
     : { kind, state: known.state }
 }
+
+/** One sentence for each source that is stale, unreadable or still loading. */
+export function sourceGaps(notes: readonly SourceNote[]): readonly string[] {
+  return notes.flatMap(({ kind, state, error }) =>
+    state === 'live' ? [] : (error?.message ?? `Could not load the current ${kind} objects.`),
+  )
+}

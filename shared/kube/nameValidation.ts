@@ -52,6 +52,10 @@ export function labelFaults(text: string): readonly string[] {
   return faults
 }
 
+/** The API server's message for a name that is not an RFC 1035 label. */
+export const dns1035Message =
+  "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
+
 const keyWords =
   "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character"
 const keyExamples = ['MyName', 'my.name', '123-abc']

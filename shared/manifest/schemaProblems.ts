@@ -15,12 +15,17 @@ export function schemaProblems(
   schema: SchemaSet,
   { isPartial = false }: { readonly isPartial?: boolean } = {},
 ): readonly ManifestProblem[] {
-  const { trees, lines } = readText(text)
-  const tree = trees[document]
+  const tree = readText(text).trees[document]
   const place = schemaRoot(schema)
   if (tree === undefined || tree.root === null || tree.isBroken || place === null) return []
-  const problems = new ProblemList(lines)
-  problems.document = document
+  const problems = problemsIn(text, document)
   new SchemaCheck(problems, isPartial).check(tree.root, place, '')
   return problems.all()
+}
+
+/** An empty list that collects the problems of one document. */
+export function problemsIn(text: string, document: number): ProblemList {
+  const problems = new ProblemList(readText(text).lines)
+  problems.document = document
+  return problems
 }

@@ -11,8 +11,12 @@ export interface StringField {
   readonly isBlock: boolean
 }
 
-/** The strings under any of the given keys in the first document. Aliases are not followed. */
-export function stringFields(text: string, keys: ReadonlySet<string>): readonly StringField[] {
+/** The strings under any of the given keys in a document, by default the first that is not empty. Aliases are not followed. */
+export function stringFields(
+  text: string,
+  keys: ReadonlySet<string>,
+  document?: number,
+): readonly StringField[] {
   const find = (node: TreeNode | null, field: string, isWanted: boolean): readonly StringField[] => {
     if (node?.type === 'list')
       return node.items.flatMap(({ value }, index) => find(value, `${field}[${index}]`, false))
@@ -24,5 +28,10 @@ export function stringFields(text: string, keys: ReadonlySet<string>): readonly 
     const { value, start, to: end, style } = node
     return [{ field, value, start, end, isBlock: style === 'literal' || style === 'folded' }]
   }
-  return find(readText(text).trees.find(({ root }) => root !== null)?.root ?? null, '', false)
+  return find(
+    readText(text).trees.find(({ root, index }) => root !== null && index === (document ?? index))?.root ??
+      null,
+    '',
+    false,
+  )
 }

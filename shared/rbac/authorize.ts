@@ -18,6 +18,7 @@ import {
   stringOf,
   stringsOf,
 } from '../kube/index.ts'
+import type { RoleRule } from './roleRule.ts'
 
 const rbacKind = (kind: string): LookedFor => ({ group: 'rbac.authorization.k8s.io', version: 'v1', kind })
 export const clusterRoleBindings = rbacKind('ClusterRoleBinding')
@@ -204,7 +205,7 @@ function rulesAllow(role: KubeObject, question: AuthorizationQuestion): boolean 
 }
 
 /** Whether one rule of a role allows what is asked. Source: pkg/apis/rbac/v1/evaluation_helpers.go. */
-export function ruleAllows(rule: Fields, question: AuthorizationQuestion): boolean {
+export function ruleAllows(rule: Fields | RoleRule, question: AuthorizationQuestion): boolean {
   const verbs = stringsOf(rule.verbs)
   if (!verbs.includes('*') && !verbs.includes(question.verb)) return false
   if (question.kind === 'path')

@@ -11,12 +11,10 @@ import {
   fieldsOf,
   identityOf,
   listObjects,
-  listOf,
   missingOf,
   type NotKnown,
   type ObjectSource,
   stringOf,
-  stringsOf,
 } from '../kube/index.ts'
 import {
   clusterRoleBindings,
@@ -26,27 +24,7 @@ import {
   roles,
   subjectOf,
 } from './authorize.ts'
-
-/** One rule of a role. */
-export interface RoleRule {
-  readonly verbs: readonly string[]
-  readonly apiGroups: readonly string[]
-  readonly resources: readonly string[]
-  readonly resourceNames: readonly string[]
-  readonly nonResourceURLs: readonly string[]
-}
-
-export function readRoleRules(value: unknown): readonly RoleRule[] {
-  return listOf(value)
-    .map(fieldsOf)
-    .map(rule => ({
-      verbs: stringsOf(rule.verbs),
-      apiGroups: stringsOf(rule.apiGroups),
-      resources: stringsOf(rule.resources),
-      resourceNames: stringsOf(rule.resourceNames),
-      nonResourceURLs: stringsOf(rule.nonResourceURLs),
-    }))
-}
+import { type RoleRule, readRoleRules } from './roleRule.ts'
 
 /** All rules that a user has in a namespace; of the cluster where that is empty. */
 export interface HeldRules {
@@ -130,7 +108,7 @@ export function notHeld(held: readonly RoleRule[], given: readonly RoleRule[]): 
   return [...new Set([...verbs.values()].map(ruleInWords))].toSorted(compareNames)
 }
 
-function brokenDown(rule: RoleRule): readonly RoleRule[] {
+export function brokenDown(rule: RoleRule): readonly RoleRule[] {
   const nothing = { apiGroups: [], resources: [], resourceNames: [], nonResourceURLs: [] }
   const names = rule.resourceNames.length === 0 ? [[]] : rule.resourceNames.map(name => [name])
   const ofResources = rule.apiGroups.flatMap(group =>
@@ -155,7 +133,7 @@ function brokenDown(rule: RoleRule): readonly RoleRule[] {
 const coversEach = (own: readonly string[], wanted: readonly string[]): boolean =>
   own.includes('*') || wanted.every(each => own.includes(each))
 
-function ruleCovers(own: RoleRule, part: RoleRule): boolean {
+export function ruleCovers(own: RoleRule, part: RoleRule): boolean {
   const names = own.resourceNames
   return (
     coversEach(own.verbs, part.verbs) &&

@@ -15,6 +15,8 @@ export interface ServerAnswer {
   readonly warnings: readonly string[]
   /** Names the request in the audit log. */
   readonly auditId: string
+  /** The UIDs of the FlowSchema and the priority level that served the request. */
+  readonly flow?: readonly string[]
 }
 
 export interface CallOptions {
@@ -69,6 +71,9 @@ export class ApiServer {
             body: decoded(Buffer.concat(parts).toString('utf8')),
             warnings: warningsOf(response.rawHeaders),
             auditId: textOf(response.headers['audit-id']),
+            flow: ['flowschema', 'prioritylevel'].map(name =>
+              textOf(response.headers[`x-kubernetes-pf-${name}-uid`]),
+            ),
           }),
         )
       })

@@ -12,6 +12,7 @@ import { parse } from 'yaml'
 import type { SnapshotStore } from '../../main/simulator/store/index.ts'
 import { startBench } from '../../main/snapshot/bench.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
+import { applicationObjects } from './applications.ts'
 import { definitionsIn, ownedObjects, podBelow, podMetrics } from './objects.ts'
 
 const { values } = parseArgs({
@@ -20,6 +21,8 @@ const { values } = parseArgs({
     churn: { type: 'string', default: '0' },
     /** Objects below one Deployment, besides the pods. */
     owned: { type: 'string', default: '0' },
+    /** Objects of many applications in one namespace. */
+    applications: { type: 'string', default: '0' },
     /** With 1 the pods have figures of use, as of a metrics server. */
     metrics: { type: 'string', default: '0' },
     /** Kinds served besides those that there always are. */
@@ -35,7 +38,8 @@ const bench = await startBench({
   changesPerSecond: Number(values.churn),
   prepare: store => {
     stored = store
-    for (const { resource, object } of ownedObjects(Number(values.owned))) store.load(resource, object)
+    const placed = [...ownedObjects(Number(values.owned)), ...applicationObjects(Number(values.applications))]
+    for (const { resource, object } of placed) store.load(resource, object)
     const measured = values.metrics === '1' ? store.collection(pods).list() : []
     for (const { resource, object } of podMetrics(measured)) store.load(resource, object)
     if (values.definition !== '')

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
-import type { TreeNode } from '../../shared/ipc/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
-import { isLive, viewOf } from '../live/running.ts'
+import { isLive, mapOptions, viewOf } from '../live/running.ts'
 import { pause } from './browser.ts'
 import { largeDefinition } from './corpus.ts'
 import { report, reportSpread } from './figures.ts'
-import { ownerOfAll, podBelow } from './objects.ts'
+import { timeChanges } from './map.ts'
+import { ownerOfAll } from './objects.ts'
 import {
   type Crowd,
   type CrowdOptions,
@@ -32,9 +32,6 @@ export function benchMain(): Promise<void> {
     await measureObjects(folder)
   })
 }
-
-const isChanged = ({ ref, state }: TreeNode, phase: string): boolean =>
-  ref.name === podBelow.name && (state === 'Failed') === (phase === 'Failed')
 
 interface Subject {
   readonly crowd: Crowd
@@ -80,9 +77,6 @@ async function measureLarge(folder: Folder): Promise<void> {
       await timed(`copy-100000-${format}`, app, () =>
         client.call('tables.copy', { ...whole, format, keys: [] }),
       )
-    await timed('search-100000', app, () =>
-      client.call('tables.search', { context, text: 'web-19', limit: 50 }),
-    )
   })
 }
 
@@ -138,22 +132,15 @@ async function measureObjects(folder: Folder): Promise<void> {
         await opened.until(({ object }) => object !== null, 30_000)
       })
     await timed('tree-2000', app, async () => {
-      const lines = new Set<string>()
       const began = performance.now()
-      const tree = client.open('graph.tree', { context, ref: ownerOfAll }, frame => {
-        for (const { id } of frame.nodes) lines.add(id)
+      const map = client.open('graph.map', {
+        context,
+        scope: { type: 'object', ref: ownerOfAll },
+        options: mapOptions,
       })
-      await tree.until(frame => frame.complete && lines.size >= 1900, 30_000)
+      await map.until(({ complete, objects }) => complete && objects >= 2000, 30_000)
       report('tree.2000.complete', performance.now() - began, 'ms', '1000')
-      const changes: number[] = []
-      for (const phase of ['Failed', 'Running', 'Failed', 'Running', 'Failed']) {
-        await pause(300)
-        const changed = performance.now()
-        crowd.changeOne(phase)
-        await tree.until(({ nodes }) => nodes.some(each => isChanged(each, phase)), 10_000)
-        changes.push(performance.now() - changed)
-      }
-      reportSpread('tree.2000.change', changes, '50')
+      reportSpread('tree.2000.change', await timeChanges(crowd, map), '16')
     })
   })
 }

@@ -76,7 +76,7 @@ export function ownedObjects(count: number): readonly Placed[] {
   return placed
 }
 
-function objectOf(
+export function objectOf(
   apiVersion: string,
   kind: string,
   namespace: string,

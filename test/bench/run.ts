@@ -9,6 +9,7 @@
 import { availableParallelism, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
 import { ClusterUnavailableError } from '../cluster/harness/index.ts'
+import { benchAccess } from './access.ts'
 import { benchAdmission } from './admission.ts'
 import { benchAudit } from './audit.ts'
 import { benchBundle } from './bundle.ts'
@@ -24,15 +25,22 @@ import { benchLogs } from './logs.ts'
 import { benchLogsPage } from './logsPage.ts'
 import { benchMain } from './main.ts'
 import { benchManifests } from './manifests.ts'
+import { benchMap } from './map.ts'
 import { benchMemory } from './memory.ts'
+import { benchNetwork } from './network.ts'
 import { benchPods } from './pods.ts'
+import { benchPolicies } from './policies.ts'
+import { benchPolicyTests } from './policyTests.ts'
 import { benchRecovery } from './recovery.ts'
 import { benchScenarios } from './scenarios.ts'
 import { benchScroll } from './scroll.ts'
+import { benchSearch } from './search.ts'
 import { benchStart } from './start.ts'
 import { benchSwitching } from './switching.ts'
 import { benchTrace } from './trace.ts'
+import { benchTraceBatch } from './traceBatch.ts'
 import { benchUsual } from './usual.ts'
+import { benchViolations } from './violations.ts'
 import { benchWatches } from './watches.ts'
 import { benchYaml } from './yaml.ts'
 
@@ -40,9 +48,17 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   bundle: benchBundle,
   yaml: benchYaml,
   edit: benchEdit,
+  access: benchAccess,
   admission: benchAdmission,
   audit: benchAudit,
   trace: benchTrace,
+  traceBatch: benchTraceBatch,
+  policyTests: benchPolicyTests,
+  map: benchMap,
+  policies: benchPolicies,
+  violations: () => benchViolations(),
+  network: benchNetwork,
+  search: benchSearch,
   contexts: benchContexts,
   start: benchStart,
   main: benchMain,

@@ -92,7 +92,7 @@ async function measureBare(browser: Browser, like: Page): Promise<Paged> {
   }
 }
 
-async function pageThrough(page: Page): Promise<Paged> {
+export async function pageThrough(page: Page): Promise<Paged> {
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
   await page.evaluate(() => {

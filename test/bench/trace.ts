@@ -4,7 +4,7 @@ import {
   traceRequest,
   type World,
 } from '../../shared/admission/trace/index.ts'
-import type { KubeObject, ResourceInfo } from '../../shared/kube/index.ts'
+import { type KubeObject, parseApiVersion, type ResourceInfo } from '../../shared/kube/index.ts'
 import { percentile, report } from './figures.ts'
 
 const group = 'admissionregistration.k8s.io/v1'
@@ -82,12 +82,87 @@ const resources: readonly ResourceInfo[] = many(150, at => ({
   ...{ namespaced: true, verbs: [], preferred: true, subresources: [] },
 }))
 
-function world(): World {
-  const byKind = Map.groupBy(objects, each => each.kind)
+const validations = (object: string, at: number): readonly object[] => [
+  { expression: `size(${object}.data) < ${at + 10}`, message: 'Too many keys.' },
+  { expression: `${object}.metadata.labels.all(key, key.size() < 63) && 'app' in ${object}.metadata.labels` },
+]
+
+const engineWebhook = (configuration: string, name: string, path: string): KubeObject => ({
+  apiVersion: group,
+  kind: 'ValidatingWebhookConfiguration',
+  metadata: meta(configuration),
+  webhooks: [
+    {
+      name,
+      rules: [rule],
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+      clientConfig: { url: `https://w.example.com${path}` },
+    },
+  ],
+})
+
+const kyvernoWebhooks = 'kyverno-resource-validating-webhook-cfg'
+
+/** 50 native policies, of which half match, and 250 engine policies that all match. */
+const mixed: readonly KubeObject[] = [
+  ...objects.filter(({ webhooks }) => webhooks === undefined),
+  engineWebhook(
+    kyvernoWebhooks,
+    'vpol.validate.kyverno.svc-fail',
+    `/vpol/${many(100, at => `v${at}`).join('/')}`,
+  ),
+  engineWebhook(`${kyvernoWebhooks}-legacy`, 'validate.kyverno.svc-fail', '/validate/fail'),
+  engineWebhook('gatekeeper', 'validation.gatekeeper.sh', '/v1/admit'),
+  ...many(100, at => ({
+    apiVersion: 'policies.kyverno.io/v1',
+    kind: 'ValidatingPolicy',
+    metadata: meta(`v${at}`),
+    spec: { matchConstraints: { resourceRules: [rule] }, validations: validations('object', at) },
+  })),
+  ...many(50, at => ({
+    apiVersion: 'kyverno.io/v1',
+    kind: 'ClusterPolicy',
+    metadata: meta(`c${at}`),
+    spec: {
+      rules: [
+        {
+          name: 'check',
+          match: { any: [{ resources: { kinds: ['ConfigMap'] } }] },
+          validate: { failureAction: 'Enforce', cel: { expressions: validations('object', at) } },
+        },
+      ],
+    },
+  })),
+  ...many(100, at => {
+    const source = { validations: validations('variables.anyObject', at) }
+    const targets = [{ code: [{ engine: 'K8sNativeValidation', source }] }]
+    const spec = { crd: { spec: { names: { kind: `T${at}` } } }, targets }
+    return [
+      {
+        apiVersion: 'templates.gatekeeper.sh/v1',
+        kind: 'ConstraintTemplate',
+        metadata: meta(`t${at}`),
+        spec,
+      },
+      { apiVersion: 'constraints.gatekeeper.sh/v1', kind: `T${at}`, metadata: meta(`t${at}`), spec: {} },
+    ]
+  }).flat(),
+]
+
+function world(items: readonly KubeObject[]): World {
+  const byKind = Map.groupBy(items, each => each.kind)
+  const engineKinds = [...byKind].flatMap(([kind, [first]]) =>
+    first && /kyverno|gatekeeper/.test(first.apiVersion)
+      ? resources
+          .slice(1, 2)
+          .map(info => ({ ...info, ...parseApiVersion(first.apiVersion), kind, resource: kind }))
+      : [],
+  )
   return {
     minor: 36,
     now: 0,
-    served: { resources, failedGroups: new Set() },
+    served: { resources: [...resources, ...engineKinds], failedGroups: new Set() },
     objects: ({ kind, name }) => ({
       state: 'known',
       staleSince: null,
@@ -116,18 +191,25 @@ const request: TraceRequest = {
   isObjectKnown: true,
 }
 
-/** The way of one object past 200 webhooks and 50 policies, everything compiled and warm. */
+/** One object against 200 webhooks and 50 policies, and against 300 mixed CEL policies. */
 export async function benchTrace(): Promise<void> {
+  measure('admission.trace.200x50', world(objects), 0)
+  measure('admission.trace.300mixed', world(mixed), 250)
+}
+
+function measure(id: string, known: World, engineRules: number): void {
   const compiled = new CompiledPolicies()
-  const known = world()
   const start = performance.now()
-  traceRequest(request, known, { compiled })
-  report('admission.trace.200x50.cold', performance.now() - start, 'ms')
+  const { steps } = traceRequest(request, known, { compiled })
+  report(`${id}.cold`, performance.now() - start, 'ms')
+  const passed = steps.flatMap(({ children = [] }) => children).filter(({ outcome }) => outcome === 'passed')
+  if (passed.length !== engineRules)
+    throw new Error(`${passed.length} of ${engineRules} engine rules passed.`)
   const times: number[] = []
   for (let round = 0; round < 60; round++) {
     const before = performance.now()
     traceRequest(request, known, { compiled })
     if (round >= 20) times.push(performance.now() - before)
   }
-  report('admission.trace.200x50', percentile(times, 0.5), 'ms', '50')
+  report(id, percentile(times, 0.5), 'ms', '50')
 }

@@ -11,13 +11,21 @@ import commands from '../cases/release-1/commands.json' with { type: 'json' }
 import releasedIds from '../cases/release-1/findingIds.json' with { type: 'json' }
 import { observe } from './observe.ts'
 
+/** Recorded output that came from a wrong result. Other recorded commands still cover these fields. */
+const corrected: Record<string, RegExp> = {
+  // Release 1 predicted that the ServiceAccount plugin denies a Pod without `serviceAccountName`.
+  'trace -f pod.yaml --snapshot policy.yaml configmap.yaml -o json': /^\.steps\[\]\.status\./,
+}
+
 it.for(commands.map(each => [each.command, each] as const))(
   'gatehouse %s',
   async ([command, released], { onTestFinished }) => {
     const home = await mkdtemp(join(tmpdir(), 'gatehouse-compat-'))
     onTestFinished(() => rm(home, { recursive: true }))
     const { code, contract } = await observe(command, { home })
-    const missing = released.contract.filter(entry => !contract.includes(entry))
+    const missing = released.contract.filter(
+      entry => !contract.includes(entry) && !corrected[command]?.test(entry),
+    )
     expect({ code, missing }).toEqual({ code: released.code, missing: [] })
   },
 )

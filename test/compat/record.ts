@@ -103,8 +103,8 @@ const addresses: string[] = [
   addressOf.logs(context, { type: 'selector', namespace: 'shop', labelSelector: 'app=web' }),
   addressOf.audit(context, { policies: ['no-data'], namespaces: ['shop'] }),
   addressOf.scratchpad(context, { text: 'object.spec.replicas > 1' }, question),
-  addressOf.pipeline(context, question),
-  addressOf.whatIf(context, { object: { type: 'text', text }, assumeWebhooks: 'allow' }),
+  addressOf.trace(context, question).replace('/whatif', '/pipeline'),
+  addressOf.trace(context, { object: { type: 'text', text }, assumeWebhooks: 'allow' }),
   addressOf.list(context, web.resource, {
     ...{
       namespaces: ['shop', 'payments'],

@@ -12,10 +12,11 @@ export async function goTo(page: Page, path: string): Promise<void> {
   }, path)
 }
 
-/** Opens the list of Pods in all namespaces. */
+/** Opens the list of Pods in all namespaces, and waits for all of them, because rows move while others arrive. */
 export async function openPods(page: Page): Promise<void> {
   await goTo(page, 'l/core/v1/pods')
   await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toBeVisible()
+  await expect(page.locator('[data-view-active] [aria-busy=true]')).toHaveCount(0)
 }
 
 /** Clicks through the sidebar: `openInSidebar(page, 'Tools', 'Changes')`. Open groups stay open. */
@@ -30,7 +31,7 @@ export async function openInSidebar(page: Page, ...path: readonly string[]): Pro
     .click()
 }
 
-/** Clicks a tab of the current sidebar entry, such as Violations or Pipeline. */
+/** Clicks a tab of the current sidebar entry, such as Violations. */
 export async function openSection(page: Page, name: string): Promise<void> {
   await sectionTabs(page).getByRole('link', { name, exact: true }).click()
 }
@@ -40,4 +41,15 @@ export async function keepTab(page: Page): Promise<void> {
   const tab = openTabs(page).locator('[aria-current]')
   await tab.dblclick()
   await expect(tab).not.toHaveAttribute('data-preview')
+}
+
+/** Runs the palette's best match. Tries again if a dialog that is still closing takes the shortcut. */
+export async function runCommand(page: Page, text: string): Promise<void> {
+  const palette = page.getByRole('dialog', { name: 'Command palette' })
+  await expect(async () => {
+    if (!(await palette.isVisible())) await page.keyboard.press('ControlOrMeta+k')
+    await palette.getByRole('combobox').fill(text, { timeout: 3000 })
+    await expect(palette.getByRole('option', { selected: true })).toBeVisible({ timeout: 3000 })
+  }).toPass({ timeout: 20_000 })
+  await page.keyboard.press('Enter')
 }

@@ -243,3 +243,31 @@ webhooks:
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
   namespaceSelector: {matchLabels: {checked: "yes"}}
 `
+
+it('lists an aggregated APIService with its problems, and no local one', async () => {
+  const name = 'v1.missing.example.com'
+  const stream = product.client.open('admission.backends', { context })
+  await cluster.apply(
+    JSON.stringify({
+      apiVersion: 'apiregistration.k8s.io/v1',
+      kind: 'APIService',
+      metadata: { name },
+      spec: {
+        group: 'missing.example.com',
+        version: 'v1',
+        groupPriorityMinimum: 100,
+        versionPriority: 100,
+        insecureSkipTLSVerify: true,
+        service: { namespace: 'default', name: 'missing' },
+      },
+    }),
+  )
+  const { backends } = await stream.until(value =>
+    value.backends.some(({ unavailable, problems }) => unavailable !== null && problems.length > 0),
+  )
+  expect(backends).toMatchObject([
+    { type: 'APIService', ref: { name }, problems: [{ code: 'serviceMissing' }] },
+  ])
+  await cluster.kubectl(['delete', 'apiservice', name])
+  await stream.until(value => value.backends.length === 0)
+})

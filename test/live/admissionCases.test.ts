@@ -1,17 +1,20 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readBase } from '../admission/base.ts'
 import { type AdmissionCase, readCases } from '../admission/case.ts'
-import { differences, ofAdmission } from '../admission/expectation.ts'
+import { differences, type Observed, ofAdmission } from '../admission/expectation.ts'
+import { disagreement } from '../admission/fuzz/compare.ts'
 import { observeInLibrary } from '../admission/librarySide.ts'
 import { RealSide } from '../admission/realSide.ts'
 import { keepRecording, type Recording } from '../admission/recording.ts'
 import { ApiServer } from '../admission/server.ts'
+import { webhookResponses } from '../admission/webhookResponses.ts'
 import { Writer } from '../admission/writing.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { figure } from './figures.ts'
 
 let cluster: Cluster
 let recording: Recording
+let responses: Recording
 const core = readCases('core')
 const own = readCases('own')
 
@@ -27,7 +30,11 @@ beforeAll(async () => {
   const server = new ApiServer(cluster)
   const base = await readBase(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
   const side = new RealSide(cluster, server, new Writer(server, base.resources))
-  recording = { base, requests: await side.run([...core, ...own]) }
+  const requests = await side.run([...core, ...own, webhookResponses])
+  const isResponse = ({ id }: Recorded): boolean => id.startsWith(`${webhookResponses.id}/`)
+  recording = { base, requests: requests.filter(each => !isResponse(each)) }
+  responses = { base, requests: requests.filter(isResponse) }
+  keepRecording('fuzz-responses', responses)
   keepRecording('cases', recording)
   server.close()
   found = {
@@ -54,6 +61,10 @@ function byCase(judge: (recorded: Recorded) => readonly string[]): ReadonlyMap<s
 
 const agrees = ({ id }: AdmissionCase): boolean => !found.server.has(id) && !found.library.has(id)
 
+/** For these, Gatehouse predicts the status code but uses its own words, because the server's name Go internals. */
+const isDecoderError =
+  /mutating-\w+\/(text-patch|truncated-patch|list-document|(other|unknown|no)-(kind|version))-/
+
 describe('the cases of admission', () => {
   it.each([...core, ...own])('$id on the server: $text', ({ id }) => {
     expect(found.server.get(id) ?? []).toEqual([])
@@ -63,13 +74,28 @@ describe('the cases of admission', () => {
     expect(found.library.get(id) ?? []).toEqual([])
   })
 
-  it('give the causes of a status as the server does, wherever its message is the same', () => {
-    const wrong = recording.requests.flatMap(recorded => {
-      const { seen, id } = recorded
-      const known = seen.code < 400 ? seen : observeInLibrary(recording.base, recorded)
-      const isTold = known.message === seen.message && known.causes.length + seen.causes.length > 0
-      return isTold && JSON.stringify(known.causes) !== JSON.stringify(seen.causes) ? [id] : []
+  it('predicts the status causes of every rejection', () => {
+    const wrong = [...recording.requests, ...responses.requests].flatMap(recorded => {
+      const { seen, id, request } = recorded
+      if (seen.code < 400 || request.operation === 'connect' || isDecoderError.test(id)) return []
+      const predicted = observeInLibrary(recording.base, recorded)
+      // A transport error's text, and the denial that arrives first, vary between runs.
+      const causes = ({ causes }: Observed): string =>
+        JSON.stringify(predicted.message === seen.message ? causes : causes.length)
+      return causes(predicted) === causes(seen)
+        ? []
+        : [`${id}: ${JSON.stringify([seen.causes, predicted.causes])}`]
     })
+    expect(wrong).toEqual([])
+  })
+
+  it('predicts the result of unusual and invalid webhook responses', () => {
+    const wrong = responses.requests.flatMap(recorded =>
+      disagreement(responses.base, recorded)
+        .filter(text => !(isDecoderError.test(recorded.id) && /^(message|reason): /.test(text)))
+        .map(text => `${recorded.id}: ${text}`),
+    )
+    expect(responses.requests.filter(({ seen }) => seen.calls.length === 0)).toEqual([])
     expect(wrong).toEqual([])
   })
 

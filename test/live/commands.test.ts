@@ -56,8 +56,12 @@ async function askBoth(...args: readonly string[]) {
 it('gatehouse get prints what kubectl get prints: header, rows in order, cells', async () => {
   const found: string[] = []
   for (const kind of printedKinds) {
-    const { ours, theirs, span } = await askBoth(kind, '-A', '-o', 'wide')
-    const [first] = sameRows(parsePrinted(ours), parsePrinted(theirs), span)
+    const difference = async () => {
+      const { ours, theirs, span } = await askBoth(kind, '-A', '-o', 'wide')
+      return sameRows(parsePrinted(ours), parsePrinted(theirs), span)[0]
+    }
+    // Controllers can change a list, such as Events, between the two requests.
+    const first = (await difference()) && (await difference()) && (await difference())
     if (first !== undefined) found.push(`${kind}: ${first}`)
   }
   figure('commands.equal', `${printedKinds.length - found.length}/${printedKinds.length}`, 'lists', 'all')

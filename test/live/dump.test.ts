@@ -10,7 +10,7 @@ import { figure } from './figures.ts'
 import { type Printed, parsePrinted, sameRows } from './printed.ts'
 
 const cli = join(import.meta.dirname, '../../dist/main/cli.js')
-/** No embedded table knows the one; the other never stands still, as it has nothing to measure. */
+/** The server sorts FlowSchemas by precedence. An autoscaler without metrics keeps changing. */
 const apart = new Set(['flowschemas.flowcontrol.apiserver.k8s.io', 'horizontalpodautoscalers.autoscaling'])
 const kinds = comparedKinds.map(kindName).filter(kind => !apart.has(kind))
 /** What `kubectl cluster-info dump` holds of them. */

@@ -380,11 +380,14 @@ it('nothing is left of it all: no socket, file, timer or listener', async () => 
   expect([stats.openWatches, stats.connections.open]).toEqual([0, 0])
   await eventually(() => openFiles(product.app.pid) <= before.files)
   figure('left.files', openFiles(product.app.pid) - before.files, 'files', '<= 0')
-  const alive = await aliveIn(product.app.pid, heap)
-  const left = [...alive].flatMap(([name, count]) => {
-    const more = count - (before.alive.get(name) ?? 0)
-    return more > 0 ? [`${more} ${name}`] : []
-  })
+  const leaked = async () =>
+    [...(await aliveIn(product.app.pid, heap))].flatMap(([name, count]) => {
+      const more = count - (before.alive.get(name) ?? 0)
+      return more > 0 ? [`${more} ${name}`] : []
+    })
+  // The closed context can stay in memory for a moment. A leak stays for good.
+  let left = await leaked()
+  for (let attempt = 0; attempt < 3 && left.length > 0; attempt++) left = await leaked()
   figure('left.objects', left.length, 'classes with more objects than before', '0')
   expect(left).toEqual([])
   expect([...inUse].filter(([, count]) => count === 0)).toEqual([])

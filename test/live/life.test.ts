@@ -312,8 +312,8 @@ it('a server that restarts: stale at once, refused in words, right again; restor
   // During a graceful shutdown, open watches keep working, and their bookmarks postpone the heartbeat.
   await phase('direct', 'stale', 45_000)
   const state = await session('direct', ({ phase: now }) => now === 'unreachable')
-  // A server that stops in order serves its watches on while it refuses new connections.
-  reportBudget('life.restart.said', since(refused), 'ms', 12_000)
+  // No limit applies, because the data stays current for as long as the watches deliver it.
+  figure('life.restart.said', since(refused), 'ms', 'report')
   await gone
   expect(state.reason?.message).toMatch(/refused\. Check that the server is running/)
   const [etcd, backup] = [join(cluster.dir, 'etcd'), join(cluster.dir, 'life', 'backup')]

@@ -469,7 +469,8 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
     if (step?.phase === 'failed' && step.error?.kind !== 'conflict') throw new Error(step.error?.message)
     return step?.phase === 'done'
   })
-  expect(partOf(await test.get(target()))).toEqual(before)
+  // The node controller removes its taint shortly after a node is uncordoned.
+  await expect.poll(async () => partOf(await test.get(target()))).toEqual(before)
 })
 
 it('revisions tell their cause and images, newest first', async () => {

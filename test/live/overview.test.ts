@@ -24,48 +24,46 @@ const statesOf = (tallies: readonly Tally[] | undefined) =>
 const kindOf = (overview: Overview, kind: string) =>
   overview.workloads.find(({ source }) => source.kind === kind)
 
-it('a real server tells version, health by check, API services, nodes and workloads', async () => {
+it('a real server reports its version, health checks and certificates', async () => {
+  const { id } = await admin.ready()
+  const stream = admin.client.open('overview.controlPlane', { context: id })
+  const { server, health, certificates } = await stream.until(
+    value => value.health.every(({ state }) => state === 'good') && value.certificates.items.length >= 2,
+  )
+  expect(server).toMatchObject({
+    version: expect.stringMatching(/^v1\./),
+    platform: expect.stringMatching(/^linux\//),
+  })
+  expect(health.map(({ checks }) => checks.length > 10)).toEqual([true, true])
+  expect(health[1]?.checks.map(({ name }) => name)).toContain('etcd')
+  expect(certificates.items.map(({ place }) => place)).toEqual(expect.arrayContaining(['server', 'client']))
+  stream.close()
+})
+
+it('counts workloads and PVCs by state', async () => {
   const { id } = await admin.ready()
   const stream = admin.client.open('overview.view', { context: id })
   const overview = await stream.until(
     value =>
-      value.health.every(({ state }) => state === 'good') &&
-      value.apiServices.unavailable.length === 1 &&
-      [...value.workloads, value.claims, value.namespaces, value.apiServices].every(
-        ({ source }) => source.state === 'live',
-      ) &&
-      kindOf(value, 'Pod')?.total === 1 &&
-      value.certificates.items.length >= 2,
+      [...value.workloads, value.claims].every(({ source }) => source.state === 'live') &&
+      kindOf(value, 'Pod')?.total === 1,
   )
-  expect(overview.server).toMatchObject({
-    version: expect.stringMatching(/^v1\./),
-    platform: expect.stringMatching(/^linux\//),
-  })
-  expect(overview.health.map(({ checks }) => checks.length > 10)).toEqual([true, true])
-  expect(overview.health[1]?.checks.map(({ name }) => name)).toContain('etcd')
-  expect(overview.apiServices).toMatchObject({
-    source: { state: 'live' },
-    unavailable: [{ name: 'v1.lost.example' }],
-  })
   expect(statesOf(kindOf(overview, 'Pod')?.tallies).get('Pending')).toBe(1)
   expect(statesOf(kindOf(overview, 'Deployment')?.tallies).get('scaled to zero')).toBe(1)
   expect(statesOf(overview.claims.tallies).get('Pending')).toBe(1)
-  const places = overview.certificates.items.map(({ place }) => place)
-  expect(places).toContain('server')
-  expect(places).toContain('client')
   stream.close()
 })
 
-it('a namespace that does not go is named with what holds it', async () => {
+it('lists a stuck namespace and an unavailable APIService as problems', async () => {
   const { id } = await admin.ready()
   await cluster.kubectl(['delete', 'namespace', 'stuck', '--wait=false'])
-  const stream = admin.client.open('overview.view', { context: id })
-  const overview = await stream.until(
-    ({ namespaces }) => (namespaces.terminating[0]?.reasons.length ?? 0) > 0,
-    60_000,
-  )
-  expect(overview.namespaces.terminating[0]?.name).toBe('stuck')
-  expect(overview.namespaces.terminating[0]?.reasons.join()).toMatch(/finalizer/)
+  const stream = admin.client.open('graph.problems', { context: id, isBackground: false })
+  await stream.until(({ problems }) => {
+    const names = problems
+      .flatMap(({ responsible, affected }) => [responsible, ...affected])
+      .map(({ name }) => name)
+    return names.includes('v1.lost.example') && names.includes('stuck')
+  }, 100_000)
   stream.close()
 })
 
@@ -73,11 +71,7 @@ it('a user without rights gets what the server lets everyone see, and each denia
   const { id } = await team.ready()
   const stream = team.client.open('overview.view', { context: id })
   const overview = await stream.until(
-    value =>
-      kindOf(value, 'Pod')?.source.state === 'unreadable' &&
-      value.nodes.source.state === 'unreadable' &&
-      value.warnings.source.state === 'unreadable' &&
-      value.health.every(({ state }) => state !== 'loading'),
+    value => kindOf(value, 'Pod')?.source.state === 'unreadable' && value.nodes.source.state === 'unreadable',
   )
   expect(kindOf(overview, 'Pod')?.source.error?.message).toMatch(/cannot list resource "pods"/)
   expect(overview.nodes.source.error?.message).toMatch(/nodes/)

@@ -62,7 +62,9 @@ export function textsOf(
 export function differences(receiver: TableReceiver, asked: Asked): readonly string[] {
   const { frame } = receiver
   if (frame === null) return ['the view has no frame yet']
-  const header = frame.columns.map(({ name }) => name.toUpperCase())
+  // Gatehouse appends a Health column that kubectl does not have. health.test.ts checks it.
+  const columns = frame.columns.at(-1)?.name === 'Health' ? frame.columns.slice(0, -1) : frame.columns
+  const header = columns.map(({ name }) => name.toUpperCase())
   if (asked.header.length > 0 && header.join('|') !== asked.header.join('|'))
     return [`columns ${header.join('|')} instead of ${asked.header.join('|')}`]
   if (frame.total !== asked.rows.length) return [`${frame.total} rows instead of ${asked.rows.length}`]
@@ -71,7 +73,7 @@ export function differences(receiver: TableReceiver, asked: Asked): readonly str
   const wanted = new Map(asked.rows.map(row => [keyOf(row), row]))
   const found: string[] = []
   for (const { cells } of receiver.window()) {
-    const texts = frame.columns.map(({ type }, index) => textsOf(cells[index] ?? null, type, asked))
+    const texts = columns.map(({ type }, index) => textsOf(cells[index] ?? null, type, asked))
     const row = wanted.get(keyOf(texts.map(([first = '']) => first)))
     if (row?.every((text, index) => reads(texts[index] ?? [], text)) === true) continue
     found.push(`${JSON.stringify(texts.map(([first]) => first))} instead of ${JSON.stringify(row)}`)

@@ -3,7 +3,7 @@
  * through its own protocol.
  */
 
-import type { ContextEntry, SourcePhase, TableFrame } from '../../shared/ipc/index.ts'
+import type { ContextEntry, MapOptions, SourcePhase, TableFrame } from '../../shared/ipc/index.ts'
 import type { Resource } from '../../shared/kube/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, type ClusterOptions, startCluster } from '../cluster/harness/index.ts'
@@ -57,6 +57,15 @@ export async function startBoth(
     await cluster.stop()
     throw error
   }
+}
+
+export const mapOptions: MapOptions = {
+  groupBy: 'application',
+  expanded: [],
+  collapsed: [],
+  find: '',
+  problemsOnly: false,
+  group: '',
 }
 
 export const viewOf = (

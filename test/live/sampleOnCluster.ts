@@ -31,6 +31,8 @@ export async function fillCluster(target: Cluster): Promise<void> {
     if (kind === 'Namespace') return !metadata.name.startsWith('kube-') && metadata.name !== 'default'
     // What it does keeps a rollout of the sample from ending, and here all of them have to end.
     if (kind === 'MutatingAdmissionPolicyBinding' && metadata.name === 'ship-logs') return false
+    // The API server creates these two FlowSchemas and priority levels.
+    if (['exempt', 'catch-all'].includes(metadata.name)) return false
     return !madeByCluster.has(kind) && metadata.name !== 'default'
   })
   const isEarly = ({ kind }: KubeObject): boolean =>

@@ -1,6 +1,6 @@
 /** Copies of files from and to containers of a real control plane, and what may go wrong on the way. */
 import { execFileSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { chmod, mkdir, mkdtemp, readFile, rm, symlink, truncate, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -248,7 +248,13 @@ async function midway(direction: Transfer['direction']): Promise<string> {
 /** Whether the slow tar still runs; one that ended and that nobody asked about is a zombie. */
 function isRunning(): boolean {
   const status = `/proc/${readFileSync(join(folder, 'slow/pid'), 'utf8').trim()}/status`
-  return existsSync(status) && !/^State:\s+Z/m.test(readFileSync(status, 'utf8'))
+  try {
+    return !/^State:\s+Z/m.test(readFileSync(status, 'utf8'))
+  } catch (error) {
+    // The process can end at any moment, also during the read.
+    if (['ENOENT', 'ESRCH'].includes((error as NodeJS.ErrnoException).code ?? '')) return false
+    throw error
+  }
 }
 
 const nothingIsLeft = async (): Promise<void> => {

@@ -6,7 +6,7 @@ import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { builtCli, isolatedEnv } from '../support/cli.ts'
 import { bufferBody, dropBookmarks, passThrough, type Relay, startGateway } from '../support/gateways.ts'
 import { findTool } from '../support/tools.ts'
-import { startProduct, viewOf } from './running.ts'
+import { mapOptions, startProduct, viewOf } from './running.ts'
 
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const timeout = 60_000
@@ -92,8 +92,7 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     const { client, context, modes, until } = await openList(namespace, kubeconfig, test)
     const ref = { resource: configMaps, namespace, name: 'first' }
     const object = client.open('objects.watch', { context, ref })
-    const nodes: unknown[] = []
-    const tree = client.open('graph.tree', { context, ref }, frame => nodes.push(...frame.nodes))
+    const map = client.open('graph.map', { context, scope: { type: 'object', ref }, options: mapOptions })
     const question = {
       operation: 'UPDATE',
       ...ref,
@@ -110,8 +109,8 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     await until(mode, 1)
     await expect.poll(output, { timeout }).toContain(notice)
     await client.open('resources.namespaces', { context }).until(({ names }) => names.includes(namespace))
-    await tree.until(({ complete }) => complete, timeout)
-    expect(JSON.stringify(nodes)).toContain('first')
+    const { groups } = await map.until(({ complete }) => complete, timeout)
+    expect(groups[0]?.nodes).toMatchObject([{ type: 'object', title: 'first' }])
 
     await put(namespace, 'second')
     await put(namespace, 'first', 'changed')

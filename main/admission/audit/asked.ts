@@ -1,3 +1,4 @@
+import { isEngineObject } from '../../../shared/admission/audit/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
 import { gapOf, isMapping, type Known, type KubeObject } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
@@ -12,19 +13,25 @@ export interface Asked {
   /** null where nothing is tried. */
   readonly draft: readonly KubeObject[] | null
   readonly known: readonly Known[]
+  /** The names of engine policies and constraints. */
+  readonly engineNames?: readonly string[]
 }
 
 /**
  * Why there is nothing to audit as it was asked; null where there is. A policy that may not be read may be
  * the one that was named, and the one that takes a parameter.
  */
-export function refusalOf({ policies, draft, known }: Asked): AppErrorBody | null {
+export function refusalOf({ policies, draft, known, engineNames = [] }: Asked): AppErrorBody | null {
   if (known.some(each => each.state === 'loading' || gapOf(each) !== null)) return null
   const there = [...known.flatMap(each => (each.state === 'known' ? each.items : [])), ...(draft ?? [])]
-  const names = new Set(there.filter(isPolicy).map(({ metadata }) => metadata.name))
+  const names = new Set([...there.filter(isPolicy).map(({ metadata }) => metadata.name), ...engineNames])
   const missing = (policies ?? []).filter(name => !names.has(name))
   if (missing.length > 0) return refusal(`Policy not found: ${quoted(missing)}. Check the spelling.`)
-  if (draft === null || draft.some(object => isTried(object) || isParameter(object, there))) return null
+  if (
+    draft === null ||
+    draft.some(object => isTried(object) || isEngineObject(object) || isParameter(object, there))
+  )
+    return null
   return {
     kind: 'invalid',
     message: 'The draft contains no policy, binding, parameter, namespace or webhook configuration.',

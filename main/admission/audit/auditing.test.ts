@@ -107,7 +107,8 @@ async function audited(objects: readonly KubeObject[], over: Audited = {}): Prom
       } as unknown as ObjectWatch
     },
   }
-  const setup = { api, watches, clock, isDump: false, onChange: () => onChange(auditing) }
+  const opa = { evaluate: async () => new Map() }
+  const setup = { api, watches, clock, opa, isDump: false, onChange: () => onChange(auditing) }
   const auditing: Auditing = new Auditing(setup, { context: 'c' })
   open.push(auditing)
   await auditing.ended

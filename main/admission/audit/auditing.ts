@@ -1,47 +1,53 @@
-import { type AuditRemarks, allOf } from '../../../shared/admission/audit/index.ts'
+import {
+  type AuditFinding,
+  type AuditRemarks,
+  AuditTally,
+  allOf,
+  compact,
+  type EngineAudit,
+  type NotEvaluated,
+} from '../../../shared/admission/audit/index.ts'
 import { staleText } from '../../../shared/admission/trace/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '../../../shared/ipc/index.ts'
-import {
-  gapOf,
-  type Known,
-  type KubeObject,
-  minorOf,
-  type ResourceInfo,
-  textAt,
-} from '../../../shared/kube/index.ts'
+import { type KubeObject, minorOf, type ResourceInfo, textAt } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
+import type { Opa } from '../../opa/index.ts'
 import type { Watches } from '../../watch/index.ts'
 import { sourcesOfDump } from '../dump.ts'
 import {
+  AdmissionWorker,
   type AuditJob,
   assumedAdmin,
   assumedVersion,
-  ComputingThread,
+  ClusterStateLoader,
+  dependencyKey,
   maskTexts,
-  newWorld,
-  WorldFeed,
-  wishKey,
+  newStateKey,
 } from '../trace/index.ts'
 import { missingNamespaces, refusalOf, refuseNamespaces } from './asked.ts'
 import { draftOf, missingBindings } from './draft.ts'
-import type { AuditProgress } from './messages.ts'
+import type { AuditProgress, ObjectId, Review } from './messages.ts'
+import { withRego } from './rego.ts'
+import { aborted, discovered, gapIn, partialText, readLimit, tolerate } from './waiting.ts'
 
 export interface AuditingSetup {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
+  readonly opa: Pick<Opa, 'evaluate'>
   readonly isDump: boolean
+  /** True for a snapshot that is assumed to be the whole cluster. */
+  readonly isComplete?: boolean
   readonly onChange: () => void
+  readonly review?: Review
 }
 
 /** Objects of one page, which is also what a thread is given at once. */
 const pageSize = 250
 /** Milliseconds that a page may take to be gone through. */
 const pageLimit = 30_000
-/** Milliseconds that something a policy goes by may take to be read. */
-const readLimit = 20_000
 /** Milliseconds that the batch under way has to end when the run is cancelled, before it is left out. */
 const cancelGrace = 400
 /** Milliseconds that a batch shall take: a longer one is followed by half as many objects, a short one by twice. */
@@ -62,7 +68,7 @@ export class Auditing {
   readonly #setup: AuditingSetup
   readonly #request: AuditRequest
   /** It holds what was found, so it stays until the audit is closed, however long nothing is asked of it. */
-  readonly #thread = new ComputingThread({ idleAfter: null })
+  readonly #thread = new AdmissionWorker({ idleAfter: null })
   /** Ends what is read of the cluster. */
   readonly #stopping = new AbortController()
   /** Ends the batch under way; what was found before stays with the thread. */
@@ -71,8 +77,13 @@ export class Auditing {
   #heldBy: number | null = null
   #batchSize = pageSize
   readonly #began: number
-  readonly #feed: WorldFeed
+  readonly #beganAt: number
+  readonly #feed: ClusterStateLoader
   readonly #gaps: AppErrorBody[] = []
+  readonly #engineGaps: string[] = []
+  readonly #findings: AuditFinding[] = []
+  #fetching: Promise<readonly AuditFinding[]> = Promise.resolve([])
+  #isClosed = false
   readonly #assumptions: string[] = [
     'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE are evaluated with an UPDATE request that changes nothing.',
   ]
@@ -89,15 +100,16 @@ export class Auditing {
 
   constructor(setup: AuditingSetup, request: AuditRequest) {
     this.#setup = setup
-    this.#world = newWorld(setup.api.context)
+    this.#world = newStateKey(setup.api.context)
     this.#request = request
     const { api, watches, clock, isDump } = setup
     this.#began = clock.elapsed()
-    this.#feed = new WorldFeed({
+    this.#beganAt = clock.now()
+    this.#feed = new ClusterStateLoader({
       api,
       watches,
       now: () => clock.now(),
-      told: isDump ? sourcesOfDump : sources => sources,
+      told: sources => (isDump ? sourcesOfDump(sources, setup.isComplete) : sources),
       isDump,
       self: null,
       onChange: () => this.#noteChange(),
@@ -105,10 +117,20 @@ export class Auditing {
     this.ended = this.#go()
   }
 
+  get hasDraft(): boolean {
+    return this.#request.draft !== undefined
+  }
+
   view(): AuditView {
     if (this.#fault !== null) throw this.#fault
     const { clock } = this.#setup
-    const { totals, groups = [], otherGroups = 0, policies = 0 } = this.#progress ?? {}
+    const {
+      totals = new AuditTally().totals,
+      groups = [],
+      otherGroups = 0,
+      policies = 0,
+    } = this.#progress ?? {}
+    const engines = this.#engines()
     return {
       run: this.run,
       state: this.#state,
@@ -117,21 +139,20 @@ export class Auditing {
       wanted: Math.max(this.#wanted, this.#done),
       took: this.#took ?? clock.elapsed() - this.#began,
       policies,
-      totals: totals ?? {
-        objects: 0,
-        evaluations: 0,
-        findings: 0,
-        omitted: 0,
-        ungrouped: 0,
-        byEffect: {},
-        byChange: {},
-        newByEffect: {},
-      },
+      totals,
+      ...(engines === undefined ? {} : { engines }),
       groups: maskTexts(groups, this.#feed.heldSecrets()),
       otherGroups,
       gaps: this.#gaps,
       assumptions: this.#assumptions,
     }
+  }
+
+  /** The result of a review so far. */
+  impact(): Pick<AuditProgress, 'impact' | 'skipsSecrets' | 'resources'> {
+    const { impact = [], skipsSecrets = false, resources = [] } = this.#progress ?? {}
+    const written = this.#setup.review?.changes.flatMap(({ after }) => after ?? []) ?? []
+    return { impact: maskTexts(impact, [...this.#feed.heldSecrets(), ...written]), skipsSecrets, resources }
   }
 
   /** Ends the run; what was found stays. */
@@ -143,34 +164,77 @@ export class Auditing {
     })
   }
 
-  /** @throws AppError before there is anything to hand out */
-  async file(format: 'csv' | 'json' | 'sarif', signal: AbortSignal): Promise<AuditFile> {
-    if (this.#progress === null) throw nothingLeft()
-    const job = { type: 'exportAudit', format, remarks: this.#remarks() } as const
+  /**
+   * @param engines replaces the audit's own engine results, for example to add reported ones
+   * @throws AppError before there is anything to hand out
+   */
+  async file(
+    format: 'csv' | 'json' | 'sarif',
+    signal: AbortSignal,
+    engines?: Pick<AuditRemarks, 'engines' | 'countsEngines'>,
+  ): Promise<AuditFile> {
+    const own = this.#engines()
+    const findings =
+      own === undefined ? [] : (await this.findings()).filter(({ engine }) => engine !== undefined)
+    const added = engines ?? (own && { engines: { ...own, findings }, countsEngines: true })
+    const job = { type: 'exportAudit', format, remarks: { ...this.remarks(), ...added } } as const
+    const file = await this.#thread.run({ job, ...this.#results() }, { signal, limit: pageLimit })
+    return { ...file, text: maskTexts(file.text, this.#feed.heldSecrets()) }
+  }
+
+  /** The native and engine findings so far. They stay in the worker until this is called. @throws AppError */
+  findings(): Promise<readonly AuditFinding[]> {
+    const fetchRest = async (): Promise<readonly AuditFinding[]> => {
+      while (this.#progress !== null) {
+        const job = { type: 'auditFindings', start: this.#findings.length } as const
+        const page = await this.#thread.run({ job, ...this.#results() }, { limit: pageLimit })
+        if (page.length === 0) break
+        const time = this.#beganAt
+        this.#findings.push(
+          ...maskTexts(page, this.#feed.heldSecrets()).map(each => compact({ ...each, time })),
+        )
+      }
+      return this.#findings.slice()
+    }
+    this.#fetching = this.#fetching.then(fetchRest, fetchRest)
+    return this.#fetching
+  }
+
+  /** The engine rules that match one object but have no result for it. @throws AppError */
+  async notEvaluatedFor(object: ObjectId): Promise<readonly NotEvaluated[]> {
+    if (!this.#progress?.engines?.notEvaluated.length) return []
+    const job = { type: 'auditNotEvaluated', object } as const
+    const rules = await this.#thread.run({ job, ...this.#results() }, { limit: pageLimit })
+    return maskTexts(rules, this.#feed.heldSecrets())
+  }
+
+  /** The input of a job that reads the results. */
+  #results(): { readonly world: string; readonly facts: (generation: number) => readonly never[] } {
+    if (this.#progress === null || this.#isClosed) throw nothingLeft()
     const facts = (generation: number): readonly never[] => {
       if (generation !== this.#heldBy) throw nothingLeft()
       return []
     }
-    const file = await this.#thread.run({ job, world: this.#world, facts }, { signal, limit: pageLimit })
-    return { ...file, text: maskTexts(file.text, this.#feed.heldSecrets()) }
+    return { world: this.#world, facts }
   }
 
-  #remarks(): AuditRemarks {
+  #engines(): EngineAudit | undefined {
+    const engines = this.#progress?.engines
+    if (engines == null) return undefined
+    const notEvaluated = maskTexts(engines.notEvaluated, this.#feed.heldSecrets())
+    return { ...engines, notEvaluated, gaps: [...new Set([...engines.gaps, ...this.#engineGaps])] }
+  }
+
+  remarks(): AuditRemarks {
     const gaps = this.#gaps.map(({ message }) => message)
     return {
-      gaps: this.#state === 'done' ? gaps : [...gaps, this.#partialText()],
+      gaps: this.#state === 'done' ? gaps : [...gaps, partialText(this.#done, this.#wanted)],
       assumptions: this.#assumptions,
     }
   }
 
-  #partialText(): string {
-    const [done, wanted] = [this.#done, Math.max(this.#wanted, this.#done)].map(count =>
-      count.toLocaleString('en-US'),
-    )
-    return `The audit is incomplete: it stopped after ${done} of ${wanted} objects.`
-  }
-
   close(): void {
+    this.#isClosed = true
     this.#stopping.abort()
     this.#closing.abort()
     this.#feed.close()
@@ -220,9 +284,9 @@ export class Auditing {
 
   async #begin(): Promise<void> {
     await this.#readDraft()
-    await this.#served()
+    await discovered(this.#setup.api, this.#setup.clock, this.#stopping.signal)
     await this.#beginRun()
-    await this.#refuseUnknown()
+    if (this.#setup.review === undefined) await this.#refuseUnknown()
     if (this.#draft === null) return
     const known = bindingKinds.map(kind => this.#feed.known(allOf(kind)))
     const bindings = known.flatMap(each => (each.state === 'known' ? each.items : []))
@@ -240,37 +304,17 @@ export class Auditing {
   async #refuseUnknown(): Promise<void> {
     const { policies = null, namespaces } = this.#request
     const known = policyKinds.map(kind => this.#feed.known(allOf(kind)))
-    const refusal = refusalOf({ policies, draft: this.#draft, known })
+    const refusal = refusalOf({
+      policies,
+      draft: this.#draft,
+      known,
+      engineNames: this.#progress?.engineNames ?? [],
+    })
     const missing = await missingNamespaces(this.#setup.api, namespaces ?? [], this.#stopping.signal)
     if (refusal === null && missing.length === 0) return
     this.#state = 'invalid'
     if (refusal !== null) throw new AppError(refusal)
     refuseNamespaces(missing)
-  }
-
-  /** What there is to audit discovery tells, which may not be read yet. @throws AppError */
-  async #served(): Promise<void> {
-    const { discovery } = this.#setup.api
-    const read = Promise.withResolvers<void>()
-    const unsubscribe = discovery.subscribe(({ readAt }) => {
-      if (readAt > 0) read.resolve()
-    })
-    if (discovery.get().readAt > 0) read.resolve()
-    const timer = this.#setup.clock.after(readLimit, () =>
-      read.reject(
-        new AppError({
-          kind: 'unreachable',
-          message: 'API discovery failed, so the cluster’s resources are unknown.',
-        }),
-      ),
-    )
-    try {
-      await Promise.race([read.promise, aborted(this.#stopping.signal)])
-      this.#stopping.signal.throwIfAborted()
-    } finally {
-      unsubscribe()
-      timer.cancel()
-    }
   }
 
   /** @throws AppError with its place kept where the draft cannot be read */
@@ -291,7 +335,7 @@ export class Auditing {
   }
 
   async #beginRun(): Promise<void> {
-    const { api, clock } = this.#setup
+    const { api, clock, review } = this.#setup
     const { policies = null } = this.#request
     const setup = {
       minor: minorOf(api.session.state.get().serverVersion),
@@ -299,6 +343,7 @@ export class Auditing {
       user: assumedAdmin,
       policies,
       draft: this.#draft,
+      ...(review === undefined ? {} : { review }),
     }
     const version = assumedVersion(api.session.state.get().serverVersion)
     if (version !== null && !this.#assumptions.includes(version)) this.#assumptions.push(version)
@@ -314,8 +359,10 @@ export class Auditing {
     const until = this.#setup.clock.elapsed() + readLimit
     for (let isFinal = false; ; ) {
       const progress = await step(isFinal)
-      this.#feed.fulfil([
-        ...new Map([...this.#feed.wishes, ...progress.asked].map(wish => [wishKey(wish), wish])).values(),
+      this.#feed.load([
+        ...new Map(
+          [...this.#feed.wishes, ...progress.asked].map(wish => [dependencyKey(wish), wish]),
+        ).values(),
       ])
       if (!progress.isWaiting || isFinal) {
         this.#progress = progress
@@ -349,7 +396,7 @@ export class Auditing {
   async #compute(job: AuditJob): Promise<AuditProgress> {
     const facts = (generation: number) => {
       if (job.type === 'beginAudit') this.#heldBy = generation
-      return this.#feed.news(generation)
+      return this.#feed.updates(generation)
     }
     const work = { job, world: this.#world, facts }
     return await this.#thread.run(work, { signal: this.#closing.signal, limit: pageLimit })
@@ -398,12 +445,17 @@ export class Auditing {
 
   /** In batches that leave the thread free to be told of a cancellation several times a second. */
   async #goThrough(objects: readonly KubeObject[]): Promise<void> {
-    const { clock, onChange } = this.#setup
+    const { clock, onChange, opa } = this.#setup
     for (let at = 0; at < objects.length; ) {
       const batch = objects.slice(at, at + this.#batchSize)
-      const began = clock.elapsed()
-      await this.#settled(isFinal => this.#compute({ type: 'audit', objects: batch, isFinal }))
-      this.#adjust(clock.elapsed() - began)
+      let took = 0
+      await withRego(opa, this.#closing.signal, async rego => {
+        const began = clock.elapsed()
+        await this.#settled(isFinal => this.#compute({ type: 'audit', objects: batch, isFinal, rego }))
+        took = clock.elapsed() - began
+        return this.#progress?.queries ?? []
+      })
+      this.#adjust(took)
       at += batch.length
       this.#done += batch.length
       onChange()
@@ -423,7 +475,9 @@ export class Auditing {
       .list(info, { namespace, limit: pageSize, continue: token, signal })
       .catch((error: unknown) => {
         if (!isAppError(error) || isCancelled(error)) throw error
-        this.#addGap(error.body)
+        const isEngineOnly = this.#progress?.engineResources.includes(`${info.group}/${info.resource}`)
+        if (isEngineOnly) this.#engineGaps.push(error.body.message)
+        else this.#addGap(error.body)
         return null
       })
     // Nobody may be left to wait for it.
@@ -441,21 +495,3 @@ const nothingLeft = (): AppError =>
     kind: 'gone',
     message: 'The audit was interrupted and has no results to export. Run it again.',
   })
-
-/** Why not all objects of a kind that decides are known; null where they are. */
-function gapIn(kind: string, known: Known): AppErrorBody | null {
-  if (known.state === 'loading') return { kind: 'unreachable', message: `Timed out loading ${kind}.` }
-  return gapOf(known)
-}
-
-function tolerate(error: unknown): null {
-  if (isAppError(error) && !isCancelled(error)) return null
-  throw error
-}
-
-function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise(resolve => {
-    if (signal.aborted) resolve()
-    else signal.addEventListener('abort', () => resolve(), { once: true })
-  })
-}

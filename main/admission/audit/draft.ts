@@ -33,7 +33,7 @@ export function draftOf(manifest: Manifest): Draft {
 }
 
 /** What a cluster wrote into an object would make it pass for the one that is there. */
-function asDraft(object: Readonly<Record<string, unknown>>): KubeObject {
+export function asDraft(object: Readonly<Record<string, unknown>>): KubeObject {
   const {
     uid: _uid,
     resourceVersion: _version,

@@ -4,28 +4,35 @@ import type { HandlersOf } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import type { OpenContexts } from '../../api/index.ts'
 import { writeNewFile } from '../../diagnostics/index.ts'
+import type { Opa } from '../../opa/index.ts'
 import type { Watches } from '../../watch/index.ts'
 import { Auditing } from './auditing.ts'
+import type { OpenAudits } from './openAudits.ts'
 
 export interface AuditSources {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
+  readonly opa: Pick<Opa, 'evaluate'>
+  readonly audits: OpenAudits
   readonly isDump: (context: ContextId) => boolean
+  readonly isComplete: (context: ContextId) => boolean
 }
 
 export function auditHandlers({
   contexts,
   watches,
   clock,
+  opa,
+  audits,
   isDump,
+  isComplete,
 }: AuditSources): Pick<
   HandlersOf<'admission'>,
   'admission.audit' | 'admission.exportAudit' | 'admission.saveAudit'
 > {
-  const open = new Map<string, Auditing>()
   const opened = (run: string): Auditing => {
-    const audit = open.get(run)
+    const audit = audits.get(run)
     if (audit === undefined)
       throw new AppError({
         kind: 'gone',
@@ -39,10 +46,22 @@ export function auditHandlers({
       const onChange = (): void => {
         isChanged = true
         notify()
+        audits.changed()
       }
       const api = contexts.get(request.context)
-      const audit = new Auditing({ api, watches, clock, isDump: isDump(request.context), onChange }, request)
-      open.set(audit.run, audit)
+      const audit = new Auditing(
+        {
+          api,
+          watches,
+          clock,
+          opa,
+          isDump: isDump(request.context),
+          isComplete: isComplete(request.context),
+          onChange,
+        },
+        request,
+      )
+      audits.add(audit, request)
       return {
         take() {
           if (!isChanged) return undefined
@@ -51,7 +70,7 @@ export function auditHandlers({
         },
         update: () => audit.cancel(),
         close() {
-          open.delete(audit.run)
+          audits.delete(audit)
           audit.close()
         },
       }

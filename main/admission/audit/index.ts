@@ -4,4 +4,6 @@
  */
 export { notThere } from './asked.ts'
 export { Auditing } from './auditing.ts'
+export { asDraft } from './draft.ts'
 export { auditHandlers } from './handlers.ts'
+export { OpenAudits } from './openAudits.ts'

@@ -11,17 +11,19 @@ import type { ApiClient } from '../../api/index.ts'
 import { liveView, type Sources } from '../../live/index.ts'
 import type { Watches } from '../../watch/index.ts'
 import type { OpenPort } from '../health/index.ts'
-import type { ComputingThread } from '../trace/index.ts'
+import type { AdmissionWorker } from '../trace/index.ts'
 import { readFindings } from './read.ts'
 import { Surroundings } from './surroundings.ts'
 import { ThreadExpressions } from './threadExpressions.ts'
+
+export { readFindings, Surroundings, ThreadExpressions }
 
 export interface FindingsStream {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   /** Where expressions of the cluster are compiled and run. */
-  readonly thread: ComputingThread
+  readonly thread: AdmissionWorker
   readonly notify: () => void
   readonly decode: (caBundle: string) => CertificateBundle
   /** What of the sources may be believed, as of a dump. */

@@ -1,5 +1,6 @@
 import { type Engine, enginesOf } from '../../../shared/admission/engines/index.ts'
 import {
+  type Expressions,
   type FindingSources,
   type FindingsView,
   findings,
@@ -9,14 +10,14 @@ import { eventsOf, webhookHealth } from '../../../shared/admission/health/index.
 import type { CertificateBundle } from '../../../shared/admission/index.ts'
 import { itemsOf, type Known, noteOf, type ResourceInfo } from '../../../shared/kube/index.ts'
 import type { Sources } from '../../live/index.ts'
+import { engineSnapshot } from '../engines.ts'
 import { policySnapshot } from '../policies.ts'
 import { webhookSnapshot } from '../webhooks.ts'
 import type { Surroundings } from './surroundings.ts'
-import type { ThreadExpressions } from './threadExpressions.ts'
 
 export interface FindingsSetup {
   readonly decode: (caBundle: string) => CertificateBundle
-  readonly expressions: ThreadExpressions
+  readonly expressions: Expressions & { readonly pending: number }
   readonly minor: number
 }
 
@@ -37,12 +38,13 @@ export function readFindings(told: Sources, around: Surroundings, setup: Finding
     minor: setup.minor,
     definitions,
     apiServices,
+    ...(isWhole && { engines: engineSnapshot(sources).state }),
     expressions: setup.expressions,
     trials: around.tried,
     serving: id => around.servingOf(id),
     measures: (phase, name) => around.metrics?.webhook(phase, name) ?? null,
   }
-  const { findings: list, omitted, notes, scene } = findings(input)
+  const { findings: list, omitted, notes, engineGaps, scene } = findings(input)
   around.look(scene)
   const engines = isWhole ? enginesIn(sources, input) : []
   return {
@@ -63,6 +65,7 @@ export function readFindings(told: Sources, around: Surroundings, setup: Finding
       ).values(),
     ],
     notes: [...around.notes, ...notes].slice(0, mostNotes),
+    engineGaps,
     trials: around.progress,
     loading: loading() + around.loading + setup.expressions.pending,
     engines,

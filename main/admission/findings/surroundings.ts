@@ -15,7 +15,7 @@ import {
   ServingCertificates,
   Warnings,
 } from '../health/index.ts'
-import type { ComputingThread } from '../trace/index.ts'
+import type { AdmissionWorker } from '../trace/index.ts'
 import { Trials } from './trials.ts'
 
 const serversNotAsked =
@@ -44,7 +44,7 @@ export class Surroundings {
   readonly #api: ApiClient
   readonly #clock: Clock
   readonly #changed: () => void
-  readonly #thread: ComputingThread
+  readonly #thread: AdmissionWorker
   readonly #openPort: OpenPort
   #wide: Wide | null = null
   #serving: ServingCertificates | null = null
@@ -54,7 +54,7 @@ export class Surroundings {
 
   constructor(
     api: ApiClient,
-    thread: ComputingThread,
+    thread: AdmissionWorker,
     clock: Clock,
     openPort: OpenPort,
     changed: () => void,

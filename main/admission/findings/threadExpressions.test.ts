@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest'
 import { reportBudget } from '../../../test/support/budget.ts'
-import { ComputingThread } from '../trace/index.ts'
+import { AdmissionWorker } from '../trace/index.ts'
 import { ThreadExpressions } from './threadExpressions.ts'
 
-const thread = new ComputingThread()
+const thread = new AdmissionWorker()
 const opened: ThreadExpressions[] = []
 afterEach(() => {
   for (const each of opened.splice(0)) each.close()

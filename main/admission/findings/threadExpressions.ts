@@ -8,7 +8,7 @@ import {
   textsOfWebhook,
 } from '../../../shared/admission/findings/index.ts'
 import { isAppError, isCancelled } from '../../../shared/errors/index.ts'
-import type { ComputingThread } from '../trace/index.ts'
+import type { AdmissionWorker } from '../trace/index.ts'
 import type { FindingAnswers, FindingJob } from './messages.ts'
 
 type Policy = Parameters<typeof textsOfPolicy>[0]
@@ -26,7 +26,7 @@ const nothing: SeenExpressions = { expressions: [], tooLong: [] }
  * for the first time is not known yet; `changed` is called when it is.
  */
 export class ThreadExpressions implements Expressions {
-  readonly #thread: ComputingThread
+  readonly #thread: AdmissionWorker
   readonly #changed: () => void
   readonly #ended = new AbortController()
   readonly #seen = new LRUCache<string, SeenExpressions>({ max: kept })
@@ -35,7 +35,7 @@ export class ThreadExpressions implements Expressions {
   #fault: unknown = null
   #toldAt = performance.now()
 
-  constructor(thread: ComputingThread, changed: () => void) {
+  constructor(thread: AdmissionWorker, changed: () => void) {
     this.#thread = thread
     this.#changed = changed
   }

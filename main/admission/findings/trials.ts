@@ -15,7 +15,7 @@ import type { Clock } from '../../../shared/flow/index.ts'
 import type { KubeObject, ObjectRef, ResourceInfo } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import type { ApiClient } from '../../api/index.ts'
-import { type ComputingThread, type Fact, newWorld, wantedKey } from '../trace/index.ts'
+import { type AdmissionWorker, newStateKey, type StateUpdate, wantedKey } from '../trace/index.ts'
 import { allOfKind, objectsOfKind, type Tried } from './messages.ts'
 
 /** Namespaces that are read; what is in others is not tried where expressions read its namespace. */
@@ -55,7 +55,7 @@ interface Work {
  */
 export class Trials {
   readonly #api: ApiClient
-  readonly #thread: ComputingThread
+  readonly #thread: AdmissionWorker
   readonly #world: string
   readonly #clock: Clock
   readonly #changed: () => void
@@ -68,10 +68,10 @@ export class Trials {
   #wanted: readonly Work[] = []
   #isRunning = false
 
-  constructor(api: ApiClient, thread: ComputingThread, clock: Clock, changed: () => void) {
+  constructor(api: ApiClient, thread: AdmissionWorker, clock: Clock, changed: () => void) {
     this.#api = api
     this.#thread = thread
-    this.#world = newWorld(api.context)
+    this.#world = newStateKey(api.context)
     this.#clock = clock
     this.#changed = changed
   }
@@ -206,7 +206,7 @@ export class Trials {
   }
 
   /** What of the lists the thread does not know yet. */
-  #news(lists: ReadonlyMap<string, readonly KubeObject[]>, generation: number): readonly Fact[] {
+  #news(lists: ReadonlyMap<string, readonly KubeObject[]>, generation: number): readonly StateUpdate[] {
     if (generation !== this.#toldGeneration) this.#told = new Map()
     this.#toldGeneration = generation
     return [...lists].flatMap(([key, objects]) => {

@@ -6,7 +6,7 @@ import {
 } from '../../../shared/admission/findings/index.ts'
 import { assertNever } from '../../../shared/errors/index.ts'
 import { itemsOf, type KubeObject, type WantedObjects } from '../../../shared/kube/index.ts'
-import type { FactWorld } from '../trace/factWorld.ts'
+import type { ClusterStateStore } from '../trace/stateStore.ts'
 import { allOfKind, type FindingAnswers, type FindingJob, objectsOfKind, type Tried } from './messages.ts'
 
 /** Milliseconds after which one expression on one object is given up, and after which no further one is tried. */
@@ -17,7 +17,10 @@ const namespaces: WantedObjects = { group: '', version: 'v1', kind: 'Namespace',
 const expressions = new ExpressionCache()
 
 /** Answers in the thread what findings ask. */
-export function answerFinding(job: FindingJob, world: () => FactWorld): FindingAnswers[FindingJob['type']] {
+export function answerFinding(
+  job: FindingJob,
+  world: () => ClusterStateStore,
+): FindingAnswers[FindingJob['type']] {
   switch (job.type) {
     case 'compile':
       return seen(expressions.ofTexts(job.texts, job.minor))
@@ -30,7 +33,7 @@ export function answerFinding(job: FindingJob, world: () => FactWorld): FindingA
   }
 }
 
-function tried(job: Extract<FindingJob, { type: 'try' }>, world: FactWorld): Tried {
+function tried(job: Extract<FindingJob, { type: 'try' }>, world: ClusterStateStore): Tried {
   const { owner, matchers, params, infos } = job
   const compiled = expressions.ofTexts(job.texts, job.minor)
   const at = (field: string) => ({ ...owner, field: `${owner.field ?? ''}${field}` })

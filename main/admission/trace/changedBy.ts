@@ -1,4 +1,4 @@
-import type { Trace, TraceStep } from '../../../shared/admission/index.ts'
+import { originTitle, type Trace, type TraceStep } from '../../../shared/admission/index.ts'
 import type { JsonObject } from '../../../shared/cel/kubernetes/index.ts'
 import { changesOf, compare } from '../../../shared/diff/index.ts'
 import type { TraceQuestion } from '../../../shared/ipc/index.ts'
@@ -7,7 +7,7 @@ import type { ApiClient } from '../../api/index.ts'
 import type { Traces } from './handlers.ts'
 import { differingFields, mayHaveChanged } from './observe.ts'
 
-/** A field that admission changes, with the name of who does; null where that is not known. */
+/** A field that admission changes. `by` is null if the responsible step is unknown. */
 interface FieldChange {
   readonly field: string
   readonly by: string | null
@@ -15,16 +15,16 @@ interface FieldChange {
 
 interface Write {
   readonly ref: ObjectRef
-  /** As it is asked for, as it was, and as a dry run says that it would be stored. */
+  /** The submitted object. `old` is the existing one, and `stored` is the result of the dry run. */
   readonly object: KubeObject
   readonly old: KubeObject | null
   readonly stored: KubeObject
 }
 
-/** What the storage of Services and Jobs allocates after admission, and no trace foresees. */
+/** Fields that the API server allocates for Services and Jobs after admission. */
 const allocated = /^spec\.(?:clusterIPs?|ipFamilies|ipFamilyPolicy)$|[nN]odePort$|controller-uid/
 
-/** What admission changes of an object that is written, as far as a trace can tell. @throws AppError */
+/** The fields that admission changes in a write. @throws AppError */
 export async function changedByAdmission(
   traces: Traces,
   api: ApiClient,
@@ -46,7 +46,7 @@ export async function changedByAdmission(
 function predictedChanges({ steps, objects }: Trace): readonly FieldChange[] {
   return steps.flatMap(step => {
     const { change, phase } = step
-    // Decoding fills in defaults, which nobody of admission made.
+    // Defaults are not attributed to admission.
     if (change === undefined || phase === 'schema') return []
     return changesOf(compare(objects[change.before], objects[change.after])).map(({ path }) => ({
       field: formatPath(path),
@@ -55,7 +55,7 @@ function predictedChanges({ steps, objects }: Trace): readonly FieldChange[] {
   })
 }
 
-/** What neither defaults nor policies explain is the work of the webhooks that are called. */
+/** Changes that defaults and policies do not explain are attributed to the called webhooks. */
 function otherChanges({ steps, objects }: Trace, stored: KubeObject): readonly FieldChange[] {
   const by = [...new Set(steps.filter(mayHaveChanged).map(nameOf))].join(' or ') || null
   return differingFields(objects.at(-1) ?? {}, stored as unknown as JsonObject)
@@ -63,7 +63,11 @@ function otherChanges({ steps, objects }: Trace, stored: KubeObject): readonly F
     .map(field => ({ field, by }))
 }
 
-function nameOf({ phase, kind, name, webhook }: TraceStep): string {
+function nameOf({ phase, kind, name, webhook, children = [] }: TraceStep): string {
+  const rules = children.flatMap(({ outcome, origin }) =>
+    origin !== undefined && (outcome === 'mutated' || outcome === 'unknown') ? originTitle(origin) : [],
+  )
+  if (rules.length > 0) return `policy ${rules.join(' or ')}`
   if (webhook !== undefined) return `webhook ${webhook}`
   return `${phase === 'mutatingPolicy' ? 'policy' : kind} ${name}`.trim()
 }

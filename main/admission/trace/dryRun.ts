@@ -1,36 +1,33 @@
-import type { TraceRequest } from '../../../shared/admission/index.ts'
+import { type TraceRequest, whoRefused } from '../../../shared/admission/index.ts'
 import type { JsonObject } from '../../../shared/cel/kubernetes/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
 import type { TraceQuestion } from '../../../shared/ipc/index.ts'
 import { isMapping } from '../../../shared/kube/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import { type ApiRequest, dryRunDeleteBody } from '../../session/index.ts'
-import { whoRefused } from './attribution.ts'
-import { refuseUnlessTaken, unasked } from './takesDryRun.ts'
+import { assertDryRunSupported, unsupportedDryRun } from './dryRunSupport.ts'
 
-/** What a server did with a dry run. */
+/** The API server's response to a dry run. */
 export interface Observation {
   readonly allowed: boolean
-  /** Status of HTTP. */
+  /** The HTTP status code. */
   readonly code: number
   readonly reason: string
   readonly message: string
   readonly causes: readonly string[]
   readonly warnings: readonly string[]
-  /** The object as it would be stored; null where the answer holds none. */
+  /** The object as it would be stored. Null if the response has none. */
   readonly object: JsonObject | null
   /** Milliseconds. */
   readonly took: number
 }
 
-/** The field manager that dry runs go under. */
 const fieldManager = 'gatehouse'
 
 /**
- * Asks the server by a dry run, which goes through the whole of admission and stores nothing.
- * @param user whom to act as; null: whom the context signs in as
- * @throws AppError where the server was not reached, the user may not act as that one, or a request of
- * the kind takes no dry run
+ * Sends a server dry run, which goes through all of admission and stores nothing.
+ * @param user the user to impersonate, or null
+ * @throws AppError if the server is unreachable, impersonation is forbidden, or dry run is unsupported
  */
 export async function dryRun(
   api: ApiClient,
@@ -39,7 +36,12 @@ export async function dryRun(
   signal: AbortSignal,
 ): Promise<Observation> {
   const sent = requestOf(request, user, signal)
-  await refuseUnlessTaken(api, sent.method, { ...request.resource, subresource: request.subresource }, signal)
+  await assertDryRunSupported(
+    api,
+    sent.method,
+    { ...request.resource, subresource: request.subresource },
+    signal,
+  )
   const began = performance.now()
   try {
     const response = await api.session.request(sent)
@@ -66,9 +68,8 @@ export async function dryRun(
 }
 
 /**
- * A server at fault says nothing of the request, unless somebody in its admission is named as the one who
- * failed: a webhook that cannot be called, for example.
- * @throws AppError of whatever is no answer of admission
+ * A server error is an admission result only if it names a step, such as a webhook that cannot be called.
+ * @throws AppError for any other failure
  */
 function refused(error: AppError, took: number): Observation {
   const { status = 0, reason = '', message, causes = [], warnings = [], kind } = error.body
@@ -79,12 +80,13 @@ function refused(error: AppError, took: number): Observation {
 
 function requestOf(request: TraceRequest, user: TraceQuestion['user'], signal: AbortSignal): ApiRequest {
   const { resource, subresource, namespace, name, operation, object } = request
-  if (operation === 'CONNECT') throw unasked('CONNECT requests do not support dry run.')
+  if (operation === 'CONNECT') throw unsupportedDryRun('CONNECT requests do not support dry run.')
   if (request.verb === 'patch')
-    throw unasked(
+    throw unsupportedDryRun(
       'Cannot dry-run a patch because the input is the patched object, not the patch itself. Use the update operation instead.',
     )
-  if (!request.isObjectKnown) throw unasked('A dry run needs an object, but only a kind is selected.')
+  if (!request.isObjectKnown)
+    throw unsupportedDryRun('A dry run needs an object, but only a kind is selected.')
   const isPost = request.verb === 'create'
   const isNamespace = resource.group === '' && resource.resource === 'namespaces'
   const place = {
@@ -105,7 +107,7 @@ function requestOf(request: TraceRequest, user: TraceQuestion['user'], signal: A
   }
 }
 
-/** Headers carry bytes, and the server reads UTF-8. */
+/** Headers are sent as bytes, and the API server decodes them as UTF-8. */
 function impersonation({
   username,
   groups,
@@ -118,7 +120,8 @@ function impersonation({
 }
 
 function isImpersonationRefused({ status, message }: AppErrorBody): boolean {
-  return status === 403 && /cannot impersonate resource/.test(message)
+  // With constrained impersonation, the verb is for example impersonate-on:serviceaccount:create.
+  return status === 403 && /cannot impersonate\S* resource/.test(message)
 }
 
 function isStatus(body: unknown): boolean {

@@ -3,46 +3,63 @@ import { AppError, assertNever } from '../../../shared/errors/index.ts'
 import type { CheckAnswer, HandlersOf, TraceQuestion, TraceView } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
-import { askOnce, checkOnce, openTracing, type TraceSetup, traceOnce } from './asking.ts'
+import { writeNewFile } from '../../diagnostics/index.ts'
+import { AdmissionWorker } from './admissionWorker.ts'
+import { type BatchOptions, TraceBatch, traceSeries } from './batch.ts'
 import { type MaskSecret, maskTexts, maskTrace } from './mask.ts'
-import { ComputingThread } from './thread.ts'
-import type { Traced, Tracing } from './tracing.ts'
+import { dryRunOnce, openSession, runOnce, type TraceSetup, traceOnce } from './runTrace.ts'
+import { testOf } from './saveTest.ts'
+import type { Traced, TraceSession } from './traceSession.ts'
 
 type Handlers = Pick<
   HandlersOf<'admission'>,
-  'admission.trace' | 'admission.check' | 'admission.evaluate' | 'admission.functions'
+  'admission.trace' | 'admission.check' | 'admission.evaluate' | 'admission.functions' | 'admission.saveTest'
 >
 
-/** Answers questions by traces. `trace` and `check` are what the command line asks with. */
+/** The trace handlers. The CLI calls `trace`, `check`, `batch` and `series`. */
 export interface Traces {
   readonly handlers: Handlers
   /** @throws AppError */
   trace(api: ApiClient, question: TraceQuestion, signal: AbortSignal): Promise<Traced>
   /** @throws AppError */
   check(api: ApiClient, question: TraceQuestion, signal: AbortSignal): Promise<CheckAnswer>
+  /** Starts a series of traces. The caller closes it. */
+  batch(api: ApiClient, options: Omit<BatchOptions, 'thread'>): TraceBatch
+  /** Like `batch`, but batches Rego queries. `traceAll` may run twice, so it must not send requests. */
+  series<Result>(
+    api: ApiClient,
+    signal: AbortSignal,
+    traceAll: (batch: TraceBatch) => Promise<Result>,
+  ): Promise<Result>
   close(): void
 }
 
 export function createTraces(setup: TraceSetup): Traces {
-  const thread = new ComputingThread()
-  // What is being typed must not keep the traces waiting that are shown.
-  const scratches = new ComputingThread()
+  const thread = new AdmissionWorker()
+  // The Playground has its own worker, so that a slow expression does not delay traces.
+  const scratches = new AdmissionWorker()
   return {
     trace: (api, question, signal) => traceOnce(setup, api, question, { thread, signal }),
-    check: (api, question, signal) => checkOnce(setup, api, question, { thread, signal }),
+    check: (api, question, signal) => dryRunOnce(setup, api, question, { thread, signal }),
+    batch: (api, options) => new TraceBatch(setup, api, { ...options, thread }),
+    series: (api, signal, traceAll) => traceSeries(setup, api, { signal, thread }, traceAll),
     handlers: {
       'admission.trace': ({ context, question }, notify) =>
         openStream(setup, setup.contexts.get(context), question, { thread, notify }),
       'admission.check': async ({ context, question, consented = false }, signal) => {
         const api = setup.contexts.get(context)
         if (api.session.isProtected && !consented) throw consentNeeded(context)
-        return checkOnce(setup, api, question, { thread, signal })
+        return dryRunOnce(setup, api, question, { thread, signal })
+      },
+      'admission.saveTest': async ({ context, question, folder }, signal) => {
+        const { name, text } = await testOf(setup, setup.contexts.get(context), question, { thread, signal })
+        return { path: await writeNewFile({ folder, name, content: text, what: 'The test' }) }
       },
       'admission.functions': async ({ minor }) => functionsOf(minor),
       'admission.evaluate': async ({ context, scratch, question }, signal) => {
         const api = setup.contexts.get(context)
         const asking = { dryRun: false, thread: scratches, scratch, signal, isForPage: true }
-        const { state, held } = await askOnce(setup, api, question, asking)
+        const { state, held } = await runOnce(setup, api, question, asking)
         if (state.state === 'evaluated') return maskTexts(state.answer, held)
         if (state.state !== 'invalid')
           throw new Error(
@@ -62,14 +79,14 @@ function openStream(
   setup: TraceSetup,
   api: ApiClient,
   question: TraceQuestion,
-  { thread, notify }: { readonly thread: ComputingThread; readonly notify: () => void },
+  { thread, notify }: { readonly thread: AdmissionWorker; readonly notify: () => void },
 ): ReturnType<Handlers['admission.trace']> {
   let isChanged = true
   const onChange = (): void => {
     isChanged = true
     notify()
   }
-  const open = openTracing(setup, api, question, { dryRun: false, thread, isForPage: true, onChange })
+  const open = openSession(setup, api, question, { dryRun: false, thread, isForPage: true, onChange })
   return {
     take() {
       if (!isChanged) return undefined
@@ -91,7 +108,7 @@ function consentNeeded(context: ContextId): AppError {
   })
 }
 
-function viewOf(tracing: Tracing, maskSecret: MaskSecret): TraceView {
+function viewOf(tracing: TraceSession, maskSecret: MaskSecret): TraceView {
   const { state } = tracing
   switch (state.state) {
     case 'reading':
@@ -113,7 +130,7 @@ function viewOf(tracing: Tracing, maskSecret: MaskSecret): TraceView {
   }
 }
 
-/** Webhooks and policies that take the request. */
+/** Counts the matching webhooks and policies. */
 function matchedOf(steps: Traced['trace']['steps']): {
   readonly webhooks: number
   readonly policies: number

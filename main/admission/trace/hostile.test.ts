@@ -3,18 +3,18 @@ import type { TraceRequest } from '../../../shared/admission/index.ts'
 import { encode } from '../../../shared/ipc/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import { reportBudget } from '../../../test/support/budget.ts'
+import { AdmissionWorker } from './admissionWorker.ts'
 import { wantedKey } from './keys.ts'
-import type { Answers, Fact, Job } from './messages.ts'
-import { ComputingThread } from './thread.ts'
+import type { Answers, Job, StateUpdate } from './messages.ts'
 
 /** Milliseconds in which each has an answer, on however busy a machine. */
 const answered = 6000
 /** Milliseconds that the thread which serves windows may compute meanwhile: so it never stands still longer. */
 const still = 50
 
-let thread: ComputingThread
+let thread: AdmissionWorker
 beforeAll(() => {
-  thread = new ComputingThread()
+  thread = new AdmissionWorker()
 })
 afterAll(() => thread.close())
 // Reading its code, where it ended and starts anew, is none of what is measured.
@@ -30,7 +30,7 @@ const computing = (): number => {
 async function measured<J extends Job>(
   name: string,
   job: J,
-  facts: readonly Fact[] = [],
+  facts: readonly StateUpdate[] = [],
 ): Promise<Answers[J['type']] | string> {
   const [began, computed] = [performance.now(), computing()]
   const outcome = await thread
@@ -78,7 +78,7 @@ const bomb = Array.from({ length: 30 }, (_, at) =>
 const wanted = (kind: string) =>
   wantedKey({ group: 'admissionregistration.k8s.io', version: '', kind, namespace: '', name: '' })
 
-function known(kind: string, items: readonly KubeObject[]): Fact {
+function known(kind: string, items: readonly KubeObject[]): StateUpdate {
   const put = items.map(item => [`/${item.metadata.name}`, item] as const)
   return { type: 'objects', key: wanted(kind), state: { state: 'known', staleSince: null }, put, removed: [] }
 }

@@ -1,17 +1,20 @@
 /**
- * Admission traces: a question becomes a request, what its trace needs is watched, and a thread computes it,
- * again whenever something has changed. The same request can be put to the server as a dry run, whose answer is
- * observed into the trace. Expressions of the scratchpad are evaluated against a request in the same way.
+ * Admission traces. A session builds the request, watches the objects that its trace depends on, and
+ * recomputes the trace in a worker when they change. A server dry run adds observed results to a trace.
+ * The Playground evaluates expressions in the same way.
  */
-export { NoRequest } from './asking.ts'
+
+export { AdmissionWorker } from './admissionWorker.ts'
+export type { TraceBatch } from './batch.ts'
 export { changedByAdmission } from './changedBy.ts'
-export { WorldFeed } from './feed.ts'
+export { assertDryRunSupported } from './dryRunSupport.ts'
 export { createTraces, type Traces } from './handlers.ts'
-export { newWorld, wantedKey, wishKey } from './keys.ts'
+export { dependencyKey, newStateKey, wantedKey } from './keys.ts'
 export type { Manifest } from './manifest.ts'
 export { maskTexts } from './mask.ts'
-export type { AuditJob, Fact } from './messages.ts'
+export type { AuditJob, StateUpdate } from './messages.ts'
+export { previewPods } from './podPreview.ts'
 export { resourceOfObject } from './request.ts'
-export { refuseUnlessTaken } from './takesDryRun.ts'
-export { ComputingThread } from './thread.ts'
+export { InvalidRequestError } from './runTrace.ts'
+export { ClusterStateLoader } from './stateLoader.ts'
 export { assumedAdmin, assumedVersion } from './user.ts'

@@ -1,19 +1,19 @@
-import type { Wish } from '../../../shared/admission/trace/index.ts'
+import type { Dependency } from '../../../shared/admission/trace/index.ts'
 import type { GroupVersionKind, WantedObjects } from '../../../shared/kube/index.ts'
 
 let worlds = 0
 
-/** A name for a world of its own; worlds of one context share what is compiled of its policies. */
-export function newWorld(context: string): string {
+/** A unique key for a cluster state in the worker. States of one context share their compiled policies. */
+export function newStateKey(context: string): string {
   return `${++worlds}\n${context}`
 }
 
-/** The context of a world. */
+/** The context of a state key. */
 export function contextOf(world: string): string {
   return world.slice(world.indexOf('\n') + 1)
 }
 
-/** Keys under which both sides of a thread keep what they know. */
+/** The key of a set of objects, in the main thread and in the worker. */
 export function wantedKey({ group, version, kind, namespace, name }: WantedObjects): string {
   return JSON.stringify([group, version, kind, namespace, name])
 }
@@ -22,14 +22,14 @@ export function kindKey({ group, version, kind }: GroupVersionKind): string {
   return JSON.stringify([group, version, kind])
 }
 
-export function wishKey(wish: Wish): string {
-  switch (wish.type) {
+export function dependencyKey(dependency: Dependency): string {
+  switch (dependency.type) {
     case 'objects':
-      return `objects ${wantedKey(wish.wanted)}`
+      return `objects ${wantedKey(dependency.wanted)}`
     case 'schema':
-      return `schema ${kindKey(wish.kind)}`
+      return `schema ${kindKey(dependency.kind)}`
     case 'authorization': {
-      const { subject, ...rest } = wish.question
+      const { subject, ...rest } = dependency.question
       return `authorization ${JSON.stringify([rest, { ...subject, extra: [...(subject.extra ?? [])] }])}`
     }
   }

@@ -2,18 +2,18 @@ import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { Fields } from '../../../shared/kube/index.ts'
 import { readObjects } from '../../../shared/manifest/index.ts'
 
-/** An object of a text, with the line it begins at, from 1. */
+/** An object with its first line, from 1. */
 export interface ManifestObject {
   readonly object: Fields
   readonly line: number
 }
 
-/** Why a text holds no objects. Line and column from 1. */
+/** Why a manifest is invalid. Lines and columns start at 1. */
 export interface Unreadable {
   readonly error: AppErrorBody
   readonly line?: number
   readonly column?: number
-  /** Field of the object that it is about, e.g. `metadata.namespace`. */
+  /** The invalid field, e.g. `metadata.namespace`. */
   readonly field?: string
 }
 
@@ -29,7 +29,7 @@ export function readManifest(text: string): Manifest {
   return { type: 'invalid', problem: { error: { kind: 'invalid', message }, line, column } }
 }
 
-/** The one object of a manifest; none, or several, are refused. */
+/** The only object of a manifest. Zero or several objects are an error. */
 export function oneObject(
   manifest: Manifest,
 ): ({ readonly type: 'object' } & ManifestObject) | Extract<Manifest, { type: 'invalid' }> {

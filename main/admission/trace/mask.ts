@@ -2,18 +2,17 @@ import type { Trace } from '../../../shared/admission/index.ts'
 import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import { ValueParts } from './valueParts.ts'
 
-/** Shorter values would blank out every word of a sentence, and tell nobody anything. */
-const shortestValue = 4
+/** Masking shorter values would hide ordinary words. */
+const minValueLength = 4
 const hidden = '(hidden: Secret value)'
-/** Stands for it until all values are replaced: one of them could be a word of it. */
+/** A placeholder until all values are replaced, because a value could occur in the final text. */
 const mark = '\u{F0000}'
 
-/** A Secret as it may leave main. */
+/** Masks the values of a Secret. */
 export type MaskSecret = (object: KubeObject) => KubeObject
 
 /**
- * A trace as it may leave main: Secrets in it are masked, and so is every place in its texts that repeats
- * a value of one, whether it is the traced object or a parameter.
+ * Masks the Secrets in a trace, and every text that repeats a value of the traced Secret or a parameter.
  * @param held all objects that the trace was computed from
  */
 export function maskTrace(trace: Trace, held: Iterable<KubeObject>, maskSecret: MaskSecret): Trace {
@@ -22,15 +21,19 @@ export function maskTrace(trace: Trace, held: Iterable<KubeObject>, maskSecret: 
   for (const object of held) collectValues(object, values)
   if (values.size === 0) return trace
   const texts = textMasker(values)
-  // What expressions made of a Secret is not told in the first place; this is for what servers say.
-  const { objects, ...rest } = trace
-  return {
-    ...(masked(rest, texts) as Omit<Trace, 'objects'>),
+  // Expression results are already masked. This covers messages from the API server and webhooks.
+  const mask = ({ objects, pods, ...rest }: Trace): Trace => ({
+    ...(masked(rest, texts) as typeof rest),
     objects: maskObjects(objects, maskSecret, texts),
-  }
+    // The Pod is built from the mutated workload, so even its first version may contain Secret values.
+    ...(pods === undefined
+      ? {}
+      : { pods: { ...mask(pods), objects: masked(pods.objects, texts) as Trace['objects'] } }),
+  })
+  return mask(trace)
 }
 
-/** The first object is as it was sent; what came to it on the way may have been made of a Secret. */
+/** The first object is the submitted one. Later ones may contain values that a mutation took from a Secret. */
 function maskObjects(
   objects: Trace['objects'],
   maskSecret: MaskSecret,
@@ -55,14 +58,14 @@ function collectTexts(value: unknown, into: Set<string>): void {
     }
 }
 
-/** Any value that repeats what Secrets hold, with that hidden. */
+/** Masks Secret values in every string of a value. */
 export function maskTexts<Value>(value: Value, held: Iterable<KubeObject>): Value {
   const values = new Set<string>()
   for (const object of held) collectValues(object, values)
   return values.size === 0 ? value : (masked(value, textMasker(values)) as Value)
 }
 
-/** Whether an object is a credential or holds one, so that it does not leave as it is. */
+/** Whether an object contains a credential that must be masked. */
 export function holdsCredential(object: unknown): boolean {
   return isSecretObject(object) || tokenOf(object) !== null
 }
@@ -71,7 +74,7 @@ function isSecretObject(object: unknown): boolean {
   return isMapping(object) && object.kind === 'Secret' && object.apiVersion === 'v1'
 }
 
-/** Part of an object that holds a token in its field `token`, by kinds of authentication.k8s.io. */
+/** For kinds in authentication.k8s.io: the field that contains `token`. */
 const tokenParts = new Map([
   ['TokenRequest', 'status'],
   ['TokenReview', 'spec'],
@@ -99,7 +102,7 @@ function withoutToken(object: unknown): unknown {
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** What was applied last, which holds the values of then. */
+/** The last applied configuration, which contains earlier values. */
 function appliedTo({ metadata }: Readonly<Record<string, unknown>>): unknown {
   const annotations = isMapping(metadata) ? metadata.annotations : undefined
   const text = isMapping(annotations) ? annotations[lastApplied] : undefined
@@ -140,8 +143,8 @@ function collectFields(object: Readonly<Record<string, unknown>>, into: Set<stri
 function textMasker(values: ReadonlySet<string>): (text: string) => string {
   const searched = [...values]
     .flatMap(value => [value, JSON.stringify(value).slice(1, -1), value.replaceAll('"', '""'), value.trim()])
-    .filter(value => value.length >= shortestValue)
-    // A value that holds another one goes first.
+    .filter(value => value.length >= minValueLength)
+    // Longer values come first, because they may contain shorter ones.
     .sort((one, other) => other.length - one.length)
   const distinct = [...new Set(searched)]
   const parts = new ValueParts(distinct)

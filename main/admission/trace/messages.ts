@@ -1,22 +1,23 @@
-import type { AuditRemarks } from '../../../shared/admission/audit/index.ts'
-import type { Trace, TraceRequest } from '../../../shared/admission/index.ts'
-import type { AssumeWebhooks, SchemaKnown, Wish } from '../../../shared/admission/trace/index.ts'
+import type { AuditFinding, AuditRemarks, NotEvaluated } from '../../../shared/admission/audit/index.ts'
+import type { RegoAnswer, RegoQuery, Trace, TraceRequest } from '../../../shared/admission/index.ts'
+import type { AssumeWebhooks, Dependency, SchemaKnown } from '../../../shared/admission/trace/index.ts'
 import type { AuthorizationAnswer, AuthorizationQuestion } from '../../../shared/cel/kubernetes/index.ts'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { AuditFile, Scratch, ScratchAnswer } from '../../../shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '../../../shared/kube/index.ts'
-import type { AuditProgress, AuditSetup } from '../audit/messages.ts'
+import type { AuditProgress, AuditSetup, ObjectId, RegoAnswers } from '../audit/messages.ts'
 import type { FindingAnswers, FindingJob } from '../findings/messages.ts'
 import type { Manifest } from './manifest.ts'
 import type { OutlinedTexts } from './outline.ts'
 
-/** What a world that a thread holds is told, bit by bit. */
-export type Fact =
+/** An incremental update of a cluster state in the worker. */
+export type StateUpdate =
   | {
       readonly type: 'served'
       readonly resources: readonly ResourceInfo[]
       readonly failedGroups: readonly string[]
       readonly isPartial: boolean
+      readonly isComplete?: boolean
     }
   | {
       readonly type: 'objects'
@@ -27,12 +28,14 @@ export type Fact =
       readonly put: readonly (readonly [string, KubeObject])[]
       readonly removed: readonly string[]
     }
+  /** An object from an earlier document, which later requests see as stored. */
+  | { readonly type: 'earlier'; readonly object: KubeObject }
   /** By `kindKey`. */
   | { readonly type: 'schema'; readonly key: string; readonly known: SchemaKnown }
   | {
       readonly type: 'authorization'
       readonly question: AuthorizationQuestion
-      /** null: what was answered before does not hold any more. */
+      /** Null withdraws an earlier answer. */
       readonly answer: AuthorizationAnswer | null
     }
 
@@ -43,25 +46,29 @@ export type ObjectsState =
   | { readonly state: 'notServed' }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
 
-/** What a thread can be asked to do. */
+/** A job for the admission worker. */
 export type Job =
   | {
       readonly type: 'parse'
       readonly text: string
-      /** Only what names the objects is wanted: the rest stays in the thread. */
+      /** Returns only the identity of the objects. Their content stays in the worker. */
       readonly isOutline?: boolean
     }
   | {
       readonly type: 'trace'
       readonly request: TraceRequest
-      /** Texts that were read as outlines: the objects of the request are completed from them. */
+      /** Manifests that were parsed as outlines. The worker restores the request's objects from them. */
       readonly texts?: OutlinedTexts
-      /** Large objects are answered as JSON text. */
+      /** Returns large objects as JSON text. */
       readonly isForPage?: boolean
+      /** The request's object is an admitted workload. The answer is the trace of its Pod. */
+      readonly isPodOnly?: boolean
       readonly minor: number
       /** Milliseconds since the epoch. */
       readonly now: number
       readonly assumeWebhooks: AssumeWebhooks
+      /** Answers to the `queries` of an earlier run of the same job, by key. */
+      readonly rego?: ReadonlyMap<string, RegoAnswer>
     }
   | {
       readonly type: 'evaluate'
@@ -71,11 +78,14 @@ export type Job =
       readonly minor: number
       readonly now: number
     }
+  | { readonly type: 'auditFindings'; readonly start: number }
+  | { readonly type: 'auditNotEvaluated'; readonly object: ObjectId }
   | { readonly type: 'beginAudit'; readonly setup: AuditSetup }
   | {
       readonly type: 'audit'
+      readonly rego: RegoAnswers
       readonly objects: readonly KubeObject[]
-      /** What is not known now will not be. */
+      /** No more state will arrive. */
       readonly isFinal: boolean
     }
   | {
@@ -87,22 +97,26 @@ export type Job =
 
 export type AuditJob = Extract<Job, { type: 'beginAudit' | 'audit' }>
 
-/** What a computation asked its world for, and what of it was not known. */
-export interface AskedFor {
-  readonly asked: readonly Wish[]
-  readonly missing: readonly Wish[]
+/** The data that a computation read, and the part of it that was not loaded. */
+export interface Dependencies {
+  readonly asked: readonly Dependency[]
+  readonly missing: readonly Dependency[]
 }
 
 export interface Answers extends FindingAnswers {
   readonly parse: Manifest
-  readonly trace: AskedFor & {
+  readonly trace: Dependencies & {
     readonly trace: Trace
-    /** JSON of `trace.objects`, which is empty then. */
+    /** `trace.objects` as JSON. If set, `trace.objects` is empty. */
     readonly objectsText?: string
     readonly took: number
+    /** Rego that must run before the trace is complete. */
+    readonly queries: readonly RegoQuery[]
   }
-  readonly evaluate: AskedFor & { readonly answer: ScratchAnswer }
+  readonly evaluate: Dependencies & { readonly answer: ScratchAnswer }
   readonly beginAudit: AuditProgress
   readonly audit: AuditProgress
+  readonly auditFindings: readonly AuditFinding[]
+  readonly auditNotEvaluated: readonly NotEvaluated[]
   readonly exportAudit: AuditFile
 }

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Trace, TraceStep } from '../../../shared/admission/index.ts'
-import { whoRefused, whoWarned } from './attribution.ts'
+import { type Trace, type TraceStep, whoRefused, whoWarned } from '../../../shared/admission/index.ts'
 import type { Observation } from './dryRun.ts'
 import { observe } from './observe.ts'
 

@@ -3,31 +3,34 @@ import type { JsonObject } from '../../../shared/cel/kubernetes/index.ts'
 import { changesOf, compare, withoutServerFields } from '../../../shared/diff/index.ts'
 import { formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import type { Observation } from './dryRun.ts'
-import { observed, stepsOfAllowed, stepsOfRefused } from './passage.ts'
-import { withWarnings } from './warned.ts'
+import { withObservedRules } from './observedRules.ts'
+import { observed, stepsOfAllowed, stepsOfDenied } from './observedSteps.ts'
+import { withWarnings } from './observedWarnings.ts'
 
 export interface Observed {
   readonly trace: Trace
-  /** Where prediction and observation differ, in sentences. */
+  /** Differences between the prediction and the dry run, as sentences. */
   readonly differences: readonly string[]
 }
 
-/** Fields named in a sentence; the rest is counted. */
-const mostFields = 6
+/** Further fields are only counted. */
+const maxFields = 6
 
-/** Puts what a server did with a dry run into the trace that predicted it. */
+/** Merges the result of a dry run into the predicted trace. */
 export function observe(trace: Trace, observation: Observation): Observed {
   const differences: string[] = []
   const { allowed, code, reason, message } = observation
   const steps = allowed
     ? stepsOfAllowed(trace, observation, differences)
-    : stepsOfRefused(trace, observation, differences)
-  const warned = withWarnings(trace, steps, observation.warnings, differences)
+    : stepsOfDenied(trace, observation, differences)
+  const attributed = withObservedRules(steps, observation, differences)
+  const warned = withWarnings(trace, attributed, observation.warnings, differences)
   const stored = allowed ? withStored(trace, warned, observation.object, differences) : null
+  const { pods: _predicted, ...own } = trace
   return {
     differences,
     trace: {
-      ...trace,
+      ...own,
       verdict: allowed ? 'allowed' : 'denied',
       status: allowed ? null : { code, reason, message },
       steps: stored?.steps ?? warned,
@@ -37,7 +40,7 @@ export function observe(trace: Trace, observation: Observation): Observed {
   }
 }
 
-/** The object as the server would store it, and who may have made it so. */
+/** Adds the object that the dry run returned, with the steps that may have changed it. */
 function withStored(
   trace: Trace,
   steps: readonly TraceStep[],
@@ -71,52 +74,52 @@ function withStored(
   }
 }
 
-/** Whether it is not known what a step left of the object. */
+/** Whether a step's changes to the object are unknown. */
 export function mayHaveChanged({ phase, outcome }: TraceStep): boolean {
   const isMutating = phase === 'mutatingWebhook' || phase === 'mutatingPolicy'
   return isMutating && (outcome === 'called' || outcome === 'unknown')
 }
 
-/** Paths at which the objects differ, but for what only a server sets. */
+/** The paths at which two objects differ, except server-set fields. */
 export function differingFields(predicted: JsonObject, stored: JsonObject): readonly string[] {
   const bare = (object: JsonObject): KubeObject => withoutServerFields(object as unknown as KubeObject)
   const before = bare(predicted)
-  const after = withUndrawnLetters(bare(stored), drawnNames(before, new Set()))
+  const after = withPlaceholderSuffix(bare(stored), generatedPrefixes(before, new Set()))
   return changesOf(compare(before, after)).map(({ path }) => formatPath(path))
 }
 
-/** What a trace writes for the letters that a server draws at the end of a name. */
+/** The placeholder for the random suffix of a generated name. */
 const drawn = 'xxxxx'
 
-/** Beginnings of names whose last letters a server draws. */
-function drawnNames(value: unknown, into: Set<string>): ReadonlySet<string> {
+/** Prefixes of names that get a random suffix. */
+function generatedPrefixes(value: unknown, into: Set<string>): ReadonlySet<string> {
   if (typeof value === 'string') {
     if (value.endsWith(drawn)) into.add(value.slice(0, -drawn.length))
   } else if (typeof value === 'object' && value !== null)
-    for (const item of Object.values(value)) drawnNames(item, into)
+    for (const item of Object.values(value)) generatedPrefixes(item, into)
   return into
 }
 
-function withUndrawnLetters(value: unknown, names: ReadonlySet<string>): unknown {
+function withPlaceholderSuffix(value: unknown, names: ReadonlySet<string>): unknown {
   if (names.size === 0) return value
   if (typeof value === 'string') {
     const beginning = value.slice(0, -drawn.length)
     return names.has(beginning) && /[a-z0-9]{5}$/.test(value) ? `${beginning}${drawn}` : value
   }
-  if (Array.isArray(value)) return value.map(item => withUndrawnLetters(item, names))
+  if (Array.isArray(value)) return value.map(item => withPlaceholderSuffix(item, names))
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => [name, withUndrawnLetters(item, names)]),
+    Object.entries(value).map(([name, item]) => [name, withPlaceholderSuffix(item, names)]),
   )
 }
 
 function named(fields: readonly string[]): string {
-  const shown = fields.slice(0, mostFields).join(', ')
-  const more = fields.length - mostFields
+  const shown = fields.slice(0, maxFields).join(', ')
+  const more = fields.length - maxFields
   return more > 0 ? `${shown} and ${more} more fields` : shown
 }
 
-/** Without what the server alone assigns to a new object (UID, times, generation): no step of admission did. */
+/** Removes the UID, timestamps and generation, which the API server sets outside admission. */
 function withoutAssigned(object: JsonObject, predicted: JsonObject): JsonObject {
   const { metadata } = object
   if (!isMapping(metadata)) return object

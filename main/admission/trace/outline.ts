@@ -4,19 +4,16 @@ import { type Fields, isMapping } from '../../../shared/kube/index.ts'
 import { type Manifest, oneObject } from './manifest.ts'
 import { holdsCredential } from './mask.ts'
 
-/**
- * Characters of a text from which on its objects stay in the thread that read them. To hand a large
- * object from thread to thread stops both for as long as it is copied.
- */
+/** Above this many characters, parsed objects stay in the worker. Copying a large object blocks both threads. */
 export const largeText = 100_000
 
-/** Texts of which a request holds outlines, by the field of the request that they complete. */
+/** The manifests of a request's outlined objects. */
 export interface OutlinedTexts {
   readonly object?: string
   readonly oldObject?: string
 }
 
-/** A manifest with no more of its objects than a request is built from. */
+/** Reduces a manifest's objects to the fields that are needed to build a request. */
 export function outlineOf(manifest: Manifest): Manifest {
   if (manifest.type === 'invalid') return manifest
   return {
@@ -41,16 +38,13 @@ function outline({ apiVersion, kind, metadata }: Fields): Fields {
   }
 }
 
-/** The field, where it is there; of what is no plain value only that it is none. */
+/** Keeps a scalar field. Any other value becomes an empty list. */
 function standIn(field: string, value: unknown): Fields {
   if (value === undefined) return {}
   return { [field]: typeof value === 'object' && value !== null ? [] : value }
 }
 
-/**
- * A request with the objects that its texts hold, under the names that it gave to their outlines.
- * @param read reads one of the texts
- */
+/** Restores a request's outlined objects from their manifests, keeping the request's name and namespace. */
 export function completed(
   request: TraceRequest,
   texts: OutlinedTexts | undefined,
@@ -78,10 +72,7 @@ function whole(
   return { ...object, ...(metadata === undefined ? {} : { metadata }) } as unknown as JsonObject
 }
 
-/**
- * Objects as one text, for a page that reads it itself; undefined where they are small, or where a Secret
- * or a token is among them, which does not leave main as it is.
- */
+/** The objects as JSON for the renderer to parse. Undefined if they are small or must be masked. */
 export function asText(objects: readonly (JsonObject | null)[]): string | undefined {
   if (objects.some(object => object?.kind === 'Secret' || holdsCredential(object))) return undefined
   const text = JSON.stringify(objects)

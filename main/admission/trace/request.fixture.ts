@@ -1,6 +1,6 @@
 import type { TraceRequest } from '../../../shared/admission/index.ts'
 
-/** Makes a ConfigMap, whatever the server would say. */
+/** A request that creates a ConfigMap. */
 export const configMapRequest = (namespace: string, name: string): TraceRequest => ({
   operation: 'CREATE',
   verb: 'create',

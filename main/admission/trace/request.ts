@@ -20,19 +20,18 @@ import {
 } from '../../../shared/kube/index.ts'
 import type { ManifestObject, Unreadable } from './manifest.ts'
 
-/** What a question is turned into a request with. */
 export interface RequestInputs {
   readonly question: TraceQuestion
   readonly info: ResourceInfo
-  /** The object of the text; null where there is none. */
+  /** The object in the manifest, if any. */
   readonly object: ManifestObject | null
-  /** The object as it is stored by the question's own word; null where the cluster is to tell. */
+  /** The existing object, if the user provided it. */
   readonly old: ManifestObject | null
-  /** The object as the cluster has it. */
+  /** The existing object in the cluster. */
   readonly stored: Known
   readonly user: Subject
   readonly dryRun: boolean
-  /** Minor of the server's release, where it matters. */
+  /** The API server's minor version. */
   readonly minor?: number
 }
 
@@ -41,7 +40,7 @@ export type RequestResult =
   | { readonly type: 'reading' }
   | { readonly type: 'invalid'; readonly problem: Unreadable }
 
-/** Where the request goes: as the question says, and what it leaves out as the object says. */
+/** The request's namespace and name. Missing values come from the object. */
 export function placeOf({ question, info, object }: Pick<RequestInputs, 'question' | 'info' | 'object'>): {
   readonly namespace: string
   readonly name: string
@@ -54,7 +53,7 @@ export function placeOf({ question, info, object }: Pick<RequestInputs, 'questio
   return { namespace: question.namespace || stringOf(metadata.namespace) || 'default', name }
 }
 
-/** Whether the request is about an object that the cluster has to tell of. */
+/** Whether the existing object must be read from the cluster. */
 export function needsStored({ operation, object, old, subresource, name }: TraceQuestion): boolean {
   if (old !== undefined) return false
   if (object.type === 'stored') return operation !== 'CONNECT'
@@ -62,7 +61,7 @@ export function needsStored({ operation, object, old, subresource, name }: Trace
   return operation === 'DELETE' && (object.type === 'text' || (name !== '' && subresource === ''))
 }
 
-/** The request that a question means, or why there is none. */
+/** Builds the request, or explains why it is invalid. */
 export function requestOf(inputs: RequestInputs): RequestResult {
   const { question, info } = inputs
   const kind = requestKind(info, question.subresource)
@@ -129,7 +128,7 @@ function built(
   }
 }
 
-/** Kind of what is sent; null where the resource has no such subresource. */
+/** The kind of the request body. Null if the subresource does not exist. */
 export function requestKind(info: ResourceInfo, subresource: string): GroupVersionKind | null {
   const { group, version, kind } = info
   if (subresource === '') return { group, version, kind }
@@ -137,7 +136,7 @@ export function requestKind(info: ResourceInfo, subresource: string): GroupVersi
   return found === undefined ? null : subresourceKind(info, found.kind)
 }
 
-/** What does not fit the URL, in the words of the server where it has some. */
+/** How the object contradicts the URL, with the API server's message if it has one. */
 function mismatchOf(
   { question, info, object }: RequestInputs,
   kind: GroupVersionKind,
@@ -200,7 +199,7 @@ function storedObject({ stored, info, object, question }: RequestInputs, name: s
     case 'known': {
       const found = stored.items.find(item => item.metadata.name === name)
       if (found !== undefined) return { object: found }
-      // What a file says of an object that may be there is all that is known of it.
+      // The manifest stands in for an object that may exist.
       if (question.operation === 'DELETE' && object !== null && stored.partial !== undefined)
         return { object: object.object as unknown as KubeObject }
       if (stored.partial !== undefined) return { type: 'invalid', problem: { error: stored.partial } }
@@ -249,7 +248,7 @@ function optionsOf(operation: 'CREATE' | 'UPDATE' | 'DELETE', dryRun: boolean): 
   }
 }
 
-/** The object as the server has it once it is read: in the namespace, and under the name, of its URL. */
+/** The object with the namespace and name from the URL, as the API server decodes it. */
 function placed(
   object: Fields,
   place: { readonly namespace: string; readonly name: string },
@@ -292,7 +291,7 @@ function metadataOf(object: ManifestObject | null): Fields {
 
 const asJson = (value: object): JsonObject => value as unknown as JsonObject
 
-/** The resource that an object of a file is sent to; null where none takes it, or several subresources do. */
+/** The resource for an object in a file. Null if there is none, or if several subresources accept it. */
 export function resourceOfObject(
   resources: readonly ResourceInfo[],
   object: Fields,
@@ -310,10 +309,10 @@ export function resourceOfObject(
   return taking.length === 1 ? (taking[0] ?? null) : null
 }
 
-/** First minor whose kubectl opens streams over WebSockets, by a GET (KEP 4006, on by default). */
+/** The first minor version whose kubectl opens streams with a WebSocket GET by default (KEP 4006). */
 const firstOfWebSockets = 31
 
-/** Verb of a connection, as the kubectl of the server's release makes it: before 1.31 streams began by a POST. */
+/** The verb that kubectl of the server's version uses to connect. Before 1.31, streams began with a POST. */
 function connectVerb(subresource: string, minor: number = firstOfWebSockets): string {
   return subresource === 'proxy' || minor >= firstOfWebSockets ? 'get' : 'create'
 }

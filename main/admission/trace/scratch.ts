@@ -4,7 +4,7 @@ import type { Scratch, ScratchAnswer } from '../../../shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
 import { oneObject, readManifest } from './manifest.ts'
 
-/** Evaluates what was written against a request. Runs in a thread: expressions may be made to be slow. */
+/** Evaluates Playground input against a request. Runs in a worker, because expressions can be slow. */
 export function evaluateScratch(
   scratch: Scratch,
   request: TraceRequest,

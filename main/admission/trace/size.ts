@@ -1,32 +1,35 @@
 import type { Trace, TraceRequest, TraceStep } from '../../../shared/admission/index.ts'
 
-/** Bytes of a request that the API server reads. Source: apiserver, server/config.go, MaxRequestBodyBytes. */
-const mostSent = 3 * 1024 * 1024
-/** Bytes that etcd takes unless it is told otherwise. Source: etcd, DefaultMaxRequestBytes. */
-const mostStored = 1.5 * 1024 * 1024
-/** Bytes of the values of a ConfigMap or Secret. Source: core validation, MaxSecretSize. */
-const mostValues = 1024 * 1024
+/** The API server's request size limit in bytes. Source: apiserver, server/config.go, MaxRequestBodyBytes. */
+const maxRequestBytes = 3 * 1024 * 1024
+/** The default etcd request size limit in bytes. Source: etcd, DefaultMaxRequestBytes. */
+const maxEtcdBytes = 1.5 * 1024 * 1024
+/** The data size limit of a ConfigMap or Secret in bytes. Source: core validation, MaxSecretSize. */
+const maxDataBytes = 1024 * 1024
 
 /**
- * A trace with what the size of its object means: a server does not even read what is too large. Of sizes
- * that depend on what admission makes of the object it is told as an assumption.
+ * Applies size limits to a trace. An oversized request is denied before it is read. Limits that depend on
+ * the mutated object are reported as assumptions.
  */
 export function withSize(trace: Trace, { operation, object }: TraceRequest): Trace {
   if (object === null || (operation !== 'CREATE' && operation !== 'UPDATE')) return trace
   const bytes = Buffer.byteLength(JSON.stringify(object))
-  if (bytes > mostSent) return unread(trace, bytes)
+  if (bytes > maxRequestBytes) {
+    const { pods: _pods, ...own } = trace
+    return unread(own, bytes)
+  }
   const assumptions = assumptionsOf(object, bytes)
   return assumptions.length === 0 ? trace : { ...trace, assumptions: [...trace.assumptions, ...assumptions] }
 }
 
-/** Authorization comes before the body is read; nothing else does. */
+/** Only authorization runs before the body is read. */
 function unread(trace: Trace, bytes: number): Trace {
   const authorization = trace.steps.filter(({ phase }) => phase === 'authorization')
   const isOpen = authorization.some(({ outcome }) => outcome !== 'passed')
   const status = {
     code: 413,
     reason: 'RequestEntityTooLarge',
-    message: `Request entity too large: limit is ${mostSent}`,
+    message: `Request entity too large: limit is ${maxRequestBytes}`,
   }
   if (isOpen)
     return {
@@ -55,21 +58,21 @@ function unread(trace: Trace, bytes: number): Trace {
 }
 
 function told(bytes: number): string {
-  return `The request is ${inWords(bytes)} bytes, above the API server’s limit of ${inWords(mostSent)} bytes`
+  return `The request is ${formatBytes(bytes)} bytes, above the API server’s limit of ${formatBytes(maxRequestBytes)} bytes`
 }
 
 function assumptionsOf(object: NonNullable<TraceRequest['object']>, bytes: number): readonly string[] {
   const isOfValues = object.apiVersion === 'v1' && (object.kind === 'ConfigMap' || object.kind === 'Secret')
   const values = isOfValues ? bytesOf(object.data) + bytesOf(object.binaryData) : 0
   return [
-    ...(values > mostValues
+    ...(values > maxDataBytes
       ? [
-          `The ${String(object.kind)} data is about ${inWords(values)} bytes, above the limit of ${inWords(mostValues)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
+          `The ${String(object.kind)} data is about ${formatBytes(values)} bytes, above the limit of ${formatBytes(maxDataBytes)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
         ]
       : []),
-    ...(bytes > mostStored
+    ...(bytes > maxEtcdBytes
       ? [
-          `The object is ${inWords(bytes)} bytes. By default, etcd rejects objects larger than ${inWords(mostStored)} bytes.`,
+          `The object is ${formatBytes(bytes)} bytes. By default, etcd rejects objects larger than ${formatBytes(maxEtcdBytes)} bytes.`,
         ]
       : []),
   ]
@@ -83,4 +86,4 @@ function bytesOf(values: unknown): number {
   )
 }
 
-const inWords = (bytes: number): string => bytes.toLocaleString('en')
+const formatBytes = (bytes: number): string => bytes.toLocaleString('en')

@@ -1,28 +1,27 @@
-/** Characters of a value from which on a part of it is one. */
-const shortestPart = 8
-/** Parts that are looked for at most; of what is beyond only the begins are. */
-const mostParts = 150_000
-/** Stands for a part, until all are replaced. */
+const minPartLength = 8
+/** Beyond this many parts, only prefixes are matched. */
+const maxParts = 150_000
+/** A placeholder until all parts are replaced. */
 const mark = '\u{F0000}'
-/** Parts that are words, as configurations are full of: no secret by themselves. */
+/** Ordinary words, which are not secret by themselves. */
 const word = /^(?:[a-z]+|[A-Z]+|-*[A-Z]+-*|[A-Za-z]?[a-z]+(?:[A-Z][a-z]*)+|[A-Za-z]?[a-z.:/_-]+)$/
 
 /**
- * Finds parts of values in texts, such as a value that was cut short: begins of a value as far as they
- * go, and any other eight characters that are no mere word.
+ * Finds parts of values in text, such as a truncated value: prefixes of any length from eight characters,
+ * and any other eight characters that are not an ordinary word.
  */
 export class ValueParts {
   /** Values by their first characters. */
   readonly #begins = new Map<string, string[]>()
   readonly #parts = new Set<string>()
-  /** Which first three characters a part may have: most places of a text are told apart by them alone. */
+  /** A filter on the hash of a part's first three characters. It rules out most positions quickly. */
   readonly #firsts = new Uint8Array(1 << 16)
 
   constructor(values: readonly string[]) {
     for (const value of values) {
-      if (value.length < shortestPart) continue
-      const begin = value.slice(0, shortestPart)
-      // What consists of several words begins with one, which is in every second sentence.
+      if (value.length < minPartLength) continue
+      const begin = value.slice(0, minPartLength)
+      // A phrase that starts with an ordinary word would match too much as a prefix.
       if (/\s/.test(value) && word.test(begin)) this.#addParts(value)
       else {
         this.#begins.set(begin, [...(this.#begins.get(begin) ?? []), value])
@@ -33,8 +32,8 @@ export class ValueParts {
   }
 
   #addParts(value: string): void {
-    for (let at = 0; at + shortestPart <= value.length && this.#parts.size < mostParts; at++) {
-      const part = value.slice(at, at + shortestPart)
+    for (let at = 0; at + minPartLength <= value.length && this.#parts.size < maxParts; at++) {
+      const part = value.slice(at, at + minPartLength)
       if (/\s/.test(part) || word.test(part)) continue
       this.#parts.add(part)
       this.#mark(part)
@@ -45,28 +44,28 @@ export class ValueParts {
     this.#firsts[firstsAt(part, 0)] = 1
   }
 
-  /** The text with a mark in the place of every part. */
+  /** Replaces every part in the text with the placeholder. */
   replaced(text: string): string {
-    let told = ''
+    let result = ''
     let shown = 0
-    for (let at = 0; at + shortestPart <= text.length; at++) {
+    for (let at = 0; at + minPartLength <= text.length; at++) {
       if (this.#firsts[firstsAt(text, at)] !== 1) continue
       const end = this.#endAt(text, at)
       if (end === at) continue
-      told += text.slice(shown, at) + mark
+      result += text.slice(shown, at) + mark
       shown = end
       at = end - 1
     }
-    return shown === 0 ? text : told + text.slice(shown)
+    return shown === 0 ? text : result + text.slice(shown)
   }
 
-  /** Where what begins here ends; the same place where nothing does. */
+  /** The end of the part that starts at `begin`, or `begin` if there is none. */
   #endAt(text: string, begin: number): number {
     let end = begin
-    const values = this.#begins.get(text.slice(begin, begin + shortestPart))
+    const values = this.#begins.get(text.slice(begin, begin + minPartLength))
     for (const value of values ?? []) end = Math.max(end, begin + sharedLength(text, begin, value))
-    for (let at = begin; at + shortestPart <= text.length && at <= end; at++)
-      if (this.#parts.has(text.slice(at, at + shortestPart))) end = Math.max(end, at + shortestPart)
+    for (let at = begin; at + minPartLength <= text.length && at <= end; at++)
+      if (this.#parts.has(text.slice(at, at + minPartLength))) end = Math.max(end, at + minPartLength)
       else if (at >= end) break
     return end
   }

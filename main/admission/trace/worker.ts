@@ -1,19 +1,26 @@
 import { LRUCache } from 'lru-cache'
-import { CompiledPolicies, traceRequest, type Wish } from '../../../shared/admission/trace/index.ts'
+import { collectingQueries, type RegoQuery } from '../../../shared/admission/engines/index.ts'
+import {
+  CompiledPolicies,
+  type Dependency,
+  tracePod,
+  traceWithPods,
+} from '../../../shared/admission/trace/index.ts'
 import { assertNever } from '../../../shared/errors/index.ts'
 import { serveJobs } from '../../workers/index.ts'
 import { AuditRun } from '../audit/run.ts'
 import { answerFinding } from '../findings/trying.ts'
-import { FactWorld } from './factWorld.ts'
+import type { WorkerReply, WorkerRequest } from './admissionWorker.ts'
 import { contextOf } from './keys.ts'
 import { type Manifest, readManifest } from './manifest.ts'
-import type { Answers, AskedFor, Job } from './messages.ts'
+import type { Answers, Dependencies, Job } from './messages.ts'
 import { asText, completed, outlineOf } from './outline.ts'
+import { packSteps } from './packedSteps.ts'
 import { evaluateScratch } from './scratch.ts'
-import type { WorkerRequest } from './thread.ts'
+import { ClusterStateStore } from './stateStore.ts'
 
-const worlds = new Map<string, FactWorld>()
-/** What is compiled of each context's policies and webhooks. */
+const worlds = new Map<string, ClusterStateStore>()
+/** Compiled policies and webhooks, by context. */
 const compiled = new Map<string, CompiledPolicies>()
 /** Large manifests are traced repeatedly while the user types. */
 const manifests = new LRUCache<string, Manifest>({ max: 4, memoMethod: text => readManifest(text) })
@@ -23,11 +30,19 @@ let audit: AuditRun | null = null
 serveJobs(({ job, world, facts, forgotten }: WorkerRequest, isCancelled) => {
   for (const name of forgotten) worlds.delete(name)
   for (const fact of facts) worldOf(world).apply(fact)
-  return answerTo(job, world, isCancelled)
+  const answer = answerTo(job, world, isCancelled)
+  if (job.type !== 'trace') return { answer } satisfies WorkerReply
+  const { trace, ...rest } = answer as Answers['trace']
+  const pods = trace.pods === undefined ? {} : { pods: { ...trace.pods, steps: [] } }
+  return {
+    answer: { ...rest, trace: { ...trace, ...pods, steps: [] } },
+    steps: packSteps(trace.steps),
+    ...(trace.pods === undefined ? {} : { podSteps: packSteps(trace.pods.steps) }),
+  } satisfies WorkerReply
 })
 
-function worldOf(name: string): FactWorld {
-  const world = worlds.get(name) ?? new FactWorld()
+function worldOf(name: string): ClusterStateStore {
+  const world = worlds.get(name) ?? new ClusterStateStore()
   worlds.set(name, world)
   return world
 }
@@ -43,13 +58,17 @@ function answerTo(job: Job, name: string, isCancelled: () => boolean): Answers[J
       const { world, asked } = facts.world({ ...job, assumeWebhooks: 'unknown' })
       const request = completed(job.request, job.texts, readLarge)
       const evaluations = evaluateScratch(job.scratch, request, world, isCancelled)
-      return { answer: evaluations, ...askedFor(facts, asked()) }
+      return { answer: evaluations, ...dependenciesOf(facts, asked()) }
     }
     case 'beginAudit':
       audit = new AuditRun(job.setup, worldOf(name), isCancelled)
       return audit.begin()
     case 'audit':
-      return begun(audit).take(job.objects, job.isFinal)
+      return begun(audit).take(job.objects, job.isFinal, job.rego)
+    case 'auditFindings':
+      return begun(audit).findings(job.start)
+    case 'auditNotEvaluated':
+      return begun(audit).notEvaluatedFor(job.object)
     case 'exportAudit':
       return begun(audit).file(job.format, job.remarks)
     case 'compile':
@@ -70,8 +89,12 @@ function tracedBy(
   const facts = worldOf(name)
   const { world, asked } = facts.world(job)
   const request = completed(job.request, job.texts, readLarge)
-  const trace = traceRequest(request, world, { compiled: compiledOf(contextOf(name)), isCancelled })
-  const about = { took: performance.now() - began, ...askedFor(facts, asked()) }
+  const queries: RegoQuery[] = []
+  const engines = { rego: collectingQueries(({ key }) => job.rego?.get(key), queries) }
+  const options = { compiled: compiledOf(contextOf(name)), isCancelled, engines }
+  const pod = job.isPodOnly === true ? tracePod(request.object, request.namespace, world, options) : null
+  const trace = pod ?? traceWithPods(request, world, options)
+  const about = { took: performance.now() - began, queries, ...dependenciesOf(facts, asked()) }
   const objectsText = job.isForPage === true ? asText(trace.objects) : undefined
   return objectsText === undefined
     ? { trace, ...about }
@@ -84,8 +107,8 @@ function compiledOf(context: string): CompiledPolicies {
   return known
 }
 
-function askedFor(facts: FactWorld, asked: readonly Wish[]): AskedFor {
-  return { asked, missing: asked.filter(wish => !facts.has(wish)) }
+function dependenciesOf(facts: ClusterStateStore, asked: readonly Dependency[]): Dependencies {
+  return { asked, missing: asked.filter(dependency => !facts.has(dependency)) }
 }
 
 function begun(run: AuditRun | null): AuditRun {

@@ -5,7 +5,8 @@ import { posix, win32 } from 'node:path'
 
 /** On Linux `gatehouse` is both the app and the CLI. Any of these arguments selects the CLI. */
 export const cliArguments: readonly string[] = [
-  ...['apply', 'audit', 'contexts', 'diff', 'explain', 'findings', 'get', 'help', 'serve', 'trace'],
+  ...['apply', 'audit', 'contexts', 'diff', 'explain', 'findings', 'get', 'health', 'help'],
+  ...['network', 'search', 'serve', 'test', 'trace', 'tree', 'who-can'],
   ...['--help', '-h', '--version', '-V'],
 ]
 

@@ -41,6 +41,12 @@ export async function accessReviewRequest(spec: V1SubjectAccessReviewSpec): Prom
   return toRequest(await authorization.createSubjectAccessReview(review))
 }
 
+export async function selfRulesReviewRequest(namespace: string): Promise<TypedRequest> {
+  const { authorization } = await import('./reviewApis.ts')
+  const review = { apiVersion: authorizationV1, kind: 'SelfSubjectRulesReview', spec: { namespace } }
+  return toRequest(await authorization.createSelfSubjectRulesReview(review))
+}
+
 export async function tokenRequest(
   { name, namespace }: ObjectRef,
   spec: NonNullable<AuthenticationV1TokenRequest['spec']>,

@@ -24,6 +24,7 @@ const served = {
   'certificates.k8s.io': ['v1'],
   'coordination.k8s.io': ['v1'],
   'discovery.k8s.io': ['v1'],
+  'flowcontrol.apiserver.k8s.io': ['v1'],
   'networking.k8s.io': ['v1'],
   policy: ['v1'],
   'rbac.authorization.k8s.io': ['v1'],

@@ -4,6 +4,7 @@ import type {
   AuthorizationQuestion,
   Subject,
 } from '../../../shared/cel/kubernetes/index.ts'
+import { serviceAccountOf, withImplicitGroups } from '../../../shared/kube/index.ts'
 import { badRequest, StatusError } from './status.ts'
 
 /**
@@ -19,7 +20,7 @@ export function actingUser(request: IncomingMessage, user: Subject, authorize: A
     if (groups.length > 0 || uid !== '') throw badRequest('cannot impersonate groups or a UID without a user')
     return user
   }
-  const wanted = completed(utf8(username), groups)
+  const wanted = withImplicitGroups(utf8(username), groups)
   const questions = [
     userQuestion(user, wanted.username),
     ...groups.map(name => question(user, { group: '', resource: 'groups', namespace: '', name })),
@@ -41,29 +42,16 @@ export function actingUser(request: IncomingMessage, user: Subject, authorize: A
 /** Headers carry bytes, and clients write UTF-8. */
 const utf8 = (header: string): string => Buffer.from(header, 'latin1').toString('utf8')
 
-const account = /^system:serviceaccount:([^:]+):([^:]+)$/
-
-/** With the groups that everybody of the kind is in. Source: apiserver, pkg/endpoints/filters/impersonation. */
-function completed(username: string, groups: readonly string[]): Subject {
-  const namespace = account.exec(username)?.[1]
-  const ofAccount =
-    namespace === undefined || groups.length > 0
-      ? []
-      : ['system:serviceaccounts', `system:serviceaccounts:${namespace}`]
-  const all = username === 'system:anonymous' ? 'system:unauthenticated' : 'system:authenticated'
-  return { username, groups: [...new Set([...groups, ...ofAccount, all])] }
-}
-
 type Place = Pick<
   Extract<AuthorizationQuestion, { kind: 'resource' }>['resource'],
   'group' | 'resource' | 'namespace' | 'name'
 >
 
 function userQuestion(user: Subject, username: string): AuthorizationQuestion {
-  const [, namespace, name] = account.exec(username) ?? []
-  return namespace === undefined || name === undefined
+  const account = serviceAccountOf(username)
+  return account === null
     ? question(user, { group: '', resource: 'users', namespace: '', name: username })
-    : question(user, { group: '', resource: 'serviceaccounts', namespace, name })
+    : question(user, { group: '', resource: 'serviceaccounts', ...account })
 }
 
 function question(subject: Subject, place: Place): AuthorizationQuestion {

@@ -73,7 +73,7 @@ describe('a write', () => {
   })
 
   it('counts in the generation where it changes what is wished for, and not where it changes the status', async () => {
-    const path = `${apps}/shop/deployments/web`
+    const path = `${apps}/shop/deployments/cart`
     const before = (await cluster.send('GET', path)).body.metadata.generation ?? 0
     const wished = await cluster.send('PATCH', path, { spec: { minReadySeconds: 1 } }, merge)
     expect(wished.body.metadata.generation).toBe(before + 1)

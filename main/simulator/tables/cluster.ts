@@ -142,7 +142,32 @@ const printSigningRequest: Printer = (object, now) => {
   ]
 }
 
+const printFlowSchema: Printer = (object, now) => {
+  const dangling = listOf(at(object, 'status', 'conditions')).find(each => at(each, 'type') === 'Dangling')
+  return [
+    text(at(object, 'spec', 'priorityLevelConfiguration', 'name')),
+    integer(at(object, 'spec', 'matchingPrecedence')),
+    text(at(object, 'spec', 'distinguisherMethod', 'type'), '<none>'),
+    age(object, now),
+    text(at(dangling, 'status'), '?'),
+  ]
+}
+
+const printPriorityLevel: Printer = (object, now) => {
+  const limited = at(object, 'spec', 'limited')
+  const { queues, handSize, queueLengthLimit } = fieldsOf(at(limited, 'limitResponse', 'queuing'))
+  return [
+    text(at(object, 'spec', 'type')),
+    ...[at(limited, 'nominalConcurrencyShares'), queues, handSize, queueLengthLimit].map(value =>
+      typeof value === 'number' ? value : '<none>',
+    ),
+    age(object, now),
+  ]
+}
+
 export const clusterPrinters: Readonly<Record<string, Printer>> = {
+  'flowcontrol.apiserver.k8s.io/flowschemas': printFlowSchema,
+  'flowcontrol.apiserver.k8s.io/prioritylevelconfigurations': printPriorityLevel,
   'certificates.k8s.io/certificatesigningrequests': printSigningRequest,
   '/configmaps': (object, now) => [
     count(at(object, 'data')) + count(at(object, 'binaryData')),

@@ -11,6 +11,7 @@ import { OpenDump } from './openDump.ts'
 export interface RememberedDump {
   readonly id: ContextId
   readonly paths: readonly string[]
+  readonly assumeComplete?: true | undefined
 }
 
 export interface DumpsOptions {
@@ -45,6 +46,10 @@ export interface Dumps {
   /** Lists paths as one context. @throws AppError `invalid` for a path that is not there */
   add(paths: readonly string[], options: { readonly isRemembered: boolean }): Promise<ContextId>
   remove(context: ContextId): void
+  /** Whether the files are assumed to be the whole cluster. */
+  isComplete(context: ContextId): boolean
+  /** Changes that assumption, and closes the snapshot so that it is read again. */
+  setComplete(context: ContextId, isComplete: boolean, options?: { readonly isRemembered: boolean }): void
   /** @throws AppError `gone` for a dump that is not listed */
   target(context: ContextId): Promise<DumpTarget>
   /** Reads again what failed to be read; nothing else is disturbed. */
@@ -71,6 +76,8 @@ class ListedDumps implements Dumps {
   readonly #unsubscribe: Unsubscribe
   /** Dumps that the command line named: listed until the program ends. */
   #passing: readonly RememberedDump[] = []
+  /** Overrides the stored `assumeComplete` until the program ends. */
+  readonly #isComplete = new Map<ContextId, boolean>()
 
   constructor(options: DumpsOptions) {
     this.#options = options
@@ -102,10 +109,27 @@ class ListedDumps implements Dumps {
     this.#options.closeContext(context)
     this.close(context)
     const { remembered, remember } = this.#options
+    this.#isComplete.delete(context)
     this.#passing = this.#passing.filter(({ id }) => id !== context)
     if (remembered.get().some(({ id }) => id === context))
       remember(remembered.get().filter(({ id }) => id !== context))
     this.#publishAll()
+  }
+
+  isComplete(context: ContextId): boolean {
+    return this.#isComplete.get(context) ?? this.#find(context)?.assumeComplete === true
+  }
+
+  setComplete(context: ContextId, isComplete: boolean, { isRemembered } = { isRemembered: true }): void {
+    if (!this.has(context) || this.isComplete(context) === isComplete) return
+    const { remembered, remember, closeContext } = this.#options
+    this.#isComplete.set(context, isComplete)
+    if (this.#open.has(context)) closeContext(context)
+    this.close(context)
+    const changed = ({ id, paths }: RememberedDump): RememberedDump =>
+      isComplete ? { id, paths, assumeComplete: true } : { id, paths }
+    if (isRemembered) remember(remembered.get().map(dump => (dump.id === context ? changed(dump) : dump)))
+    this.#publishList()
   }
 
   async target(context: ContextId): Promise<DumpTarget> {
@@ -152,6 +176,7 @@ class ListedDumps implements Dumps {
       context: dump.id,
       name: this.list.get().find(({ context }) => context === dump.id)?.name ?? '',
       paths: dump.paths,
+      assumeComplete: this.isComplete(dump.id),
       log,
       changed: () => this.#publishList(),
       ...(folder === undefined ? {} : { folder }),
@@ -191,6 +216,7 @@ class ListedDumps implements Dumps {
         context: id,
         name: names[index] ?? id,
         paths,
+        ...(this.isComplete(id) ? { assumeComplete: true as const } : {}),
         ...(this.#open.get(id)?.reading ?? nothingRead),
       })),
     )

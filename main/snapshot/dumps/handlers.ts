@@ -8,6 +8,10 @@ export function snapshotHandlers(dumps: Dumps, home: string): HandlersOf<'snapsh
   return {
     'snapshots.list': (_params, notify) => observeState(dumps.list, notify),
     'snapshots.add': async ({ paths }) => ({ context: await dumps.add(paths, { isRemembered: true }) }),
+    'snapshots.assumeComplete': async ({ context, assumeComplete }) => {
+      dumps.setComplete(context, assumeComplete)
+      return null
+    },
     'snapshots.remove': async ({ context }) => {
       dumps.remove(context)
       return null

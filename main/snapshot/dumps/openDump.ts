@@ -12,6 +12,7 @@ export interface OpenDumpOptions {
   readonly context: ContextId
   readonly name: string
   readonly paths: readonly string[]
+  readonly assumeComplete?: boolean
   readonly log: (text: string) => void
   /** Called whenever `reading` is another. */
   readonly changed: () => void
@@ -81,12 +82,12 @@ export class OpenDump {
   }
 
   async #run(resolve: () => void): Promise<void> {
-    const { paths, name, workerUrl, log, heapMegabytes = heapBound() } = this.#options
+    const { paths, name, workerUrl, log, assumeComplete = false, heapMegabytes = heapBound() } = this.#options
     const socketPath = await this.socketPath()
     // A thread that failed leaves its socket behind.
     if (process.platform !== 'win32') await rm(socketPath, { force: true })
     if (this.#isEnded) return
-    const start: WorkerStart = { serves: 'dump', socketPath, paths, name }
+    const start: WorkerStart = { serves: 'dump', socketPath, paths, name, assumeComplete }
     const worker = spawnWorker({
       url: workerUrl ?? defaultWorkerUrl,
       memoryMb: heapMegabytes,

@@ -191,7 +191,7 @@ it.each([
   [make('extensions/v1beta1', 'Ingress', 'x'), { resource: 'ingresses', namespaced: true }],
   [make('policy/v1beta1', 'PodSecurityPolicy', 'x'), { resource: 'podsecuritypolicies', namespaced: false }],
   [
-    make('flowcontrol.apiserver.k8s.io/v1', 'FlowSchema', 'x', {}, 'a'),
+    make('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema', 'x', {}, 'a'),
     { resource: 'flowschemas', namespaced: false },
   ],
   [make('events.k8s.io/v1', 'Event', 'x'), { resource: 'events', namespaced: true }],

@@ -11,7 +11,7 @@ import { type ReadDump, readDump } from './readDump.ts'
 
 /** Reads a dump, tells how that went, and serves it until the thread is ended. */
 export async function serveDump(
-  { paths, name, socketPath }: Extract<WorkerStart, { readonly serves: 'dump' }>,
+  { paths, name, socketPath, assumeComplete = false }: Extract<WorkerStart, { readonly serves: 'dump' }>,
   tell: (message: FromWorker) => void,
 ): Promise<void> {
   const problems = new Problems()
@@ -29,9 +29,16 @@ export async function serveDump(
       tell({ kind: 'failed', error: nothingFound(name, problems), report: report(notes) })
       return
     }
+    if (assumeComplete && problems.count > 0) {
+      tell({ kind: 'failed', error: notComplete(name, problems), report: report(notes) })
+      return
+    }
+    // Loaded on demand, because it needs the admission code.
+    if (assumeComplete) (await import('./complete.ts')).completeStore(dump.store)
     const server = createSnapshotServer(dump.store, {
       kinds: dump.kinds,
-      holds: ({ group, resource }) => held.has(`${group}/${resource}`) || resource === 'namespaces',
+      holds: ({ group, resource }) =>
+        assumeComplete || held.has(`${group}/${resource}`) || resource === 'namespaces',
       versionAnswer: versionOf(dump),
       logs: dumpPodLogs(dump.logs),
       user: { username: '', groups: [] },
@@ -64,10 +71,23 @@ function nothingFound(name: string, problems: Problems): AppErrorBody {
   return {
     kind: 'badConfig',
     message: `No objects found in ${name}. ${why}`,
-    causes: problems.kept
-      .slice(0, 3)
-      .map(({ file, line, message }) => `${file}${line === undefined ? '' : `:${line}`}: ${message}`),
+    causes: firstProblems(problems),
   }
+}
+
+/** The unreadable part may be the policy that changes a verdict. */
+function notComplete(name: string, problems: Problems): AppErrorBody {
+  return {
+    kind: 'badConfig',
+    message: `Cannot assume that ${name} is complete, because part of it could not be read. Fix the files, or open them without that option.`,
+    causes: firstProblems(problems),
+  }
+}
+
+function firstProblems({ kept }: Problems): readonly string[] {
+  return kept
+    .slice(0, 3)
+    .map(({ file, line, message }) => `${file}${line === undefined ? '' : `:${line}`}: ${message}`)
 }
 
 function wordsFor(error: unknown, name: string): AppErrorBody | null {

@@ -15,13 +15,13 @@ export interface Asked {
 export async function askDryRun(
   api: ApiClient,
   request: PlannedRequest,
-  { refuseUnlessTaken }: Pick<WritesSources, 'refuseUnlessTaken'>,
+  { assertDryRunSupported }: Pick<WritesSources, 'assertDryRunSupported'>,
   signal: AbortSignal,
 ): Promise<Asked> {
   const { method, path, query, contentType, body } = request
   const place = placeOfRequest({ path })
   if (place === null) throw notAsked('Dry run is unavailable because the path is not an API resource.')
-  await refuseUnlessTaken(api, method, place, signal)
+  await assertDryRunSupported(api, method, place, signal)
   const isDeletion = method === 'DELETE'
   const answer = await api.session.request({
     method,

@@ -8,6 +8,7 @@ import { orAborted } from '../../session/index.ts'
 import type { PlanRequest, WritesSources } from '../types.ts'
 import type { Work } from '../work/index.ts'
 import { groupEffects } from './consequences.ts'
+import { withPodPreviews } from './pods.ts'
 import { schemasOf } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
 import { toolWarnings } from './toolWarnings.ts'
@@ -26,6 +27,8 @@ export interface KeptPlan {
 }
 
 export interface Wanted extends PlanRequest {
+  /** Also predict the admission of the workloads' Pods. */
+  readonly previewsPods?: boolean
   /** Those that follow from the answers of the server. */
   readonly consequencesOf?: (steps: readonly PlannedStep[]) => readonly Consequence[]
 }
@@ -57,7 +60,8 @@ export class Plans {
   ): Promise<Plan> {
     const { title, requests, consequences = [], consequencesOf, typed } = wanted
     const api = this.#sources.contexts.get(context)
-    const steps = await this.#ask(api, requests, signal)
+    const asked = await this.#ask(api, requests, signal)
+    const steps = wanted.previewsPods ? await withPodPreviews(asked, api, this.#sources, signal) : asked
     const { isProtected } = api.session
     const plan: Plan = {
       id: randomUUID(),

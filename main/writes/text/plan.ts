@@ -10,7 +10,7 @@ import type { Drafts } from '../drafts/drafts.ts'
 import { readIfAllowed } from '../plan/ask.ts'
 import { asNew } from '../plan/asNew.ts'
 import { isContained } from '../plan/changes.ts'
-import { nameOf, ownManager } from '../plan/place.ts'
+import { nameOf, ownManager, parsed } from '../plan/place.ts'
 import type { Plans, Wanted } from '../plan/plans.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
 import type { PlannedRequest, WritesSources } from '../types.ts'
@@ -55,6 +55,21 @@ export async function planText(parts: Parts, asked: Asked, signal: AbortSignal):
   return parts.plans.make(context, await wantedOf(parts, asked, head, null, signal), signal, source)
 }
 
+/** Plans a JSON patch of the object as it is now. List indexes could mean other items in a later version. */
+export async function planPatch(
+  { sources, plans }: Pick<Parts, 'sources' | 'plans'>,
+  { context, ref, kind, patch }: Parameters<HandlersOf<'writes'>['writes.planPatch']>[0],
+  signal: AbortSignal,
+): Promise<Plan> {
+  const { metadata } = await sources.contexts.get(context).get(ref, signal)
+  const operations = parsed(patch)
+  const precondition = { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion }
+  const values = Array.isArray(operations) ? [[precondition, ...operations]] : []
+  const request = patchRequest({ ref, kind }, 'json', values, 'Strict')
+  const title = `Patch ${request.subject} in ${sources.contextName(context)}`
+  return plans.make(context, { title, requests: [request], consequencesOf }, signal)
+}
+
 const originOf = ({ document, path }: PlacedObject): string => JSON.stringify([document, path])
 
 /** @param only origins of the objects that are meant; null: all */
@@ -76,7 +91,12 @@ async function wantedOf(
     const isStatusIgnored =
       patch.ref !== null && patchesStatus(read.values[0]) && hasStatusSubresource(api, patch.ref.resource)
     const request = asked.subresource === 'status' ? toStatus(patch) : { ...patch, isStatusIgnored }
-    return { title: `Patch ${patch.subject} in ${name}`, requests: [request], consequencesOf }
+    return {
+      title: `Patch ${patch.subject} in ${name}`,
+      requests: [request],
+      consequencesOf,
+      previewsPods: true,
+    }
   }
   const fallback = asked.namespace || sources.namespaceOf(context) || 'default'
   const items = await itemsOf(
@@ -94,7 +114,7 @@ async function wantedOf(
   const subject = planned.length === 1 ? requests.at(-1)?.subject : undefined
   const title = titles[asked.subresource ?? method.type](subject ?? counted(planned.length, 'object'), name)
   return {
-    ...{ title, requests, consequencesOf },
+    ...{ title, requests, consequencesOf, previewsPods: true },
     // The object that was opened may be among those that are done.
     consequences: items.length === read.objects.length ? ofRenaming(head, items) : [],
     again: (origins, later) => wantedOf(parts, asked, head, origins, later),
@@ -249,7 +269,7 @@ const patchTypes = {
 } as const
 
 function patchRequest(
-  head: DraftHead | null,
+  head: Pick<DraftHead, 'ref' | 'kind'> | null,
   form: keyof typeof patchTypes,
   values: readonly unknown[],
   fieldValidation: string,

@@ -1,51 +1,27 @@
-import { useMemo, useState } from 'react'
-import type { AuditView } from '../../../shared/ipc/index.ts'
-import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
-import { counted } from '../../../shared/words/index.ts'
-import { useDiscovery } from '../../live/index.ts'
-import { Banner, Button, EmptyState } from '../../ui/index.ts'
+import type { ReactNode } from 'react'
+import { engineGaps } from '../../../shared/admission/audit/index.ts'
+import type { AuditView, ViolationScope } from '../../../shared/ipc/index.ts'
+import { visibleText } from '../../../shared/kube/index.ts'
+import { omittedWords } from '../../../shared/words/index.ts'
+import { Banner, EmptyState } from '../../ui/index.ts'
 import { gapLines } from '../parts/gaps.ts'
-import { ToggleChip } from '../parts/ToggleChip.tsx'
-import viewStyles from '../parts/View.module.css'
 import styles from './Audit.module.css'
-import { GroupTree } from './GroupTree.tsx'
-import {
-  byPolicy,
-  changes,
-  changeWords,
-  effectLooks,
-  effects,
-  type GroupFilter,
-  leftOutTexts,
-  noGroupFilter,
-  outcomeText,
-  partialText,
-  progressText,
-} from './groups.ts'
+import { allTotals, outcomeText, partialText, progressText } from './groups.ts'
 import type { AuditRun } from './runs.ts'
+import { Violations } from './Violations.tsx'
 
 export interface AuditResultProps {
-  readonly context: ContextId
-  readonly run: AuditRun
-  /** Something else is chosen than what was run. */
+  readonly scope: ViolationScope
+  readonly run: AuditRun | null
+  /** The selected options differ from those of the run. */
   readonly isOther: boolean
 }
 
-/** What a run found so far, and how far it is. */
-export function AuditResult({ context, run, isOther }: AuditResultProps) {
-  const { view, error, request } = run
-  if (view === null)
-    return error === null ? (
-      <EmptyState title="Starting…" />
-    ) : (
-      <EmptyState
-        meaning="bad"
-        title="Could not start the audit"
-        detail={error.message}
-        causes={error.causes}
-      />
-    )
-  if (view.state === 'invalid')
+/** The progress of the audit, if there is one, and the violations from all sources. */
+export function AuditResult({ scope, run, isOther }: AuditResultProps): ReactNode {
+  const { view = null, error = null } = run ?? {}
+  const isDraft = run?.request.draft !== undefined
+  if (view?.state === 'invalid' && isDraft)
     return (
       <EmptyState
         meaning="warning"
@@ -53,32 +29,54 @@ export function AuditResult({ context, run, isOther }: AuditResultProps) {
         detail={`${view.error?.message ?? ''}${view.line === undefined ? '' : ` Line ${view.line}.`}`}
       />
     )
+  if (run !== null && view === null && isDraft && error === null) return <EmptyState title="Starting…" />
   return (
     <section className={styles.result} aria-label="Result">
-      <Progress view={view} isEnded={error !== null} endedAt={run.endedAt} />
+      {run !== null && view !== null && (
+        <Progress view={view} isDraft={isDraft} isEnded={error !== null} endedAt={run.endedAt} />
+      )}
       {isOther && (
         <Banner meaning="unknown">
           The audit options have changed. Run the audit again to update these results.
         </Banner>
       )}
-      {view.error !== undefined && <Banner meaning="bad">{`The audit failed: ${view.error.message}`}</Banner>}
       {error !== null && (
-        <Banner meaning="bad">{`${error.message} The audit results can no longer be saved. Run the audit again to save them.`}</Banner>
+        <Banner meaning="bad">{`The audit’s results are not available. ${error.message}`}</Banner>
       )}
+      {view !== null && <AuditNotices view={view} />}
+      <Violations
+        scope={view === null ? scope : { ...scope, run: view.run }}
+        audit={error === null ? view : null}
+        isDraft={isDraft}
+      />
+    </section>
+  )
+}
+
+function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
+  const ofEngines = (view.engines?.gaps ?? []).map(message => ({ kind: 'denied' as const, message }))
+  const gaps = gapLines([...view.gaps, ...ofEngines])
+  const shown = gaps.length > maxGaps ? [...gaps.slice(0, maxGaps), `${gaps.length - maxGaps} more`] : gaps
+  const omitted = omittedWords(allTotals(view))
+  return (
+    <>
+      {view.error !== undefined && <Banner meaning="bad">{`The audit failed: ${view.error.message}`}</Banner>}
       {view.state === 'cancelled' && (
         <Banner meaning="unknown">
           {`The audit was canceled ${partialText(view)}. The results, including saved files, are marked incomplete.`}
         </Banner>
       )}
-      {view.gaps.length > 0 && (
+      {gaps.length > 0 && (
         <Banner meaning="unknown">
-          The results are incomplete. Could not load: {visibleText(gapLines(view.gaps).join(' · '))}
+          The results are incomplete. Could not check: {visibleText(shown.join(' · '))}
         </Banner>
       )}
-      <Groups context={context} view={view} isTrial={request.draft !== undefined} />
-    </section>
+      {omitted.length > 0 && <Banner meaning="unknown">{omitted.join(' ')}</Banner>}
+    </>
   )
 }
+
+const maxGaps = 6
 
 const stateWords = {
   reading: 'Loading policies and counting objects…',
@@ -93,11 +91,14 @@ const clock = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 
 interface ProgressProps {
   readonly view: AuditView
+  readonly isDraft: boolean
   readonly isEnded: boolean
   readonly endedAt: number | null
 }
 
-function Progress({ view, isEnded, endedAt }: ProgressProps) {
+function Progress({ view, isDraft, isEnded, endedAt }: ProgressProps) {
+  const totals = allTotals(view)
+  const isComplete = view.gaps.length + engineGaps(view.engines).length === 0 && totals.findings > 0
   const isMoving = !isEnded && (view.state === 'reading' || view.state === 'running')
   return (
     <div className={styles.progress}>
@@ -118,129 +119,9 @@ function Progress({ view, isEnded, endedAt }: ProgressProps) {
           {endedAt !== null && ` · finished at ${clock.format(endedAt)}`}
         </span>
       )}
+      {view.state === 'done' && isDraft && (totals.byChange.new || totals.byChange.gone || isComplete) && (
+        <span>{outcomeText(totals, true)}</span>
+      )}
     </div>
-  )
-}
-
-interface GroupsProps {
-  readonly context: ContextId
-  readonly view: AuditView
-  readonly isTrial: boolean
-}
-
-function Groups({ context, view, isTrial }: GroupsProps) {
-  const discovery = useDiscovery(context)
-  const [filter, setFilter] = useState(noGroupFilter)
-  const { totals, groups, otherGroups, state } = view
-  const policies = useMemo(() => byPolicy(groups, filter), [groups, filter])
-  const isOver = state === 'done'
-  const isWhole = view.gaps.length === 0
-  return (
-    <>
-      {totals.findings > 0 && (
-        <div className={viewStyles.toolbar}>
-          <Filters view={view} isTrial={isTrial} filter={filter} onChange={setFilter} />
-          <span className={viewStyles.gap} />
-          {isOver && <span className={viewStyles.hint}>{outcomeText(totals, isTrial)}</span>}
-        </div>
-      )}
-      {groups.length === 0 && isOver && <NothingFound view={view} isTrial={isTrial} isWhole={isWhole} />}
-      {groups.length === 0 && state === 'cancelled' && (
-        <EmptyState title="No violations found before the audit was canceled" />
-      )}
-      {groups.length > 0 && policies.length === 0 && (
-        <EmptyState
-          title="No results match the filter"
-          actions={<Button onPress={() => setFilter(noGroupFilter)}>Show all</Button>}
-        />
-      )}
-      <div className={styles.scroller}>
-        <GroupTree context={context} discovery={discovery} policies={policies} />
-        {leftOutTexts(totals, otherGroups).map(text => (
-          <p key={text} className={styles.note}>
-            {text}
-          </p>
-        ))}
-        {groups.length > 0 &&
-          view.assumptions.map(assumption => (
-            <p key={assumption} className={styles.note}>
-              {visibleText(assumption)}
-            </p>
-          ))}
-      </div>
-    </>
-  )
-}
-
-function NothingFound({
-  view: { policies, totals, done },
-  isTrial,
-  isWhole,
-}: Pick<GroupsProps, 'view' | 'isTrial'> & { readonly isWhole: boolean }) {
-  if (policies === 0)
-    return isWhole ? (
-      <EmptyState
-        title="No bound policies"
-        detail="Select “Test a draft” to see what a new policy would do."
-      />
-    ) : (
-      <EmptyState
-        meaning="unknown"
-        title="Could not load policies"
-        detail="Policies may still be enforced in this cluster."
-      />
-    )
-  const evaluations = counted(totals.evaluations, 'evaluation')
-  return (
-    <EmptyState
-      meaning={isWhole ? 'good' : 'unknown'}
-      title={isWhole ? outcomeText(totals, isTrial) : 'No violations found in the data that could be loaded.'}
-      detail={`Evaluated ${counted(policies, 'policy', 'policies')} against ${counted(done, 'object')} (${evaluations}).`}
-    />
-  )
-}
-
-interface FiltersProps {
-  readonly view: AuditView
-  readonly isTrial: boolean
-  readonly filter: GroupFilter
-  readonly onChange: (filter: GroupFilter) => void
-}
-
-function Filters({ view: { totals }, isTrial, filter, onChange }: FiltersProps) {
-  return (
-    <>
-      {isTrial &&
-        changes.map(change => {
-          const count = totals.byChange[change] ?? 0
-          if (count === 0) return null
-          const isPressed = filter.change === change
-          return (
-            <ToggleChip
-              key={change}
-              meaning={change === 'new' ? 'warning' : change === 'gone' ? 'good' : undefined}
-              isPressed={isPressed}
-              onPress={() => onChange({ ...filter, change: isPressed ? null : change })}
-            >
-              {`${count.toLocaleString('en-US')} ${changeWords[change]}`}
-            </ToggleChip>
-          )
-        })}
-      {effects.map(effect => {
-        const count = totals.byEffect[effect] ?? 0
-        if (count === 0) return null
-        const isPressed = filter.effect === effect
-        return (
-          <ToggleChip
-            key={effect}
-            meaning={effectLooks[effect].meaning}
-            isPressed={isPressed}
-            onPress={() => onChange({ ...filter, effect: isPressed ? null : effect })}
-          >
-            {`${count.toLocaleString('en-US')} ${effectLooks[effect].word}`}
-          </ToggleChip>
-        )
-      })}
-    </>
   )
 }

@@ -2,15 +2,14 @@ import { lazy, Suspense, useMemo } from 'react'
 import type { AuditRequest } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { useNamespaces, useStream } from '../../live/index.ts'
+import { viewStyles } from '../../parts/index.ts'
 import { type AuditPlace, addressOf, navigate } from '../../routing/index.ts'
 import { Button, EmptyState, MultiSelect, SplitPane } from '../../ui/index.ts'
-import viewStyles from '../parts/View.module.css'
 import styles from './Audit.module.css'
 import { AuditResult } from './AuditResult.tsx'
 import { DraftTools } from './DraftTools.tsx'
 import { isUnderWay } from './groups.ts'
 import { cancelAudit, startAudit, useAuditRun } from './runs.ts'
-import { SaveMenu } from './SaveMenu.tsx'
 
 const YamlEditor = lazy(async () => ({ default: (await import('../../yaml/index.ts')).YamlEditor }))
 
@@ -36,11 +35,15 @@ export function AuditView({ context, place }: AuditViewProps) {
     !isOther && view?.state === 'invalid' && view.line !== undefined
       ? { line: view.line, message: view.error?.message ?? '' }
       : null
+  const scope = { context, policies: [...place.policies], namespaces: [...place.namespaces] }
   const result =
-    run === null ? (
-      <Before isTrial={draft !== null} />
+    draft !== null && run?.request.draft === undefined ? (
+      <EmptyState
+        title="Test a draft against existing objects"
+        detail="See which denials, warnings and mutations the draft would add or remove. Nothing is applied to the cluster."
+      />
     ) : (
-      <AuditResult context={context} run={run} isOther={isOther} />
+      <AuditResult scope={scope} run={run} isOther={isOther} />
     )
   return (
     <div className={viewStyles.view}>
@@ -50,7 +53,6 @@ export function AuditView({ context, place }: AuditViewProps) {
           Test a draft
         </Button>
         <span className={viewStyles.gap} />
-        {view !== null && <SaveMenu view={view} isEnded={run?.error !== null} />}
         {isRunning ? (
           <Button onPress={() => cancelAudit(key)}>Cancel</Button>
         ) : (
@@ -110,17 +112,17 @@ interface ChoicesProps {
 }
 
 function Choices({ context, place, onChange }: ChoicesProps) {
-  const inventory = useStream('admission.policies', { context }).value
+  const catalog = useStream('admission.catalog', { context }).value
   const { names, incomplete } = useNamespaces([context])
   const policies = useMemo(
     () =>
-      (inventory?.policies ?? [])
-        .filter(({ bindings }) => bindings.length > 0)
-        .map(({ policy }) => policy.name)
+      (catalog?.policies ?? [])
+        .filter(({ tools, bindings }) => tools.includes('audit') && bindings.length > 0)
+        .map(({ name }) => name)
         .sort(),
-    [inventory],
+    [catalog],
   )
-  const unread = inventory?.sources.filter(({ state }) => state === 'unreadable') ?? []
+  const unread = catalog?.sources.filter(({ state }) => state === 'unreadable') ?? []
   return (
     <>
       <MultiSelect
@@ -146,20 +148,5 @@ function Choices({ context, place, onChange }: ChoicesProps) {
         allowsOthers
       />
     </>
-  )
-}
-
-function Before({ isTrial }: { readonly isTrial: boolean }) {
-  return (
-    <EmptyState
-      title={
-        isTrial ? 'Test a draft against existing objects' : 'Find existing objects that violate policies'
-      }
-      detail={
-        isTrial
-          ? 'See which denials, warnings and mutations the draft would add or remove. Nothing is applied to the cluster.'
-          : 'The audit evaluates each object locally, as if it were submitted again. Nothing is changed in the cluster.'
-      }
-    />
   )
 }

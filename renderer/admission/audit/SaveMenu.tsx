@@ -1,27 +1,25 @@
 import { useState } from 'react'
-import type { AuditView } from '../../../shared/ipc/index.ts'
 import { engine } from '../../bridge/index.ts'
 import { errorBody } from '../../live/index.ts'
 import { savingInFolder } from '../../panels/index.ts'
 import { announce, Button, copyText, Icon, Menu, SaveInFolder } from '../../ui/index.ts'
 
 const formats = [
-  { id: 'csv', title: 'CSV', what: 'one row per violation, for spreadsheets' },
-  { id: 'json', title: 'JSON', what: 'full results, for scripts' },
-  { id: 'sarif', title: 'SARIF', what: 'for code scanning' },
+  { id: 'csv', title: 'CSV', what: 'one row per listed violation' },
+  { id: 'json', title: 'JSON', what: 'the audit, for scripts' },
+  { id: 'sarif', title: 'SARIF', what: 'the audit, for code scanning' },
 ] as const
 type Format = (typeof formats)[number]
 
 export interface SaveMenuProps {
-  readonly view: AuditView
-  /** The engine holds nothing of the run any more. */
-  readonly isEnded: boolean
+  /** The ID of the open table. */
+  readonly table: string
+  readonly run: string | undefined
 }
 
-/** All findings of a run as a file or on the clipboard. */
-export function SaveMenu({ view, isEnded }: SaveMenuProps) {
+/** Saves the filtered table as CSV, or the whole audit as JSON or SARIF. */
+export function SaveMenu({ table, run }: SaveMenuProps) {
   const [saving, setSaving] = useState<Format | null>(null)
-  if (isEnded || view.totals.findings === 0) return null
   return (
     <>
       <Menu
@@ -33,19 +31,23 @@ export function SaveMenu({ view, isEnded }: SaveMenuProps) {
           </Button>
         }
         entries={[
-          ...formats.map(format => ({
-            id: format.id,
-            label: `${format.title}: ${format.what}…`,
-            run: () => setSaving(format),
-          })),
-          { id: 'copy', label: 'Copy as CSV', icon: <Icon name="copy" />, run: () => void copy(view.run) },
+          ...formats
+            .filter(({ id }) => id === 'csv' || run !== undefined)
+            .map(format => ({
+              id: format.id,
+              label: `${format.title}: ${format.what}…`,
+              run: () => setSaving(format),
+            })),
+          { id: 'copy', label: 'Copy as CSV', icon: <Icon name="copy" />, run: () => void copy(table) },
         ]}
       />
       {saving !== null && (
         <SaveInFolder
           title={`Save results as ${saving.title}`}
           {...savingInFolder(folder =>
-            engine.call('admission.saveAudit', { run: view.run, format: saving.id, folder }),
+            saving.id === 'csv' || run === undefined
+              ? engine.call('violations.save', { id: table, folder })
+              : engine.call('admission.saveAudit', { run, format: saving.id, folder }),
           )}
           onClose={() => setSaving(null)}
         />
@@ -54,9 +56,9 @@ export function SaveMenu({ view, isEnded }: SaveMenuProps) {
   )
 }
 
-async function copy(run: string): Promise<void> {
+async function copy(id: string): Promise<void> {
   try {
-    const { text } = await engine.call('admission.exportAudit', { run, format: 'csv' })
+    const text = await engine.call('violations.export', { id })
     await copyText(text, 'the results')
   } catch (error) {
     announce(errorBody(error).message)

@@ -1,53 +1,6 @@
-import { describe, expect, it } from 'vitest'
-import type { AuditGroup, AuditTotals, AuditView } from '../../../shared/ipc/index.ts'
-import {
-  byPolicy,
-  groupKey,
-  isUnderWay,
-  leftOutTexts,
-  noGroupFilter,
-  outcomeText,
-  progressText,
-} from './groups.ts'
-
-const group = (policy: string, part: Partial<AuditGroup> = {}): AuditGroup => ({
-  kind: 'ValidatingAdmissionPolicy',
-  policy,
-  effect: 'denied',
-  message: 'no',
-  count: 1,
-  namespaces: [],
-  otherNamespaces: 0,
-  examples: [],
-  ...part,
-})
-
-describe('groups', () => {
-  const groups = [
-    group('b', { count: 5 }),
-    group('a', { effect: 'warned', change: 'new' }),
-    group('b', { message: 'other' }),
-  ]
-
-  it('of one policy stand together, in the order in which they come', () => {
-    expect(byPolicy(groups, noGroupFilter).map(({ policy, count }) => [policy, count])).toEqual([
-      ['b', 6],
-      ['a', 1],
-    ])
-  })
-
-  it.each([
-    [{ effect: 'warned' as const }, ['a']],
-    [{ effect: 'denied' as const, change: 'new' as const }, []],
-    [{ change: 'new' as const }, ['a']],
-  ])('that fit %j are of %j', (filter, policies) => {
-    expect(byPolicy(groups, { ...noGroupFilter, ...filter }).map(({ policy }) => policy)).toEqual(policies)
-  })
-
-  it('have keys of their own', () => {
-    expect(new Set([...groups, group('b', { change: 'gone' })].map(groupKey)).size).toBe(4)
-  })
-})
+import { expect, it } from 'vitest'
+import type { AuditTotals, AuditView } from '../../../shared/ipc/index.ts'
+import { isUnderWay, outcomeText, progressText } from './groups.ts'
 
 const totals = (part: Partial<AuditTotals>): AuditTotals => ({
   objects: 1,
@@ -83,21 +36,6 @@ it.each([
   ],
 ] as const)('of %j (trial: %s) is told “%s”', (part, isTrial, text) => {
   expect(outcomeText(totals(part), isTrial)).toBe(text)
-})
-
-it.each([
-  [{}, 0, []],
-  [{}, 2, ['2 smaller result groups not shown. Save the results to get the full list.']],
-  [
-    { findings: 250_000, omitted: 50_000, ungrouped: 7 },
-    0,
-    [
-      '7 more results could not be grouped because there are too many groups.',
-      'Exports include only the first 200,000 findings. 50,000 more are counted but not listed.',
-    ],
-  ],
-] as const)('nothing is left out without a word: %j, %s groups', (part, others, texts) => {
-  expect(leftOutTexts(totals(part), others)).toEqual(texts)
 })
 
 it.each([

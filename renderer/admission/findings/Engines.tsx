@@ -1,8 +1,8 @@
 import type { Engine, EngineObject, EngineSource } from '../../../shared/admission/engines/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
+import { ObjectLink } from '../../parts/index.ts'
 import { EmptyState, Panel } from '../../ui/index.ts'
-import { ObjectLink } from '../parts/ObjectLink.tsx'
 import styles from './Findings.module.css'
 
 export interface EnginesProps {

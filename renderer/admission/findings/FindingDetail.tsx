@@ -1,10 +1,10 @@
 import type { Finding, FindingObject } from '../../../shared/admission/findings/index.ts'
 import { checkTexts } from '../../../shared/admission/findings/texts/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
+import { ObjectLink } from '../../parts/index.ts'
 import { addressOf } from '../../routing/index.ts'
 import { Button, Chip, copyText, Section } from '../../ui/index.ts'
 import { CodeText } from '../parts/CodeText.tsx'
-import { ObjectLink } from '../parts/ObjectLink.tsx'
 import styles from './Findings.module.css'
 import { FixLines } from './FixLines.tsx'
 import { meaningOf, severityWords } from './shown.ts'
@@ -54,7 +54,7 @@ export function FindingDetail({ context, finding }: FindingDetailProps) {
         <p className={styles.sentence}>
           <CodeText>{fix.words}</CodeText>
         </p>
-        {fix.diff !== undefined && <FixLines diff={fix.diff} />}
+        {fix.diff !== undefined && <FixLines context={context} diff={fix.diff} />}
       </Section>
       <Section
         title="About this check"

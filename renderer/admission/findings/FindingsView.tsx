@@ -2,12 +2,10 @@ import { useMemo, useState } from 'react'
 import type { FindingsView as Found } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { useFindings, useIsViewActive } from '../../live/index.ts'
+import { FilterText, Pending, SourceBanners, viewStyles } from '../../parts/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '../../ui/index.ts'
-import { FilterText } from '../parts/FilterText.tsx'
-import { SourceBanners } from '../parts/SourceBanners.tsx'
 import { ToggleChip } from '../parts/ToggleChip.tsx'
-import viewStyles from '../parts/View.module.css'
 import { Engines } from './Engines.tsx'
 import { FindingDetail } from './FindingDetail.tsx'
 import { FindingList } from './FindingList.tsx'
@@ -40,16 +38,7 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
   const { value, error } = useFindings(context, { depth: 'whole', isInFront: useIsViewActive() })
   const [part, setPart] = useState<Part>('findings')
   if (value === null) {
-    return error === null ? (
-      <EmptyState title="Checking admission configuration…" />
-    ) : (
-      <EmptyState
-        meaning="bad"
-        title="Could not load findings"
-        detail={error.message}
-        causes={error.causes}
-      />
-    )
+    return <Pending what="findings" loadingTitle="Checking admission configuration…" error={error} />
   }
   // Each part then says by itself what may not be read.
   const isNothingKnown = value.webhooks.length + value.policies.length + value.findings.length === 0

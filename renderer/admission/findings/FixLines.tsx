@@ -1,12 +1,13 @@
 import { useMemo, useState } from 'react'
 import type { FixDiff } from '../../../shared/admission/findings/index.ts'
-import { visibleText } from '../../../shared/kube/index.ts'
+import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { Button, copyText } from '../../ui/index.ts'
 import styles from './FixLines.module.css'
 import { diffText, foldText, type TextLine, textDiff } from './lines.ts'
+import { ReviewFixButton } from './ReviewFixButton.tsx'
 
 /** The change of one object as lines of YAML, to read and to copy. */
-export function FixLines({ diff }: { readonly diff: FixDiff }) {
+export function FixLines({ context, diff }: { readonly context: ContextId; readonly diff: FixDiff }) {
   const [isWhole, setIsWhole] = useState(false)
   const { object, before, after } = diff
   const lines = useMemo(() => textDiff(before, after), [before, after])
@@ -25,7 +26,7 @@ export function FixLines({ diff }: { readonly diff: FixDiff }) {
           {visibleText(name)}
           {isNew && ' · new object'}
         </span>
-        <span className={styles.gap} />
+        <ReviewFixButton context={context} diff={diff} />
         {!isNew && <Button onPress={copyChange}>Copy diff</Button>}
         <Button onPress={() => void copyText(JSON.stringify(diff.operations, null, 2), 'the JSON patch')}>
           Copy JSON patch
@@ -51,8 +52,7 @@ export function FixLines({ diff }: { readonly diff: FixDiff }) {
         </div>
       </section>
       <p className={styles.note}>
-        The diff omits unchanged list items and shortens long values. The JSON patch is complete. Nothing is
-        applied to the cluster.
+        The diff omits unchanged list items and shortens long values. The JSON patch is complete.
       </p>
     </div>
   )

@@ -1,10 +1,10 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { commandOf } from '../../keys/index.ts'
+import { stepTo } from '../../parts/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { MeaningMark } from '../../ui/index.ts'
 import { BreakableName } from '../parts/BreakableName.tsx'
-import { stepTo } from '../parts/rowKeys.ts'
 import styles from './Fleet.module.css'
 import {
   type ChosenCell,
@@ -28,6 +28,8 @@ const titles: Readonly<Record<RowKind, string>> = {
   mutatingPolicy: 'Mutating policies',
   mutatingWebhook: 'Mutating webhooks',
   validatingWebhook: 'Validating webhooks',
+  kyverno: 'Kyverno policies',
+  gatekeeper: 'Gatekeeper policies',
 }
 
 /** One row a policy or webhook, one column a context. Arrow keys walk, Enter compares. */

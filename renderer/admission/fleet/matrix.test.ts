@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import type { CatalogPolicy, PolicyCatalog } from '../../../shared/admission/catalog/index.ts'
 import { type PolicySnapshot, policyInventory } from '../../../shared/admission/index.ts'
 import type { Known, KubeObject } from '../../../shared/kube/index.ts'
 import { type FleetMember, fleetMatrix, shownRows } from './matrix.ts'
@@ -121,4 +122,36 @@ it('rows are filtered by name and by whether they are uneven', () => {
 it('hostile names make rows of their own', () => {
   const rows = fleetMatrix([member('a', [policy({ name: '__proto__' }), policy({ name: 'constructor' })])])
   expect(rows).toHaveLength(2)
+})
+
+it('compares engine policies, and does not report unreadable ones as missing', () => {
+  const ref = {
+    resource: { group: 'templates.gatekeeper.sh', version: 'v1', resource: 'constrainttemplates' },
+    namespace: '',
+    name: 't',
+  }
+  const template = (constraints: string): CatalogPolicy => ({
+    ...{ id: 'ConstraintTemplate/t', engine: 'Gatekeeper', kind: 'ConstraintTemplate', name: 't', ref },
+    ...{ resourceRules: [], excludedRules: [], rules: [], bindings: [], facts: [], problems: [], tools: [] },
+    digests: { spec: 'a', constraints, exceptions: 'none' },
+  })
+  const cluster = (context: string, catalog: Partial<PolicyCatalog>): FleetMember => ({
+    ...member(context, []),
+    catalog: { sources: [], policies: [], namespaces: [], ...catalog },
+  })
+  expect(
+    cellsOf(
+      cluster('a', { policies: [template('x')] }),
+      cluster('b', { policies: [template('y')] }),
+      cluster('c', {}),
+      cluster('d', { sources: [{ kind: 'ConstraintTemplate', state: 'unreadable' }] }),
+      cluster('e', { isPartial: true }),
+    ),
+  ).toEqual([
+    ['reference'],
+    ['different', 'different constraints'],
+    ['absent'],
+    ['unreadable'],
+    ['notInDump'],
+  ])
 })

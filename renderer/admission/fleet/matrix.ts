@@ -1,3 +1,8 @@
+import {
+  type CatalogPolicy,
+  actionsOf as catalogActions,
+  type PolicyCatalog,
+} from '../../../shared/admission/catalog/index.ts'
 import type { BindingEntry, Policy, PolicyEntry, WebhookEntry } from '../../../shared/admission/index.ts'
 import { isNotInDump } from '../../../shared/errors/index.ts'
 import type { PolicyInventory, WebhookInventory } from '../../../shared/ipc/index.ts'
@@ -8,9 +13,12 @@ export interface FleetMember {
   readonly context: ContextId
   readonly policies: PolicyInventory | null
   readonly webhooks: WebhookInventory | null
+  /** The source of Kyverno's and Gatekeeper's policies. */
+  readonly catalog?: PolicyCatalog | null
 }
 
-export type RowKind = 'validatingPolicy' | 'mutatingPolicy' | 'mutatingWebhook' | 'validatingWebhook'
+type NativeRowKind = 'validatingPolicy' | 'mutatingPolicy' | 'mutatingWebhook' | 'validatingWebhook'
+export type RowKind = NativeRowKind | 'kyverno' | 'gatekeeper'
 
 /** In the order in which they are shown. */
 export const rowKinds: readonly RowKind[] = [
@@ -18,6 +26,8 @@ export const rowKinds: readonly RowKind[] = [
   'mutatingWebhook',
   'validatingPolicy',
   'validatingWebhook',
+  'kyverno',
+  'gatekeeper',
 ]
 
 /** What a policy or webhook is in one context, reduced to what can be compared. */
@@ -63,6 +73,8 @@ interface Place {
   readonly kind: RowKind
   readonly name: string
   readonly configuration: string
+  /** The Kubernetes kind of an engine's policy. */
+  readonly engineKind?: string
   readonly standings: Map<ContextId, Standing>
 }
 
@@ -78,9 +90,21 @@ export function fleetMatrix(members: readonly FleetMember[]): readonly FleetRow[
     known.standings.set(context, standing)
     places.set(id, known)
   }
-  for (const { context, policies, webhooks } of members) {
+  // A generated native policy is compared through its source.
+  const generated = new Set(
+    members
+      .flatMap(({ catalog }) => catalog?.policies ?? [])
+      .flatMap(({ aliases = [] }) => aliases.slice(0, 1)),
+  )
+  for (const { context, policies, webhooks, catalog } of members) {
     for (const entry of policies?.policies ?? [])
-      put(context, placeOfPolicy(entry), standingOfPolicy(entry, policies))
+      if (!generated.has(entry.id)) put(context, placeOfPolicy(entry), standingOfPolicy(entry, policies))
+    for (const policy of catalog?.policies ?? []) {
+      const { ref, digests } = policy
+      if (ref === null || digests === undefined) continue
+      const action = digests.constraints === '' ? 'unknown' : catalogActions(policy).join(', ')
+      put(context, placeOfEnginePolicy(policy), { ref, facts: { action }, parts: digests })
+    }
     for (const entry of webhooks?.webhooks ?? [])
       put(context, placeOfWebhook(entry), standingOfWebhook(entry))
   }
@@ -99,7 +123,7 @@ function compareText(one: string, other: string): number {
 
 function rowOf(
   id: string,
-  { kind, name, configuration, standings }: Place,
+  { kind, name, configuration, engineKind = '', standings }: Place,
   members: readonly FleetMember[],
 ): FleetRow {
   const reference = members.find(({ context }) => standings.has(context))?.context
@@ -108,7 +132,7 @@ function rowOf(
     const { context } = member
     const own = standings.get(context)
     if (own === undefined)
-      return { context, state: absence(member, kind), ref: null, facts: [], differences: [] }
+      return { context, state: absence(member, kind, engineKind), ref: null, facts: [], differences: [] }
     const differences = context === reference || origin === undefined ? [] : differencesOf(own, origin)
     const state = context === reference ? 'reference' : differences.length === 0 ? 'same' : 'different'
     const facts = Object.values(own.facts).filter(fact => fact !== '')
@@ -118,7 +142,7 @@ function rowOf(
   return { id, kind, name, configuration, cells, isUneven }
 }
 
-const sourceKinds: Readonly<Record<RowKind, string>> = {
+const sourceKinds: Readonly<Record<NativeRowKind, string>> = {
   validatingPolicy: 'ValidatingAdmissionPolicy',
   mutatingPolicy: 'MutatingAdmissionPolicy',
   mutatingWebhook: 'MutatingWebhookConfiguration',
@@ -126,10 +150,16 @@ const sourceKinds: Readonly<Record<RowKind, string>> = {
 }
 
 /** What is not seen is absent only where all of its kind was read. */
-function absence({ policies, webhooks }: FleetMember, kind: RowKind): CellState {
-  const inventory = kind.endsWith('Policy') ? policies : webhooks
+function absence(
+  { policies, webhooks, catalog = null }: FleetMember,
+  kind: RowKind,
+  engineKind: string,
+): CellState {
+  const isEngine = kind === 'kyverno' || kind === 'gatekeeper'
+  const inventory = isEngine ? catalog : kind.endsWith('Policy') ? policies : webhooks
   if (inventory === null) return 'reading'
-  const source = sourceOf(inventory.sources, sourceKinds[kind])
+  const source = sourceOf(inventory.sources, isEngine ? engineKind : sourceKinds[kind])
+  if (isEngine && source === undefined && catalog?.isPartial) return 'notInDump'
   if (source?.state === 'loading') return 'reading'
   if (source?.state !== 'unreadable') return 'absent'
   return isNotInDump(source.error) ? 'notInDump' : 'unreadable'
@@ -142,6 +172,15 @@ function sourceOf(sources: readonly SourceNote[], kind: string): SourceNote | un
 function placeOfPolicy({ policy }: PolicyEntry): Omit<Place, 'standings'> {
   const kind = policy.flavour === 'mutating' ? 'mutatingPolicy' : 'validatingPolicy'
   return { kind, name: policy.name, configuration: '' }
+}
+
+function placeOfEnginePolicy({ id, engine, kind }: CatalogPolicy): Omit<Place, 'standings'> {
+  return {
+    kind: engine === 'Kyverno' ? 'kyverno' : 'gatekeeper',
+    name: id,
+    configuration: '',
+    engineKind: kind,
+  }
 }
 
 function placeOfWebhook({ webhook }: WebhookEntry): Omit<Place, 'standings'> {
@@ -179,7 +218,7 @@ function standingOfPolicy(
 function actionsOf({ flavour }: Policy, bindings: readonly BindingEntry[]): string {
   if (flavour === 'mutating') return ''
   const actions = new Set(bindings.flatMap(({ binding }) => binding.validationActions))
-  return [...actions].sort().join(' and ')
+  return [...actions].sort().join(', ')
 }
 
 /** Where and with what a policy is bound; its actions are told by themselves. */
@@ -227,7 +266,11 @@ function differencesOf(own: Standing, origin: Standing): readonly string[] {
   })
   const others = Object.keys(own.parts).filter(key => {
     // Whether it is bound at all is told by itself.
-    if (key === 'bindings' && (own.parts[key] === '' || origin.parts[key] === '')) return false
+    if (
+      ['bindings', 'constraints', 'exceptions'].includes(key) &&
+      (own.parts[key] === '' || origin.parts[key] === '')
+    )
+      return false
     return own.parts[key] !== origin.parts[key]
   })
   return others.length === 0 ? told : [...told, `different ${others.join(', ')}`]

@@ -4,20 +4,18 @@ import type { SourceNote } from '../../../shared/kube/index.ts'
 import type { FleetMember } from './matrix.ts'
 
 /** What rows are made of in one context; kinds that only say more about them are left out. */
-export function sourcesOf({ policies, webhooks }: FleetMember): readonly SourceNote[] {
-  const all = [...(policies?.sources ?? []), ...(webhooks?.sources ?? [])]
+export function sourcesOf({ policies, webhooks, catalog }: FleetMember): readonly SourceNote[] {
+  const all = [policies, webhooks, catalog].flatMap(each => each?.sources ?? [])
   return [
     ...new Map(
-      all
-        .filter(({ kind }) => kind.endsWith('Policy') || /Binding$|Configuration$/.test(kind))
-        .map(each => [each.kind, each]),
+      all.filter(({ kind }) => kind !== 'Namespace' && kind !== 'Parameter').map(each => [each.kind, each]),
     ).values(),
   ]
 }
 
 /** Whether more may be on its way. */
 export function isReading(member: FleetMember): boolean {
-  const isAway = member.policies === null || member.webhooks === null
+  const isAway = member.policies === null || member.webhooks === null || member.catalog === null
   return isAway || sourcesOf(member).some(({ state }) => state === 'loading')
 }
 

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
+import type { PolicyCatalog } from '../../../shared/admission/catalog/index.ts'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { PolicyInventory, WebhookInventory } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
@@ -9,10 +10,11 @@ import type { FleetMember } from './matrix.ts'
 interface Known {
   readonly policies: PolicyInventory | null
   readonly webhooks: WebhookInventory | null
+  readonly catalog: PolicyCatalog | null
   readonly error: AppErrorBody | null
 }
 
-const nothingYet: Known = { policies: null, webhooks: null, error: null }
+const nothingYet: Known = { policies: null, webhooks: null, catalog: null, error: null }
 
 export interface Fleet {
   /** Those that are connected: the one that others are compared with first. */
@@ -51,6 +53,11 @@ export function useFleet(base: ContextId): Fleet {
           { context },
           { value: webhooks => tell(context, { webhooks, error: null }), end },
         ),
+        engine.openStream(
+          'admission.catalog',
+          { context },
+          { value: catalog => tell(context, { catalog, error: null }), end },
+        ),
       ]
     })
     return () => {
@@ -60,9 +67,9 @@ export function useFleet(base: ContextId): Fleet {
   return useMemo(() => {
     const failures = new Map<ContextId, AppErrorBody>()
     const members = contexts.map(context => {
-      const { policies, webhooks, error } = known.get(context) ?? nothingYet
+      const { policies, webhooks, catalog, error } = known.get(context) ?? nothingYet
       if (error !== null) failures.set(context, error)
-      return { context, policies, webhooks }
+      return { context, policies, webhooks, catalog }
     })
     return { members, failures }
   }, [contexts, known])

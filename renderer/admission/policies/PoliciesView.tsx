@@ -1,184 +1,178 @@
-import { useMemo, useState } from 'react'
-import type { PolicyInventory } from '../../../shared/ipc/index.ts'
-import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
-import { useContextEntry, useStream } from '../../live/index.ts'
-import { createObject } from '../../panels/index.ts'
-import { addressOf, navigate } from '../../routing/index.ts'
-import { Button, Chip, EmptyState, MeaningMark, Select, SplitPane } from '../../ui/index.ts'
-import { FilterText } from '../parts/FilterText.tsx'
-import { SourceBanners, WholeState } from '../parts/SourceBanners.tsx'
-import styles from '../parts/View.module.css'
-import { BindingDetail, TargetDetail } from './BindingDetail.tsx'
-import {
-  bindingCard,
-  type CardId,
-  countsOf,
-  type Graph,
-  graphOf,
-  noFilter,
-  type PolicyFilter,
-  policyCard,
-  targetCard,
-} from './graph.ts'
-import { PolicyColumns } from './PolicyColumns.tsx'
-import { PolicyTabs } from './PolicyTabs.tsx'
+import { type ReactNode, useCallback, useMemo } from 'react'
+import type { CatalogPolicy, PolicyCatalog } from '../../../shared/admission/catalog/index.ts'
+import type { PolicySelection } from '../../../shared/ipc/index.ts'
+import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
+import { useStream } from '../../live/index.ts'
+import { Pending, SourceBanners, viewStyles as styles, WholeState } from '../../parts/index.ts'
+import { addressOf, formatAddress, navigate } from '../../routing/index.ts'
+import { LocalTable, type LocalTableProps } from '../../table/index.ts'
+import { Button, EmptyState, SplitPane, useLater } from '../../ui/index.ts'
+import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
+import { isStale } from '../parts/isStale.ts'
+import { NotFoundBanner } from '../parts/NotFoundBanner.tsx'
+import { Status } from '../parts/Status.tsx'
+import { useLinkedSelection } from '../parts/useLinkedSelection.ts'
+import { PolicyDetail } from './PolicyDetail.tsx'
+import { PolicyToolbar } from './PolicyToolbar.tsx'
+import { usePolicyResults } from './PolicyViolations.tsx'
+import { filterRows, noFilter, policyRows, tableOf } from './policyRows.ts'
+import { useIsNarrow } from './useIsNarrow.ts'
 
-/** Policies, their bindings, parameters and reach of a context, joined by lines and live. */
-export function PoliciesView({ context }: { readonly context: ContextId }) {
-  const { value, error } = useStream('admission.policies', { context })
-  if (value === null) {
-    return error === null ? (
-      <EmptyState title="Loading policies…" />
-    ) : (
-      <EmptyState
-        meaning="bad"
-        title="Could not load policies"
-        detail={error.message}
-        causes={error.causes}
-      />
-    )
-  }
-  // An empty view says by itself what it lacks.
-  const isEmpty = value.policies.length + value.bindings.length === 0
+interface PoliciesViewProps {
+  readonly context: ContextId
+  readonly selection?: PolicySelection | undefined
+}
+
+/** How long to wait for all kinds before showing the policies that have loaded. */
+const maxWaitMs = 3000
+const firstSort = { column: 'Status', descending: false }
+
+/** The policies of all engines as a table, with the details of the selected policy below. */
+export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNode {
+  const { value, error } = useStream('admission.catalog', { context })
+  const hasWaited = useLater(maxWaitMs)
+  if (value === null || (!hasWaited && value.sources.some(({ state }) => state === 'loading')))
+    return <Pending what="policies" error={error} />
   return (
     <div className={styles.view}>
-      {isEmpty ? (
+      {value.policies.length === 0 ? (
         <WholeState
-          sources={value.sources}
+          sources={withFewErrors(value.sources)}
           plural="policies"
           meaning="This cluster has no admission policies or bindings."
-          actions={<CreateButton context={context} />}
+          actions={<CreatePolicyButton context={context} />}
         />
       ) : (
         <>
           <SourceBanners sources={value.sources} error={error} />
-          <PolicyBody context={context} inventory={value} />
+          <PolicyBody
+            context={context}
+            catalog={value}
+            selection={selection}
+            isOld={isStale(value.sources, error)}
+          />
         </>
       )}
     </div>
   )
 }
 
-function PolicyBody({
-  context,
-  inventory,
-}: {
-  readonly context: ContextId
-  readonly inventory: PolicyInventory
-}) {
-  const [filter, setFilter] = useState(noFilter)
-  const [chosen, setChosen] = useState<CardId | null>(null)
-  const graph = useMemo(() => graphOf(inventory, filter), [inventory, filter])
-  const cards = graph.columns.flat()
-  const selected = cards.find(card => card === chosen) ?? cards[0] ?? null
-  const open = (card: CardId) => {
-    const ref = refOf(graph, card)
-    if (ref !== null) navigate(addressOf.object(context, ref))
-  }
+/** Gatekeeper adds a kind for each template, and a user without access gets the same error for all of them. */
+function withFewErrors(sources: PolicyCatalog['sources']): PolicyCatalog['sources'] {
+  const repeated = sources.filter(({ error }) => error?.kind === 'denied').slice(4)
+  return sources.filter(source => !repeated.includes(source))
+}
+
+function isLinked({ id, bindings, aliases }: CatalogPolicy, { policy, binding }: PolicySelection): boolean {
+  if (aliases?.includes(policy || binding)) return true
+  return policy === '' ? bindings.some(each => each.id === binding) : id === policy
+}
+
+function subjectOf({ policy, binding }: PolicySelection): string {
+  const name = (policy || binding).replace(/^[\w-]+\//, '')
+  return policy === '' ? `Binding ${name}` : `Policy ${name}`
+}
+
+interface PolicyBodyProps extends PoliciesViewProps {
+  readonly catalog: PolicyCatalog
+  readonly isOld: boolean
+}
+
+function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): ReactNode {
+  const linked = selection && (catalog.policies.find(policy => isLinked(policy, selection))?.id ?? null)
+  const [{ filter, chosen }, change] = useLinkedSelection(linked, noFilter, addressOf.policies(context))
+  const run = usePolicyResults(context)
+  const all = useMemo(() => policyRows(catalog, run, isOld), [catalog, run, isOld])
+  const rows = useMemo(() => filterRows(all, filter, catalog.namespaces), [all, filter, catalog])
+  const isNarrow = useIsNarrow()
+  const table = useMemo(() => tableOf(rows, isNarrow), [rows, isNarrow])
+  const selected = rows.find(({ key }) => key === chosen) ?? rows[0]
+  const key = selected?.key ?? ''
+  // The table owns its cursor. Move it only when the selection comes from somewhere else.
+  const forcedKey = selection !== undefined || key !== chosen ? key : null
+  // A linked row can move while the remaining kinds load.
+  const position = selection && rows.findIndex(row => row.key === key)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new filter or link scrolls to the row again
+  const reveal = useMemo(() => ({ key: forcedKey ?? '' }), [forcedKey, filter, selection, position])
+  const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
+    (row, column) => {
+      const status = column.name === 'Status' ? all.find(each => each.key === row.key)?.status : undefined
+      return status && <Status {...status} />
+    },
+    [all],
+  )
   return (
     <>
-      <PolicyToolbar context={context} inventory={inventory} filter={filter} onChange={setFilter} />
-      {cards.length === 0 ? (
+      {selection && linked === null && (
+        <NotFoundBanner subject={subjectOf(selection)} sources={catalog.sources} />
+      )}
+      <PolicyToolbar
+        {...{ context, catalog, filter }}
+        shown={rows.length}
+        onChange={next => change({ filter: next })}
+      />
+      {filter.namespace !== '' && (
+        <HiddenPolicies
+          context={context}
+          namespace={filter.namespace}
+          count={filterRows(all, { ...filter, namespace: '' }, null).length - rows.length}
+        />
+      )}
+      {selected === undefined ? (
         <EmptyState
           title="No policies match the filter"
-          actions={<Button onPress={() => setFilter(noFilter)}>Show all</Button>}
+          actions={<Button onPress={() => change({ filter: noFilter })}>Show all</Button>}
         />
       ) : (
         <SplitPane
           direction="rows"
           label="Resize details pane"
-          share={38}
-          first={<PolicyColumns graph={graph} selected={selected} onSelect={setChosen} onOpen={open} />}
-          second={<Detail context={context} graph={graph} inventory={inventory} selected={selected} />}
+          share={58}
+          first={
+            <LocalTable
+              {...{ context, ...table, firstSort, reveal, renderCell }}
+              label="Policies"
+              onActive={row =>
+                row && (selection === undefined || row.key !== key) && change({ chosen: row.key })
+              }
+              onOpen={row => openPolicy(context, all.find(each => each.key === row.key)?.policy)}
+            />
+          }
+          second={
+            <PolicyDetail
+              {...{ context, run }}
+              policy={selected.policy}
+              namespaces={catalog.namespaces}
+              marked={linked ? selection : undefined}
+            />
+          }
         />
       )}
     </>
   )
 }
 
-const policyKind = {
-  group: 'admissionregistration.k8s.io',
-  version: 'v1',
-  kind: 'ValidatingAdmissionPolicy',
-  namespaced: false,
-}
-
-function CreateButton({ context }: { readonly context: ContextId }) {
-  if (useContextEntry(context)?.origin === 'snapshot') return null
-  return <Button onPress={() => createObject(context, policyKind)}>Create</Button>
-}
-
-interface PolicyToolbarProps {
+interface HiddenPoliciesProps {
   readonly context: ContextId
-  readonly inventory: PolicyInventory
-  readonly filter: PolicyFilter
-  readonly onChange: (filter: PolicyFilter) => void
+  readonly namespace: string
+  readonly count: number
 }
 
-function PolicyToolbar({ context, inventory, filter, onChange }: PolicyToolbarProps) {
-  const counts = countsOf(inventory)
-  const isKnown = inventory.sources.every(({ state }) => state === 'live' || state === 'notServed')
-  const isWhole = isKnown && counts.broken + counts.warned === 0
-  const namespaces = (inventory.namespaces ?? []).map(name => ({ id: name, label: name }))
-  const toggle = (only: PolicyFilter['only']) =>
-    onChange({ ...filter, only: filter.only === only ? 'all' : only })
+function HiddenPolicies({ context, namespace, count }: HiddenPoliciesProps): ReactNode {
+  if (count === 0) return null
+  const text =
+    count === 1
+      ? `1 policy is hidden because it does not apply to namespace ${namespace}.`
+      : `${count} policies are hidden because they do not apply to namespace ${namespace}.`
   return (
-    <div className={styles.toolbar}>
-      <FilterText
-        label="Filter policies"
-        value={filter.text}
-        onChange={text => onChange({ ...filter, text })}
-      />
-      {inventory.namespaces !== null && (
-        <Select
-          label="Namespace:"
-          options={[{ id: '', label: 'all' }, ...namespaces]}
-          value={filter.namespace}
-          onChange={namespace => onChange({ ...filter, namespace })}
-        />
-      )}
-      {counts.broken > 0 && (
-        <Button look="quiet" isPressed={filter.only === 'broken'} onPress={() => toggle('broken')}>
-          <Chip meaning="bad">{counts.broken} broken</Chip>
-        </Button>
-      )}
-      {counts.notBound > 0 && (
-        <Button look="quiet" isPressed={filter.only === 'notBound'} onPress={() => toggle('notBound')}>
-          <Chip meaning="warning">{counts.notBound} not bound</Chip>
-        </Button>
-      )}
-      {isWhole && (
-        <span className={styles.hint}>
-          <MeaningMark meaning="good" /> No binding problems
-        </span>
-      )}
-      <span className={styles.gap} />
-      <CreateButton context={context} />
-    </div>
+    <p className={styles.notice}>
+      {visibleText(text)}{' '}
+      <a href={formatAddress({ view: 'coverage', context, namespace })}>See why in Coverage</a>
+    </p>
   )
 }
 
-interface DetailProps {
-  readonly context: ContextId
-  readonly graph: Graph
-  readonly inventory: PolicyInventory
-  readonly selected: CardId | null
-}
-
-function Detail({ context, graph, inventory, selected }: DetailProps) {
-  const policy = graph.policies.cards.find(entry => policyCard(entry) === selected)
-  if (policy !== undefined) return <PolicyTabs context={context} entry={policy} inventory={inventory} />
-  const binding = graph.bindings.cards.find(entry => bindingCard(entry) === selected)
-  if (binding !== undefined) return <BindingDetail context={context} entry={binding} inventory={inventory} />
-  const target = graph.targets.cards.find(entry => targetCard(entry) === selected)
-  return target === undefined ? null : <TargetDetail context={context} entry={target} />
-}
-
-function refOf(graph: Graph, card: CardId): ObjectRef | null {
-  const entry =
-    graph.policies.cards.find(each => policyCard(each) === card) ??
-    graph.bindings.cards.find(each => bindingCard(each) === card)
-  if (entry !== undefined) return entry.ref
-  const target = graph.targets.cards.find(each => targetCard(each) === card)
-  return target?.type === 'parameter' ? (target.refs[0] ?? null) : null
+function openPolicy(context: ContextId, policy: CatalogPolicy | undefined): void {
+  const ref = policy?.ref ?? policy?.bindings[0]?.ref
+  if (ref) navigate(addressOf.object(context, ref))
 }

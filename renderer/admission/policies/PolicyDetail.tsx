@@ -1,104 +1,138 @@
-import {
-  namespacesInWords,
-  objectsInWords,
-  type PolicyEntry,
-  type PolicyInventory,
-  ruleMatrix,
-} from '../../../shared/admission/index.ts'
-import type { ContextId } from '../../../shared/kube/index.ts'
-import { type Definition, DefinitionList, Section } from '../../ui/index.ts'
-import styles from '../parts/Detail.module.css'
-import { Names, SettingValue, Writers } from '../parts/facts.tsx'
-import { ObjectLink } from '../parts/ObjectLink.tsx'
-import { ProblemChips, ProblemList } from '../parts/ProblemList.tsx'
-import { RuleMatrix } from '../parts/RuleMatrix.tsx'
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import type { CatalogPolicy, PolicyCatalog } from '../../../shared/admission/catalog/index.ts'
+import type { PolicySelection } from '../../../shared/ipc/index.ts'
+import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
+import { useContextEntry, useDiscovery } from '../../live/index.ts'
+import { editObject } from '../../panels/index.ts'
+import { ObjectLink } from '../../parts/index.ts'
+import { type AdmissionQuestion, addressOf, navigate } from '../../routing/index.ts'
+import { Banner, Button, DefinitionList, Section } from '../../ui/index.ts'
+import detail from '../parts/Detail.module.css'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
-import { ActionChips } from './cards.tsx'
-import { PolicyExpressions } from './PolicyExpressions.tsx'
+import { ruleRequests } from '../trace/ruleRequests.ts'
+import { BindingGraph } from './BindingGraph.tsx'
+import { BindingList, definitionsOf, ResourceRules } from './BindingList.tsx'
+import styles from './Policies.module.css'
+import { PolicyRules } from './PolicyRules.tsx'
+import { PolicyViolations } from './PolicyViolations.tsx'
+import type { PolicyResults } from './violations.ts'
 
-export interface PolicyDetailProps {
+interface PolicyDetailProps {
   readonly context: ContextId
-  readonly entry: PolicyEntry
-  readonly inventory: PolicyInventory
+  readonly policy: CatalogPolicy
+  readonly namespaces: PolicyCatalog['namespaces']
+  readonly run: PolicyResults | null
+  /** The binding and rules that the address selects. */
+  readonly marked: PolicySelection | undefined
 }
 
-/** Everything of one policy: its expressions, what it acts on, its bindings, what is wrong. */
-export function PolicyDetail({ context, entry, inventory }: PolicyDetailProps) {
-  const { policy } = entry
-  const never = policy.flavour === 'mutating' ? ['DELETE'] : []
+export function PolicyDetail({ context, policy, namespaces, run, marked }: PolicyDetailProps): ReactNode {
+  const scroller = useRef<HTMLElement>(null)
+  const view = `${policy.id} ${JSON.stringify(marked)}`
+  const [chosen, setChosen] = useState<{ readonly view: string; readonly node: string | null } | null>(null)
+  const node = chosen?.view === view ? chosen.node : marked?.binding ? `binding ${marked.binding}` : null
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each selection starts at the top or at its marked rule
+  useLayoutEffect(() => {
+    scroller.current?.scrollTo(0, 0)
+    scroller.current?.querySelector('[data-marked-rule]')?.scrollIntoView({ block: 'nearest' })
+  }, [view])
+  const problems = [
+    ...policy.problems.map(problem => ({ ...problem, key: `${problem.code} ${problem.detail}` })),
+    ...policy.bindings.flatMap(({ id, name, role, problems }) =>
+      problems.map(each => ({
+        ...each,
+        key: `${id} ${each.code} ${each.label}`,
+        title: `${role} ${name}: ${each.title}`,
+      })),
+    ),
+  ]
   return (
-    <div className={styles.detail}>
-      <div className={styles.wide}>
-        <PolicyExpressions policy={policy} />
-      </div>
-      <div className={styles.part}>
-        <Section title="Rules">
-          <RuleMatrix label={`Rules of ${policy.name}`} rows={ruleMatrix(policy.match.rules, never)} />
-          {policy.match.excludeRules.length > 0 && (
-            <>
-              <p className={styles.caption}>Excluded</p>
-              <RuleMatrix label="Excluded rules" rows={ruleMatrix(policy.match.excludeRules)} excludes />
-            </>
-          )}
-          <DefinitionList items={factsOf(context, entry)} />
-        </Section>
-      </div>
-      <div className={`${styles.part} ${entry.problems.length > 0 ? styles.urgent : ''}`}>
-        <ProblemList problems={entry.problems} />
-        <PolicyBindings context={context} entry={entry} inventory={inventory} />
-      </div>
-    </div>
+    <>
+      <Header context={context} policy={policy} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
+      <section ref={scroller} className={styles.scroller} aria-label="Policy details" tabIndex={0}>
+        {problems.map(({ key, severity, title, detail }) => (
+          <Banner key={key} meaning={severity}>
+            {visibleText(`${title}. ${detail}`)}
+          </Banner>
+        ))}
+        {policy.bindings.length > 0 && (
+          <BindingGraph
+            {...{ context, policy, namespaces, run }}
+            selected={node}
+            onSelect={next => setChosen({ view, node: next })}
+          />
+        )}
+        <div className={styles.columns}>
+          <div className={detail.part}>
+            <PolicyRules policy={policy} marked={marked?.rules ?? []} />
+            {policy.resourceRules.length > 0 && (
+              <Section title="Match">
+                <ResourceRules name={policy.name} of={policy} />
+                <DefinitionList
+                  items={[
+                    {
+                      term: 'Trace',
+                      description: <RequestLinks context={context} rules={policy.resourceRules} />,
+                    },
+                    ...definitionsOf(policy.facts),
+                  ]}
+                />
+              </Section>
+            )}
+          </div>
+          <div className={detail.part}>
+            <PolicyViolations context={context} policy={policy} run={run} />
+            <Related context={context} policy={policy} />
+            <BindingList
+              {...{ context, namespaces }}
+              bindings={policy.bindings}
+              selected={node?.replace(/^\w+ /, '')}
+            />
+          </div>
+        </div>
+      </section>
+    </>
   )
 }
 
-function factsOf(context: ContextId, { policy, covers, ref }: PolicyEntry): readonly Definition[] {
-  const { match } = policy
-  const facts: Definition[] = [
-    { term: 'Object', description: <ObjectLink context={context} target={ref} /> },
-    { term: 'Failure policy', description: <SettingValue setting={policy.failurePolicy} /> },
-    { term: 'Match policy', description: <SettingValue setting={match.matchPolicy} /> },
-    { term: 'Namespaces', description: namespacesInWords(match.namespaceSelector) },
-    { term: 'Objects', description: objectsInWords(match.objectSelector) },
-  ]
-  facts.push({
-    term: 'Trace',
-    description: <RequestLinks context={context} rules={match.rules} />,
-  })
-  if (covers.length > 0) facts.push({ term: 'Matching resources', description: <Names names={covers} /> })
-  if (policy.paramKind !== null) {
-    facts.push({
-      term: 'Parameter',
-      description: `${policy.paramKind.kind} (${policy.paramKind.apiVersion})`,
-    })
-  }
-  if (policy.reinvocationPolicy !== null) {
-    facts.push({ term: 'Reinvocation', description: <SettingValue setting={policy.reinvocationPolicy} /> })
-  }
-  facts.push({ term: 'API version', description: policy.apiVersion })
-  facts.push({ term: 'Field managers', description: <Writers writers={policy.writers} /> })
-  return facts
-}
-
-function PolicyBindings({ context, entry, inventory }: PolicyDetailProps) {
-  const bindings = inventory.bindings.filter(binding => entry.bindings.includes(binding.id))
-  if (bindings.length === 0) return null
-  return (
-    <Section title="Bindings" aside={bindings.length}>
-      <ul className={styles.list}>
-        {bindings.map(({ id, ref, binding, where, reach, problems }) => (
-          <li key={id}>
-            <div className={styles.row}>
-              <ObjectLink context={context} target={ref} />
-              <ActionChips actions={binding.validationActions} />
-              <ProblemChips problems={problems} most={2} />
-            </div>
-            <div className={styles.caption}>
-              {where}
-              {reach !== null && ` · ${reach.today}`}
-            </div>
+function Related({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
+  return [...Map.groupBy(policy.related ?? [], ({ role }) => role)].map(([role, objects]) => (
+    <Section key={role} title={role === 'Exception' ? 'Exceptions' : role}>
+      <ul className={detail.list}>
+        {objects.map(({ ref, note }) => (
+          <li key={`${ref.namespace}/${ref.name}`} className={detail.row}>
+            <ObjectLink context={context} target={ref} />
+            <span className={detail.caption}>{visibleText(note)}</span>
           </li>
         ))}
       </ul>
     </Section>
+  ))
+}
+
+function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
+  const { id, name, kind, ref, tools, resourceRules } = policy
+  const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
+  const [request] = ruleRequests(resourceRules, useDiscovery(context), 1)
+  const question: Partial<AdmissionQuestion> = {
+    object: { type: 'stored' },
+    ...(request && {
+      operation: request.operation,
+      resource: { group: request.info.group, version: request.info.version, resource: request.info.resource },
+      subresource: request.subresource,
+    }),
+  }
+  const playground = () =>
+    navigate(addressOf.scratchpad(context, { type: 'policy', text: '', from: id }, question))
+  return (
+    <div className={styles.header}>
+      <h2 className={styles.name}>
+        {ref === null ? visibleText(name) : <a href={addressOf.object(context, ref)}>{visibleText(name)}</a>}
+      </h2>
+      <span className={styles.kind}>{visibleText(kind)}</span>
+      {tools.includes('playground') && <Button onPress={playground}>Open in Playground</Button>}
+      {ref !== null && !isSnapshot && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
+    </div>
   )
 }

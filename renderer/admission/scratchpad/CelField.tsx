@@ -7,10 +7,10 @@ import {
 } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { useCall, useSettings } from '../../live/index.ts'
+import { expressionPlaces, wholePlace } from '../../yaml/cel/index.ts'
 import { CelEditor, type CursorValue, noOverlay, type Overlay } from './editor.ts'
 import { failureInWords, faultOf } from './faults.ts'
 import { hintsOf, issueMarks, lineTexts, valueParts } from './hints.ts'
-import { expressionPlaces, wholePlace } from './places.ts'
 import styles from './Scratchpad.module.css'
 
 export interface CelFieldProps {

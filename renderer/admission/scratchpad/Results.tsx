@@ -1,10 +1,11 @@
+import { issueInWords } from '../../../shared/admission/authoring/index.ts'
 import type { EvaluatedExpression, KindSchema, ScratchAnswer } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { Chip, EmptyState, type Meaning, MeaningMark } from '../../ui/index.ts'
 import { CelExpression } from '../parts/CelExpression.tsx'
 import { CodeText } from '../parts/CodeText.tsx'
 import { costShare, costText, fieldTitle } from './costs.ts'
-import { failureInWords, issueInWords } from './faults.ts'
+import { failureInWords } from './faults.ts'
 import styles from './Scratchpad.module.css'
 import type { Evaluation } from './useEvaluation.ts'
 

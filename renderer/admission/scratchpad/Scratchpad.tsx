@@ -2,11 +2,11 @@ import { lazy, type ReactNode, Suspense, useMemo } from 'react'
 import type { Discovery, KindSchema } from '../../../shared/ipc/index.ts'
 import { apiVersionOf, type ContextId, minorOf, visibleText } from '../../../shared/kube/index.ts'
 import { useCall, useContextEntry, useDiscovery, useSession } from '../../live/index.ts'
+import { viewStyles } from '../../parts/index.ts'
 import type { AdmissionQuestion, ScratchPlace } from '../../routing/index.ts'
 import { SplitPane } from '../../ui/index.ts'
-import viewStyles from '../parts/View.module.css'
-import { type Asked, askedOf, kindOf } from '../trace/asked.ts'
-import { QuestionBar } from '../trace/QuestionBar.tsx'
+import { RequestBar } from '../trace/RequestBar.tsx'
+import { kindOf, type ResolvedRequest, resolveRequest } from '../trace/resolveRequest.ts'
 import { paramKindOf } from './paramKind.ts'
 import { Results } from './Results.tsx'
 import styles from './Scratchpad.module.css'
@@ -32,9 +32,9 @@ export function Scratchpad(props: ScratchpadProps) {
   const { context, scratch, question, onScratch, onQuestion } = props
   const discovery = useDiscovery(context)
   const home = useContextEntry(context)?.namespace || 'default'
-  const wanted = askedOf(question, { discovery, home })
+  const wanted = resolveRequest(question, { discovery, home })
   // What needs no object is evaluated all the same.
-  const asked: Asked =
+  const asked: ResolvedRequest =
     wanted.type === 'question' && wanted.lacksKind !== undefined ? { type: 'missing', what: 'kind' } : wanted
   const stored = useStoredPolicy(context, scratch)
   const text = scratch.text === '' ? (stored.text ?? '') : scratch.text
@@ -80,7 +80,7 @@ export function Scratchpad(props: ScratchpadProps) {
         <span className={viewStyles.hint}>{`Kubernetes 1.${minor}`}</span>
         {props.children}
       </div>
-      <QuestionBar
+      <RequestBar
         context={context}
         discovery={discovery}
         question={question}
@@ -91,7 +91,7 @@ export function Scratchpad(props: ScratchpadProps) {
         hasWebhooks={false}
       >
         {null}
-      </QuestionBar>
+      </RequestBar>
       <SplitPane
         direction="columns"
         label="Resize results pane"
@@ -173,7 +173,7 @@ function requestWithout(question: AdmissionQuestion, home: string) {
   }
 }
 
-function lackOf(asked: Asked, question: AdmissionQuestion): string {
+function lackOf(asked: ResolvedRequest, question: AdmissionQuestion): string {
   if (asked.type === 'question')
     return question.isTextAway ? 'This link does not include the object’s YAML. Paste the YAML again.' : ''
   switch (asked.what) {

@@ -21,10 +21,16 @@ import {
 import { celTokens } from '../../../shared/admission/index.ts'
 import type { EditorSettings } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
+import {
+  type CompletionSources,
+  completeCel,
+  type ExpressionPlace,
+  expressionPlaces,
+  placeAtCursor,
+  wholePlace,
+} from '../../yaml/cel/index.ts'
 import { completionStyles, lookOf, replacementOf, yamlLook } from '../../yaml/index.ts'
-import { type CompletionSources, suggestionsFor } from './completion.ts'
 import { type IssueMark, partAround, type ValuePart } from './hints.ts'
-import { type ExpressionPlace, expressionPlaces, wholePlace } from './places.ts'
 
 /** What is shown over the text. */
 export interface Overlay {
@@ -253,34 +259,13 @@ const valueTooltip = hoverTooltip((view, position) => {
   }
 })
 
-/** What the object has comes before what can be done with it. */
-const boosts = { field: 2, variable: 1, function: 0 } as const
-
 function complete(
   context: CompletionContext,
   type: 'expression' | 'policy',
   sources: CompletionSources,
 ): CompletionResult | null {
-  const text = context.state.doc.toString()
-  const place = placesOf(type, text).find(({ start, end }) => start <= context.pos && context.pos <= end)
-  if (place === undefined) return null
-  const before = text.slice(place.start, context.pos)
-  const suggestions = suggestionsFor(before, sources)
-  if (suggestions === null) return null
-  // A space brings no list of everything, unless it is asked for.
-  const isTyped = /[\w.?]$/.test(before)
-  if (!isTyped && !context.explicit) return null
-  return {
-    from: place.start + suggestions.from,
-    options: suggestions.options.map(({ label, detail, info, kind }) => ({
-      label,
-      detail,
-      type: kind,
-      boost: boosts[kind],
-      ...(info === '' ? {} : { info }),
-    })),
-    validFor: /^\w*$/,
-  }
+  const place = placeAtCursor(context, placesOf(type, context.state.doc.toString()))
+  return place === undefined ? null : completeCel(context, place, sources)
 }
 
 const roomy = EditorView.theme({ '.cm-line': { padding: '0 12px' }, '.cm-content': { padding: '10px 0' } })

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { failureInWords, issueInWords } from './faults.ts'
+import { issueInWords } from '../../../shared/admission/authoring/index.ts'
+import { failureInWords } from './faults.ts'
 
 const eof = "Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', NUM_FLOAT}"
 

@@ -1,29 +1,6 @@
+import { nearestName } from '../../../shared/admission/authoring/index.ts'
 import type { EvaluatedExpression, KindSchema } from '../../../shared/ipc/index.ts'
 import { isMapping } from '../../../shared/kube/index.ts'
-
-/** What does not compile, in few words: the parser lists all that might have come. */
-export function issueInWords(message: string, source: string): string {
-  if (!/mismatched input '<EOF>'/.test(message)) return message
-  const missing = closingOf(source)
-  return missing === ''
-    ? 'Unexpected end of expression.'
-    : `Unexpected end of expression: missing ${missing}.`
-}
-
-const closings: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' }
-
-/** The bracket that closes the innermost one that is open at the end; empty where none is. */
-function closingOf(source: string): string {
-  const open: string[] = []
-  const plain = source.replace(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\/\/.*$/gm, '')
-  for (const sign of plain) {
-    const closing = closings[sign]
-    if (closing !== undefined) open.push(closing)
-    else if (sign === open.at(-1)) open.pop()
-  }
-  const last = open.at(-1)
-  return last === undefined ? '' : `'${last}'`
-}
 
 /** What went wrong, without the expression in which it did. */
 export function faultOf(message: string): string {
@@ -39,7 +16,7 @@ export function failureInWords(
   const message = faultOf(told)
   const key = /no such key: (\w+)/.exec(message)?.[1]
   if (key !== undefined) {
-    const near = schema === null ? null : nearestOf(key, fieldNames(schema))
+    const near = schema === null ? null : nearestName(key, fieldNames(schema))
     return near === null ? message : `${message}. Did you mean ${near}?`
   }
   if (message !== 'no such overload') return message
@@ -90,33 +67,4 @@ function fieldNames({ schemas }: KindSchema): ReadonlySet<string> {
     if (isMapping(fields)) for (const name of Object.keys(fields)) names.add(name)
   }
   return names
-}
-
-/** So many letters may be other, missing or too many. */
-const mostEdits = 2
-
-function nearestOf(word: string, names: ReadonlySet<string>): string | null {
-  let nearest: string | null = null
-  let least = Math.min(mostEdits, Math.floor(word.length / 3)) + 1
-  for (const name of names) {
-    if (name === word || Math.abs(name.length - word.length) >= least) continue
-    const edits = editsBetween(word.toLowerCase(), name.toLowerCase())
-    if (edits >= least) continue
-    least = edits
-    nearest = name
-  }
-  return nearest
-}
-
-function editsBetween(one: string, other: string): number {
-  let row = Array.from({ length: other.length + 1 }, (_, at) => at)
-  for (const [at, letter] of [...one].entries()) {
-    const next = [at + 1]
-    for (let place = 0; place < other.length; place++) {
-      const replaced = (row[place] ?? 0) + (letter === other[place] ? 0 : 1)
-      next.push(Math.min(replaced, (row[place + 1] ?? 0) + 1, (next[place] ?? 0) + 1))
-    }
-    row = next
-  }
-  return row[other.length] ?? 0
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { EvaluatedExpression } from '../../../shared/ipc/index.ts'
+import { wholePlace } from '../../yaml/cel/index.ts'
 import { hintsOf, issueMarks, lineTexts, partAround, valueParts } from './hints.ts'
-import { wholePlace } from './places.ts'
 
 const source = "object.spec.replicas < 5 &&\n  object.metadata.name != 'x'"
 const part = (words: string, text: string) => {

@@ -1,7 +1,8 @@
+import { issueInWords } from '../../../shared/admission/authoring/index.ts'
 import type { EvaluatedExpression } from '../../../shared/ipc/index.ts'
 import { excerpt } from '../../../shared/words/index.ts'
-import { faultOf, issueInWords } from './faults.ts'
-import type { ExpressionPlace } from './places.ts'
+import { type ExpressionPlace, issueRange } from '../../yaml/cel/index.ts'
+import { faultOf } from './faults.ts'
 
 /** A value that stands at the end of a line, with the words it belongs to. */
 export interface LineHint {
@@ -105,15 +106,6 @@ export function issueMarks(expression: EvaluatedExpression, place: ExpressionPla
   if (place.source !== expression.source) return []
   return expression.issues.flatMap(({ offset, message }) => {
     if (offset < 0) return []
-    // The checker points at the dot of a field: the name after it is what it means.
-    const word = /^(?:\.?\w+|\s*(?:[=!<>]=|&&|\|\||\S))/.exec(expression.source.slice(offset))?.[0] ?? ''
-    const start = place.at(Math.min(offset, Math.max(0, expression.source.length - 1)))
-    return [
-      {
-        start,
-        end: Math.max(start + 1, place.at(offset + Math.max(0, word.length - 1)) + 1),
-        message: issueInWords(message, expression.source),
-      },
-    ]
+    return [{ ...issueRange(place, offset), message: issueInWords(message, expression.source) }]
   })
 }

@@ -1,104 +1,47 @@
 import { useState } from 'react'
-import { assertNever } from '../../../shared/errors/index.ts'
 import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
+import { viewStyles } from '../../parts/index.ts'
 import { type AdmissionQuestion, addressOf, plainQuestion } from '../../routing/index.ts'
 import { Select } from '../../ui/index.ts'
-import viewStyles from '../parts/View.module.css'
-import { Rail } from '../pipeline/Rail.tsx'
-import { type StationId, stationsOf } from '../pipeline/stations.ts'
-import styles from './AdmissionTab.module.css'
-import { NoWay } from './NoWay.tsx'
+import { DryRunButton } from './DryRunButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
-import { useOpenStep } from './useOpenStep.ts'
 import { useRequest } from './useRequest.ts'
-import { VerdictActions } from './VerdictActions.tsx'
 
-export interface AdmissionTabProps {
+interface AdmissionTabProps {
   readonly context: ContextId
   readonly objectRef: ObjectRef
-  readonly kind: string
 }
 
 const operations = [
-  { id: 'UPDATE', label: 'update (unchanged)' },
-  { id: 'CREATE', label: 'create' },
-  { id: 'DELETE', label: 'delete' },
+  { id: 'UPDATE', label: 'update (unchanged)', detail: 'Against the current policies' },
+  { id: 'CREATE', label: 'create', detail: 'Without server-set fields' },
+  { id: 'DELETE', label: 'delete', detail: 'Nothing is deleted' },
 ] as const
-type Operation = (typeof operations)[number]['id']
 
-/** What admission would do with an object of the cluster, on the object's own page. */
-export function AdmissionTab({ context, objectRef, kind }: AdmissionTabProps) {
-  const [operation, setOperation] = useState<Operation>('UPDATE')
-  const [selected, setSelected] = useState<number | null>(null)
+/** The trace of an existing object, on the object's page. */
+export function AdmissionTab({ context, objectRef }: AdmissionTabProps) {
+  const [operation, setOperation] = useState<AdmissionQuestion['operation']>('UPDATE')
   const question: AdmissionQuestion = {
     ...plainQuestion,
+    ...objectRef,
     operation,
-    resource: objectRef.resource,
-    namespace: objectRef.namespace,
-    name: objectRef.name,
     object: { type: 'stored' },
   }
   const request = useRequest(context, question)
-  const { trace, discovery } = request
-  const stations = trace === null ? [] : stationsOf(trace)
-  const chosen = selected !== null && trace?.steps[selected] !== undefined ? selected : null
-  const open = useOpenStep(context, discovery)
   return (
-    <div className={styles.tab}>
+    <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
         <Select
           label="Operation"
           options={operations}
           value={operation}
-          onChange={id => setOperation(operations.find(one => one.id === id)?.id ?? 'UPDATE')}
+          onChange={id => setOperation(operations.find(each => each.id === id)?.id ?? 'UPDATE')}
         />
-        <a className={styles.link} href={addressOf.whatIf(context, question)}>
-          Open in Trace
-        </a>
-        <a
-          className={styles.link}
-          href={addressOf.pipeline(context, { ...question, name: '', object: { type: 'unknown' } })}
-        >
-          {`Pipeline for ${kind}`}
-        </a>
         <span className={viewStyles.gap} />
-        <VerdictActions context={context} request={request} canCheck />
+        <a href={addressOf.trace(context, question)}>Open in Trace</a>
+        <DryRunButton context={context} request={request} />
       </div>
-      {trace === null ? (
-        <NoWay request={request} />
-      ) : (
-        <>
-          <Rail
-            stations={stations}
-            inSight={new Set(stations.map(({ id }): StationId => id))}
-            onGo={id => setSelected(stations.find(one => one.id === id)?.cards[0]?.main.index ?? null)}
-          />
-          <p className={styles.note}>{noteOf(operation)}</p>
-          <TraceResult
-            context={context}
-            request={request}
-            operation={operation}
-            selected={chosen}
-            onSelect={setSelected}
-            onOpen={open}
-            sent={null}
-            takesKeys
-          />
-        </>
-      )}
+      <TraceResult context={context} request={request} subject={operation} text={null} />
     </div>
   )
-}
-
-function noteOf(operation: Operation): string {
-  switch (operation) {
-    case 'CREATE':
-      return 'Simulates creating this object, without its server-set fields.'
-    case 'UPDATE':
-      return 'Simulates an update that does not change the object, using the current policies.'
-    case 'DELETE':
-      return 'Simulates the request. Nothing is deleted.'
-    default:
-      return assertNever(operation)
-  }
 }

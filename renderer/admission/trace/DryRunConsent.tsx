@@ -3,18 +3,19 @@ import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { useContextEntry, useSession } from '../../live/index.ts'
 import { Button, Dialog, Icon } from '../../ui/index.ts'
 import styles from './DryRunConsent.module.css'
-import { dryRunInWords } from './dryRunWords.ts'
+import { dryRunSummary } from './dryRunSummary.ts'
 
 export interface DryRunConsentProps {
   readonly context: ContextId
   readonly question: TraceQuestion
   readonly kind: string
+  readonly hasPods: boolean
   readonly onAgree: () => void
   readonly onClose: () => void
 }
 
-/** Asks whether a dry run may be sent to a protected context: what it is, as whom, and what it sets going. */
-export function DryRunConsent({ context, question, kind, onAgree, onClose }: DryRunConsentProps) {
+/** Asks the user to confirm a dry run in a read-only context. */
+export function DryRunConsent({ context, question, kind, hasPods, onAgree, onClose }: DryRunConsentProps) {
   const entry = useContextEntry(context)
   const me = useSession(context)?.userName ?? ''
   return (
@@ -38,9 +39,12 @@ export function DryRunConsent({ context, question, kind, onAgree, onClose }: Dry
         <span className={styles.faint}>read-only</span>
       </p>
       <ul className={styles.lines}>
-        {dryRunInWords(question, { kind, me }).map(line => (
+        {dryRunSummary(question, { kind, me }).map(line => (
           <li key={line}>{visibleText(line)}</li>
         ))}
+        {hasPods && (
+          <li>If the workload is allowed, its Pod is also sent as a dry run, as the controller.</li>
+        )}
       </ul>
       <p className={styles.faint}>This confirmation applies to one dry run only.</p>
     </Dialog>

@@ -1,120 +1,105 @@
 // biome-ignore-all lint/a11y/useSemanticElements: table elements cannot hold rows that are placed by transform
-// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a table that is only read take no focus
+// biome-ignore-all lint/a11y/useFocusableInteractive: rows and cells of a read-only table take no focus
 
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import type { TraceStep } from '../../../shared/admission/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { hanging, LineTable } from '../../diff/index.ts'
 import { Button } from '../../ui/index.ts'
+import type { FieldMark } from './fields.ts'
 import styles from './ObjectLines.module.css'
-import { foldLines, type OriginLine } from './origins.ts'
+import { type DiffLine, foldLines, markedLines } from './objectDiff.ts'
+import { isPolicyOrWebhook, stepTitle } from './steps.ts'
 
-/** What may still happen to the object and cannot be known: a line without a text of its own. */
-export interface MaybeLine {
-  readonly text: string
-  readonly writer: string
+interface ObjectLinesProps {
+  readonly lines: readonly DiffLine[]
+  /** The object that the lines end with. */
+  readonly object: unknown
+  readonly steps: readonly TraceStep[]
+  readonly marks: readonly FieldMark[]
+  /** Highlights default values like other changes. */
+  readonly showsDefaults: boolean
 }
 
-export interface ObjectLinesProps {
-  readonly lines: readonly OriginLine[]
-  readonly maybe: readonly MaybeLine[]
-  /** Who wrote a line, by the index of its step. */
-  readonly writerOf: (step: number) => string
-  /** Lines of this step stand out. */
-  readonly chosen: number | null
-}
+const lineHeight = 20
+const signs = { same: ' ', added: '+', removed: '−' } as const
 
-type Row =
-  | { readonly type: 'line'; readonly line: OriginLine; readonly isFirst: boolean }
-  | { readonly type: 'fold'; readonly from: number; readonly count: number }
-  | { readonly type: 'maybe'; readonly maybe: MaybeLine }
-
-/** An object's way as one column of YAML: what came, what went, and who did it. */
-export function ObjectLines({ lines, maybe, writerOf, chosen }: ObjectLinesProps) {
+/** An object as YAML, with its changes and offending fields labeled by step. Other lines are folded. */
+export function ObjectLines({ lines, object, steps, marks, showsDefaults }: ObjectLinesProps) {
   const [opened, setOpened] = useState<ReadonlySet<number>>(new Set())
-  const rows = useMemo(() => rowsOf(lines, maybe, opened), [lines, maybe, opened])
-  const hasWriters = maybe.length > 0 || lines.some(({ step }) => step !== null)
+  const container = useRef<HTMLDivElement>(null)
+  const marked = useMemo(() => markedLines(lines, object, marks), [lines, object, marks])
+  const rows = useMemo(() => {
+    const isNotable = (line: DiffLine, index: number): boolean => {
+      const step = steps[line.step ?? -1]
+      if (marked.has(index)) return true
+      if (step === undefined) return false
+      return showsDefaults || (marked.size > 0 ? isPolicyOrWebhook(step) : step.phase !== 'schema')
+    }
+    return foldLines(lines, isNotable).flatMap(({ type, from, to }) =>
+      type === 'fold' && !opened.has(from)
+        ? [{ index: from, folded: to - from }]
+        : Array.from({ length: to - from }, (_, offset) => ({ index: from + offset, folded: 0 })),
+    )
+  }, [lines, steps, marked, opened, showsDefaults])
+  const [firstMark] = marked.keys()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: opening a fold must not scroll
+  useEffect(() => {
+    const table = container.current?.querySelector('[role=table]')
+    const row = rows.findIndex(({ index }) => index === firstMark)
+    if (table && row >= 0) table.scrollTop = (row + 1) * lineHeight - table.clientHeight / 2
+  }, [firstMark])
   return (
-    <LineTable
-      label="Object changes"
-      className={`${styles.lines} ${hasWriters ? '' : styles.plain}`}
-      count={rows.length}
-    >
-      {index => {
-        const row = rows[index]
-        if (row?.type === 'line') return <Line {...row} writerOf={writerOf} chosen={chosen} />
-        if (row?.type === 'maybe') return <Maybe maybe={row.maybe} />
-        return (
-          row !== undefined && (
-            <span role="cell" className={styles.fold}>
-              <Button look="quiet" onPress={() => setOpened(new Set(opened).add(row.from))}>
-                {`▸ ${row.count} unchanged lines`}
-              </Button>
-            </span>
-          )
-        )
-      }}
-    </LineTable>
+    <div ref={container} className={styles.lines}>
+      <LineTable label="Object changes" count={rows.length}>
+        {row => {
+          const { index = 0, folded = 0 } = rows[row] ?? {}
+          const line = lines[index]
+          if (line === undefined || folded > 0)
+            return (
+              <span role="cell" className={styles.fold}>
+                <Button look="quiet" onPress={() => setOpened(new Set(opened).add(index))}>
+                  {`… ${folded} more lines`}
+                </Button>
+              </span>
+            )
+          const step = steps[line.step ?? -1]
+          const previous = rows[row - 1]?.folded === 0 ? lines[index - 1] : undefined
+          const isFirst = previous?.step !== line.step || previous.kind !== line.kind || marked.has(index - 1)
+          const mark = marked.get(index)
+          const isDefault = step?.phase === 'schema' && !showsDefaults && line.kind === 'added'
+          const label = mark?.label ?? (step !== undefined && isFirst ? authorOf(step, line) : '')
+          const look = mark === undefined ? (isDefault ? 'default' : line.kind) : mark.look
+          return <Line line={line} look={look} label={label} />
+        }}
+      </LineTable>
+    </div>
   )
 }
 
-function rowsOf(
-  lines: readonly OriginLine[],
-  maybe: readonly MaybeLine[],
-  opened: ReadonlySet<number>,
-): readonly Row[] {
-  const isChanged = lines.some(({ kind }) => kind !== 'same')
-  const parts = isChanged ? foldLines(lines) : [{ type: 'lines' as const, from: 0, to: lines.length }]
-  const rows = parts.flatMap((part): readonly Row[] => {
-    if (part.type === 'fold' && !opened.has(part.from))
-      return [{ type: 'fold', from: part.from, count: part.to - part.from }]
-    return lines.slice(part.from, part.to).map((line, at) => {
-      const before = at === 0 ? undefined : lines[part.from + at - 1]
-      return { type: 'line', line, isFirst: before?.step !== line.step || before.kind !== line.kind }
-    })
-  })
-  return [...rows, ...maybe.map((one): Row => ({ type: 'maybe', maybe: one }))]
+function authorOf(step: TraceStep, { kind }: DiffLine): string {
+  if (step.phase === 'schema') return kind === 'added' ? 'default' : 'schema'
+  return step.change?.among?.join(' or ') ?? stepTitle(step)
 }
-
-const signs = { same: ' ', added: '+', removed: '−' } as const
-const words = { same: '', added: 'added', removed: 'removed' } as const
 
 interface LineProps {
-  readonly line: OriginLine
-  /** The first of a run by the same writer, which is named once. */
-  readonly isFirst: boolean
-  readonly writerOf: (step: number) => string
-  readonly chosen: number | null
+  readonly line: DiffLine
+  readonly look: string
+  readonly label: string
 }
 
-function Line({ line: { kind, text, step }, isFirst, writerOf, chosen }: LineProps) {
-  const isChosen = step !== null && step === chosen
+function Line({ line: { kind, text }, look, label }: LineProps) {
   return (
-    <span role="presentation" className={`${styles.line} ${styles[kind]} ${isChosen ? styles.chosen : ''}`}>
+    <span role="presentation" className={styles.line} data-look={look}>
       <span role="cell" className={styles.sign}>
-        <span aria-hidden="true">{signs[kind]}</span>
-        <span className="visually-hidden">{words[kind]}</span>
+        <span aria-hidden="true">{look === 'denied' ? '■' : look === 'warned' ? '▲' : signs[kind]}</span>
+        <span className="visually-hidden">{look === 'same' ? '' : look}</span>
       </span>
       <span role="cell" className={styles.text} style={hanging(text)}>
         {visibleText(text)}
       </span>
-      <span role="cell" className={styles.writer}>
-        {step !== null && isFirst && visibleText(writerOf(step))}
-      </span>
-    </span>
-  )
-}
-
-function Maybe({ maybe: { text, writer } }: { readonly maybe: MaybeLine }) {
-  return (
-    <span role="presentation" className={`${styles.line} ${styles.maybe}`}>
-      <span role="cell" className={styles.sign} aria-hidden="true">
-        ◆
-      </span>
-      <span role="cell" className={styles.text}>
-        {text}
-      </span>
-      <span role="cell" className={styles.writer}>
-        {visibleText(writer)}
+      <span role="cell" className={styles.label} title={visibleText(label)}>
+        {visibleText(label)}
       </span>
     </span>
   )

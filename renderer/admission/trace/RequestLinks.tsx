@@ -8,19 +8,19 @@ export interface RequestLinksProps {
   readonly rules: readonly RuleShape[]
 }
 
-const most = 3
+const maxLinks = 3
 
-/** Links to the way of requests that some rules take. */
+/** Links to the traces of requests that match the rules. */
 export function RequestLinks({ context, rules }: RequestLinksProps) {
-  const requests = ruleRequests(rules, useDiscovery(context), most)
-  if (requests.length === 0) return <a href={addressOf.pipeline(context)}>Select a kind</a>
+  const requests = ruleRequests(rules, useDiscovery(context), maxLinks)
+  if (requests.length === 0) return <a href={addressOf.trace(context)}>Select a kind</a>
   return requests.map(({ operation, info, subresource }, at) => {
     const resource = { group: info.group, version: info.version, resource: info.resource }
     const what = subresource === '' ? info.resource : `${info.resource}/${subresource}`
     return (
       <span key={`${info.group} ${what}`}>
         {at > 0 && ', '}
-        <a href={addressOf.pipeline(context, { operation, resource, subresource })}>
+        <a href={addressOf.trace(context, { operation, resource, subresource })}>
           {`${operation.toLowerCase()} ${what}`}
         </a>
       </span>

@@ -1,128 +1,113 @@
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import type { TraceStep } from '../../../shared/admission/index.ts'
+import { type KeyboardEvent, type ReactNode, useRef } from 'react'
 import { commandOf } from '../../keys/index.ts'
-import { Button } from '../../ui/index.ts'
-import { takesPart } from '../pipeline/outcomes.ts'
+import { stepTo } from '../../parts/index.ts'
+import { navigate } from '../../routing/index.ts'
+import { takesRowKeys } from '../../table/index.ts'
 import type { ComparedStep } from './comparison.ts'
+import { Fold } from './Fold.tsx'
 import styles from './StepList.module.css'
-import { ComparedRow, endSigns, StepRow } from './StepRow.tsx'
-import { refusingStep, type VerdictWords } from './verdict.ts'
+import { StepRow } from './StepRow.tsx'
+import { groupRules, type StepGroup } from './stepGroups.ts'
+import type { StepLinks } from './stepTarget.ts'
 
-export interface StepListProps {
-  readonly steps: readonly ComparedStep[]
-  /** Index of the chosen step; null: the end of the way. */
+interface StepListProps {
+  readonly groups: readonly StepGroup[]
+  readonly links: StepLinks
+  /** Index of the expanded step. */
   readonly selected: number | null
-  readonly onSelect: (step: number | null) => void
-  readonly onOpen: (step: TraceStep) => void
-  /** The last line: what comes of it all. */
-  readonly end: VerdictWords
-  /** Takes the keys of rows when the focus is elsewhere. */
-  readonly takesKeys: boolean
+  readonly onSelect: (index: number | null) => void
+  readonly renderDetail: (step: ComparedStep) => ReactNode
+  /** Shown after the groups. */
+  readonly children: ReactNode
 }
 
-/** So many steps that do not match are shown among the others; more are left out until asked for. */
-const mostIdle = 3
-
-/** The steps in the order of the way, with what is predicted, observed or unknown of each. */
-export function StepList({ steps, selected, onSelect, onOpen, end, takesKeys }: StepListProps) {
-  const [withIdle, setWithIdle] = useState(false)
-  const list = useRef<HTMLDivElement>(null)
-  const hasMoved = useRef(false)
-  const idle = steps.filter(({ step }) => !takesPart(step)).length
-  const isLong = idle > mostIdle
-  const shown =
-    isLong && !withIdle ? steps.filter(({ step, index }) => takesPart(step) || index === selected) : steps
-  const order: readonly (number | null)[] = [...shown.map(({ index }) => index), null]
-  const place = order.indexOf(selected)
-  const move = (to: number) => {
-    const next = order[Math.max(0, Math.min(order.length - 1, to))]
-    if (next === undefined || next === selected) return
-    hasMoved.current = true
-    onSelect(next)
-  }
-  useEffect(() => {
-    const option = list.current?.querySelector<HTMLElement>(`[data-step="${selected ?? 'end'}"]`)
-    if (hasMoved.current) option?.focus({ preventScroll: true })
-    hasMoved.current = false
-    option?.scrollIntoView({ block: 'nearest' })
-  }, [selected])
-  // Who refused it, by the server's own word, is what was asked for.
-  const refusing = refusingStep(steps.map(({ step }) => step))
-  useEffect(() => {
-    if (refusing === null) return
-    // The last line stays in sight and lies over what is at the edge.
-    list.current?.querySelector(`[data-step="${refusing}"]`)?.scrollIntoView({ block: 'center' })
-  }, [refusing])
-  const onKeyDown = (event: KeyboardEvent) => {
+/** The steps of a trace. Row keys move through steps and folds, and expand the step that they reach. */
+export function StepList({ groups, links, selected, onSelect, renderDetail, children }: StepListProps) {
+  const current = useRef<HTMLElement | null>(null)
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
+    const rows = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-row]')]
+    const position = current.current === null ? -1 : rows.indexOf(current.current)
     const command = commandOf(event)
-    const to = targetOf(command, place, order.length)
-    const chosen = steps.find(({ index }) => index === selected)
-    if (to !== null) move(to)
-    else if (command === 'Enter' && chosen !== undefined) onOpen(chosen.step)
-    else if (command === 'Escape' && selected !== null) move(order.length - 1)
-    else return
+    const next = rows[stepTo(command, position, rows.length) ?? -1]
+    const isOnRow = event.target === rows[position]
+    const href =
+      isOnRow && rows[position]?.dataset.row && rows[position].parentElement?.querySelector('a')?.hash
+    if (next !== undefined) {
+      next.focus()
+      if (next.dataset.row) onSelect(Number(next.dataset.row))
+    } else if (command === 'Enter' && href) navigate(href)
+    else if (command === 'Escape' && selected !== null) {
+      current.current?.focus()
+      onSelect(null)
+    } else return
     event.preventDefault()
     event.stopPropagation()
   }
   return (
-    <div className={styles.place}>
-      {isLong && (
-        <div className={styles.tools}>
-          <Button look="quiet" isPressed={withIdle} onPress={() => setWithIdle(!withIdle)}>
-            {`${withIdle ? 'Hide' : 'Show'} ${idle} non-matching`}
-          </Button>
-        </div>
-      )}
-      <div
-        ref={list}
-        role="listbox"
-        aria-label="Steps"
-        className={styles.list}
-        onKeyDown={onKeyDown}
-        tabIndex={-1}
-      >
-        {shown.map(compared => (
-          <ComparedRow
-            key={compared.index}
-            compared={compared}
-            isSelected={compared.index === selected}
-            takesKeys={takesKeys}
-            onSelect={onSelect}
-            onOpen={onOpen}
-          />
-        ))}
-        <StepRow
-          id="end"
-          look={end.meaning}
-          sign={endSigns[end.meaning]}
-          isSelected={selected === null}
-          takesKeys={takesKeys}
-          onSelect={() => onSelect(null)}
-          onOpen={() => undefined}
-          chips={null}
-        >
-          <span className={styles.end}>{end.text}</span>
-        </StepRow>
-      </div>
-    </div>
+    <section
+      className={styles.list}
+      aria-label="Steps"
+      tabIndex={-1}
+      {...takesRowKeys}
+      onKeyDown={onKeyDown}
+      onFocus={({ target, currentTarget }) => {
+        if (target === currentTarget) current.current?.focus({ preventScroll: true })
+        else if (target.dataset.row !== undefined) current.current = target
+      }}
+    >
+      {groups.map(group => (
+        <Group key={group.id} group={group} list={{ links, selected, onSelect, renderDetail }} />
+      ))}
+      {children}
+    </section>
   )
 }
 
-function targetOf(key: string, place: number, count: number): number | null {
-  switch (key) {
-    case 'nextRow':
-    case 'ArrowDown':
-      return place + 1
-    case 'previousRow':
-    case 'ArrowUp':
-      return place - 1
-    case 'firstRow':
-    case 'Home':
-      return 0
-    case 'lastRow':
-    case 'End':
-      return count - 1
-    default:
-      return null
+interface GroupProps {
+  readonly group: StepGroup
+  readonly list: Omit<StepListProps, 'groups' | 'children'>
+  /** The group lists the rules behind a webhook, and has no heading. */
+  readonly isNested?: boolean
+}
+
+function Group({ group: { title, isFolded, steps }, list, isNested = false }: GroupProps): ReactNode {
+  const { links, selected, onSelect, renderDetail } = list
+  const contentOf = (step: ComparedStep): ReactNode => {
+    const detail = step.index === selected && renderDetail(step)
+    if (!step.children?.length) return detail
+    return (
+      <>
+        {detail}
+        <div className={styles.rules}>
+          {groupRules(step.children).map(rules => (
+            <Group key={rules.id} group={rules} list={list} isNested />
+          ))}
+        </div>
+      </>
+    )
   }
+  const rows = (
+    <ul aria-label={title}>
+      {steps.map(step => (
+        <StepRow
+          key={step.index}
+          compared={step}
+          links={links}
+          isExpanded={step.index === selected}
+          isFirst={step === steps[0]}
+          onSelect={onSelect}
+        >
+          {contentOf(step)}
+        </StepRow>
+      ))}
+    </ul>
+  )
+  if (isFolded) return <Fold title={title}>{rows}</Fold>
+  if (isNested) return rows
+  return (
+    <div className={styles.group}>
+      <h3 className={styles.title}>{title}</h3>
+      {rows}
+    </div>
+  )
 }

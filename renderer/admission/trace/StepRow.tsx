@@ -1,130 +1,63 @@
 import { memo, type ReactNode } from 'react'
-import type { TraceStep } from '../../../shared/admission/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
-import { takesRowKeys } from '../../table/index.ts'
-import { Chip, type Meaning, meaningColour } from '../../ui/index.ts'
-import { BreakableName } from '../parts/BreakableName.tsx'
-import { type Look, lookOf, outcomeInWords } from '../pipeline/outcomes.ts'
-import { clampedAtWord, titleOf } from '../pipeline/stepWords.ts'
+import { Chip, Icon, MeaningMark } from '../../ui/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import styles from './StepList.module.css'
-import { codeText } from './verdict.ts'
+import { StepName } from './StepName.tsx'
+import { oneLineReason, outcomeLabel, stateMeanings, stepState, stepTitle } from './steps.ts'
+import type { StepLinks } from './stepTarget.ts'
 
-export interface StepRowProps {
-  readonly id: string
-  readonly look: Look
-  readonly sign: string
-  readonly isSelected: boolean
-  readonly takesKeys: boolean
-  readonly onSelect: () => void
-  readonly onOpen: () => void
-  readonly chips: ReactNode
-  readonly children: ReactNode
+interface StepRowProps {
+  readonly compared: ComparedStep
+  readonly links: StepLinks
+  readonly isExpanded: boolean
+  /** Tab stops at the first row of a list and at the expanded row. The row keys reach the others. */
+  readonly isFirst: boolean
+  /** Called with the step's index to expand it, and with null to collapse it. */
+  readonly onSelect: (index: number | null) => void
+  /** Shown below the row: its detail, or a list of child rows. */
+  readonly children?: ReactNode
 }
 
-/** One line of the steps. */
-export function StepRow({
-  id,
-  look,
-  sign,
-  isSelected,
-  takesKeys,
+/** A collapsed row shows one line, so longer reasons are cut before layout. */
+const maxCollapsedLength = 300
+
+/** One step, as a list item. */
+export const StepRow = memo(function StepRow({
+  compared,
+  links,
+  isExpanded,
+  isFirst,
   onSelect,
-  onOpen,
-  chips,
   children,
 }: StepRowProps) {
+  const { index, step, differs } = compared
+  const meaning = stateMeanings[stepState(step)]
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the list listens for keys
-    <div
-      role="option"
-      aria-selected={isSelected}
-      data-step={id}
-      {...(isSelected && takesKeys ? takesRowKeys : {})}
-      className={`${styles.row} ${id === 'end' ? styles.last : ''} ${isSelected ? styles.selected : ''} ${look === 'idle' ? styles.idle : ''}`}
-      tabIndex={isSelected ? 0 : -1}
-      onClick={onSelect}
-      onDoubleClick={onOpen}
-    >
-      <span className={`${styles.sign} ${look === 'idle' ? '' : meaningColour[look]}`} aria-hidden="true">
-        {sign}
-      </span>
-      <span className={styles.words}>{children}</span>
-      <span className={styles.chips}>{chips}</span>
-    </div>
-  )
-}
-
-export interface ComparedRowProps {
-  readonly compared: ComparedStep
-  readonly isSelected: boolean
-  readonly takesKeys: boolean
-  readonly onSelect: (step: number) => void
-  readonly onOpen: (step: TraceStep) => void
-}
-
-/** The line of one step; another one that is chosen leaves all but two as they are. */
-export const ComparedRow = memo(function ComparedRow(props: ComparedRowProps) {
-  const { compared, isSelected, takesKeys, onSelect, onOpen } = props
-  const { index, step } = compared
-  return (
-    <StepRow
-      id={String(index)}
-      look={lookOf(step)}
-      sign={signOf(step)}
-      isSelected={isSelected}
-      takesKeys={takesKeys}
-      onSelect={() => onSelect(index)}
-      onOpen={() => onOpen(step)}
-      chips={<StepChips {...compared} />}
-    >
-      <StepWords step={step} />
-    </StepRow>
+    <li className={styles.item}>
+      <div className={styles.row}>
+        <button
+          type="button"
+          className={styles.toggle}
+          data-row={index}
+          tabIndex={isExpanded || isFirst ? 0 : -1}
+          aria-label={`${visibleText(stepTitle(step))}: ${outcomeLabel(step)}`}
+          aria-expanded={isExpanded}
+          onClick={() => onSelect(isExpanded ? null : index)}
+        >
+          <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
+          {meaning !== null && <MeaningMark meaning={meaning} />}
+        </button>
+        <span className={isExpanded ? styles.fullText : styles.text}>
+          <strong className={styles.name}>
+            <StepName step={step} links={links} tabIndex={isExpanded ? 0 : -1} />
+          </strong>
+          {step.round > 0 && ' (reinvoked)'}{' '}
+          {visibleText(oneLineReason(step).slice(0, isExpanded ? undefined : maxCollapsedLength))}
+        </span>
+        {differs && <Chip meaning="warning">differs</Chip>}
+      </div>
+      {children}
+    </li>
   )
 })
-
-const signs: Readonly<Record<Look, string>> = { good: '✓', warning: '▲', bad: '✕', unknown: '◆', idle: '–' }
-export const endSigns: Readonly<Record<Meaning, string>> = { good: '●', warning: '▲', bad: '■', unknown: '◆' }
-
-function signOf(step: TraceStep): string {
-  return step.outcome === 'mutated' && step.isNotReached !== true ? '±' : signs[lookOf(step)]
-}
-
-const StepWords = memo(function StepWords({ step }: { readonly step: TraceStep }) {
-  const { binding, round, reason } = step
-  return (
-    <>
-      <span className={styles.name}>
-        <BreakableName name={titleOf(step)} />
-        {binding !== undefined && binding !== '' && ` · ${visibleText(binding)}`}
-      </span>
-      {round > 0 && <span className={styles.round}> reinvoked</span>}
-      {reason !== '' && (
-        <span className={styles.reason}> · {visibleText(clampedAtWord(reason, mostReason))}</span>
-      )}
-      <span className="visually-hidden">, {outcomeInWords(step)}</span>
-    </>
-  )
-})
-
-/** All of any reason that a person wrote; what goes on for pages stands in the detail. */
-const mostReason = 2000
-
-const StepChips = memo(function StepChips({ step, predicted, differs }: ComparedStep) {
-  const look = lookOf(step)
-  // What was decided here may still come out otherwise: an answer before it is not known.
-  const meaning = look === 'idle' ? undefined : step.certainty === 'unknown' ? 'unknown' : look
-  if (!differs) return <Chip meaning={meaning}>{certaintyInWords(step)}</Chip>
-  return (
-    <>
-      <Chip>{predicted === null ? 'not predicted' : `predicted: ${outcomeInWords(predicted)}`}</Chip>
-      <Chip meaning="warning">{`observed: ${outcomeInWords(step)}`}</Chip>
-    </>
-  )
-})
-
-/** Whether it was predicted, observed or is unknown, with the code where it ended the request. */
-export function certaintyInWords({ certainty, status, outcome }: TraceStep): string {
-  if (outcome === 'called') return 'unknown'
-  return status === undefined ? certainty : `${certainty}: ${codeText(status.code)}`
-}

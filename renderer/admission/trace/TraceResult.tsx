@@ -1,100 +1,163 @@
-import type { Trace, TraceStep } from '../../../shared/admission/index.ts'
-import type { TraceQuestion } from '../../../shared/ipc/index.ts'
-import type { ContextId } from '../../../shared/kube/index.ts'
-import { SplitPane } from '../../ui/index.ts'
-import { ObjectPane, type SentText } from './ObjectPane.tsx'
+import { useCallback, useMemo, useState } from 'react'
+import { type ContextId, formatPath, visibleText } from '../../../shared/kube/index.ts'
+import { Banner, Button, SplitPane } from '../../ui/index.ts'
+import type { FieldMark } from './fields.ts'
+import type { Manifest } from './ManifestInput.tsx'
+import { ObjectPane } from './ObjectPane.tsx'
+import { StageDiagram } from './StageDiagram.tsx'
 import { StepDetail } from './StepDetail.tsx'
 import { StepList } from './StepList.tsx'
-import { stepTarget } from './stepTarget.ts'
-import { TraceAnswer } from './TraceAnswer.tsx'
-import { effortInWords, TraceNotes } from './TraceNotes.tsx'
+import { TraceNotes } from './TraceNotes.tsx'
+import { invalidMessage, TraceProblem } from './TraceProblem.tsx'
 import styles from './TraceResult.module.css'
+import { usePaste } from './usePaste.ts'
 import type { RequestState } from './useRequest.ts'
-import { endInWords, staleInWords, verdictInWords } from './verdict.ts'
+import { useTraceModel } from './useTraceModel.ts'
+import { VerdictBanner } from './VerdictBanner.tsx'
+import { WorkloadTabs } from './WorkloadTabs.tsx'
 
-export interface TraceResultProps {
+interface TraceResultProps {
   readonly context: ContextId
   readonly request: RequestState
-  readonly operation: TraceQuestion['operation']
-  /** Index of the chosen step; null: the end of the way. */
-  readonly selected: number | null
-  readonly onSelect: (step: number | null) => void
-  readonly onOpen: (step: TraceStep) => void
-  readonly sent: SentText | null
-  /** Where an object can be chosen, where none can be here. */
-  readonly elsewhere?: string | undefined
-  /** The steps take the keys of rows; else the cards above do. */
-  readonly takesKeys?: boolean
+  /** Identifies the traced object. The selection is reset when it changes. */
+  readonly subject: string
+  /** Null if the object is read from the cluster. */
+  readonly text: string | null
+  /** Receives typed and pasted manifests. Absent if the object cannot be replaced. */
+  readonly onText?: (text: string) => void
 }
 
-function endWithAge(trace: Trace, operation: TraceQuestion['operation']): string {
-  const stale = staleInWords(trace)
-  return `${endInWords(trace, operation)}${stale === null ? '' : ` (${stale})`}`
-}
-
-/** The steps and what holds for all of them; beside them the chosen step and the object. */
-export function TraceResult(props: TraceResultProps) {
-  const {
-    context,
-    request,
-    operation,
-    selected,
-    onSelect,
-    onOpen,
-    sent,
-    elsewhere,
-    takesKeys = false,
-  } = props
-  const { trace, traced, steps, check, discovery, state } = request
-  const isOfBefore = state.view?.state === 'invalid'
-  const compared = steps.find(({ index }) => index === selected) ?? null
-  // Without an object there is room beside the steps for what holds for all of them.
-  const isAnyObject = elsewhere !== undefined
-  const notes = trace !== null && (
-    <TraceNotes trace={trace} effort={traced === null ? '' : effortInWords(traced.matched, traced.took)} />
+/** A trace: the verdict, the stages, and the steps beside the object. */
+export function TraceResult({ context, request, subject, text, onText }: TraceResultProps) {
+  const { trace, discovery, resolved, state, dryRun, isKindOnly } = request
+  const model = useTraceModel(request, subject)
+  const { verdict, shown, isPod, selected, selectStep, manifestMarks } = model
+  const editor = useManifestEditor(request, text, onText)
+  const { setEditing } = editor
+  const namespace = state.traced?.question.namespace ?? ''
+  const links = useMemo(() => ({ context, discovery, namespace }), [context, discovery, namespace])
+  const onSelect = useCallback(
+    (index: number | null) => {
+      selectStep(index)
+      if (shown?.steps[index ?? -1]?.change !== undefined) setEditing(false)
+    },
+    [selectStep, shown, setEditing],
   )
-  const object = (
-    <div className={styles.side}>
-      {compared !== null && (
-        <StepDetail
-          key={selected}
-          context={context}
-          compared={compared}
-          target={stepTarget(compared.step, discovery)}
-        />
+  const invalid = state.view?.state === 'invalid' ? state.view : null
+  const steps = shown !== null && (
+    <StepList
+      groups={model.groups}
+      links={links}
+      selected={selected}
+      onSelect={onSelect}
+      renderDetail={compared => (
+        <StepDetail compared={compared} links={links}>
+          <FieldList
+            marks={manifestMarks.filter(({ step }) => step === compared.step)}
+            onEdit={editor.manifest === null ? undefined : () => editor.edit(true)}
+          />
+        </StepDetail>
       )}
-      {selected === null && trace !== null && !isOfBefore && <TraceAnswer trace={trace} check={check} />}
-      <ObjectPane
-        trace={trace}
-        selected={selected}
-        sent={sent}
-        elsewhere={elsewhere}
-        isDelete={operation === 'DELETE'}
-      />
-      {isAnyObject && selected === null && notes}
-    </div>
+    >
+      <TraceNotes trace={shown} differences={dryRun.answer?.differences ?? []} />
+    </StepList>
   )
   return (
-    <SplitPane
-      direction="columns"
-      label="Resize object pane"
-      share={54}
-      first={
-        trace === null ? null : (
-          <div className={`${styles.steps} ${isOfBefore ? styles.before : ''}`}>
-            <StepList
-              steps={steps}
-              selected={selected}
-              onSelect={onSelect}
-              onOpen={onOpen}
-              end={{ meaning: verdictInWords(trace).meaning, text: endWithAge(trace, operation) }}
-              takesKeys={takesKeys}
+    <div className={styles.result}>
+      {trace !== null && invalid !== null && (
+        <Banner meaning="warning">{`${invalidMessage(resolved, invalid)} Showing the trace for the previous input.`}</Banner>
+      )}
+      {trace !== null && verdict !== null && (
+        <div
+          className={styles.summary}
+          data-outdated={invalid !== null}
+          aria-busy={state.isOutdated && invalid === null}
+        >
+          <VerdictBanner verdict={verdict} request={request} links={links} />
+          {trace.pods !== undefined && (
+            <WorkloadTabs
+              kind={model.kind}
+              trace={trace}
+              pods={trace.pods}
+              isPod={isPod}
+              onSelect={model.selectTab}
             />
-            {!isAnyObject && notes}
-          </div>
-        )
-      }
-      second={object}
-    />
+          )}
+          <StageDiagram stages={model.stages} selected={model.stage} onSelect={model.selectStage} />
+        </div>
+      )}
+      <div className={styles.panes}>
+        <SplitPane
+          direction="columns"
+          label="Resize object pane"
+          share={46}
+          first={steps || <TraceProblem request={request} />}
+          second={
+            <ObjectPane
+              trace={isKindOnly ? null : shown}
+              isKindOnly={isKindOnly}
+              selected={selected}
+              marks={model.marks}
+              manifest={editor.manifest}
+              manifestMark={manifestMarks[0]}
+              isEditing={editor.isEditing}
+              focusCount={editor.focusCount}
+              onEdit={editor.edit}
+            />
+          }
+        />
+      </div>
+    </div>
+  )
+}
+
+/** The editor opens for an empty or invalid manifest, and stays open after typing or pasting. */
+function useManifestEditor(
+  { state: { view } }: RequestState,
+  text: string | null,
+  onText?: (text: string) => void,
+) {
+  const [isOpen, setEditing] = useState(false)
+  const [focusCount, setFocusCount] = useState(0)
+  const isEmpty = text?.trim() === ''
+  const isEditing = isOpen || isEmpty || view?.state === 'invalid'
+  const edit = (open: boolean) => {
+    setEditing(open)
+    setFocusCount(count => (open ? count + 1 : 0))
+  }
+  const paste = (pasted: string) => {
+    onText?.(pasted)
+    edit(true)
+  }
+  usePaste(onText === undefined ? null : { isEmpty, onPaste: paste })
+  const problem = useMemo(
+    () =>
+      view?.state === 'invalid' && view.line !== undefined
+        ? { line: view.line, message: view.error.message }
+        : null,
+    [view],
+  )
+  const onChange = (typed: string) => {
+    setEditing(true)
+    onText?.(typed)
+  }
+  const manifest: Manifest | null = text === null ? null : { text, onChange, problem }
+  return { manifest, isEditing, focusCount, edit, setEditing }
+}
+
+/** The offending fields, as paths in the submitted object. */
+function FieldList({
+  marks,
+  onEdit,
+}: {
+  readonly marks: readonly FieldMark[]
+  readonly onEdit: (() => void) | undefined
+}) {
+  if (marks.length === 0) return null
+  return (
+    <p className={styles.fields}>
+      <code>{visibleText([...new Set(marks.map(({ path }) => formatPath(path)))].join(', '))}</code>
+      {onEdit !== undefined && <Button onPress={onEdit}>Edit field</Button>}
+    </p>
   )
 }

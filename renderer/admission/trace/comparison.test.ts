@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Trace, TraceStep } from '../../../shared/admission/index.ts'
-import { comparedSteps, isOtherWay } from './comparison.ts'
+import { comparedSteps, hasTraceChanged } from './comparison.ts'
 
 const step = (part: Partial<TraceStep>): TraceStep => ({
   phase: 'validatingPolicy',
@@ -33,11 +33,11 @@ it.each<[string, TraceStep, TraceStep, boolean]>([
   ],
   ['what was predicted again is no observation', step({}), step({ outcome: 'denied' }), false],
   ['what nobody predicted is a difference', step({}), seen({ binding: 'c', outcome: 'denied' }), true],
-])('beside a prediction %s', (_, predicted, shown, differs) => {
+])('compares with the prediction: %s', (_, predicted, shown, differs) => {
   expect(comparedSteps([shown], [predicted])[0]?.differs).toBe(differs)
 })
 
-it('before a check nothing is compared', () => {
+it('compares nothing before a dry run', () => {
   expect(comparedSteps([step({})], null)).toEqual([
     { index: 0, step: step({}), predicted: null, differs: false },
   ])
@@ -63,7 +63,7 @@ it.each<[string, Partial<Trace>, boolean]>([
   ['a step more', { steps: [step({}), step({ name: 'q' })] }, true],
   ['another outcome', { steps: [step({ outcome: 'denied' })] }, true],
   ['another warning', { warnings: ['w'] }, true],
-])('an answer of the server is stale once the way is another: %s', (_what, part, isOther) => {
-  expect(isOtherWay(way({}), way(part))).toBe(isOther)
-  expect(isOtherWay(null, way(part))).toBe(false)
+])('detects a changed trace: %s', (_what, part, isOther) => {
+  expect(hasTraceChanged(way({}), way(part))).toBe(isOther)
+  expect(hasTraceChanged(null, way(part))).toBe(false)
 })

@@ -1,51 +1,69 @@
-import type { Trace, TraceStep } from '../../../shared/admission/index.ts'
+import { type Trace, type TraceStep, withChildren } from '../../../shared/admission/index.ts'
 
-/** A step as it is shown, beside what was predicted of it where the server showed it. */
+/** A step with its prediction. */
 export interface ComparedStep {
   readonly index: number
   readonly step: TraceStep
-  /** Null before a check, and for what was not predicted at all. */
+  /** Null before a dry run, and for a step that was not predicted. */
   readonly predicted: TraceStep | null
-  /** The server did otherwise than predicted. */
+  /** The dry run contradicts the prediction. */
   readonly differs: boolean
+  /** The rules behind an engine's webhook. Their indexes follow those of the trace's steps. */
+  readonly children?: readonly ComparedStep[]
 }
 
 /**
- * The steps that are shown beside those that were predicted.
- * @param predicted null before the server was asked
+ * Pairs steps with their predictions.
+ * @param predicted null before a dry run
  */
 export function comparedSteps(
   shown: readonly TraceStep[],
   predicted: readonly TraceStep[] | null,
 ): readonly ComparedStep[] {
-  if (predicted === null)
-    return shown.map((step, index) => ({ index, step, predicted: null, differs: false }))
-  const byKey = new Map(predicted.map(step => [stepKey(step), step]))
+  const byKey = new Map(predicted?.map(step => [stepKey(step), step]))
+  const compare = (index: number, step: TraceStep, before: TraceStep | null): ComparedStep => {
+    const differs = predicted !== null && step.certainty === 'observed' && contradicts(before, step)
+    return { index, step, predicted: before, differs }
+  }
+  let nextIndex = shown.length
   return shown.map((step, index) => {
     const before = byKey.get(stepKey(step)) ?? null
-    const isObserved = step.certainty === 'observed'
-    return { index, step, predicted: before, differs: isObserved && isOther(before, step) }
+    const children = step.children?.map((child, at) =>
+      compare(nextIndex++, child, before?.children?.[at] ?? null),
+    )
+    return { ...compare(index, step, before), ...(children && { children }) }
   })
 }
 
-/** What makes a step the same in another trace. */
+/** The steps and then their children, so that each is at its `index`. */
+export function flattenSteps(steps: readonly ComparedStep[]): readonly ComparedStep[] {
+  return [...steps, ...steps.flatMap(({ children = [] }) => children)]
+}
+
+/** Identifies a step across traces. */
 export function stepKey({ phase, kind, name, webhook, binding, param, round }: TraceStep): string {
   return JSON.stringify([phase, kind, name, webhook ?? '', binding ?? '', param ?? '', round])
 }
 
-/** What could not be known before cannot have been wrong. */
-function isOther(predicted: TraceStep | null, observed: TraceStep): boolean {
+/** An unknown result is never contradicted. */
+function contradicts(predicted: TraceStep | null, observed: TraceStep): boolean {
   if (predicted === null) return true
   if (['called', 'unknown'].includes(predicted.outcome) || predicted.certainty === 'unknown') return false
   return predicted.outcome !== observed.outcome || predicted.status?.code !== observed.status?.code
 }
 
-/** Whether a way has changed: another verdict, other steps, or other answers of them. */
-export function isOtherWay(before: Trace | null, now: Trace | null): boolean {
+/** Whether the verdict, the steps or their results have changed. */
+export function hasTraceChanged(before: Trace | null, now: Trace | null): boolean {
   if (before === now || before === null || now === null) return false
-  return wayOf(before) !== wayOf(now)
+  return fingerprint(before) !== fingerprint(now)
 }
 
-function wayOf({ verdict, status, steps, warnings }: Trace): string {
-  return JSON.stringify([verdict, status, steps.map(({ reason: _, ...step }) => step), warnings])
+function fingerprint({ verdict, status, steps, warnings, pods }: Trace): string {
+  return JSON.stringify([
+    verdict,
+    status,
+    withChildren(steps).map(({ reason: _, children: _children, ...step }) => step),
+    warnings,
+    pods?.verdict,
+  ])
 }

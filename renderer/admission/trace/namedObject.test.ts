@@ -20,16 +20,16 @@ it.each([
   ['spec:\n  kind: Deployment\n', { apiVersion: '', kind: '', namespace: '', name: '' }],
   ['', { apiVersion: '', kind: '', namespace: '', name: '' }],
   ['::: not yaml {{{', { apiVersion: '', kind: '', namespace: '', name: '' }],
-])('the names of %j are found as it is typed', (text, names) => expect(namedObject(text)).toEqual(names))
+])('finds the identity of %j', (text, names) => expect(namedObject(text)).toEqual(names))
 
-it('endless text is not looked through', () => {
+it('searches only the start of a long text', () => {
   const before = performance.now()
   namedObject(`metadata:\n${'  a: b\n'.repeat(400_000)}`)
   namedObject('{'.repeat(1_000_000))
   reportBudget('trace.object-name', performance.now() - before, 'ms', 500)
 })
 
-it('a kind that is not served is none', () => {
+it('finds no resource for a kind that is not served', () => {
   const info = { group: 'apps', version: 'v1', kind: 'Deployment', resource: 'deployments' }
   const discovery = { resources: [info] } as unknown as Parameters<typeof servedKind>[0]
   expect(servedKind(discovery, web)).toBe(info)

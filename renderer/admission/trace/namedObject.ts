@@ -1,7 +1,7 @@
 import type { Discovery } from '../../../shared/ipc/index.ts'
 import { parseApiVersion, type ResourceInfo } from '../../../shared/kube/index.ts'
 
-/** What a text says at first sight of the object in it. Whether it is one, main tells. */
+/** The identity of the object in a manifest, found without parsing or validating it. */
 export interface NamedObject {
   readonly apiVersion: string
   readonly kind: string
@@ -9,12 +9,12 @@ export interface NamedObject {
   readonly name: string
 }
 
-/** Objects are told from their first lines: no more than so many characters are looked through. */
-const mostRead = 200_000
+/** Only this many characters are searched. */
+const maxLength = 200_000
 
-/** Reads the names of an object as it is being typed; empty where there is none yet. */
+/** Works on incomplete text. Missing fields are empty. */
 export function namedObject(text: string): NamedObject {
-  const start = text.slice(0, mostRead).replaceAll('\r\n', '\n')
+  const start = text.slice(0, maxLength).replaceAll('\r\n', '\n')
   if (/^\s*\{/.test(start)) return fromJson(start)
   const top = (field: string) => valueIn(new RegExp(`^${field}:[ \\t]+(.*)$`, 'm').exec(start)?.[1])
   const metadata = /^metadata:[ \t]*(\{.*|)(?:#.*)?\n?((?:[ \t]+.*\n?|[ \t]*\n|#.*\n?)*)/m.exec(start)
@@ -50,7 +50,7 @@ function valueIn(text: string | undefined): string {
   return /^(["']).*\1$/.test(plain) ? plain.slice(1, -1) : plain
 }
 
-/** The kind of the cluster that an object names; null while it names none, or one that is not served. */
+/** The resource of an object's kind. Null if the kind is missing or not served. */
 export function servedKind(
   discovery: Discovery | null,
   { apiVersion, kind }: NamedObject,

@@ -38,7 +38,7 @@ it.each([
     [rule(['pods', 'deployments', 'horizontalpodautoscalers'])],
     ['CREATE v1/pods', 'CREATE v1/deployments'],
   ],
-])('from rules one goes to %s', (_, rules, expected) => {
+])('derives requests from rules: %s', (_, rules, expected) => {
   const texts = ruleRequests(rules, discovery, 2).map(
     ({ operation, info, subresource }) =>
       `${operation} ${[info.version, info.resource, subresource].filter(part => part !== '').join('/')}`,

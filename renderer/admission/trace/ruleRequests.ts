@@ -1,7 +1,7 @@
 import type { Discovery, TraceQuestion } from '../../../shared/ipc/index.ts'
 import type { ResourceInfo } from '../../../shared/kube/index.ts'
 
-/** As much of a rule of a policy or a webhook as tells what it is about. */
+/** The fields that policy rules and webhook rules share. */
 export interface RuleShape {
   readonly operations: readonly string[]
   readonly apiGroups: readonly string[]
@@ -9,24 +9,24 @@ export interface RuleShape {
   readonly resources: readonly string[]
 }
 
-/** A request that a rule takes. */
+/** A request that matches a rule. */
 export interface RuleRequest {
   readonly operation: TraceQuestion['operation']
   readonly info: ResourceInfo
   readonly subresource: string
 }
 
-/** A few requests that the rules name, each kind once; a wildcard names none. */
+/** Example requests for rules, one for each kind. Wildcard resources are skipped. */
 export function ruleRequests(
   rules: readonly RuleShape[],
   discovery: Discovery | null,
-  most: number,
+  limit: number,
 ): readonly RuleRequest[] {
   const found = new Map<string, RuleRequest>()
   for (const rule of rules)
     for (const pattern of rule.resources) {
       const [resource = '', subresource = ''] = pattern.split('/')
-      if (found.size >= most || resource === '*' || subresource === '*') continue
+      if (found.size >= limit || resource === '*' || subresource === '*') continue
       const info = servedBy(rule, resource, discovery)
       if (info === null) continue
       const key = `${info.group}/${info.resource}/${subresource}`

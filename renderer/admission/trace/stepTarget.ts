@@ -1,25 +1,60 @@
-import type { TraceStep } from '../../../shared/admission/index.ts'
+import { originSelection, type TraceStep } from '../../../shared/admission/index.ts'
 import type { Discovery } from '../../../shared/ipc/index.ts'
-import type { ObjectRef } from '../../../shared/kube/index.ts'
+import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
+import { addressOf, formatAddress } from '../../routing/index.ts'
 
-/** Groups whose kinds stand behind steps; other steps carry the name of a plugin. */
-const groups = ['admissionregistration.k8s.io', 'rbac.authorization.k8s.io']
+/** What is needed to link the names in a step. */
+export interface StepLinks {
+  readonly context: ContextId
+  readonly discovery: Discovery | null
+  /** The namespace of the request. */
+  readonly namespace: string
+}
 
-/** The object behind a step: a policy, a configuration, a role. Null for a plugin. */
-export function stepTarget(
-  { kind, name }: Pick<TraceStep, 'kind' | 'name'>,
-  discovery: Discovery | null,
-): ObjectRef | null {
-  if (name === '') return null
-  const same = discovery?.resources.filter(info => groups.includes(info.group) && info.kind === kind) ?? []
-  const info = same.find(one => one.preferred) ?? same[0]
-  if (info === undefined) return null
-  const slash = name.indexOf('/')
-  if (info.namespaced && slash < 0) return null
-  const { group, version, resource } = info
-  return {
-    resource: { group, version, resource },
-    namespace: info.namespaced ? name.slice(0, slash) : '',
-    name: info.namespaced ? name.slice(slash + 1) : name,
+/** The address of a step's policy and rule, webhook, role, quota, LimitRange or namespace. */
+export function stepAddress(step: TraceStep, links: StepLinks): string | undefined {
+  const { context } = links
+  if (step.origin !== undefined)
+    return formatAddress({ view: 'policies', context, selection: originSelection(step.origin) })
+  const { phase, name, webhook, binding } = step
+  const type = phase.startsWith('mutating') ? 'mutating' : 'validating'
+  if (webhook !== undefined) {
+    const selection = { webhook, configuration: name && `${type}/${name}` }
+    return formatAddress({ view: 'webhooks', context, selection })
   }
+  if (phase.endsWith('Policy') && name !== '') {
+    const rule = /^spec\.(\w+\[\d+\])/.exec(step.field ?? '')?.[1]
+    const selection = {
+      policy: `${type}/${name}`,
+      binding: binding ? `${type}/${binding}` : '',
+      rules: rule === undefined ? [] : [rule],
+    }
+    return formatAddress({ view: 'policies', context, selection })
+  }
+  const target = stepTarget(step, links)
+  return target === null ? undefined : addressOf.object(context, target)
+}
+
+/** The resource that the `name` of a built-in plugin's step refers to. */
+const pluginResources: ReadonlyMap<string, string> = new Map([
+  ['ResourceQuota', 'resourcequotas'],
+  ['LimitRanger', 'limitranges'],
+  ['PodSecurity', 'namespaces'],
+  ['NamespaceLifecycle', 'namespaces'],
+])
+
+function stepTarget({ phase, kind, name }: TraceStep, { discovery, namespace }: StepLinks): ObjectRef | null {
+  if (name === '') return null
+  const core = phase === 'builtIn' ? pluginResources.get(kind) : undefined
+  if (core !== undefined) {
+    const resource = { group: '', version: 'v1', resource: core }
+    return { resource, namespace: core === 'namespaces' ? '' : namespace, name }
+  }
+  const info = discovery?.resources.find(
+    each => each.group === 'rbac.authorization.k8s.io' && each.kind === kind,
+  )
+  const slash = info?.namespaced ? name.indexOf('/') : -1
+  if (phase !== 'authorization' || info === undefined || (info.namespaced && slash < 0)) return null
+  const resource = { group: info.group, version: info.version, resource: info.resource }
+  return { resource, namespace: name.slice(0, Math.max(0, slash)), name: name.slice(slash + 1) }
 }

@@ -3,10 +3,10 @@ import { useIsViewActive } from '../../live/index.ts'
 
 export interface PasteTarget {
   readonly isEmpty: boolean
-  readonly take: (text: string) => void
+  readonly onPaste: (text: string) => void
 }
 
-/** What is pasted while no field has the focus goes to the object that is written here. Null: nothing takes it. */
+/** Receives text that is pasted while no field has the focus. Disabled if `target` is null. */
 export function usePaste(target: PasteTarget | null): void {
   const isActive = useIsViewActive()
   const latest = useRef(target)
@@ -19,7 +19,7 @@ export function usePaste(target: PasteTarget | null): void {
       if (current === null || event.defaultPrevented || isField(event.target)) return
       if (!takesText(text, current.isEmpty)) return
       event.preventDefault()
-      current.take(text)
+      current.onPaste(text)
     }
     document.addEventListener('paste', onPaste)
     return () => document.removeEventListener('paste', onPaste)
@@ -33,7 +33,7 @@ function isField(target: EventTarget | null): boolean {
   )
 }
 
-/** Any text begins an object; only another whole object takes the place of one. */
+/** An empty editor accepts any text. Only a complete object replaces an existing one. */
 export function takesText(text: string, isEmpty: boolean): boolean {
   if (text.trim() === '') return false
   return isEmpty || (/^\s*"?apiVersion"?\s*:/m.test(text) && /^\s*"?kind"?\s*:/m.test(text))

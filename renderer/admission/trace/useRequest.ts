@@ -1,43 +1,34 @@
-import { useMemo } from 'react'
 import type { Trace } from '../../../shared/admission/index.ts'
 import type { Discovery } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { useContextEntry, useDiscovery } from '../../live/index.ts'
 import type { AdmissionQuestion } from '../../routing/index.ts'
-import { type Asked, askedOf } from './asked.ts'
-import { type ComparedStep, comparedSteps } from './comparison.ts'
-import { type CheckState, useCheck } from './useCheck.ts'
+import { type ResolvedRequest, resolveRequest } from './resolveRequest.ts'
+import { type DryRunState, useDryRun } from './useDryRun.ts'
 import { type TraceState, useTrace } from './useTrace.ts'
 
-/** A question with all that is known of its answer. */
 export interface RequestState {
   readonly discovery: Discovery | null
-  readonly asked: Asked
+  readonly resolved: ResolvedRequest
   readonly state: TraceState
-  readonly check: CheckState
-  /** The way that is shown: what the server showed where it was asked, else what is predicted. */
+  readonly dryRun: DryRunState
+  /** The observed trace after a dry run, otherwise the predicted one. */
   readonly trace: Trace | null
-  readonly traced: TraceState['traced']
-  readonly steps: readonly ComparedStep[]
+  /** The trace is for a kind, without an object. */
+  readonly isKindOnly: boolean
 }
 
-const noSteps: readonly ComparedStep[] = []
-
-/** Follows the way of a request as it is asked for. */
+/** The live trace of a request, and its dry run. */
 export function useRequest(context: ContextId, question: AdmissionQuestion): RequestState {
   const discovery = useDiscovery(context)
-  const entry = useContextEntry(context)
-  const home = entry?.namespace || 'default'
-  const asked = askedOf(question, { discovery, home })
-  const toAsk = asked.type === 'question' ? asked.question : null
-  const state = useTrace(context, toAsk)
-  const { traced } = state
-  const check = useCheck(context, toAsk, traced)
-  const trace = check.answer?.trace ?? traced?.trace ?? null
-  const predicted = check.answer === null ? null : (check.predicted?.trace.steps ?? null)
-  const steps = useMemo(
-    () => (trace === null ? noSteps : comparedSteps(trace.steps, predicted)),
-    [trace, predicted],
-  )
-  return { discovery, asked, state, check, trace, traced, steps }
+  const home = useContextEntry(context)?.namespace || 'default'
+  const resolved = resolveRequest(question, { discovery, home })
+  const request = resolved.type === 'question' ? resolved.question : null
+  const state = useTrace(context, request)
+  const dryRun = useDryRun(context, request, state.traced)
+  const isKindOnly = dryRun.answer === null && state.traced?.question.object.type === 'unknown'
+  // The trace of a kind says nothing about an invalid manifest.
+  const isUnrelated = isKindOnly && state.view?.state === 'invalid'
+  const trace = isUnrelated ? null : (dryRun.answer?.trace ?? state.traced?.trace ?? null)
+  return { discovery, resolved, state, dryRun, trace, isKindOnly }
 }

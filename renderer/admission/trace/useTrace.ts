@@ -5,22 +5,21 @@ import type { ContextId } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
 import { useIsViewActive, useStable } from '../../live/index.ts'
 
-export type Traced = Extract<TraceView, { readonly state: 'traced' }>
+export type Traced = Extract<TraceView, { readonly state: 'traced' }> & { readonly question: TraceQuestion }
 
 export interface TraceState {
   readonly view: TraceView | null
-  /** The last way that was computed: it stays in sight while the next is read, or its text is no object yet. */
+  /** The last trace. It stays while the next one loads, and while the manifest is invalid. */
   readonly traced: Traced | null
-  /** The question has changed since: what is shown answers the one before. */
+  /** The request has changed since `traced`. */
   readonly isOutdated: boolean
-  /** Why the stream ended; what it told last stays. */
+  /** Why the stream ended. */
   readonly error: AppErrorBody | null
 }
 
-const nothingYet: TraceState = { view: null, traced: null, isOutdated: false, error: null }
+const initialState: TraceState = { view: null, traced: null, isOutdated: false, error: null }
 
-/** Typing settles for this long before the way is computed again, in milliseconds. */
-const settle = 150
+const typingDebounceMs = 150
 
 type TraceStream = ReturnType<typeof openTrace>
 
@@ -35,67 +34,74 @@ function openTrace(
   return engine.openStream('admission.trace', { context, question }, listener)
 }
 
-/** Whether a question comes out of another by typing: what is chosen is asked at once. */
+/** Whether the manifest was edited. Other changes are sent without a debounce. */
 function isTyped(before: TraceQuestion | null, { object, user }: TraceQuestion): boolean {
   if (before === null || before.object.type !== 'text' || object.type !== 'text') return false
   return before.object.text !== object.text && JSON.stringify(before.user) === JSON.stringify(user)
 }
 
-/** Large objects come as text, which is read here and not where windows are served. */
+/** Large objects arrive as JSON text, so that the main process does not have to parse them. */
 function withObjects(view: TraceView): TraceView {
   if (view.state !== 'traced' || view.objectsText === undefined) return view
   const { objectsText, trace, ...rest } = view
   return { ...rest, trace: { ...trace, objects: JSON.parse(objectsText) as Trace['objects'] } }
 }
 
-/** The way of a request, live. The last answer stays in sight while the question is being changed. */
+/** The live trace of a request. */
 export function useTrace(context: ContextId, question: TraceQuestion | null): TraceState {
   const key = question === null ? null : JSON.stringify(question)
-  const asked = useStable(key, question)
+  const request = useStable(key, question)
   const isActive = useIsViewActive()
   const opened = useRef<TraceStream | null>(null)
   const sent = useRef<TraceQuestion | null>(null)
-  const [state, setState] = useState<TraceState>(nothingYet)
-  const isAsked = asked !== null
-  const latest = useRef(asked)
-  latest.current = asked
-  // One stream for as long as something is asked; another question is an update of it.
+  const [state, setState] = useState<TraceState>(initialState)
+  const hasRequest = request !== null
+  const latest = useRef(request)
+  latest.current = request
+  const [attempt, setAttempt] = useState(0)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new attempt reopens a stream that has ended
   useEffect(() => {
     const first = latest.current
-    if (!isAsked || first === null) return
-    setState(nothingYet)
+    if (!hasRequest || first === null) return
+    setState(initialState)
     sent.current = first
     const stream = openTrace(context, first, {
-      value: (told, isOutdated) => {
+      value: (received, isOutdated) => {
         if (isOutdated) return
-        const view = withObjects(told)
+        const view = withObjects(received)
+        const traced = sent.current ?? first
         const isOther = latest.current !== sent.current || view.state !== 'traced'
         setState(last => ({
           view,
-          traced: view.state === 'traced' ? view : last.traced,
+          traced: view.state === 'traced' ? { ...view, question: traced } : last.traced,
           isOutdated: isOther,
           error: null,
         }))
       },
-      end: error => setState(last => ({ ...last, error: error ?? null })),
+      end: error => {
+        opened.current = null
+        // An outdated trace belongs to another request, and no new one will replace it.
+        setState(last => ({ ...(last.isOutdated ? initialState : last), error: error ?? null }))
+      },
     })
     opened.current = stream
     return () => {
       opened.current = null
       stream.close()
     }
-  }, [context, isAsked])
+  }, [context, hasRequest, attempt])
   useEffect(() => {
-    if (asked === null || asked === sent.current) return
-    setState(last => ({ ...last, isOutdated: last.view !== null }))
+    if (request === null || request === sent.current) return
+    setState(last => ({ ...last, isOutdated: true }))
     const send = () => {
-      sent.current = asked
-      opened.current?.update({ question: asked })
+      sent.current = request
+      if (opened.current === null) setAttempt(count => count + 1)
+      else opened.current.update({ question: request })
     }
-    if (!isTyped(sent.current, asked)) return send()
-    const timer = setTimeout(send, settle)
+    if (!isTyped(sent.current, request)) return send()
+    const timer = setTimeout(send, typingDebounceMs)
     return () => clearTimeout(timer)
-  }, [asked])
+  }, [request])
   useEffect(() => opened.current?.setBackground(!isActive))
-  return isAsked ? state : nothingYet
+  return hasRequest ? state : initialState
 }

@@ -1,122 +1,88 @@
 import { expect, it } from 'vitest'
-import type { Trace, TraceStep } from '../../../shared/admission/index.ts'
-import { answerInWords, staleInWords, verdictInWords } from './verdict.ts'
+import type { Trace } from '../../../shared/admission/index.ts'
+import { stepTitle } from './steps.ts'
+import { step, trace, webhook } from './trace.fixture.ts'
+import { dryRunResult, kindVerdict, type Verdict, verdictOf } from './verdict.ts'
 
-const step = (part: Partial<TraceStep>): TraceStep => ({
-  phase: 'validatingPolicy',
-  kind: 'ValidatingAdmissionPolicy',
-  name: 'limits',
-  round: 0,
-  outcome: 'passed',
-  certainty: 'predicted',
-  reason: '',
-  ...part,
-})
-const trace = (part: Partial<Trace>): Trace => ({
-  verdict: 'allowed',
-  status: null,
-  steps: [],
-  warnings: [],
-  auditAnnotations: {},
-  objects: [],
-  assumptions: [],
-  gaps: [],
-  wishes: [],
-  ...part,
-})
-const webhook = (name: string, part: Partial<TraceStep> = {}) =>
-  step({ phase: 'mutatingWebhook', webhook: name, outcome: 'called', ...part })
-const status = { code: 422, reason: 'Invalid', message: 'no' }
+const denies = step({ outcome: 'denied' })
+const mayDeny = step({ name: 'maybe', outcome: 'denied', certainty: 'unknown' })
+const deniedPod = trace({ verdict: 'denied', steps: [denies] })
+const template = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
+const print = ({ meaning, headline, cause, dependencies }: Verdict) =>
+  [meaning, headline, cause && stepTitle(cause), dependencies.map(stepTitle).join()]
+    .filter(Boolean)
+    .join(' | ')
 
-it.each<[Partial<Trace>, string]>([
-  [{}, 'good allowed'],
-  [{ warnings: ['a', 'b'] }, 'good allowed with 2 warnings'],
-  [{ verdict: 'denied', status, steps: [step({ outcome: 'denied' })] }, 'bad denied by limits · 422'],
-  [{ verdict: 'denied', steps: [webhook('w.x', { outcome: 'denied', status })] }, 'bad denied by w.x · 422'],
-  [{ verdict: 'denied', status, steps: [step({ phase: 'schema', outcome: 'denied' })] }, 'bad invalid · 422'],
+it.each<[string, Partial<Trace>]>([
+  ['good | The Job is allowed', {}],
+  ['warning | The Job is allowed with 2 warnings', { warnings: ['a', 'b'] }],
   [
-    {
-      verdict: 'denied',
-      steps: [step({ phase: 'authorization', outcome: 'denied', status: { ...status, code: 403 } })],
-    },
-    'bad forbidden · 403',
+    'unknown | The Job is allowed, but its validation was not checked',
+    { steps: [step({ isUnmodeled: true })] },
   ],
-  [{ verdict: 'denied' }, 'bad denied'],
+  ['bad | The Job is denied | limits', { verdict: 'denied', steps: [mayDeny, denies] }],
+  ['bad | The Job is invalid | Schema', { verdict: 'denied', steps: [{ ...denies, phase: 'schema' }] }],
   [
+    'bad | The request is forbidden | Authorization',
+    { verdict: 'denied', steps: [{ ...denies, phase: 'authorization' }] },
+  ],
+  [
+    'unknown | Unknown: depends on 2 webhooks | a,b',
     { verdict: 'unknown', steps: [webhook('a'), webhook('a', { round: 1 }), webhook('b')] },
-    'unknown depends on 2 webhooks',
   ],
   [
+    'unknown | Unknown: depends on 2 steps | a,limits',
     { verdict: 'unknown', steps: [webhook('a'), step({ outcome: 'unknown' })] },
-    'unknown depends on 2 steps with an unknown result',
-  ],
-  [{ verdict: 'unknown', steps: [webhook('a', { isNotReached: true })] }, 'unknown cannot be predicted'],
-  [
-    {
-      verdict: 'unknown',
-      steps: [
-        webhook('defaults.sidecar.lanternfish.example'),
-        step({
-          outcome: 'denied',
-          certainty: 'unknown',
-          field: 'v',
-          expressions: [
-            {
-              field: 'v',
-              source: '',
-              result: { type: 'value', text: 'false' },
-              explanation: 'a.b (70) <= c (12)',
-              comparison: { left: '70', operator: '<=', right: '12' },
-            },
-          ],
-        }),
-      ],
-    },
-    'unknown denied by limits (70 > 12) unless defaults.sidecar… changes the object',
   ],
   [
-    {
-      verdict: 'unknown',
-      steps: [webhook('a'), webhook('b'), step({ outcome: 'denied', certainty: 'unknown' })],
-    },
-    'unknown denied by limits unless one of 2 earlier steps changes the object',
+    'unknown | The result cannot be predicted',
+    { verdict: 'unknown', steps: [webhook('a', { isNotReached: true })] },
   ],
   [
-    { verdict: 'unknown', steps: [step({ outcome: 'denied', certainty: 'unknown' })] },
-    'unknown may be denied by limits',
+    'unknown | The Job may be denied | maybe | a',
+    { verdict: 'unknown', steps: [webhook('a'), mayDeny, webhook('b', { phase: 'validatingWebhook' })] },
   ],
   [
-    {
-      verdict: 'denied',
-      steps: [
-        step({ name: 'may', outcome: 'denied', certainty: 'unknown' }),
-        step({ outcome: 'denied', status }),
-      ],
-    },
-    'bad denied by limits · 422',
-  ],
-  [
+    'unknown | Incomplete: 1 resource not loaded',
     { verdict: 'incomplete', gaps: [{ kind: 'denied', message: '' }] },
-    'unknown incomplete: 1 resource not loaded',
   ],
-])('the end %# is told', (part, text) => {
-  const verdict = verdictInWords(trace(part))
-  expect(`${verdict.meaning} ${verdict.text}`).toBe(text)
+  [
+    'bad | The Job may be denied, and its Pods are denied | maybe',
+    { verdict: 'unknown', steps: [mayDeny], pods: deniedPod },
+  ],
+  ['good | The Job and its Pods are allowed', { pods: trace() }],
+  ['warning | The Job and its Pods are allowed', { pods: trace({ warnings: ['a'] }) }],
+  ['bad | The Job is allowed, but its Pods are denied | limits', { pods: deniedPod }],
+  [
+    'unknown | The result for the Job is unknown, but its Pods are allowed | a',
+    { verdict: 'unknown', steps: [webhook('a')], pods: trace() },
+  ],
+  [
+    'unknown | The result for the Job is unknown, and its Pods may be denied | maybe | a',
+    {
+      verdict: 'unknown',
+      steps: [webhook('a')],
+      pods: trace({ verdict: 'unknown', steps: [template, mayDeny] }),
+    },
+  ],
+])('%s', (expected, part) => {
+  expect(print(verdictOf(trace(part), 'Job'))).toBe(expected)
 })
 
-it.each([
-  [true, 201, [], false, 'dry run: allowed'],
-  [false, 422, ['other'], false, 'dry run: denied · 422 (differs from prediction)'],
-  [false, 422, ['other'], true, 'dry run: denied · 422 (outdated)'],
-])(
-  'an answer of the server says whether it still holds: %s %s',
-  (allowed, code, differences, stale, words) => {
-    expect(answerInWords({ allowed, code, differences }, stale)).toBe(words)
-  },
-)
+it('never calls a kind allowed, and counts a policy with several bindings once', () => {
+  const steps = [step({ binding: 'a' }), step({ binding: 'b' }), webhook('w', { outcome: 'notMatched' })]
+  expect(print(kindVerdict(trace({ steps }), 'Pod'))).toBe(
+    'unknown | 1 policy and 0 webhooks can match this Pod request',
+  )
+  const gaps = [{ kind: 'denied' as const, message: 'cannot list' }]
+  expect(kindVerdict(trace({ verdict: 'incomplete', gaps }), 'Pod').headline).toMatch(/^Incomplete/)
+})
 
-it('a prediction of before the connection was lost says of when it is', () => {
-  expect(staleInWords(trace({}))).toBeNull()
-  const since = new Date(2026, 2, 1, 17, 3, 22).getTime()
-  expect(staleInWords(trace({ staleSince: since }))).toBe('connection lost, data from 17:03:22')
+it.each<[boolean, string[], Trace['verdict'], string]>([
+  [true, [], 'allowed', 'Dry run: allowed, as predicted.'],
+  [true, [], 'unknown', 'Dry run: allowed.'],
+  [false, [], 'denied', 'Dry run: denied (422 Invalid), as predicted.'],
+  [false, ['x'], 'allowed', 'Dry run: denied (422 Invalid), with 1 difference from the prediction.'],
+])('compares dry run %# with the prediction', (allowed, differences, verdict, text) => {
+  expect(dryRunResult({ allowed, code: 422, reason: 'Invalid', differences }, verdict)).toBe(text)
 })

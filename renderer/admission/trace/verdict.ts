@@ -1,170 +1,136 @@
-import type { Trace, TraceStatus, TraceStep } from '../../../shared/admission/index.ts'
-import { type OpenRefusal, openRefusal } from '../../../shared/admission/index.ts'
-import { assertNever } from '../../../shared/errors/index.ts'
-import type { CheckAnswer, TraceQuestion } from '../../../shared/ipc/index.ts'
+import {
+  openRefusal,
+  podHeadline,
+  type Trace,
+  type TraceStep,
+  templateStepKind,
+  unmodeledKind,
+} from '../../../shared/admission/index.ts'
+import type { CheckAnswer } from '../../../shared/ipc/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import type { Meaning } from '../../ui/index.ts'
-import { titleOf } from '../pipeline/stepWords.ts'
+import { denyingStep, isPolicyOrWebhook, statusText, stepState, stepTitle } from './steps.ts'
 
-/** The end of a request's way, for the chip at the top. */
-export interface VerdictWords {
+export interface Verdict {
   readonly meaning: Meaning
-  readonly text: string
+  readonly headline: string
+  /** The trace that the cause belongs to: the request's, or its Pod's. */
+  readonly source: Trace
+  /** The step that denies the request, may deny it, or warns. */
+  readonly cause: TraceStep | undefined
+  /** The step that denies the Pods, if `cause` belongs to the workload. */
+  readonly podCause?: TraceStep | undefined
+  /** Steps with an unknown result that affect the verdict. With a denial: those that could prevent it. */
+  readonly dependencies: readonly TraceStep[]
 }
 
-export function verdictInWords(trace: Trace): VerdictWords {
-  switch (trace.verdict) {
-    case 'allowed':
-      return {
-        meaning: 'good',
-        text:
-          trace.warnings.length === 0
-            ? 'allowed'
-            : `allowed with ${counted(trace.warnings.length, 'warning')}`,
-      }
-    case 'denied':
-      return { meaning: 'bad', text: deniedInWords(trace) }
-    case 'unknown':
-      return { meaning: 'unknown', text: unknownInWords(trace) }
-    case 'incomplete':
-      return { meaning: 'unknown', text: incompleteInWords(trace) }
-    default:
-      return assertNever(trace.verdict)
+/**
+ * The verdict of a request. A workload is only as healthy as its Pods.
+ * @param subject what the headline is about, such as `Deployment` or `request`
+ */
+export function verdictOf(trace: Trace, subject: string): Verdict {
+  const own = ownVerdict(trace, subject)
+  const { pods } = trace
+  if (pods === undefined) return own
+  if (denyingStep(trace.steps) !== undefined) {
+    if (pods.verdict !== 'denied') return own
+    const headline = `The ${subject} may be denied, and its Pods are denied`
+    return { ...own, meaning: 'bad', headline, podCause: denyingStep(pods.steps) }
   }
-}
-
-const clock = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
-
-/** That a prediction is of before the connection was lost, in the time of the reader; null where it is not. */
-export function staleInWords({ staleSince }: Pick<Trace, 'staleSince'>): string | null {
-  return staleSince === undefined ? null : `connection lost, data from ${clock.format(staleSince)}`
-}
-
-/** What the server said, and whether that still holds. */
-export function answerInWords(
-  { allowed, code, differences }: Pick<CheckAnswer, 'allowed' | 'code' | 'differences'>,
-  isStale: boolean,
-): string {
-  const said = allowed ? 'dry run: allowed' : `dry run: denied · ${code}`
-  if (isStale) return `${said} (outdated)`
-  return differences.length > 0 ? `${said} (differs from prediction)` : said
-}
-
-/** Compares the dry run with the prediction. Empty when the differences are listed instead. */
-export function asPredicted(
-  { allowed, differences }: Pick<CheckAnswer, 'allowed' | 'differences'>,
-  verdict: Trace['verdict'] | undefined,
-): string {
-  if (differences.length > 0) return ''
-  if (verdict === (allowed ? 'allowed' : 'denied')) return 'The dry run result matches the prediction.'
-  return 'The trace could not predict the final result. The predictions for individual steps match the dry run.'
-}
-
-/** The step that ended the request, rather than one that only may; null where none did. */
-export function endingStep(steps: readonly TraceStep[]): TraceStep | null {
-  const denied = steps.filter(step => step.outcome === 'denied' && step.isNotReached !== true)
-  const seen = denied.find(({ certainty }) => certainty === 'observed')
-  return seen ?? denied.find(({ certainty }) => certainty !== 'unknown') ?? denied[0] ?? null
-}
-
-/** Index of the step that the server showed to refuse; null while none did. */
-export function refusingStep(steps: readonly TraceStep[]): number | null {
-  const at = steps.findIndex(({ outcome, certainty }) => outcome === 'denied' && certainty === 'observed')
-  return at < 0 ? null : at
-}
-
-function deniedInWords({ steps, status }: Trace): string {
-  const step = endingStep(steps)
-  const code = (status ?? step?.status)?.code
-  const end = code === undefined ? '' : ` · ${codeText(code)}`
-  switch (step?.phase) {
-    case undefined:
-      return `denied${end}`
-    case 'authorization':
-      return `forbidden${end}`
-    case 'schema':
-      return `invalid${end}`
-    default:
-      return `denied by ${step === null ? '' : titleOf(step)}${end}`
-  }
-}
-
-function unknownInWords({ verdict, steps }: Trace): string {
-  const refusal = openRefusal({ verdict, steps })
-  if (refusal !== null) {
-    const values = refusal.values === null ? '' : ` (${refusal.values})`
-    return `denied by ${shortName(titleOf(refusal.step))}${values} unless ${unlessInWords(refusal, shortName)}`
-  }
-  const open = steps.filter(
-    step => step.isNotReached !== true && ['called', 'unknown'].includes(step.outcome),
+  const headline = podHeadline(subject, trace.verdict, pods)
+  const pod = ownVerdict(pods, 'Pod')
+  if (pods.verdict === 'allowed')
+    return { ...(own.meaning === 'good' && pod.meaning !== 'good' ? pod : own), headline }
+  // The Pod's template step stands for the workload's mutating steps.
+  const dependencies = pod.dependencies.flatMap(step =>
+    step.kind === templateStepKind ? own.dependencies.filter(isMutating) : [step],
   )
-  const webhooks = new Set(open.flatMap(step => step.webhook ?? []))
-  if (webhooks.size > 0 && open.every(step => step.webhook !== undefined))
-    return `depends on ${counted(webhooks.size, 'webhook')}`
-  const may = endingStep(steps)
-  if (open.length === 0 && may !== null) return `may be denied by ${titleOf(may)}`
-  return open.length === 0
-    ? 'cannot be predicted'
-    : `depends on ${counted(open.length, 'step')} with an unknown result`
+  if (pod.cause !== undefined && stepState(pod.cause) !== 'warned')
+    return { ...pod, headline, dependencies: distinct(dependencies) }
+  return { ...pod, headline, dependencies: distinct([...own.dependencies, ...dependencies]) }
 }
 
-/** What would have to happen for the request not to be refused. */
-function unlessInWords({ unless }: OpenRefusal, named: (name: string) => string): string {
-  const [only = ''] = unless
-  return unless.length === 1
-    ? `${named(only)} changes the object`
-    : `one of ${unless.length} earlier steps changes the object`
-}
-
-/** Longest name that a chip shows whole. */
-const mostName = 24
-
-/** Domain names say what they are at their beginning. */
-function shortName(name: string): string {
-  if (name.length <= mostName) return name
-  const begin = name.split('.').slice(0, 2).join('.')
-  return `${begin.length <= mostName ? begin : name.slice(0, mostName)}…`
-}
-
-function incompleteInWords({ gaps }: Trace): string {
-  return `incomplete: ${counted(gaps.length, 'resource')} not loaded`
-}
-
-/** What became of the object, as the last line of the steps. */
-export function endInWords(trace: Trace, operation: TraceQuestion['operation']): string {
-  switch (trace.verdict) {
-    case 'allowed':
-      return allowedEnd[operation]
-    case 'denied':
-      return 'The request would be denied'
-    case 'unknown':
-      return openInWords(trace)
-    case 'incomplete':
-      return 'Incomplete: some required data could not be loaded'
-    default:
-      return assertNever(trace.verdict)
+/** The verdict of one request, without the Pods of a workload. */
+export function ownVerdict(trace: Trace, subject: string): Verdict {
+  const { steps, verdict } = trace
+  const denial = denyingStep(steps)
+  const unknown = distinct(steps.filter(step => stepState(step) === 'unknown'))
+  const result = (meaning: Meaning, headline: string, cause = denial, dependencies = unknown): Verdict => ({
+    meaning,
+    headline,
+    source: trace,
+    cause,
+    dependencies,
+  })
+  if (verdict === 'denied') return result('bad', deniedHeadline(denial, subject), denial, [])
+  if (verdict === 'allowed') {
+    const warning = steps.find(step => stepState(step) === 'warned')
+    const { length } = trace.warnings
+    const headline = `The ${subject} is allowed${length === 0 ? '' : ` with ${counted(length, 'warning')}`}`
+    if (unmodeledKind(trace) !== null)
+      return result('unknown', `${headline}, but its validation was not checked`, warning, [])
+    return result(length === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])
   }
+  if (denial !== undefined) {
+    const earlier = unknown.filter(step => isMutating(step) && steps.indexOf(step) < steps.indexOf(denial))
+    return result(
+      'unknown',
+      `The ${subject} may be denied`,
+      denial,
+      openRefusal(trace) === null ? [] : earlier,
+    )
+  }
+  if (verdict === 'incomplete') return result('unknown', incompleteHeadline(trace))
+  if (unknown.length === 0) return result('unknown', 'The result cannot be predicted')
+  const noun = unknown.every(step => step.webhook !== undefined) ? 'webhook' : 'step'
+  return result('unknown', `Unknown: depends on ${counted(unknown.length, noun)}`)
 }
 
-function openInWords(trace: Trace): string {
-  const refusal = openRefusal(trace)
-  return refusal === null
-    ? `Unknown: ${unknownInWords(trace)}`
-    : `The request would be denied unless ${unlessInWords(refusal, name => name)}`
+/** The verdict for a kind without an object: a denial of every such request, or what can match. */
+export function kindVerdict(trace: Trace, kind: string): Verdict {
+  const own = ownVerdict(trace, 'request')
+  if (trace.verdict === 'denied') return { ...own, headline: `This request is denied for any ${kind}` }
+  if (trace.gaps.length > 0)
+    return { ...own, meaning: 'unknown', headline: incompleteHeadline(trace), dependencies: [] }
+  const matching = distinct(
+    trace.steps.filter(step => isPolicyOrWebhook(step) && stepState(step) !== 'notMatched'),
+  )
+  const webhooks = matching.filter(step => step.webhook !== undefined).length
+  const policies = counted(matching.length - webhooks, 'policy', 'policies')
+  const headline = `${policies} and ${counted(webhooks, 'webhook')} can match this ${kind} request`
+  const cause = denyingStep(trace.steps)
+  return { meaning: 'unknown', headline, source: trace, cause, dependencies: cause ? own.dependencies : [] }
 }
 
-const allowedEnd: Readonly<Record<TraceQuestion['operation'], string>> = {
-  CREATE: 'The object would be stored',
-  UPDATE: 'The object would be stored',
-  DELETE: 'The object would be deleted',
-  CONNECT: 'The connection would be allowed',
+function deniedHeadline(denial: TraceStep | undefined, subject: string): string {
+  if (denial?.phase === 'authorization') return 'The request is forbidden'
+  return denial?.phase === 'schema' ? `The ${subject} is invalid` : `The ${subject} is denied`
 }
 
-export function statusText({ code, reason }: Pick<TraceStatus, 'code' | 'reason'>): string {
-  return reason === '' ? codeText(code) : `${code} ${reason}`
+function incompleteHeadline({ gaps }: Trace): string {
+  return `Incomplete: ${counted(gaps.length, 'resource')} not loaded`
 }
 
-/** The code of a status; a server that drops the connection gives none. */
-export function codeText(code: number): string {
-  return code === 0 ? 'no response' : String(code)
+function isMutating({ phase, kind }: TraceStep): boolean {
+  return phase.startsWith('mutating') || kind === templateStepKind
+}
+
+/** One step for each policy, webhook or plugin. */
+function distinct(steps: readonly TraceStep[]): readonly TraceStep[] {
+  const groups = Map.groupBy(steps, step => JSON.stringify([step.phase, step.name, stepTitle(step)]))
+  return [...groups.values()].flatMap(group => group.slice(0, 1))
+}
+
+/** The response to a dry run, compared with the predicted verdict. */
+export function dryRunResult(
+  answer: Pick<CheckAnswer, 'allowed' | 'code' | 'reason' | 'differences'>,
+  predicted: Trace['verdict'] | undefined,
+): string {
+  const { allowed, differences } = answer
+  const result = allowed ? 'allowed' : `denied (${statusText(answer)})`
+  if (differences.length > 0)
+    return `Dry run: ${result}, with ${counted(differences.length, 'difference')} from the prediction.`
+  return predicted === (allowed ? 'allowed' : 'denied')
+    ? `Dry run: ${result}, as predicted.`
+    : `Dry run: ${result}.`
 }

@@ -9,8 +9,8 @@ import {
 import { type AppErrorBody, isNotInDump } from '../../../shared/errors/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
+import { ObjectLink } from '../../parts/index.ts'
 import { Chip, type Meaning } from '../../ui/index.ts'
-import { ObjectLink } from '../parts/ObjectLink.tsx'
 import styles from './CallStations.module.css'
 
 export interface CallStationsProps {

@@ -6,15 +6,16 @@ import {
   type WebhookEntry,
 } from '../../../shared/admission/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
+import { ObjectLink } from '../../parts/index.ts'
 import { addressOf } from '../../routing/index.ts'
 import { type Definition, DefinitionList, Section } from '../../ui/index.ts'
 import styles from '../parts/Detail.module.css'
 import { MatchConditions, Names, SettingValue, Writers } from '../parts/facts.tsx'
-import { ObjectLink } from '../parts/ObjectLink.tsx'
 import { ProblemList } from '../parts/ProblemList.tsx'
 import { RuleMatrix } from '../parts/RuleMatrix.tsx'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
 import { CallStations } from './CallStations.tsx'
+import { ServedPolicies } from './ServedPolicies.tsx'
 
 export interface WebhookDetailProps {
   readonly context: ContextId
@@ -66,6 +67,12 @@ function factsOf(context: ContextId, entry: WebhookEntry): readonly Definition[]
       description: `${objectsInWords(webhook.objectSelector)}${isEmptySelector(webhook.objectSelector) ? any : ''}`,
     },
   ]
+  if (
+    /^kyverno-resource-|^(validation|mutation)\.gatekeeper\.sh$/m.test(
+      `${webhook.configuration}\n${webhook.name}`,
+    )
+  )
+    facts.unshift({ term: 'Policies', description: <ServedPolicies context={context} webhook={entry.id} /> })
   if (covers.length > 0) facts.push({ term: 'Matching resources', description: <Names names={covers} /> })
   facts.push({
     term: 'Applies to',

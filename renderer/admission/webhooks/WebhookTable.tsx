@@ -10,6 +10,8 @@ import styles from './WebhookTable.module.css'
 export interface WebhookTableProps {
   readonly webhooks: readonly WebhookEntry[]
   readonly selected: string | null
+  /** The row that the address selects. It is scrolled into view. */
+  readonly linked: string | null
   readonly onSelect: (id: string) => void
   readonly onOpen: (entry: WebhookEntry) => void
 }
@@ -40,7 +42,7 @@ const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[
 ]
 
 /** One row a webhook, in calling order. Arrow keys and `j` `k` `g` `G` walk through the rows. */
-export function WebhookTable({ webhooks, selected, onSelect, onOpen }: WebhookTableProps) {
+export function WebhookTable({ webhooks, selected, linked, onSelect, onOpen }: WebhookTableProps) {
   const place = useRef<HTMLTableElement>(null)
   const hasMoved = useRef(false)
   useEffect(() => {
@@ -48,6 +50,12 @@ export function WebhookTable({ webhooks, selected, onSelect, onOpen }: WebhookTa
     hasMoved.current = false
     place.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selected)}"]`)?.focus()
   }, [selected])
+  useEffect(() => {
+    if (linked === null) return
+    place.current
+      ?.querySelector(`[data-webhook="${CSS.escape(linked)}"]`)
+      ?.scrollIntoView({ block: 'center' })
+  }, [linked])
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
     const at = webhooks.findIndex(entry => entry.id === selected)

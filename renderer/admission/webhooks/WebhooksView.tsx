@@ -1,14 +1,14 @@
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import type { WebhookEntry } from '../../../shared/admission/index.ts'
-import type { WebhookInventory } from '../../../shared/ipc/index.ts'
+import type { WebhookInventory, WebhookSelection } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { useStream } from '../../live/index.ts'
+import { FilterText, Pending, SourceBanners, viewStyles as styles, WholeState } from '../../parts/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
-import { Button, Chip, EmptyState, Select, SplitPane } from '../../ui/index.ts'
-import { FilterText } from '../parts/FilterText.tsx'
-import { SourceBanners, WholeState } from '../parts/SourceBanners.tsx'
-import styles from '../parts/View.module.css'
+import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '../../ui/index.ts'
+import { NotFoundBanner } from '../parts/NotFoundBanner.tsx'
+import { useLinkedSelection } from '../parts/useLinkedSelection.ts'
 import {
   noFilter,
   nothingInWords,
@@ -20,23 +20,50 @@ import {
   waitingInWords,
   wildcardsInWords,
 } from './acting.ts'
+import { Backends } from './Backends.tsx'
 import { WebhookDetail } from './WebhookDetail.tsx'
 import { WebhookTable } from './WebhookTable.tsx'
 
+interface WebhooksViewProps {
+  readonly context: ContextId
+  readonly selection?: WebhookSelection | undefined
+}
+
+const tabs = [
+  { id: 'admission', title: 'Admission webhooks' },
+  { id: 'backends', title: 'Conversion webhooks and APIServices' },
+]
+
+/** The servers that the API server calls. */
+export function WebhooksView({ context, selection }: WebhooksViewProps) {
+  const [tab, setTab] = useState('admission')
+  // A link to a webhook opens the tab that lists it.
+  const link = selection && `${selection.configuration} ${selection.webhook}`
+  useEffect(() => {
+    if (link !== undefined) setTab('admission')
+  }, [link])
+  const select = (id: string): void => {
+    if (selection !== undefined) navigate(addressOf.webhooks(context), { replace: true })
+    setTab(id)
+  }
+  return (
+    <div className={styles.view}>
+      <Tabs label="Webhook types" items={tabs} selected={tab} onSelect={select}>
+        {tab === 'admission' ? (
+          <AdmissionWebhooks context={context} selection={selection} />
+        ) : (
+          <Backends context={context} />
+        )}
+      </Tabs>
+    </div>
+  )
+}
+
 /** The webhooks of a context in calling order, with certificates, endpoints and problems, live. */
-export function WebhooksView({ context }: { readonly context: ContextId }) {
+function AdmissionWebhooks({ context, selection }: WebhooksViewProps) {
   const { value, error } = useStream('admission.webhooks', { context })
   if (value === null) {
-    return error === null ? (
-      <EmptyState title="Loading webhooks…" />
-    ) : (
-      <EmptyState
-        meaning="bad"
-        title="Could not load webhooks"
-        detail={error.message}
-        causes={error.causes}
-      />
-    )
+    return <Pending what="webhooks" error={error} />
   }
   // An empty view says by itself what it lacks.
   return (
@@ -50,26 +77,32 @@ export function WebhooksView({ context }: { readonly context: ContextId }) {
       ) : (
         <>
           <SourceBanners sources={value.sources} error={error} />
-          <WebhookBody context={context} inventory={value} />
+          <WebhookBody context={context} inventory={value} selection={selection} />
         </>
       )}
     </div>
   )
 }
 
+function isSelected({ webhook }: WebhookEntry, { webhook: name, configuration }: WebhookSelection): boolean {
+  return webhook.name === name && ['', `${webhook.phase}/${webhook.configuration}`].includes(configuration)
+}
+
 function WebhookBody({
   context,
   inventory,
-}: {
-  readonly context: ContextId
-  readonly inventory: WebhookInventory
-}) {
-  const [filter, setFilter] = useState(noFilter)
-  const [chosen, setChosen] = useState<string | null>(null)
+  selection,
+}: WebhooksViewProps & { readonly inventory: WebhookInventory }) {
+  const linked = selection && (inventory.webhooks.find(entry => isSelected(entry, selection))?.id ?? null)
+  const [{ filter, chosen }, change] = useLinkedSelection(linked, noFilter, addressOf.webhooks(context))
+  const setFilter = (next: WebhookFilter) => change({ filter: next })
   const shown = useMemo(() => shownWebhooks(inventory.webhooks, filter), [inventory, filter])
   const selected = shown.find(entry => entry.id === chosen) ?? shown[0] ?? null
   return (
     <>
+      {selection && linked === null && (
+        <NotFoundBanner subject={`Webhook ${selection.webhook}`} sources={inventory.sources} />
+      )}
       <WebhookToolbar inventory={inventory} filter={filter} onChange={setFilter} shown={shown} />
       {selected === null ? (
         <EmptyState
@@ -86,7 +119,8 @@ function WebhookBody({
             <WebhookTable
               webhooks={shown}
               selected={selected.id}
-              onSelect={setChosen}
+              linked={linked ?? null}
+              onSelect={id => change({ chosen: id })}
               onOpen={entry => navigate(addressOf.object(context, entry.ref))}
             />
           }

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import type { ContextId } from '../../../shared/kube/index.ts'
+import type { ContextId, Resource } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
 import { useContextEntry, useSession } from '../../live/index.ts'
-import type { ListQuery } from '../../routing/index.ts'
+import { addressOf, type ListQuery, navigate } from '../../routing/index.ts'
 import {
   ended,
   livenessOf,
@@ -87,7 +87,8 @@ export function ListPlace({
   query,
   contextName,
   change,
-}: ListStateProps & { readonly query: ListQuery }) {
+  resource,
+}: ListStateProps & { readonly query: ListQuery; readonly resource: Resource }) {
   const isPatient = useLater(200)
   const isTold = useIsToldAbove(snapshot)
   const [source] = snapshot.sources
@@ -122,7 +123,7 @@ export function ListPlace({
         title={notice.title}
         detail={`${notice.detail} ${sourceNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
         causes={notice.causes}
-        actions={<NoticeActions notice={notice} change={change} />}
+        actions={<NoticeActions notice={notice} change={change} resource={resource} />}
       />
     )
   }
@@ -159,11 +160,14 @@ function isDenied({ sources }: Notice): boolean {
 function NoticeActions({
   notice,
   change,
+  resource,
 }: {
+  readonly resource: Resource
   readonly notice: Notice
   readonly change: ListStateProps['change']
 }) {
   const { readableNamespaces } = notice
+  const denied = notice.sources.find(({ status }) => status.phase === 'denied')
   return (
     <>
       {readableNamespaces.length > 1 && (
@@ -176,6 +180,21 @@ function NoticeActions({
           {`Namespace ${namespace}`}
         </Button>
       ))}
+      {denied && (
+        <Button
+          onPress={() =>
+            navigate(
+              addressOf.forbidden(denied.context, 'list', {
+                resource,
+                namespace: denied.namespace,
+                name: '',
+              }),
+            )
+          }
+        >
+          Check permissions
+        </Button>
+      )}
       {notice.canRetry && <RetryButton contexts={contextsOf(notice)} />}
       {notice.isRequestWrong && (
         <Button onPress={() => change({ labelSelector: '', fieldSelector: '' })}>Clear selectors</Button>

@@ -115,7 +115,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
       {menu !== null && (
         <RowMenu
           {...menu}
-          {...{ refOf, open, operationsOf }}
+          {...{ refOf, operationsOf }}
           inapplicable={inapplicableToRows([menu.row], kind, snapshot.columns)}
           onClose={() => setMenu(null)}
         />
@@ -198,7 +198,11 @@ function ListRows({
     change,
   }
   return (
-    <div ref={place} className={styles.rows}>
+    <div
+      ref={place}
+      className={styles.rows}
+      aria-busy={snapshot.error === null && !(snapshot.isKnown && isWhole)}
+    >
       {!isMerged && <ListNotices {...state} isBlocking={!hasRows} />}
       {hasRows ? (
         <VirtualTable
@@ -217,7 +221,7 @@ function ListRows({
           onResize={resize}
         />
       ) : (
-        <ListPlace {...state} query={query} />
+        <ListPlace {...state} query={query} resource={resource} />
       )}
     </div>
   )

@@ -77,7 +77,7 @@ function actionsOf({
       run: () => editObject(active.context, refOf(active)),
     },
     { title: `Show YAML of ${name}`, aliases: ['yaml', 'open yaml'], run: () => open(active, 'yaml') },
-    { title: `Show related objects of ${name}`, aliases: ['tree'], run: () => open(active, 'tree') },
+    { title: `Show related objects of ${name}`, aliases: ['tree', 'map'], run: () => open(active, 'tree') },
     { title: `Show history of ${name}`, aliases: ['history'], run: () => open(active, 'history') },
     yamlCopy,
     ...copies,

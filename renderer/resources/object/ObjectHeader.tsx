@@ -1,9 +1,17 @@
+import { KeyRound } from 'lucide-react'
 import type { ObjectPhase, ObjectState } from '../../../shared/ipc/index.ts'
-import { healthLabel, healthMeaning, healthOf, mainOwner } from '../../../shared/kinds/index.ts'
+import {
+  applicationGroupId,
+  applicationOf,
+  healthLabel,
+  healthMeaning,
+  healthOf,
+  mainOwner,
+} from '../../../shared/kinds/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { useContextEntry } from '../../live/index.ts'
 import { editObject } from '../../panels/index.ts'
-import { addressOf, copyLink } from '../../routing/index.ts'
+import { addressOf, copyLink, navigate } from '../../routing/index.ts'
 import { Age, Button, Chip, copyText, Icon, Menu } from '../../ui/index.ts'
 import { OperationButtons } from '../OperationButtons.tsx'
 import { inapplicableTo, kindOf, operationActions } from '../operationActions.ts'
@@ -38,6 +46,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
           </>
         )}
         <Owner />
+        <ApplicationLink />
       </p>
       <div className={styles.titleLine}>
         <h1 className={styles.title}>{visibleText(ref.name)}</h1>
@@ -52,6 +61,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
         )}
         <span className={styles.gap} />
         <Actions />
+        <AccessButton />
         <CopyMenu />
       </div>
     </header>
@@ -69,6 +79,23 @@ function Owner() {
         {visibleText(`${owner.kind.kind}/${owner.name}`)}
       </ObjectLink>
     </span>
+  )
+}
+
+function ApplicationLink() {
+  const { context, ref, object } = useSubject()
+  const application = applicationOf(object)
+  // An owned object is in the group of its owner, which its own labels may not name.
+  if (application === null || mainOwner(object) !== null) return null
+  // Argo CD and Flux deploy to any namespace.
+  const isLocal = application.source === 'Labels' || application.source === 'Helm release'
+  return (
+    <>
+      <span aria-hidden="true">·</span>
+      <a href={addressOf.map(context, isLocal ? ref.namespace : '', applicationGroupId(application))}>
+        {`Show ${application.name} in map`}
+      </a>
+    </>
   )
 }
 
@@ -145,6 +172,16 @@ function Actions() {
       )}
       <OperationButtons actions={operations.filter(allows)} most={2} />
     </>
+  )
+}
+
+function AccessButton() {
+  const { context, ref, object } = useSubject()
+  return (
+    <Button label="Who can access" onPress={() => navigate(addressOf.whoCan(context, ref))}>
+      <KeyRound size={14} aria-hidden="true" />
+      {object.kind === 'Secret' && ' Who can access'}
+    </Button>
   )
 }
 

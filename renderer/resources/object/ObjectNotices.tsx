@@ -69,7 +69,18 @@ export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
       title={title ?? `Could not load ${name}`}
       detail={failure.message}
       causes={failure.causes}
-      actions={failure.kind === 'invalid' ? undefined : toList}
+      actions={
+        failure.kind === 'invalid' ? undefined : (
+          <>
+            {failure.kind === 'denied' && (
+              <Button onPress={() => navigate(addressOf.forbidden(context, 'get', objectRef))}>
+                Check permissions
+              </Button>
+            )}
+            {toList}
+          </>
+        )
+      }
     />
   )
 }

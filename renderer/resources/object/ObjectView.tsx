@@ -1,6 +1,6 @@
 import { type ComponentType, lazy, Suspense, useEffect, useRef } from 'react'
 import { assertNever } from '../../../shared/errors/index.ts'
-import type { ObjectState } from '../../../shared/ipc/index.ts'
+import type { ObjectState, PodSecurityViolation } from '../../../shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, type Resource, visibleText } from '../../../shared/kube/index.ts'
 import { commandOf } from '../../keys/index.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '../../live/index.ts'
@@ -16,17 +16,22 @@ import styles from './Object.module.css'
 import { ObjectHeader } from './ObjectHeader.tsx'
 import { NoObject, ObjectNotices } from './ObjectNotices.tsx'
 import { SubjectProvider, useSubject } from './subject.ts'
+import { type CoverageProps, CoverageSlot } from './summary/coverageSlot.ts'
 import { SummaryTab } from './summary/SummaryTab.tsx'
 import { type ObjectTab, tabOf, tabOfKey, tabsOf } from './tabs.ts'
-import { TreeTab } from './tree/TreeTab.tsx'
+import { ObjectMapContext, useObjectMapStream } from './tree/useObjectMap.ts'
+import { ViolationNotice } from './ViolationNotice.tsx'
 
 export interface ObjectViewProps {
   readonly context: ContextId
   readonly objectRef: ObjectRef
   /** As in the address; an unknown one shows the first. */
   readonly tab: string
+  readonly violation: PodSecurityViolation | undefined
   /** What admission does with the object; another part of the product shows it. */
   readonly admission: ComponentType<AdmissionTabProps>
+  /** The policies that apply to a Namespace. The admission folder provides it. */
+  readonly coverage: ComponentType<CoverageProps>
   /** What the pods behind the object wrote; another part of the product too. */
   readonly logs: ComponentType<LogsTabProps>
 }
@@ -42,14 +47,23 @@ export interface AdmissionTabProps {
   readonly kind: string
 }
 
-// The editor and the comparison are large and not needed for the first look.
+// These tabs need large libraries, so they are loaded on demand.
+const MapTab = lazy(async () => ({ default: (await import('./tree/MapTab.tsx')).MapTab }))
 const YamlTab = lazy(async () => ({ default: (await import('./yaml/YamlTab.tsx')).YamlTab }))
 const HistoryTab: ComponentType<{ readonly state: ObjectState }> = lazy(async () => ({
   default: (await import('./history/HistoryTab.tsx')).HistoryTab,
 }))
 
 /** One object, live. */
-export function ObjectView({ context, objectRef, tab: tabName, admission, logs }: ObjectViewProps) {
+export function ObjectView({
+  context,
+  objectRef,
+  tab: tabName,
+  violation,
+  admission,
+  coverage,
+  logs,
+}: ObjectViewProps) {
   const tab = tabOf(tabName, objectRef.resource)
   const { value, error } = useStream('objects.watch', { context, ref: objectRef })
   const discovery = useDiscovery(context)
@@ -77,6 +91,7 @@ export function ObjectView({ context, objectRef, tab: tabName, admission, logs }
       <div className={styles.page}>
         <ObjectHeader state={value} />
         <ObjectNotices state={value} />
+        {violation !== undefined && object.kind === 'Namespace' && <ViolationNotice violation={violation} />}
         <Tabs
           label={`Tabs for ${object.kind} ${objectRef.name}`}
           items={tabsOf(objectRef.resource)}
@@ -84,11 +99,21 @@ export function ObjectView({ context, objectRef, tab: tabName, admission, logs }
           onSelect={select}
         >
           <Suspense fallback={<Opening />}>
-            <TabContent tab={tab} state={value} Admission={admission} Logs={logs} />
+            <CoverageSlot value={coverage}>
+              <TabContent tab={tab} state={value} Admission={admission} Logs={logs} />
+            </CoverageSlot>
           </Suspense>
         </Tabs>
       </div>
     </SubjectProvider>
+  )
+}
+
+function SummaryWithMap() {
+  return (
+    <ObjectMapContext value={useObjectMapStream()}>
+      <SummaryTab />
+    </ObjectMapContext>
   )
 }
 
@@ -107,11 +132,11 @@ function TabContent({ tab, state, Admission, Logs }: TabContentProps) {
   const { context, ref, object } = useSubject()
   switch (tab) {
     case 'summary':
-      return <SummaryTab />
+      return <SummaryWithMap />
     case 'yaml':
       return <YamlTab />
     case 'tree':
-      return <TreeTab />
+      return <MapTab />
     case 'admission':
       return <Admission context={context} objectRef={ref} kind={object.kind} />
     case 'history':

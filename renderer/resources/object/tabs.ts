@@ -4,7 +4,7 @@ import { hasLogs } from '../streamActions.ts'
 const objectTabs = [
   { id: 'summary', title: 'Summary' },
   { id: 'yaml', title: 'YAML' },
-  { id: 'tree', title: 'Tree' },
+  { id: 'tree', title: 'Map' },
   { id: 'admission', title: 'Admission' },
   { id: 'history', title: 'History' },
   { id: 'fields', title: 'Fields' },

@@ -1,5 +1,6 @@
 import type { EventGroup } from '../../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
+import { LinkedMessage } from '../../problems/index.ts'
 import { addressOf } from '../../routing/index.ts'
 import { Age, Chip, DefinitionList, momentText } from '../../ui/index.ts'
 import styles from './Events.module.css'
@@ -20,7 +21,9 @@ export function EventDetail({ context, group }: EventDetailProps) {
           {type}
         </Chip>
       </div>
-      <p className={styles.message}>{visibleText(message)}</p>
+      <p className={styles.message}>
+        <LinkedMessage context={context} namespace={namespace} text={message} />
+      </p>
       <DefinitionList
         items={[
           {

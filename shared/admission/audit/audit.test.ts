@@ -115,7 +115,14 @@ it('policies that only take updates see the object sent again unchanged', () => 
     policy('gone', 'false', ['DELETE']),
     binding('gone', ['Deny']),
   ])
-  expect(audit(world, deployment('x', 1))).toEqual({ evaluations: 2, findings: [] })
+  expect(audit(world, deployment('x', 1))).toEqual({
+    evaluations: 2,
+    findings: [],
+    coverage: [
+      expect.objectContaining({ policy: 'new', operation: 'CREATE' }),
+      expect.objectContaining({ policy: 'same', operation: 'UPDATE' }),
+    ],
+  })
 })
 
 it('an error that the failure policy ignores is a finding, and one that it does not ignore denies', () => {

@@ -1,7 +1,6 @@
 import type { JsonObject, Subject } from '../../cel/kubernetes/index.ts'
 import { changesOf, compare } from '../../diff/index.ts'
 import { formatPath, itemsOf, type KubeObject, type ResourceInfo } from '../../kube/index.ts'
-import { matchWebhook } from '../matching/index.ts'
 import { type Policy, type PolicyFlavour, readPolicy } from '../policies.ts'
 import type { CompiledPolicies } from '../trace/compiled.ts'
 import { decideValidations } from '../trace/decisions.ts'
@@ -19,7 +18,8 @@ import { requestNamespace, surroundingsOf, withNamespace } from '../trace/surrou
 import type { TraceRequest, TraceStep, World } from '../trace/types.ts'
 import { redecoded } from '../trace/versions.ts'
 import { admissionGroup, withPolicies } from './overlay.ts'
-import type { AuditEffect, AuditFinding } from './types.ts'
+import type { AuditEffect, AuditFinding, Coverage } from './types.ts'
+import { webhookResult } from './webhookResult.ts'
 
 export interface AuditorOptions {
   readonly compiled: CompiledPolicies
@@ -27,14 +27,23 @@ export interface AuditorOptions {
   readonly user: Subject
   /** Configurations by name of which it is told whether their webhooks would be called. */
   readonly webhooks: ReadonlySet<string>
+  /** Evaluate both CREATE and UPDATE for every policy and webhook. */
+  readonly isExhaustive?: boolean
   /** True once nobody waits for the answer any more: expressions end early then. */
   readonly isCancelled?: () => boolean
 }
 
 export interface AuditedAnswer {
   readonly findings: readonly AuditFinding[]
+  readonly coverage: readonly Coverage[]
   /** Pairs of object and policy that were evaluated. */
   readonly evaluations: number
+}
+
+interface Results {
+  readonly findings: AuditFinding[]
+  readonly coverage: Coverage[]
+  evaluations: number
 }
 
 type Operation = 'CREATE' | 'UPDATE'
@@ -52,76 +61,76 @@ export class Auditor {
   constructor(world: World, options: AuditorOptions) {
     this.#options = options
     const takes = (operation: string) => (object: KubeObject) => takesOperation(policyOf(object), operation)
+    const isRepeated = (object: KubeObject) => options.isExhaustive !== true && takes('CREATE')(object)
     this.#worlds = [
       ['CREATE', withPolicies(world, takes('CREATE'))],
-      ['UPDATE', withPolicies(world, object => !takes('CREATE')(object) && takes('UPDATE')(object))],
+      ['UPDATE', withPolicies(world, object => !isRepeated(object) && takes('UPDATE')(object))],
     ]
   }
 
   audit(object: KubeObject, info: ResourceInfo): AuditedAnswer {
-    const findings: AuditFinding[] = []
-    let evaluations = 0
-    for (const [operation, world] of this.#worlds) {
-      const request = requestOf(object, info, operation, this.#options.user)
-      evaluations += this.#validate(request, world, object, findings)
-      evaluations += this.#mutate(request, world, object, findings)
+    const { user, webhooks, isExhaustive = false } = this.#options
+    const into: Results = { findings: [], coverage: [], evaluations: 0 }
+    const requests = this.#worlds.map(([operation, world]) => ({
+      request: requestOf(object, info, operation, user),
+      world,
+    }))
+    for (const { request, world } of requests) {
+      this.#validate(request, world, object, into)
+      this.#mutate(request, world, object, into)
     }
-    const [first] = this.#worlds
-    if (this.#options.webhooks.size > 0 && first !== undefined) {
-      const request = requestOf(object, info, 'CREATE', this.#options.user)
-      evaluations += this.#call(request, first[1], object, findings)
-    }
-    return { findings, evaluations }
+    if (webhooks.size === 0) return into
+    for (const { request, world } of isExhaustive ? requests : requests.slice(0, 1))
+      this.#call(request, world, object, into)
+    return into
   }
 
-  #validate(request: TraceRequest, world: World, object: KubeObject, into: AuditFinding[]): number {
+  #validate(request: TraceRequest, world: World, object: KubeObject, into: Results): void {
     const run = new Run(request, world, this.#options)
-    let count = 0
     for (const item of matchPolicies('validating', run)) {
       if (item.type === 'invocation') {
-        count++
-        into.push(...validated(item.invocation, run, object))
-      } else into.push(...unevaluated(item, 'validating', object))
+        into.evaluations++
+        into.findings.push(...validated(item.invocation, run, object, into.coverage))
+      } else into.findings.push(...unevaluated(item, 'validating', object))
     }
-    return count
   }
 
-  #mutate(request: TraceRequest, world: World, object: KubeObject, into: AuditFinding[]): number {
-    if (itemsOf(world.objects(allOf('MutatingAdmissionPolicy'))).length === 0) return 0
+  #mutate(request: TraceRequest, world: World, object: KubeObject, into: Results): void {
+    if (itemsOf(world.objects(allOf('MutatingAdmissionPolicy'))).length === 0) return
     // What is stored by an older server lacks the newest defaults, which no policy is to be blamed for.
     const decoded = request.object === null ? null : redecoded(request.object, request, world)
     const sent = decoded?.type === 'decoded' ? { ...request, object: decoded.object } : request
     const run = new Run(sent, world, this.#options)
     runMutatingPolicies(run, newPasses(), 0)
     const { steps, objects } = run.finish()
-    const acting = steps.filter(({ outcome }) => outcome !== 'notMatched')
-    for (const step of acting) into.push(...mutated(step, objects, object))
-    return acting.length
+    for (const step of steps.filter(({ outcome }) => outcome !== 'notMatched')) {
+      into.evaluations++
+      into.findings.push(...mutated(step, objects, object))
+      into.coverage.push({
+        kind: step.kind,
+        policy: step.name,
+        operation: request.operation,
+        isEnforced: true,
+      })
+    }
   }
 
-  #call(request: TraceRequest, world: World, object: KubeObject, into: AuditFinding[]): number {
-    let count = 0
+  #call(request: TraceRequest, world: World, object: KubeObject, into: Results): void {
+    const run = new Run(request, world, this.#options)
     for (const kind of ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']) {
       for (const configuration of itemsOf(world.objects(allOf(kind)))) {
         if (!this.#options.webhooks.has(configuration.metadata.name)) continue
-        for (const { webhook } of this.#options.compiled.webhooks(configuration, world.minor)) {
-          count++
-          const match = matchWebhook(webhook, request, world)
-          if (match.type === 'notMatched') continue
-          const isCalled = match.type === 'matched'
-          into.push({
-            kind,
-            policy: configuration.metadata.name,
-            webhook: webhook.name,
-            effect: isCalled ? 'called' : 'unknown',
-            message: isCalled ? 'The webhook would be called.' : match.reason,
-            field: match.field,
-            object: named(object),
-          })
+        for (const hook of this.#options.compiled.webhooks(configuration, world.minor)) {
+          into.evaluations++
+          const result = webhookResult(hook, run)
+          if (result === null) continue
+          const source = { kind, policy: configuration.metadata.name, webhook: hook.webhook.name }
+          into.findings.push({ ...source, ...result, object: named(object) })
+          if (result.effect === 'called')
+            into.coverage.push({ ...source, operation: request.operation, isEnforced: true })
         }
       }
     }
-    return count
   }
 }
 
@@ -145,7 +154,7 @@ function takesOperation({ match }: Policy, operation: string): boolean {
   return match.rules.some(({ operations }) => operations.includes('*') || operations.includes(operation))
 }
 
-function requestOf(
+export function requestOf(
   object: KubeObject,
   info: ResourceInfo,
   operation: Operation,
@@ -172,7 +181,7 @@ function requestOf(
   }
 }
 
-function named({ apiVersion, kind, metadata }: KubeObject): AuditFinding['object'] {
+export function named({ apiVersion, kind, metadata }: KubeObject): AuditFinding['object'] {
   return { apiVersion, kind, namespace: metadata.namespace ?? '', name: metadata.name }
 }
 
@@ -212,7 +221,12 @@ function unevaluated(
   ]
 }
 
-function validated(invocation: Invocation, run: Run, object: KubeObject): readonly AuditFinding[] {
+function validated(
+  invocation: Invocation,
+  run: Run,
+  object: KubeObject,
+  coverage: Coverage[],
+): readonly AuditFinding[] {
   const { policy: compiled, binding, param } = invocation
   const about = {
     kind: wordsOf.validating.kind,
@@ -229,6 +243,13 @@ function validated(invocation: Invocation, run: Run, object: KubeObject): readon
   const surroundings = { ...known, isBrief: true }
   const { refusals, ignored, unknown, conditions } = decideValidations(compiled, surroundings)
   const effect = effectOf(binding.validationActions)
+  if (conditions.type !== 'false')
+    coverage.push({
+      kind: about.kind,
+      policy: about.policy,
+      operation: run.request.operation,
+      isEnforced: effect === 'denied',
+    })
   const why = conditions.type === 'unknown' ? conditions.why : unknown
   return [
     ...refusals.map(({ message, field }) => ({ ...about, effect, message, field })),

@@ -23,6 +23,6 @@ function counted(findings: readonly AuditFinding[]): ReadonlySet<string> {
 }
 
 /** What makes two findings of one object the same. */
-function keyOf({ kind, policy, binding, param, webhook, effect, message }: AuditFinding): string {
-  return JSON.stringify([kind, policy, binding, param, webhook, effect, message])
+function keyOf({ kind, policy, binding, rule, param, webhook, effect, message }: AuditFinding): string {
+  return JSON.stringify([kind, policy, binding, rule, param, webhook, effect, message])
 }

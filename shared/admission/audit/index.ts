@@ -3,12 +3,23 @@
  * the findings, their groups, and the files they are handed out as.
  */
 export { CompiledPolicies } from '../trace/compiled.ts'
-export { Auditor, allOf } from './auditor.ts'
+export { type AuditedAnswer, Auditor, allOf } from './auditor.ts'
 export { compareFindings } from './compare.ts'
-export { type AuditReport, auditCsv, auditJson, auditSarif, levelOf } from './files.ts'
-export { withDraft, withPolicies } from './overlay.ts'
-export { resourcesOf } from './scope.ts'
-export { AuditTally } from './tally.ts'
+export {
+  affectedNames,
+  EngineAuditor,
+  generatedPolicies,
+  isEngineObject,
+  withEngineKinds,
+} from './engines.ts'
+export { type AuditReport, auditCsv, auditJson, auditSarif, engineGaps, levelOf } from './files.ts'
+export { compareResults, type ImpactGroup, ImpactTally, type ImpactType } from './impact.ts'
+export { capText, isViolation, ruleLabel, sourceRule } from './labels.ts'
+export { applyChanges, withChanges, withDraft, withPolicies } from './overlay.ts'
+export { type LevelChange, levelChangeOf, podSecurityImpact, podSecurityResources } from './podSecurity.ts'
+export { compact, onlyReported, type Reported, readConstraint, readReport } from './reported.ts'
+export { engineRuleResources, resourcesOf } from './scope.ts'
+export { AuditTally, sumTotals } from './tally.ts'
 export type {
   AuditChange,
   AuditEffect,
@@ -17,4 +28,9 @@ export type {
   AuditGroup,
   AuditRemarks,
   AuditTotals,
+  EngineAudit,
+  EngineReport,
+  NotEvaluated,
+  ObjectChange,
+  PlannedChanges,
 } from './types.ts'

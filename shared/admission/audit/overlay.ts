@@ -1,5 +1,12 @@
-import { type Known, type KubeObject, parseApiVersion, type WantedObjects } from '../../kube/index.ts'
+import {
+  itemsOf,
+  type Known,
+  type KubeObject,
+  parseApiVersion,
+  type WantedObjects,
+} from '../../kube/index.ts'
 import type { World } from '../trace/types.ts'
+import type { ObjectChange } from './types.ts'
 
 export const admissionGroup = 'admissionregistration.k8s.io'
 
@@ -33,19 +40,38 @@ function changedWorld(world: World, change: (wanted: WantedObjects, known: Known
   }
 }
 
-/**
- * The world in which a draft is applied: its objects stand in for those of their name, or come to them. A kind
- * that is not served counts as served where the draft has some of it.
- */
+/** The cluster after a draft is applied. */
 export function withDraft(world: World, draft: readonly KubeObject[]): World {
-  return changedWorld(world, (wanted, known) => {
-    const own = draft.filter(object => isWanted(object, wanted))
-    if (own.length === 0 || known.state === 'loading' || known.state === 'unreadable') return known
-    const items = known.state === 'known' ? known.items : []
-    const replaced = new Set(own.map(identity))
-    const kept = items.filter(object => !replaced.has(identity(object)))
-    return { staleSince: null, ...known, state: 'known', items: [...kept, ...own] }
-  })
+  const changes = draft.map(after => ({ before: null, after }))
+  return changedWorld(world, (wanted, known) =>
+    known.state === 'unreadable' ? known : applyChanges(known, changes, wanted),
+  )
+}
+
+/** The cluster after objects are created, replaced and deleted. */
+export function withChanges(world: World, changes: readonly ObjectChange[]): World {
+  return changedWorld(world, (wanted, known) => applyChanges(known, changes, wanted))
+}
+
+/** A query's result after the changes. A kind that is not served counts as served if a change has an object of it. */
+export function applyChanges(
+  known: Known,
+  changes: readonly ObjectChange[],
+  wanted: WantedObjects,
+  isSelected: (object: KubeObject) => boolean = () => true,
+): Known {
+  const changed = changes
+    .flatMap(({ before, after }) => after ?? before ?? [])
+    .filter(object => isWanted(object, wanted))
+  if (changed.length === 0 || known.state === 'loading') return known
+  const replaced = new Set(changed.map(identity))
+  const kept = itemsOf(known).filter(object => !replaced.has(identity(object)))
+  const added = changes
+    .flatMap(({ after }) => after ?? [])
+    .filter(object => isWanted(object, wanted) && isSelected(object))
+  if (known.state === 'unreadable')
+    return { state: 'known', staleSince: null, items: added, partial: known.error }
+  return { staleSince: null, ...known, state: 'known', items: [...kept, ...added] }
 }
 
 /** The world with fewer policies: those that the claim takes. */

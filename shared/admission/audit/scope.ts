@@ -1,4 +1,5 @@
 import { itemsOf, type ResourceInfo } from '../../kube/index.ts'
+import { resourceOfKind } from '../engines/index.ts'
 import { type Rule, resourceMatches } from '../rules.ts'
 import type { World } from '../trace/types.ts'
 import { readWebhooks } from '../webhooks.ts'
@@ -9,12 +10,28 @@ const passing = new Set(['/events', 'events.k8s.io/events', 'coordination.k8s.io
 
 /** Resources whose objects the policies of a world can be asked about, each in one version. */
 export function resourcesOf(world: World, webhooks: ReadonlySet<string>): readonly ResourceInfo[] {
-  const rules = rulesOf(world, webhooks)
+  return matchedResources(world, rulesOf(world, webhooks), isNamed)
+}
+
+/** The resources that engine rules match. Engines name kinds, so a rule may have only a guess of the plural. */
+export function engineRuleResources(world: World, rules: readonly Rule[]): readonly ResourceInfo[] {
+  return matchedResources(
+    world,
+    rules,
+    (rule, info) => isNamed(rule, info) || isNamed(rule, { ...info, resource: resourceOfKind(info.kind) }),
+  )
+}
+
+function matchedResources(
+  world: World,
+  rules: readonly Rule[],
+  matches: typeof isNamed,
+): readonly ResourceInfo[] {
   const chosen = new Map<string, ResourceInfo>()
   for (const info of world.served.resources) {
     const key = `${info.group}/${info.resource}`
     if (!info.verbs.includes('list') || passing.has(key)) continue
-    const fitting = rules.filter(rule => isNamed(rule, info))
+    const fitting = rules.filter(rule => matches(rule, info))
     if (fitting.length === 0) continue
     const before = chosen.get(key)
     if (
@@ -22,7 +39,7 @@ export function resourcesOf(world: World, webhooks: ReadonlySet<string>): readon
       rankOf(info, fitting) <
         rankOf(
           before,
-          rules.filter(rule => isNamed(rule, before)),
+          rules.filter(rule => matches(rule, before)),
         )
     )
       chosen.set(key, info)

@@ -77,8 +77,8 @@ export class AuditTally {
   }
 
   #group(finding: AuditFinding): void {
-    const { kind, policy, binding, webhook, effect, message, change, object } = finding
-    const key = JSON.stringify([kind, policy, binding, webhook, effect, change, message])
+    const { kind, policy, binding, rule, source, webhook, effect, message, change, object } = finding
+    const key = JSON.stringify([kind, policy, binding, rule, source, webhook, effect, change, message])
     let tally = this.#groups.get(key)
     if (tally === undefined) {
       if (this.#groups.size >= this.#limits.groups) {
@@ -99,12 +99,14 @@ function rankOf({ change }: AuditFinding): number {
 }
 
 function groupOf({ first, count, namespaces, examples }: Tally): AuditGroup {
-  const { kind, policy, binding, webhook, effect, message, change } = first
+  const { kind, policy, binding, rule, source, webhook, effect, message, change } = first
   const byCount = [...namespaces].sort(([, one], [, other]) => other - one)
   return {
     kind,
     policy,
     ...(binding === undefined ? {} : { binding }),
+    ...(rule === undefined ? {} : { rule }),
+    ...(source === undefined ? {} : { source }),
     ...(webhook === undefined ? {} : { webhook }),
     effect,
     message,
@@ -113,5 +115,26 @@ function groupOf({ first, count, namespaces, examples }: Tally): AuditGroup {
     namespaces: byCount.slice(0, mostNamespaces).map(([namespace, of]) => ({ namespace, count: of })),
     otherNamespaces: Math.max(0, byCount.length - mostNamespaces),
     examples,
+  }
+}
+
+export function sumTotals(one: AuditTotals, other: AuditTotals): AuditTotals {
+  const sum = <Key extends string>(
+    a: Partial<Record<Key, number>>,
+    b: Partial<Record<Key, number>>,
+  ): Partial<Record<Key, number>> => {
+    const result = { ...a }
+    for (const key of Object.keys(b) as Key[]) result[key] = (a[key] ?? 0) + (b[key] ?? 0)
+    return result
+  }
+  return {
+    objects: Math.max(one.objects, other.objects),
+    evaluations: one.evaluations + other.evaluations,
+    findings: one.findings + other.findings,
+    omitted: one.omitted + other.omitted,
+    ungrouped: one.ungrouped + other.ungrouped,
+    byEffect: sum(one.byEffect, other.byEffect),
+    byChange: sum(one.byChange, other.byChange),
+    newByEffect: sum(one.newByEffect, other.newByEffect),
   }
 }

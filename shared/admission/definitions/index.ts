@@ -1,5 +1,5 @@
 /**
- * What the API server refuses in a CustomResourceDefinition itself: validation rules that do not compile
+ * Validation of a CustomResourceDefinition: its name, and whether its CEL rules compile and fit the cost budget
  * (`definitionProblems`). Source: apiextensions-apiserver, pkg/apis/apiextensions/validation.
  */
 export { definitionProblems } from './problems.ts'

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { engineTexts } from './texts/engines.ts'
+import { optionalTexts } from './texts/optional.ts'
 import { policyTexts } from './texts/policies.ts'
 import { reachTexts } from './texts/reach.ts'
 import type { CheckText } from './texts/text.ts'
@@ -14,6 +16,8 @@ const groups: Readonly<Record<string, Readonly<Record<string, CheckText>>>> = {
   'Connectivity and certificates': wayTexts,
   'Availability, rules and selectors': reachTexts,
   'Policies, expressions and configuration': policyTexts,
+  'Kyverno and Gatekeeper': engineTexts,
+  'Access and network (only with `--include`)': optionalTexts,
 }
 
 function section([id, { title, severity, means, why, fix }]: [string, CheckText]): string {

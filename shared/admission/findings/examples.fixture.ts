@@ -1,4 +1,5 @@
-import { type Around, now, serving, writer } from './findings.fixture.ts'
+import { engineCases } from './engineExamples.fixture.ts'
+import { type Example, now, serving, writer } from './findings.fixture.ts'
 import type { FindingId } from './ids.ts'
 
 const day = 86_400_000
@@ -42,15 +43,9 @@ export const apiService = (spec: string, status = '{}') =>
   `{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.metrics.example.com, creationTimestamp: '2026'}, spec: ${spec}, status: ${status}}`
 export const named = 'service: {namespace: acme, name: hook, port: 443, path: /check}'
 
-export interface Example {
-  readonly fires: string
-  readonly quiet: string
-  readonly around?: Around
-  readonly quietAround?: Around
-}
-
 /** For each check an example that is found and one, as near to it as can be, that is not. */
 export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = {
+  ...engineCases,
   'no-target': { fires: webhookTo('{}'), quiet: 'hook: {}' },
   'address-refused': [
     {

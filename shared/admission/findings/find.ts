@@ -1,6 +1,7 @@
 import { backends } from './checks/backends.ts'
 import { blast } from './checks/blast.ts'
 import { declarations } from './checks/declarations.ts'
+import { engineGaps, engines } from './checks/engines.ts'
 import { expressions, notLookedAt } from './checks/expressions.ts'
 import { gaps } from './checks/gaps.ts'
 import { policyProblems, unknowns, webhookProblems } from './checks/mapped.ts'
@@ -50,6 +51,8 @@ export interface Found {
   readonly omitted: number
   /** What cannot be told, in sentences. */
   readonly notes: readonly string[]
+  /** The notes about Kyverno and Gatekeeper objects that could not be read. */
+  readonly engineGaps: readonly string[]
   readonly scene: Scene
 }
 
@@ -58,11 +61,15 @@ export function findings(sources: FindingSources): Found {
   const whole = sceneOf(sources)
   const { scene, notes } = bounded(whole)
   const drafts = once(checks.flatMap(check => check(scene)))
-  const sorted = drafts.toSorted((a, b) => rankOf(a) - rankOf(b))
+  const byRank = (list: readonly Draft[]): readonly Draft[] => list.toSorted((a, b) => rankOf(a) - rankOf(b))
+  // Engine findings are omitted first, so that they cannot hide a finding that sets the exit code.
+  const sorted = [...byRank(drafts), ...byRank(once(engines(scene)))]
+  const unread = engineGaps(scene)
   return {
-    findings: sorted.slice(0, mostFindings).map(finished),
+    findings: byRank(sorted.slice(0, mostFindings)).map(finished),
     omitted: Math.max(0, sorted.length - mostFindings),
-    notes: [...notes, ...unknowns(scene), ...notLookedAt(scene)],
+    notes: [...notes, ...unknowns(scene), ...notLookedAt(scene), ...unread],
+    engineGaps: unread,
     scene: whole,
   }
 }

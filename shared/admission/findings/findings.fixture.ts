@@ -2,6 +2,8 @@ import { parseAllDocuments } from 'yaml'
 import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
 import type { CertificateBundle } from '../certificates.ts'
 import { served as few, known, namespace, service, slice } from '../cluster.fixture.ts'
+import { clusterOf } from '../engines/engines.fixture.ts'
+import { readEngines } from '../engines/index.ts'
 import type { CallMeasures, ServingCertificate } from '../health/index.ts'
 import { ExpressionCache } from './cache.ts'
 import { findings } from './find.ts'
@@ -212,6 +214,7 @@ export function sourcesOf(yaml: string, around: Around = {}): FindingSources {
     minor: 36,
     definitions: of('CustomResourceDefinition'),
     apiServices: of('APIService'),
+    engines: readEngines(clusterOf(objects)),
     expressions: new ExpressionCache(),
     trials: around.trials ?? [],
     serving: () => around.serving ?? { state: 'unknown', why: 'nobody looked' },
@@ -242,4 +245,11 @@ export function serving(
 /** A mutating policy that writes fields, with its binding. */
 export function writer(policy: string, binding: string, fields: string): string {
   return `mutatingPolicy: {called: ${policy}, mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: 'Object{${fields}}'}}]}\n---\nmutatingBinding: {called: ${binding}, policyName: ${policy}}`
+}
+
+export interface Example {
+  readonly fires: string
+  readonly quiet: string
+  readonly around?: Around
+  readonly quietAround?: Around
 }

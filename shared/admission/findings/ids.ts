@@ -83,7 +83,22 @@ export const findingIds = [
   'duplicate-webhook-name',
   'deprecated-version',
   'declaration-refused',
+  // Kyverno and Gatekeeper
+  'engine-policy-not-ready',
+  'template-errors',
+  'template-without-constraints',
+  'engine-policy-not-received',
+  'engine-fails-open',
+  'exception-disabled',
+  'exception-expired',
+  'exception-matches-nothing',
+  'kyverno-kind-deprecated',
 ] as const
 
 /** Stable name of a check. */
 export type FindingId = (typeof findingIds)[number]
+
+/** Checks that `gatehouse findings` runs only with `--include`. Their names are stable too. */
+export type OptionalFindingId =
+  | `rbac-${'escalation' | 'anonymous' | 'missing-reference'}`
+  | `network-${'selects-nothing' | 'blocks-dns' | 'service-port' | 'blocks-webhook'}`

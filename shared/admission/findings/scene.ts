@@ -1,4 +1,5 @@
 import { identityOf, itemsOf, type Known, type KubeObject, type ObjectRef } from '../../kube/index.ts'
+import type { EngineState } from '../engines/index.ts'
 import type { CallMeasures, ServingCertificate } from '../health/types.ts'
 import type { PolicyFlavour } from '../policies.ts'
 import {
@@ -29,6 +30,8 @@ export interface FindingSources extends WebhookSnapshot, PolicySnapshot {
   /** CustomResourceDefinitions, with their conversions. */
   readonly definitions: Known
   readonly apiServices: Known
+  /** Absent if Kyverno and Gatekeeper are not checked. */
+  readonly engines?: EngineState
   readonly expressions: Expressions
   /** Expressions as tried on existing objects. */
   readonly trials: readonly Trial[]

@@ -1,5 +1,5 @@
 import type { ObjectRef } from '../../kube/index.ts'
-import type { FindingId } from './ids.ts'
+import type { FindingId, OptionalFindingId } from './ids.ts'
 
 /** `high` refuses requests or checks nothing now, `medium` may, `low` is a risk, `info` is good to know. */
 export type FindingSeverity = 'high' | 'medium' | 'low' | 'info'
@@ -48,7 +48,7 @@ export interface Fix {
 /** Something wrong or risky in how admission is set up. */
 export interface Finding {
   /** Stable name of the check, e.g. `service-missing`; a section of `docs/findings.md`. */
-  readonly id: FindingId
+  readonly id: FindingId | OptionalFindingId
   /** Unique among the findings of a cluster and the same from one look to the next. */
   readonly key: string
   readonly severity: FindingSeverity

@@ -26,6 +26,8 @@ export interface FindingsView {
   readonly sources: readonly SourceNote[]
   /** Checks that were not made or not made whole, in sentences. */
   readonly notes: readonly string[]
+  /** The notes about Kyverno and Gatekeeper objects that could not be read. */
+  readonly engineGaps?: readonly string[]
   /** Readings that are not answered yet: what is missing meanwhile yields no finding. */
   readonly loading: number
   /** Expressions of policies tried on existing objects: how far that is. */

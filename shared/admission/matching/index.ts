@@ -7,4 +7,5 @@
 export { namespaceOf } from './namespace.ts'
 export { matchBinding, matchPolicy } from './policy.ts'
 export type { Match } from './result.ts'
+export { selectorError } from './selectorError.ts'
 export { matchWebhook } from './webhook.ts'

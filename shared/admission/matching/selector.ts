@@ -8,9 +8,11 @@ import {
   selectorMatches,
   unmetRequirement,
 } from '../selectors.ts'
-import type { TraceRequest, TraceStatus, World } from '../trace/types.ts'
+import { internalError } from '../trace/statuses.ts'
+import type { TraceRequest, World } from '../trace/types.ts'
 import { namespaceOf } from './namespace.ts'
 import type { MatchError, Passing } from './result.ts'
+import { selectorError } from './selectorError.ts'
 
 const passes: Passing = { type: 'passes', dependsOnContent: false }
 const passesByContent: Passing = { type: 'passes', dependsOnContent: true }
@@ -26,19 +28,10 @@ function labelsOf(object: JsonObject | null): Labels {
 }
 
 function brokenSelector(selector: LabelSelector, field: string): MatchError | null {
-  const known = ['=', 'In', 'NotIn', 'Exists', 'DoesNotExist']
-  const broken = selector.requirements.find(({ operator }) => !known.includes(operator))
-  if (broken === undefined) return null
-  const message = `"${broken.operator}" is not a valid label selector operator`
+  const message = selectorError(selector)
+  if (message === null) return null
   return { type: 'error', status: internalError(message), reason: `Invalid ${field}: ${message}.`, field }
 }
-
-/** Status of a failure inside the server. */
-export const internalError = (message: string): TraceStatus => ({
-  code: 500,
-  reason: 'InternalError',
-  message: `Internal error occurred: ${message}`,
-})
 
 /**
  * A request that is in no namespace passes any selector. One that creates or updates a Namespace is judged

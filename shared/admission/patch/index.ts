@@ -6,4 +6,4 @@
 
 export { sameJson } from '../values/index.ts'
 export { mergeApplyConfiguration } from './apply.ts'
-export { applyJsonPatch } from './jsonPatch.ts'
+export { applyJsonPatch, decodePatch } from './jsonPatch.ts'

@@ -1,3 +1,4 @@
+import { textAt } from '../../kube/index.ts'
 import { type Json, sameJson, sizeOf } from '../values/index.ts'
 import { copyOf, isPatchError, type Node, PatchError, type Place, placeAt } from './place.ts'
 import type { PatchOptions, PatchResult } from './result.ts'
@@ -30,6 +31,21 @@ export function applyJsonPatch(
     return { type: 'failed', message: error.message }
   }
   return { type: 'patched', document: run.document }
+}
+
+/** The operations of a patch that may still be text, or the error of Go's JSON decoder. */
+export function decodePatch(
+  patch: readonly unknown[] | { readonly text: string },
+): readonly unknown[] | string {
+  if (Array.isArray(patch)) return patch
+  try {
+    const value: unknown = JSON.parse(textAt(patch, 'text')) ?? []
+    return Array.isArray(value)
+      ? value
+      : `json: cannot unmarshal ${jsonType(value)} into Go value of type jsonpatch.Patch`
+  } catch {
+    return 'the patch is not valid JSON'
+  }
 }
 
 type Operation = ReadonlyMap<string, unknown>

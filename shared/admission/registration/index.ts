@@ -3,3 +3,4 @@
  * its words: limits, exclusive fields, and expressions that do not compile (`registrationProblems`).
  */
 export { registrationProblems } from './problems.ts'
+export { selectorProblems } from './selectors.ts'

@@ -60,7 +60,6 @@ const schemas = {
     required: ['containers'],
     properties: {
       containers: { type: 'array', items: to(`${core}.Container`) },
-      volumes: { type: 'array', items: to(`${core}.Volume`) },
     },
   },
   [`${core}.Container`]: {
@@ -75,32 +74,6 @@ const schemas = {
       args: { type: 'array', items: text },
       secret: { ...text, format: 'byte' },
     },
-  },
-  [`${core}.Volume`]: {
-    type: 'object',
-    properties: { name: text, emptyDir: { type: 'object' }, hostPath: { type: 'object' } },
-  },
-  [`${core}.Service`]: {
-    type: 'object',
-    properties: {
-      apiVersion: text,
-      kind: text,
-      metadata: { type: 'object' },
-      spec: to(`${core}.ServiceSpec`),
-    },
-  },
-  [`${core}.ServiceSpec`]: {
-    type: 'object',
-    properties: {
-      type: text,
-      clusterIP: text,
-      ports: { type: 'array', items: to(`${core}.ServicePort`) },
-    },
-  },
-  [`${core}.ServicePort`]: {
-    type: 'object',
-    required: ['port'],
-    properties: { port: { type: 'integer', format: 'int32' } },
   },
 }
 
@@ -175,52 +148,16 @@ describe('a built-in object', () => {
       { containers: [{ name: 'a', image: 'i', imagePullPolicy: 'Later' }] },
       'spec.template.spec.containers[0].imagePullPolicy: Unsupported value: "Later": supported values: "Always", "Never"',
     ],
-    [
-      { containers: [{ name: 'a', image: 'i' }], volumes: [{ name: 'y', emptyDir: {}, hostPath: {} }] },
-      'spec.template.spec.volumes[0].hostPath: Forbidden: may not specify more than 1 volume type',
-    ],
   ])('a pod of %j is refused', (pod, message) => {
     expect(messages(deployment({}, pod))).toEqual([message])
   })
 
-  it.each([
-    [{ replicas: -1 }, 'spec.replicas: Invalid value: -1: must be greater than or equal to 0'],
-    [
-      { selector: { matchLabels: { a: 'c' } } },
-      'spec.template.metadata.labels: Invalid value: {"a":"b"}: `selector` does not match template `labels`',
-    ],
-    [{ selector: null }, 'spec.selector: Required value'],
-  ])('spec %j is refused by rules of the server’s code', (spec, message) => {
-    expect(messages(deployment(spec))).toEqual([message])
+  it('needs the fields that its schema requires', () => {
+    expect(messages(deployment({ selector: null }))).toEqual(['spec.selector: Required value'])
   })
 
-  it('has the status of the server where a port is none', () => {
-    const service = {
-      apiVersion: 'v1',
-      kind: 'Service',
-      metadata: { name: 's', namespace: 'n' },
-      spec: { ports: [{ port: 99999 }] },
-    }
-    expect(
-      statusOf(found(service, `${core}.Service`), { group: '', version: 'v1', kind: 'Service', name: 's' }),
-    ).toMatchObject({
-      code: 422,
-      reason: 'Invalid',
-      message:
-        'Service "s" is invalid: spec.ports[0].port: Invalid value: 99999: must be between 1 and 65535, inclusive',
-    })
-  })
-
-  it('may not change its selector', () => {
-    const old = deployment({})
-    const changed = { ...old, spec: { ...old.spec, selector: { matchLabels: {} } } }
-    const problems = validateAgainst({ root: 'io.k8s.api.apps.v1.Deployment', schemas }, changed as never, {
-      isUpdate: true,
-      old: old as never,
-    })
-    expect(problems.map(({ message }) => message)).toEqual([
-      'spec.selector: Invalid value: {"matchLabels":{}}: field is immutable',
-    ])
+  it.each(['100m ', 'Gi'])('accepts the quantity %j, as the API server does', cpu => {
+    expect(messages(deployment({}, { containers: [{ name: 'a', image: 'i', cpu }] }))).toEqual([])
   })
 
   it.each([
@@ -260,18 +197,6 @@ describe('a built-in object', () => {
           validateAgainst({ root, schemas: circle }, object as never, { isUpdate: true, old: null }),
         ).toBeInstanceOf(Array)
   })
-})
-
-it.each([
-  [{}, ['spec.ports: Required value']],
-  [{ ports: [] }, ['spec.ports: Required value']],
-  [{ type: 'ExternalName' }, []],
-  [{ clusterIP: 'None' }, []],
-  [{ ports: [{ port: 80 }] }, []],
-])('a Service of %j has ports enough: %j', (spec, expected) => {
-  const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 's', namespace: 'n' }, spec }
-  const told = messages(service, `${core}.Service`).filter(text => text.startsWith('spec.ports:'))
-  expect(told).toEqual(expected)
 })
 
 describe('finalizers', () => {

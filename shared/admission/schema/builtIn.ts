@@ -1,7 +1,6 @@
 import type { SchemaSet } from '../../diff/index.ts'
 import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import { deepest, type JsonObject } from '../values/index.ts'
-import { codedProblems, codedUpdateProblems } from './coded.ts'
 import { Correlation } from './correlation.ts'
 import { decodeProblems } from './decode.ts'
 import { childPath } from './fieldPath.ts'
@@ -21,14 +20,9 @@ export interface ValidateOptions {
   readonly minor?: number
 }
 
-/** What a published schema does not hold, in a sentence for the assumptions of a trace. */
-export const builtInAssumption =
-  'Built-in kinds are checked against their OpenAPI schema (types, required fields, enums, unknown fields). Common rules for metadata, ports, replicas, volumes and selectors are also checked. The API server’s other validation rules are not checked.'
-
 /**
- * What the published schema of a built-in kind finds wrong with an object: what cannot be decoded and
- * unknown fields, and where all can be decoded, fields that are required and values of enums, of which the
- * server’s own validation says the same. `builtInAssumption` says what is not looked at.
+ * Checks an object against the OpenAPI schema of a built-in kind: field types and unknown fields, and, if the
+ * object can be decoded, its metadata, required fields and enums.
  */
 export function validateAgainst(
   { root, schemas }: SchemaSet,
@@ -42,7 +36,6 @@ export function validateAgainst(
     ...decoded,
     ...builtInMetadataProblems(object, isUpdate ? old : null),
     ...fieldProblems(schema, object, subresource === 'status' ? 'spec' : 'status'),
-    ...(isUpdate ? codedUpdateProblems(object, old) : []),
     ...(rules === null ? [] : ruleProblems(rules, schema, object, isUpdate ? old : null)),
   ]
 }
@@ -77,7 +70,6 @@ function* problemsOf(
     return
   }
   yield* missingFields(schema.json, value, path)
-  yield* codedProblems(schema.name, value, path)
   for (const [name, field] of Object.entries(value)) {
     const inside = schema.properties.get(name)
     if (inside !== undefined) yield* problemsOf(inside, field, childPath(path, name), depth + 1)

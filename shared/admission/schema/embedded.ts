@@ -1,4 +1,4 @@
-import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
+import { dns1035Message, type Fields, isMapping, ownValue } from '../../kube/index.ts'
 import { deepest } from '../values/index.ts'
 import { metadataProblems } from './metadata.ts'
 import { decodeMetadata, metadataOf } from './objectMeta.ts'
@@ -39,12 +39,9 @@ function* ofResource(resource: Fields, path: string): Generator<FieldProblem> {
     else if (name === 'apiVersion' && value.split('/').length > 2)
       yield invalid(at, value, `unexpected GroupVersion string: ${value}`)
     else if (name === 'kind' && !/^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/.test(value.toLowerCase()))
-      yield invalid(at, value, `may have mixed case, but should otherwise match: ${kindForm}`)
+      yield invalid(at, value, `may have mixed case, but should otherwise match: ${dns1035Message}`)
   }
 }
-
-const kindForm =
-  "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
 
 function* ofMetadata(resource: Fields, path: string): Generator<FieldProblem> {
   const metadata = ownValue(resource, 'metadata')

@@ -1,4 +1,5 @@
 import { type Fields, isMapping, ownValue } from '../../kube/index.ts'
+import { parseQuantity } from '../../quantity/index.ts'
 import { isInt64 } from '../values/index.ts'
 import { isDate } from './formats.ts'
 
@@ -95,7 +96,8 @@ function decodeQuantity(value: unknown): string | null {
   if (typeof value === 'number' || typeof value === 'bigint' || value === '') return null
   if (typeof value !== 'string') return badQuantity
   const isFine = /^[+-]?(\d+(\.\d*)?|\.\d+)(m|n|u|k|M|G|T|P|E|[KMGTPE]i|[eE][+-]?\d+)?$/.test(value)
-  if (isFine) return null
+  // The API server also trims spaces, and reads a suffix without a number as zero.
+  if (isFine || parseQuantity(value) !== null) return null
   // What has the form and a suffix that nobody knows is told otherwise.
   return /^[+-]?[0-9.]+([eEinumkKMGTP]+[-+]?[0-9]*|[-+][0-9]*)?$/.test(value) &&
     /^[+-]?(\d+(\.\d*)?|\.\d+)/.test(value)

@@ -4,10 +4,11 @@
  * rules (`readDefinition`). Problems are worded as the server words them; `statusOf` and `warningsOf`
  * make its answer of them.
  */
-export { builtInAssumption, type ValidateOptions, validateAgainst } from './builtIn.ts'
+export { isAddress, isNetwork } from './addresses.ts'
+export { type ValidateOptions, validateAgainst } from './builtIn.ts'
 export type { CustomKind } from './customKind.ts'
 export { convertible, readDefinition } from './definition.ts'
-export { builtInMetadataProblems } from './metadata.ts'
+export { annotationProblems, builtInMetadataProblems, labelProblems } from './metadata.ts'
 
 export {
   duplicate,
@@ -16,9 +17,12 @@ export {
   forbidden,
   internal,
   invalid,
+  notFound,
   notSupported,
+  omitted,
   required,
   statusOf,
+  tooLong,
   tooMany,
   warningsOf,
 } from './problem.ts'

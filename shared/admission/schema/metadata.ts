@@ -49,7 +49,9 @@ function* newProblems(
   // A name is generated before it is looked at.
   if (name === undefined || name === '') {
     if (generateName === '') yield required(`${path}.name`, 'name or generateName is required')
-  } else for (const fault of faults(name)) yield invalid(`${path}.name`, name, fault)
+  } else
+    for (const fault of faults(name))
+      yield invalid(`${path}.name`, name, fault.replace(/ bytes$/, ' characters'))
   if (isNamespaced) {
     if (namespace === undefined || namespace === '') yield required(`${path}.namespace`)
     else for (const fault of labelFaults(namespace)) yield invalid(`${path}.namespace`, namespace, fault)
@@ -96,17 +98,24 @@ function* updateProblems(metadata: Fields, old: Fields): Generator<FieldProblem>
 }
 
 function* commonProblems(metadata: Fields, path: string): Generator<FieldProblem> {
-  for (const [key, value] of textEntries(metadata, 'labels')) {
-    for (const fault of qualifiedNameFaults(key)) yield invalid(`${path}.labels`, key, fault)
-    for (const fault of labelValueFaults(value)) yield invalid(`${path}.labels`, value, fault)
-  }
-  const annotations = textEntries(metadata, 'annotations')
-  for (const [key] of annotations)
-    for (const fault of qualifiedNameFaults(key.toLowerCase()))
-      yield invalid(`${path}.annotations`, key, fault)
-  const size = annotations.reduce((sum, [key, value]) => sum + byteLength(key) + byteLength(value), 0)
-  if (size > annotationsLimit) yield tooLong(`${path}.annotations`, annotationsLimit)
+  yield* labelProblems(ownValue(metadata, 'labels'), `${path}.labels`)
+  yield* annotationProblems(ownValue(metadata, 'annotations'), `${path}.annotations`)
   yield* ownerProblems(metadata, `${path}.ownerReferences`)
+}
+
+export function* labelProblems(labels: unknown, path: string): Generator<FieldProblem> {
+  for (const [key, value] of textEntries(labels)) {
+    for (const fault of qualifiedNameFaults(key)) yield invalid(path, key, fault)
+    for (const fault of labelValueFaults(value)) yield invalid(path, value, fault)
+  }
+}
+
+export function* annotationProblems(annotations: unknown, path: string): Generator<FieldProblem> {
+  const entries = textEntries(annotations)
+  for (const [key] of entries)
+    for (const fault of qualifiedNameFaults(key.toLowerCase())) yield invalid(path, key, fault)
+  const size = entries.reduce((sum, [key, value]) => sum + byteLength(key) + byteLength(value), 0)
+  if (size > annotationsLimit) yield tooLong(path, annotationsLimit)
 }
 
 const annotationsLimit = 256 * 1024
@@ -179,8 +188,7 @@ function textsOf(fields: Fields, name: string): readonly string[] {
   return Array.isArray(value) ? value.filter(one => typeof one === 'string') : []
 }
 
-function textEntries(fields: Fields, name: string): readonly (readonly [string, string])[] {
-  const value = ownValue(fields, name)
+function textEntries(value: unknown): readonly (readonly [string, string])[] {
   if (!isMapping(value)) return []
   return Object.entries(value)
     .map(([key, entry]) => [key, typeof entry === 'string' ? entry : ''] as const)
@@ -197,10 +205,17 @@ const otherNames: ReadonlySet<string> = new Set([
     'IPAddress',
     'ClusterTrustBundle',
     'Service',
+    'Namespace',
+    'StatefulSet',
+    'PodDisruptionBudget',
+    'CertificateSigningRequest',
+    'CSIDriver',
   ],
   ...['TokenReview', 'SubjectAccessReview', 'LocalSubjectAccessReview', 'SelfSubjectAccessReview'],
-  ...['SelfSubjectRulesReview', 'SelfSubjectReview', 'TokenRequest', 'Scale', 'Eviction', 'Binding'],
+  ...['SelfSubjectRulesReview', 'SelfSubjectReview'],
 ])
+
+const subresourceKinds: ReadonlySet<string> = new Set(['TokenRequest', 'Scale', 'Eviction', 'Binding'])
 
 /** Metadata of a built-in object; whether its kind is namespaced is not looked at. */
 export function builtInMetadataProblems(object: unknown, old: unknown): readonly FieldProblem[] {
@@ -209,13 +224,19 @@ export function builtInMetadataProblems(object: unknown, old: unknown): readonly
   const kind = isMapping(object) ? ownValue(object, 'kind') : ''
   if (typeof kind !== 'string' || kind.endsWith('Review')) return []
   const namespace = text(metadataOf(object), 'namespace')
+  // The API server generates a name for a LimitRange that has none.
+  const isNamedByServer = kind === 'LimitRange' && text(metadataOf(object), 'name') === ''
   const found = [
     ...metadataProblems(object, { isNamespaced: namespace !== '', names: 'subdomain' }),
     ...unqualifiedFinalizers(object),
   ]
   const isName = ({ field }: FieldProblem): boolean =>
     field === 'metadata.name' || field === 'metadata.generateName'
-  return otherNames.has(kind) ? found.filter(problem => !isName(problem)) : found
+  // These kinds have their own name format, but still need a name. Subresource bodies need none.
+  const isKept = (problem: FieldProblem): boolean =>
+    !isName(problem) || (problem.reason === 'FieldValueRequired' && !subresourceKinds.has(kind))
+  if (isNamedByServer) return found.filter(problem => !isName(problem))
+  return otherNames.has(kind) || subresourceKinds.has(kind) ? found.filter(isKept) : found
 }
 
 /** Groups of the server’s libraries, which take any name. */

@@ -9,6 +9,7 @@ export type ProblemReason =
   | 'FieldValueRequired'
   | 'FieldValueInvalid'
   | 'FieldValueTypeInvalid'
+  | 'FieldValueNotFound'
   | 'FieldValueNotSupported'
   | 'FieldValueTooLong'
   | 'FieldValueTooMany'
@@ -38,6 +39,7 @@ const words: Readonly<Record<ProblemReason, string>> = {
   FieldValueRequired: 'Required value',
   FieldValueInvalid: 'Invalid value',
   FieldValueTypeInvalid: 'Invalid value',
+  FieldValueNotFound: 'Not found',
   FieldValueNotSupported: 'Unsupported value',
   FieldValueTooLong: 'Too long',
   FieldValueTooMany: 'Too many',
@@ -79,6 +81,9 @@ export const internal = (field: string, detail: string): FieldProblem =>
 
 export const duplicate = (field: string, value: unknown): FieldProblem =>
   problem('FieldValueDuplicate', field, value, '')
+
+export const notFound = (field: string, value: unknown): FieldProblem =>
+  problem('FieldValueNotFound', field, value, '')
 
 export function notSupported(field: string, value: unknown, supported: readonly string[]): FieldProblem {
   const detail = supported.length === 0 ? '' : `supported values: ${supported.map(quote).join(', ')}`

@@ -28,6 +28,13 @@ import { attributesOf, Run } from '../trace/run.ts'
 import { type Telling, tellingOf } from '../trace/secrecy.ts'
 import type { TraceRequest, World } from '../trace/types.ts'
 
+export {
+  checkExpressions,
+  type ExpressionGroup,
+  type ExpressionIssue,
+  expressionGroups,
+} from './typeCheck.ts'
+
 /** A part of an expression and its value, in UTF-16 units. */
 export interface EvaluatedPart {
   readonly start: number

@@ -10,7 +10,7 @@ import {
 } from './evaluate.ts'
 import { hiddenText } from './secrecy.ts'
 import { forConditions } from './surroundings.ts'
-import type { ExpressionTrace } from './types.ts'
+import type { Evidence, ExpressionTrace } from './types.ts'
 
 /** A validation that does not let the request pass. */
 export interface Refusal {
@@ -39,6 +39,7 @@ export interface Decided {
   /** Why it cannot be told what a validation says; null where all can. */
   readonly unknown: string | null
   readonly expressions: readonly ExpressionTrace[]
+  readonly evidence?: readonly Evidence[]
 }
 
 /** Longest message of an expression that is taken, in bytes (apis/cel/config.go). */
@@ -82,6 +83,7 @@ export function decideValidations(compiled: CompiledPolicy, surroundings: Surrou
     conditions,
     ...governed(policy, validated.refusals),
     annotations: annotated.annotations,
+    evidence: validated.evidence ?? [],
     unknown: validated.unknown ?? annotated.unknown,
     expressions: [...conditions.expressions, ...validated.traces, ...annotated.traces],
   }
@@ -102,6 +104,7 @@ function governed(policy: Policy, refusals: readonly Refusal[]): Pick<Decided, '
 }
 
 interface Validated {
+  readonly evidence?: readonly Evidence[]
   readonly refusals: readonly Refusal[]
   readonly unknown: string | null
   readonly traces: readonly ExpressionTrace[]
@@ -125,7 +128,8 @@ function validate(policy: Policy, expressions: PolicyExpressions, surroundings: 
     .map((result, index) => refusalOf(policy, { result, index, messages }))
     .filter(refusal => refusal !== null)
   const unknown = results.find(result => result.type === 'unknown')
-  return { refusals, unknown: unknown?.type === 'unknown' ? unknown.why : null, traces }
+  const evidence = results.flatMap(result => result.evidence ?? [])
+  return { refusals, unknown: unknown?.type === 'unknown' ? unknown.why : null, traces, evidence }
 }
 
 interface Messages {

@@ -7,9 +7,10 @@ import {
   type Outcome,
 } from '../../cel/kubernetes/index.ts'
 import type { MatchCondition } from '../conditions.ts'
+import { accessedFields } from './evidence.ts'
 import { type Telling, tellingOf } from './secrecy.ts'
 import { joined } from './statuses.ts'
-import type { ExpressionTrace } from './types.ts'
+import type { Evidence, ExpressionTrace } from './types.ts'
 
 /** What expressions are evaluated with, and which of it is not known. */
 export interface Surroundings {
@@ -23,7 +24,7 @@ export interface Surroundings {
 }
 
 /** What came of one expression. */
-export type Evaluated =
+export type Evaluated = { readonly evidence?: Evidence } & (
   | {
       readonly type: 'value'
       readonly value: Value
@@ -34,6 +35,7 @@ export type Evaluated =
   | { readonly type: 'error'; readonly message: string; readonly trace: ExpressionTrace }
   | { readonly type: 'outOfBudget'; readonly message: string; readonly trace: ExpressionTrace }
   | { readonly type: 'unknown'; readonly why: string; readonly trace: ExpressionTrace }
+)
 
 export const noVariables = new DeclaredVariables()
 
@@ -78,7 +80,23 @@ export class TracedGroup {
       const { isHidden } = telling
       return { type: 'value', value: outcome.value, isHidden, trace: { field, source, result } }
     }
-    return evaluated(outcome, compiled, telling, field)
+    const result = evaluated(outcome, compiled, telling, field)
+    const isFailure = outcome.kind === 'error' || (outcome.kind === 'value' && outcome.value === false)
+    if (!isFailure || compiled.expr === undefined || outcome.trace.size === 0) return result
+    const { trace } = outcome
+    const { input, variables } = this.#surroundings
+    const { parts } = explain(source, compiled.expr, trace, () => '')
+    const operands = parts.map(({ start, end, value, expr }) => ({
+      start,
+      end,
+      value: telling.value(value, expr),
+    }))
+    const paths = accessedFields(
+      compiled.expr,
+      parts.map(({ expr }) => expr),
+      { object: input.object, variables, trace },
+    )
+    return { ...result, evidence: { field, operands, paths } }
   }
 }
 

@@ -295,6 +295,8 @@ describe('names and texts that mean something to us', () => {
 
   it.each(names)('%s as label, field, parameter, variable and key', name => {
     const labels = own('x')
+    // `__proto__` is not a valid label key, so a selector with it makes the request fail.
+    const matchLabels = Object.fromEntries(Object.entries(labels).filter(([key]) => key !== '__proto__'))
     const objects = [
       policy('p', {
         paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
@@ -308,13 +310,17 @@ describe('names and texts that mean something to us', () => {
       }),
       binding('p', { paramRef: { name, namespace: name, parameterNotFoundAction: 'Allow' } }),
       // Before the object is validated, which allows no such label.
-      webhooks('Mutating', name, { name, objectSelector: { matchLabels: labels } }),
+      webhooks('Mutating', name, { name, objectSelector: { matchLabels } }),
     ]
     const found = traced(name, objects, withData(own('y'), { labels, annotations: own('z') }))
     expect(found.steps.find(({ webhook }) => webhook === name)?.outcome).toBe('called')
     // Without the labels nothing that objects have by themselves counts as one.
     const without = traced(name, objects, withData({}))
     expect(without.steps.find(({ webhook }) => webhook === name)?.outcome).toBe('notMatched')
+    const invalid = [webhooks('Mutating', name, { name, objectSelector: { matchLabels: labels } })]
+    expect(traced(name, invalid, withData({}, { labels })).status?.message).toContain(
+      'Invalid value: "__proto__"',
+    )
     expect(Object.prototype).not.toHaveProperty('x')
   })
 

@@ -1,14 +1,14 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
-import { fieldsOf, stringOf } from '../../kube/index.ts'
+import { isJsonObject } from '../../kube/index.ts'
 import { convertBuiltIn } from '../defaults/index.ts'
 import type { Match } from '../matching/index.ts'
-import { applyJsonPatch, sameJson } from '../patch/index.ts'
+import { applyJsonPatch, decodePatch, sameJson } from '../patch/index.ts'
 import { changeWords } from './changeWords.ts'
 import type { CompiledWebhook } from './compiled.ts'
 import type { Passes } from './reinvocation.ts'
 import type { Run } from './run.ts'
 import { internalError, structJson } from './statuses.ts'
-import type { Certainty, TraceStatus, TraceStep, WebhookAnswer } from './types.ts'
+import type { Certainty, TraceStatus, TraceStep } from './types.ts'
 import { kindOf, redecoded } from './versions.ts'
 import { branchesOf, type Called, call, unknownResponse } from './webhookCall.ts'
 import { asOf, select, webhookStep, webhooksOf, wordsOf } from './webhookSteps.ts'
@@ -39,6 +39,7 @@ class Turn {
   readonly #pass: Pass
   /** What is told of every step of it. */
   #common: Partial<TraceStep> = {}
+  #predicted: Called['predicted']
   #isCertain = true
 
   constructor(hook: CompiledWebhook, pass: Pass) {
@@ -87,7 +88,7 @@ class Turn {
   }
 
   #tell(rest: Rest): void {
-    this.#note(webhookStep(this.#hook, { ...this.#common, ...rest }))
+    this.#note(webhookStep(this.#hook, { ...this.#common, ...rest, ...this.#predicted }))
   }
 
   #doubt(): void {
@@ -101,6 +102,7 @@ class Turn {
     const { run, round } = this.#pass
     const { webhook } = this.#hook
     const called = call(webhook, match, round, run)
+    this.#predicted = called.predicted
     switch (called.type) {
       case 'unknown': {
         const reasons = unknownResponse(match, this.#isCertain, called.why)
@@ -151,12 +153,10 @@ class Turn {
   }
 
   #allowed(called: Extract<Called, { type: 'allowed' }>, match: Matched): boolean {
-    const { patch } = called.answer
-    if (patch === undefined || (isOperations(patch) && patch.length === 0)) return this.#passed(false)
-    if (!isOperations(patch)) {
-      const message = `received undecodable patch in webhook response: ${decodingFault(stringOf(fieldsOf(patch).text))}`
-      return this.#failed(message, true)
-    }
+    const patch = decodePatch(called.answer.patch ?? [])
+    if (typeof patch === 'string')
+      return this.#failed(`received undecodable patch in webhook response: ${patch}`, true)
+    if (patch.length === 0) return this.#passed(false)
     if (called.object === null) {
       const name = JSON.stringify(this.#hook.webhook.name)
       const text = `admission webhook ${name} attempted to modify the object, which is not supported for this operation`
@@ -180,7 +180,7 @@ class Turn {
       return false
     }
     const { document } = result
-    if (typeof document !== 'object' || document === null || !isJsonObject(document)) {
+    if (!isJsonObject(document)) {
       const text = 'the patched document is not an object'
       this.#end(internalError(text), text, true)
       return false
@@ -205,7 +205,8 @@ class Turn {
       this.#doubt()
       return false
     }
-    this.#annotate('patch', { patch, patchType: 'JSONPatch' })
+    // Only the result of an engine's patch is predicted, not its operations.
+    if (this.#predicted === undefined) this.#annotate('patch', { patch, patchType: 'JSONPatch' })
     if (sameJson(run.object, back)) return this.#passed(false)
     this.#changed(back)
     return true
@@ -248,32 +249,4 @@ function backFrom(document: JsonObject, { request, world }: Run): JsonObject | n
   const known = kindOf(request, world)
   if (known.type === 'custom') return { ...document, apiVersion: `${kind.group}/${kind.version}` }
   return known.type === 'builtIn' ? convertBuiltIn(document, kind) : null
-}
-
-type Patch = NonNullable<Extract<WebhookAnswer, { type: 'answered' }>['patch']>
-
-const isOperations = (patch: Patch): patch is readonly unknown[] => Array.isArray(patch)
-
-const isJsonObject = (value: object): value is JsonObject => !Array.isArray(value)
-
-/** Why a text is no patch, as Go’s decoder says it. */
-function decodingFault(text: string): string {
-  try {
-    const value: unknown = JSON.parse(text)
-    const type = typeof value === 'boolean' ? 'bool' : value === null ? 'null' : typeof value
-    return `json: cannot unmarshal ${type} into Go value of type jsonpatch.Patch`
-  } catch {
-    return syntaxFault(text.trim())
-  }
-}
-
-function syntaxFault(text: string): string {
-  const literal = ['null', 'true', 'false'].find(each => each.charAt(0) === text.charAt(0))
-  if (text === '') return 'unexpected end of JSON input'
-  const first = `invalid character '${text.charAt(0)}' looking for beginning of value`
-  if (literal === undefined) return first
-  const at = [...literal].findIndex((character, index) => character !== text.charAt(index))
-  if (at < 0) return `invalid character '${text.charAt(literal.length)}' after top-level value`
-  if (at >= text.length) return 'unexpected end of JSON input'
-  return `invalid character '${text.charAt(at)}' in literal ${literal} (expecting '${literal.charAt(at)}')`
 }

@@ -8,8 +8,9 @@ import {
   parseApiVersion,
   type ResourceInfo,
 } from '../../kube/index.ts'
+import { selectorError } from '../matching/index.ts'
 import type { Binding, ParamKind, Policy } from '../policies.ts'
-import { isEmptySelector, selectorMatches, selectorQuery } from '../selectors.ts'
+import { isEmptySelector, selectorMatches } from '../selectors.ts'
 import { isCustomGroup } from '../served.ts'
 import { kindText } from './statuses.ts'
 import type { TraceRequest, World } from './types.ts'
@@ -90,10 +91,8 @@ interface Lookup {
 function lookedUp(resource: ResourceInfo, { paramRef, namespace }: Lookup, world: World): ParamsFound {
   const { group, version, kind } = resource
   const { name, selector } = paramRef
-  if (selector !== null && selectorQuery(selector) === null) {
-    const broken = selector.requirements.find(each => selectorQuery({ requirements: [each] }) === null)
-    return { type: 'error', message: `"${broken?.operator ?? ''}" is not a valid label selector operator` }
-  }
+  const message = selector === null ? null : selectorError(selector)
+  if (message !== null) return { type: 'error', message }
   const known = world.objects({ group, version, kind, namespace, name })
   if (known.state === 'loading') return { type: 'unknown', why: `the ${kind} parameters are still loading` }
   const found = itemsOf(known).filter(item => {

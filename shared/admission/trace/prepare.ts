@@ -2,7 +2,9 @@ import type { Json, JsonObject } from '../../cel/kubernetes/index.ts'
 import { fieldsOf, stringOf } from '../../kube/index.ts'
 import { sameJson } from '../patch/index.ts'
 import { prepareBuiltIn } from './builtInStrategy.ts'
+import { managedFieldsError } from './received.ts'
 import type { Run } from './run.ts'
+import { badRequest } from './statuses.ts'
 import { kindOf } from './versions.ts'
 
 /**
@@ -21,6 +23,39 @@ export function prepareObject(run: Run): void {
   const change = run.change(prepared)
   const reason = 'The API server sets system-managed fields before validation.'
   run.add({ ...schemaStep, kind: request.kind.kind, outcome: 'mutated', reason, change })
+}
+
+/** Repairs or rejects metadata that the mutating chain broke. `before` is the object that the chain received. */
+export function checkMutatedMetadata(run: Run, before: JsonObject | null): void {
+  const { request, object } = run
+  if (run.ended !== null || object === null || before === null || object === before) return
+  const common = { ...schemaStep, kind: request.kind.kind, field: 'metadata' }
+  const original = fieldsOf(before.metadata) as JsonObject
+  const namespace = stringOf(fieldsOf(object.metadata).namespace)
+  const expected = stringOf(original.namespace)
+  if (expected !== '' && namespace !== '' && namespace !== expected) {
+    const status = badRequest(
+      'the namespace of the provided object does not match the namespace sent on the request',
+    )
+    const certainty = run.contentDoubt === null ? 'predicted' : 'unknown'
+    const reason = `A mutation changed the namespace to ${namespace}.`
+    run.add({ ...common, field: 'metadata.namespace', outcome: 'denied', reason, status, certainty })
+    run.end(status, 'the namespace check', certainty === 'predicted')
+    return
+  }
+  const error = managedFieldsError(object)
+  if (error !== null)
+    run.warn(
+      `.metadata.managedFields was in an invalid state after admission; this could be caused by an outdated mutating admission controller; please fix your requests: ${error}`,
+    )
+  const restored = {
+    ...(expected !== '' && namespace === '' ? { namespace: expected } : {}),
+    ...(error === null ? {} : { managedFields: original.managedFields ?? [] }),
+  }
+  const fields = Object.keys(restored)
+  if (fields.length === 0) return
+  const reason = `The API server restores metadata that a mutation removed or made invalid: ${fields.join(', ')}.`
+  run.add({ ...common, outcome: 'mutated', reason, change: run.change(withMetadata(object, restored)) })
 }
 
 /** A custom resource loses what its kind does not have only when it is stored, behind the validating chain. */
@@ -76,7 +111,8 @@ function withName(object: JsonObject, run: Run): JsonObject {
   const metadata = fieldsOf(object.metadata)
   const prefix = stringOf(metadata.generateName)
   if (prefix === '' || stringOf(metadata.name) !== '') return object
-  const name = `${prefix}xxxxx`
+  // The API server shortens the prefix so that the name fits in 63 characters.
+  const name = `${prefix.slice(0, 58)}xxxxx`
   run.rename(name)
   run.assume(
     'The API server generates the last five characters of metadata.name. The trace shows them as xxxxx.',

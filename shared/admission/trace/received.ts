@@ -12,14 +12,21 @@ export function received(object: JsonObject, { namespace, resource }: TraceReque
   const isInNone = namespace === '' || (resource.group === '' && resource.resource === 'namespaces')
   const left = new Set([
     ...(isInNone && stringOf(metadata.namespace) !== '' ? ['namespace'] : []),
-    ...(listOf(metadata.managedFields).every(isManager) ? [] : ['managedFields']),
+    ...(managedFieldsError(object) === null ? [] : ['managedFields']),
   ])
   if (left.size === 0) return object
   const kept = Object.entries(metadata).filter(([name]) => !left.has(name))
   return { ...object, metadata: Object.fromEntries(kept) as JsonObject }
 }
 
-function isManager(entry: unknown): boolean {
-  const { operation, fieldsType } = fieldsOf(entry)
-  return (operation === 'Apply' || operation === 'Update') && fieldsType === 'FieldsV1'
+/** Why the API server cannot decode the object's `managedFields`, or null if it can. */
+export function managedFieldsError(object: JsonObject): string | null {
+  for (const [index, entry] of listOf(fieldsOf(object.metadata).managedFields).entries()) {
+    const { operation, fieldsType } = fieldsOf(entry)
+    if (operation !== 'Apply' && operation !== 'Update') return 'operation must be `Apply` or `Update`'
+    if (fieldsType === undefined) return `missing fieldsType in managed fields entry ${index}`
+    if (fieldsType !== 'FieldsV1')
+      return `invalid fieldsType ${JSON.stringify(fieldsType)} in managed fields entry ${index}`
+  }
+  return null
 }

@@ -1,12 +1,12 @@
 import type { AppErrorBody } from '../../errors/index.ts'
 import { fieldsOf, gapOf, isMapping, type Known, type WantedObjects } from '../../kube/index.ts'
-import type { Wish, World } from './types.ts'
+import type { Dependency, World } from './types.ts'
 
 /** A world that writes down what was asked of it and is not there. */
 export interface RecordingWorld {
   readonly world: World
   /** What was asked for and is not there yet; each once. */
-  readonly wishes: () => readonly Wish[]
+  readonly wishes: () => readonly Dependency[]
   /** What was asked for and may not be read; each once. */
   readonly gaps: () => readonly AppErrorBody[]
   /** Kinds that were asked for and are not current, with since when, in milliseconds since the epoch. */
@@ -18,10 +18,10 @@ export interface RecordingWorld {
  * wishes, what cannot be read becomes a gap.
  */
 export function recordingWorld(known: World): RecordingWorld {
-  const wishes = new Map<string, Wish>()
+  const wishes = new Map<string, Dependency>()
   const gaps = new Map<string, AppErrorBody>()
   const stale = new Map<string, number>()
-  const wish = (each: Wish): void => {
+  const wish = (each: Dependency): void => {
     wishes.set(JSON.stringify(each, plainly), each)
   }
   const gap = (error: AppErrorBody): void => {

@@ -15,15 +15,24 @@ export function openRefusal({ verdict, steps }: Pick<Trace, 'verdict' | 'steps'>
   const at = steps.findIndex(isOpenDenial)
   const step = steps[at]
   if (step === undefined) return null
-  const unless = new Set(steps.slice(0, at).filter(mayChange).map(nameOf))
-  return unless.size === 0 ? null : { step, values: decidingValues(step), unless: [...unless] }
+  const unless = unknownMutators(steps.slice(0, at))
+  return unless.length === 0 ? null : { step, values: decidingValues(step), unless }
+}
+
+/** Kind of the step in a Pod's trace that stands for unknown changes to the workload's Pod template. */
+export const templateStepKind = 'PodTemplate'
+
+/** Names of the webhooks and policies whose changes to the object are unknown. */
+export function unknownMutators(steps: readonly TraceStep[]): readonly string[] {
+  return [...new Set(steps.filter(mayChange).map(nameOf))]
 }
 
 const isOpenDenial = ({ outcome, certainty, isNotReached }: TraceStep): boolean =>
   outcome === 'denied' && certainty === 'unknown' && isNotReached !== true
 
-function mayChange({ phase, outcome, isNotReached }: TraceStep): boolean {
-  const isMutating = phase === 'mutatingPolicy' || phase === 'mutatingWebhook'
+function mayChange({ phase, kind, name, outcome, isNotReached }: TraceStep): boolean {
+  const isTemplate = kind === templateStepKind && name !== ''
+  const isMutating = phase === 'mutatingPolicy' || phase === 'mutatingWebhook' || isTemplate
   return isMutating && isNotReached !== true && (outcome === 'called' || outcome === 'unknown')
 }
 

@@ -1,5 +1,6 @@
 import type { JsonObject, RequestAttributes } from '../../cel/kubernetes/index.ts'
 import type { AppErrorBody } from '../../errors/index.ts'
+import type { EngineOptions, EngineState } from '../engines/model.ts'
 import type { CompiledPolicies } from './compiled.ts'
 import { type RecordingWorld, recordingWorld } from './recording.ts'
 import { staleText } from './stale.ts'
@@ -14,7 +15,17 @@ interface Ended {
   readonly isWhole: boolean
 }
 
+export interface EngineSetup {
+  /** The world knows the real responses of the engines' webhooks, so nothing is predicted. */
+  readonly isAnswered?: boolean
+  /** The caller runs the Rego queries that have no answer, and traces again. */
+  readonly rego?: EngineOptions['rego']
+  /** Policies from test files. Each of an engine's webhooks then runs all its rules of that phase. */
+  readonly offline?: EngineState
+}
+
 export interface RunOptions {
+  readonly engines?: EngineSetup
   readonly compiled: CompiledPolicies
   readonly isCancelled?: () => boolean
 }
@@ -23,6 +34,7 @@ export interface RunOptions {
 export class Run {
   readonly compiled: CompiledPolicies
   readonly isCancelled: (() => boolean) | undefined
+  readonly engines: EngineSetup
   readonly world: World
   /** The same without gaps being noted: for whoever tells them himself. */
   readonly quietWorld: World
@@ -49,6 +61,7 @@ export class Run {
   constructor(request: TraceRequest, world: World, options: RunOptions) {
     this.compiled = options.compiled
     this.isCancelled = options.isCancelled
+    this.engines = options.engines ?? {}
     this.#request = request
     this.#recording = recordingWorld(world)
     this.#quiet = recordingWorld(world)
@@ -96,6 +109,10 @@ export class Run {
     if (this.#ended !== null) return
     if (step.outcome === 'unknown' || (step.outcome === 'called' && step.certainty === 'unknown'))
       this.#isUnsure = true
+  }
+
+  hasStep(test: (step: TraceStep) => boolean): boolean {
+    return this.#steps.some(test)
   }
 
   /** Takes over an object on the way to a change, which is only told when it is done. */

@@ -1,11 +1,10 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
 import { fieldsOf, stringOf } from '../../kube/index.ts'
-import { withDefaults } from '../defaults/index.ts'
+import { defaultsVersion, withDefaults } from '../defaults/index.ts'
 import { definitionProblems } from '../definitions/index.ts'
 import { sameJson } from '../patch/index.ts'
 import { registrationProblems } from '../registration/index.ts'
 import {
-  builtInAssumption,
   builtInMetadataProblems,
   type CustomKind,
   type FieldProblem,
@@ -15,11 +14,12 @@ import {
   validateAgainst,
   warningsOf,
 } from '../schema/index.ts'
+import { validateKind } from '../validation/index.ts'
 import { podWarnings } from '../warnings/index.ts'
 import { received } from './received.ts'
 import type { Run } from './run.ts'
 import { badRequest } from './statuses.ts'
-import type { TraceStep } from './types.ts'
+import type { SchemaKnown, TraceStep } from './types.ts'
 import { kindOf } from './versions.ts'
 
 /** Whether a request carries an object that is decoded and validated by a schema. */
@@ -117,9 +117,20 @@ function decoded(object: JsonObject, run: Run): void {
 function refuse(problems: readonly FieldProblem[], run: Run): boolean {
   const { kind, name } = run.request
   const fieldValidation = fieldValidationOf(run)
-  for (const warning of warningsOf(problems, fieldValidation)) run.warn(warning)
-  const status = statusOf(problems, { ...kind, name: nameOf(run) || name }, fieldValidation)
-  if (status === null) return false
+  const unknownFields = warningsOf(problems, fieldValidation)
+  for (const warning of unknownFields) run.warn(warning)
+  const isNew = run.request.operation === 'CREATE' && run.request.subresource === ''
+  const subject = {
+    ...kind,
+    kind: stringOf(run.object?.kind) || kind.kind,
+    name: nameOf(run) || (isNew ? '' : name),
+  }
+  const status = statusOf(problems, subject, fieldValidation)
+  if (status === null) {
+    if (unknownFields.length > 0)
+      run.add(stepOf(run, { outcome: 'warned', reason: strictReason(unknownFields) }))
+    return false
+  }
   const [first] = problems
   const field = first === undefined || first.field === '' ? {} : { field: first.field }
   const certainty = run.contentDoubt === null ? 'predicted' : 'unknown'
@@ -129,6 +140,9 @@ function refuse(problems: readonly FieldProblem[], run: Run): boolean {
   run.end(status, `the ${kind.kind} schema`, certainty === 'predicted')
   return true
 }
+
+const strictReason = (unknownFields: readonly string[]): string =>
+  `kubectl apply would fail with 400 because it requests strict validation: ${unknownFields.join(', ')}. Other clients get a warning.`
 
 const nameOf = (run: Run): string => stringOf(fieldsOf(fieldsOf(run.object).metadata).name)
 
@@ -166,26 +180,15 @@ function validateBuiltIn(object: JsonObject, run: Run): void {
   if (request.subresource === '' && refuse(ownProblems(object, run), run)) return
   const schema = world.schema(request.kind)
   switch (schema.state) {
-    case 'known': {
-      const options = optionsOf(run)
-      const problems = validateAgainst(schema, object, options).filter(each => each.stage === 'validation')
-      run.assume(builtInAssumption)
-      if (refuse(problems, run)) return
-      warnOfName(object, run)
-      warnOfPods(object, run)
-      run.add(
-        stepOf(run, {
-          outcome: 'passed',
-          reason: 'The object passes the API server’s OpenAPI schema.',
-        }),
-      )
+    case 'known':
+      validateWithSchema(schema, object, run)
+      return
+    case 'none': {
+      const reason = `The API server publishes no schema for ${request.kind.kind}, so the object is assumed to be valid.`
+      run.assume(reason)
+      run.add(stepOf(run, { outcome: 'passed', reason, isUnmodeled: true }))
       return
     }
-    case 'none':
-      run.assume(
-        `The API server publishes no schema for ${request.kind.kind}, so the object is assumed to be valid.`,
-      )
-      return
     default: {
       const why = schema.state === 'loading' ? 'is still loading' : 'could not be loaded'
       run.add(
@@ -198,6 +201,55 @@ function validateBuiltIn(object: JsonObject, run: Run): void {
   }
 }
 
+const builtInAssumption = `Built-in kinds are checked for field types, metadata and common mistakes, using the rules of Kubernetes ${defaultsVersion}. Rarely used fields are not checked. A server dry run checks every rule.`
+
+const definitionAssumption =
+  'Only the name, field types and CEL rules of a CRD are checked. The structure of its schema is not checked.'
+
+function validateWithSchema(
+  schema: Extract<SchemaKnown, { state: 'known' }>,
+  object: JsonObject,
+  run: Run,
+): void {
+  const { kind, operation, oldObject, subresource, dryRun, verb } = run.request
+  const old = operation === 'UPDATE' ? oldObject : null
+  const { minor } = run.world
+  const rules = validateKind({
+    kind,
+    schemaName: schema.root,
+    object,
+    old,
+    subresource,
+    minor,
+    isDryRun: dryRun,
+    isPatch: verb === 'patch',
+  })
+  // Where rules exist, they replace the schema's required fields and enums, which are less exact.
+  const general = rules.isModeled
+    ? builtInMetadataProblems(object, old)
+    : validateAgainst(schema, object, optionsOf(run)).filter(each => each.stage === 'validation')
+  const isDefinition = kind.kind === 'CustomResourceDefinition'
+  const isModeled =
+    rules.isModeled || (subresource === '' && (isDefinition || kind.group === registrationGroup))
+  if (isModeled) run.assume(isDefinition ? definitionAssumption : builtInAssumption)
+  for (const assumption of rules.assumptions) run.assume(assumption)
+  if (refuse([...general, ...rules.problems], run)) return
+  warnOfName(object, run)
+  warnOfPods(object, run)
+  if (isModeled) {
+    run.add(
+      stepOf(run, {
+        outcome: 'passed',
+        reason: 'The object passes the schema and the validation rules that Gatehouse checks.',
+      }),
+    )
+    return
+  }
+  const subject = subresource === '' ? kind.kind : `the ${subresource} subresource`
+  const reason = `The object passes the OpenAPI schema. The API server’s other validation rules for ${subject} are not checked. Run a dry run to check them.`
+  run.add(stepOf(run, { outcome: 'passed', reason, isUnmodeled: true }))
+}
+
 const registrationGroup = 'admissionregistration.k8s.io'
 
 /** Of kinds whose own rules are all known, which say more than a schema does. */
@@ -208,7 +260,7 @@ function ownProblems(object: JsonObject, { request, world }: Run): readonly Fiel
   if (group === registrationGroup)
     return [...builtInMetadataProblems(object, old), ...registrationProblems(kind, { object, old, minor })]
   if (group === 'apiextensions.k8s.io' && kind === 'CustomResourceDefinition')
-    return [...builtInMetadataProblems(object, old), ...definitionProblems(object, minor)]
+    return [...builtInMetadataProblems(object, old), ...definitionProblems(object, minor, old)]
   return []
 }
 

@@ -5,6 +5,7 @@ import type {
   JsonObject,
 } from '../../cel/kubernetes/index.ts'
 import type { GroupVersionKind, KubeObject } from '../../kube/index.ts'
+import { decideByRbac } from '../../rbac/index.ts'
 import { namespaceOf } from '../matching/index.ts'
 import type { Surroundings } from './evaluate.ts'
 import { attributesOf, type Run } from './run.ts'
@@ -22,7 +23,7 @@ export interface HandedOver {
  * @param converted the object as it is handed over, where that is known already
  */
 export function surroundingsOf(
-  run: Run,
+  run: Pick<Run, 'request' | 'world' | 'isCancelled'>,
   as: HandedOver,
   variables: DeclaredVariables,
   params: JsonObject | null = null,
@@ -42,7 +43,8 @@ export function surroundingsOf(
     params,
     request: attributesOf(request, as),
     namespaceObject: null,
-    authorize: world.authorize,
+    // A snapshot answers no access reviews, but a complete one has all roles and bindings.
+    authorize: world.served.isComplete ? question => decideByRbac(world, question).answer : world.authorize,
   }
   const { isCancelled } = run
   return { input, unknowns, variables, ...(isCancelled === undefined ? {} : { isCancelled }) }

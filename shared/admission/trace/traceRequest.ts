@@ -1,11 +1,12 @@
 import { assumedPlugins, lastGates, mutatingGates, validatingGates } from '../gates/index.ts'
 import { CompiledPolicies } from './compiled.ts'
+import { finishWithOrigins } from './engineSteps.ts'
 import { runAuthorization, runGates } from './gateSteps.ts'
 import { runMutatingPolicies } from './mutatingPolicies.ts'
 import { runMutatingWebhooks } from './mutatingWebhooks.ts'
-import { prepareObject, storeObject, warnOfDelete } from './prepare.ts'
+import { checkMutatedMetadata, prepareObject, storeObject, warnOfDelete } from './prepare.ts'
 import { newPasses } from './reinvocation.ts'
-import { Run } from './run.ts'
+import { type EngineSetup, Run } from './run.ts'
 import { decodeObject, validateObject, warnOfVersion } from './schemaSteps.ts'
 import type { Trace, TraceRequest, World } from './types.ts'
 import { runValidatingPolicies } from './validatingPolicies.ts'
@@ -16,6 +17,9 @@ export interface TraceOptions {
   readonly compiled?: CompiledPolicies
   /** Asked now and then while an expression runs; true ends it with an error. */
   readonly isCancelled?: () => boolean
+  readonly engines?: EngineSetup
+  /** Replaces the authorization step. */
+  readonly authorize?: (run: Run) => void
 }
 
 /**
@@ -24,14 +28,16 @@ export interface TraceOptions {
  * such, with what would have to be fetched in `wishes`.
  */
 export function traceRequest(request: TraceRequest, world: World, options: TraceOptions = {}): Trace {
-  const { compiled = new CompiledPolicies(), isCancelled } = options
-  const run = new Run(request, world, isCancelled === undefined ? { compiled } : { compiled, isCancelled })
-  runAuthorization(run)
+  const { compiled = new CompiledPolicies(), authorize = runAuthorization } = options
+  const run = new Run(request, world, { ...options, compiled })
+  authorize(run)
   warnOfVersion(run)
   if (refusesConnection(run)) return run.finish()
   decodeObject(run)
   warnOfDelete(run)
+  const decoded = run.object
   runMutatingChain(run)
+  checkMutatedMetadata(run, decoded)
   prepareObject(run)
   validateObject(run)
   runGates(validatingGates, run, 0)
@@ -43,7 +49,7 @@ export function traceRequest(request: TraceRequest, world: World, options: Trace
   run.assume(
     'The trace assumes that the API server has loaded the latest admission configuration. Policy changes take about a second to take effect. Webhook changes take less time.',
   )
-  return run.finish()
+  return finishWithOrigins(run)
 }
 
 // The server has no dry run of a connection, and says so before admission.

@@ -64,8 +64,8 @@ export interface World {
   readonly webhookAnswer: (call: WebhookCall) => WebhookAnswer | null
 }
 
-/** What a world has to fetch before a trace is whole. */
-export type Wish =
+/** Data that must be loaded to complete a trace. */
+export type Dependency =
   | { readonly type: 'objects'; readonly wanted: WantedObjects }
   | { readonly type: 'schema'; readonly kind: GroupVersionKind }
   | { readonly type: 'authorization'; readonly question: AuthorizationQuestion }
@@ -91,8 +91,10 @@ export type WebhookAnswer =
   | {
       readonly type: 'answered'
       readonly allowed: boolean
-      readonly status?: { readonly code?: number; readonly reason?: string; readonly message?: string }
-      /** JSON patch, decoded; `text` where it does not decode. */
+      readonly status?: Partial<Omit<TraceStatus, 'causes'>> & {
+        readonly details?: Pick<TraceStatus, 'causes'>
+      }
+      /** A JSON patch, as its operations or as the text that the webhook sent. */
       readonly patch?: readonly unknown[] | { readonly text: string }
       readonly warnings?: readonly string[]
       readonly auditAnnotations?: Readonly<Record<string, string>>
@@ -166,12 +168,35 @@ export interface TraceStep {
     readonly among?: readonly string[]
   }
   readonly expressions?: readonly ExpressionTrace[]
+  /** One entry for each validation that is false or has an error. */
+  readonly evidence?: readonly Evidence[]
   /** What follows from each answer that it may give, where it is not known. */
   readonly branches?: readonly Branch[]
   /** True where something before it ended the request: it would not be reached. */
   readonly isNotReached?: boolean
+  /** On a schema step: the kind's own validation rules are not modeled, so the API server may still reject the object. */
+  readonly isUnmodeled?: true
+  /** On a passed ResourceQuota step: the quota with this request added to its usage. */
+  readonly chargedQuota?: JsonObject
   /** Resource of the match where an equivalent version was matched, e.g. `autoscaling/v1 horizontalpodautoscalers`. */
   readonly matchedAs?: string
+  /** On a Kyverno or Gatekeeper webhook: one step for each rule or constraint that the webhook runs. */
+  readonly children?: readonly TraceStep[]
+  /** On a child step, and on a native policy that an engine generated. */
+  readonly origin?: PolicyOrigin
+}
+
+/** A rule of a Kyverno or Gatekeeper policy. */
+export interface PolicyOrigin {
+  readonly engine: 'kyverno' | 'gatekeeper'
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+  readonly constraint?: { readonly kind: string; readonly name: string }
+  /** The rule's name in a ClusterPolicy or Policy. */
+  readonly rule?: string
+  /** The rule or expression in the policy. */
+  readonly field: string
 }
 
 /** One expression that was evaluated. */
@@ -190,6 +215,19 @@ export interface ExpressionTrace {
   readonly explanation?: string
   /** Set when the expression is false and only compares a field with a field or literal. Secret values are masked. */
   readonly comparison?: { readonly left: string; readonly operator: string; readonly right: string }
+}
+
+/** Field names and list indexes, from the root of an object. */
+export type ObjectPath = readonly (string | number)[]
+
+/** Why an expression failed. */
+export interface Evidence {
+  /** The `field` of its `ExpressionTrace`. */
+  readonly field: string
+  /** The ranges of the source that determined the result, with their values. Secret values are masked. */
+  readonly operands: readonly { readonly start: number; readonly end: number; readonly value: string }[]
+  /** The fields of the object that those operands read. */
+  readonly paths: readonly ObjectPath[]
 }
 
 export interface Branch {
@@ -238,7 +276,9 @@ export interface Trace {
    */
   readonly staleSince?: number
   /** What is still being fetched; the trace is whole when there is none. */
-  readonly wishes: readonly Wish[]
+  readonly wishes: readonly Dependency[]
+  /** For a workload that is not denied: the trace of the Pod that its controller would create. */
+  readonly pods?: Trace
 }
 
 /** How webhooks are taken whose answer cannot be known. */

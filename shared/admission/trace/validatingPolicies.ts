@@ -157,12 +157,17 @@ function judged(
   decided: Decided,
   run: Run,
 ): Judged {
-  const { conditions, expressions, refusals, ignored } = decided
+  const { conditions, expressions, refusals, ignored, evidence = [] } = decided
   const matchedAs = isEquivalent
     ? { matchedAs: `${resource.group}/${resource.version} ${resource.resource}` }
     : {}
   const stepOf = (rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): TraceStep =>
-    policyStep(policy, binding, { expressions, ...matchedAs, ...rest })
+    policyStep(policy, binding, {
+      expressions,
+      ...(evidence.length > 0 ? { evidence } : {}),
+      ...matchedAs,
+      ...rest,
+    })
   if (conditions.type === 'false') {
     const reason = `Match condition ${conditions.name} is false.`
     const field = `spec.matchConditions[${conditions.index}].expression`

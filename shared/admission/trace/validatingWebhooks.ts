@@ -54,7 +54,7 @@ function callOne(hook: CompiledWebhook, selection: Chosen, position: number, run
     selection.isCertain && !(isAnswered && run.contentDoubt !== null) ? 'predicted' : 'unknown'
   const tell = (rest: Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>): void => {
     const traces = expressions.length === 0 ? {} : { expressions }
-    run.add(webhookStep(hook, { ...asOf(match), ...traces, ...rest }))
+    run.add(webhookStep(hook, { ...asOf(match), ...traces, ...rest, ...called.predicted }))
   }
   const reject = (status: TraceStatus, reason: string, isAnswered: boolean): readonly Rejection[] => {
     const certainty = certaintyOf(isAnswered)

@@ -66,6 +66,8 @@ export type Redecoded =
 export function redecoded(object: JsonObject, request: TraceRequest, world: World): Redecoded {
   const known = kindOf(request, world)
   if (known.type === 'unknown') return { type: 'decoded', object }
+  const typeError = changedType(object, request.kind, known.type === 'custom')
+  if (typeError !== null) return { type: 'failed', message: typeError }
   if (known.type === 'custom') {
     const hasMetadata = object.metadata === undefined || isMapping(object.metadata)
     return hasMetadata
@@ -74,4 +76,22 @@ export function redecoded(object: JsonObject, request: TraceRequest, world: Worl
   }
   const { object: filled, problem } = withDefaults(request.kind, object)
   return problem === undefined ? { type: 'decoded', object: filled } : { type: 'failed', message: problem }
+}
+
+/**
+ * Why the API server cannot decode an object whose `apiVersion` or `kind` was mutated. A built-in object may lose
+ * them, because its Go type is known. A custom resource with another kind fails later, in validation.
+ */
+function changedType(
+  { apiVersion, kind }: JsonObject,
+  expected: GroupVersionKind,
+  isCustom: boolean,
+): string | null {
+  const groupVersion = expected.group === '' ? expected.version : `${expected.group}/${expected.version}`
+  if (isCustom && !kind) return 'the mutated object has no kind'
+  if (apiVersion && apiVersion !== groupVersion)
+    return `the mutated object is no longer in version ${groupVersion}`
+  return !isCustom && kind && kind !== expected.kind
+    ? `the mutated object is no longer a ${expected.kind}`
+    : null
 }

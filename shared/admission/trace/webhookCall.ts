@@ -1,17 +1,21 @@
 import type { JsonObject } from '../../cel/kubernetes/index.ts'
 import type { Match } from '../matching/index.ts'
 import type { Webhook } from '../webhooks.ts'
+import { allowedOutcome, predictWebhook } from './engineSteps.ts'
 import { branch, type Run } from './run.ts'
 import { serviceFault } from './serviceFault.ts'
 import { badRequest } from './statuses.ts'
-import type { Branch, TraceStatus, WebhookAnswer, WebhookCall } from './types.ts'
+import type { Branch, TraceStatus, TraceStep, WebhookAnswer, WebhookCall } from './types.ts'
 import { convertedTo } from './versions.ts'
 
 /**
  * What came of calling a webhook, before any patch of it is applied. `isAnswered` where the webhook was asked
  * with an object, and not told without.
  */
-export type Called =
+export type Called = {
+  /** For an engine's webhook: the fields that its policies give the step. */
+  readonly predicted?: Partial<TraceStep>
+} & (
   | {
       readonly type: 'allowed'
       readonly answer: Extract<WebhookAnswer, { type: 'answered' }>
@@ -26,6 +30,7 @@ export type Called =
   /** A call error, which the failure policy governs. */
   | { readonly type: 'failed'; readonly message: string; readonly isAnswered: boolean }
   | { readonly type: 'unknown'; readonly why: string }
+)
 
 const suggestDryRun = 'Run a dry run to see the webhook’s response.'
 
@@ -61,7 +66,7 @@ export function call(
       'could not create admission objects: webhook does not accept known AdmissionReview versions (v1, v1beta1)'
     return { type: 'failed', message, isAnswered: false }
   }
-  if (!request.isObjectKnown) return unanswered(webhook, run, suggestDryRun)
+  if (!request.isObjectKnown) return respond(webhook, match, null, null, run)
   const object = convertedTo(request.object, match.kind, request, world)
   const oldObject = convertedTo(request.oldObject, match.kind, request, world)
   for (const each of [object, oldObject])
@@ -78,17 +83,47 @@ export function call(
     object: object.type === 'converted' ? object.object : null,
     oldObject: oldObject.type === 'converted' ? oldObject.object : null,
   }
-  return judge(webhook, world.webhookAnswer(asked), asked.object, run)
+  return respond(webhook, match, world.webhookAnswer(asked), asked.object, run)
 }
 
-function judge(webhook: Webhook, answer: WebhookAnswer | null, object: JsonObject | null, run: Run): Called {
-  if (answer === null) return unanswered(webhook, run, suggestDryRun)
+/** A policy engine's response is predicted. Otherwise the assumed response applies, if there is one. */
+function respond(
+  webhook: Webhook,
+  match: Extract<Match, { type: 'matched' }>,
+  assumed: WebhookAnswer | null,
+  object: JsonObject | null,
+  run: Run,
+): Called {
+  const unknown = assumed === null ? unanswered(webhook, run, suggestDryRun) : null
+  if (unknown?.type === 'failed') return unknown
+  const prediction = match.isEquivalent ? null : predictWebhook(webhook, run)
+  const answer = prediction?.answer ?? assumed
+  const called: Called =
+    answer === null
+      ? { type: 'unknown', why: prediction?.reason ?? suggestDryRun }
+      : judge(webhook, answer, object, run)
+  if (prediction === null) return called
+  const { children, reason } = prediction
+  if (prediction.answer === null || prediction.answer.patch?.length)
+    return { ...called, predicted: { children } }
+  const outcome = called.type === 'allowed' && { outcome: allowedOutcome(children) }
+  return { ...called, predicted: { children, reason, ...outcome } }
+}
+
+function judge(webhook: Webhook, answer: WebhookAnswer, object: JsonObject | null, run: Run): Called {
   if (answer.type === 'failed') return { type: 'failed', message: callText(answer.message), isAnswered: true }
+  // The API server does not verify v1beta1 responses.
+  const isV1 =
+    webhook.reviewVersions.value.find(version => version === 'v1' || version === 'v1beta1') === 'v1'
+  if (webhook.phase === 'validating' && answer.patch !== undefined && isV1) {
+    const message = 'received invalid webhook response: validating webhook may not return response.patch'
+    return { type: 'failed', message, isAnswered: true }
+  }
   for (const [key, value] of Object.entries(answer.auditAnnotations ?? {}))
     run.annotate(`${webhook.name}/${key}`, value)
   for (const warning of answer.warnings ?? []) run.warn(warning)
   if (answer.allowed) return { type: 'allowed', answer, object }
-  const status = rejection(webhook.name, answer.status ?? {})
+  const status = rejection(webhook.name, answer)
   return { type: 'rejected', status, reason: status.message, isAnswered: true }
 }
 
@@ -109,20 +144,15 @@ function callText(message: string): string {
 }
 
 /** Source: apiserver, admission/plugin/webhook/errors/statuserror.go. */
-function rejection(
-  name: string,
-  {
-    code = 0,
-    reason = '',
-    message = '',
-  }: { readonly code?: number; readonly reason?: string; readonly message?: string },
-): TraceStatus {
+function rejection(name: string, { status = {} }: Extract<WebhookAnswer, { type: 'answered' }>): TraceStatus {
+  const { code = 0, reason = '', message = '', details } = status
   const denied = `admission webhook ${JSON.stringify(name)} denied the request`
-  const said = message || reason
+  const explanation = message || reason
   return {
-    code: code < 400 ? 400 : code,
+    code: Math.max(code, 400),
     reason,
-    message: said === '' ? `${denied} without explanation` : `${denied}: ${said}`,
+    message: explanation === '' ? `${denied} without explanation` : `${denied}: ${explanation}`,
+    ...(details?.causes === undefined ? {} : { causes: details.causes }),
   }
 }
 

@@ -23,7 +23,9 @@ export function info(
   kind: string,
   { namespaced = true, subresources = [] as readonly (readonly [string, string])[] } = {},
 ): ResourceInfo {
-  const [group = '', version = ''] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion]
+  const [group = '', version = ''] = String(apiVersion).includes('/')
+    ? apiVersion.split('/')
+    : ['', apiVersion]
   return {
     ...{
       group,

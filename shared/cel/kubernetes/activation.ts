@@ -113,6 +113,8 @@ export interface AdmissionInput {
   readonly namespaceObject: unknown
   /** Null where an expression has no authorizer, though what it uses may have been compiled with one. */
   readonly authorize: AuthorizationLookup | null
+  /** Values of a dialect's additional variables. */
+  readonly extras?: ReadonlyMap<string, Value>
 }
 
 /** Values of the variables, each made once; `variables` is asked for at each use. */
@@ -148,7 +150,7 @@ function variableOf(name: string, input: AdmissionInput): Result | undefined {
     case 'authorizer.requestResource':
       return authorize === null ? undefined : resourceCheckOf(request.user, authorize, resourceOf(request))
     default:
-      return undefined
+      return input.extras?.get(name)
   }
 }
 

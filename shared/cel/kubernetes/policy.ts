@@ -1,6 +1,7 @@
 import type { TypeProvider } from '../check/declarations.ts'
 import { type Type, types } from '../check/types.ts'
 import { type Compiled, Environment } from '../environment.ts'
+import type { Library } from '../libraries/define.ts'
 import { authorizerType, kubernetesLibraries, patchLibrary, resourceCheckType } from '../libraries/index.ts'
 import { CelError } from '../values/value.ts'
 import { constructPatch, jsonPatchType, objectType, patchTypes } from './patchTypes.ts'
@@ -52,6 +53,15 @@ export interface PolicyOptions {
   readonly hasVariables?: boolean
   /** Types of `object`, `oldObject` and `params` where they are to be checked against a schema. */
   readonly typed?: TypedVariables
+  /** Another engine's variant of the language. */
+  readonly dialect?: Dialect
+}
+
+export interface Dialect {
+  /** Replaces the API server's libraries. */
+  readonly libraries: readonly Library[]
+  /** Additional variables. `AdmissionInput.extras` supplies their values. */
+  readonly variables: ReadonlyMap<string, Type>
 }
 
 export interface TypedVariables {
@@ -102,17 +112,18 @@ export class PolicyCompiler {
     const key = JSON.stringify(rules)
     const known = this.#environments.get(key)
     if (known !== undefined) return known
-    const { minor, hasParams, hasVariables = true, typed } = this.#options
+    const { minor, hasParams, hasVariables = true, typed, dialect } = this.#options
     const object = typed?.object ?? types.dyn
     const variables = new Map<string, Type>([
       ['object', object],
       ['oldObject', object],
       ['request', requestType],
       ['namespaceObject', namespaceType],
+      ...(dialect?.variables ?? []),
     ])
     if (hasParams && rules.hasParams) variables.set('params', typed?.params ?? types.dyn)
     if (rules.hasVariables && hasVariables) variables.set('variables', variablesType)
-    if (rules.hasAuthorizer) {
+    if (rules.hasAuthorizer && dialect === undefined) {
       variables.set('authorizer', authorizerType)
       // Where types are checked the server declares the authorizer alone.
       if (typed === undefined) variables.set('authorizer.requestResource', resourceCheckType)
@@ -120,7 +131,7 @@ export class PolicyCompiler {
     const environment = new Environment({
       minor,
       variables,
-      libraries: rules.hasPatchTypes ? patchLibraries : kubernetesLibraries,
+      libraries: dialect?.libraries ?? (rules.hasPatchTypes ? patchLibraries : kubernetesLibraries),
       provider: firstOf(
         ...(rules.hasPatchTypes ? [patchTypes] : []),
         this.#variables,

@@ -1,3 +1,4 @@
+import { serviceAccountGroups, serviceAccountUsername } from '../../kube/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { traversalFactor } from '../run/sizes.ts'
@@ -158,9 +159,8 @@ function ask({ lookUp }: AuthorizerValue, question: AuthorizationQuestion): Resu
 function serviceAccount({ lookUp }: AuthorizerValue, namespace: string, name: string): Result {
   if (dnsSubdomainFaults(name).length > 0) return new CelError('Invalid service account name')
   if (dnsLabelFaults(namespace).length > 0) return new CelError('Invalid service account namespace')
-  const username = `system:serviceaccount:${namespace}:${name}`
-  const groups = ['system:serviceaccounts', `system:serviceaccounts:${namespace}`]
-  return new AuthorizerValue({ username, groups }, lookUp)
+  const user = { username: serviceAccountUsername(namespace, name), groups: serviceAccountGroups(namespace) }
+  return new AuthorizerValue(user, lookUp)
 }
 
 function resource({ authorizer, asked: group }: GroupCheck, name: string): Result {

@@ -2,6 +2,7 @@ import { type Type, types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import type { Expr } from '../syntax/ast.ts'
 import type { Issue } from '../syntax/issue.ts'
+import type { MacroFamily } from '../syntax/macros.ts'
 import type { Result, Value } from '../values/value.ts'
 
 /** Looks at an expression whose types are right for what is wrong all the same. */
@@ -17,6 +18,9 @@ export interface Library {
   /** Types that may be written by their names. */
   readonly types?: ReadonlyMap<string, Type>
   readonly validate?: Validator
+  readonly macros?: readonly MacroFamily[]
+  /** Allows list and map literals whose entries have different types. */
+  readonly allowsMixedLiterals?: boolean
 }
 
 /** Type variables of signatures. */

@@ -12,7 +12,7 @@ export interface MacroCall {
 }
 
 /** Families of macros; servers older than their release know fewer. */
-export type MacroFamily = 'standard' | 'optional' | 'twoVariables' | 'lists'
+export type MacroFamily = 'standard' | 'optional' | 'twoVariables' | 'lists' | 'kyverno'
 
 type Expand = (call: MacroCall & { readonly target: Expr }, build: Builder) => Expr
 
@@ -43,6 +43,13 @@ const receiverMacros: ReadonlyMap<string, Macro> = new Map<string, Macro>([
   [key('transformMapEntry', 3), { family: 'twoVariables', expand: transformMapEntry }],
   [key('transformMapEntry', 4), { family: 'twoVariables', expand: transformMapEntry }],
   [key('sortBy', 2), { family: 'lists', expand: sortBy }],
+  [
+    key('orValue', 1),
+    {
+      family: 'kyverno',
+      expand: ({ span, target, args }, build) => build.call(span, '@orValue', [target, ...args]),
+    },
+  ],
 ])
 
 /**

@@ -80,12 +80,15 @@ test('what is created elsewhere appears by itself: policies, webhooks and new ki
   await page.keyboard.press('Enter')
   await expect(page.getByRole('main')).toContainText(/no polic/i)
   await cluster.apply(policy)
-  const policies = page.getByRole('listbox', { name: 'Policies' })
-  await expect(policies.getByRole('option', { name: /replica-limit/ })).toBeVisible()
-  const bindings = page.getByRole('listbox', { name: 'Bindings' })
-  await expect(bindings.getByRole('option', { name: /replica-limit-strict .*Deny/ })).toBeVisible()
-  await expect(bindings.getByRole('option', { name: /replica-limit-warn .*parameter missing/ })).toBeVisible()
-  await expect(policies.getByRole('option', { name: /type-check warning/ })).toBeVisible({ timeout: 30_000 })
+  await expect(
+    page.getByRole('grid', { name: 'Policies' }).getByRole('row', { name: /replica-limit/ }),
+  ).toBeVisible()
+  const bindings = page.getByRole('region', { name: 'Bindings' }).getByRole('listitem')
+  await expect(bindings.filter({ hasText: 'replica-limit-strict' })).toContainText('Deny')
+  await expect(bindings.filter({ hasText: 'replica-limit-warn' })).toContainText('parameter missing')
+  await expect(page.getByRole('region', { name: 'Rules' })).toContainText('type-check warning', {
+    timeout: 30_000,
+  })
   await expectAccessible(page)
 
   await page.getByRole('link', { name: 'Webhooks' }).focus()
@@ -99,6 +102,6 @@ test('what is created elsewhere appears by itself: policies, webhooks and new ki
 
   await cluster.apply(crd)
   const nav = page.getByRole('navigation', { name: 'Cluster' })
-  await nav.getByRole('button', { name: 'Custom resources' }).click({ timeout: 15_000 })
-  await expect(nav.getByRole('button', { name: 'example.com' })).toBeVisible({ timeout: 15_000 })
+  await nav.getByRole('button', { name: 'Custom resources' }).click()
+  await expect(nav.getByRole('button', { name: 'example.com' })).toBeVisible()
 })

@@ -8,6 +8,7 @@ import { installTarball } from '../../support/install.ts'
 import { startNginx } from '../../support/nginx.ts'
 import { findTool } from '../../support/tools.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { runCommand } from '../navigation.ts'
 
 const deployment = (image: string): string => `
 apiVersion: apps/v1
@@ -80,9 +81,7 @@ async function respond(page: Page, code: string): Promise<void> {
 }
 
 async function draftManifest(page: Page, text: string): Promise<void> {
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('apply yaml')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'apply yaml')
   await page.getByRole('textbox', { name: 'Manifest' }).fill(text)
 }
 
@@ -106,6 +105,7 @@ test('an exec plugin prompts in the window, can be canceled, and prompts again o
   await expect(prompt(page)).not.toContainText('hunter2')
   await respond(page, 'short')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
+  await expect(navigation(page)).toBeVisible()
 
   await draftManifest(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: after-expiry}\n')
   await page.keyboard.press('ControlOrMeta+s')
@@ -145,7 +145,7 @@ test('the installed tarball works through nginx with an intermediate CA and a pr
   await navigation(page)
     .getByRole('link', { name: /^Policies/ })
     .click()
-  await expect(page.getByRole('listbox', { name: 'Policies' })).toContainText('require-owner')
+  await expect(page.getByRole('grid', { name: 'Policies' })).toContainText('require-owner')
   await navigation(page)
     .getByRole('link', { name: /^Webhooks/ })
     .click()
@@ -153,9 +153,9 @@ test('the installed tarball works through nginx with an intermediate CA and a pr
 
   await navigation(page).getByRole('link', { name: 'Deployments' }).first().click()
   await page.getByRole('grid', { name: 'Deployments' }).getByRole('row', { name: /web/ }).dblclick()
-  await page.getByRole('tab', { name: 'Tree' }).click()
+  await page.getByRole('tab', { name: 'Map' }).click()
   for (const kind of ['Deployment', 'ReplicaSet', 'Pod'])
-    await expect(page.getByRole('tree')).toContainText(kind)
+    await expect(page.getByRole('application', { name: 'Resource map' })).toContainText(kind)
 
   await draftManifest(page, deployment('example.com/web:2'))
   await page.getByRole('button', { name: /^Dry run/ }).click()

@@ -3,7 +3,7 @@ import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../c
 import { startGateway } from '../../support/gateways.ts'
 import { findTool } from '../../support/tools.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo, openPods, openSection, sidebar } from '../navigation.ts'
+import { goTo, openPods, openSection, runCommand, sidebar } from '../navigation.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
@@ -51,9 +51,7 @@ test('a context opens by keyboard, a list is live, and a cut shows as stale befo
   await page.keyboard.press('g')
   await page.keyboard.press('Enter')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('cm')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'cm')
   const list = page.getByRole('grid', { name: 'ConfigMaps' })
   await expect(list.getByRole('row').nth(5)).toBeVisible()
   await expect(page.getByRole('contentinfo')).toContainText('live')
@@ -102,9 +100,9 @@ test('what is denied names verb, resource and scope, and the readable namespaces
   await expect(page.getByRole('heading', { name: 'No permission to list Nodes', exact: true })).toBeVisible()
   await expect(page.locator('[data-view-active]')).not.toContainText('Namespaces menu')
   await sidebar(page).getByRole('link', { name: 'Overview' }).click()
-  const admission = page.getByRole('region', { name: 'Admission' })
-  await expect(admission).toContainText('No permission to list policies and webhooks')
-  await expect(admission).not.toContainText(/nothing is wrong|0 policies|0 webhooks/i)
+  const problems = page.getByRole('region', { name: 'Problems' })
+  await expect(problems).toContainText(/Forbidden:.*ValidatingWebhookConfiguration/)
+  await expect(problems).toContainText('No problems in the objects that could be checked')
   const navigation = page.getByRole('navigation', { name: 'Cluster' })
   await navigation.getByRole('link', { name: 'Policies' }).click()
   await expect(page.getByRole('main')).toContainText(/no permission|could not load|forbidden/i)
@@ -194,7 +192,7 @@ test('menus omit what the user has no permission for', async ({ page, open }) =>
   await testCluster(page).dblclick()
   await goTo(page, 'l/core/v1/configmaps?ns=default')
   await page.getByRole('row', { name: /hostile/ }).click({ button: 'right' })
-  await expect(page.getByRole('menuitem')).toHaveText([/^Open/, /^YAML/, 'Copy name'])
+  await expect(page.getByRole('menuitem')).toHaveText([/^Open/, /^YAML/, 'Copy name', 'Who can access…'])
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'Actions', exact: true }).click()
   await expect(page.getByRole('menuitem')).toHaveText(['No permission to change these objects'])
@@ -237,7 +235,7 @@ test('Summary shows a failing condition without scrolling at 1024×700', async (
   await testCluster(page).dblclick()
   await goTo(page, 'o/apps/v1/deployments/default/broken/summary')
   const view = page.locator('[data-view-active]')
-  await expect(view).toContainText(/"missing" not found.*Metrics unavailable/, { timeout: 20_000 })
+  await expect(view).toContainText(/"missing" not found.*Metrics unavailable/)
   await expect(view.getByText('"missing" not found').first()).toBeInViewport()
   await expect(view).not.toContainText('Prometheus')
   await expect(view.getByRole('cell', { name: 'Normal', exact: true }).first()).toBeVisible()
@@ -250,13 +248,13 @@ test('the Overview collapses forbidden kinds for a user with one namespace', asy
   await cluster.kubectl(['config', 'set-context', '--current', '--namespace=default'], { user: 'team' })
   await open({ kubeconfig: cluster.userKubeconfig('team') })
   await testCluster(page).dblclick()
-  const access = page.getByRole('region', { name: 'Limited access' })
+  const access = page.getByRole('region', { name: 'Problems' })
   const line = access.getByText('Your access is limited to default.')
   await expect(line).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Could not load' })).toHaveCount(0)
-  await expect(access.getByText('Nodes forbidden')).toBeHidden()
+  await expect(access).not.toContainText('Not fully checked')
+  await expect(access.getByText(/^Forbidden:.*\bNode\b/)).toBeHidden()
   await line.click()
-  await expect(access.getByText('Nodes forbidden')).toBeVisible()
+  await expect(access.getByText(/^Forbidden:.*\bNode\b/)).toBeVisible()
   await expectAccessible(page)
 })
 

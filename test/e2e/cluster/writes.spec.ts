@@ -3,6 +3,7 @@ import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { startWriting } from '../../live/writesEngine.ts'
 import { reportBudget } from '../../support/budget.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { runCommand } from '../navigation.ts'
 
 let cluster: Cluster
 
@@ -73,9 +74,7 @@ async function connect(page: Page): Promise<void> {
 
 /** Pastes a text into a new draft. */
 async function applyYaml(page: Page, text: string): Promise<void> {
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('apply yaml')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'apply yaml')
   await page.getByRole('textbox', { name: 'Manifest' }).evaluate((editor, pasted) => {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text/plain', pasted)
@@ -145,6 +144,8 @@ test('one of 5,500 keys is changed without a wait, by a user who is told beforeh
   await page.getByPlaceholder('Filter kinds').fill('configmaps')
   await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'ConfigMaps' }).click()
   const row = page.getByRole('row', { name: /many/ })
+  // Rows move until the list has loaded.
+  await expect(page.getByRole('row', { name: /legacy-service-account-token-tracking/ })).toBeVisible()
   await row.click()
   await page.keyboard.press('Delete')
   await expect(page.getByRole('dialog')).toContainText(
@@ -186,9 +187,7 @@ test('nothing can be sent to a protected context, and the review says so', async
   await expect(row).toContainText(/read-only/i)
   await page.getByRole('grid', { name: 'Contexts' }).press('Enter')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('apply yaml')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'apply yaml')
   await page.getByRole('textbox', { name: 'Manifest' }).focus()
   await page.keyboard.insertText(
     'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: never, namespace: default}\n',

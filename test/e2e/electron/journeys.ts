@@ -381,7 +381,7 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
         ),
       null,
     )
-  await expect.poll(shown, { timeout: 15_000 }).toBe('Webhooks in call order')
+  await expect.poll(shown).toBe('Webhooks in call order')
   await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.emit('unresponsive'), null)
   await expect.poll(async () => (await saidBy(desktop)).at(-1)?.message).toBe('Gatehouse is not responding')
 

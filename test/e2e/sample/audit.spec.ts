@@ -10,23 +10,44 @@ async function openViolations(page: Page): Promise<void> {
   await openSection(page, 'Violations')
 }
 
-test('an audit groups what policies say, stays over other views, and is saved as a file', async ({
+test('reported and audited violations share one table, which is grouped, filtered and saved', async ({
   page,
   open,
 }) => {
   const folder = await mkdtemp(join(tmpdir(), 'audit-'))
   await open()
   await openViolations(page)
-  await page.getByRole('button', { name: 'Run audit' }).click()
   const result = page.getByRole('region', { name: 'Result' })
-  await expect(result.getByRole('status').filter({ hasText: 'Done' })).toBeVisible({ timeout: 15_000 })
-  const policy = result.getByRole('region', { name: 'deploy-window' })
-  await policy.getByRole('button', { name: /no params found/ }).press('Enter')
+  const grid = result.getByRole('grid', { name: 'Violations' })
+  const rows = (text: RegExp) => grid.getByRole('row').filter({ hasText: text })
+  await expect(rows(/require-owner.*notebook.*Report/)).toHaveCount(1)
+  await expect(rows(/labs-expiry.*Constraint/)).toHaveCount(2)
+  await page.getByRole('button', { name: 'Run audit' }).click()
+  await expect(result.getByRole('status').filter({ hasText: 'Done' })).toBeVisible()
+  await page.getByLabel('Filter violations').fill('labs')
+  await expect(rows(/labs-expiry.*Audit/)).toHaveCount(2)
+  await expect(rows(/labs-expiry/)).toHaveCount(2)
+  await page.getByLabel('Filter violations').fill('allowedregistry')
+  await expect(rows(/labs-expiry/)).toHaveCount(0)
+  await expect(rows(/labs-registry/).first()).toBeVisible()
+  await page.getByLabel('Filter violations').fill('require-data-class')
+  await expect(rows(/not evaluated.*server dry run/)).toHaveCount(1)
+  await expect(rows(/failed.*datasets.*Report/)).toHaveCount(1)
+  await page.getByLabel('Filter violations').fill('')
+  await page.getByRole('button', { name: /Group by/ }).click()
+  await page.getByRole('option', { name: 'policy' }).click()
+  await rows(/require-owner.*Kyverno/).dblclick()
+  await rows(/denied.*require-owner.*notebook.*Audit/).click()
   await expectAccessible(page)
-  await policy.getByRole('link').first().click()
-  await expect(page).toHaveURL(/deployments\/payments/)
-  await openViolations(page)
-  await expect(policy.getByRole('link').first()).toBeVisible()
+  await page
+    .getByRole('region', { name: 'Selected result' })
+    .getByRole('link', { name: 'labs/notebook' })
+    .click()
+  await expect(page.getByRole('region', { name: 'Policy results' })).toContainText('require-owner')
+  await sidebar(page).getByRole('link', { name: 'Overview' }).click()
+  await page.getByRole('link', { name: /^\d+ violations of \d+ policies$/ }).click()
+  await page.getByRole('button', { name: /^Leave group/ }).click()
+  await expect(rows(/deploy-window.*Kubernetes/)).toBeVisible()
   await page.getByRole('button', { name: 'Save' }).click()
   await page.getByRole('menuitem', { name: /SARIF/ }).click()
   const dialog = page.getByRole('dialog', { name: /SARIF/ })
@@ -65,12 +86,12 @@ test('an audit that is cancelled keeps what it found, and says in view and file 
   await page.keyboard.insertText(slowDraft)
   await page.getByRole('button', { name: 'Test draft' }).click()
   const result = page.getByRole('region', { name: 'Result' })
-  await expect(result.getByRole('region', { name: 'slow' })).toBeVisible({ timeout: 30_000 })
-  await page.getByRole('button', { name: 'Cancel' }).click()
-  await expect(result.getByText(/canceled after [\d,]+ of [\d,]+ objects\..*incomplete/)).toBeVisible({
-    timeout: 8000,
+  await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible({
+    timeout: 30_000,
   })
-  await expect(result.getByRole('region', { name: 'slow' })).toBeVisible()
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await expect(result.getByText(/canceled after [\d,]+ of [\d,]+ objects\..*incomplete/)).toBeVisible()
+  await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Save' }).click()
   await page.getByRole('menuitem', { name: /CSV: one row/ }).click()
@@ -111,8 +132,12 @@ test('a draft is tried without being applied, and one that cannot be read is tol
   await page.keyboard.insertText(draft)
   await page.getByRole('button', { name: 'Test draft' }).click()
   const result = page.getByRole('region', { name: 'Result' })
-  const policy = result.getByRole('region', { name: 'three-at-most' })
-  await expect(policy.getByRole('button', { name: /caused by draft/ })).toContainText('<b>three</b> at most')
+  await expect(
+    result
+      .getByRole('row')
+      .filter({ hasText: /caused by draft.*three-at-most/ })
+      .first(),
+  ).toContainText('<b>three</b> at most')
   await expect(result.getByText(/With the draft: \d+ new/)).toBeVisible()
   await expectAccessible(page)
   await editor.click()

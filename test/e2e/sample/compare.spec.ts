@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo } from '../navigation.ts'
+import { goTo, runCommand } from '../navigation.ts'
 
 const active = (page: Page) => page.locator('[data-view-active]')
 const differences = (page: Page) => active(page).getByRole('table', { name: 'Differences' })
@@ -32,9 +32,7 @@ test('by keyboard: two objects stand side by side, and a field is left out of th
   await open()
   await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
   await expect(page.getByRole('tab', { name: /Summary/ })).toBeVisible()
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('compare')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'compare')
   await expect(active(page).getByRole('group', { name: 'Before' })).toContainText('web')
   await expectAccessible(page)
   await choose(page, 'After', /^Name/, 'fraud-check')

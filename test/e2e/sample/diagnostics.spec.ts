@@ -3,14 +3,12 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { openPods } from '../navigation.ts'
+import { openPods, runCommand } from '../navigation.ts'
 
 async function go(page: Page, tab: string): Promise<void> {
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('diagnostics')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'diagnostics')
   await page.getByRole('tab', { name: tab }).click()
 }
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { openPods } from '../navigation.ts'
+import { openPods, runCommand } from '../navigation.ts'
 
 const dock = (page: Page) => page.getByRole('region', { name: 'Dock' })
 const tabs = (page: Page) => dock(page).getByRole('tab')
@@ -42,9 +42,7 @@ test('the dock opens, grows, gives the focus back and stays, by keyboard', async
   await page.keyboard.press('F6')
   await expect(pods(page)).toBeFocused()
 
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('port-forwards')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'port-forwards')
   await expect(tabs(page)).toHaveCount(2)
   await expect(tabs(page).nth(1)).toHaveAttribute('aria-selected', 'true')
   await tabs(page).nth(1).focus()
@@ -80,9 +78,7 @@ test('what the palette leads to has the focus, wherever it was before', async ({
   await page.keyboard.press('g')
   await page.keyboard.press('l')
   await expect(dock(page).locator(':focus')).toHaveCount(1)
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('deployments')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'deployments')
   await expect(page.getByRole('grid', { name: 'Deployments' }).getByRole('row').nth(2)).toBeVisible()
   await expect(dock(page).locator(':focus')).toHaveCount(0)
   await page.keyboard.press('g')

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { runCommand } from '../navigation.ts'
 
 const pod = (name: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: shop}\nspec: {containers: [{name: c, image: x}]}\nstatus: {phase: Running}\n`
@@ -53,7 +54,7 @@ test('a file and a folder open together by keyboard alone, and what could not be
   await page.keyboard.type(join(folder, 'dump'))
   await page.keyboard.press('Control+Enter')
   // What a dump holds is seen on its overview: it may well hold no Pods.
-  await page.getByRole('heading', { name: 'Overview of' }).waitFor()
+  await page.getByRole('heading', { name: /^Overview of (?!Sample)/ }).waitFor()
   await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Pods' }).click()
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row', { name: /alone/ })).toBeVisible()
@@ -175,21 +176,16 @@ test('the command line leads into its dump, and a dump says of what it lacks tha
   })
   const main = page.getByRole('main')
   await main.getByRole('heading', { name: 'Overview of old' }).waitFor()
-  // Its clock is the newest time in it, and there is no server that could be alive.
-  await expect(main.getByRole('region', { name: 'Warnings in the hour before the snapshot' })).toContainText(
-    'BackOff',
-  )
+  const problems = main.getByRole('region', { name: 'Problems' })
   await expect(main.getByRole('region', { name: 'Nodes' })).toContainText('The snapshot contains no nodes')
-  await expect(main.getByRole('region', { name: 'Not in snapshot' })).toContainText('Deployments')
+  await expect(problems).toContainText(/Not in the snapshot:.*Deployment/)
   await expect(main).not.toContainText('/livez')
   await expect(main).not.toContainText('No nodes')
-  await expect(main.getByRole('region', { name: 'Admission' })).not.toContainText('broken')
+  await expect(problems).not.toContainText(/Service not found|No problems found/)
   await expect(page.getByRole('banner')).toContainText('snapshot, read-only')
   await expect(page.getByRole('banner')).not.toContainText('connected')
   await expectAccessible(page)
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('sts')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'sts')
   await main.getByRole('heading', { name: 'The snapshot contains no StatefulSets' }).waitFor()
   await expect(page.getByRole('contentinfo')).toContainText('not in snapshot')
   const navigation = page.getByRole('navigation', { name: 'Cluster' })

@@ -35,7 +35,7 @@ test('open contexts stand beside each other, and a cell shows both objects', asy
   const door = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
   await door.getByRole('combobox', { name: 'Path' }).fill(join(folder, 'policies.yaml'))
   await page.keyboard.press('Control+Enter')
-  await page.getByRole('heading', { name: 'Overview of' }).waitFor()
+  await page.getByRole('heading', { name: 'Overview of policies.yaml' }).waitFor()
   await page.evaluate(() => {
     location.hash = '#/c/sample/fleet'
   })

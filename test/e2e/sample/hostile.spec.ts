@@ -87,14 +87,14 @@ test('every part of a hostile object is text', async ({ page, open }) => {
   const pod = (name: string): string =>
     `core/v1/pods/hostile/${encoded(`${name}-${allAttacks.indexOf(name)}`)}`
   const configMap = (name: string): string => `core/v1/configmaps/hostile/${encoded(name)}`
-  const all = ['Summary', 'YAML', 'Tree', 'History', 'Fields', 'Events']
+  const all = ['Summary', 'YAML', 'Map', 'History', 'Fields', 'Events']
   const objects: readonly (readonly [string, readonly string[]])[] = [
     [`apps/v1/deployments/hostile/${encoded(attacks.reversed)}`, all],
     [pod(attacks.terminal), all],
     [configMap(attacks.nul), ['Summary', 'YAML']],
     [configMap(attacks.prototype), ['Summary', 'Fields']],
     [`core/v1/secrets/hostile/${encoded(attacks.image)}`, ['Summary']],
-    [`core/v1/namespaces/_/${encoded(attacks.reversed)}`, ['Summary', 'Tree']],
+    [`core/v1/namespaces/_/${encoded(attacks.reversed)}`, ['Summary', 'Map']],
     [configMap('labels-as-text'), ['Summary', 'Fields']],
     [configMap('null-parts'), ['Summary', 'History']],
     [configMap('list-data'), ['Summary', 'YAML']],
@@ -160,13 +160,14 @@ test('hostile webhooks and policies are text, in lists, details and diagrams', a
     await expectInert(page, `webhook ${index}`)
   }
   await go(page, `${base}/policies`)
-  for (const [list, name] of [
-    ['Policies', /gnp/],
-    ['Bindings', /svg/],
-  ] as const) {
-    await page.getByRole('listbox', { name: list }).getByRole('option', { name }).first().click()
-    await expectInert(page, list)
+  for (const text of ['gnp', 'svg']) {
+    await page.getByLabel('Filter policies').fill(text)
+    await expect(page.getByRole('region', { name: 'Policy details' })).toContainText(text)
+    await expectInert(page, `policy ${text}`)
   }
+  await go(page, `${base}/coverage`)
+  await expect(page.getByRole('region', { name: 'Selected cell' })).toBeVisible()
+  await expectInert(page, 'coverage')
   await go(page, `${base}/findings`)
   await expect(page.getByRole('listbox', { name: 'Findings' }).getByRole('option').first()).toBeVisible()
   await expectInert(page, 'findings')

@@ -30,7 +30,7 @@ test('a list filters, sorts, selects and opens an object by keyboard alone', asy
   await expect(pods).toBeVisible()
 })
 
-const tabs = ['Summary', 'YAML', 'Tree', 'History', 'Fields', 'Events'] as const
+const tabs = ['Summary', 'YAML', 'Map', 'History', 'Fields', 'Events'] as const
 
 test('an object has six tabs, each reachable, filled and accessible', async ({ page, open }) => {
   await open()
@@ -45,8 +45,8 @@ test('an object has six tabs, each reachable, filled and accessible', async ({ p
     await expect(page.getByRole('tabpanel', { name })).toBeVisible()
     await expectAccessible(page)
   }
-  await page.getByRole('tab', { name: 'Tree' }).click()
-  await expect(page.getByRole('tabpanel', { name: 'Tree' })).toContainText('ReplicaSet')
+  await page.getByRole('tab', { name: 'Map' }).click()
+  await expect(page.getByRole('tabpanel', { name: 'Map' })).toContainText('ReplicaSet')
   await page.getByRole('tab', { name: 'History' }).click()
   await expect(page.getByRole('table', { name: 'Differences' })).toContainText('image: registry')
   await page.getByRole('tab', { name: 'YAML' }).click()
@@ -68,34 +68,6 @@ test('a Secret shows no value until one is asked for', async ({ page, open }) =>
   await expect(reveal).toBeVisible()
 })
 
-test('policies, bindings and parameters are joined, and what is wrong is named', async ({ page, open }) => {
-  await open()
-  await openInSidebar(page, 'Policies')
-  const policies = page.getByRole('listbox', { name: 'Policies' })
-  await expect(policies.getByRole('option', { name: /no-host-network .*not bound/ })).toBeVisible()
-  await expect(
-    page
-      .getByRole('listbox', { name: 'Bindings' })
-      .getByRole('option', { name: /owners-required .*does not exist.*policy missing/ }),
-  ).toBeVisible()
-  await expect(
-    page
-      .getByRole('listbox', { name: 'Parameters and scope' })
-      .getByRole('option', { name: /deploy-window .*not found.*parameter missing/ }),
-  ).toBeVisible()
-  await policies.getByRole('option', { name: /resource-hygiene/ }).click()
-  await expect(page.getByText(/type-check warning/).first()).toBeVisible()
-  await policies.getByRole('option', { name: /no-latest-tag/ }).click()
-  await expect(page.getByRole('region', { name: 'no-latest-tag', exact: true })).toContainText(
-    'type check outdated',
-  )
-  await expectAccessible(page)
-  await page.keyboard.press('/')
-  await page.keyboard.type('bound')
-  await expect(policies.getByRole('option')).toHaveCount(1)
-  await expect(policies.getByRole('option', { name: /no-host-network/ })).toBeVisible()
-})
-
 test('webhooks stand in calling order with certificate, endpoint and problems', async ({ page, open }) => {
   await open()
   await openInSidebar(page, 'Webhooks')
@@ -114,7 +86,7 @@ test('webhooks stand in calling order with certificate, endpoint and problems', 
   await page.keyboard.type('deploy')
   await expect(grid.getByRole('row', { name: /compliance-audit/ })).toBeVisible()
   await expect(page.getByText('1 matched by a wildcard rule')).toBeVisible()
-  await expect(page.getByText('3 of 10 webhooks')).toBeVisible()
+  await expect(page.getByText('5 of 13 webhooks')).toBeVisible()
   await page.getByRole('button', { name: 'Clear filter' }).click()
   await grid.getByRole('row', { name: /image-signatures/ }).dblclick()
   await expect(page.getByRole('region', { name: 'Health' })).toContainText('Webhook blocks its own Pods')

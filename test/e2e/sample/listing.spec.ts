@@ -110,6 +110,7 @@ test('a Pod has a short menu, and the details pane shows why it crashes', async 
     /^Open/,
     /^YAML/,
     'Copy name',
+    'Who can access…',
     /^Edit/,
     /^Logs/,
     'Evict…',

@@ -66,9 +66,7 @@ test('from a list by a key: followed, searched, filtered, paused, saved', async 
   await page.keyboard.press('G')
   await expect(page.getByText('Not following')).toBeHidden()
   await page.keyboard.press('Space')
-  await expect(page.getByRole('button', { name: /^Paused [\d,]+ new lines?/ })).toBeVisible({
-    timeout: 15_000,
-  })
+  await expect(page.getByRole('button', { name: /^Paused [\d,]+ new lines?/ })).toBeVisible()
   await page.keyboard.press('Space')
   await expect(page.getByText('Paused')).toBeHidden()
 
@@ -112,8 +110,12 @@ test('levels, columns, a line in full and times, by pointer and by key, at 1024 
   await page.keyboard.press('Escape')
   await expect(log(page).getByRole('columnheader')).toHaveText(['time', 'source', 'level', 'level', 'msg'])
   const cell = log(page).getByRole('gridcell', { name: 'request completed' }).first()
-  await cell.click({ button: 'right' })
-  await page.getByRole('menuitem', { name: 'Exclude msg = request completed' }).click()
+  // A new line can move the log under the pointer, which opens the menu of another line.
+  await expect(async () => {
+    if (await page.getByRole('menu').isVisible()) await page.keyboard.press('Escape')
+    await cell.click({ button: 'right', timeout: 3000 })
+    await page.getByRole('menuitem', { name: 'Exclude msg = request completed' }).click({ timeout: 3000 })
+  }).toPass({ timeout: 30_000 })
   await expect(log(page).getByRole('gridcell', { name: 'request completed' })).toHaveCount(0)
   await page.getByRole('button', { name: 'Remove condition msg is not request completed' }).click()
   await cell.click()

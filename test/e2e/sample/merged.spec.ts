@@ -84,7 +84,7 @@ test('a merged list has an address, filters by context, and opens an object in i
   const west = new URL(page.url()).hash
   const idOf = (hash: string) => decodeURIComponent(hash.split('/')[2] ?? '')
   await page.keyboard.press('ControlOrMeta+1')
-  await expect(page.getByRole('heading', { name: 'east', level: 1 })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
   const east = new URL(page.url()).hash
   await page.evaluate(
     ([hash, id]) => {

@@ -29,13 +29,17 @@ test('lands on Overview with a sidebar that fits 1440×900', async ({ page, open
   await open()
   await expect(page).toHaveURL(/#\/c\/sample\/overview$/)
   await expect(sidebar(page).getByRole('link')).toHaveText([
-    'Overview',
+    /^Overview/,
+    'Map',
     'Policies',
     'Webhooks',
     'Trace',
     /^Findings/,
+    'Access',
+    'Network',
     'Pods',
     'Deployments',
+    'Helm releases',
   ])
   await expect(sidebar(page).getByRole('button', { expanded: true })).toHaveCount(0)
   expect(await sidebar(page).evaluate(nav => nav.scrollHeight - nav.clientHeight)).toBe(0)
@@ -46,8 +50,13 @@ test('views are grouped under their sidebar entry and keep their old addresses',
   await open()
   for (const [entry, paths] of Object.entries({
     Overview: { Overview: 'overview', Events: 'events', Usage: 'usage' },
-    Policies: { Policies: 'policies', Violations: 'audit', Playground: 'scratchpad', Clusters: 'fleet' },
-    Trace: { Trace: 'whatif', Pipeline: 'pipeline' },
+    Policies: {
+      Policies: 'policies',
+      Coverage: 'coverage',
+      Violations: 'audit',
+      Playground: 'scratchpad',
+      Clusters: 'fleet',
+    },
     Changes: { Drafts: 'drafts', History: 'journal' },
   })) {
     await openInSidebar(page, ...(entry === 'Changes' ? ['Tools', entry] : [entry]))
@@ -55,7 +64,7 @@ test('views are grouped under their sidebar entry and keep their old addresses',
     for (const [title, path] of Object.entries(paths)) {
       await openSection(page, title)
       await expect(page).toHaveURL(new RegExp(`/${path}($|\\?)`))
-      await expect(sidebar(page).locator('[aria-current]')).toHaveText(entry)
+      await expect(sidebar(page).locator('[aria-current]')).toHaveAttribute('title', entry)
       await expect(tabs(page)).toHaveText([new RegExp(`^${title}`)])
     }
   }
@@ -163,7 +172,8 @@ test('stored key overrides replace the default keys', async ({ page, open }) => 
   await open({ dataFolder })
   await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
-  await expect(pods.getByRole('row').nth(5)).toBeVisible()
+  // The active row follows its Pod when rows arrive above it, so wait for all 42 sample Pods.
+  await expect(pods).toHaveAttribute('aria-rowcount', '43')
   for (const key of ['ControlOrMeta+k', 'Alt+n', 'j', 'd', 'Alt+n']) await page.keyboard.press(key)
   const active = await pods.getAttribute('aria-activedescendant')
   await expect(page.locator(`[id="${active}"]`)).toHaveAttribute('aria-rowindex', '3')

@@ -1,6 +1,7 @@
+import { writeFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { openPods } from '../navigation.ts'
+import { openPods, runCommand, sidebar } from '../navigation.ts'
 
 async function openOverview(page: Page): Promise<void> {
   await expect(page.getByRole('heading', { name: 'Workloads' })).toBeVisible()
@@ -38,7 +39,7 @@ test('every number of the workloads leads to a list with exactly these rows', as
   expect(checked).toBeGreaterThan(8)
 })
 
-test('the numbers of nodes, claims and warnings lead to their rows too', async ({ page, open }) => {
+test('the numbers of nodes and claims lead to their rows too', async ({ page, open }) => {
   await open()
   await openOverview(page)
   const nodes = page.getByRole('region', { name: 'Nodes' })
@@ -48,46 +49,43 @@ test('the numbers of nodes, claims and warnings lead to their rows too', async (
   const bound = claims.getByRole('link', { name: /Bound/ })
   const number = Number(/^\d+/.exec((await bound.textContent()) ?? '')?.[0])
   expect(await rowsBehind(page, 'PersistentVolumeClaims', bound)).toBe(number)
-  await page.goBack()
-  const warnings = page.getByRole('region', { name: 'Warnings in the last hour' })
-  const events = warnings
-    .getByRole('listitem')
-    .filter({ hasText: 'BackOff' })
-    .first()
-    .getByRole('link', { name: /event/ })
-  const text = (await events.textContent()) ?? ''
-  expect(await rowsBehind(page, 'Events', events)).toBe(Number(/^\d+/.exec(text)?.[0]))
-  expect(page.url()).toContain('type%3DWarning')
 })
 
-test('an address of the overview opens it, a problem of admission leads to its object, and nothing is against accessibility', async ({
-  page,
-  open,
-}) => {
+test('Overview leads with ranked problems that link to their causes', async ({ page, open }) => {
   await open()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
-  await page.evaluate(() => {
-    location.hash = '#/c/sample/overview'
-  })
-  await expect(page.getByRole('list', { name: 'Pods by health' })).toBeVisible()
-  const admission = page.getByRole('region', { name: 'Admission' })
-  await expect(admission.getByRole('button', { name: /\d+ objects broken/ })).toBeVisible()
-  await expect(
-    admission.getByRole('link', { name: /configuration findings: \d+ high, \d+ medium/ }),
-  ).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Could not load' })).toHaveCount(0)
+  const problems = page.getByRole('region', { name: 'Problems' })
+  const rows = problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')
+  const denied = rows.filter({ hasText: 'ValidatingAdmissionPolicy no-latest-tag' })
+  await expect(denied.getByRole('link', { name: 'Deployment catalog' })).toBeVisible()
+  await expect(problems.getByRole('link', { name: /\d+ risks in the admission configuration/ })).toBeVisible()
+  await expect(problems).not.toContainText(/checking|Not fully checked/)
+  await expect(rows.first()).toContainText('Failing')
+  await expect(page.getByRole('region', { name: 'CPU of all nodes' })).toBeVisible()
+
+  const showAll = problems.getByRole('button', { name: 'Show all' })
+  if (await showAll.isVisible()) await showAll.click()
+  await expect(rows.filter({ hasText: 'Parameter not found' })).toHaveCount(1)
+  await expect(rows.filter({ hasText: /WebhookConfiguration image-/ })).toHaveCount(1)
+  await expect(rows.filter({ hasText: 'CA bundle expires soon' })).toHaveCount(1)
+  const count = `${await rows.count()} problems`
+  await expect(sidebar(page).getByRole('link', { name: `Overview ${count}` })).toBeVisible()
+  const tile = page
+    .getByRole('navigation', { name: 'Contexts' })
+    .getByRole('button', { name: 'Sample cluster' })
+  await expect(tile).toHaveAttribute('aria-description', count)
+
+  await denied.getByRole('button').press('Enter')
+  await expect(denied.getByRole('paragraph').last()).toContainText('images must have a tag other than latest')
   await expectAccessible(page)
-  await admission.getByRole('button', { name: /at risk/ }).click()
-  await expect(admission.getByRole('button', { name: /at risk/ })).toHaveAttribute('aria-pressed', 'true')
-  await admission.getByRole('listitem').first().getByRole('link').click()
-  await expect(page).toHaveURL(/admissionregistration/)
+  await denied.getByRole('link', { name: 'ValidatingAdmissionPolicy no-latest-tag' }).click()
+  await expect(page).toHaveURL(/validatingadmissionpolicies.*no-latest-tag/)
 })
 
 test('TLS Secrets are read only when asked for', async ({ page, open }) => {
   await open()
   await openOverview(page)
   const certificates = page.getByRole('region', { name: 'Certificates' })
+  await certificates.getByRole('button', { name: /^Show \d+ certificates/ }).click()
   await expect(certificates.getByText(/validating webhook CA/).first()).toBeVisible()
   await expect(certificates).toContainText('TLS Secrets are not loaded automatically')
   await certificates.getByRole('button', { name: 'Check TLS Secrets' }).click()
@@ -109,13 +107,37 @@ test('the overview is reached and used by keyboard alone', async ({ page, open }
   await open()
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('overview')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'overview')
   const first = page.getByRole('list', { name: 'Pods by health' }).getByRole('link').first()
   await expect(first).toBeVisible()
   await first.focus()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
   await expect(page).toHaveURL(/q=status/)
+})
+
+test('shows ten of many problems until the user asks for all, and counts those beyond the limit', async ({
+  page,
+  open,
+}) => {
+  const items = Array.from({ length: 110 }, (_, index) => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: `worker-${index}`, namespace: 'shop' },
+    spec: { containers: [{ name: 'app', image: `worker:${index}` }] },
+    status: {
+      phase: 'Pending',
+      containerStatuses: [{ name: 'app', state: { waiting: { reason: 'ImagePullBackOff' } } }],
+    },
+  }))
+  const snapshot = test.info().outputPath('pods.json')
+  await writeFile(snapshot, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+  await open({ args: ['--snapshot', snapshot] })
+  const problems = page.getByRole('region', { name: 'Problems' })
+  const rows = problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')
+  await expect(problems).toContainText('Showing 10 of 110.')
+  await expect(rows).toHaveCount(10)
+  await problems.getByRole('button', { name: 'Show all' }).click()
+  await expect(rows).toHaveCount(100)
+  await expect(sidebar(page).getByRole('link', { name: 'Overview 110 problems' })).toBeVisible()
 })

@@ -71,7 +71,7 @@ test('the installed command runs the CLI for subcommands and the app otherwise',
   const { stdout: help } = await runCommand(command, ['--help'], { env })
   const subcommands = help
     .split('Commands:')[1]
-    ?.match(/(?<=^ {2})[a-z]+/gm)
+    ?.match(/(?<=^ {2})[a-z][a-z-]*/gm)
     ?.sort()
   expect(cliArguments.filter(arg => !arg.startsWith('-'))).toEqual(subcommands)
   expect((await runCommand(command, ['pod.yaml'], { env })).stderr).toContain('packed without Electron')

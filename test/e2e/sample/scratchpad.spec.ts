@@ -51,13 +51,9 @@ test('an expression is completed, evaluated as it is typed, and marked where it 
 test('a policy of the cluster is taken, and its expressions are told one by one', async ({ page, open }) => {
   await open()
   await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Policies' }).click()
-  await page
-    .getByRole('listbox', { name: /Policies/ })
-    .getByRole('option', { name: /replica-limits/ })
-    .click()
-  await page.getByRole('tab', { name: 'Playground' }).click()
-  await expect(page.getByRole('article', { name: 'Validation 1', exact: true })).toBeVisible(patient)
-  await page.getByRole('link', { name: 'Open in Playground' }).click()
+  await page.getByLabel('Filter policies').fill('replica-limits')
+  await expect(page.getByRole('heading', { name: 'replica-limits' })).toBeVisible()
+  await page.getByRole('button', { name: 'Open in Playground' }).click()
   await expect(page).toHaveURL(/scratchpad\?.*replica-limits/)
   await expect(page.getByRole('textbox', { name: 'Policy' })).toContainText('replica-limits')
   await expect(page.getByRole('article', { name: 'Validation 1', exact: true })).toBeVisible(patient)

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test'
 import { settingsFolder } from '../../../main/settings/folder.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { openPods } from '../navigation.ts'
+import { openPods, runCommand } from '../navigation.ts'
 
 async function kubeconfigWith(names: readonly string[]): Promise<string> {
   const file = join(await mkdtemp(join(tmpdir(), 'settings-')), 'config')
@@ -38,7 +38,7 @@ test('every section is reached by keyboard, has an address and nothing that axe 
   page,
   open,
 }) => {
-  // Nine runs of the accessibility checker.
+  // Ten runs of the accessibility checker.
   test.slow()
   await open({ kubeconfig: await kubeconfigWith(['a-prod', 'b-dev']) })
   await page.getByRole('button', { name: 'Settings' }).press('Enter')
@@ -49,6 +49,7 @@ test('every section is reached by keyboard, has an address and nothing that axe 
     'Contexts',
     'Editor',
     'Compare',
+    'Policy engines',
     'Shortcuts',
     'Storage',
     'About',
@@ -56,6 +57,10 @@ test('every section is reached by keyboard, has an address and nothing that axe 
     await nav.getByRole('link', { name: title, exact: true }).press('Enter')
     await expect(page.getByRole('heading', { level: 2, name: title, exact: true })).toBeVisible()
     await expectAccessible(page)
+    if (title !== 'Policy engines') continue
+    await page.getByRole('textbox', { name: 'Path to opa' }).fill('/opt/opa')
+    await page.getByRole('button', { name: 'Save' }).press('Enter')
+    await expect(page.getByText('Saved', { exact: true })).toBeVisible()
   }
   await page.getByRole('button', { name: 'Third-party licenses' }).press('Enter')
   await expect(page.getByRole('region', { name: 'Licenses' })).toContainText('react')
@@ -141,7 +146,7 @@ test('a shortcut that is moved acts, its old key does not, and a taken key is re
   await goTo(page, 'shortcuts')
   await page.getByRole('button', { name: 'Change shortcut: YAML' }).press('Enter')
   await page.keyboard.press('t')
-  await expect(page.getByRole('alert')).toContainText('already assigned to “Tree”')
+  await expect(page.getByRole('alert')).toContainText('already assigned to “Map”')
   await expectAccessible(page)
   // Esc leaves from the offer too, and Change asks anew.
   await page.keyboard.press('Tab')
@@ -221,9 +226,7 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   await page.evaluate(() => {
     location.hash = '#/c/sample/journal'
   })
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('apply yaml')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'apply yaml')
   const manifest = page.locator('[data-view-active]').getByRole('textbox', { name: 'Manifest' })
   await manifest.focus()
   await page.keyboard.insertText('apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a, namespace: shop }\n')

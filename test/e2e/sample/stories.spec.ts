@@ -3,18 +3,14 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
 import { catalogPod, linkChecker } from '../stories.ts'
 
-// The three stories of docs/trace.md, walked by keyboard on the sample cluster.
-
-// Reading what decides takes its time on a busy machine.
-test.describe.configure({ timeout: 120_000 })
-const patient = { timeout: 20_000 }
+// Three admission failures on the sample cluster, investigated by keyboard.
 
 const view = (page: Page): Locator => page.locator('[data-view-active]')
-const steps = (page: Page): Locator => view(page).getByRole('listbox', { name: 'Steps' })
-const verdicts = (page: Page): Locator => view(page).getByRole('status').first()
+const steps = (page: Page): Locator => view(page).getByRole('region', { name: 'Steps' })
+const verdicts = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
 const chosenStep = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
 
-/** Goes on by Tab until the focus is on something of that name. */
+/** Presses Tab until an element with that name has the focus. */
 async function tabTo(page: Page, name: RegExp): Promise<void> {
   for (let step = 0; step < 80; step++) {
     const text = await page.evaluate(
@@ -26,32 +22,30 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
   throw new Error(`no Tab leads to ${name}`)
 }
 
-/** Asks what happens to a YAML text, from the palette on. */
-async function askWhatHappens(page: Page, text: string): Promise<void> {
+/** Opens Trace from the palette and pastes a manifest. */
+async function traceManifest(page: Page, text: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
   await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
   await page.keyboard.type('Trace')
   await page.keyboard.press('Enter')
-  await tabTo(page, /^Object YAML/)
+  await expect(verdicts(page)).toContainText('for any Pod')
   await page.evaluate(yaml => navigator.clipboard.writeText(yaml), text)
   await page.keyboard.press('ControlOrMeta+v')
-  await expect(steps(page)).toBeVisible(patient)
+  await expect(verdicts(page)).not.toContainText('for any Pod')
+  await expect(view(page).getByRole('textbox', { name: 'Object YAML' })).toBeFocused()
 }
 
-/** Has the server try it, by the button's key. */
-async function check(page: Page): Promise<void> {
-  await tabTo(page, /^Dry run$/)
-  await page.keyboard.press('Enter')
-  await expect(verdicts(page)).toContainText(/dry run: /, patient)
+async function dryRun(page: Page): Promise<void> {
+  await view(page).getByRole('button', { name: 'Dry run', exact: true }).press('Enter')
+  await expect(verdicts(page)).toContainText(/Dry run: /)
 }
 
-/** Chooses a step of the list by the keys of rows. */
+/** Moves to a step with the row keys. */
 async function choose(page: Page, name: RegExp): Promise<void> {
-  const step = steps(page).getByRole('option', { name })
-  await expect(step).toBeVisible(patient)
-  await steps(page).getByRole('option', { selected: true }).focus()
-  await page.keyboard.press('Home')
-  for (let moved = 0; moved < 60 && (await step.getAttribute('aria-selected')) !== 'true'; moved++)
+  const step = steps(page).getByRole('button', { name })
+  await expect(step).toBeVisible()
+  await steps(page).press('Home')
+  for (let moved = 0; moved < 60 && (await step.getAttribute('aria-expanded')) !== 'true'; moved++)
     await page.keyboard.press('j')
   await expect(step).toBeFocused()
 }
@@ -76,47 +70,49 @@ test('an outage: pods do not come back while the service behind a Fail webhook i
   await page.keyboard.press('a')
   await tabTo(page, /Operation/)
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('option', { name: 'create' })).toBeVisible(patient)
+  await expect(page.getByRole('option', { name: 'create' })).toBeVisible()
   await page.keyboard.type('create')
   await page.keyboard.press('Enter')
-  await expect(steps(page).getByRole('option', { name: /signatures\.images/ })).toBeVisible(patient)
-  await check(page)
-  await expect(verdicts(page)).toContainText('dry run: denied · 500')
+  await expect(
+    steps(page).getByRole('button', { name: /^signatures\.images.*: (denied|may deny)/ }),
+  ).toBeVisible()
+  await dryRun(page)
+  await expect(verdicts(page)).toContainText('Dry run: denied (500')
   await choose(page, /signatures\.images/)
   await expect(chosenStep(page)).toContainText('no endpoints available for service "image-verifier"')
   await expectAccessible(page)
   await page.keyboard.press('Enter')
-  await expect(page).toHaveURL(/validatingwebhookconfigurations\/_\/image-signatures/)
+  await expect(page).toHaveURL(/webhooks\?webhook=signatures\.images.*image-signatures/)
 })
 
 test('a policy that silently does nothing: bound to deny, mistyped, and its errors ignored', async ({
   page,
 }) => {
-  await askWhatHappens(page, linkChecker)
-  const policy = /images-from-our-registry.*failurePolicy is Ignore/
+  await traceManifest(page, linkChecker)
+  await view(page).getByRole('tab', { name: 'Deployment' }).press('Enter')
+  const policy = /^images-from-our-registry: error ignored/
   await choose(page, policy)
   await expect(chosenStep(page)).toContainText('no such key: container')
-  await check(page)
-  await expect(verdicts(page)).toContainText('dry run: allowed')
-  await expect(verdicts(page)).not.toContainText('differs from prediction')
+  await dryRun(page)
+  await expect(verdicts(page)).toContainText('Dry run: allowed')
+  await expect(verdicts(page)).not.toContainText('from the prediction')
   await expectAccessible(page)
   await choose(page, policy)
   await page.keyboard.press('Enter')
-  await expect(page).toHaveURL(/validatingadmissionpolicies\/_\/images-from-our-registry/)
+  await expect(page).toHaveURL(/policies\?policy=validating%2Fimages-from-our-registry/)
 })
 
 test('a rollout blocked by a mutation: what one policy adds another one refuses', async ({ page }) => {
-  await askWhatHappens(page, catalogPod)
-  await expect(verdicts(page)).toContainText('denied by no-latest-tag · 422')
+  await traceManifest(page, catalogPod)
+  await expect(verdicts(page)).toContainText(/The Pod is denied.*no-latest-tag/)
   await choose(page, /ship-logs/)
-  await tabTo(page, /^This step$/)
-  await page.keyboard.press('Enter')
   const object = view(page).getByRole('region', { name: 'Object' })
+  await expect(object).toContainText('Changes by ship-logs')
   await expect(object.getByRole('table', { name: 'Object changes' })).toContainText('log-shipper:latest')
-  await check(page)
-  await expect(verdicts(page)).toContainText('dry run: denied · 422')
-  await expect(verdicts(page)).not.toContainText('differs from prediction')
-  await choose(page, /no-latest-tag.*images must have a tag/)
+  await dryRun(page)
+  await expect(verdicts(page)).toContainText('Dry run: denied (422')
+  await expect(verdicts(page)).not.toContainText('from the prediction')
+  await choose(page, /^no-latest-tag: denied/)
   await expect(chosenStep(page)).toContainText('images must have a tag other than latest')
   await expectAccessible(page)
 })

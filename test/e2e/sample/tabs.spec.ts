@@ -24,7 +24,7 @@ async function openByName(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('option', { name: new RegExp(`^${name}`) }).first()).toBeVisible()
   await page.keyboard.press('Enter')
   await expect(rail(page).getByRole('button', { name: new RegExp(`^${name}`) })).toBeVisible()
-  await expect(page.getByRole('heading', { name, level: 1 })).toBeVisible()
+  await expect(page.getByRole('heading', { name, level: 1, exact: true })).toBeVisible()
   await openPods(page)
 }
 
@@ -123,7 +123,7 @@ test('the order of the rail is the reader’s own, and Ctrl with a number follow
   await page.keyboard.press('Alt+ArrowUp')
   await expect.poll(order).toEqual(['north', 'east', 'west'])
   await page.keyboard.press('ControlOrMeta+2')
-  await expect(page.getByRole('heading', { name: 'east', level: 1 })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
   await rail(page).getByRole('button', { name: 'west' }).press('Delete')
   await expect.poll(order).toEqual(['north', 'east'])
   await expectAccessible(page)

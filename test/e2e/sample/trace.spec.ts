@@ -5,7 +5,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { startHostile } from '../hostile/cluster.ts'
 import { expectInert } from '../hostile/inert.ts'
 import { attacks } from '../hostile/strings.ts'
-import { sidebar } from '../navigation.ts'
+import { goTo, openTabs, sectionTabs, sidebar } from '../navigation.ts'
 
 const checkout = `apiVersion: apps/v1
 kind: Deployment
@@ -29,249 +29,179 @@ spec:
           image: shop/checkout:2.4
 `
 
-// Reading what decides and looking for what is against accessibility take their time on a busy machine.
-test.describe.configure({ timeout: 120_000 })
-const patient = { timeout: 20_000 }
-
-async function go(page: Page, address: string): Promise<void> {
-  await page.evaluate(hash => {
-    location.hash = hash
-  }, address)
-}
-
 const view = (page: Page): Locator => page.locator('[data-view-active]')
+const steps = (page: Page): Locator => view(page).getByRole('region', { name: 'Steps' })
+const verdict = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
+const detail = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
+const tracePath = (yaml: string, rest: Record<string, string> = {}): string =>
+  `whatif?${new URLSearchParams({ object: 'yaml', yaml, ...rest })}`
 
-async function fromPalette(page: Page, words: string): Promise<void> {
-  await page.keyboard.press('ControlOrMeta+k')
-  await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
-  await page.keyboard.type(words)
+async function choose(page: Page, menu: RegExp, text: string): Promise<void> {
+  await view(page).getByRole('button', { name: menu }).press('Enter')
+  await expect(page.getByRole('textbox', { name: /^Search/ })).toBeFocused()
+  await page.keyboard.type(text)
   await page.keyboard.press('Enter')
 }
 
-/** Goes on by Tab until the focus is on something of that name. */
-async function tabTo(page: Page, name: RegExp): Promise<void> {
-  for (let step = 0; step < 60; step++) {
-    const text = await page.evaluate(
-      () => document.activeElement?.getAttribute('aria-label') ?? document.activeElement?.textContent ?? '',
-    )
-    if (name.test(text)) return
-    await page.keyboard.press('Tab')
-  }
-  throw new Error(`no Tab leads to ${name}`)
-}
-
-test('the pipeline of a kind in a namespace says by keyboard alone who acts and why not', async ({
-  page,
-  open,
-}) => {
+test('shows what matches a kind and why the rest does not, by keyboard', async ({ page, open }) => {
   await open()
-  await expect(sidebar(page)).toBeVisible()
-  await fromPalette(page, 'Pipeline')
-  await tabTo(page, /^Kind /)
-  await page.keyboard.press('Enter')
-  await page.keyboard.type('deploy')
-  await page.keyboard.press('Enter')
-  await tabTo(page, /^Namespace /)
-  await page.keyboard.press('Enter')
-  await page.keyboard.type('shop')
-  await page.keyboard.press('Enter')
-  await expect(page).toHaveURL(/pipeline\?kind=apps%2Fv1%2Fdeployments&ns=shop/)
-  const policies = view(page).getByRole('listbox', { name: 'Validating policies' })
-  await expect(policies.getByRole('option', { name: /replica-limits/ })).toBeVisible(patient)
-  await expect(policies.getByRole('option', { name: /ingress-hosts .*does not include/ })).toBeVisible()
-  const webhooks = view(page).getByRole('listbox', { name: 'Mutating webhooks' })
-  await expect(webhooks.getByRole('option', { name: /defaults\.sidecar.*Ignore · 10 s/ })).toBeVisible()
-  const unfold = policies.locator('..').getByRole('button', { name: /^\+\d+ non-matching/ })
-  await unfold.focus()
-  await page.keyboard.press('Enter')
-  await expect.poll(() => policies.getByRole('option').count()).toBeGreaterThan(5)
-  await expectAccessible(page)
-  // The keys of rows go to the cards.
+  await goTo(page, 'pipeline?kind=%2Fv1%2Fservices')
+  await expect(verdict(page)).toContainText('can match this Service request')
+  await expect(sidebar(page).locator('[aria-current]')).toHaveAttribute('title', 'Trace')
+  await expect(sectionTabs(page)).toHaveCount(0)
+  await choose(page, /^Kind /, 'deploy')
+  await choose(page, /^Namespace /, 'shop')
+  await expect(page).toHaveURL(/whatif\?kind=apps%2Fv1%2Fdeployments&ns=shop/)
+  await expect(openTabs(page).getByText('Trace')).toHaveCount(1)
+  await expect(verdict(page)).toContainText('can match this Deployment request')
+  await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
+  const matching = steps(page).getByRole('list', { name: /^(Mutating|Validating) / })
+  await expect(matching.getByRole('link', { name: 'replica-limits' })).toBeVisible()
+
   await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur())
   await page.keyboard.press('j')
-  await expect(view(page).getByRole('listbox', { name: 'Authorization' }).getByRole('option')).toBeFocused()
-  const chosen = view(page).locator('[role=option][data-card]:focus')
-  const limits = policies.getByRole('option', { name: /replica-limits/ })
-  const isIn = async (place: Locator) => (await place.and(chosen).count()) > 0
-  for (let step = 0; step < 9 && !(await isIn(policies.getByRole('option'))); step++)
-    await page.keyboard.press('ArrowRight')
-  for (let step = 0; step < 9 && !(await isIn(limits)); step++) await page.keyboard.press('j')
-  await expect(limits).toBeFocused()
-  await expect(view(page).getByRole('region', { name: 'Selected step' })).toContainText('replica-limits')
-  await page.keyboard.press('Enter')
-  await expect(page).toHaveURL(/validatingadmissionpolicies\/_\/replica-limits/)
-  await page.keyboard.press('[')
-  await page.keyboard.press('j')
+  await expect(matching.getByRole('button').first()).toBeFocused()
+  await expect(detail(page)).toBeVisible()
   await page.keyboard.press('Escape')
-  await expect(view(page).getByRole('region', { name: 'Selected step' })).toHaveCount(0)
+  await expect(detail(page)).toHaveCount(0)
+  await matching.getByRole('button', { name: /^defaults\.sidecar/ }).press('Space')
+  await expect(detail(page)).toContainText(/Ignore.*10 s.*Certificate/)
+  await steps(page)
+    .getByRole('button', { name: /did not match/ })
+    .press('Enter')
+  await expect(steps(page)).toContainText(/ingress-hosts .{0,60}does not include group apps/)
+  await expectAccessible(page)
+
+  await view(page)
+    .getByRole('list', { name: 'Stages' })
+    .getByRole('button', { name: /^Validating policies/ })
+    .press('Enter')
+  await expect(steps(page)).not.toContainText('defaults.sidecar')
+  await steps(page)
+    .getByRole('button', { name: /^replica-limits: unknown/ })
+    .first()
+    .press('Enter')
+  await expect(page).toHaveURL(/policies\?policy=validating%2Freplica-limits/)
+  await view(page)
+    .getByRole('link', { name: /^create deployments/ })
+    .click()
+  await expect(page).toHaveURL(/whatif\?kind=apps%2Fv1%2Fdeployments/)
 })
 
-test('pasted YAML is followed through admission, and the object step by step, by keyboard alone', async ({
+test('traces a pasted manifest, marks the offending field and follows edits', async ({
   page,
   open,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open()
-  await expect(sidebar(page)).toBeVisible()
-  await fromPalette(page, 'Trace')
-  await expect(view(page)).toContainText('Trace a request through admission')
-  await expectAccessible(page)
-  // What is pasted anywhere in the empty view is the object, and the focus goes to it.
+  await sidebar(page).getByRole('link', { name: 'Trace' }).click()
+  await expect(verdict(page)).toContainText('denied for any Pod')
   await page.evaluate(text => navigator.clipboard.writeText(text), checkout)
   await page.keyboard.press('ControlOrMeta+v')
-  await expect(view(page).getByRole('textbox', { name: 'Object YAML' })).toBeFocused(patient)
-  const steps = view(page).getByRole('listbox', { name: 'Steps' })
-  await expect(steps.getByRole('option', { name: /replica-limits.*70/ })).toBeVisible(patient)
-  await expect(view(page).getByRole('status').first()).toContainText(/denied|depends on|denies/)
+  const editor = view(page).getByRole('textbox', { name: 'Object YAML' })
+  await expect(editor).toBeFocused()
   await expect(page).toHaveURL(/whatif\?object=yaml&yaml=/)
-  await expectAccessible(page)
-  // Back to the steps; the last of them is the end of the way.
-  await steps.getByRole('option').last().focus()
-  await page.keyboard.press('Home')
-  const decoded = steps.getByRole('option', { name: /Defaults are applied/ })
-  while ((await decoded.getAttribute('aria-selected')) !== 'true') await page.keyboard.press('j')
-  const object = view(page).getByRole('region', { name: 'Object' })
-  await tabTo(page, /^This step$/)
-  await page.keyboard.press('Enter')
-  await expect(object.getByRole('table', { name: 'Object changes' })).toContainText(
-    'revisionHistoryLimit: 10',
-  )
-  await tabTo(page, /^All steps$/)
-  await page.keyboard.press('Enter')
+  await expect(verdict(page)).toContainText('The Deployment may be denied')
+  await expect(verdict(page).getByRole('link', { name: 'replica-limits' })).toBeVisible()
+  await expect(verdict(page).getByRole('link', { name: /^defaults\.sidecar/ })).toBeVisible()
+  await expect(detail(page)).toContainText(/variables\.replicas = 70\s+params\.spec\.maxReplicas = 12/)
+  await expect(editor.locator('.problemLine')).toHaveText('replicas: 70')
+
+  await view(page).getByRole('button', { name: 'Show result' }).click()
+  const object = view(page).getByRole('table', { name: 'Object changes' })
+  await expect(object.getByRole('row', { name: /denied.*replicas: 70.*replica-limits/ })).toBeInViewport()
   await expect(object.getByRole('row', { name: /progressDeadlineSeconds: 600 .*default/ })).toBeVisible()
   await expectAccessible(page)
-})
+  await detail(page).getByRole('button', { name: 'Edit field' }).click()
+  await expect(editor).toBeFocused()
+  await page.keyboard.press('Backspace')
+  await expect(editor).toContainText(/replicas: 7\s/)
+  await expect(verdict(page)).not.toContainText('replica-limits')
 
-test('text that is no object is told with its line, and what was shown stays', async ({ page, open }) => {
-  await open()
-  await expect(sidebar(page)).toBeVisible()
-  await go(page, `#/c/sample/whatif?object=yaml&yaml=${encodeURIComponent(checkout)}`)
-  await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
-  await view(page).getByRole('button', { name: 'Input' }).click()
-  const editor = view(page).getByRole('textbox', { name: 'Object YAML' })
-  await editor.click()
-  await page.keyboard.press('ControlOrMeta+End')
-  await page.keyboard.type('\n  : [')
-  await expect(view(page)).toContainText(/Showing the trace for the previous input/, patient)
-  await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible()
+  await page.keyboard.type('\n: [')
+  await expect(view(page)).toContainText(/Line \d+.*Showing the trace for the previous input/)
+  await expect(steps(page)).toBeVisible()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
-  await expect(view(page)).toContainText('Trace a request through admission')
+  await expect(verdict(page)).toContainText('denied for any Pod')
   await expect(editor).toBeFocused()
-})
 
-test('a Secret stays out of the address', async ({ page, open }) => {
-  await open()
-  await expect(sidebar(page)).toBeVisible()
-  await go(page, '#/c/sample/whatif')
-  await view(page).getByRole('textbox', { name: 'Object YAML' }).click()
   await page.keyboard.insertText(
-    'kind: Secret\napiVersion: v1\nmetadata: {name: s}\nstringData: {a: hunter2}\n',
+    'kind: Secret\napiVersion: v1\nmetadata: {name: Bad_Name}\nstringData: {a: hunter2}\n',
   )
-  await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
-  expect(page.url()).not.toContain('hunter2')
+  await expect(verdict(page)).toContainText(/The Secret (is invalid|may be denied)/)
+  await expect(editor.locator('.problemLine')).toContainText('Bad_Name')
   await expect(page).toHaveURL(/kept=/)
+  expect(page.url()).not.toContain('hunter2')
+
+  await goTo(page, tracePath(checkout, { op: 'patch' }))
+  await expect(view(page).getByRole('button', { name: 'patch or apply Operation' })).toBeVisible()
+  await view(page)
+    .getByRole('button', { name: /^Authorization 1 passed/ })
+    .click()
+  await expect(steps(page)).toContainText('can patch deployments')
+  await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
 })
 
-test('an object’s own page shows what admission does with it', async ({ page, open }) => {
+test('the Admission tab shows the cause of denied Pods at 1024 × 700 in both themes', async ({
+  page,
+  open,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 700 })
   await open()
-  await expect(sidebar(page)).toBeVisible()
-  await go(page, '#/c/sample/o/apps/v1/deployments/shop/web/summary')
+  await goTo(page, 'o/apps/v1/deployments/shop/catalog/summary')
   await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
   await page.keyboard.press('a')
-  await expect(page.getByRole('tab', { name: 'Admission', selected: true })).toBeVisible()
-  await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
-  await page.keyboard.press('k')
-  await expect(view(page).getByRole('region', { name: 'Selected step' })).toBeVisible()
-  await expectAccessible(page)
+  await expect(verdict(page)).toContainText('its Pods are denied')
+  await expect(verdict(page).getByRole('link', { name: 'no-latest-tag' })).toBeInViewport()
+  await expect(detail(page).locator('mark').first()).toBeInViewport()
+  await expect(view(page).getByRole('row', { name: /denied.*log-shipper:latest/ })).toBeInViewport()
+  for (const stage of await view(page).getByRole('list', { name: 'Stages' }).getByRole('button').all())
+    await expect(stage).toBeInViewport({ ratio: 1 })
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme })
+    await expectAccessible(page)
+  }
   await view(page).getByRole('link', { name: 'Open in Trace' }).click()
-  await expect(page).toHaveURL(/whatif\?op=update.*name=web.*object=stored/)
-  await expect(view(page).getByRole('listbox', { name: 'Validating policies' })).toBeVisible(patient)
+  await expect(page).toHaveURL(/whatif\?op=update.*name=catalog.*object=stored/)
+  await expect(verdict(page)).toContainText('its Pods are denied')
 })
 
-test('policies and webhooks lead to the pipeline of what they act on', async ({ page, open }) => {
-  await open()
-  await page.getByRole('link', { name: 'Policies', exact: true }).click()
-  await page
-    .getByRole('listbox', { name: 'Policies' })
-    .getByRole('option', { name: /replica-limits/ })
-    .click()
-  await view(page)
-    .getByRole('link', { name: /^create deployments/ })
-    .click()
-  await expect(page).toHaveURL(/pipeline\?kind=apps%2Fv1%2Fdeployments/)
-})
-
-test('Policies offers a starter policy with a binding, and hides empty cards', async ({ page, open }) => {
-  await open()
-  await sidebar(page).getByRole('link', { name: 'Policies' }).click()
-  await page
-    .getByRole('listbox', { name: 'Policies' })
-    .getByRole('option', { name: /no-latest-tag/ })
-    .click()
-  await expect(view(page).getByRole('heading', { name: 'Rules' })).toBeVisible()
-  await expect(view(page).getByRole('heading', { name: 'Problems' })).toHaveCount(0)
-  await view(page).getByRole('button', { name: 'Create', exact: true }).click()
-  await expect(view(page).locator('.cm-content')).toContainText(
-    'kind: ValidatingAdmissionPolicyBinding',
-    patient,
-  )
-})
-
-for (const scheme of ['light', 'dark'] as const)
-  test(`the way is accessible in the ${scheme} theme at 1024 × 700, where cards scroll and the rail stays`, async ({
-    page,
-    open,
-  }) => {
-    await page.setViewportSize({ width: 1024, height: 700 })
-    await page.emulateMedia({ colorScheme: scheme })
-    await open()
-    await expect(sidebar(page)).toBeVisible()
-    await go(page, '#/c/sample/pipeline?kind=apps%2Fv1%2Fdeployments&ns=shop')
-    const rail = view(page).getByRole('list', { name: 'Stages' })
-    await expect(rail).toBeVisible(patient)
-    await expectAccessible(page)
-    await rail.getByRole('button', { name: /Validating webhooks/ }).click()
-    await expect(
-      view(page).getByRole('listbox', { name: 'Validating webhooks' }).getByRole('option').first(),
-    ).toBeInViewport()
-    await expect(rail.getByRole('button', { name: /Authorization/ })).toBeInViewport()
-    await expectAccessible(page)
-    await go(page, `#/c/sample/whatif?object=yaml&yaml=${encodeURIComponent(checkout)}`)
-    await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
-    await expectAccessible(page)
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(1024)
-  })
-
-/** Opens the stand-in cluster; answers the beginning of its addresses. */
-async function openHostile(page: Page): Promise<string> {
+async function openHostile(page: Page): Promise<void> {
   await page
     .getByRole('grid', { name: 'Contexts' })
     .getByRole('row', { name: /hostile/ })
     .click()
   await page.keyboard.press('Enter')
   await expect(page.getByText(/connected · v1/).first()).toBeVisible()
-  return /^#\/c\/[^/]+/.exec(await page.evaluate(() => location.hash))?.[0] ?? ''
 }
 
-test('hostile names, reasons and YAML are text on the way too', async ({ page, open }) => {
+async function openFolds(page: Page): Promise<void> {
+  const folds = steps(page).getByRole('button', { name: /^\d+ /, expanded: false })
+  while ((await folds.count()) > 0) await folds.first().click()
+}
+
+test('shows hostile names, reasons and YAML as text', async ({ page, open }) => {
   const cluster = await startHostile()
   try {
     page.on('dialog', dialog => {
       throw new Error(`a dialog opened: ${dialog.message()}`)
     })
     await open({ kubeconfig: cluster.kubeconfig })
-    const base = await openHostile(page)
-    await go(page, `${base}/pipeline?kind=%2Fv1%2Fpods&ns=shop`)
-    await expect(view(page).getByRole('listbox', { name: 'Validating webhooks' })).toBeVisible(patient)
-    await expectInert(page, 'pipeline')
+    await openHostile(page)
+    await goTo(page, 'pipeline?kind=%2Fv1%2Fpods&ns=shop')
+    await expect(steps(page)).toBeVisible()
+    await openFolds(page)
+    await expectInert(page, 'trace of a kind')
     for (const attack of [attacks.image, attacks.reversed, attacks.stacked, attacks.template]) {
       const yaml = `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${JSON.stringify(attack)}\n  annotations: {a: ${JSON.stringify(attack)}}\nspec: {containers: [{name: a, image: ${JSON.stringify(attack)}}]}\n`
-      const params = new URLSearchParams({ object: 'yaml', yaml, as: attack, ns: attack })
-      await go(page, `${base}/whatif?${params}`)
-      await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
-      await expectInert(page, 'what happens if')
+      await goTo(page, tracePath(yaml, { as: attack, ns: attack }))
+      // A namespace of 601 characters is refused. The next request must still be traced.
+      if (attack === attacks.stacked) await expect(view(page)).toContainText('Could not trace the request')
+      else await expect(view(page).getByRole('table', { name: 'Object changes' })).toBeVisible()
+      await expect(view(page).locator('[aria-busy=true]')).toHaveCount(0)
+      await expectInert(page, 'trace of an object')
     }
   } finally {
     await page.goto('about:blank')
@@ -279,43 +209,23 @@ test('hostile names, reasons and YAML are text on the way too', async ({ page, o
   }
 })
 
-test('a patch or an apply is asked about in its address, and has no dry run', async ({ page, open }) => {
-  await open()
-  await expect(sidebar(page)).toBeVisible()
-  await go(page, `#/c/sample/whatif?op=patch&object=yaml&yaml=${encodeURIComponent(checkout)}`)
-  await expect(view(page).getByRole('button', { name: 'patch or apply Operation' })).toBeVisible(patient)
-  await expect(
-    view(page)
-      .getByRole('listbox', { name: 'Steps' })
-      .getByRole('option', { name: /can patch deployments/ }),
-  ).toBeVisible(patient)
-  await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
-})
-
-test('a protected context asks in words before a dry run, each time, by keyboard alone', async ({
-  page,
-  open,
-}) => {
+test('a read-only context asks before each dry run', async ({ page, open }) => {
   const cluster = await startHostile(admissionCrowd(10, 10))
   try {
     await open({ kubeconfig: cluster.kubeconfig })
-    await go(page, '#/settings/contexts')
+    await page.evaluate(() => {
+      location.hash = '#/settings/contexts'
+    })
     await page.getByRole('textbox', { name: 'Read-only pattern' }).fill('*')
     await page.keyboard.press('Enter')
     await expect(page.getByRole('list', { name: 'Read-only patterns' })).toContainText('*')
     await page.getByRole('button', { name: 'All contexts' }).click()
-    await page
-      .getByRole('grid', { name: 'Contexts' })
-      .getByRole('row', { name: /hostile/ })
-      .click()
-    await page.keyboard.press('Enter')
-    await expect(page.getByText(/connected · v1/).first()).toBeVisible()
-    const base = /^#\/c\/[^/]+/.exec(await page.evaluate(() => location.hash))?.[0] ?? ''
-    await go(page, `${base}/whatif?object=yaml&yaml=${encodeURIComponent(checkout)}&as=jane`)
-    await expect(view(page).getByRole('listbox', { name: 'Steps' })).toBeVisible(patient)
+    await openHostile(page)
+    await goTo(page, tracePath(checkout, { as: 'jane' }))
+    await expect(steps(page)).toBeVisible()
     const dialog = page.getByRole('dialog', { name: 'Send a dry-run request to a read-only context?' })
     for (const key of ['Escape', 'Enter']) {
-      await view(page).getByRole('button', { name: 'Dry run' }).focus()
+      await view(page).getByRole('button', { name: 'Dry run', exact: true }).focus()
       await page.keyboard.press('Enter')
       await expect(dialog).toContainText('create Deployment checkout in namespace shop is sent as jane')
       await expect(dialog).toContainText(/Matching webhooks are called/)
@@ -324,37 +234,35 @@ test('a protected context asks in words before a dry run, each time, by keyboard
       await page.keyboard.press(key)
       await expect(dialog).toHaveCount(0)
     }
-    await expect(view(page)).toContainText(/Could not run the dry run|Server dry run/, patient)
+    await expect(view(page)).toContainText(/Could not run the dry run|Dry run: /)
   } finally {
     await page.goto('about:blank')
     await cluster.stop()
   }
 })
 
-/** Milliseconds from the choice of a kind until its way is painted. */
-async function timeOfKind(page: Page, kind: string, address: string): Promise<number> {
+/** Milliseconds from selecting a kind until its trace is painted. */
+async function timeOfKind(page: Page, kind: string, resource: string): Promise<number> {
   return page.evaluate(
-    async ({ kind, address }) => {
-      const painted = () => new Promise(resolve => requestAnimationFrame(resolve))
-      const shown = () =>
-        document.querySelector('[data-view-active] [role=listbox][aria-label=Schema] [role=option]')
-          ?.textContent ?? ''
-      const began = performance.now()
-      location.hash = address
-      while (!shown().startsWith(kind) && performance.now() - began < 20_000) await painted()
-      if (!shown().startsWith(kind)) throw new Error(`The trace of ${kind} did not appear.`)
-      return performance.now() - began
+    async ({ kind, resource }) => {
+      const isShown = () =>
+        document
+          .querySelector('[data-view-active] [aria-label=Verdict]')
+          ?.textContent?.match(`(this|any) ${kind}`)
+      const start = performance.now()
+      location.hash = location.hash.replace(/\?.*/, `?kind=${encodeURIComponent(resource)}&ns=shop`)
+      while (!isShown() && performance.now() - start < 20_000) await new Promise(requestAnimationFrame)
+      if (!isShown()) throw new Error(`The trace of ${kind} did not appear.`)
+      return performance.now() - start
     },
-    { kind, address },
+    { kind, resource },
   )
 }
 
-test('another kind is answered before one looks up', async ({ page, open }) => {
+test('reports the time to switch kinds', async ({ page, open }) => {
   await open()
-  await expect(sidebar(page)).toBeVisible()
-  const pipeline = (kind: string) => `#/c/sample/pipeline?kind=${encodeURIComponent(kind)}&ns=shop`
-  await go(page, pipeline('apps/v1/deployments'))
-  await expect(view(page).getByRole('listbox', { name: 'Validating policies' })).toBeVisible(patient)
+  await goTo(page, 'whatif?kind=apps%2Fv1%2Fdeployments&ns=shop')
+  await expect(steps(page)).toBeVisible()
   const times: number[] = []
   for (const [kind, resource] of [
     ['Pod', '/v1/pods'],
@@ -365,42 +273,36 @@ test('another kind is answered before one looks up', async ({ page, open }) => {
     ['Service', '/v1/services'],
     ['StatefulSet', 'apps/v1/statefulsets'],
   ] as const)
-    times.push(await timeOfKind(page, kind, pipeline(resource)))
+    times.push(await timeOfKind(page, kind, resource))
   const median = times.toSorted((one, other) => one - other)[Math.floor(times.length / 2)] ?? 0
   reportBudget('trace.another-kind', median, 'ms', 100)
 })
 
-/** Longest turn of the page in milliseconds, with all cards unfolded on a busy machine. */
-const longestTurn = 1000
-
-test('200 webhooks and 50 policies stay quick to walk through', async ({ page, open }) => {
+test('folds 200 webhooks and 50 policies, and walks through them by keyboard', async ({ page, open }) => {
   const cluster = await startHostile(admissionCrowd(200, 50))
   try {
     await open({ kubeconfig: cluster.kubeconfig })
-    const base = await openHostile(page)
+    await openHostile(page)
     await page.evaluate(() => {
       const page = window as { longest?: number }
       new PerformanceObserver(list => {
         for (const { duration } of list.getEntries()) page.longest = Math.max(page.longest ?? 0, duration)
       }).observe({ type: 'longtask' })
     })
-    await go(page, `${base}/whatif?object=yaml&yaml=${encodeURIComponent(checkout)}&webhooks=allow`)
-    const webhooks = view(page).getByRole('listbox', { name: 'Mutating webhooks' })
-    await expect(webhooks.getByRole('option', { name: /w20\.a-rather-long/ })).toBeVisible(patient)
-    expect(await webhooks.getByRole('option').count()).toBeLessThan(20)
-    await view(page)
-      .getByRole('button', { name: /^Show \d+ non-matching/ })
-      .click()
-    const folded = view(page).getByRole('button', { name: /^\+\d+ non-matching/ })
-    while ((await folded.count()) > 0) await folded.first().click()
-    expect(await webhooks.getByRole('option').count()).toBeGreaterThan(100)
-    await webhooks.getByRole('option').first().click()
-    const began = Date.now()
+    await goTo(page, tracePath(checkout, { webhooks: 'allow' }))
+    await expect(steps(page).getByRole('button', { name: /^\d{3} did not match/ })).toBeVisible()
+    const rows = steps(page).getByRole('listitem')
+    expect(await rows.count()).toBeLessThan(20)
+    await openFolds(page)
+    expect(await rows.count()).toBeGreaterThan(250)
+    await steps(page).press('Home')
+    const start = Date.now()
     for (let step = 0; step < 50; step++) await page.keyboard.press('j')
-    await expect(view(page).locator('[role=option][data-card]:focus')).toBeInViewport()
+    await expect(steps(page).locator('[data-row]').nth(50)).toBeFocused()
+    await expect(steps(page).locator(':focus')).toBeInViewport()
     const longest = await page.evaluate(() => (window as { longest?: number }).longest ?? 0)
-    console.log(`figure trace.step-of-many ${((Date.now() - began) / 50).toFixed(0)} ms must 100`)
-    console.log(`figure trace.longest-turn-of-many ${longest.toFixed(0)} ms must ${longestTurn}`)
+    console.log(`figure trace.step-of-many ${((Date.now() - start) / 50).toFixed(0)} ms must 100`)
+    console.log(`figure trace.longest-turn-of-many ${longest.toFixed(0)} ms must 1000`)
   } finally {
     await page.goto('about:blank')
     await cluster.stop()

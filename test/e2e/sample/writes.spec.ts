@@ -3,16 +3,10 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo } from '../navigation.ts'
+import { goTo, runCommand } from '../navigation.ts'
 
 const active = (page: Page) => page.locator('[data-view-active]')
 const manifest = (page: Page) => active(page).getByRole('textbox', { name: 'Manifest' })
-
-async function run(page: Page, action: string): Promise<void> {
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type(action)
-  await page.keyboard.press('Enter')
-}
 
 async function write(page: Page, text: string): Promise<void> {
   await manifest(page).focus()
@@ -27,7 +21,7 @@ test('by keyboard: a text is applied after its dry run, is in the journal, and i
 }) => {
   await open()
   await goTo(page, 'journal')
-  await run(page, 'apply yaml')
+  await runCommand(page, 'apply yaml')
   await write(
     page,
     'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: written\n  namespace: shop\ndata:\n  colour: green\n',
@@ -70,7 +64,7 @@ test('a refused request holds back what needs it, and both are in the run with t
 }) => {
   await open()
   await goTo(page, 'journal')
-  await run(page, 'apply yaml')
+  await runCommand(page, 'apply yaml')
   await write(
     page,
     'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: held\n  namespace: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: free\n  namespace: shop\n',
@@ -136,7 +130,7 @@ test('by keyboard: a field of another manager is asked about, and only what was 
 }) => {
   await open()
   await goTo(page, 'journal')
-  await run(page, 'apply yaml')
+  await runCommand(page, 'apply yaml')
   await write(
     page,
     'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  namespace: shop\nspec:\n  replicas: 7\n',
@@ -157,7 +151,7 @@ test('by keyboard: a field of another manager is asked about, and only what was 
 test('several documents are applied together, with a result for each', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
-  await run(page, 'apply yaml')
+  await runCommand(page, 'apply yaml')
   await write(
     page,
     'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: first\n  namespace: shop\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: second\n  namespace: shop\n',
@@ -207,14 +201,14 @@ test('what is typed after the engine has ended is said not to be kept, and the p
   try {
     await page.goto(app.address)
     await goTo(page, 'journal')
-    await run(page, 'apply yaml')
+    await runCommand(page, 'apply yaml')
     await write(page, '# kept')
     await expect(active(page).getByText('Draft saved')).toBeVisible()
   } finally {
     await app.stop()
   }
   await write(page, '# only here')
-  await expect(active(page).getByText(/^Draft not saved/)).toBeVisible({ timeout: 10_000 })
+  await expect(active(page).getByText(/^Draft not saved/)).toBeVisible()
   const [question] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })])
   await question.dismiss()
   await expect(manifest(page)).toContainText('# only here')

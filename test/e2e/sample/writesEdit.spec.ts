@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo } from '../navigation.ts'
+import { goTo, runCommand } from '../navigation.ts'
 
 const active = (page: Page) => page.locator('[data-view-active]')
 const manifest = (page: Page) => active(page).getByRole('textbox', { name: 'Manifest' })
@@ -37,9 +37,7 @@ async function secondWriter(
   return {
     other,
     apply: async text => {
-      await other.keyboard.press('ControlOrMeta+k')
-      await other.keyboard.type('apply yaml')
-      await other.keyboard.press('Enter')
+      await runCommand(other, 'apply yaml')
       await expect(manifest(other)).toBeVisible()
       await write(other, text)
       await other.keyboard.press('Control+s')
@@ -223,15 +221,37 @@ test('a field that cannot be changed is named with both values, marked at its li
 test('an API server error without a field is shown without a line number', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('apply yaml')
-  await page.keyboard.press('Enter')
+  await runCommand(page, 'apply yaml')
   await write(page, config('  colour: green\nnothing: 1\n'))
   await page.keyboard.press('Control+s')
   const preview = active(page).getByRole('region', { name: 'Preview' })
   await expect(preview).toContainText('rejected')
   await expect(preview).not.toContainText('Line 1')
   await expect(active(page).getByText(/Cannot apply ConfigMap/)).toHaveCount(0)
+})
+
+test('a denial in the review links to its policy', async ({ page, open }) => {
+  await open()
+  await goTo(page, 'journal')
+  await runCommand(page, 'apply yaml')
+  const labels = '{app: big}'
+  const denied = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: big, namespace: shop, labels: {team: shop}}
+spec:
+  replicas: 500
+  selector: {matchLabels: ${labels}}
+  template: {metadata: {labels: ${labels}}, spec: {containers: [{name: app, image: 'app:1'}]}}`
+  await write(page, `${config('  color: green\n').replace('shared', 'allowed')}---\n${denied}`)
+  await page.keyboard.press('Control+s')
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('button', { name: /^Details of .*Deployment/ }).click()
+  const link = dialog.getByRole('link', { name: 'replica-limits', exact: true })
+  await expect(link).toBeVisible()
+  await expectAccessible(page)
+  await link.click()
+  await expect(dialog).toHaveCount(0)
+  await expect(active(page).getByRole('heading', { name: 'replica-limits', exact: true })).toBeVisible()
 })
 
 test('Create uses the Namespace field and does not overwrite an object', async ({ page, open }) => {

@@ -168,8 +168,12 @@ class App extends KnownEvents {
   async #end(code: number): Promise<void> {
     await this.#chromium?.close()
     this.#instance?.release()
-    // What is being closed is closed after a few turns of the loop.
-    await new Promise(resolve => setTimeout(resolve, 60))
+    // Sockets and workers close asynchronously, and take longer on a busy machine.
+    for (let attempt = 0; attempt < 50 && (attempt === 0 || leftOpen().length > 0); attempt++) {
+      await new Promise(resolve => setTimeout(resolve, 60))
+      // The timer above counts as open until its turn of the event loop has ended.
+      await new Promise(resolve => setImmediate(resolve))
+    }
     if (process.connected) process.send?.({ type: 'quit', left: leftOpen(), faults: this.#faults })
     // The message must leave before the process does.
     setTimeout(() => process.exit(code), 20)

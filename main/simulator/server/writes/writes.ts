@@ -409,7 +409,8 @@ export class Writes {
     const { clock } = this.#setup
     const isLate = (): boolean => clock.elapsed() > deadline
     if (isLate()) throw timedOut()
-    const trace = traceRequest(request, world, { compiled: this.#compiled, isCancelled: isLate })
+    const engines = { isAnswered: true }
+    const trace = traceRequest(request, world, { compiled: this.#compiled, isCancelled: isLate, engines })
     if (isLate()) throw timedOut()
     const unsure = trace.steps.find(step => step.certainty === 'unknown' && step.isNotReached !== true)
     if (trace.status !== null || unsure === undefined) return trace

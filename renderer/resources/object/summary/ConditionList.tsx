@@ -1,16 +1,19 @@
 import { visibleText } from '../../../../shared/kube/index.ts'
+import { LinkedMessage } from '../../../problems/index.ts'
 import { Age, Chip, Section } from '../../../ui/index.ts'
 import styles from '../Object.module.css'
+import { useSubject } from '../subject.ts'
 import type { Condition } from './conditions.ts'
 
-/** Conditions as a timeline: what changed last stands first. */
 export function ConditionList({ conditions }: { readonly conditions: readonly Condition[] }) {
+  const { context, ref } = useSubject()
   if (conditions.length === 0) return null
   return (
-    <Section title="Conditions" aside="newest first">
+    <Section title="Conditions">
       <ol className={styles.timeline}>
-        {conditions.map(condition => (
-          <li key={condition.type} className={styles.moment}>
+        {conditions.map((condition, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a type can occur more than once
+          <li key={index} className={styles.moment}>
             <span className={styles.when}>
               {condition.since === null ? 'unknown' : <Age since={condition.since} />}
             </span>
@@ -21,14 +24,17 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
             <div className={styles.what}>
               <span className={styles.whatHead}>
                 <Chip meaning={condition.meaning ?? undefined}>
-                  {condition.type}: {condition.status === '' ? 'not set' : condition.status}
+                  {condition.status === '' ? condition.type : `${condition.type}: ${condition.status}`}
                 </Chip>
-                {condition.reason !== '' && (
+                {condition.reason !== '' && condition.reason !== condition.type && (
                   <span className={styles.mono}>{visibleText(condition.reason)}</span>
                 )}
+                {condition.part !== '' && <span className={styles.quiet}>{condition.part}</span>}
               </span>
               {condition.message !== '' && (
-                <span className={styles.message}>{visibleText(condition.message)}</span>
+                <span className={styles.message}>
+                  <LinkedMessage context={context} namespace={ref.namespace} text={condition.message} />
+                </span>
               )}
             </div>
           </li>

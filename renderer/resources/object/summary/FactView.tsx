@@ -1,8 +1,9 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import { visibleText } from '../../../../shared/kube/index.ts'
-import { Age, Chip, DefinitionList, Section } from '../../../ui/index.ts'
+import { Age, Button, Chip, DefinitionList, Section } from '../../../ui/index.ts'
 import styles from '../Object.module.css'
 import { ObjectLink } from '../ObjectLink.tsx'
+import { useSubject } from '../subject.ts'
 import type { Fact, FactPart, FactTable } from './fact.ts'
 
 export function FactList({ facts }: { readonly facts: readonly Fact[] }) {
@@ -23,35 +24,52 @@ export function FactTableView({ table, actions }: FactTableProps) {
   if (table.rows.length === 0) return null
   return (
     <Section title={table.title} aside={table.rows.length} actions={actions}>
-      {/* biome-ignore lint/a11y/useSemanticElements: a group that may scroll sideways, no set of fields */}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
-      <div className={styles.tablePlace} role="group" aria-label={table.title} tabIndex={0}>
-        <table className={styles.table}>
-          <caption className="visually-hidden">{table.title}</caption>
-          <thead>
-            <tr>
-              {table.columns.map(column => (
-                <th key={column} scope="col">
-                  {column}
-                </th>
+      <FactGrid table={table} />
+    </Section>
+  )
+}
+
+const rowsPerPage = 50
+
+/** A table without a heading. Columns that are empty in every row are left out. */
+export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
+  const [limit, setLimit] = useState(rowsPerPage)
+  const columns = [...table.columns.entries()].filter(([index]) => table.rows.some(row => row[index]?.length))
+  const hidden = table.rows.length - limit
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a scrollable group, not a fieldset
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
+    <div className={styles.tablePlace} role="group" aria-label={table.title} tabIndex={0}>
+      <table className={styles.table}>
+        <caption className="visually-hidden">{table.title}</caption>
+        <thead>
+          <tr>
+            {columns.map(([index, name]) => (
+              <th key={index} scope="col">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {table.rows.slice(0, limit).map((row, rowIndex) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: rows have no other identity
+            <tr key={rowIndex}>
+              {columns.map(([index, name]) => (
+                <td key={index} className={lookOf(name)}>
+                  <Parts parts={row[index] ?? []} />
+                </td>
               ))}
             </tr>
-          </thead>
-          <tbody>
-            {table.rows.map((row, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: rows have no identity beyond their place
-              <tr key={index}>
-                {row.map((parts, column) => (
-                  <td key={table.columns[column]} className={lookOf(table.columns[column] ?? '')}>
-                    <Parts parts={parts} />
-                  </td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </Section>
+          ))}
+        </tbody>
+      </table>
+      {hidden > 0 && (
+        <Button look="quiet" onPress={() => setLimit(limit * 4)}>
+          {`Show more (${hidden.toLocaleString()} hidden)`}
+        </Button>
+      )}
+    </div>
   )
 }
 
@@ -88,7 +106,13 @@ function Part({ part }: { readonly part: FactPart }) {
       )
     case 'link':
       return <ObjectLink kind={part.kind} namespace={part.namespace} name={part.name} />
+    case 'view':
+      return <ViewLink text={part.text} address={part.address} />
     default:
       return null
   }
+}
+
+function ViewLink({ text, address }: Omit<Extract<FactPart, { type: 'view' }>, 'type'>): ReactNode {
+  return <a href={address(useSubject().context)}>{text}</a>
 }

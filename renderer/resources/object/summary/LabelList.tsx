@@ -10,6 +10,8 @@ interface LabelListProps {
 
 /** Longer values fold; 120 characters are about two lines. */
 const longValue = 120
+/** Repeats the whole object, so it starts hidden. */
+const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Labels or annotations, one a line, empty values shown as such. */
 export function LabelList({ title, values }: LabelListProps) {
@@ -28,14 +30,17 @@ export function LabelList({ title, values }: LabelListProps) {
 
 function Label({ name, value }: { readonly name: string; readonly value: string }) {
   const [isOpen, setIsOpen] = useState(false)
-  const isLong = value.length > longValue
+  const isFolded = name === lastApplied && value !== ''
+  const isLong = isFolded || value.length > longValue
   const shown = isLong && !isOpen ? `${value.slice(0, longValue)}…` : value
   return (
     <li className={styles.label}>
       <span className={styles.labelKey}>{visibleText(name)}</span>
-      <span className={styles.labelValue} data-long={isLong || undefined}>
-        {shown === '' ? <i className={styles.quiet}>empty</i> : visibleText(shown)}
-      </span>
+      {(isOpen || !isFolded) && (
+        <span className={styles.labelValue} data-long={isLong || undefined}>
+          {shown === '' ? <i className={styles.quiet}>empty</i> : visibleText(shown)}
+        </span>
+      )}
       {isLong && (
         <Button look="quiet" onPress={() => setIsOpen(!isOpen)}>
           {isOpen ? 'Show less' : `Show all ${value.length.toLocaleString()} characters`}

@@ -1,79 +1,76 @@
-import type { TreeNode } from '../../../../shared/ipc/index.ts'
-import { visibleText } from '../../../../shared/kube/index.ts'
+import { type ReactNode, use } from 'react'
+import type { Coverage, MapNode } from '../../../../shared/ipc/index.ts'
 import { addressOf } from '../../../routing/index.ts'
 import { Banner, Chip, Section, useLater } from '../../../ui/index.ts'
+import { UnreadableKinds } from '../../map/CoverageBanners.tsx'
+import { relationsOf } from '../../map/relations.ts'
+import { nodeStatus } from '../../map/status.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
-import { useTree } from '../tree/useTree.ts'
+import { ObjectMapContext, useObjectMap } from '../tree/useObjectMap.ts'
 
-/** Most lines shown of each relation; the tree has them all. */
-const most = 8
+/** Per relation. The Map tab shows all objects. */
+const maxLines = 8
 
-/** Objects one step away from this one. */
-export function RelatedList() {
+/** The objects that are one edge away from this one. */
+export function RelatedList(): ReactNode {
   const { context, ref } = useSubject()
-  const { value } = useTree()
-  const isPatient = useLater(200)
-  if (value === null) return isPatient ? <p className={styles.hint}>Loading related objects…</p> : null
-  const groups = relatedOf(value.nodes)
-  if (groups.size === 0 && value.unreadable.length === 0) return null
+  const map = useObjectMap()
+  const { error } = use(ObjectMapContext)
+  const isSlow = useLater(200)
+  if (error !== null)
+    return <Banner meaning="unknown">{`Could not load related objects: ${error.message}`}</Banner>
+  const group = map?.groups[0]
+  const subject = group?.nodes.find(node => node.isSubject)
+  const relations = group && subject ? relationsOf(group, subject) : []
+  if (map === null || (!map.complete && relations.length === 0))
+    return isSlow ? <p className={styles.hint}>Loading related objects…</p> : null
+  if (relations.length === 0 && map.unreadable.length === 0) return null
   return (
-    <Section title="Related" actions={<a href={addressOf.object(context, ref, 'tree')}>Tree</a>}>
+    <Section title="Related" actions={<a href={addressOf.object(context, ref, 'tree')}>Map</a>}>
       <ul className={styles.related}>
-        {[...groups].map(([relation, nodes]) => (
-          <li key={relation} className={styles.relation}>
+        {relations.map(([relation, nodes]) => (
+          <li key={relation}>
             <span className={styles.relationName}>{relation}</span>
             <ul>
-              {nodes.slice(0, most).map(node => (
+              {nodes.slice(0, maxLines).map(node => (
                 <li key={node.id} className={styles.relatedLine}>
-                  <RelatedLink node={node} />
+                  <RelatedLink node={node} coverage={map} />
                 </li>
               ))}
-              {nodes.length > most && (
-                <li className={styles.hint}>{`${(nodes.length - most).toLocaleString()} more`}</li>
+              {nodes.length > maxLines && (
+                <li className={styles.hint}>{`${(nodes.length - maxLines).toLocaleString()} more`}</li>
               )}
             </ul>
           </li>
         ))}
       </ul>
-      {value.unreadable.map(error => (
-        <Banner key={error.message} meaning="unknown">
-          {error.message}
-        </Banner>
-      ))}
+      <UnreadableKinds unreadable={map.unreadable} />
     </Section>
   )
 }
 
-function RelatedLink({ node }: { readonly node: TreeNode }) {
-  const { context } = useSubject()
+function RelatedLink({ node, coverage }: { readonly node: MapNode; readonly coverage: Coverage }): ReactNode {
+  const { context, ref } = useSubject()
+  const target = node.object?.ref
+  const { text, meaning } = nodeStatus(node, coverage)
   return (
     <>
-      <span className={styles.quiet}>{visibleText(node.kind)}</span>
-      {node.exists === true ? (
-        <a className={styles.mono} href={addressOf.object(context, node.ref)}>
-          {visibleText(node.ref.name)}
-        </a>
+      {node.type === 'stack' ? (
+        <a href={addressOf.object(context, ref, 'tree')}>{node.title}</a>
       ) : (
-        <span className={styles.mono}>{visibleText(node.ref.name)}</span>
+        <>
+          <span className={styles.quiet}>{node.kind}</span>
+          {target ? (
+            <a className={styles.mono} href={addressOf.object(context, target)}>
+              {node.title}
+            </a>
+          ) : (
+            <span className={styles.mono}>{node.title}</span>
+          )}
+        </>
       )}
-      {node.state !== '' && <Chip meaning={node.meaning ?? undefined}>{node.state}</Chip>}
+      {text !== '' && <Chip meaning={meaning ?? undefined}>{text}</Chip>}
     </>
   )
-}
-
-/** The owner above and what hangs directly below, by relation, in the tree's order. */
-function relatedOf(nodes: readonly TreeNode[]): ReadonlyMap<string, readonly TreeNode[]> {
-  const subject = nodes.find(node => node.isSubject)
-  const groups = new Map<string, TreeNode[]>()
-  if (subject === undefined) return groups
-  for (const node of nodes) {
-    const relation =
-      node.depth === subject.depth - 1 ? 'owned by' : node.depth === subject.depth + 1 ? node.relation : null
-    if (relation === null) continue
-    const group = groups.get(relation) ?? []
-    group.push(node)
-    groups.set(relation, group)
-  }
-  return groups
 }

@@ -1,25 +1,28 @@
 import { healthOf } from '../../../../shared/kinds/index.ts'
+import { CauseNotice } from '../../../problems/index.ts'
 import { addressOf } from '../../../routing/index.ts'
 import { Section } from '../../../ui/index.ts'
 import { EventList } from '../EventList.tsx'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
+import { useObjectMap } from '../tree/useObjectMap.ts'
+import { CausedProblems } from './CausedProblems.tsx'
 import { ConditionList } from './ConditionList.tsx'
 import { conditionsOf } from './conditions.ts'
 import { DataSection } from './DataSection.tsx'
 import { dataOf } from './data.ts'
 import { FactList, FactTableView } from './FactView.tsx'
+import { KindSections } from './KindSections.tsx'
 import { LabelList } from './LabelList.tsx'
+import { ObjectViolations } from './ObjectViolations.tsx'
 import { RelatedList } from './RelatedList.tsx'
 import { factsOf } from './summaries.ts'
 import { TroubleList } from './TroubleList.tsx'
-import { troublesOf } from './trouble.ts'
+import { troublesOf, withoutRepeats } from './trouble.ts'
 import { NodeHeartbeat } from './usage/NodeHeartbeat.tsx'
 import { NodeSections } from './usage/NodeSections.tsx'
 import { usageSubject } from './usage/subject.ts'
 import { UsageSection } from './usage/UsageSection.tsx'
-import { WebhookHealth } from './WebhookHealth.tsx'
-import { configuresWebhooks } from './webhookHealth.ts'
 
 /** Events shown here; the tab has all. */
 const fewEvents = 6
@@ -28,6 +31,7 @@ const fewEvents = 6
 export function SummaryTab() {
   const { context, ref, object } = useSubject()
   const { facts, tables } = factsOf(object)
+  const cause = useObjectMap()?.groups[0]?.nodes.find(node => node.isSubject)?.cause ?? null
   const data = dataOf(object)
   const measured = usageSubject(object)
   const conditions = conditionsOf(object)
@@ -37,7 +41,9 @@ export function SummaryTab() {
     <div className={styles.scrolled}>
       <div className={styles.summary}>
         <div className={styles.main}>
-          <TroubleList troubles={troublesOf(object)} />
+          {cause !== null && <CauseNotice context={context} cause={cause} />}
+          <CausedProblems shownId={cause?.id} />
+          <TroubleList troubles={withoutRepeats(troublesOf(object), cause)} />
           {facts.length > 0 && (
             <Section title={object.kind}>
               <div className={styles.facts}>
@@ -46,10 +52,11 @@ export function SummaryTab() {
             </Section>
           )}
           {isFailing && <ConditionList conditions={conditions} />}
+          <ObjectViolations context={context} object={object} />
+          <KindSections />
           {measured !== null && <UsageSection subject={measured} />}
           {measured?.type === 'node' && <NodeSections />}
           {data !== null && <DataSection entries={data} />}
-          {configuresWebhooks(object) && <WebhookHealth />}
           {tables.map(table => (
             <FactTableView key={table.title} table={table} />
           ))}

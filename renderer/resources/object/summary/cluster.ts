@@ -135,16 +135,6 @@ export function claimFacts(claim: KubeObject): Facts {
   }
 }
 
-export function namespaceFacts(namespace: KubeObject): Facts {
-  return {
-    facts: [
-      ...fact('Phase', scalar(at(namespace, 'status', 'phase'))),
-      ...fact('Finalizers', ...listAt(namespace, 'spec', 'finalizers').map(name => code(String(name)))),
-    ],
-    tables: [],
-  }
-}
-
 export function roleFacts(role: KubeObject): Facts {
   const rows = listAt(role, 'rules').map(rule => [
     [text(wordsOf(rule, 'verbs'))],
@@ -191,38 +181,6 @@ export function bindingFacts(binding: KubeObject): Facts {
       link({ group: rbac, kind }, namespace, textAt(binding, 'roleRef', 'name')),
     ),
     tables: [{ title: 'Subjects', columns: ['Kind', 'Name', 'Namespace'], rows }],
-  }
-}
-
-export function ingressFacts(ingress: KubeObject): Facts {
-  const namespace = ingress.metadata.namespace ?? ''
-  const rows = listAt(ingress, 'spec', 'rules').flatMap(rule =>
-    listAt(rule, 'http', 'paths').map(path => [
-      [code(textAt(rule, 'host') || '*')],
-      [code(textAt(path, 'path') || '/')],
-      [text(textAt(path, 'pathType'))],
-      [link(service, namespace, textAt(path, 'backend', 'service', 'name'))],
-      [
-        code(
-          String(
-            at(path, 'backend', 'service', 'port', 'number') ??
-              textAt(path, 'backend', 'service', 'port', 'name'),
-          ),
-        ),
-      ],
-    ]),
-  )
-  return {
-    facts: [
-      ...fact('IngressClass', scalar(at(ingress, 'spec', 'ingressClassName'))),
-      ...fact(
-        'Addresses',
-        ...listAt(ingress, 'status', 'loadBalancer', 'ingress').map(entry =>
-          code(textAt(entry, 'ip') || textAt(entry, 'hostname')),
-        ),
-      ),
-    ],
-    tables: [{ title: 'Rules', columns: ['Host', 'Path', 'Type', 'Service', 'Port'], rows }],
   }
 }
 
@@ -304,12 +262,6 @@ export function policyBindingFacts(binding: KubeObject): Facts {
 }
 
 export function definitionFacts(definition: KubeObject): Facts {
-  const rows = listAt(definition, 'spec', 'versions').map(version => [
-    [code(textAt(version, 'name'))],
-    [at(version, 'served') === true ? chip('served', 'good') : chip('not served')],
-    [at(version, 'storage') === true ? chip('stored') : text('')],
-    [at(version, 'deprecated') === true ? chip('deprecated', 'warning') : text('')],
-  ])
   return {
     facts: [
       ...fact('Kind', scalar(at(definition, 'spec', 'names', 'kind'))),
@@ -319,8 +271,9 @@ export function definitionFacts(definition: KubeObject): Facts {
         'Short names',
         ...listAt(definition, 'spec', 'names', 'shortNames').map(name => code(String(name))),
       ),
+      ...fact('Stored versions', ...listAt(definition, 'status', 'storedVersions').map(scalar)),
       ...fact('Conversion', scalar(at(definition, 'spec', 'conversion', 'strategy'))),
     ],
-    tables: [{ title: 'Versions', columns: ['Version', 'Served', 'Storage', 'Deprecated'], rows }],
+    tables: [],
   }
 }

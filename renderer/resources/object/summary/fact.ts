@@ -1,5 +1,6 @@
 import type { Meaning } from '../../../../shared/ipc/index.ts'
 import type { KindName } from '../../../../shared/kinds/index.ts'
+import { type ContextId, timeAt } from '../../../../shared/kube/index.ts'
 
 /** One piece of a value, so that kinds say what to show and not how. */
 export type FactPart =
@@ -9,6 +10,8 @@ export type FactPart =
   | { readonly type: 'chip'; readonly text: string; readonly meaning: Meaning | null }
   | { readonly type: 'time'; readonly at: number }
   | { readonly type: 'link'; readonly kind: KindName; readonly namespace: string; readonly name: string }
+  /** A link to another view. */
+  | { readonly type: 'view'; readonly text: string; readonly address: (context: ContextId) => string }
 
 export interface Fact {
   readonly term: string
@@ -40,6 +43,25 @@ export const link = (kind: KindName, namespace: string, name: string): FactPart 
   namespace,
   name,
 })
+
+export const optionalLink = (kind: KindName, namespace: string, name: string): FactPart | null =>
+  name === '' ? null : link(kind, namespace, name)
+export const viewLink = (value: string, address: (context: ContextId) => string): FactPart => ({
+  type: 'view',
+  text: value,
+  address,
+})
+
+/** The age of a timestamp, or null if the value is not one. */
+export function time(value: unknown): FactPart | null {
+  const at = timeAt(value)
+  return at === 0 ? null : { type: 'time', at }
+}
+
+/** A string or a number as text. Empty for other values. */
+export function scalarText(value: unknown): string {
+  return ['string', 'number', 'bigint'].includes(typeof value) ? String(value) : ''
+}
 
 /** A fact, or nothing where there is no value. */
 export function fact(term: string, ...parts: readonly (FactPart | null)[]): readonly Fact[] {

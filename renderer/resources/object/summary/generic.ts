@@ -1,64 +1,129 @@
-import { isMapping, type KubeObject } from '../../../../shared/kube/index.ts'
-import { excerpt } from '../../../../shared/words/index.ts'
-import { code, type Fact, type FactPart, type Facts, modeText, text } from './fact.ts'
+/** The summary of kinds that have none of their own: short fields as facts, and lists of objects as tables. */
+import {
+  type Fields,
+  isMapping,
+  type KubeObject,
+  parseApiVersion,
+  textAt,
+} from '../../../../shared/kube/index.ts'
+import { counted, excerpt } from '../../../../shared/words/index.ts'
+import { code, type Fact, type FactPart, type Facts, type FactTable, link, modeText, text } from './fact.ts'
 
-/** Fields shown of a kind that nobody wrote a summary for. */
-const maximumFacts = 40
-const maximumText = 200
-const known: ReadonlySet<string> = new Set([
+const maxFacts = 40
+const maxTables = 8
+const maxColumns = 6
+const maxDepth = 3
+const maxText = 200
+const shownElsewhere: ReadonlySet<string> = new Set([
   'apiVersion',
   'kind',
   'metadata',
-  'status',
   'data',
   'binaryData',
   'stringData',
 ])
+/** Columns that identify a row come first. */
+const leadingColumns = ['name', 'kind', 'type', 'key']
 
-/** Spec, or whatever the kind has instead, flattened to names and short values. */
 export function genericFacts(object: KubeObject): Facts {
+  const { spec, status, ...others } = object
+  const fields = [
+    ...Object.entries(others).filter(([name]) => !shownElsewhere.has(name)),
+    ...(isMapping(spec) ? Object.entries(spec) : [['spec', spec] as const]),
+    ['status', status] as const,
+  ].flatMap(([name, value]) => leavesOf(name, value, 1))
+  const namespace = object.metadata.namespace ?? ''
   const facts: Fact[] = []
-  for (const [name, value] of Object.entries(object)) {
-    if (known.has(name)) continue
-    if (name === 'spec' && isMapping(value)) flatten('', value, facts, 0)
-    else flatten(name, value, facts, 0)
+  const tables: FactTable[] = []
+  let omitted = 0
+  for (const [path, value] of fields) {
+    if (isObjectList(value) && tables.length < maxTables) tables.push(tableOf(path, value, namespace))
+    else if (facts.length < maxFacts) facts.push({ term: path, parts: valueParts(path, value, namespace) })
+    else omitted++
   }
-  const status: Fact[] = []
-  if (isMapping(object.status)) {
-    const { conditions: _conditions, ...rest } = object.status
-    flatten('status', rest, status, 0)
+  if (omitted > 0) facts.push({ term: '…', parts: [text(`${counted(omitted, 'more field')} in the YAML`)] })
+  return { facts, tables }
+}
+
+function leavesOf(path: string, value: unknown, depth: number): readonly (readonly [string, unknown])[] {
+  if (value === null || value === undefined || isShownAsConditions(path, value)) return []
+  if (!isMapping(value) || depth > maxDepth || isReference(value)) return [[path, value]]
+  const entries = Object.entries(value)
+  if (entries.length === 0) return path === 'status' ? [] : [[path, value]]
+  return entries.flatMap(([name, field]) => leavesOf(`${path}.${name}`, field, depth + 1))
+}
+
+/** The same places that `conditionsOf` reads. */
+function isShownAsConditions(path: string, value: unknown): boolean {
+  return Array.isArray(value) && /^status(\.[^.]+)?\.conditions$/.test(path)
+}
+
+function isObjectList(value: unknown): value is readonly Fields[] {
+  return Array.isArray(value) && value.length > 0 && value.every(isMapping)
+}
+
+function isReference(value: Fields): boolean {
+  const isOnlyReference = Object.keys(value).every(key =>
+    /^(apiVersion|apiGroup|group|kind|namespace|name|uid)$/.test(key),
+  )
+  return isOnlyReference && textAt(value, 'kind') !== '' && textAt(value, 'name') !== ''
+}
+
+function tableOf(title: string, items: readonly Fields[], namespace: string): FactTable {
+  const names = new Set(
+    items.flatMap(item =>
+      Object.keys(item).filter(name => !isShownAsConditions(`${title}.${name}`, item[name])),
+    ),
+  )
+  const all = [...new Set([...leadingColumns.filter(name => names.has(name)), ...names])]
+  const columns = all.slice(0, maxColumns)
+  const rest = all.slice(maxColumns)
+  const rows = items.map(item => {
+    const cells = columns.map(name =>
+      Object.hasOwn(item, name) ? valueParts(name, item[name], namespace) : [],
+    )
+    const others = Object.entries(item).filter(([name]) => rest.includes(name))
+    return rest.length === 0
+      ? cells
+      : [...cells, others.length === 0 ? [] : [code(inlineText(Object.fromEntries(others)))]]
+  })
+  return {
+    title,
+    columns: rest.length === 0 ? columns : [...columns, 'Other fields'],
+    rows: all.length === 0 ? [] : rows,
   }
-  const all = [...facts, ...status]
-  const rest = all.length - maximumFacts
-  const shown = all.slice(0, maximumFacts)
-  if (rest > 0) shown.push({ term: '…', parts: [text(`${rest} more fields in the YAML`)] })
-  return { facts: shown, tables: [] }
 }
 
-function flatten(path: string, value: unknown, facts: Fact[], depth: number): void {
-  if (value === null || value === undefined) return
-  if (isMapping(value)) {
-    const entries = Object.entries(value)
-    if (depth < 3 && entries.length > 0) {
-      for (const [name, field] of entries)
-        flatten(path === '' ? name : `${path}.${name}`, field, facts, depth + 1)
-      return
-    }
-    facts.push({ term: path, parts: [text(entries.length === 0 ? '{}' : `${entries.length} fields`)] })
-  } else if (Array.isArray(value)) facts.push({ term: path, parts: [listPart(value)] })
-  else facts.push({ term: path, parts: [scalarPart(path, value)] })
+function valueParts(path: string, value: unknown, namespace: string): readonly FactPart[] {
+  if (isMapping(value) && isReference(value)) {
+    const group =
+      textAt(value, 'group') ||
+      textAt(value, 'apiGroup') ||
+      parseApiVersion(textAt(value, 'apiVersion')).group
+    const kind = textAt(value, 'kind')
+    return [text(kind), link({ group, kind }, textAt(value, 'namespace') || namespace, textAt(value, 'name'))]
+  }
+  if (typeof value === 'number' && /(^|\.)(defaultMode|mode)$/.test(path)) return [text(modeText(value))]
+  return [
+    typeof value === 'string' || typeof value === 'object' ? code(inlineText(value)) : text(String(value)),
+  ]
 }
 
-function listPart(list: readonly unknown[]): FactPart {
-  if (list.every(item => typeof item !== 'object') && list.length <= 12)
-    return code(excerpt(list.join(', '), maximumText) || '[]')
-  const names = list.map(item => (isMapping(item) && typeof item.name === 'string' ? item.name : null))
-  if (names.every(name => name !== null) && names.length <= 12)
-    return code(excerpt(names.join(', '), maximumText))
-  return text(`${list.length} items`)
+/** Any value on one short line, in the style of YAML's flow notation. */
+export function inlineText(value: unknown): string {
+  const whole = flowText(value, 0)
+  const isWrapped = typeof value === 'object' && value !== null && whole.length > 2
+  return excerpt(isWrapped ? whole.slice(1, -1) : whole, maxText)
 }
 
-function scalarPart(path: string, value: unknown): FactPart {
-  if (typeof value === 'number' && /(^|\.)(defaultMode|mode)$/.test(path)) return text(modeText(value))
-  return typeof value === 'string' ? code(excerpt(value, maximumText) || '""') : text(String(value))
+function flowText(value: unknown, depth: number): string {
+  if (typeof value !== 'object' || value === null)
+    return value === '' ? '""' : excerpt(String(value), maxText)
+  if (depth > 2 * maxDepth) return '…'
+  let body = ''
+  for (const [name, field] of Object.entries(value)) {
+    if (body.length > maxText) break
+    body += `${body && ', '}${Array.isArray(value) ? '' : `${name}: `}${flowText(field, depth + 1)}`
+  }
+  return Array.isArray(value) ? `[${body}]` : `{${body}}`
 }

@@ -4,8 +4,6 @@ import {
   bindingFacts,
   claimFacts,
   definitionFacts,
-  ingressFacts,
-  namespaceFacts,
   nodeFacts,
   policyBindingFacts,
   policyFacts,
@@ -13,15 +11,26 @@ import {
   serviceFacts,
   webhookFacts,
 } from './cluster.ts'
+import { applicationFacts, dataFacts, fluxFacts, fluxSourceFacts } from './delivery.ts'
+import { apiServiceFacts, policyReportFacts, resourceClaimFacts } from './extensions.ts'
 import type { Facts } from './fact.ts'
 import { genericFacts } from './generic.ts'
+import { limitRangeFacts, namespaceFacts, quotaFacts } from './namespace.ts'
+import { networkPolicyFacts } from './networkPolicy.ts'
+import { gatewayFacts, ingressFacts, routeFacts } from './routes.ts'
 import { cronJobFacts, jobFacts, podFacts, workloadFacts } from './workloads.ts'
 
 const admission = 'admissionregistration.k8s.io'
 const rbac = 'rbac.authorization.k8s.io'
+const gateway = 'gateway.networking.k8s.io'
 
-/** One line a kind: to give a kind a summary of its own, write what matters of it and name it here. */
-const byKind: ReadonlyMap<string, (object: KubeObject) => Facts> = new Map([
+type Summarize = (object: KubeObject) => Facts
+
+const each = (summarize: Summarize, group: string, kinds: string): (readonly [string, Summarize])[] =>
+  kinds.split(' ').map(kind => [`${group}/${kind}`, summarize])
+
+/** Keyed by `group/Kind`. Other kinds get the generic summary. */
+const byKind: ReadonlyMap<string, Summarize> = new Map([
   ['/Pod', podFacts],
   ['apps/Deployment', workloadFacts],
   ['apps/StatefulSet', workloadFacts],
@@ -46,6 +55,20 @@ const byKind: ReadonlyMap<string, (object: KubeObject) => Facts> = new Map([
   [`${admission}/ValidatingAdmissionPolicyBinding`, policyBindingFacts],
   [`${admission}/MutatingAdmissionPolicyBinding`, policyBindingFacts],
   ['apiextensions.k8s.io/CustomResourceDefinition', definitionFacts],
+  ['apiregistration.k8s.io/APIService', apiServiceFacts],
+  ['/ResourceQuota', quotaFacts],
+  ['/LimitRange', limitRangeFacts],
+  ...each(dataFacts, '', 'Secret ConfigMap'),
+  ['networking.k8s.io/NetworkPolicy', networkPolicyFacts],
+  ['resource.k8s.io/ResourceClaim', resourceClaimFacts],
+  [`${gateway}/Gateway`, gatewayFacts],
+  ...each(routeFacts, gateway, 'HTTPRoute GRPCRoute TLSRoute TCPRoute UDPRoute'),
+  ['argoproj.io/Application', applicationFacts],
+  ['kustomize.toolkit.fluxcd.io/Kustomization', fluxFacts],
+  ['helm.toolkit.fluxcd.io/HelmRelease', fluxFacts],
+  ...each(fluxSourceFacts, 'source.toolkit.fluxcd.io', 'GitRepository OCIRepository HelmRepository Bucket'),
+  ...each(policyReportFacts, 'wgpolicyk8s.io', 'PolicyReport ClusterPolicyReport'),
+  ...each(policyReportFacts, 'openreports.io', 'Report ClusterReport'),
 ])
 
 /** What matters of an object of any kind. */

@@ -65,7 +65,7 @@ describe('data', () => {
 })
 
 describe('conditions', () => {
-  it('stand latest first and mean what their type wants', () => {
+  it('are ordered failing first, then newest first', () => {
     const conditions = [
       { type: 'Ready', status: 'False', lastTransitionTime: '2026-01-01T00:00:00Z' },
       { type: 'MemoryPressure', status: 'False', lastTransitionTime: '2026-01-03T00:00:00Z' },
@@ -78,7 +78,7 @@ describe('conditions', () => {
       conditionsOf(object('v1', 'Node', { status: { conditions } })).map(
         ({ type, meaning }) => `${type} ${meaning}`,
       ),
-    ).toEqual(['MemoryPressure good', 'KernelDeadlock bad', 'Ready bad', 'Odd unknown'])
+    ).toEqual(['KernelDeadlock bad', 'Ready bad', 'MemoryPressure good', 'Odd unknown'])
   })
 })
 

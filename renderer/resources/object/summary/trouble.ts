@@ -1,3 +1,4 @@
+import type { Cause } from '../../../../shared/kinds/index.ts'
 import { type KubeObject, listAt, numberAt, textAt } from '../../../../shared/kube/index.ts'
 
 /** What is wrong with one container, as evidence: its state, its last end, what it said. */
@@ -32,6 +33,17 @@ export function troublesOf(object: KubeObject): readonly Trouble[] {
         },
       ]
     })
+}
+
+/** Removes what the cause above already says. A trouble stays if it adds an exit code or a restart count. */
+export function withoutRepeats(troubles: readonly Trouble[], cause: Cause | null): readonly Trouble[] {
+  if (cause === null) return troubles
+  const said = `${cause.title}\n${cause.detail}`
+  return troubles.flatMap(trouble => {
+    // The cause may have truncated the message.
+    if (trouble.message === '' || !said.includes(trouble.message.slice(0, 200))) return [trouble]
+    return trouble.lastExit === null && trouble.restarts === 0 ? [] : [{ ...trouble, message: '' }]
+  })
 }
 
 function exitOf(status: unknown, state: string): Trouble['lastExit'] {

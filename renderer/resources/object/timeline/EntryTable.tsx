@@ -1,6 +1,8 @@
 import { visibleText } from '../../../../shared/kube/index.ts'
+import { LinkedMessage } from '../../../problems/index.ts'
 import { Age, Chip } from '../../../ui/index.ts'
 import styles from '../Object.module.css'
+import { useSubject } from '../subject.ts'
 import { type Entry, endOf } from './entries.ts'
 
 const eventType = ({ meaning }: Entry) =>
@@ -14,6 +16,7 @@ export function EntryTable({
   readonly entries: readonly Entry[]
   readonly caption: string
 }) {
+  const { context, ref } = useSubject()
   return (
     <table className={styles.table}>
       <caption className="visually-hidden">{caption}</caption>
@@ -42,7 +45,9 @@ export function EntryTable({
             </td>
             <td className={styles.whole}>{entry.type === 'event' ? <Times entry={entry} /> : ''}</td>
             <td className={styles.short}>{visibleText(entry.source)}</td>
-            <td className={styles.message}>{visibleText(entry.detail)}</td>
+            <td className={styles.message}>
+              <LinkedMessage context={context} namespace={ref.namespace} text={entry.detail} />
+            </td>
           </tr>
         ))}
       </tbody>

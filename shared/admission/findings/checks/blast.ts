@@ -1,3 +1,4 @@
+import { withImplicitGroups } from '../../../kube/index.ts'
 import { isEmptySelector } from '../../selectors.ts'
 import type { WebhookEntry } from '../../webhook-inventory.ts'
 import { serviceOf } from '../../webhooks.ts'
@@ -6,10 +7,7 @@ import { isCalled } from '../probe.ts'
 import type { Probe } from '../probedRequest.ts'
 import { contentOfWebhook, type Draft, fails, namedWebhook, objectOfWebhook, type Scene } from '../scene.ts'
 
-const controller = {
-  username: 'system:serviceaccount:kube-system:replicaset-controller',
-  groups: ['system:serviceaccounts', 'system:serviceaccounts:kube-system', 'system:authenticated'],
-}
+const controller = withImplicitGroups('system:serviceaccount:kube-system:replicaset-controller')
 
 const systemPod: Probe = {
   operation: 'CREATE',

@@ -25,6 +25,8 @@ import type { FindingObject, FindingSeverity, FixOperation } from '../types.ts'
  * something cannot be told, which is a note and no finding.
  */
 export const findingOfProblem: Readonly<Record<ProblemCode, FindingId | null>> = {
+  // The engine checks create these findings themselves.
+  policyEngine: null,
   notBound: 'policy-not-bound',
   bindingsUnreadable: null,
   bindsNothing: 'binding-without-policy',

@@ -33,7 +33,11 @@ export const serviceAccount: Gate = {
     const named = changed(object, 'spec', before =>
       textAt(before, 'serviceAccountName') === name ? before : withNames(before, name),
     )
-    return withAccount(request, object, world, name, account => admit(request, object, named, account, name))
+    const result = withAccount(request, object, world, name, account =>
+      admit(request, object, named, account, name),
+    )
+    // The plugin sets the default name before it looks up the ServiceAccount.
+    return result.steps[0]?.outcome === 'unknown' ? { ...result, object: named } : result
   },
 }
 

@@ -148,7 +148,18 @@ function checkOne(request: TraceRequest, object: JsonObject, quota: KubeObject, 
     requested.size === 0
       ? `The request does not count against ResourceQuota ${name}.`
       : `The request counts ${amountsInWords(requested)} against ResourceQuota ${name}. Used: ${amountsInWords(masked(used, requested.keys()))} of ${amountsInWords(masked(hard, requested.keys()))}.`
-  return { steps: [stepOf(plugin, 'passed', reason, { name, field })], object }
+  const step = stepOf(plugin, 'passed', reason, { name, field })
+  if (requested.size === 0) return { steps: [step], object }
+  const total = Object.fromEntries([...after].map(([resource, amount]) => [resource, printAmount(amount)]))
+  const { metadata, spec } = quota
+  const chargedQuota = objectOf({
+    apiVersion: 'v1',
+    kind: quotaKind.kind,
+    metadata: { name, namespace: metadata.namespace, uid: metadata.uid ?? '' },
+    spec,
+    status: { used: total },
+  })
+  return { steps: [{ ...step, chargedQuota }], object }
 }
 
 const namesOf = (quota: KubeObject, part: 'hard' | 'used'): readonly string[] =>

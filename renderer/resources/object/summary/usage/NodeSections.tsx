@@ -1,6 +1,14 @@
 import { useMemo } from 'react'
 import type { NodeUsage, ObjectUsage, PodUsage } from '../../../../../shared/ipc/index.ts'
-import { amountText, drawnFigure, levelOf, shareText, useLooked } from '../../../../charts/index.ts'
+import {
+  amountText,
+  drawnFigure,
+  levelOf,
+  ShareBar,
+  type ShareBarProps,
+  shareText,
+  useLooked,
+} from '../../../../charts/index.ts'
 import { useSettings } from '../../../../live/index.ts'
 import { addressOf, navigate } from '../../../../routing/index.ts'
 import { type LocalRow, LocalTable } from '../../../../table/index.ts'
@@ -29,11 +37,9 @@ export function NodeSections() {
   )
 }
 
-interface BarLine {
+interface BarLine extends ShareBarProps {
   readonly name: string
   readonly text: string
-  readonly share: number | null
-  readonly look: 'plain' | 'promised' | 'warning' | 'bad'
 }
 
 function NodeBars({ node }: { readonly node: NodeUsage }) {
@@ -68,12 +74,7 @@ function Bars({ title, lines }: { readonly title: string; readonly lines: readon
           <div key={name} className={styles.barLine}>
             <dt>{name}</dt>
             <dd>
-              <svg className={styles.bar} viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
-                <rect className={styles.track} width="100" height="6" />
-                {share !== null && (
-                  <rect className={styles[look]} width={Math.min(1, share) * 100} height="6" />
-                )}
-              </svg>
+              <ShareBar share={share} look={look} />
               <span className={styles.amount}>{text}</span>
             </dd>
           </div>

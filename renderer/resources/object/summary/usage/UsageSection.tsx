@@ -6,7 +6,6 @@ import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
 import { PartTable } from './PartTable.tsx'
 import { PrometheusBar, RangeChoice } from './PrometheusBar.tsx'
-import { QuotaTable } from './QuotaTable.tsx'
 import type { UsageSubject } from './subject.ts'
 import styles from './Usage.module.css'
 import { useHistory, usePrometheus } from './usePrometheus.ts'
@@ -81,7 +80,6 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
         <PrometheusBar prometheus={prometheus} />
       )}
       {usage.parts.length > 0 && <PartTable parts={usage.parts} total={usage.total} subject={subject} />}
-      {usage.quotas.length > 0 && <QuotaTable quotas={usage.quotas} />}
     </Section>
   )
 }
@@ -133,7 +131,7 @@ interface NoLinesProps {
   readonly isLoading: boolean
 }
 
-function NoLines({ usage: { metrics, lines, podsInAll }, isLive, isLoading }: NoLinesProps) {
+function NoLines({ usage: { metrics, lines, pods, podsInAll }, isLive, isLoading }: NoLinesProps) {
   if (!isLive)
     return (
       <p className={objectStyles.hint}>
@@ -143,6 +141,8 @@ function NoLines({ usage: { metrics, lines, podsInAll }, isLive, isLoading }: No
   if (metrics.state !== 'live') return null
   if (lines.length > 0)
     return <p className={objectStyles.hint}>Charts appear after the second sample, in about 15 seconds.</p>
+  // The count is also zero while Pods are loading or cannot be read.
+  if (podsInAll === 0 && pods.state !== 'live') return null
   return (
     <p className={objectStyles.hint}>
       {podsInAll === 0

@@ -1,0 +1,23 @@
+import { engineCluster, withEnginePolicies } from '../../shared/admission/catalog/engines/index.ts'
+import { nativePolicies, type PolicyCatalog, policyCatalog } from '../../shared/admission/catalog/index.ts'
+import { type CertificateBundle, webhookInventory } from '../../shared/admission/index.ts'
+import type { Sources } from '../live/index.ts'
+import { engineSnapshot } from './engines.ts'
+import { policySnapshot } from './policies.ts'
+import { webhookSnapshot } from './webhooks.ts'
+
+/** The policies of all engines. Webhooks are read only if Kyverno or Gatekeeper has policies. */
+export function readCatalog(
+  sources: Sources,
+  decode: (caBundle: string) => CertificateBundle,
+): PolicyCatalog {
+  const snapshot = policySnapshot(sources)
+  const native = nativePolicies(snapshot)
+  const { state, notes } = engineSnapshot(sources)
+  const isPartial = sources.served.isPartial === true && sources.served.isComplete !== true
+  if (state.policies.length === 0)
+    return { ...policyCatalog(snapshot.namespaces, [native, { sources: notes, policies: [] }]), isPartial }
+  const hooks = webhookSnapshot(sources, decode)
+  const cluster = engineCluster(state, { ...snapshot, ...hooks }, webhookInventory(hooks).webhooks)
+  return { ...policyCatalog(snapshot.namespaces, [withEnginePolicies(native, cluster, notes)]), isPartial }
+}

@@ -1,0 +1,44 @@
+/** Leads from the text of an error to the policy, webhook, quota or other object that caused it. */
+import { type Denial, engineRuleKind, findDenials } from '../../../shared/admission/index.ts'
+import type { ContextCauses, DenialCause, OpenState } from '../../../shared/ipc/index.ts'
+import type { Sources } from '../../live/index.ts'
+import { limitRangeCause, pluginCause, podSecurityCause, quotaCause, rbacCause } from './builtIn.ts'
+import { policyCause, webhookCause } from './dynamic.ts'
+import { engineDenialCause, engineWarningCause, generatedPolicyCause } from './engines.ts'
+
+/** Parses the text once, and returns the function that looks up its causes in a context. */
+export function causeReader(text: string, namespace: string): (sources: Sources) => readonly DenialCause[] {
+  const denials = findDenials(text).map(denial => ({ ...denial, namespace: denial.namespace || namespace }))
+  return sources => denials.map(denial => causeOf(denial, sources))
+}
+
+function causeOf(denial: Denial, sources: Sources): DenialCause {
+  const { phase, kind, webhook } = denial.who
+  if (webhook !== undefined) return engineDenialCause(denial, sources) ?? webhookCause(denial, sources)
+  if (kind === engineRuleKind) return engineWarningCause(denial, sources)
+  if (phase === 'validatingPolicy' || phase === 'mutatingPolicy')
+    return generatedPolicyCause(denial, sources) ?? policyCause(denial, sources)
+  if (phase === 'authorization') return rbacCause(denial)
+  if (kind === 'ResourceQuota') return quotaCause(denial, sources)
+  if (kind === 'LimitRanger') return limitRangeCause(denial, sources)
+  return kind === 'PodSecurity' ? podSecurityCause(denial, sources) : pluginCause(denial)
+}
+
+/** Combines the streams of several contexts into one. */
+export function combineContexts(
+  views: readonly OpenState<unknown, ContextCauses>[],
+): OpenState<unknown, readonly ContextCauses[]> {
+  let latest: readonly (ContextCauses | undefined)[] = []
+  return {
+    take() {
+      const taken = views.map(view => view.take())
+      if (taken.every(value => value === undefined)) return undefined
+      latest = taken.map((value, index) => value ?? latest[index])
+      return latest.filter(value => value !== undefined)
+    },
+    update: () => undefined,
+    close() {
+      for (const view of views) view.close()
+    },
+  }
+}

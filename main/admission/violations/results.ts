@@ -1,0 +1,263 @@
+/** Merges, filters, sorts, groups and counts results. Pure. */
+import {
+  type AuditFinding,
+  isViolation,
+  type NotEvaluated,
+  onlyReported,
+  type Reported,
+  ruleLabel,
+  sourceRule,
+} from '../../../shared/admission/audit/index.ts'
+import type {
+  Violation,
+  ViolationCap,
+  ViolationCount,
+  ViolationGroup,
+  ViolationQuery,
+  ViolationScope,
+} from '../../../shared/ipc/index.ts'
+import { compareNames, parseApiVersion } from '../../../shared/kube/index.ts'
+
+export interface Results {
+  readonly rows: readonly Violation[]
+  readonly caps: readonly ViolationCap[]
+}
+
+const noObject = { apiVersion: '', kind: '', namespace: '', name: '' }
+
+export function mergeResults(
+  audited: readonly AuditFinding[],
+  notEvaluated: readonly NotEvaluated[],
+  reported: readonly Reported[],
+): Results {
+  const rows: readonly Violation[] = [
+    ...audited,
+    ...notEvaluated.map(({ reason, ...rule }) => ({
+      ...rule,
+      effect: 'unknown' as const,
+      message: reason,
+      object: noObject,
+    })),
+    ...onlyReported(
+      audited,
+      reported.flatMap(({ findings }) => findings),
+    ),
+  ]
+  const capped = reported.flatMap(({ cap }) => cap ?? [])
+  const listed = new Map<string, number>()
+  for (const row of capped.length === 0 ? [] : rows) {
+    const { kind, policy, binding } = sourceRule(row)
+    if (kind === 'ConstraintTemplate' && isViolation(row)) increment(listed, `${policy}/${binding}`)
+  }
+  const caps = capped
+    .map(({ policy, binding = '', total }) => ({
+      policy,
+      binding,
+      total,
+      listed: listed.get(`${policy}/${binding}`) ?? 0,
+    }))
+    .filter(cap => cap.listed < cap.total)
+  return { rows, caps }
+}
+
+function increment<Key>(counts: Map<Key, number>, key: Key): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1)
+}
+
+/** For the results of one object: drops a rule's unknown result if the engine reports a result for that rule. */
+export function withoutAnswered(rows: readonly Violation[]): readonly Violation[] {
+  const keyOf = ({ kind, policy, binding, rule }: Violation): string =>
+    [kind, policy, binding, rule].join('/')
+  const answered = new Set(rows.filter(({ source }) => source !== undefined).map(keyOf))
+  return rows.filter(row => row.effect !== 'unknown' || !answered.has(keyOf(row)))
+}
+
+export function countBy<Key extends string>(
+  rows: readonly Violation[],
+  keyOf: (row: Violation) => Key | undefined,
+): Partial<Record<Key, number>> {
+  const counts: Partial<Record<Key, number>> = {}
+  for (const row of rows) {
+    const key = keyOf(row)
+    if (key !== undefined) counts[key] = (counts[key] ?? 0) + 1
+  }
+  return counts
+}
+
+export function inScope(
+  { rows, caps }: Results,
+  { policies = [], policyKind, namespaces = [], object }: Omit<ViolationScope, 'context'>,
+): Results {
+  const isNamed = (...names: readonly (string | undefined)[]): boolean =>
+    policies.length === 0 || policies.some(name => names.includes(name))
+  const isKind = (kind: string): boolean => policyKind === undefined || policyKind === kind
+  const isObject = ({ apiVersion, kind, namespace, name }: Violation['object']): boolean =>
+    object === undefined ||
+    (name === object.name &&
+      kind === object.kind &&
+      namespace === object.namespace &&
+      (apiVersion === '' || parseApiVersion(apiVersion).group === object.group))
+  return {
+    rows: rows.filter(row => {
+      const { kind, policy, binding } = sourceRule(row)
+      return (
+        isObject(row.object) &&
+        isKind(kind) &&
+        isNamed(row.policy, policy, kind === 'ConstraintTemplate' ? binding : undefined) &&
+        (namespaces.length === 0 || row.objects !== undefined || namespaces.includes(row.object.namespace))
+      )
+    }),
+    caps: caps.filter(({ policy, binding }) => isKind('ConstraintTemplate') && isNamed(policy, binding)),
+  }
+}
+
+/** A namespaced Kyverno policy applies only to its own namespace. */
+const policyNamespace = (row: Violation): string =>
+  /^(Policy$|Namespaced)/.test(row.kind) ? row.object.namespace : ''
+
+function groupOf(
+  row: Violation,
+  groupBy: 'policy' | 'namespace',
+): Pick<ViolationGroup, 'key' | 'name' | 'engine'> {
+  const { namespace } = row.object
+  if (groupBy === 'namespace') {
+    const name = row.objects === undefined ? namespace || '(cluster-scoped)' : '(not evaluated)'
+    return { key: name, name, engine: '' }
+  }
+  const { engine = 'Kubernetes', kind, policy } = sourceRule(row)
+  return { key: `${kind}/${policy}`, name: policy, engine }
+}
+
+export function filterRows(
+  rows: readonly Violation[],
+  { text = '', effect, change, groupBy, group }: ViolationQuery,
+): readonly Violation[] {
+  const words = text.toLowerCase().split(/\s+/).filter(Boolean)
+  return rows.filter(row => {
+    if ((effect ?? row.effect) !== row.effect || (change ?? row.change) !== row.change) return false
+    if (groupBy !== undefined && group !== undefined && groupOf(row, groupBy).key !== group) return false
+    if (words.length === 0) return true
+    const { kind, namespace, name } = row.object
+    const { engine, policy } = sourceRule(row)
+    const all = [
+      engine,
+      policy,
+      ruleLabel(row),
+      row.source ?? 'audit',
+      kind,
+      `${namespace}/${name}`,
+      row.message,
+    ]
+      .join('\n')
+      .toLowerCase()
+    return words.every(word => all.includes(word))
+  })
+}
+
+const effectOrder = ['denied', 'reported', 'error', 'warned', 'audited', 'mutated', 'called', 'unknown']
+const changeOrder = ['new', 'gone', 'same', undefined]
+
+type SortKeys<Row> = ReadonlyMap<string, (row: Row) => string | number>
+
+const rowKeys: SortKeys<Violation> = new Map<string, (row: Violation) => string | number>([
+  ['Result', ({ effect }) => effectOrder.indexOf(effect)],
+  ['Draft', ({ change }) => changeOrder.indexOf(change)],
+  ['Policy', ruleLabel],
+  ['Kind', ({ object }) => object.kind],
+  ['Namespace', ({ object }) => object.namespace],
+  ['Name', ({ object }) => object.name],
+  ['Source', ({ source = 'audit' }) => source],
+  ['Age', ({ time = 0 }) => -time],
+  ['Message', ({ message }) => message],
+])
+
+const groupKeys: SortKeys<ViolationGroup> = new Map<string, (group: ViolationGroup) => string | number>([
+  ['Engine', ({ engine }) => engine],
+  ['Violations', ({ violations }) => violations],
+  ['Other results', ({ others }) => others],
+  ['Age', ({ time }) => -time],
+])
+
+function sorted<Row>(
+  rows: readonly Row[],
+  keyOf: (row: Row) => string | number,
+  descending: boolean,
+  tieBreak: (a: Row, b: Row) => number,
+): readonly Row[] {
+  const sign = descending ? -1 : 1
+  return rows
+    .map(row => ({ row, key: keyOf(row) }))
+    .sort((a, b) => (a.key === b.key ? tieBreak(a.row, b.row) : a.key < b.key ? -sign : sign))
+    .map(({ row }) => row)
+}
+
+export function sortRows(
+  rows: readonly Violation[],
+  { column, descending } = { column: 'Result', descending: false },
+): readonly Violation[] {
+  return sorted(
+    rows,
+    rowKeys.get(column) ?? (() => 0),
+    descending,
+    (a, b) =>
+      compareNames(ruleLabel(a), ruleLabel(b)) ||
+      compareNames(a.object.namespace, b.object.namespace) ||
+      compareNames(a.object.name, b.object.name) ||
+      compareNames(a.message, b.message),
+  )
+}
+
+export function groupRows(
+  rows: readonly Violation[],
+  groupBy: 'policy' | 'namespace',
+  { column, descending } = { column: 'Violations', descending: true },
+): readonly ViolationGroup[] {
+  const groups = new Map<string, { -readonly [Key in keyof ViolationGroup]: ViolationGroup[Key] }>()
+  for (const row of rows) {
+    const id = groupOf(row, groupBy)
+    const group = groups.get(id.key) ?? { ...id, violations: 0, others: 0, time: 0 }
+    groups.set(id.key, group)
+    if (isViolation(row)) group.violations++
+    else group.others += row.objects ?? 1
+    group.time = Math.max(group.time, row.time ?? 0)
+  }
+  return sorted<ViolationGroup>(
+    [...groups.values()],
+    groupKeys.get(column) ?? (({ name }) => name),
+    descending,
+    (a, b) => compareNames(a.name, b.name),
+  )
+}
+
+/** Counts by policy and binding, with and without the audit. */
+export function countResults(all: Results, reportedOnly: Results): readonly ViolationCount[] {
+  const counts = new Map<string, { -readonly [Key in keyof ViolationCount]: ViolationCount[Key] }>()
+  const entry = (kind: string, policy: string, namespace: string, binding: string | undefined) => {
+    const key = `${kind}/${namespace}/${policy}/${binding}`
+    const known = counts.get(key) ?? {
+      kind,
+      policy,
+      namespace,
+      ...(binding === undefined ? {} : { binding }),
+      count: 0,
+      reported: 0,
+      isPartial: false,
+    }
+    counts.set(key, known)
+    return known
+  }
+  for (const [field, { rows, caps }] of [
+    ['count', all],
+    ['reported', reportedOnly],
+  ] as const) {
+    for (const row of rows) {
+      const { kind, policy, binding } = sourceRule(row)
+      const own = entry(kind, policy, policyNamespace(row), binding)
+      if (isViolation(row)) own[field]++
+      else if (row.effect === 'unknown' || row.effect === 'error') own.isPartial = true
+    }
+    for (const { policy, binding, listed, total } of caps)
+      entry('ConstraintTemplate', policy, '', binding)[field] += total - listed
+  }
+  return [...counts.values()]
+}

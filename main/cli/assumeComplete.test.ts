@@ -1,0 +1,107 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { runCli } from '../../test/support/cli.ts'
+
+const home = mkdtempSync(join(tmpdir(), 'assume-complete-'))
+afterAll(() => rmSync(home, { recursive: true, force: true }))
+
+const file = (name: string): string => join('test/cases/trace', `${name}.yaml`)
+const run = (args: readonly string[], input = '') => runCli(args, { home, input })
+const policy = ['--snapshot', file('offline/policy')]
+
+async function trace(path: string, flags: readonly string[], input?: string) {
+  const { code, stdout } = await run(['trace', '-f', path, '-o', 'json', ...flags], input)
+  const json = JSON.parse(stdout)
+  return { code, traces: json.traces ?? [json] }
+}
+
+it('gives definite verdicts only with the flag', async () => {
+  expect(await trace(file('offline/pods'), policy)).toMatchObject({
+    code: 3,
+    traces: [{ verdict: 'unknown' }, { verdict: 'unknown' }],
+  })
+  expect(await trace(file('offline/pods'), [...policy, '--assume-complete'])).toMatchObject({
+    code: 1,
+    traces: [{ verdict: 'allowed' }, { verdict: 'denied', status: { code: 422 } }],
+  })
+})
+
+it('gives no verdict if a policy cannot be parsed', async () => {
+  const broken = join(home, 'broken.yaml')
+  writeFileSync(broken, 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nspec:\n\tingress: []\n')
+  const { code, stdout, stderr } = await run([
+    'network',
+    ...policy,
+    '--snapshot',
+    broken,
+    '--assume-complete',
+  ])
+  expect([code, stdout]).toEqual([2, ''])
+  expect(stderr).toMatch(/Cannot assume that .* is complete.*broken\.yaml:4: /s)
+})
+
+it('assumes a namespace without a manifest, with only its default ServiceAccount', async () => {
+  const flags = [...policy, '--assume-complete']
+  expect((await trace(file('workloads/by-policy'), flags)).traces).toMatchObject([
+    { verdict: 'allowed', pods: { verdict: 'allowed' } },
+  ])
+  const pod =
+    '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {serviceAccountName: robot, containers: [{name: a, image: a}]}}'
+  expect((await trace('-', flags, `---\n${pod}`)).traces[0].status.message).toContain('"robot" not found')
+})
+
+it('enforces a quota manifest that has no status', async () => {
+  const flags = ['--snapshot', file('setup'), '--assume-complete', '--fail-on-pods']
+  expect(await trace(file('workloads/by-quota'), flags)).toMatchObject({
+    code: 1,
+    traces: [{ verdict: 'allowed', pods: { status: { message: expect.stringContaining('requests.cpu') } } }],
+  })
+})
+
+it('keeps the usage of a quota that the input replaces, and charges later documents to it', async () => {
+  const quota = (limit: number) =>
+    `apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q, namespace: a}\nspec: {hard: {configmaps: '${limit}'}}\n`
+  const configMap = (name: string) =>
+    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: a}\n`
+  const snapshot = join(home, 'quota.yaml')
+  writeFileSync(snapshot, `${quota(5)}status: {used: {configmaps: '5'}}\n`)
+  const input = [quota(6), configMap('one'), configMap('two')].join('---\n')
+  const { traces } = await trace('-', ['--snapshot', snapshot, '--assume-complete'], input)
+  expect(traces).toMatchObject([{ verdict: 'allowed' }, { verdict: 'allowed' }, { verdict: 'denied' }])
+})
+
+it('exits with 3 under --fail-on-pods if a webhook leaves the Pods unknown', async () => {
+  const args = [
+    file('workloads/by-policy'),
+    ['--snapshot', file('offline/injector'), '--assume-complete'],
+  ] as const
+  expect((await trace(...args)).code).toBe(0)
+  expect((await trace(args[0], [...args[1], '--fail-on-pods'])).code).toBe(3)
+})
+
+it('does not claim that a Pod without serviceAccountName is denied', async () => {
+  const { code, stdout } = await run([
+    'trace',
+    '-f',
+    file('offline/pods'),
+    '--snapshot',
+    file('offline/injector'),
+  ])
+  expect(code).toBe(3)
+  expect(stdout).not.toMatch(/will deny|may deny|no service account/i)
+})
+
+it.each([['findings', '--fail-on', 'high'], ['audit'], ['health', '-A']])(
+  'lets %s reach a result',
+  async (...command) => {
+    const { code, stderr } = await run([...command, ...policy, '--assume-complete'])
+    expect([code, stderr.includes('incomplete')], stderr).toEqual([0, false])
+  },
+)
+
+it('requires --snapshot', async () => {
+  const { code, stderr } = await run(['trace', '-f', file('offline/pods'), '--assume-complete'])
+  expect([code, stderr]).toEqual([2, expect.stringContaining('--assume-complete requires --snapshot.')])
+})

@@ -1,0 +1,67 @@
+/** The part of `gatehouse audit` that is about policy engines and reports. */
+import {
+  type AuditGroup,
+  AuditTally,
+  capText,
+  type EngineReport,
+  sumTotals,
+} from '../../shared/admission/audit/index.ts'
+import type { ViolationScope } from '../../shared/ipc/index.ts'
+import { type Auditing, inScope, mergeResults, Reports, type ReportsState } from '../admission/index.ts'
+import type { OpenedSource } from './session.ts'
+import { settledValue } from './settled.ts'
+
+export interface EngineResults {
+  readonly report: EngineReport
+  readonly groups: readonly AuditGroup[]
+  readonly otherGroups: number
+}
+
+const maxGroups = 100
+const noReports: ReportsState = { isLoading: false, hasReports: false, gaps: [], reported: [] }
+
+function loadReports({ api, engine, ended }: OpenedSource): Promise<ReportsState> {
+  const open = (changed: () => void) => {
+    const reports = new Reports({ api, watches: engine.watches, changed })
+    return { take: () => reports.state(), close: () => reports.close() }
+  }
+  return settledValue(open, ({ isLoading }) => !isLoading, ended)
+}
+
+/** The evaluated and reported results of a finished audit. Null if the cluster has no engine and no reports. */
+export async function engineResults(
+  opened: OpenedSource,
+  auditing: Auditing,
+  scope: Omit<ViolationScope, 'context'>,
+): Promise<EngineResults | null> {
+  const { engines } = auditing.view()
+  const { isLoading, hasReports, gaps, reported } = auditing.hasDraft ? noReports : await loadReports(opened)
+  if (engines === undefined && !hasReports && gaps.length === 0) return null
+  const audited = await auditing.findings()
+  const { rows, caps } = inScope(mergeResults(audited, [], reported), scope)
+  const evaluated = audited.filter(({ engine }) => engine !== undefined)
+  const tally = new AuditTally()
+  tally.add(
+    rows.filter(({ source }) => source !== undefined),
+    0,
+    0,
+  )
+  const findings = [...evaluated, ...tally.findings]
+  const totals = engines === undefined ? tally.totals : sumTotals(engines.totals, tally.totals)
+  tally.add(evaluated, 0, 0)
+  const { groups, others } = tally.groups(maxGroups)
+  const report = {
+    policies: engines?.policies ?? 0,
+    totals,
+    notEvaluated: engines?.notEvaluated ?? [],
+    gaps: [
+      ...(engines?.gaps ?? []),
+      ...gaps,
+      ...(isLoading ? ['Timed out loading reports.'] : []),
+      // A constraint's total covers all namespaces.
+      ...(scope.namespaces?.length ? [] : caps.map(capText)),
+    ],
+    findings,
+  }
+  return { report, groups, otherGroups: others }
+}

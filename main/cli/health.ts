@@ -1,0 +1,178 @@
+import { type Command, Option } from 'commander'
+import { AppError, isAppError, isNotInDump } from '../../shared/errors/index.ts'
+import { mapAtOnce } from '../../shared/flow/index.ts'
+import { canHaveHealth, healthOf } from '../../shared/kinds/index.ts'
+import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '../../shared/kube/index.ts'
+import { EndWith, WrongCommand } from './ending.ts'
+import { collect } from './flags.ts'
+import {
+  type HealthItem,
+  type HealthReport,
+  healthJson,
+  healthText,
+  scopeNotes,
+  skippedLines,
+} from './healthReport.ts'
+import { hasInput, type InputOptions, inputError, readInputObjects, withInputOptions } from './input.ts'
+import { findKinds } from './kinds.ts'
+import { defaultNamespace } from './namespace.ts'
+import { readPages } from './rows.ts'
+import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { type GetTarget, parseSelections, type Selection } from './target.ts'
+
+interface HealthOptions extends SourceOptions, InputOptions {
+  readonly namespace?: readonly string[]
+  readonly allNamespaces?: boolean
+  readonly selector?: string
+  readonly output: 'text' | 'json'
+}
+
+const maxParallelReads = 8
+
+export function addHealth(program: Command, version: string, source: (command: Command) => Command): void {
+  withInputOptions(source(program.command('health')))
+    .description('show the health of objects, unhealthy ones first')
+    .argument(
+      '[kind]',
+      'resource type, several types (deploy,sts) or TYPE/NAME (default: all kinds with a status)',
+    )
+    .argument('[name...]', 'object names')
+    .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
+    .option('-A, --all-namespaces', 'check all namespaces and cluster-scoped kinds')
+    .option('-l, --selector <selector>', 'label selector')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .action((kind: string | undefined, names: readonly string[], options: HealthOptions) =>
+      printHealth(kind === undefined ? [] : parseSelections([kind, ...names], 'health'), options, version),
+    )
+}
+
+/** @throws EndWith 1 if an object is degraded or not found, else 3 if anything is unknown or unread */
+async function printHealth(
+  selections: readonly Selection[],
+  options: HealthOptions,
+  version: string,
+): Promise<void> {
+  if (options.selector && selections.some(({ names }) => names.length > 0))
+    throw new WrongCommand('Specify either names or a selector, not both.')
+  const isInput = hasInput(options)
+  const report = isInput
+    ? await checkInput(selections, options)
+    : await withSource(options, version, source => checkCluster(source, selections, options))
+  const listsAll = isInput || selections.length > 0
+  console.log(options.output === 'json' ? healthJson(report) : healthText(report, listsAll))
+  for (const line of [...skippedLines(report), ...(options.output === 'json' ? [] : scopeNotes(report))])
+    console.error(line)
+  const states = new Set(report.items.map(({ health }) => health.state))
+  if (states.has('degraded') || report.skipped.some(({ isMissing }) => isMissing)) throw new EndWith(1)
+  if (states.has('unknown') || report.skipped.length > 0) throw new EndWith(3)
+}
+
+function itemOf(object: KubeObject): HealthItem {
+  const { apiVersion, kind } = object
+  const namespace = textAt(object, 'metadata', 'namespace')
+  const name = textAt(object, 'metadata', 'name') || textAt(object, 'metadata', 'generateName')
+  return { object: { apiVersion, kind, namespace, name }, health: healthOf(object) }
+}
+
+async function checkInput(selections: readonly Selection[], options: HealthOptions): Promise<HealthReport> {
+  if (selections.length > 0 || options.snapshot.length > 0 || options.selector)
+    throw new WrongCommand('-f and -k cannot be combined with a resource type, -l or --snapshot.')
+  const items = (await readInputObjects(options)).map(input => {
+    const missing = ['apiVersion', 'kind'].find(field => textAt(input.object, field) === '')
+    if (missing !== undefined) throw inputError(input, `The object has no ${missing}.`, missing)
+    return itemOf(input.object as KubeObject)
+  })
+  return { items, skipped: [] }
+}
+
+async function checkCluster(
+  source: OpenedSource,
+  selections: readonly Selection[],
+  options: HealthOptions,
+): Promise<HealthReport> {
+  const targets =
+    selections.length === 0
+      ? kindsWithHealth(source, options).flatMap(resource => targetsOf(source, resource, [], options))
+      : selections.flatMap(({ type, names }) =>
+          namedKinds(source, type).flatMap(resource => targetsOf(source, resource, names, options)),
+        )
+  const reports = await mapAtOnce(targets, maxParallelReads, target => checkTarget(target, source.ended))
+  const undiscovered = (selections.length === 0 ? source.api.discovery.get().failures : []).map(
+    ({ groupVersion, error }) => ({ resource: groupVersion, namespace: '', error, isMissing: false }),
+  )
+  const unread = reports.flatMap(({ skipped }) => skipped)
+  return {
+    items: reports.flatMap(({ items }) => items),
+    skipped: [...unread, ...undiscovered],
+    namespaces: [...new Set(targets.map(({ namespace }) => namespace))],
+  }
+}
+
+/** Cluster-scoped kinds are included only with -A. Kinds that cannot be watched are computed, like metrics. */
+function kindsWithHealth({ api }: OpenedSource, { allNamespaces }: HealthOptions): readonly ResourceInfo[] {
+  const { resources } = api.discovery.get()
+  return resources.filter(
+    info =>
+      info.preferred &&
+      (info.namespaced || allNamespaces) &&
+      info.verbs.includes('list') &&
+      info.verbs.includes('watch') &&
+      canHaveHealth(info),
+  )
+}
+
+function namedKinds({ api, entry }: OpenedSource, type: string): readonly ResourceInfo[] {
+  try {
+    return findKinds(api, type, entry.origin === 'snapshot')
+  } catch (error) {
+    // If discovery failed for a group, the type may exist after all.
+    const isUnknownType = error instanceof AppError && !error.body.causes?.length
+    throw isUnknownType ? new WrongCommand(error.body.message) : error
+  }
+}
+
+function targetsOf(
+  source: OpenedSource,
+  resource: ResourceInfo,
+  names: readonly string[],
+  { namespace: chosen = [], allNamespaces, selector = '' }: HealthOptions,
+): readonly GetTarget[] {
+  if (resource.namespaced && allNamespaces && names.length > 0)
+    throw new WrongCommand('Cannot check an object by name across all namespaces. Use -n instead of -A.')
+  const namespaces = chosen.length > 0 ? [...new Set(chosen)] : [defaultNamespace(source, '')]
+  const common = {
+    entry: source.entry,
+    api: source.api,
+    resource,
+    labelSelector: selector,
+    fieldSelector: '',
+  }
+  return (resource.namespaced && !allNamespaces ? namespaces : ['']).flatMap(namespace =>
+    (names.length === 0 ? [undefined] : names).map(name => ({ ...common, namespace, name })),
+  )
+}
+
+/** Keeps only the health of each page. Kinds without a health, such as Secrets, are read as metadata. */
+async function checkTarget(target: GetTarget, ended: AbortSignal): Promise<HealthReport> {
+  const { api, resource, namespace, name } = target
+  const type = { apiVersion: apiVersionOf(resource), kind: resource.kind }
+  const items: HealthItem[] = []
+  try {
+    const form = canHaveHealth(resource) ? 'objects' : 'table'
+    for await (const page of readPages(target, { form, showsWarnings: false }, ended))
+      for (const { object } of page) if (object !== null) items.push(itemOf({ ...object, ...type }))
+    return { items, skipped: [] }
+  } catch (error) {
+    if (!isAppError(error) || ended.aborted) throw error
+    const { body } = error
+    const label = resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
+    const isMissing = name !== undefined && (body.status === 404 || isNotInDump(body))
+    const skipped = [{ resource: label, namespace, error: body, isMissing }]
+    if (body.status !== 403 || namespace !== '' || !resource.namespaced) return { items, skipped }
+    // As in lists, a forbidden cluster-wide list falls back to the namespaces that are known to be readable.
+    const fallback: HealthReport[] = []
+    for (const namespace of await api.allowedNamespaces('list', resource, api.session.namedNamespaces()))
+      fallback.push(await checkTarget({ ...target, namespace }, ended))
+    return { items: fallback.flatMap(report => report.items), skipped }
+  }
+}

@@ -1,0 +1,117 @@
+/** The output of `gatehouse health`. */
+import { type AppErrorBody, isNotInDump } from '../../shared/errors/index.ts'
+import { type Health, healthLabel } from '../../shared/kinds/index.ts'
+import { counted, truncate } from '../../shared/words/index.ts'
+import { alignColumns } from './columns.ts'
+import { oneLine } from './terminal.ts'
+
+export interface HealthItem {
+  readonly object: {
+    readonly apiVersion: string
+    readonly kind: string
+    readonly namespace: string
+    readonly name: string
+  }
+  readonly health: Health
+}
+
+export interface HealthReport {
+  readonly items: readonly HealthItem[]
+  /** The namespaces that were read. An empty string means the whole cluster. Absent for files. */
+  readonly namespaces?: readonly string[]
+  readonly skipped: readonly {
+    readonly resource: string
+    readonly namespace: string
+    readonly error: AppErrorBody
+    /** An object that was requested by name does not exist. */
+    readonly isMissing: boolean
+  }[]
+}
+
+const worstFirst = ['degraded', 'unknown', 'progressing', 'suspended', 'healthy', 'none'] as const
+const maxMessageLength = 120
+
+const stateOf = ({ health }: HealthItem): (typeof worstFirst)[number] => health.state ?? 'none'
+
+export function healthJson({ items, skipped }: HealthReport): string {
+  const json = {
+    version: 1,
+    items: items.map(item => {
+      const { message, since } = item.health
+      const start = since === undefined ? undefined : new Date(since).toISOString()
+      return {
+        object: item.object,
+        health: stateOf(item),
+        reason: healthLabel(item.health),
+        message,
+        since: start,
+      }
+    }),
+    skipped: skipped.map(({ resource, namespace, error }) => ({
+      resource,
+      namespace,
+      reason: error.message,
+    })),
+  }
+  return JSON.stringify(json, null, 2)
+}
+
+/** @param listsAll whether healthy objects are listed too, or only counted */
+export function healthText({ items, skipped }: HealthReport, listsAll: boolean): string {
+  if (items.length === 0) return skipped.length === 0 ? 'No objects found.' : 'No objects were checked.'
+  const groups = Map.groupBy(items, stateOf)
+  const counts = worstFirst.flatMap(state => {
+    const count = groups.get(state)?.length.toLocaleString('en')
+    return count === undefined ? [] : [`${count} ${state === 'none' ? 'without health' : state}`]
+  })
+  const summary = `${counted(items.length, 'object')}${skipped.length > 0 ? ' (incomplete)' : ''}: ${counts.join(', ')}`
+  const listed = worstFirst
+    .filter(state => listsAll || (state !== 'healthy' && state !== 'none'))
+    .flatMap(state => groups.get(state) ?? [])
+  if (listed.length === 0) return summary
+  const rows = listed.map(item => [
+    stateOf(item),
+    item.object.namespace,
+    `${item.object.kind}/${item.object.name}`,
+    healthLabel(item.health),
+    truncate((item.health.message ?? '').replace(/\s+/g, ' '), maxMessageLength),
+  ])
+  const header = ['HEALTH', 'NAMESPACE', 'OBJECT', 'REASON', 'MESSAGE']
+  const isUsed = header.map((_, column) => rows.some(row => row[column] !== ''))
+  const used = (row: readonly string[]): readonly string[] => row.filter((_, column) => isUsed[column])
+  return [summary, '', ...alignColumns(used(header), rows.map(used))].join('\n')
+}
+
+/** One line for all forbidden kinds, one for all kinds that a snapshot lacks, and one for each other failure. */
+export function skippedLines({ skipped }: HealthReport): readonly string[] {
+  const groups = Map.groupBy(skipped, ({ error, isMissing }) => {
+    if (isMissing) return 'missing'
+    return isNotInDump(error) ? 'absent' : error.status === 403 ? 'forbidden' : 'failed'
+  })
+  return [...groups]
+    .flatMap(([group, entries]) => {
+      const kinds = [...new Set(entries.map(({ resource }) => resource))].join(', ')
+      if (group === 'forbidden') return [`incomplete: Access is forbidden to ${kinds}.`]
+      if (group === 'absent')
+        return [
+          `incomplete: The snapshot contains no ${kinds}. Use --assume-complete to treat them as empty.`,
+        ]
+      return entries.map(({ resource, error }) =>
+        group === 'missing'
+          ? `error: ${error.message}`
+          : `incomplete: Cannot read ${resource}: ${error.message}`,
+      )
+    })
+    .map(oneLine)
+}
+
+/** What a result without failures does not cover. */
+export function scopeNotes({ items, namespaces }: HealthReport): readonly string[] {
+  if (namespaces === undefined || items.some(item => stateOf(item) === 'degraded')) return []
+  const place = namespaces.includes('') ? '' : ` in namespace ${namespaces.join(', ')}`
+  return [
+    oneLine(
+      `note: Checked only the status of objects${place}. To check references and selectors, run "gatehouse tree KIND/NAME".`,
+    ),
+  ]
+}

@@ -1,0 +1,92 @@
+/** Scores the health rules against the cases of Argo CD. docs/health.md describes the method. */
+import { execFileSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { healthOf } from '../../shared/kinds/index.ts'
+import { type KubeObject, listAt, textAt } from '../../shared/kube/index.ts'
+import { readValues } from '../../shared/manifest/index.ts'
+import { sharedFolder } from '../../test/support/sharedFolder.ts'
+
+const archive = join(sharedFolder, 'suites/argo-cd-health.tar.gz')
+
+interface Result {
+  readonly group: string
+  readonly expected: string
+  readonly actual: string | null
+  /** The state when the object belongs to an API group that Gatehouse has never seen. */
+  readonly general: string | null
+}
+
+/** One case has a duplicate key, which Gatehouse refuses. It gets no state and counts as a disagreement. */
+function firstDocument(file: string): KubeObject {
+  const read = readValues(readFileSync(file, 'utf8'))
+  return (read.ok ? read.values.find(value => value !== null) : {}) as KubeObject
+}
+
+function runSuite(): readonly Result[] {
+  const folder = mkdtempSync(join(tmpdir(), 'argo-health-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  execFileSync('tar', ['-xzf', archive, '-C', folder])
+  const root = join(folder, 'argo-cd-health/resource_customizations')
+  return readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter(file => file.endsWith('health_test.yaml'))
+    .flatMap(file =>
+      listAt(firstDocument(join(root, file)), 'tests').map(entry => {
+        const object = firstDocument(
+          join(root, dirname(file), textAt(entry, 'inputPath') || textAt(entry, 'inputpath')),
+        )
+        return {
+          group: dirname(dirname(file)),
+          expected: textAt(entry, 'healthStatus', 'status').toLowerCase().replace('missing', 'unknown'),
+          actual: healthOf(object).state,
+          general: healthOf({ ...object, apiVersion: 'unseen.example.com/v1' }).state,
+        }
+      }),
+    )
+}
+
+function percent(results: readonly Result[], holds: (result: Result) => boolean): number {
+  return (100 * results.filter(holds).length) / results.length
+}
+
+function figuresOf(results: readonly Result[]) {
+  const expecting = (state: string) => results.filter(({ expected }) => expected === state)
+  return {
+    general: percent(results, ({ general, expected }) => general === expected),
+    overrides: percent(results, ({ actual, expected }) => actual === expected),
+    missed: percent(expecting('degraded'), ({ actual }) => actual === 'healthy'),
+    falseAlarms: percent(
+      expecting('healthy'),
+      ({ actual }) => actual === 'progressing' || actual === 'degraded',
+    ),
+  }
+}
+
+test.skipIf(!existsSync(archive))(
+  'agrees with the health checks of Argo CD',
+  () => {
+    const results = runSuite()
+    const { general, overrides, missed, falseAlarms } = figuresOf(results)
+    console.log(`figure health.general-agreement ${general.toFixed(1)} % must 60`)
+    console.log(`figure health.agreement ${overrides.toFixed(1)} % must 75`)
+    console.log(`figure health.degraded-shown-healthy ${missed.toFixed(1)} % must 4`)
+    console.log(`figure health.healthy-shown-unhealthy ${falseAlarms.toFixed(1)} % must 8`)
+    const halves = Map.groupBy(
+      results,
+      ({ group }) => createHash('sha256').update(group).digest().readUInt8() % 2,
+    )
+    for (const [half, part] of halves) {
+      const figures = Object.entries(figuresOf(part)).map(([name, value]) => `${name} ${value.toFixed(1)}%`)
+      console.log(`Half ${half + 1} (${part.length} cases): ${figures.join(', ')}`)
+    }
+    expect(results).toHaveLength(808)
+    expect(general).toBeGreaterThanOrEqual(60)
+    expect(overrides).toBeGreaterThanOrEqual(75)
+    expect(missed).toBeLessThanOrEqual(4)
+    expect(falseAlarms).toBeLessThanOrEqual(8)
+  },
+  60_000,
+)

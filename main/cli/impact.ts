@@ -1,0 +1,48 @@
+import type { Impact, ImpactEffect, Plan } from '../../shared/ipc/index.ts'
+import { counted } from '../../shared/words/index.ts'
+import type { OpenedSource } from './session.ts'
+import { settledValue } from './settled.ts'
+import { oneLine } from './terminal.ts'
+
+const timeoutMs = 20_000
+const noticeAfterMs = 2000
+const shownCauses = 3
+const levels = { danger: 'danger', warning: 'warning', unknown: 'note', info: 'note' } as const
+
+const isSettled = ({ state }: Impact): boolean => state === 'done' || state === 'none'
+
+/** Prints the impact of a plan on standard error. Rejects only if the command is interrupted. */
+export async function printImpact({ engine, ended }: OpenedSource, plan: Plan): Promise<void> {
+  const steps = plan.steps
+    .filter(({ problem, isUnchanged }) => problem === undefined && !isUnchanged)
+    .map(({ index }) => index)
+  if (steps.length === 0) return
+  const notice = setTimeout(() => process.stderr.isTTY && console.error('Checking impact…'), noticeAfterMs)
+  try {
+    const open = (notify: () => void) => engine.handlers['impact.ofPlan']({ plan: plan.id, steps }, notify)
+    for (const line of impactLines(await settledValue(open, isSettled, ended, timeoutMs))) console.error(line)
+  } catch (error) {
+    if (ended.aborted) throw error
+    console.error(oneLine(`note: The impact is unknown. ${error instanceof Error ? error.message : error}`))
+  } finally {
+    clearTimeout(notice)
+  }
+}
+
+function impactLines(impact: Impact): readonly string[] {
+  const lines = impact.effects.flatMap(effectLines)
+  const [gap, ...otherGaps] = impact.gaps
+  if (gap !== undefined) {
+    const more = otherGaps.length > 0 ? ` (and ${counted(otherGaps.length, 'more reason')})` : ''
+    lines.push(`note: The impact check is incomplete. ${gap}${more}`)
+  }
+  if (!isSettled(impact))
+    lines.push(`note: The impact check timed out after ${timeoutMs / 1000} s. Effects may be missing.`)
+  return lines.map(oneLine)
+}
+
+function effectLines({ severity, headline, causes, omittedCauses }: ImpactEffect): readonly string[] {
+  const shown = causes.slice(0, shownCauses).map(({ source, message }) => `  ${source}: ${message}`)
+  const more = causes.length + omittedCauses - shown.length
+  return [`${levels[severity]}: ${headline}`, ...shown, ...(more > 0 ? [`  and ${more} more`] : [])]
+}

@@ -1,0 +1,109 @@
+/** The access and network checks, as findings. `gatehouse findings` runs them only with `--include`. */
+import { type Finding, type OptionalFindingId, optionalTexts } from '../../shared/admission/findings/index.ts'
+import { parseApiVersion, type SourceNote } from '../../shared/kube/index.ts'
+import type { NetworkRef } from '../../shared/network/index.ts'
+import type { RbacSubject } from '../../shared/rbac/index.ts'
+import type { OpenedSource } from './session.ts'
+import { settledValue } from './settled.ts'
+
+export interface IncludedFindings {
+  readonly findings: readonly Finding[]
+  readonly sources: readonly SourceNote[]
+}
+
+export const includedChecks = { access: accessFindings, network: networkFindings }
+
+function findingOf(
+  { api }: OpenedSource,
+  id: OptionalFindingId,
+  { apiVersion, kind, namespace, name }: NetworkRef,
+  evidence: readonly string[],
+): Finding {
+  const { severity, title, why, fix } = optionalTexts[id]
+  const { group, version } = parseApiVersion(apiVersion)
+  const resource = { group, version, resource: api.findKind(group, kind)?.resource ?? '' }
+  return {
+    id,
+    key: [id, kind, namespace, name, evidence[0]].join(' '),
+    severity,
+    title,
+    objects: [{ kind, ref: { resource, namespace, name } }],
+    evidence,
+    why,
+    fix: { words: fix },
+    docs: `docs/findings.md#${id}`,
+  }
+}
+
+/** Makes the result incomplete, as an unreadable kind does. */
+function gap(kind: string, message: string): SourceNote {
+  return { kind, state: 'unreadable', error: { kind: 'invalid', message } }
+}
+
+async function networkFindings(source: OpenedSource): Promise<IncludedFindings> {
+  const { engine, entry, ended } = source
+  const { sources, result } = await settledValue(
+    notify => engine.handlers['network.view']({ context: entry.id, query: {} }, notify),
+    state => state.result !== null,
+    ended,
+  )
+  const ids = {
+    selectsNothing: 'network-selects-nothing',
+    blocksDns: 'network-blocks-dns',
+    servicePort: 'network-service-port',
+    blocksWebhook: 'network-blocks-webhook',
+  } as const
+  return {
+    findings: (result?.problems ?? []).flatMap(({ check, policy, message }) =>
+      check === 'malformed' ? [] : findingOf(source, ids[check], policy, [message]),
+    ),
+    sources: [
+      ...sources,
+      ...(result?.incomplete ?? ['Timed out checking network policies.']).map(message =>
+        gap('NetworkPolicy', message),
+      ),
+    ],
+  }
+}
+
+const subjectText = ({ kind, namespace, name }: RbacSubject): string =>
+  `${kind} ${namespace}${namespace && '/'}${name}`
+
+async function accessFindings(source: OpenedSource): Promise<IncludedFindings> {
+  const { engine, entry, ended } = source
+  const query = { type: 'risks', verb: '', resource: '', name: '', namespace: '', subject: '' } as const
+  const { sources, malformed, answer } = await settledValue(
+    notify => engine.handlers['access.view']({ context: entry.id, query }, notify),
+    state => state.answer !== null,
+    ended,
+  )
+  if (typeof answer === 'string' || answer?.type !== 'risks')
+    return {
+      findings: [],
+      sources: [
+        ...sources,
+        gap('Role', typeof answer === 'string' ? answer : 'Timed out checking roles and bindings.'),
+      ],
+    }
+  const escalations = answer.paths.flatMap(({ steps, isDefault }) => {
+    // A user may have been added to a default binding.
+    const used = steps[0]?.permissions ?? []
+    const binding = (used.find(({ grant }) => !grant.isDefault) ?? used[0])?.grant.binding
+    const evidence = steps.map(
+      ({ from, summary, to }) =>
+        `${subjectText(from)} can ${summary}${to === null ? '' : ` ${subjectText(to)}`}.`,
+    )
+    return isDefault || binding === undefined ? [] : findingOf(source, 'rbac-escalation', binding, evidence)
+  })
+  const problems = answer.problems.flatMap(({ check, ref, message, isDefault }) =>
+    isDefault || check === 'malformed'
+      ? []
+      : findingOf(source, check === 'anonymous' ? 'rbac-anonymous' : 'rbac-missing-reference', ref, [
+          message,
+        ]),
+  )
+  return {
+    findings: [...escalations, ...problems],
+    sources: [...sources, ...malformed.map(message => gap('Role', message))],
+  }
+}

@@ -1,0 +1,89 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { runCli } from '../../test/support/cli.ts'
+
+const home = mkdtempSync(join(tmpdir(), 'network-'))
+afterAll(() => rmSync(home, { recursive: true, force: true }))
+
+const deployment = (name: string) => `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}, namespace: shop}
+spec: {template: {metadata: {labels: {app: ${name}}}, spec: {containers: [{name: main, image: a}]}}}`
+
+const manifests = [
+  deployment('web'),
+  deployment('db'),
+  `
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: db, namespace: shop}
+spec:
+  podSelector: {matchLabels: {app: db}}
+  ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 5432}]}]`,
+]
+
+function network(flags: string, extra: readonly string[] = [], command = 'network') {
+  const file = join(mkdtempSync(join(home, 'case-')), 'cluster.yaml')
+  writeFileSync(file, [...manifests, ...extra].join('\n---'))
+  return runCli([command, '--snapshot', file, ...flags.split(' ')], { home })
+}
+
+const question = '--from shop/deploy/web --to shop/Deployment/db --port'
+
+it('lists the allowed connections as JSON', async () => {
+  const { code, stdout } = await network('--assume-complete --to db -o json')
+  const ref = (name: string) => ({ apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name })
+  expect(code).toBe(0)
+  expect(JSON.parse(stdout)).toMatchObject({
+    version: 1,
+    connections: [{ from: ref('web'), to: ref('db'), ports: [{ protocol: 'TCP', start: 5432, end: 5432 }] }],
+  })
+})
+
+it('explains one connection, and exits with 0, 1 or 2', async () => {
+  const results = await Promise.all(
+    ['5432', '5432/UDP', '70000'].map(port => network(`--assume-complete ${question} ${port}`)),
+  )
+  expect(results.map(({ code }) => code)).toEqual([0, 1, 2])
+  expect(results[0]?.stdout).toContain('TCP 5432: allowed by shop/NetworkPolicy/db spec.ingress[0]')
+  expect(results[1]?.stdout).toContain('no rule allows it in shop/NetworkPolicy/db')
+})
+
+it('is incomplete if the snapshot may lack policies, or has policies that are not evaluated', async () => {
+  const cilium =
+    '\napiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: l7, namespace: shop}\nspec: {}'
+  const [partial, plugin] = await Promise.all([
+    network(`${question} 5432`),
+    network(`--assume-complete ${question} 5432`, [cilium]),
+  ])
+  expect(partial).toMatchObject({ code: 3, stderr: expect.stringContaining('every NetworkPolicy') })
+  expect(plugin).toMatchObject({
+    code: 3,
+    stderr: expect.stringContaining('CiliumNetworkPolicy (cilium.io) shop/l7'),
+  })
+  expect(plugin.stdout).toMatch(/^Incomplete\./)
+})
+
+it('adds access and network checks to findings only when asked', async () => {
+  const extra = [
+    '\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: closed, namespace: shop}\nspec: {policyTypes: [Egress]}',
+    `
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: open}
+roleRef: {kind: ClusterRole, name: gone}
+subjects: [{kind: User, name: 'system:anonymous'}]`,
+  ]
+  const findings = (flags: string) =>
+    network(`--assume-complete --fail-on low -o json${flags}`, extra, 'findings')
+  const [plain, included] = await Promise.all([findings(''), findings(' --include access network')])
+  expect([plain.code, included.code]).toEqual([0, 1])
+  expect(JSON.parse(included.stdout).findings).toMatchObject([
+    { id: 'rbac-anonymous' },
+    { id: 'network-blocks-dns' },
+    { id: 'rbac-missing-reference' },
+  ])
+})

@@ -1,0 +1,166 @@
+import { type Command, Option } from 'commander'
+import type { NetworkQuery, NetworkResult } from '../../shared/ipc/index.ts'
+import { kindNames, sourceGaps } from '../../shared/kube/index.ts'
+import {
+  type Connection,
+  describeDecision,
+  formatPorts,
+  type NetworkAnswer,
+  type PeerRef,
+  refId,
+} from '../../shared/network/index.ts'
+import { EndWith } from './ending.ts'
+import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { settledValue } from './settled.ts'
+import { oneLine } from './terminal.ts'
+
+interface NetworkOptions extends SourceOptions {
+  readonly from?: string
+  readonly to?: string
+  readonly port?: string
+  readonly namespace?: string
+  readonly allNamespaces?: boolean
+  readonly output: 'text' | 'json'
+}
+
+export function addNetwork(
+  program: Command,
+  version: string,
+  withSourceOptions: (command: Command) => Command,
+): void {
+  withSourceOptions(
+    program
+      .command('network')
+      .description('list the connections that network policies allow, or explain one'),
+  )
+    .option('--from <peer>', 'source: NAMESPACE/KIND/NAME of a workload, an address or a CIDR block')
+    .option(
+      '--to <peer>',
+      'destination: NAMESPACE/KIND/NAME of a workload or Service, an address or a CIDR block',
+    )
+    .option('--port <port>', 'destination port, such as 443 or 53/UDP')
+    .option('-n, --namespace <namespace>', 'only connections from or to this namespace')
+    .option('-A, --all-namespaces', 'connections of all namespaces (default)')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .action(async (options: NetworkOptions) => {
+      const code = await withSource(options, version, source => printNetwork(source, options))
+      if (code !== 0) throw new EndWith(code)
+    })
+}
+
+/** Returns the exit code. */
+async function printNetwork(
+  { engine, entry, api, ended }: OpenedSource,
+  options: NetworkOptions,
+): Promise<0 | 1 | 2 | 3> {
+  const { port = '' } = options
+  const [from = '', to = ''] = [options.from, options.to].map(peer => withFullKind(peer ?? '', api))
+  const namespace = options.allNamespaces ? '' : (options.namespace ?? '')
+  await visitNamespaces(
+    api,
+    [namespace, ...[from, to].map(peer => /^([a-z\d-]+)\//.exec(peer)?.[1] ?? '')],
+    ended,
+  )
+  const query: NetworkQuery = {
+    list: { from, to, port, namespace },
+    ...(from && to ? { question: { from, to, port } } : {}),
+  }
+  const { sources, result } = await settledValue(
+    notify => engine.handlers['network.view']({ context: entry.id, query }, notify),
+    state => state.result !== null,
+    ended,
+  )
+  const gaps = sourceGaps(sources)
+  const incomplete = [...gaps, ...(result?.incomplete ?? ['Timed out before the connections were computed.'])]
+  const { list = [], answer, problems = [], workloads = [] }: Partial<NetworkResult> = result ?? {}
+  for (const reason of incomplete) console.error(`incomplete: ${oneLine(reason)}`)
+  if (typeof list === 'string' || typeof answer === 'string') {
+    console.error(oneLine(`error: ${typeof list === 'string' ? list : answer}`))
+    return gaps.length > 0 ? 3 : 2
+  }
+  const verdict = answer && (incomplete.length > 0 ? 'incomplete' : answer.verdict)
+  if (options.output === 'json') {
+    const connections = list.filter(({ ports }) => ports.length > 0)
+    const uncertain = list.filter(({ ports }) => ports.length === 0)
+    console.log(
+      JSON.stringify(
+        { version: 1, verdict, paths: answer?.paths, connections, uncertain, problems, incomplete },
+        null,
+        2,
+      ),
+    )
+  } else {
+    const emptyText =
+      incomplete.length > 0
+        ? 'Incomplete. No allowed connections were found.'
+        : !workloads.some(ref => namespace === '' || ref.namespace === namespace)
+          ? `No workloads found${namespace && ` in namespace ${namespace}`}.`
+          : 'No connections are allowed.'
+    console.log(
+      (answer === undefined ? listLines(list, emptyText) : answerLines(answer, incomplete.length > 0))
+        .map(oneLine)
+        .join('\n'),
+    )
+    for (const { check, policy, message } of answer === undefined ? problems : [])
+      if (check !== 'malformed' && (namespace === '' || policy.namespace === namespace))
+        console.error(oneLine(`warning: ${peerText(policy)}: ${message}`))
+    console.error('note: Policies take effect only if the network plugin enforces them.')
+  }
+  if (incomplete.length > 0 || verdict === 'unknown') return 3
+  // Without a port, the question is whether any port is open.
+  return verdict === 'denied' || (verdict === 'partial' && port !== '') ? 1 : 0
+}
+
+/** Without cluster-wide rights, only namespaces that have been read before are watched. */
+async function visitNamespaces(
+  api: OpenedSource['api'],
+  names: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const pods = { group: '', version: 'v1', resource: 'pods' }
+  const known = api.session.namedNamespaces()
+  const unknown = [...new Set(names)].filter(name => name !== '' && !known.includes(name))
+  await Promise.allSettled(unknown.map(namespace => api.list(pods, { namespace, limit: 1, signal })))
+}
+
+/** Expands the kind in `NAMESPACE/KIND/NAME` from a short or plural name. */
+function withFullKind(peer: string, api: OpenedSource['api']): string {
+  const [namespace, type = '', name] = peer.split('/')
+  if (name === undefined) return peer
+  const info = api.discovery.get().resources.find(each => kindNames(each).includes(type.toLowerCase()))
+  return info === undefined ? peer : `${namespace}/${info.kind}/${name}`
+}
+
+const peerText = (peer: PeerRef): string => ('cidr' in peer ? peer.cidr : refId(peer).replace(/^\//, ''))
+
+function listLines(list: readonly Connection[], emptyText: string): readonly string[] {
+  if (list.length === 0) return [emptyText]
+  return list.map(
+    ({ from, to, ports, uncertain }) =>
+      `${peerText(from)} -> ${peerText(to)}  ${formatPorts(ports)}${uncertain.length === 0 ? '' : `  (uncertain: ${formatPorts(uncertain)})`}`,
+  )
+}
+
+const verdicts = {
+  allowed: 'Allowed',
+  denied: 'Denied',
+  partial: 'Partly allowed',
+  unknown: 'Unknown',
+} as const
+
+function answerLines({ verdict, paths }: NetworkAnswer, isIncomplete: boolean): readonly string[] {
+  return [
+    isIncomplete
+      ? 'Incomplete. Policies that were not evaluated may change the results below.'
+      : `${verdicts[verdict]}.`,
+    ...paths.flatMap(path => [
+      `${peerText(path.from)} -> ${peerText(path.to)}  ${path.verdict === 'partial' ? formatPorts(path.ports) : verdicts[path.verdict]}`,
+      ...(['egress', 'ingress'] as const).flatMap(direction =>
+        path[direction].map(decision => {
+          const by = [...decision.policies.map(peerText), decision.field].filter(Boolean).join(' ')
+          return `  ${direction.padEnd(7)}  ${formatPorts(decision.ports)}: ${[describeDecision(decision, isIncomplete), by, decision.doubt && `(${decision.doubt})`].filter(Boolean).join(' ')}`
+        }),
+      ),
+    ]),
+  ]
+}

@@ -1,0 +1,54 @@
+import { Command } from 'commander'
+import { afterEach, expect, it, vi } from 'vitest'
+import { includedChecks } from './includedFindings.ts'
+import { addNetwork } from './network.ts'
+import { type OpenedSource, withSource } from './session.ts'
+
+vi.mock('./session.ts', () => ({ withSource: vi.fn() }))
+afterEach(() => vi.restoreAllMocks())
+
+const list = vi.fn()
+
+/** A source whose only stream has one value. */
+const sourceWith = (method: string, value: object) =>
+  ({
+    engine: { handlers: { [method]: () => ({ take: () => value, close: () => undefined }) } },
+    api: { findKind: () => null, list, session: { namedNamespaces: () => [] } },
+    entry: { id: 'test' },
+    ended: new AbortController().signal,
+  }) as unknown as OpenedSource
+
+it.each([
+  ['shop', [], 'No connections are allowed.'],
+  ['shpo', [], 'No workloads found in namespace shpo.'],
+  ['shop', ['Malformed.'], 'Incomplete. No allowed connections were found.'],
+])('explains an empty list of connections in %s with gaps %j', async (namespace, incomplete, message) => {
+  const result = { list: [], workloads: [{ namespace: 'shop' }], incomplete }
+  vi.mocked(withSource).mockImplementation(async (_options, _version, use) => {
+    await use(sourceWith('network.view', { sources: [], result }))
+    return 0
+  })
+  const log = vi.spyOn(console, 'log').mockReturnValue()
+  vi.spyOn(console, 'error').mockReturnValue()
+  const program = new Command()
+  addNetwork(program, '', command => command)
+  await program.parseAsync(['network', '-n', namespace], { from: 'user' })
+  expect(log.mock.calls).toEqual([[message]])
+  // That makes the namespace known for users who cannot list namespaces.
+  expect(list).toHaveBeenLastCalledWith(expect.anything(), expect.objectContaining({ namespace }))
+})
+
+it('reports an escalation by a user who was added to a default binding', async () => {
+  const binding = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRoleBinding', name: 'built-in' }
+  const step = {
+    from: { kind: 'User', namespace: '', name: 'ada' },
+    to: null,
+    summary: 'bind any role',
+    permissions: [{ grant: { binding, isDefault: true } }],
+  }
+  const answer = { type: 'risks', paths: [{ isDefault: false, steps: [step] }], problems: [] }
+  const { findings } = await includedChecks.access(
+    sourceWith('access.view', { sources: [], malformed: [], answer }),
+  )
+  expect(findings).toMatchObject([{ id: 'rbac-escalation', objects: [{ ref: { name: 'built-in' } }] }])
+})

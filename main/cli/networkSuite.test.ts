@@ -1,0 +1,143 @@
+/** Compares connections with the scenarios of netpol-analyzer. docs/network.md describes the method. */
+import { execFileSync } from 'node:child_process'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { kindInfo, kindOf } from '../../shared/kinds/index.ts'
+import type { KubeObject } from '../../shared/kube/index.ts'
+import { readObjects } from '../../shared/manifest/index.ts'
+import {
+  connections,
+  NetworkModel,
+  type PeerRef,
+  parseBlock,
+  workloadFacts,
+} from '../../shared/network/index.ts'
+import { sharedFolder } from '../../test/support/sharedFolder.ts'
+
+const archive = join(sharedFolder, 'suites/netpol-analyzer.tar.gz')
+
+/** The name of a workload, or a range of addresses. */
+type End = string | readonly bigint[]
+
+function load(folder: string) {
+  const objects = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter(file => /\.(ya?ml|json)$/.test(file))
+    .flatMap(file => {
+      const read = readObjects(readFileSync(join(folder, file), 'utf8'))
+      if (!read.ok) throw new Error(`${folder}/${file}: ${read.message}`)
+      return read.objects.map(({ object }) => object as unknown as KubeObject)
+    })
+    .map(object =>
+      /^Namespace$|AdminNetworkPolicy$/.test(object.kind)
+        ? object
+        : { ...object, metadata: { ...object.metadata, namespace: object.metadata.namespace || 'default' } },
+    )
+  const workloads = objects
+    .filter(object => kindInfo(kindOf(object)).podTemplate !== undefined)
+    .map(workloadFacts)
+  return new NetworkModel({ objects, workloads })
+}
+
+/** One line for each pair of workloads, and for each workload and port set with its merged IPv4 ranges. */
+function normalize(entries: { from: End; to: End; ports: string }[]) {
+  const merged = new Map<string, (readonly bigint[])[]>()
+  for (const { from, to, ports } of entries) {
+    const range = [from, to].find(Array.isArray)
+    const key = `${Array.isArray(from) ? 'external' : from} => ${Array.isArray(to) ? 'external' : to} : ${ports}`
+    merged.set(key, [...(merged.get(key) ?? []), ...(range ? [range] : [])])
+  }
+  return [...merged]
+    .map(([key, ranges]) => {
+      const bounds = ranges.flat().sort((a, b) => (a < b ? -1 : 1))
+      return `${key} ${bounds.filter((bound, at) => bound !== bounds[at - 1] && bound !== bounds[at + 1])}`
+    })
+    .sort()
+}
+
+function expected(text: string) {
+  const peer = (name: string): End => {
+    const [, first, last = ''] = /^([\d.]+)-([\d.]+)\[External]$/.exec(name) ?? []
+    return first === undefined ? name : [parseBlock(first)?.[0] ?? 0n, parseBlock(last)?.[1] ?? 0n]
+  }
+  const ports = (list: string) => {
+    let protocol = ''
+    return list === 'All Connections'
+      ? 'all'
+      : list
+          .split(',')
+          .map(part => {
+            const [range = '', named] = part.split(' ').reverse()
+            protocol = named ?? protocol
+            return `${protocol} ${range.includes('-') ? range : `${range}-${range}`}`
+          })
+          .sort()
+          .join()
+  }
+  return normalize(
+    [...text.matchAll(/^([^{\s]\S*) => (\S+) : (.+?)\s*$/gm)].map(([, from = '', to = '', list = '']) => ({
+      from: peer(from),
+      to: peer(to),
+      ports: ports(list),
+    })),
+  )
+}
+
+function actual(model: NetworkModel) {
+  const peer = (ref: PeerRef): End =>
+    'cidr' in ref ? (parseBlock(ref.cidr) ?? []) : `${ref.namespace}/${ref.name}[${ref.kind}]`
+  return normalize(
+    [...connections(model)]
+      .filter(
+        ({ from, to, ports }) =>
+          ports.length > 0 && ![from, to].some(ref => 'cidr' in ref && ref.cidr.includes(':')),
+      )
+      .map(({ from, to, ports }) => ({
+        from: peer(from),
+        to: peer(to),
+        ports:
+          ports === 'all'
+            ? ports
+            : ports
+                .map(({ protocol, start, end }) => `${protocol} ${start}-${end}`)
+                .sort()
+                .join(),
+      })),
+  )
+}
+
+test.skipIf(!existsSync(archive))(
+  'gives the expected connections, and reports additional networks',
+  () => {
+    const folder = mkdtempSync(join(tmpdir(), 'netpol-'))
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+    execFileSync('tar', ['-xzf', archive, '-C', folder])
+    const root = join(folder, 'netpol-analyzer')
+    let agreeing = 0
+    for (const scenario of readdirSync(join(root, 'tests'))) {
+      const model = load(join(root, 'tests', scenario))
+      if (/^(nad|c?udn)_/.test(scenario)) {
+        expect.soft(model.unevaluated, scenario).not.toEqual([])
+        continue
+      }
+      const wanted = expected(
+        readFileSync(join(root, `test_outputs/connlist/${scenario}_connlist_output.txt`), 'utf8'),
+      )
+      const found = actual(model)
+      expect
+        .soft(
+          {
+            missing: wanted.filter(line => !found.includes(line)).slice(0, 4),
+            extra: found.filter(line => !wanted.includes(line)).slice(0, 4),
+          },
+          scenario,
+        )
+        .toEqual({ missing: [], extra: [] })
+      if (found.join() === wanted.join()) agreeing++
+    }
+    console.log(`figure network.suite ${agreeing}/74 scenarios must all`)
+    expect(agreeing).toBe(74)
+  },
+  120_000,
+)

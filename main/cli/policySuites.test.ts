@@ -1,0 +1,75 @@
+/** Runs the test suites of kyverno/policies and gatekeeper-library. docs/policy-tests.md has the results. */
+import { execFileSync } from 'node:child_process'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, relative, sep } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { sharedFolder } from '../../test/support/sharedFolder.ts'
+import { Opa } from '../opa/index.ts'
+import { totalsOf } from './testReport.ts'
+import { findSuites, runSuites, type TestResult } from './testSuites.ts'
+
+const archiveOf = (name: string): string => join(sharedFolder, `suites/${name}.tar.gz`)
+
+async function runArchive(name: string, env = process.env): Promise<readonly TestResult[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'policy-suite-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  execFileSync('tar', ['-xzf', archiveOf(name), '-C', folder])
+  const root = join(folder, name)
+  const { results, errors } = await runSuites(findSuites([root]), new Opa({ configuredPath: () => '', env }))
+  expect(errors).toEqual([])
+  return results.map(result => ({
+    ...result,
+    file: relative(root, result.file).split(sep).slice(0, 2).join('/'),
+  }))
+}
+
+test.runIf(existsSync(archiveOf('kyverno-policies')))(
+  'agrees with the Kyverno policy library',
+  { timeout: 120_000 },
+  async () => {
+    const results = await runArchive('kyverno-policies')
+    const isCel = ({ file }: TestResult): boolean => /-(cel|vpol|mpol)\//.test(file)
+    expect(totalsOf(results.filter(isCel))).toEqual({ passed: 2308, failed: 4, undetermined: 0 })
+    // `kyverno test` accepts these expectations without checking them.
+    expect(
+      results.filter(({ outcome }) => outcome === 'failed').map(({ file, message }) => `${file}: ${message}`),
+    ).toEqual([
+      ...Array(4).fill(
+        'istio/add-ambient-mode-namespace: Policy add-ambient-mode-namespace has no rule check-ambient-mode-enabled.',
+      ),
+      expect.stringMatching(
+        /^other-cel\/memory-requests-equal-limits: Expected pass, .* batch\/v1beta1\/CronJob\.$/,
+      ),
+      'other-mpol/prepend-image-registry: patchedResources contains no Pod myfailedpod.',
+      'other-mpol/prepend-image-registry: patchedResources contains no Pod withoutinitcontainer.',
+      expect.stringMatching(
+        /^other\/memory-requests-equal-limits: Expected pass, .* batch\/v1beta1\/CronJob\.$/,
+      ),
+      'psa-mpol/add-psa-labels: Expected fail, but got pass: The mutations apply.',
+    ])
+    // The one pass is an expected skip of a rule that does not match.
+    expect(totalsOf(results.filter(result => !isCel(result)))).toEqual({
+      passed: 1,
+      failed: 5,
+      undetermined: 1358,
+    })
+  },
+)
+
+test.runIf(existsSync(archiveOf('gatekeeper-library')))(
+  'agrees with the Gatekeeper library',
+  { timeout: 120_000 },
+  async () => {
+    expect(totalsOf(await runArchive('gatekeeper-library', {}))).toEqual({
+      passed: 120,
+      failed: 0,
+      undetermined: 86,
+    })
+    expect(totalsOf(await runArchive('gatekeeper-library'))).toEqual({
+      passed: 206,
+      failed: 0,
+      undetermined: 0,
+    })
+  },
+)

@@ -1,0 +1,33 @@
+/** Shorter runs show no progress. Also the time between updates. */
+const intervalMs = 250
+
+export interface Progress {
+  update(done: number): void
+  /** Erases the line. */
+  end(): void
+}
+
+/** A line such as `Tracing 40/1000` on standard error, if that is a terminal. */
+export function startProgress(
+  verb: string,
+  total: number,
+  stream: NodeJS.WriteStream = process.stderr,
+): Progress {
+  let shownAt = performance.now()
+  let isShown = false
+  const replace = (text: string): void => {
+    // A Buffer bypasses `guardTerminal`, which would escape the control characters.
+    stream.write(Buffer.from(`\r\u001b[K${text}`))
+  }
+  return {
+    update(done) {
+      if (!stream.isTTY || total < 2 || performance.now() - shownAt < intervalMs) return
+      shownAt = performance.now()
+      isShown = true
+      replace(`${verb} ${done}/${total}`)
+    },
+    end() {
+      if (isShown) replace('')
+    },
+  }
+}

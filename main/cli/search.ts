@@ -1,0 +1,136 @@
+import { type Command, Option } from 'commander'
+import { isAppError } from '../../shared/errors/index.ts'
+import type { SearchResults } from '../../shared/ipc/index.ts'
+import { apiVersionOf, type ContextId, labelFaults } from '../../shared/kube/index.ts'
+import { counted } from '../../shared/words/index.ts'
+import { createEngine, type Engine } from '../engine.ts'
+import { parseQuery } from '../search/index.ts'
+import { alignColumns } from './columns.ts'
+import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
+import { collect, type GlobalOptions, repeated } from './flags.ts'
+import { chooseContexts } from './ready.ts'
+import { openSource } from './session.ts'
+import { oneLine } from './terminal.ts'
+
+interface SearchOptions extends GlobalOptions {
+  readonly namespace?: readonly string[]
+  readonly allNamespaces?: boolean
+  readonly context?: readonly string[]
+  readonly snapshot?: readonly string[]
+  readonly output: 'text' | 'json'
+}
+
+export function addSearch(program: Command, version: string): void {
+  program
+    .command('search')
+    .description('find objects of any kind by name or label')
+    .argument('<text...>', 'part of a name, or a label selector; optionally with a kind or namespace')
+    .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
+    .option('-A, --all-namespaces', 'search all namespaces and cluster-scoped kinds (the default)')
+    .option(
+      '--context <name>',
+      'contexts (comma-separated or repeated; default: the current context)',
+      collect,
+    )
+    .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', repeated)
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .action((words: readonly string[], options: SearchOptions) => search(words.join(' '), options, version))
+}
+
+/** @throws EndWith 3 if a context is unreachable, or if nothing matched and some kinds were not searched */
+async function search(text: string, options: SearchOptions, version: string): Promise<void> {
+  const { words, selector, error } = parseQuery(text)
+  if (words.length + selector.length === 0)
+    throw new WrongCommand(error || 'Specify a name or a label selector.')
+  if (options.snapshot && options.context) throw new WrongCommand('--snapshot cannot be used with --context.')
+  const invalid = options.namespace?.find(name => labelFaults(name).length > 0)
+  if (invalid !== undefined) throw new WrongCommand(`"${invalid}" is not a valid namespace name.`)
+  const ended = endedFromOutside()
+  const { kubeconfig, impersonate } = options
+  const engine = await createEngine({ host: 'serve', usesTerminal: true, version, kubeconfig, impersonate })
+  try {
+    const results = await Promise.race([run(engine, text, options, ended), rejectWhenEnded(ended)])
+    const nameOf = (context: ContextId): string => engine.kubeconfig.find(context)?.name ?? context
+    if (options.output === 'json') console.log(JSON.stringify(jsonOf(results, nameOf), null, 2))
+    else printText(results, nameOf, (options.context?.length ?? 0) > 1)
+    const { total, skipped } = results
+    if (skipped.some(({ resource }) => total === 0 || resource === '*')) throw new EndWith(3)
+  } finally {
+    await engine.close()
+  }
+}
+
+async function run(
+  engine: Engine,
+  text: string,
+  options: SearchOptions,
+  ended: AbortSignal,
+): Promise<SearchResults> {
+  const { context = [], snapshot = [] } = options
+  // Reject an unknown context before connecting to any of them.
+  if (context.length > 0) chooseContexts(engine.kubeconfig.list.get(), context)
+  const choices = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
+  await Promise.all(
+    choices.map(choice =>
+      openSource(engine, { snapshot, ...choice }, ended).catch((error: unknown) => {
+        if (!isAppError(error)) throw error
+        if (error.body.kind === 'badConfig') throw new WrongCommand(error.message, error.body.causes)
+        // The results list a context that is open but not connected.
+        if (engine.contexts.sessions.get().length === 0) throw error
+      }),
+    ),
+  )
+  const namespaces = options.allNamespaces ? [] : [...new Set(options.namespace)]
+  const params = { text, limit: Number.MAX_SAFE_INTEGER, context: null, namespaces, kind: null }
+  return new Promise(resolve => {
+    const stream = engine.handlers['search.objects'](params, () => {
+      const results = stream.take()
+      if (results?.pending !== 0) return
+      stream.close()
+      resolve(results)
+    })
+  })
+}
+
+function jsonOf({ hits, skipped }: SearchResults, nameOf: (context: ContextId) => string): object {
+  return {
+    version: 1,
+    items: hits.flatMap(({ context, resource, kind, namespace, name, match }) =>
+      resource === null
+        ? []
+        : [
+            {
+              context: nameOf(context),
+              object: { apiVersion: apiVersionOf(resource), kind, namespace, name },
+              match,
+            },
+          ],
+    ),
+    helmReleases: hits
+      .filter(({ resource }) => resource === null)
+      .map(({ context, namespace, name, match }) => ({ context: nameOf(context), namespace, name, match })),
+    skipped: skipped.map(entry => ({ ...entry, context: nameOf(entry.context) })),
+  }
+}
+
+function printText(
+  { hits, skipped }: SearchResults,
+  nameOf: (context: ContextId) => string,
+  showsContext: boolean,
+): void {
+  const columns = (...cells: readonly string[]): readonly string[] => cells.slice(showsContext ? 0 : 1)
+  const rows = hits.map(hit => columns(nameOf(hit.context), hit.namespace, hit.kind, hit.name))
+  if (rows.length > 0)
+    console.log(alignColumns(columns('CONTEXT', 'NAMESPACE', 'KIND', 'NAME'), rows).join('\n'))
+  else
+    console.error(skipped.length > 0 ? 'No matches in the kinds that were searched.' : 'No resources found.')
+  const groups = Map.groupBy(skipped, ({ context, code, reason }) =>
+    JSON.stringify([context, code === 'forbidden' || code === 'notInSnapshot' ? code : reason]),
+  )
+  for (const [first, ...others] of groups.values()) {
+    if (first === undefined) continue
+    const what = first.resource === '*' ? 'all kinds' : first.resource
+    const more = others.length === 0 ? '' : ` and ${counted(others.length, 'other kind')}`
+    console.error(oneLine(`incomplete: ${nameOf(first.context)}: ${what}${more}: ${first.reason}`))
+  }
+}

@@ -1,0 +1,33 @@
+import type { OpenState } from '../../shared/ipc/index.ts'
+
+/** After this time a command reports what it has, and names what is missing. */
+const defaultTimeoutMs = 60_000
+
+/** The first settled value of a stream, or its latest value after the timeout. */
+export async function settledValue<Value>(
+  open: (notify: () => void) => Pick<OpenState<never, Value>, 'take' | 'close'>,
+  isSettled: (value: Value) => boolean,
+  ended: AbortSignal,
+  timeoutMs: number = defaultTimeoutMs,
+): Promise<Value> {
+  let wake: () => void = () => undefined
+  const state = open(() => wake())
+  try {
+    const deadline = Date.now() + timeoutMs
+    let value: Value | undefined
+    while (!ended.aborted) {
+      value = state.take() ?? value
+      if (value !== undefined && (isSettled(value) || Date.now() > deadline)) return value
+      await new Promise<void>(resolve => {
+        const timer = setTimeout(resolve, 1000)
+        wake = () => {
+          clearTimeout(timer)
+          resolve()
+        }
+      })
+    }
+    throw ended.reason
+  } finally {
+    state.close()
+  }
+}

@@ -1,0 +1,226 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { creating, objectNamed, pod } from '../../shared/admission/engines/engines.fixture.ts'
+import { writePolicyTest } from '../../shared/admission/policyTests/index.ts'
+import { binding, policy, rule, webhooks } from '../../shared/admission/trace/world.fixture.ts'
+import { printYaml } from '../../shared/diff/index.ts'
+import { runCli } from '../../test/support/cli.ts'
+import { Opa } from '../opa/index.ts'
+import { findSuites, runSuites, type TestReport } from './testSuites.ts'
+
+function folderWith(files: Readonly<Record<string, unknown>>): string {
+  const folder = mkdtempSync(join(tmpdir(), 'policy-tests-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), typeof content === 'string' ? content : printYaml(content))
+  }
+  return folder
+}
+
+const run = (files: Readonly<Record<string, unknown>>): Promise<TestReport> =>
+  runSuites(findSuites([folderWith(files)]), new Opa({ configuredPath: () => '', env: {} }))
+
+const outcomes = ({ results, errors }: TestReport): readonly string[] => [
+  ...errors.map(({ message }) => message),
+  ...results.map(({ outcome }) => outcome),
+]
+
+const hasTeam = { expression: "'team' in object.metadata.?labels.orValue({})", message: 'Add a team label.' }
+const matchConstraints = { resourceRules: [rule({ resources: ['pods'] })] }
+const native = [
+  policy('team', { matchConstraints, validations: [hasTeam, { expression: 'true' }] }),
+  binding('team'),
+]
+const kyverno = objectNamed('policies.kyverno.io/v1', 'ValidatingPolicy', 'team', {
+  spec: { matchConstraints, validations: [hasTeam] },
+})
+const good = pod({ labels: { team: 'a' } })
+const configMap = objectNamed('v1', 'ConfigMap', 'web')
+
+const nativeSuite = (objects: readonly unknown[], ...tests: readonly object[]) => ({
+  apiVersion: 'gatehouse/v1',
+  kind: 'PolicyTest',
+  objects,
+  tests: tests.map(each => ({ name: 'case', object: pod(), ...each })),
+})
+
+test.each([
+  ['native', native],
+  ['Kyverno', [kyverno]],
+])('tests a %s policy through the whole chain', async (_, objects) => {
+  const cases = [
+    [{ expect: { verdict: 'denied', policy: 'team', message: 'Add a team label.' } }, 'passed'],
+    [
+      {
+        object: good,
+        expect: { verdict: 'allowed', warnings: [], object: { spec: { serviceAccountName: 'default' } } },
+      },
+      'passed',
+    ],
+    [{ object: good, oldObject: good, expect: { verdict: 'allowed', policy: 'team' } }, 'passed'],
+    [{ object: configMap, expect: { verdict: 'allowed', matched: false } }, 'passed'],
+    [{ object: configMap, expect: { verdict: 'allowed' } }, 'failed'],
+    [{ expect: { verdict: 'allowed' } }, 'failed'],
+    [{ expect: { verdict: 'denied', message: 'other' } }, 'failed'],
+    [{ expect: { verdict: 'denied', policy: 'other' } }, 'failed'],
+    [{ object: pod({}, { containers: [] }), expect: { verdict: 'denied' } }, 'failed'],
+    [
+      { object: good, expect: { verdict: 'allowed', object: { spec: { restartPolicy: 'Never' } } } },
+      'failed',
+    ],
+  ] as const
+  const report = await run({ 'any.yaml': nativeSuite(objects, ...cases.map(([each]) => each)) })
+  expect(outcomes(report)).toEqual(cases.map(([, outcome]) => outcome))
+  expect(report.untested.map(({ expression }) => expression)).toEqual(objects === native ? ['true'] : [])
+})
+
+test('runs a Kyverno mutation before a native validation', async () => {
+  const expression = "[JSONPatch{op: 'add', path: '/metadata/labels', value: {'team': 'a'}}]"
+  const spec = { matchConstraints, mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }] }
+  const mutating = objectNamed('policies.kyverno.io/v1', 'MutatingPolicy', 'add', { spec })
+  const suite = nativeSuite([...native, mutating], {
+    expect: { verdict: 'allowed', object: { metadata: { labels: { team: 'a' } } } },
+  })
+  expect(outcomes(await run({ 'any.yaml': suite }))).toEqual(['passed'])
+})
+
+test('leaves a test undetermined if it depends on a webhook', async () => {
+  const hook = webhooks('Validating', 'other', { rules: matchConstraints.resourceRules })
+  const suite = nativeSuite(
+    [hook],
+    { expect: { verdict: 'allowed' } },
+    { assumeWebhooks: 'allow', expect: { verdict: 'allowed' } },
+  )
+  expect(outcomes(await run({ 'any.yaml': suite }))).toEqual(['undetermined', 'passed'])
+})
+
+test('saves a test that passes, without Secret values', async () => {
+  const secret = objectNamed('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })
+  const denied = writePolicyTest({
+    request: creating(pod()),
+    objects: [...native, secret],
+    verdict: 'denied',
+    policy: 'team',
+    message: hasTeam.message,
+  })
+  const allowed = writePolicyTest({ request: creating(good), objects: native, verdict: 'allowed' })
+  expect(denied).not.toContain('c2VjcmV0')
+  expect(outcomes(await run({ 'a.yaml': denied, 'b.yaml': allowed }))).toEqual(['passed', 'passed'])
+  expect(
+    writePolicyTest({ request: creating(pod(), { subresource: 'status' }), objects: [], verdict: 'allowed' }),
+  ).toBeNull()
+})
+
+const kyvernoFiles = (...results: readonly object[]) => ({
+  'policy.yaml': kyverno,
+  'objects.yaml': [pod(), configMap].map(printYaml).join('---\n'),
+  '.kyverno-test/kyverno-test.yaml': {
+    kind: 'Test',
+    policies: ['../policy.yaml'],
+    resources: ['../objects.yaml'],
+    results: results.map(each => ({
+      policy: 'team',
+      kind: 'Pod',
+      resources: ['shop/web'],
+      result: 'fail',
+      ...each,
+    })),
+  },
+})
+
+test('passes a Kyverno result only if the rule has that result', async () => {
+  const unmatched = { kind: 'ConfigMap', resources: ['web'] }
+  const files = kyvernoFiles(
+    {},
+    { ...unmatched, result: 'skip' },
+    { result: 'pass' },
+    { ...unmatched, result: 'pass' },
+    { resources: ['db'] },
+    { policy: 'other' },
+  )
+  expect(outcomes(await run(files))).toEqual(['passed', 'passed', 'failed', 'failed', 'failed', 'failed'])
+})
+
+test.each([
+  [
+    { engine: 'K8sNativeValidation', source: { validations: [hasTeam] } },
+    'Pod',
+    ['passed', 'failed', 'passed'],
+  ],
+  [
+    { engine: 'K8sNativeValidation', source: { validations: [hasTeam] } },
+    'Pods',
+    ['failed', 'failed', 'failed'],
+  ],
+  [{ engine: 'Rego', source: { rego: 'package a' } }, 'Pod', ['undetermined', 'undetermined', 'passed']],
+])('runs a gator suite for %j and the kind %s', async (code, kind, expected) => {
+  const cases = [
+    {
+      object: 'pod.yaml',
+      assertions: [
+        { violations: 1, message: '^Add' },
+        { violations: 'no', message: 'other' },
+      ],
+    },
+    { object: 'pod.yaml', assertions: [{ violations: 'no' }] },
+    { object: 'other.yaml', assertions: [{ violations: 'no' }] },
+  ]
+  const report = await run({
+    'template.yaml': objectNamed('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'team', {
+      spec: { crd: { spec: { names: { kind: 'Team' } } }, targets: [{ code: [code] }] },
+    }),
+    'constraint.yaml': objectNamed('constraints.gatekeeper.sh/v1beta1', 'Team', 'team', {
+      spec: { match: { kinds: [{ kinds: [kind] }] } },
+    }),
+    'pod.yaml': pod(),
+    'other.yaml': configMap,
+    'suite.yaml': {
+      kind: 'Suite',
+      tests: [{ name: 'team', template: 'template.yaml', constraint: 'constraint.yaml', cases }],
+    },
+  })
+  expect(outcomes(report)).toEqual(expected)
+})
+
+test.each([
+  ['kind: Test\npolicies:\n- missing.yaml\n', 3, 'Cannot read missing.yaml: it does not exist.'],
+  ['kind: Suite\n\ntests: none\n', 3, 'tests must be a list.'],
+  [
+    'apiVersion: gatehouse/v1\nkind: PolicyTest\ntests:\n- name: a\n  expects: {}\n',
+    5,
+    'tests[0].expects is not a known field.',
+  ],
+  ['kind: Suite\ntests: "\n', 2, ''],
+  ['', 1, 'The file is empty.'],
+])('reports the line of the malformed suite %j and runs the others', async (text, line, message) => {
+  const report = await run({ ...kyvernoFiles({}), 'suite.yaml': text })
+  expect(report.errors).toEqual([
+    { file: expect.stringMatching(/suite\.yaml$/), line, message: expect.stringContaining(message) },
+  ])
+  expect(report.results).toMatchObject([{ outcome: 'passed' }])
+})
+
+test('prints text, JSON and JUnit with the exit code of the worst result', async () => {
+  const cli = (files: Readonly<Record<string, unknown>>, output: string) => {
+    const home = folderWith(files)
+    return runCli(['test', '.', '-o', output], { home, cwd: home })
+  }
+  expect(await cli(kyvernoFiles({}), 'text')).toMatchObject({
+    code: 0,
+    stdout: '1 passed, 0 failed, 0 undetermined\n',
+  })
+  const junit = await cli(kyvernoFiles({ resources: ['<a>'] }), 'junit')
+  expect(junit).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('<failure message="The resource files contain no Pod &#60;a&#62;."/>'),
+  })
+  const json = await cli({ ...kyvernoFiles({}), 'suite.yaml': '' }, 'json')
+  expect(json).toMatchObject({ code: 2, stderr: 'error: suite.yaml:1: The file is empty.\n' })
+  expect(JSON.parse(json.stdout)).toMatchObject({
+    version: 1,
+    results: [{ name: 'team Pod/shop/web', outcome: 'passed' }],
+  })
+})

@@ -1,0 +1,44 @@
+import { join } from 'node:path'
+import { type Command, Option } from 'commander'
+import { systemClock } from '../../shared/flow/index.ts'
+import { Opa } from '../opa/index.ts'
+import { createSettings, settingsFolder } from '../settings/index.ts'
+import { EndWith, endedFromOutside, WrongCommand } from './ending.ts'
+import { oneLine } from './terminal.ts'
+import { testJson, testJunit, testText, totalsOf } from './testReport.ts'
+import { findSuites, runSuites } from './testSuites.ts'
+
+interface TestOptions {
+  readonly output: 'text' | 'json' | 'junit'
+  readonly all: boolean
+}
+
+export function addTest(program: Command): void {
+  program
+    .command('test')
+    .description('run Kyverno, gator and native policy tests without a cluster')
+    .argument('<path...>', 'test files, or folders to search recursively')
+    .option('--all', 'also list the tests that pass', false)
+    .addOption(
+      new Option('-o, --output <format>', 'output format').choices(['text', 'json', 'junit']).default('text'),
+    )
+    .action(runTests)
+}
+
+/** @throws EndWith 2 if a suite is malformed, else 1 if a test fails, else 3 if a test is undetermined */
+async function runTests(paths: readonly string[], { output, all }: TestOptions): Promise<void> {
+  const settingsFile = join(settingsFolder(process.env, process.platform), 'settings.json')
+  const configuredPath = (): string =>
+    createSettings(settingsFile, { clock: systemClock }).value.get().opaPath
+  const opa = new Opa({ configuredPath, env: process.env })
+  const report = await runSuites(findSuites(paths), opa, endedFromOutside({ ignoreClosedOutput: true }))
+  if (report.results.length === 0 && report.errors.length === 0)
+    throw new WrongCommand('The suites contain no tests.')
+  for (const { file, line, message } of report.errors)
+    console.error(oneLine(`error: ${file}:${line}: ${message}`))
+  console.log({ text: testText, json: testJson, junit: testJunit }[output](report, all))
+  const { failed, undetermined } = totalsOf(report.results)
+  if (report.errors.length > 0) throw new EndWith(2)
+  if (failed > 0) throw new EndWith(1)
+  if (undetermined > 0) throw new EndWith(3)
+}

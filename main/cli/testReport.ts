@@ -1,0 +1,73 @@
+import { counted } from '../../shared/words/index.ts'
+import { oneLine } from './terminal.ts'
+import type { TestReport, TestResult } from './testSuites.ts'
+
+type Totals = Record<TestResult['outcome'], number>
+
+export function totalsOf(results: readonly TestResult[]): Totals {
+  const totals = { passed: 0, failed: 0, undetermined: 0 }
+  for (const { outcome } of results) totals[outcome] += 1
+  return totals
+}
+
+export function testJson({ results, errors, untested }: TestReport): string {
+  return JSON.stringify({ version: 1, summary: totalsOf(results), results, errors, untested }, null, 2)
+}
+
+const labels = { passed: 'PASS', failed: 'FAIL', undetermined: 'UNDETERMINED' } as const
+
+/** Passed cases are listed only with `showsAll`, or if they have a remark. */
+export function testText({ results, errors, untested }: TestReport, showsAll: boolean): string {
+  const cases = results
+    .filter(({ outcome, message }) => showsAll || outcome !== 'passed' || message !== '')
+    .flatMap(({ outcome, file, line, name, message }) => [
+      `${labels[outcome]} ${file}:${line} ${name}`,
+      ...(message ? [`  ${message}`] : []),
+    ])
+  const validations = untested.map(({ kind, policy, field }) => `  ${kind} ${policy} ${field}`)
+  const { passed, failed, undetermined } = totalsOf(results)
+  const unread = errors.length > 0 ? `, ${counted(errors.length, 'suite')} not read` : ''
+  return [
+    cases,
+    validations.length > 0
+      ? [`${counted(validations.length, 'validation')} that no test made fail:`, ...validations]
+      : [],
+    [`${passed} passed, ${failed} failed, ${undetermined} undetermined${unread}`],
+  ]
+    .filter(lines => lines.length > 0)
+    .map(lines => lines.map(oneLine).join('\n'))
+    .join('\n\n')
+}
+
+const attribute = (text: string): string =>
+  `"${oneLine(text)
+    .replace(/[<>&"]/g, character => `&#${character.charCodeAt(0)};`)
+    .replace(/[\p{Cs}\uFFFE\uFFFF]/gu, '\uFFFD')}"`
+
+/** An undetermined case is an error, because CI systems show a skipped case as harmless. */
+export function testJunit({ results, errors }: TestReport): string {
+  const all = [
+    ...results,
+    ...errors.map(error => ({ ...error, name: 'Read the suite', outcome: 'undetermined' as const })),
+  ]
+  const counts = (cases: readonly TestResult[]): string => {
+    const { failed, undetermined } = totalsOf(cases)
+    return `tests="${cases.length}" failures="${failed}" errors="${undetermined}"`
+  }
+  const caseXml = ({ file, line, name, outcome, message }: TestResult): string => {
+    const start = `    <testcase name=${attribute(name)} classname=${attribute(file)} file=${attribute(file)} line="${line}"`
+    if (outcome === 'passed') return `${start}/>`
+    return `${start}><${outcome === 'failed' ? 'failure' : 'error'} message=${attribute(message)}/></testcase>`
+  }
+  const suites = [...Map.groupBy(all, ({ file }) => file)].flatMap(([file, cases]) => [
+    `  <testsuite name=${attribute(file)} ${counts(cases)}>`,
+    ...cases.map(caseXml),
+    '  </testsuite>',
+  ])
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites ${counts(all)}>`,
+    ...suites,
+    '</testsuites>',
+  ].join('\n')
+}

@@ -1,0 +1,188 @@
+/** Finds, reads and runs policy test suites. */
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import type { RegoAnswer } from '../../shared/admission/index.ts'
+import {
+  type BuiltIns,
+  type CaseResult,
+  readSuite,
+  type Suite,
+  SuiteError,
+  type Validation,
+} from '../../shared/admission/policyTests/index.ts'
+import { errorMessage } from '../../shared/errors/index.ts'
+import type { Fields } from '../../shared/kube/index.ts'
+import { decodeText, manifestLimits, positionOf, readObjects } from '../../shared/manifest/index.ts'
+import type { Opa } from '../opa/index.ts'
+import { builtInResources, builtInSchema } from '../snapshot/index.ts'
+import { WrongCommand } from './ending.ts'
+
+export interface Located {
+  readonly file: string
+  readonly line: number
+  readonly message: string
+}
+
+export interface TestResult extends Located {
+  readonly name: string
+  readonly outcome: CaseResult['outcome']
+}
+
+export interface TestReport {
+  readonly results: readonly TestResult[]
+  /** Suites that could not be read. */
+  readonly errors: readonly Located[]
+  /** Validations that no test made fail. */
+  readonly untested: readonly (Validation & { readonly file: string })[]
+}
+
+const manifestName = /\.(ya?ml|json)$/i
+const suiteName = /^(kyverno-test|suite|gatehouse-test)\.ya?ml$/i
+const suiteApiVersion = /^\W*apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
+const suiteKind = /^["']?kind\W+(Test|Suite|PolicyTest)\b/m
+
+/** @throws Error */
+function readText(file: string): string {
+  const stats = statSync(file)
+  if (!stats.isFile()) throw new Error('it is not a regular file')
+  if (stats.size > manifestLimits.bytes) throw new Error(`it is larger than ${manifestLimits.bytes / 1e6} MB`)
+  return decodeText(readFileSync(file)).text
+}
+
+const causeOf = (error: unknown): string =>
+  (error as NodeJS.ErrnoException).code === 'ENOENT'
+    ? 'it does not exist'
+    : errorMessage(error).replace(/\.$/, '')
+
+function isSuite(file: string): boolean {
+  if (suiteName.test(basename(file))) return true
+  if (!/\.ya?ml$/i.test(file)) return false
+  try {
+    const text = readText(file)
+    return suiteApiVersion.test(text) && suiteKind.test(text)
+  } catch {
+    return false // A suite that needs this file reports the problem.
+  }
+}
+
+/** Includes hidden folders, because Kyverno's tests are usually in `.kyverno-test`. */
+function suitesIn(folder: string): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true }).flatMap(entry => {
+    const path = join(folder, entry.name)
+    if (entry.isDirectory()) return ['.git', 'node_modules'].includes(entry.name) ? [] : suitesIn(path)
+    return isSuite(path) ? [path] : []
+  })
+}
+
+/** @throws WrongCommand for a path that cannot be read or has no suites */
+export function findSuites(paths: readonly string[]): readonly string[] {
+  const files = paths.flatMap(path => {
+    let found: readonly string[]
+    try {
+      found = statSync(path).isDirectory() ? suitesIn(path).toSorted() : [path]
+    } catch (error) {
+      throw new WrongCommand(`Cannot read ${path}: ${causeOf(error)}.`)
+    }
+    if (found.length === 0)
+      throw new WrongCommand(`${path} contains no Kyverno test, gator suite or PolicyTest.`)
+    return found
+  })
+  return [...new Map(files.map(file => [resolve(file), file])).values()]
+}
+
+function loader(suiteFile: string): (file: string, path: SuiteError['path']) => readonly Fields[] {
+  const cache = new Map<string, readonly Fields[]>()
+  const read = (file: string): readonly Fields[] => {
+    const parsed = readObjects(readText(file))
+    if (!parsed.ok) throw new Error(`${basename(file)}:${parsed.line}: ${parsed.message}`)
+    return parsed.objects.map(({ object }) => object)
+  }
+  return (file, path) => {
+    if (/^https?:\/\//.test(file))
+      throw new SuiteError(path, `Cannot read ${file}: Gatehouse does not download URLs.`)
+    const full = resolve(dirname(suiteFile), file)
+    try {
+      const names = statSync(full).isDirectory()
+        ? readdirSync(full)
+            .sort()
+            .filter(name => manifestName.test(name))
+        : ['']
+      const objects = cache.get(full) ?? names.flatMap(name => read(join(full, name)))
+      cache.set(full, objects)
+      return objects
+    } catch (error) {
+      throw new SuiteError(path, `Cannot read ${file}: ${causeOf(error)}.`)
+    }
+  }
+}
+
+interface LoadedSuite extends Suite {
+  readonly file: string
+  lineOf(path: SuiteError['path']): number
+}
+
+function loadSuites(file: string, builtIns: BuiltIns, errors: Located[]): readonly LoadedSuite[] {
+  const refuse = (line: number, message: string): readonly LoadedSuite[] => {
+    errors.push({ file, line, message })
+    return []
+  }
+  let text: string
+  try {
+    text = readText(file)
+  } catch (error) {
+    return refuse(1, `Cannot read the file: ${causeOf(error)}.`)
+  }
+  const parsed = readObjects(text)
+  if (!parsed.ok) return refuse(parsed.line, parsed.message)
+  if (parsed.objects.length === 0) return refuse(1, 'The file is empty.')
+  const source = { builtIns, now: Date.now(), load: loader(file) }
+  return parsed.objects.flatMap(({ object, document, path: root }) => {
+    const lineOf = (path: SuiteError['path']): number => positionOf(text, document, [...root, ...path]).line
+    try {
+      return [{ ...readSuite(object, source), file, lineOf }]
+    } catch (error) {
+      if (!(error instanceof SuiteError)) throw error
+      return refuse(lineOf(error.path), error.message)
+    }
+  })
+}
+
+/** Engine mutations and validations can each wait for a round of Rego queries. */
+const maxRounds = 3
+
+export async function runSuites(
+  files: readonly string[],
+  opa: Opa,
+  signal?: AbortSignal,
+): Promise<TestReport> {
+  const builtIns = { resources: builtInResources(), schema: builtInSchema }
+  const errors: Located[] = []
+  const suites = files.flatMap(file => loadSuites(file, builtIns, errors))
+  const answers = new Map<string, RegoAnswer>()
+  const rego = ({ key }: { readonly key: string }): RegoAnswer | undefined => answers.get(key)
+  const runs = suites.flatMap(suite => suite.cases.map(test => ({ suite, test, result: test.run(rego) })))
+  for (let round = 0; round < maxRounds; round += 1) {
+    const waiting = runs.filter(({ result }) => result.queries?.length)
+    for (const [key, answer] of await opa.evaluate(
+      waiting.flatMap(({ result }) => result.queries ?? []),
+      signal,
+    ))
+      answers.set(key, answer)
+    for (const run of waiting) run.result = run.test.run(rego)
+  }
+  const keyOf = ({ kind, policy, field, expression }: Validation): string =>
+    JSON.stringify([kind, policy, field, expression])
+  const untested = new Map(
+    suites.flatMap(({ file, validations }) => validations.map(each => [keyOf(each), { file, ...each }])),
+  )
+  for (const { result } of runs)
+    for (const validation of result.failed ?? []) untested.delete(keyOf(validation))
+  const results = runs.map(({ suite, test, result: { outcome, message } }) => ({
+    file: suite.file,
+    line: suite.lineOf(test.path),
+    name: test.name,
+    outcome,
+    message,
+  }))
+  return { results, errors, untested: [...untested.values()] }
+}

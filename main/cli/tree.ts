@@ -1,0 +1,173 @@
+import { type Command, Option } from 'commander'
+import { isAppError } from '../../shared/errors/index.ts'
+import type { MapGroup, MapNode, ResourceMap } from '../../shared/ipc/index.ts'
+import { healthLabel } from '../../shared/kinds/index.ts'
+import { apiVersionOf, type ResourceInfo } from '../../shared/kube/index.ts'
+import { counted } from '../../shared/words/index.ts'
+import type { ApiClient } from '../api/index.ts'
+import { EndWith, WrongCommand } from './ending.ts'
+import { findKind } from './kinds.ts'
+import { defaultNamespace } from './namespace.ts'
+import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { settledValue } from './settled.ts'
+import { parseSelections } from './target.ts'
+import { oneLine } from './terminal.ts'
+
+interface TreeOptions extends SourceOptions {
+  readonly namespace?: string
+  readonly output: 'text' | 'json'
+}
+
+export function addTree(
+  program: Command,
+  version: string,
+  withSourceOptions: (command: Command) => Command,
+): void {
+  withSourceOptions(
+    program.command('tree').description('show an object with its owners, children and references'),
+  )
+    .argument('<object...>', 'KIND/NAME or KIND NAME')
+    .option('-n, --namespace <namespace>', "namespace of the object (default: the context's namespace)")
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .action(async (args: readonly string[], options: TreeOptions) => {
+      const [selection, ...others] = parseSelections(args, 'tree')
+      const [name, ...otherNames] = selection?.names ?? []
+      if (selection === undefined || name === undefined || others.length + otherNames.length > 0)
+        throw new WrongCommand('Specify one object, as KIND/NAME or KIND NAME.')
+      const code = await withSource(options, version, source =>
+        printTree(source, selection.type, name, options),
+      )
+      if (code !== 0) throw new EndWith(code)
+    })
+}
+
+/** Returns the exit code. */
+async function printTree(
+  source: OpenedSource,
+  type: string,
+  name: string,
+  options: TreeOptions,
+): Promise<0 | 1 | 3> {
+  const { engine, entry, api, ended } = source
+  const { group, version, resource, kind, namespaced } = kindOrError(source, type)
+  const namespace = namespaced ? defaultNamespace(source, options.namespace ?? '') : ''
+  const scope = {
+    type: 'object',
+    ref: { resource: { group, version, resource }, namespace, name },
+    isFlat: true,
+  } as const
+  const filters = {
+    groupBy: 'application' as const,
+    expanded: [],
+    collapsed: [],
+    find: '',
+    problemsOnly: false,
+    group: '',
+  }
+  const map = await settledValue(
+    notify => engine.handlers['graph.map']({ context: entry.id, scope, options: filters }, notify),
+    ({ complete }) => complete,
+    ended,
+  )
+  const [tree] = map.groups
+  const subject = tree?.nodes.find(node => node.isSubject)
+  const gaps = gapsOf(map)
+  if (tree !== undefined && subject?.type === 'object')
+    console.log(options.output === 'json' ? treeJson(tree, api, map.notices, gaps) : treeText(tree, subject))
+  else if (subject?.type === 'missing')
+    console.error(oneLine(`error: ${kind} ${name} not found${namespace && ` in namespace ${namespace}`}.`))
+  else console.error(oneLine(`error: Could not read ${kind} ${name}.`))
+  for (const notice of map.notices) console.error(`warning: ${oneLine(notice)}`)
+  for (const gap of gaps) console.error(`incomplete: ${oneLine(gap)}`)
+  return subject?.type === 'missing' ? 1 : subject?.type === 'object' && map.complete ? 0 : 3
+}
+
+function kindOrError({ api, entry }: OpenedSource, type: string): ResourceInfo {
+  try {
+    return findKind(api, type, entry.origin === 'snapshot')
+  } catch (error) {
+    throw isAppError(error) && !error.body.causes?.length ? new WrongCommand(error.body.message) : error
+  }
+}
+
+function gapsOf({ unreadable, complete, groups }: ResourceMap): readonly string[] {
+  const omitted = groups[0]?.omitted ?? 0
+  return [
+    ...new Set(unreadable.map(({ error }) => error.message)),
+    ...(complete ? [] : ['Timed out before all related objects were loaded.']),
+    ...(omitted === 0 ? [] : [`The tree is too large. It omits ${counted(omitted, 'object')}.`]),
+  ]
+}
+
+function treeJson(
+  { nodes, edges }: MapGroup,
+  api: ApiClient,
+  warnings: readonly string[],
+  incomplete: readonly string[],
+): string {
+  const objectOf = ({ object, kind }: MapNode): object => {
+    const version = object?.ref?.resource ?? api.findKind(object?.group ?? '', kind)
+    return {
+      apiVersion: version ? apiVersionOf(version) : '',
+      kind,
+      namespace: object?.namespace ?? '',
+      name: object?.name ?? '',
+    }
+  }
+  const items = nodes.map(node => ({
+    id: node.id,
+    object: objectOf(node),
+    health: node.health.state ?? 'none',
+    reason: healthLabel(node.health),
+    worstBelow: node.below ?? 'none',
+    exists: node.type === 'unknown' ? null : node.type === 'object',
+    cause: node.cause && { code: node.cause.code, title: node.cause.title, detail: node.cause.detail },
+  }))
+  return JSON.stringify({ version: 1, nodes: items, edges, warnings, incomplete }, null, 2)
+}
+
+/** The cause first, then each object once, below the first object that points to it. */
+function treeText({ nodes, edges }: MapGroup, subject: MapNode): string {
+  const byId = new Map(nodes.map(node => [node.id, node]))
+  const outgoing = Map.groupBy(edges, edge => edge.from)
+  const targets = new Set(edges.map(edge => edge.to))
+  const lines =
+    subject.cause === null
+      ? []
+      : [subject.cause.title, ...subject.cause.detail.split('\n').filter(line => line !== ''), '']
+  const printed = new Set<string>()
+  const print = (node: MapNode, head: string, indent: string): void => {
+    const isRepeated = printed.has(node.id)
+    printed.add(node.id)
+    lines.push(`${head}${nodeText(node, subject)}${isRepeated ? '  (see above)' : statusText(node)}`)
+    const below = isRepeated ? [] : (outgoing.get(node.id) ?? [])
+    for (const [index, { to, label }] of below.entries()) {
+      const [child, isLast] = [byId.get(to), index === below.length - 1]
+      if (child !== undefined)
+        print(
+          child,
+          `${indent}${isLast ? '└─' : '├─'} ${label === 'owns' ? '' : `${label} `}`,
+          `${indent}${isLast ? '   ' : '│  '}`,
+        )
+    }
+  }
+  let top = subject
+  for (const seen = new Set<MapNode>(); !seen.has(top); ) {
+    seen.add(top)
+    top = byId.get(edges.find(({ to, label }) => to === top.id && label === 'owns')?.from ?? '') ?? top
+  }
+  for (const node of [top, ...nodes.filter(({ id }) => !targets.has(id)), ...nodes])
+    if (!printed.has(node.id)) print(node, '', '')
+  return lines.map(oneLine).join('\n')
+}
+
+function nodeText({ kind, title, object }: MapNode, subject: MapNode): string {
+  const namespace = object?.namespace ?? ''
+  return `${kind}/${title}${namespace === '' || namespace === subject.object?.namespace ? '' : ` -n ${namespace}`}`
+}
+
+function statusText({ health }: MapNode): string {
+  const label = healthLabel(health)
+  if (health.state === null) return label && `  ${label}`
+  return `  ${health.state}${label && ` (${label})`}`
+}

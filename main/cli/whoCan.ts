@@ -1,0 +1,162 @@
+import { type Command, Option } from 'commander'
+import { AppError, errorMessage } from '../../shared/errors/index.ts'
+import type { AccessQuery, AllowedSubject } from '../../shared/ipc/index.ts'
+import { type ResourceInfo, sourceGaps } from '../../shared/kube/index.ts'
+import {
+  accessRequest,
+  rbacLabel,
+  requestText,
+  resourceText,
+  virtualResources,
+} from '../../shared/rbac/index.ts'
+import { counted } from '../../shared/words/index.ts'
+import { EndWith } from './ending.ts'
+import { findKind } from './kinds.ts'
+import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { settledValue } from './settled.ts'
+import { oneLine } from './terminal.ts'
+
+interface WhoCanOptions extends SourceOptions {
+  readonly subresource?: string
+  readonly namespace?: string
+  readonly allNamespaces?: boolean
+  readonly showDefaults?: boolean
+  readonly output: 'text' | 'json'
+}
+
+export function addWhoCan(
+  program: Command,
+  version: string,
+  withSourceOptions: (command: Command) => Command,
+): void {
+  withSourceOptions(
+    program.command('who-can').description('list the subjects that RBAC allows to make a request'),
+  )
+    .argument('<verb>', 'a verb, or several separated by commas, such as get,list,watch')
+    .argument('<resource>', 'RESOURCE[.GROUP], or a non-resource URL such as /metrics')
+    .argument('[name]', 'the name of one object')
+    .option('--subresource <name>', 'a subresource, such as exec or log')
+    .option('-n, --namespace <namespace>', "namespace of the request (default: the context's)")
+    .option('-A, --all-namespaces', 'include subjects that are allowed in any namespace')
+    .option('--show-defaults', 'include Kubernetes components in the text output')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .action(
+      async (
+        verb: string,
+        resource: string,
+        name: string | undefined,
+        options: WhoCanOptions,
+        command: Command,
+      ) => {
+        if (resource.startsWith('/') && (name || options.subresource))
+          command.error('error: A non-resource URL has no name or subresource.', { exitCode: 2 })
+        const code = await withSource(options, version, source => {
+          const target = resource.startsWith('/')
+            ? { resource, name: '' }
+            : resolveTarget(source, resource, name ?? '', options.subresource)
+          // A question about Namespaces is not limited to the context's own.
+          const fallback = /^namespaces(\/|$)/.test(target.resource)
+            ? ''
+            : source.entry.namespace || 'default'
+          const namespace = options.allNamespaces ? '' : options.namespace || fallback
+          return printWhoCan(source, { type: 'whoCan', verb, ...target, namespace, subject: '' }, options)
+        })
+        if (code !== 0) throw new EndWith(code)
+      },
+    )
+}
+
+/**
+ * Expands short names. As in `kubectl auth can-i`, `TYPE/NAME` names an object, and an unknown resource gives a
+ * warning. A suffix that is one of the type's subresources, as in `pods/exec`, is read as that subresource.
+ */
+function resolveTarget(
+  { engine, entry }: OpenedSource,
+  text: string,
+  name: string,
+  flag: string | undefined,
+): Pick<AccessQuery, 'resource' | 'name'> {
+  const [type = '', suffix = ''] = text.split('/')
+  let info: Pick<ResourceInfo, 'group' | 'resource' | 'subresources'> = {
+    ...accessRequest('', type),
+    subresources: [],
+  }
+  try {
+    info = findKind(engine.contexts.get(entry.id), type, entry.origin === 'snapshot')
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    if (!['*', ...virtualResources].includes(info.resource))
+      console.error(oneLine(`warning: ${errorMessage(error)} It is used as typed: RESOURCE[.GROUP].`))
+  }
+  const isSubresource =
+    flag === undefined &&
+    (name !== '' ||
+      commonSubresources.includes(suffix) ||
+      info.subresources.some(each => each.name === suffix))
+  if (isSubresource && suffix !== '' && name === '')
+    console.error(oneLine(`note: ${suffix} is read as a subresource, not as a name.`))
+  const subresource = isSubresource ? suffix : (flag ?? '')
+  return {
+    resource: resourceText({ group: info.group, resource: info.resource, subresource }),
+    name: name || (isSubresource ? '' : suffix),
+  }
+}
+
+/** A snapshot does not list them. */
+const commonSubresources = ['status', 'scale', 'log', 'exec', 'attach', 'portforward', 'proxy', 'eviction']
+
+/** Returns the exit code. */
+async function printWhoCan(
+  { engine, entry, ended }: OpenedSource,
+  query: AccessQuery,
+  options: WhoCanOptions,
+): Promise<0 | 2 | 3> {
+  const { sources, malformed, answer } = await settledValue(
+    notify => engine.handlers['access.view']({ context: entry.id, query }, notify),
+    ({ answer }) =>
+      answer !== null && (typeof answer === 'string' || answer.type !== 'whoCan' || !answer.isReviewing),
+    ended,
+  )
+  if (typeof answer === 'string' || answer?.type !== 'whoCan') {
+    console.error(
+      `error: ${typeof answer === 'string' ? answer : 'Timed out before the roles and bindings were loaded.'}`,
+    )
+    return answer === null ? 3 : 2
+  }
+  const { request, subjects, warnings, disagreements, notes } = answer
+  const incomplete = [...sourceGaps(sources), ...malformed, ...disagreements]
+  for (const reason of incomplete) console.error(oneLine(`incomplete: ${reason}`))
+  for (const warning of warnings) console.error(oneLine(`warning: ${warning}`))
+  if (options.output === 'json')
+    console.log(
+      JSON.stringify(
+        { version: 1, request: { ...request, verb: query.verb }, subjects, warnings, incomplete, notes },
+        null,
+        2,
+      ),
+    )
+  else {
+    const shown = subjects.filter(({ isDefault }) => options.showDefaults || !isDefault)
+    const allowed = subjects.filter(({ review }) => review.state !== 'denied').length
+    const hidden = subjects.length - shown.length
+    const scope =
+      query.namespace === '' && request.path === '' && request.namespace === '' ? ' in any namespace' : ''
+    const lines = [
+      `${counted(allowed, 'subject')} can ${requestText({ ...request, verb: query.verb })}${scope}.`,
+      ...shown.flatMap(subjectLines),
+      ...notes,
+      ...(hidden > 0
+        ? [`Not shown: ${counted(hidden, 'Kubernetes component')}. Use --show-defaults to list them.`]
+        : []),
+    ]
+    console.log(lines.map(oneLine).join('\n'))
+  }
+  return incomplete.length > 0 ? 3 : 0
+}
+
+function subjectLines(subject: AllowedSubject): readonly string[] {
+  return [
+    `${rbacLabel(subject)}: ${subject.verbs.join(', ')}${subject.review.state === 'denied' ? ' (denied by the API server)' : ''}`,
+    ...subject.grants.map(({ binding, role }) => `  ${rbacLabel(binding)} -> ${rbacLabel(role)}`),
+  ]
+}

@@ -1,0 +1,63 @@
+import { expect, it } from 'vitest'
+import { factOf } from './facts.ts'
+import { ResourceGraph } from './graph.ts'
+import { byApplication, Grouping } from './groups.ts'
+
+const groups: Record<string, string> = {
+  Deployment: 'apps',
+  ReplicaSet: 'apps',
+  Ingress: 'networking.k8s.io',
+}
+
+function fact(id: string, owner: string | null, metadata: object, spec: object) {
+  const [kind = '', name = ''] = id.split('/')
+  const [ownerKind, ownerName] = owner?.split('/') ?? []
+  const ownerReferences = owner
+    ? [{ apiVersion: 'apps/v1', kind: ownerKind, name: ownerName, uid: owner }]
+    : []
+  const object = { metadata: { name, namespace: 'a', ownerReferences, ...metadata }, spec }
+  const info = { group: groups[kind] ?? '', version: 'v1', kind }
+  return factOf(
+    { findKind: () => null } as never,
+    info as never,
+    { namespace: 'a', name, uid: id, object } as never,
+  )!
+}
+
+const facts = ['web', 'db'].flatMap(name => {
+  const labels = { role: name }
+  const spec = { containers: [], volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }] }
+  const template = { metadata: { labels }, spec }
+  return [
+    fact(`Deployment/${name}`, null, { annotations: { 'meta.helm.sh/release-name': name } }, { template }),
+    fact(`ReplicaSet/${name}`, `Deployment/${name}`, {}, { template }),
+    fact(`Pod/${name}`, `ReplicaSet/${name}`, { labels }, spec),
+    fact(`PersistentVolumeClaim/${name}`, null, {}, {}),
+    fact(`Service/${name}`, null, {}, { selector: labels }),
+    fact(`Ingress/${name}`, null, {}, { defaultBackend: { service: { name } } }),
+  ]
+})
+
+it('keeps the groups correct through any order of additions and deletions', () => {
+  const graph = new ResourceGraph()
+  const grouping = new Grouping(graph, byApplication, () => true)
+  graph.onChange = id => grouping.update(id)
+  let seed = 7
+  for (let step = 0; step < 2000; step++) {
+    seed = (seed * 48_271) % 2_147_483_647
+    const changed = facts[seed % facts.length]!
+    graph.set(changed.id, graph.get(changed.id) ? undefined : changed)
+    const present = facts.filter(({ id }) => graph.get(id))
+    expect(present.map(each => grouping.groupOf(each)?.id)).toEqual(
+      present.map(each => byApplication(each, graph).id),
+    )
+    expect([...grouping.sorted.keys()].reduce((sum, { members }) => sum + members.size, 0)).toBe(
+      present.length,
+    )
+  }
+  for (const each of facts) graph.set(each.id, each)
+  expect([...grouping.sorted.keys()].map(({ title, members }) => [title, members.size])).toEqual([
+    ['db', 6],
+    ['web', 6],
+  ])
+})

@@ -1,0 +1,37 @@
+import { gzipSync } from 'node:zlib'
+import { expect, it } from 'vitest'
+import { decodeRelease, releaseLimits } from './decode.ts'
+
+const release = { name: 'web', info: { status: 'deployed' }, config: { password: 'hunter2-é' } }
+const json = JSON.stringify(release)
+const base64 = (bytes: string | Buffer): string => Buffer.from(bytes).toString('base64')
+const twice = (bytes: string | Buffer): string => base64(base64(bytes))
+const decode = (data: string) => decodeRelease({ kind: 'Secret', name: 'web.v1', data })
+
+it('decodes both storage drivers, with or without gzip and line breaks', () => {
+  expect(decode(twice(gzipSync(json)))).toEqual(release)
+  expect(decode(twice(json))).toEqual(release)
+  expect(decode(base64(`${base64(gzipSync(json)).replace(/.{76}/g, '$&\r\n')}\n`))).toEqual(release)
+  expect(decodeRelease({ kind: 'ConfigMap', name: 'web.v1', data: base64(gzipSync(json)) })).toEqual(release)
+})
+
+it.each([
+  ['', 'data.release is missing'],
+  ['1840 bytes long', 'not valid base64'],
+  [base64('<redacted>'), 'not valid base64'],
+  [twice(gzipSync(json).subarray(0, 30)), 'not valid gzip'],
+  [twice(gzipSync(json.slice(0, -1))), 'not valid JSON'],
+  [twice('hunter2'), 'not valid JSON'],
+  [twice('null'), 'not a Helm release'],
+  [twice('{"name":"web","info":[]}'), 'not a Helm release'],
+])('names the Secret and the cause without quoting the content: %#', (data, cause) => {
+  expect(() => decode(data)).toThrow(new RegExp(`^Cannot read Secret web.v1: (?!.*hunter2).*${cause}`))
+})
+
+it('refuses a gzip bomb and oversized data', () => {
+  const bomb = Buffer.concat(Array(200).fill(gzipSync(Buffer.alloc(10_000_000))))
+  expect(() => decode(twice(bomb))).toThrow('the decompressed release exceeds the limit of 32')
+  expect(() => decode('A'.repeat(releaseLimits.stored + 4))).toThrow(
+    'the stored release exceeds the limit of 4',
+  )
+})

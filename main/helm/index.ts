@@ -1,0 +1,53 @@
+/**
+ * Helm releases, read-only, from the Secrets and ConfigMaps in which Helm stores them. A worker decodes,
+ * masks and compares releases. Values, notes and Secret data leave this folder only if `reveal` is set.
+ */
+import type { Clock } from '../../shared/flow/index.ts'
+import type { HandlersOf } from '../../shared/ipc/index.ts'
+import type { OpenContexts } from '../api/index.ts'
+import type { Watches } from '../watch/index.ts'
+import { JobWorker, workerUrl } from '../workers/index.ts'
+import type { Job, RunJob } from './jobs.ts'
+import { watchResources } from './resources.ts'
+import { watchRevisions } from './revisions.ts'
+import { readStored, type ViewSetup } from './storage.ts'
+
+interface HelmSetup {
+  readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'objects'>
+  readonly clock: Clock
+  readonly isSnapshot: (context: string) => boolean
+}
+
+export function createHelm({ contexts, watches, clock, isSnapshot }: HelmSetup): HandlersOf<'helm'> {
+  const worker = new JobWorker<Job>({
+    url: workerUrl(import.meta.url, 'helm-worker'),
+    memoryMb: 1024,
+    timeoutMs: 30_000,
+  })
+  const run = ((signal, name, ...args) => worker.run(() => ({ name, args }), { signal })) as RunJob
+  const view = (context: string, notify: () => void): ViewSetup => ({
+    api: contexts.get(context),
+    watches,
+    clock,
+    notify,
+    run,
+    isSnapshot: isSnapshot(context),
+  })
+  return {
+    'helm.releases': ({ context }, notify) => watchRevisions(view(context, notify), null),
+    'helm.history': ({ context, ...release }, notify) => watchRevisions(view(context, notify), release),
+    'helm.resources': ({ context, storage, reveal }, notify) =>
+      watchResources(view(context, notify), storage, reveal),
+    'helm.content': async ({ context, storage, reveal }, signal) =>
+      run(signal, 'content', await readStored(contexts.get(context), storage, signal), reveal),
+    'helm.diff': async ({ context, before, after, reveal }, signal) => {
+      const api = contexts.get(context)
+      const [old, next] = await Promise.all([
+        before && readStored(api, before, signal),
+        readStored(api, after, signal),
+      ])
+      return run(signal, 'diff', old, next, reveal)
+    },
+  }
+}

@@ -1,0 +1,58 @@
+/** The YAML documents of a release's manifest or hooks. */
+import { printYaml } from '../../shared/diff/index.ts'
+import { at, fieldsOf, isMapping, type KubeObject, textAt } from '../../shared/kube/index.ts'
+import { listItems, parsePatch } from '../../shared/manifest/index.ts'
+import { containsSecret, maskSecrets } from './mask.ts'
+
+export interface ManifestObjects {
+  readonly objects: readonly KubeObject[]
+  readonly invalidDocuments: number
+}
+
+/** Each part keeps its separator, so joining the parts gives the original text. */
+const splitDocuments = (text: string): readonly string[] => text.split(/^(?=---(?:\s|$))/m)
+
+/** Null for invalid YAML or a document without a kind. As in Helm, the last of two duplicate keys wins. */
+function parseDocument(text: string): readonly unknown[] | null {
+  const values = parsePatch(text).documents.map(({ value }) => value)
+  // Without a separator, a Secret merges into the next object, and its data would not be masked.
+  if (/^kind:\s*["']?Secret\b/m.test(text) && !values.some(value => textAt(value, 'kind') === 'Secret'))
+    return null
+  return values.every(value => value === null || textAt(value, 'kind') !== '')
+    ? values.filter(isMapping)
+    : null
+}
+
+function isObject(value: unknown): value is KubeObject {
+  return [['apiVersion'], ['kind'], ['metadata', 'name']].every(path => textAt(value, ...path) !== '')
+}
+
+/** A hook can have a `generateName` instead of a name. */
+function named(value: unknown): unknown {
+  const name = textAt(value, 'metadata', 'name') || textAt(value, 'metadata', 'generateName')
+  return { ...fieldsOf(value), metadata: { ...fieldsOf(at(value, 'metadata')), name } }
+}
+
+export function manifestObjects(manifest: string): ManifestObjects {
+  const objects: KubeObject[] = []
+  let invalidDocuments = 0
+  for (const text of splitDocuments(manifest)) {
+    const items = parseDocument(text)?.flatMap(root => [...listItems(root)].map(({ value }) => named(value)))
+    if (items === undefined || !items.every(isObject)) invalidDocuments++
+    for (const item of items ?? []) if (isObject(item)) objects.push(item)
+  }
+  return { objects, invalidDocuments }
+}
+
+/** Documents without a Secret keep their exact text. An invalid document could hold a Secret, so it is hidden. */
+export function maskManifest(manifest: string): string {
+  return splitDocuments(manifest)
+    .map(text => {
+      const values = parseDocument(text)
+      if (values !== null && !containsSecret(values)) return text
+      const header = /^---\n# Source: .*\n/.exec(text)?.[0] ?? '---\n'
+      if (values === null) return `${header}# This document is hidden because it is not a valid manifest.\n`
+      return header + values.map(value => printYaml(maskSecrets(value))).join('---\n')
+    })
+    .join('')
+}

@@ -1,0 +1,26 @@
+import type { Clock } from '../../shared/flow/index.ts'
+import { type ObjectRef, textAt } from '../../shared/kube/index.ts'
+import type { ApiClient } from '../api/index.ts'
+import type { Watches } from '../watch/index.ts'
+import type { StoredRelease } from './decode.ts'
+import type { RunJob } from './jobs.ts'
+
+export interface ViewSetup {
+  readonly api: ApiClient
+  readonly watches: Pick<Watches, 'objects'>
+  readonly clock: Clock
+  readonly notify: () => void
+  readonly run: RunJob
+  readonly isSnapshot: boolean
+}
+
+/** Reads the Secret or ConfigMap of one revision. */
+export async function readStored(
+  api: ApiClient,
+  ref: ObjectRef,
+  signal: AbortSignal,
+): Promise<StoredRelease> {
+  const object = await api.get(ref, signal)
+  const kind = ref.resource.resource === 'secrets' ? 'Secret' : 'ConfigMap'
+  return { kind, name: ref.name, data: textAt(object, 'data', 'release') }
+}

@@ -1,0 +1,112 @@
+/** Watches what reachability depends on. Of Pods and workloads, only a few facts are kept. */
+import { LRUCache } from 'lru-cache'
+import {
+  isEqual,
+  itemsOf,
+  type KubeObject,
+  listAt,
+  noteOf,
+  numberAt,
+  type SourceNote,
+  textAt,
+} from '../../shared/kube/index.ts'
+import {
+  type NetworkInput,
+  policyKinds,
+  refId,
+  unevaluatedKinds,
+  type WebhookService,
+  type WorkloadFacts,
+  workloadFacts,
+} from '../../shared/network/index.ts'
+import { FollowedKind, type FollowSetup, factStores, type Sources } from '../live/index.ts'
+
+export interface NetworkInputs extends NetworkInput {
+  readonly webhooks: readonly WebhookService[]
+}
+
+const workloadKinds = Object.entries({
+  '': ['Pod', 'ReplicationController'],
+  apps: ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'],
+  batch: ['Job', 'CronJob'],
+}).flatMap(([group, kinds]) => kinds.map(kind => ({ group, kind })))
+
+/** The Pods of one owner usually differ only in name and address, so they share the rest in memory. */
+const lastOfOwner = new LRUCache<string, WorkloadFacts>({ max: 5000 })
+
+function sharing(facts: WorkloadFacts): WorkloadFacts {
+  if (facts.owner === null) return facts
+  const key = refId(facts.owner)
+  const last = lastOfOwner.get(key)
+  const { addresses } = facts.pod
+  if (last !== undefined && isEqual([facts.owner, facts.pod], [last.owner, { ...last.pod, addresses }]))
+    return { ref: facts.ref, owner: last.owner, pod: { ...last.pod, addresses } }
+  lastOfOwner.set(key, facts)
+  return facts
+}
+
+const stores = factStores('objects', ({ object }) => object && sharing(workloadFacts(object)))
+
+export class NetworkReader {
+  readonly #workloads: readonly FollowedKind<WorkloadFacts>[]
+
+  constructor(setup: FollowSetup) {
+    this.#workloads = workloadKinds.map(kind => new FollowedKind(setup, { ...kind, stores }))
+  }
+
+  /** `inputs` is null while anything is loading. */
+  read(sources: Sources): { readonly notes: readonly SourceNote[]; readonly inputs: NetworkInputs | null } {
+    const notes: SourceNote[] = []
+    const read = (
+      { group, kind }: (typeof policyKinds)[number],
+      form: 'objects' | 'metadata',
+    ): readonly KubeObject[] => {
+      const known = sources.readKind(group, kind, { form, allowPartial: true })
+      const note = noteOf(kind, known)
+      // Some namespaces, or some manifests of a kind, are not all of them.
+      const partial = known.state === 'known' ? known.partial : undefined
+      if (known.state !== 'notServed')
+        notes.push(partial === undefined ? note : { kind, state: 'unreadable', error: partial })
+      return itemsOf(known).map(({ metadata: { name, namespace = '', labels = {} }, spec, apiVersion }) => ({
+        apiVersion: form === 'objects' ? apiVersion : `${group}/v1`.replace(/^\//, ''),
+        kind,
+        metadata: { name, namespace, labels },
+        spec,
+      }))
+    }
+    const objects = [
+      ...[...policyKinds, { group: '', kind: 'Service' }].flatMap(kind => read(kind, 'objects')),
+      ...[...unevaluatedKinds, { group: '', kind: 'Namespace' }].flatMap(kind => read(kind, 'metadata')),
+    ]
+    for (const followed of this.#workloads) {
+      followed.look()
+      const { kind, state, since, error } = followed.source()
+      if (followed.isFallbackLoading) notes.push({ kind, state: 'loading' })
+      else if (state === 'stale') notes.push({ kind, state, since })
+      // A missing owner only changes the name under which its Pods are listed.
+      else if (error !== null && kind === 'Pod') notes.push({ kind, state: 'unreadable', error })
+      else if (state === 'loading') notes.push({ kind, state })
+    }
+    const configurations = ['Validating', 'Mutating'].map(type =>
+      sources.readKind('admissionregistration.k8s.io', `${type}WebhookConfiguration`),
+    )
+    const isLoading = [...notes, ...configurations].some(({ state }) => state === 'loading')
+    if (isLoading) return { notes, inputs: null }
+    const webhooks = configurations.flatMap(itemsOf).flatMap(webhookServices)
+    return { notes, inputs: { objects, webhooks, workloads: this.#workloads.flatMap(({ facts }) => facts) } }
+  }
+
+  close(): void {
+    for (const followed of this.#workloads) followed.close()
+  }
+}
+
+function webhookServices(configuration: KubeObject): readonly WebhookService[] {
+  return listAt(configuration, 'webhooks').flatMap(webhook => {
+    const [namespace, name] = ['namespace', 'name'].map(key =>
+      textAt(webhook, 'clientConfig', 'service', key),
+    )
+    const port = numberAt(webhook, 'clientConfig', 'service', 'port') ?? 443
+    return namespace && name ? { webhook: textAt(webhook, 'name'), namespace, name, port } : []
+  })
+}

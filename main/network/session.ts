@@ -1,0 +1,110 @@
+import type { Clock } from '../../shared/flow/index.ts'
+import type { NetworkQuery, OpenState } from '../../shared/ipc/index.ts'
+import { type ContextId, isEqual, type SourceNote } from '../../shared/kube/index.ts'
+import type { OpenContexts } from '../api/index.ts'
+import { liveView, type Sources } from '../live/index.ts'
+import type { Watches } from '../watch/index.ts'
+import { JobWorker, workerUrl } from '../workers/index.ts'
+import type { PlannedChange } from './changes.ts'
+import { type NetworkInputs, NetworkReader } from './inputs.ts'
+
+export type NetworkRequest = NetworkQuery | { readonly changes: readonly PlannedChange[] }
+
+export interface NetworkJob {
+  /** Null if the worker has the current inputs. */
+  readonly inputs: NetworkInputs | null
+  readonly query: NetworkRequest
+}
+
+export interface NetworkSetup {
+  readonly contexts: OpenContexts
+  readonly watches: Pick<Watches, 'objects' | 'share'>
+  readonly clock: Clock
+  /** Marks what a snapshot may lack. */
+  readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
+}
+
+const debounceMs = 400
+
+/** Watches the inputs, and has a worker of its own answer the latest query whenever either changes. */
+export function openNetwork<Result>(
+  { contexts, watches, clock, sourcesFor }: NetworkSetup,
+  context: ContextId,
+  first: NetworkRequest,
+  notify: () => void,
+): OpenState<NetworkRequest, { readonly sources: readonly SourceNote[]; readonly result: Result | null }> {
+  const api = contexts.get(context)
+  const worker = new JobWorker<NetworkJob>({
+    url: workerUrl(import.meta.url, 'network-worker'),
+    memoryMb: 1024,
+    youngMemoryMb: 12,
+    timeoutMs: 120_000,
+    idleMs: null,
+  })
+  let changed: () => void = () => undefined
+  const reader = new NetworkReader({ api, watches, changed: () => changed() })
+  let [query, isRunning, hasNews] = [first, false, false]
+  let inputs: NetworkInputs | null = null
+  let answered: (NetworkJob & { readonly result: Result }) | null = null
+  let failure: unknown
+  const run = async (): Promise<void> => {
+    if (isRunning || inputs === null || (answered?.inputs === inputs && answered.query === query)) return
+    const job = { inputs, query }
+    isRunning = true
+    try {
+      const result = await worker.run(() =>
+        answered?.inputs === job.inputs ? { ...job, inputs: null } : job,
+      )
+      answered = { ...job, result: result as Result }
+      isRunning = false
+      void run()
+    } catch (error) {
+      failure = error
+    }
+    hasNews = true
+    notify()
+  }
+  const view = liveView({
+    ...{ api, watches, clock, notify, gather: debounceMs },
+    attach: listener => {
+      changed = listener
+      return () => reader.close()
+    },
+    compute: sources => {
+      const read = reader.read(sourcesFor(context, sources))
+      // Most Pod updates change nothing that matters here.
+      if (read.inputs !== null && !isSame(read.inputs, inputs)) inputs = read.inputs
+      void run()
+      return read.notes
+    },
+  })
+  let sources: readonly SourceNote[] = []
+  let isClosed = false
+  return {
+    take() {
+      if (failure !== undefined && !isClosed) throw failure
+      const notes = view.take()
+      if (notes === undefined && !hasNews) return undefined
+      sources = notes ?? sources
+      hasNews = false
+      return { sources, result: answered?.query === query ? answered.result : null }
+    },
+    update(next) {
+      query = next
+      void run()
+    },
+    close() {
+      isClosed = true
+      view.close()
+      worker.close()
+    },
+  }
+}
+
+function isSame(a: NetworkInputs, b: NetworkInputs | null): boolean {
+  if (b === null || a.workloads.length !== b.workloads.length) return false
+  return (
+    a.workloads.every((facts, index) => facts === b.workloads[index] || isEqual(facts, b.workloads[index])) &&
+    isEqual([a.objects, a.webhooks], [b.objects, b.webhooks])
+  )
+}

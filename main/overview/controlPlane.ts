@@ -1,0 +1,60 @@
+import type { Clock } from '../../shared/flow/index.ts'
+import type { ControlPlane, OpenState } from '../../shared/ipc/index.ts'
+import type { ContextId } from '../../shared/kube/index.ts'
+import type { ApiClient } from '../api/index.ts'
+import type { SeenCertificates } from '../diagnostics/index.ts'
+import { ComputedState, type FactStore, FollowedKind } from '../live/index.ts'
+import type { StoreKind, Watches } from '../watch/index.ts'
+import { type BundleFact, certificateFacts } from './certificates.ts'
+import { ServerHealth } from './health.ts'
+
+export interface ControlPlaneSetup {
+  readonly watches: Pick<Watches, 'share'>
+  readonly clock: Clock
+  /** The certificates of a context's connection. Null for the sample cluster and snapshots. */
+  readonly certificatesOf: (context: ContextId) => SeenCertificates | null
+  /** The newest timestamp in a snapshot, in milliseconds since the epoch. Null for a cluster. */
+  readonly takenAt: (context: ContextId) => number | null
+}
+
+export type BundleStores = Readonly<Record<'services' | 'conversions', StoreKind<FactStore<BundleFact>>>>
+
+const debounceMs = 500
+
+/** The API server's version and health checks, and the certificates that the cluster depends on. */
+export function controlPlaneView(
+  { watches, clock, certificatesOf, takenAt }: ControlPlaneSetup,
+  stores: BundleStores,
+  api: ApiClient,
+  notify: () => void,
+): OpenState<unknown, ControlPlane> {
+  const state = new ComputedState<ControlPlane>({
+    clock,
+    notify,
+    pause: debounceMs,
+    make: () => ({
+      takenAt: takenAt(api.context),
+      server: health.server,
+      // A snapshot has no API server to check.
+      health: takenAt(api.context) === null ? health.reports : [],
+      certificates: certificateFacts({ services, conversions, seen: certificatesOf(api.context) }),
+    }),
+    release: () => {
+      unsubscribe()
+      for (const source of [health, services, conversions]) source.close()
+    },
+  })
+  const changed = (): void => state.changed()
+  const follow = (group: string, kind: string, store: BundleStores['services']): FollowedKind<BundleFact> =>
+    new FollowedKind({ api, watches, changed }, { group, kind, stores: store })
+  const services = follow('apiregistration.k8s.io', 'APIService', stores.services)
+  const conversions = follow('apiextensions.k8s.io', 'CustomResourceDefinition', stores.conversions)
+  const health = new ServerHealth(api, clock, changed)
+  const unsubscribe = api.discovery.subscribe(() => {
+    services.look()
+    conversions.look()
+    changed()
+  })
+  changed()
+  return state
+}

@@ -1,0 +1,83 @@
+import type { SampleBuilder } from './builder.ts'
+import { applied } from './managedFields.ts'
+import { days, make, stamp } from './objects.ts'
+
+const group = (name: string) => ({ kind: 'Group', group: { name } })
+const user = (name: string) => ({ kind: 'User', user: { name } })
+const accounts = (namespace: string) => ({ kind: 'ServiceAccount', serviceAccount: { namespace, name: '*' } })
+const everyone = [group('system:authenticated'), group('system:unauthenticated')]
+
+const resources = (verbs: readonly string[], apiGroup: string, resource: string) => ({
+  resourceRules: [
+    { verbs, apiGroups: [apiGroup], resources: [resource], clusterScope: true, namespaces: ['*'] },
+  ],
+})
+const urls = (verb: string, ...nonResourceURLs: readonly string[]) => ({
+  nonResourceRules: [{ verbs: [verb], nonResourceURLs }],
+})
+const everything = { ...resources(['*'], '*', '*'), ...urls('*', '*') }
+
+const limited = (nominalConcurrencyShares: number, lendablePercent: number, queues: number) => ({
+  type: 'Limited',
+  limited: {
+    nominalConcurrencyShares,
+    lendablePercent,
+    limitResponse:
+      queues === 0
+        ? { type: 'Reject' }
+        : { type: 'Queue', queuing: { queues, handSize: 4, queueLengthLimit: 50 } },
+  },
+})
+
+const levels = {
+  exempt: { type: 'Exempt', exempt: { nominalConcurrencyShares: 0, lendablePercent: 0 } },
+  'control-plane': limited(60, 25, 64),
+  'admission-backends': limited(30, 0, 16),
+  workloads: limited(80, 75, 128),
+  'bulk-reads': limited(5, 0, 0),
+  interactive: limited(20, 50, 64),
+  'catch-all': limited(5, 0, 0),
+}
+
+const components = [
+  group('system:nodes'),
+  user('system:kube-scheduler'),
+  user('system:kube-controller-manager'),
+]
+
+/** Name, precedence, priority level, subjects and requests. */
+const schemas: readonly (readonly [string, number, keyof typeof levels, readonly object[], object])[] = [
+  ['exempt', 1, 'exempt', [group('system:masters')], everything],
+  ['health-checks', 10, 'exempt', everyone, urls('get', '/healthz', '/livez', '/readyz')],
+  ['control-plane', 400, 'control-plane', [...components, accounts('kube-system')], everything],
+  ['admission-backends', 1500, 'admission-backends', [accounts('platform')], everything],
+  ['event-lists', 7000, 'bulk-reads', [group('system:serviceaccounts')], resources(['list'], '', 'events')],
+  ['workloads', 8000, 'workloads', [group('system:serviceaccounts')], everything],
+  ['interactive', 9500, 'interactive', [group('system:authenticated')], everything],
+  ['catch-all', 10_000, 'catch-all', everyone, everything],
+]
+
+/** FlowSchemas and priority levels. Every cluster has `exempt` and `catch-all`. */
+export function addFlowControl(builder: SampleBuilder): void {
+  const created = builder.ago(90 * days)
+  const add = (kind: 'FlowSchema' | 'PriorityLevelConfiguration', name: string, content: object): void => {
+    const manager = ['exempt', 'catch-all'].includes(name) ? 'kube-apiserver' : 'argocd-controller'
+    builder.add(applied(make(kind, '', name, created, { generation: 1, ...content }), manager, created))
+  }
+  for (const [name, spec] of Object.entries(levels))
+    add('PriorityLevelConfiguration', name, { spec, status: {} })
+  for (const [name, matchingPrecedence, level, subjects, requests] of schemas)
+    add('FlowSchema', name, {
+      spec: {
+        matchingPrecedence,
+        priorityLevelConfiguration: { name: level },
+        ...(level === 'exempt' ? {} : { distinguisherMethod: { type: 'ByUser' } }),
+        rules: [{ subjects, ...requests }],
+      },
+      status: {
+        conditions: [
+          { type: 'Dangling', status: 'False', reason: 'Found', lastTransitionTime: stamp(created) },
+        ],
+      },
+    })
+}

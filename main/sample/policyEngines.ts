@@ -1,0 +1,93 @@
+/** Kyverno and Gatekeeper: their CRDs, controllers, settings and webhooks. The webhooks match only `labs`. */
+import type { SampleBuilder } from './builder.ts'
+import { addDefinition, anyObject } from './definitions.ts'
+import { kinds, type SampleKindName } from './kinds.ts'
+import { applied } from './managedFields.ts'
+import { days, make } from './objects.ts'
+import { addWebhookBackend, caBundle } from './platform.ts'
+import { rule, service, webhook } from './webhooks.ts'
+
+const namespace = 'policy-engines'
+
+export const inLabs = { matchLabels: { 'kubernetes.io/metadata.name': 'labs' } }
+
+const clusterKinds: readonly SampleKindName[] = [
+  'ValidatingPolicy',
+  'MutatingPolicy',
+  'ClusterPolicy',
+  'ConstraintTemplate',
+  'RequiredAnnotation',
+  'AllowedRegistry',
+]
+
+export function addPolicyEngines(builder: SampleBuilder): void {
+  const created = builder.ago(80 * days)
+  for (const name of [namespace, 'labs']) {
+    const object = make('Namespace', '', name, created, {
+      labels: { 'kubernetes.io/metadata.name': name },
+      spec: { finalizers: ['kubernetes'] },
+      status: { phase: 'Active' },
+    })
+    builder.add(
+      applied(object, 'argocd-controller', created),
+      make('ServiceAccount', name, 'default', created),
+    )
+  }
+  for (const kind of [...clusterKinds, 'PolicyException', 'Config', 'PolicyReport'] as const) {
+    const { group, resource, apiVersion } = kinds[kind]
+    addDefinition(builder, {
+      group,
+      version: apiVersion.slice(group.length + 1),
+      plural: resource,
+      kind,
+      scope: clusterKinds.includes(kind) ? 'Cluster' : 'Namespaced',
+      shortNames: [],
+      columns: [{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }],
+      spec: anyObject,
+      status: anyObject,
+      hasOtherFields: kind === 'PolicyReport',
+    })
+  }
+  const backend = (name: string, tag: string, args: readonly string[]): void =>
+    addWebhookBackend(builder, { namespace, name, tags: [tag], age: 80 * days }, 'guard', args)
+  backend('kyverno', '1.19.1', ['--enablePolicyException=true'])
+  backend('gatekeeper', '3.23.1', ['--default-create-vap-for-templates=false'])
+  const settings = [
+    make('ConfigMap', namespace, 'kyverno', created, {
+      data: {
+        excludeGroups: 'system:nodes',
+        resourceFilters: `[Event,*,*] [ReplicaSet,*,*] [*/*,kube-system,*] [*/*,${namespace},*]`,
+      },
+    }),
+    make('Config', namespace, 'config', created, {
+      spec: { match: [{ excludedNamespaces: ['kube-*', namespace], processes: ['*'] }] },
+    }),
+  ]
+  builder.add(...settings.map(object => applied(object, 'argocd-controller', created)))
+  addEngineWebhooks(builder, created)
+}
+
+function addEngineWebhooks(builder: SampleBuilder, created: number): void {
+  const writes = ['CREATE', 'UPDATE']
+  const deployments = rule(['apps'], ['deployments'], writes)
+  const hook = (name: string, path: string, rules: readonly object[], more: object = {}): object => {
+    const backend = name.includes('kyverno') ? 'kyverno' : 'gatekeeper'
+    const client = service(namespace, backend, path, caBundle(builder, 'guard'))
+    return {
+      ...webhook(name, client, rules, { namespaceSelector: inLabs, timeoutSeconds: 3, ...more }),
+      name,
+    }
+  }
+  const add = (kind: SampleKindName, name: string, manager: string, webhooks: readonly object[]): void =>
+    builder.add(applied(make(kind, '', name, created, { generation: 1, webhooks }), manager, created))
+  add('ValidatingWebhookConfiguration', 'kyverno-resource-validating-webhook-cfg', 'kyverno', [
+    hook('validate.kyverno.svc-fail', '/validate/fail', [rule([''], ['configmaps'], writes)]),
+    hook('vpol.validate.kyverno.svc-fail', '/vpol/require-owner', [
+      rule([''], ['pods', 'pods/ephemeralcontainers'], writes),
+      deployments,
+    ]),
+  ])
+  add('ValidatingWebhookConfiguration', 'gatekeeper-validating-webhook-configuration', 'argocd-controller', [
+    hook('validation.gatekeeper.sh', '/v1/admit', [deployments], { failurePolicy: 'Ignore' }),
+  ])
+}

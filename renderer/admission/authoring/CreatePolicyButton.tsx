@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react'
+import { policyTemplates } from '../../../shared/admission/authoring/index.ts'
+import type { ContextId } from '../../../shared/kube/index.ts'
+import { createPolicy } from '../../panels/index.ts'
+import { Button, Menu } from '../../ui/index.ts'
+
+export function CreatePolicyButton({ context }: { readonly context: ContextId }): ReactNode {
+  return (
+    <Menu
+      label="Policy templates"
+      trigger={<Button>Create policy</Button>}
+      entries={policyTemplates.map(template => ({
+        id: template.name,
+        label: template.title,
+        run: () => createPolicy(context, template),
+      }))}
+    />
+  )
+}

@@ -1,0 +1,55 @@
+import type { ReactNode } from 'react'
+import type { Coverage, CoverageState } from '../../../shared/admission/catalog/index.ts'
+import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
+import { type Mark, MarkLabel, ObjectLink } from '../../parts/index.ts'
+import styles from './Coverage.module.css'
+
+export const stateLabels: Readonly<Record<CoverageState, string>> = {
+  enforced: 'Enforced',
+  unknown: 'Unknown',
+  warned: 'Warn only',
+  audited: 'Audit only',
+  mutated: 'Mutates',
+  called: 'Called',
+  exempt: 'Exempt',
+  inactive: 'Not applicable',
+}
+
+export const stateMarks: Readonly<Record<CoverageState, Mark>> = {
+  enforced: 'dot',
+  unknown: 'diamond',
+  warned: 'triangle',
+  audited: 'square',
+  mutated: 'plus',
+  called: 'arrow',
+  exempt: 'ring',
+  inactive: 'dash',
+}
+
+export function StateLabel({ state }: { readonly state: CoverageState }): ReactNode {
+  return <MarkLabel mark={stateMarks[state]} label={stateLabels[state]} />
+}
+
+interface ReasonsProps {
+  readonly context: ContextId
+  /** A single binding with the policy's name is not named again. */
+  readonly policy: string
+  readonly results: Coverage['results']
+}
+
+/** One line for each binding. */
+export function Reasons({ context, policy, results }: ReasonsProps): ReactNode {
+  return results.map(({ binding, state, reason }) => (
+    <div key={binding?.id ?? ''} className={styles.reason}>
+      {binding && (results.length > 1 || binding.name !== policy) && (
+        <>
+          {binding.ref ? <ObjectLink context={context} target={binding.ref} /> : visibleText(binding.name)}
+          {results.length > 1 ? ` (${stateLabels[state]}): ` : ': '}
+        </>
+      )}
+      {visibleText(
+        [reason, ...(state === 'exempt' || state === 'inactive' ? [] : (binding?.limits ?? []))].join(' '),
+      )}
+    </div>
+  ))
+}

@@ -1,0 +1,67 @@
+import {
+  type CatalogNamespace,
+  type CatalogPolicy,
+  type Coverage,
+  coverageOf,
+  type PolicyCatalog,
+  podSecurityIn,
+  webhookAsPolicy,
+} from '../../../shared/admission/catalog/index.ts'
+import { resourcesInWords, type WebhookInventory } from '../../../shared/admission/index.ts'
+import type { ContextId } from '../../../shared/kube/index.ts'
+import { addressOf, formatAddress } from '../../routing/index.ts'
+
+/** A policy, a webhook, or all of Pod Security. */
+export interface CoverageRow {
+  readonly id: string
+  readonly name: string
+  readonly engine: string
+  readonly resources: string
+  readonly href: string
+  readonly coverageIn: (namespace: CatalogNamespace) => Coverage
+}
+
+function row(policy: CatalogPolicy, href: string): CoverageRow {
+  const { id, name, engine, resourceRules } = policy
+  return {
+    id,
+    name,
+    engine,
+    href,
+    resources: resourcesInWords(resourceRules),
+    coverageIn: each => coverageOf(policy, each),
+  }
+}
+
+/** Pod Security, then policies by name, then webhooks in call order. */
+export function coverageRows(
+  context: ContextId,
+  catalog: PolicyCatalog,
+  { webhooks }: WebhookInventory,
+): readonly CoverageRow[] {
+  const podSecurity = podSecurityIn({ name: '', labels: null })
+  return [
+    {
+      ...row(podSecurity, addressOf.policies(context)),
+      coverageIn: namespace => coverageOf(podSecurityIn(namespace), namespace),
+    },
+    ...catalog.policies
+      .filter(({ engine }) => engine !== podSecurity.engine)
+      .sort((a, b) => (a.name < b.name ? -1 : 1))
+      .map(policy =>
+        row(
+          policy,
+          formatAddress({
+            view: 'policies',
+            context,
+            selection: { policy: policy.id, binding: '', rules: [] },
+          }),
+        ),
+      ),
+    ...webhooks.map(entry => {
+      const { name, phase, configuration } = entry.webhook
+      const selection = { webhook: name, configuration: `${phase}/${configuration}` }
+      return row(webhookAsPolicy(entry), formatAddress({ view: 'webhooks', context, selection }))
+    }),
+  ]
+}

@@ -1,0 +1,43 @@
+import type { ReactNode } from 'react'
+import type { PolicyCatalog } from '../../../shared/admission/catalog/index.ts'
+import type { ContextId } from '../../../shared/kube/index.ts'
+import { ChoiceFilter, FilterText, viewStyles as styles } from '../../parts/index.ts'
+import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
+import { type PolicyFilter, resourceChoices } from './policyRows.ts'
+
+interface PolicyToolbarProps {
+  readonly context: ContextId
+  readonly catalog: PolicyCatalog
+  readonly filter: PolicyFilter
+  readonly shown: number
+  readonly onChange: (filter: PolicyFilter) => void
+}
+
+export function PolicyToolbar({ context, catalog, filter, shown, onChange }: PolicyToolbarProps): ReactNode {
+  const { policies, namespaces } = catalog
+  const field = (name: keyof PolicyFilter) => ({
+    value: filter[name],
+    onChange: (value: string) => onChange({ ...filter, [name]: value }),
+  })
+  return (
+    <div className={styles.toolbar}>
+      <FilterText label="Filter policies" {...field('text')} />
+      <ChoiceFilter label="Engine:" choices={policies.map(({ engine }) => engine)} {...field('engine')} />
+      <ChoiceFilter
+        label="Namespace:"
+        choices={namespaces?.map(({ name }) => name) ?? []}
+        allowsOthers={namespaces === null}
+        {...field('namespace')}
+      />
+      <ChoiceFilter
+        label="Resource:"
+        choices={resourceChoices(policies)}
+        allowsOthers
+        {...field('resource')}
+      />
+      <span className={styles.gap} />
+      <span className={styles.hint}>{`${shown} of ${policies.length}`}</span>
+      <CreatePolicyButton context={context} />
+    </div>
+  )
+}

@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest'
+import { changingSteps, type DiffLine, foldLines, linesOfStep, linesOfTrace } from './objectDiff.ts'
+
+const printed = (lines: readonly DiffLine[]) =>
+  lines.map(
+    ({ kind, text, step }) =>
+      `${{ same: ' ', added: '+', removed: '-' }[kind]}${text}${step === null ? '' : ` #${step}`}`,
+  )
+
+const sent = {
+  kind: 'Pod',
+  metadata: { name: 'web' },
+  spec: { containers: [{ name: 'web', image: 'web:1' }] },
+}
+const labelled = { ...sent, metadata: { name: 'web', labels: { team: 'shop' } } }
+const injected = {
+  ...labelled,
+  spec: {
+    containers: [
+      { name: 'proxy', image: 'p' },
+      { name: 'web', image: 'web:1' },
+    ],
+  },
+}
+const pinned = {
+  ...injected,
+  spec: {
+    containers: [
+      { name: 'proxy', image: 'p:2' },
+      { name: 'web', image: 'web:2' },
+    ],
+  },
+}
+const objects = [sent, labelled, injected, pinned]
+const changes = [
+  { index: 2, before: 0, after: 1 },
+  { index: 5, before: 1, after: 2 },
+  { index: 6, before: 2, after: 3 },
+]
+
+describe('the diff of a traced object', () => {
+  it('attributes each line to its step, even after the line moves', () => {
+    expect(printed(linesOfTrace(objects, changes))).toEqual([
+      ' kind: Pod',
+      ' metadata:',
+      '+  labels: #2',
+      '+    team: shop #2',
+      '   name: web',
+      ' spec:',
+      '   containers:',
+      '+  - image: p:2 #6',
+      '+    name: proxy #5',
+      '-  - image: web:1 #6',
+      '+  - image: web:2 #6',
+      '     name: web',
+    ])
+  })
+
+  it('can show the changes of one step', () => {
+    expect(printed(linesOfStep(objects, changes[2]!)).filter(line => line[0] !== ' ')).toEqual([
+      '-  - image: p #6',
+      '+  - image: p:2 #6',
+      '-  - image: web:1 #6',
+      '+  - image: web:2 #6',
+    ])
+  })
+
+  it('shows an unchanged object, and nothing without an object', () => {
+    expect(printed(linesOfTrace([{ a: 1 }], []))).toEqual([' a: 1'])
+    expect(linesOfTrace([null], [])).toEqual([])
+    expect(linesOfTrace([], [])).toEqual([])
+  })
+
+  it('treats a missing object version as empty', () => {
+    expect(() => linesOfTrace([sent], [{ index: 0, before: 0, after: 9 }])).not.toThrow()
+  })
+})
+
+it('steps that change nothing are left out', () => {
+  const step = {
+    phase: 'mutatingPolicy',
+    kind: '',
+    name: '',
+    round: 0,
+    outcome: 'passed',
+    certainty: 'predicted',
+    reason: '',
+  } as const
+  expect(changingSteps([step, { ...step, change: { before: 0, after: 1 } }])).toEqual([
+    { index: 1, before: 0, after: 1 },
+  ])
+})
+
+it('folds unchanged lines, except near a change and in short runs', () => {
+  const line = (kind: DiffLine['kind']): DiffLine => ({ kind, text: '', step: null })
+  const same = Array.from({ length: 8 }, () => line('same'))
+  expect(foldLines([...same, line('added'), line('same'), line('same'), line('same')])).toEqual([
+    { type: 'fold', from: 0, to: 6 },
+    { type: 'lines', from: 6, to: 12 },
+  ])
+})

@@ -1,0 +1,82 @@
+/**
+ * Paints the output of `drawSvg` on a canvas. The content security policy does not let the page load an
+ * SVG from a blob or data URL, which is the usual way to rasterize one.
+ */
+import { fontFamily } from './svg.tsx'
+
+/** Large graphs get a lower resolution, to stay within the limits of a canvas and of a message. */
+const maxPixels = 24_000_000
+const maxSide = 30_000
+
+export async function drawPng(svg: SVGSVGElement): Promise<Blob> {
+  const width = svg.width.baseVal.value
+  const height = svg.height.baseVal.value
+  const scale = Math.min(2, Math.sqrt(maxPixels / (width * height)), maxSide / Math.max(width, height))
+  const canvas = new OffscreenCanvas(Math.round(width * scale), Math.round(height * scale))
+  const context = canvas.getContext('2d')
+  if (context === null) throw new Error('Could not create a canvas. Export as SVG instead.')
+  context.scale(scale, scale)
+  for (const child of svg.children) paint(context, child, { fill: 'none', stroke: 'none' })
+  return canvas.convertToBlob({ type: 'image/png' })
+}
+
+function paint(
+  context: OffscreenCanvasRenderingContext2D,
+  element: Element,
+  inherited: { readonly fill: string; readonly stroke: string },
+): void {
+  const text = (name: string) => element.getAttribute(name)
+  const number = (name: string) => Number(text(name))
+  const fill = text('fill') ?? inherited.fill
+  const stroke = text('stroke') ?? inherited.stroke
+  context.save()
+  if (element instanceof SVGGElement) context.translate(...offsetOf(element))
+  if (element instanceof SVGSVGElement) {
+    // An icon.
+    const scale = number('width') / element.viewBox.baseVal.width
+    context.transform(scale, 0, 0, scale, number('x'), number('y'))
+    Object.assign(context, { lineWidth: number('stroke-width'), lineCap: 'round', lineJoin: 'round' })
+  }
+  context.fillStyle = fill
+  context.strokeStyle = stroke
+  context.setLineDash(text('stroke-dasharray')?.split(' ').map(Number) ?? [])
+  if (element instanceof SVGTextElement) {
+    context.font = `${text('font-weight')} ${text('font-size')}px ${fontFamily}`
+    context.fillText(element.textContent ?? '', number('x'), number('y'))
+  } else if (element instanceof SVGGeometryElement) {
+    const path = pathOf(element)
+    if (fill !== 'none') context.fill(path)
+    if (stroke !== 'none') context.stroke(path)
+  }
+  for (const child of element.children) paint(context, child, { fill, stroke })
+  context.restore()
+}
+
+function offsetOf(group: SVGGElement): [x: number, y: number] {
+  const { e = 0, f = 0 } = group.transform.baseVal.consolidate()?.matrix ?? {}
+  return [e, f]
+}
+
+function pathOf(element: Element): Path2D {
+  const number = (name: string) => Number(element.getAttribute(name))
+  const path = new Path2D(element.getAttribute('d') ?? '')
+  const { localName } = element
+  if (localName === 'rect')
+    path.roundRect(number('x'), number('y'), number('width'), number('height'), number('rx'))
+  else if (localName === 'line') return new Path2D(`M${['x1', 'y1', 'x2', 'y2'].map(number).join(' ')}`)
+  else if (localName === 'polyline') return new Path2D(`M${element.getAttribute('points')}`)
+  else if (localName === 'polygon') return new Path2D(`M${element.getAttribute('points')}Z`)
+  else if (localName !== 'path') {
+    const radius = number('r')
+    path.ellipse(
+      number('cx'),
+      number('cy'),
+      radius || number('rx'),
+      radius || number('ry'),
+      0,
+      0,
+      2 * Math.PI,
+    )
+  }
+  return path
+}

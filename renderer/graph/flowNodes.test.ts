@@ -1,0 +1,33 @@
+import { Box } from 'lucide-react'
+import { expect, it } from 'vitest'
+import { flowNodesOf } from './flowNodes.tsx'
+import { layoutGraph } from './layout/layoutGraph.ts'
+import type { Scene } from './layout/useLayout.ts'
+
+const ids = ['a', 'b', 'c']
+const shape = {
+  id: 'g',
+  layoutKey: '',
+  hasHeader: false,
+  important: [],
+  isExpanded: true,
+  nodes: ids,
+  edges: [['a', 'b'] as const],
+}
+const layout = layoutGraph({ groups: [shape], width: 1000, previous: null })
+
+function scene(failing: string): Scene {
+  const nodes = ids.map(id => {
+    const status = { text: '', meaning: id === failing ? ('bad' as const) : null }
+    return { id, icon: Box, caption: '', title: id, status }
+  })
+  const edges = [{ from: 'a', to: 'b', label: 'owns', isDashed: false, isFailing: false }]
+  return { layout, epoch: '', groups: [{ id: 'g', header: null, isExpanded: true, nodes, edges }] }
+}
+
+it('replaces only the node whose status changed', () => {
+  const selection = { id: 'a', elementId: 'active' }
+  const before = flowNodesOf(scene(''), selection, [])
+  const after = flowNodesOf(scene('b'), selection, before)
+  expect(after.filter(node => !before.includes(node)).map(({ id }) => id)).toEqual(['b'])
+})

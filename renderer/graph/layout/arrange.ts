@@ -1,0 +1,157 @@
+/** Positions the nodes of one group. */
+import { Graph, layout } from '@dagrejs/dagre'
+import type { Point } from '../model.ts'
+import { type Arrangement, edgeKey, type GroupShape, nodeSize, pitch, type Size } from './geometry.ts'
+
+type Shape = Pick<GroupShape, 'nodes' | 'edges'>
+
+/** Lays out each connected component from left to right. Returns the important ones first, then the largest. */
+export function arrangeComponents({ nodes, edges, important }: GroupShape): readonly Arrangement[] {
+  const neighbors = Map.groupBy(
+    edges.flatMap(([from, to]) => [[from, to] as const, [to, from] as const]),
+    ([from]) => from,
+  )
+  const remaining = new Set(nodes)
+  const components: Arrangement[] = []
+  for (const first of remaining) {
+    const members = new Set([first])
+    for (const id of members) {
+      remaining.delete(id)
+      for (const [, other] of neighbors.get(id) ?? []) if (remaining.has(other)) members.add(other)
+    }
+    components.push(
+      members.size === 1
+        ? measured(new Map([[first, { x: 0, y: 0 }]]), new Map())
+        : runDagre({
+            nodes: nodes.filter(id => members.has(id)),
+            edges: edges.filter(([from, to]) => from !== to && members.has(from) && members.has(to)),
+          }),
+    )
+  }
+  const rank = (component: Arrangement) => Number(important.some(id => component.nodes.has(id)))
+  return components.sort((a, b) => rank(b) - rank(a) || b.nodes.size - a.nodes.size)
+}
+
+function runDagre({ nodes, edges }: Shape): Arrangement {
+  // Dagre keys plain objects by node ID, so it gets indexes instead of untrusted names.
+  const names = new Map(nodes.map((id, index) => [id, `n${index}`]))
+  const name = (id: string) => names.get(id) ?? ''
+  const graph = new Graph()
+  graph.setGraph({
+    rankdir: 'LR',
+    ranksep: pitch.x - nodeSize.width,
+    nodesep: pitch.y - nodeSize.height,
+    edgesep: 8,
+  })
+  for (const id of nodes) graph.setNode(name(id), { ...nodeSize })
+  for (const [from, to] of edges) graph.setEdge(name(from), name(to), {})
+  layout(graph)
+  const columnOf = (center: number) => Math.round((center - nodeSize.width / 2) / pitch.x) * pitch.x
+  const positions = new Map<string, Point>()
+  for (const id of nodes) {
+    const { x, y } = graph.node(name(id)) as Point
+    positions.set(id, { x: columnOf(x), y: Math.round(y - nodeSize.height / 2) })
+  }
+  const lanes = new Map<string, readonly Point[]>()
+  for (const [from, to] of edges) {
+    const { points } = graph.edge(name(from), name(to)) as { readonly points: readonly Point[] }
+    // Dagre's points alternate between gaps and columns, after the start point and before the end point.
+    const crossings = points.slice(1, -1).filter((_, index) => index % 2 === 1)
+    if (crossings.length > 0)
+      lanes.set(
+        edgeKey(from, to),
+        crossings.map(({ x, y }) => ({ x: columnOf(x), y: Math.round(y) })),
+      )
+  }
+  return measured(positions, lanes)
+}
+
+/** Packs components in order, each into the highest free run of columns. */
+export function pack(components: readonly Arrangement[], width: number): Arrangement {
+  const spanOf = (extent: number) => Math.max(1, Math.floor((extent - nodeSize.width) / pitch.x) + 1)
+  const columns = Math.max(spanOf(width), ...components.map(each => spanOf(each.width)))
+  const bottoms = new Array<number>(columns).fill(0)
+  const nodes = new Map<string, Point>()
+  const lanes = new Map<string, readonly Point[]>()
+  for (const component of components) {
+    const span = spanOf(component.width)
+    const tops = bottoms
+      .slice(0, columns - span + 1)
+      .map((_, at) => Math.max(...bottoms.slice(at, at + span)))
+    const top = Math.min(...tops)
+    const column = tops.indexOf(top)
+    bottoms.fill(top + component.height + pitch.y - nodeSize.height, column, column + span)
+    const moved = ({ x, y }: Point) => ({ x: x + column * pitch.x, y: y + top })
+    for (const [id, point] of component.nodes) nodes.set(id, moved(point))
+    for (const [key, points] of component.lanes) lanes.set(key, points.map(moved))
+  }
+  return measured(nodes, lanes)
+}
+
+/**
+ * Keeps the existing nodes where they are, and puts each new node in a free spot next to its neighbors.
+ * @param width the width that the group can fill without growing
+ */
+export function extend(previous: Arrangement, { nodes, edges }: Shape, width: number): Arrangement {
+  const ids = new Set(nodes)
+  const placed = new Map([...previous.nodes].filter(([id]) => ids.has(id)))
+  const pending = new Set(nodes.filter(id => !placed.has(id)))
+  const targets = new Set(edges.filter(([from, to]) => from !== to).map(([, to]) => to))
+  const place = (id: string, near: Point) => {
+    placed.set(id, freeSpot([...placed.values()], near))
+    pending.delete(id)
+  }
+  while (pending.size > 0) {
+    const forward = edges.find(([from, to]) => placed.has(from) && pending.has(to))
+    const backward = edges.find(([from, to]) => pending.has(from) && placed.has(to))
+    const parent = forward && placed.get(forward[0])
+    const child = backward && placed.get(backward[1])
+    if (forward && parent) place(forward[1], { x: parent.x + pitch.x, y: parent.y })
+    else if (backward && child) place(backward[0], { x: Math.max(0, child.x - pitch.x), y: child.y })
+    else {
+      const root = [...pending].find(id => !targets.has(id)) ?? [...pending][0] ?? ''
+      const isConnected = edges.some(([from]) => from === root)
+      place(root, isConnected ? newRow(placed) : findGap(placed, { width, height: previous.height }))
+    }
+  }
+  const keys = new Set(edges.map(([from, to]) => edgeKey(from, to)))
+  const next = measured(placed, new Map([...previous.lanes].filter(([key]) => keys.has(key))))
+  // A frame that shrinks would move the groups below it.
+  return {
+    ...next,
+    width: Math.max(next.width, previous.width),
+    height: Math.max(next.height, previous.height),
+  }
+}
+
+function newRow(placed: ReadonlyMap<string, Point>): Point {
+  return { x: 0, y: Math.max(0, ...[...placed.values()].map(({ y }) => y + pitch.y)) }
+}
+
+/** The rightmost free spot within the bounds, which is the least likely to be on an edge. Else a new row. */
+function findGap(placed: ReadonlyMap<string, Point>, { width, height }: Size): Point {
+  const taken = [...placed.values()]
+  const spots: Point[] = []
+  for (let x = 0; x + nodeSize.width <= width; x += pitch.x) spots.push(freeSpot(taken, { x, y: 0 }))
+  return spots.findLast(({ y }) => y + nodeSize.height <= height) ?? newRow(placed)
+}
+
+/** The free spot in the column of `near` that is closest to it. */
+function freeSpot(taken: readonly Point[], near: Point): Point {
+  const column = taken.filter(({ x }) => x === near.x).map(({ y }) => y)
+  const [y = near.y] = [near.y, ...column.flatMap(other => [other + pitch.y, other - pitch.y])]
+    .filter(top => top >= 0 && column.every(other => Math.abs(other - top) >= pitch.y))
+    .sort((a, b) => Math.abs(a - near.y) - Math.abs(b - near.y))
+  return { x: near.x, y }
+}
+
+function measured(nodes: Arrangement['nodes'], lanes: Arrangement['lanes']): Arrangement {
+  let width = 0
+  let height = 0
+  for (const { x, y } of nodes.values()) {
+    width = Math.max(width, x + nodeSize.width)
+    height = Math.max(height, y + nodeSize.height)
+  }
+  for (const points of lanes.values()) for (const { y } of points) height = Math.max(height, y)
+  return { nodes, lanes, width, height }
+}

@@ -1,0 +1,100 @@
+import type { Point } from '../model.ts'
+
+export interface Size {
+  readonly width: number
+  readonly height: number
+}
+export type Box = Point & Size
+
+export const nodeSize: Size = { width: 184, height: 62 }
+/** The distance from one node to the next. Every node is in a column. */
+export const pitch: Point = { x: nodeSize.width + 54, y: nodeSize.height + 16 }
+export const minCardWidth = 240
+export const cardHeight = 58
+export const headerHeight = 40
+export const padding = 14
+
+/** The parts of a group that affect its layout. */
+export interface GroupShape {
+  readonly id: string
+  readonly layoutKey: string
+  readonly hasHeader: boolean
+  readonly isExpanded: boolean
+  readonly nodes: readonly string[]
+  /** Nodes whose components are placed first. */
+  readonly important: readonly string[]
+  readonly edges: readonly (readonly [from: string, to: string])[]
+}
+
+/** The inside of a group. The top left node position is 0, 0. */
+export interface Arrangement extends Size {
+  readonly nodes: ReadonlyMap<string, Point>
+  /** By `edgeKey`: where a long edge enters each column that it crosses. */
+  readonly lanes: ReadonlyMap<string, readonly Point[]>
+}
+
+export interface GroupLayout {
+  readonly layoutKey: string
+  readonly box: Box
+  /** The offset of `content` in `box`. */
+  readonly inset: Point
+  /** Null while the group is collapsed. */
+  readonly content: Arrangement | null
+}
+
+export interface Layout extends Size {
+  /** In reading order. */
+  readonly groups: ReadonlyMap<string, GroupLayout>
+  /** The initial zoom, which the rows of cards are sized for. */
+  readonly zoom: number
+}
+
+export const edgeKey = (from: string, to: string): string => `${from}\n${to}`
+
+/** The position of a node in the whole graph. */
+export function nodeBox({ box, inset }: GroupLayout, { x, y }: Point): Box {
+  return { x: box.x + inset.x + x, y: box.y + inset.y + y, ...nodeSize }
+}
+
+export interface EdgeRoute {
+  /** SVG path data. */
+  readonly line: string
+  readonly arrow: string
+  /** The right end of the label's last line. */
+  readonly label: Point
+}
+
+/** The route of an edge in its group's content. Null for a loop or an unknown node. */
+export function routeEdge({ nodes, lanes }: Arrangement, from: string, to: string): EdgeRoute | null {
+  const source = nodes.get(from)
+  const target = nodes.get(to)
+  if (source === undefined || target === undefined || from === to) return null
+  const { width, height } = nodeSize
+  const isForward = target.x > source.x
+  // Other edges attach lower, so that the two edges of a cycle do not cover each other.
+  const offset = height / 2 + (isForward ? 0 : 16)
+  const start = { x: source.x + (target.x < source.x ? 0 : width), y: source.y + offset }
+  const end = { x: target.x + (isForward ? 0 : width), y: target.y + offset }
+  const tail = end.x + (isForward ? -5 : 5)
+  const arrow = `M${end.x} ${end.y}L${tail} ${end.y - 3}V${end.y + 3}Z`
+  const label = { x: isForward ? end.x - 4 : end.x + pitch.x - width - 4, y: end.y + (isForward ? -6 : 14) }
+  let line = `M${start.x} ${start.y}`
+  let last = start
+  for (const lane of (isForward && lanes.get(edgeKey(from, to))) || []) {
+    line += `${curve(last, lane)}h${width}`
+    last = { x: lane.x + width, y: lane.y }
+  }
+  return { line: line + curve(last, end), arrow, label }
+}
+
+/** Starts and ends horizontally. Bulges to the right between points in one column. */
+function curve(from: Point, to: Point): string {
+  const x = from.x === to.x ? to.x + 24 : (from.x + to.x) / 2
+  return `C${x} ${from.y} ${x} ${to.y} ${to.x} ${to.y}`
+}
+
+/** Breaks a label into lines that fit between two columns. */
+export function labelLines(text: string, end: Point): readonly (Point & { readonly text: string })[] {
+  const lines = text.match(/\S.{0,9}(?= |$)|\S+/g) ?? []
+  return lines.map((line, index) => ({ text: line, x: end.x, y: end.y - 10 * (lines.length - 1 - index) }))
+}

@@ -1,0 +1,141 @@
+import { describe, expect, it } from 'vitest'
+import { moveTarget, selectableBoxes } from '../navigation.ts'
+import { type Box, type GroupShape, type Layout, nodeSize, routeEdge } from './geometry.ts'
+import { layoutGraph } from './layoutGraph.ts'
+
+/** A frame from text such as `a>b b>c lone`. */
+function frame(id: string, text: string, layoutKey = ''): GroupShape {
+  const parts = text.split(' ').map(part => part.split('>'))
+  const edges = parts.flatMap(([from = '', to]) => (to === undefined ? [] : [[from, to] as const]))
+  return {
+    id,
+    layoutKey,
+    hasHeader: true,
+    important: [],
+    isExpanded: true,
+    nodes: [...new Set(parts.flat())],
+    edges,
+  }
+}
+const card = (id: string): GroupShape => ({ ...frame(id, ''), isExpanded: false, nodes: [] })
+const lay = (groups: readonly GroupShape[], previous: Layout | null = null, width = 1200) =>
+  layoutGraph({ groups, width, previous })
+const boxOf = (layout: Layout, id: string) => selectableBoxes(layout).get(id) as Box
+
+function overlaps(layout: Layout): readonly string[] {
+  const boxes = [...selectableBoxes(layout)]
+  return boxes.flatMap(([id, a], index) =>
+    boxes
+      .slice(index + 1)
+      .filter(
+        ([, b]) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height,
+      )
+      .map(([other]) => `${id} ${other}`),
+  )
+}
+
+describe('a new layout', () => {
+  it('places edges from left to right', () => {
+    const layout = lay([frame('g', 'b>c a>b b>d')])
+    const [a, b, c, d] = ['a', 'b', 'c', 'd'].map(id => boxOf(layout, id).x) as [
+      number,
+      number,
+      number,
+      number,
+    ]
+    expect([a < b, b < c, c === d]).toEqual([true, true, true])
+    expect(overlaps(layout)).toEqual([])
+  })
+
+  it('packs unconnected nodes into rows', () => {
+    const layout = lay([frame('g', Array.from({ length: 20 }, (_, index) => `n${index}`).join(' '))])
+    expect(new Set([...selectableBoxes(layout).values()].slice(1).map(({ y }) => y)).size).toBe(4)
+    expect(layout.width).toBeLessThanOrEqual(1200)
+  })
+
+  it('places a component with an important node before larger ones', () => {
+    const layout = lay([{ ...frame('g', 'a>b b>c c>d x>y'), important: ['y'] }])
+    expect(boxOf(layout, 'x').y).toBeLessThan(boxOf(layout, 'a').y)
+  })
+
+  it('stays readable when the graph is wider than the viewport', () => {
+    const layout = lay([frame('g', 'a>b b>c c>d d>e e>f f>g1 g1>h')], null, 600)
+    expect(layout.zoom).toBeGreaterThan(0.8)
+    expect(layout.width * layout.zoom).toBeGreaterThan(600)
+  })
+
+  it('accepts cycles, loops and the names of object properties', () => {
+    const layout = lay([frame('g', '__proto__>constructor constructor>__proto__ x>x toString>x')])
+    expect(selectableBoxes(layout).size).toBe(5)
+    expect(overlaps(layout)).toEqual([])
+  })
+
+  it('routes a long edge around the nodes that it passes', () => {
+    const content = lay([frame('g', 'a>b b>c a>c')]).groups.get('g')?.content
+    const passed = content?.nodes.get('b') ?? { x: 0, y: 0 }
+    const [lane] = content?.lanes.get('a\nc') ?? []
+    expect(lane?.x).toBe(passed.x)
+    expect(Math.abs((lane?.y ?? 0) - passed.y - nodeSize.height / 2)).toBeGreaterThan(nodeSize.height / 2)
+    expect(content && routeEdge(content, 'a', 'c')?.line).toContain(`${lane?.x} ${lane?.y}h`)
+  })
+})
+
+describe('an update', () => {
+  it('keeps every remaining node in place and never overlaps, over many random changes', () => {
+    let seed = 7
+    const random = (limit: number) => {
+      seed = (seed * 48271) % 2147483647
+      return seed % limit
+    }
+    let parts = ['n0>n1']
+    let layout = lay([frame('g', parts.join(' '))])
+    for (let step = 0; step < 150; step++) {
+      const added = random(4) === 0 ? `n${random(60)}` : `n${random(60)}>n${random(60)}`
+      parts = [...parts.filter(() => random(30) > 0), added]
+      const group = frame('g', parts.join(' '))
+      const next = lay([group], layout)
+      const before = selectableBoxes(layout)
+      for (const id of group.nodes) expect(boxOf(next, id)).toEqual(before.get(id) ?? expect.any(Object))
+      expect(overlaps(next)).toEqual([])
+      layout = next
+    }
+  })
+
+  it('keeps cards in place when their order changes, and adds new cards last', () => {
+    const before = lay(['a', 'b', 'c'].map(card))
+    const after = lay(['new', 'c', 'a', 'b'].map(card), before)
+    expect([...after.groups.keys()]).toEqual(['a', 'b', 'c', 'new'])
+    for (const id of ['a', 'b', 'c']) expect(boxOf(after, id)).toEqual(boxOf(before, id))
+  })
+
+  it('uses the free space of a frame before it grows', () => {
+    const before = lay([frame('g', 'a b'), card('next')])
+    expect(boxOf(lay([frame('g', 'a b c d'), card('next')], before), 'next')).toEqual(boxOf(before, 'next'))
+  })
+
+  it('shrinks a frame only when its layout key changes', () => {
+    const before = lay([frame('g', 'a>b a>c a>d'), card('next')])
+    expect(boxOf(lay([frame('g', 'a>b'), card('next')], before), 'next')).toEqual(boxOf(before, 'next'))
+    const again = lay([frame('g', 'a>b', 'changed'), card('next')], before)
+    expect(boxOf(again, 'next').y).toBeLessThan(boxOf(before, 'next').y)
+  })
+})
+
+describe('keyboard movement', () => {
+  const boxes = selectableBoxes(lay([frame('g', 'a>b b>c'), card('one'), card('two')]))
+
+  it.each([
+    [null, 'ArrowRight', 'g'],
+    ['g', 'ArrowDown', 'a'],
+    ['a', 'ArrowRight', 'b'],
+    ['b', 'ArrowLeft', 'a'],
+    ['a', 'ArrowLeft', 'a'],
+    ['a', 'ArrowDown', 'one'],
+    ['one', 'ArrowRight', 'two'],
+    ['c', 'nextRow', 'one'],
+    ['b', 'End', 'two'],
+    ['b', 'Enter', null],
+  ])('goes from %s with %s to %s', (from, command, to) => {
+    expect(moveTarget(boxes, from, command)).toBe(to)
+  })
+})

@@ -1,0 +1,78 @@
+/** Positions groups: each frame on a row of its own, and cards in a grid between the frames. */
+import { arrangeComponents, extend, pack } from './arrange.ts'
+import {
+  type Arrangement,
+  cardHeight,
+  type GroupLayout,
+  type GroupShape,
+  headerHeight,
+  type Layout,
+  minCardWidth,
+  padding,
+} from './geometry.ts'
+
+/** Below this zoom, the smallest text is hard to read. Wider graphs are panned instead. */
+const minReadableZoom = 0.82
+
+export interface LayoutRequest {
+  readonly groups: readonly GroupShape[]
+  /** Of the viewport, in screen pixels. */
+  readonly width: number
+  /** The layout whose positions, order and zoom are kept. */
+  readonly previous: Layout | null
+}
+
+export function layoutGraph({ groups, width, previous }: LayoutRequest): Layout {
+  const kept = new Map<string, Arrangement>()
+  const components = new Map<string, readonly Arrangement[]>()
+  for (const group of groups.filter(({ isExpanded }) => isExpanded)) {
+    const before = previous?.groups.get(group.id)
+    if (before?.content && before.layoutKey === group.layoutKey)
+      kept.set(group.id, extend(before.content, group, before.box.width - 2 * padding))
+    else components.set(group.id, arrangeComponents(group))
+  }
+  const widest = Math.max(0, ...[...components.values()].flat().map(each => each.width))
+  const zoom = previous?.zoom ?? Math.max(minReadableZoom, Math.min(1, width / (widest + 4 * padding)))
+  const rowWidth = Math.max(minCardWidth, Math.floor(width / zoom) - 2 * padding)
+  const contentOf = (id: string) => kept.get(id) ?? pack(components.get(id) ?? [], rowWidth - 2 * padding)
+  return { ...flow(inStableOrder(groups, previous), rowWidth, contentOf), zoom }
+}
+
+/** Existing groups keep their order, and new groups go last. */
+function inStableOrder(groups: readonly GroupShape[], previous: Layout | null): readonly GroupShape[] {
+  const ranks = new Map([...(previous?.groups.keys() ?? [])].map((id, index) => [id, index]))
+  return groups.toSorted((a, b) => (ranks.get(a.id) ?? ranks.size) - (ranks.get(b.id) ?? ranks.size))
+}
+
+function flow(
+  groups: readonly GroupShape[],
+  rowWidth: number,
+  contentOf: (id: string) => Arrangement,
+): Omit<Layout, 'zoom'> {
+  const columns = Math.floor((rowWidth + padding) / (minCardWidth + padding))
+  const step = (rowWidth + padding) / columns
+  const placed = new Map<string, GroupLayout>()
+  let column = 0
+  let top = padding
+  let bottom = 0
+  let right = rowWidth + padding
+  for (const { id, layoutKey, hasHeader, isExpanded } of groups) {
+    const content = isExpanded ? contentOf(id) : null
+    const inset = { x: padding, y: hasHeader ? headerHeight : padding }
+    if (content !== null) column = 0
+    if (column === 0) top = bottom + padding
+    const size =
+      content === null
+        ? { width: Math.floor(step - padding), height: cardHeight }
+        : {
+            width: Math.max(rowWidth, content.width + 2 * padding),
+            height: inset.y + content.height + padding,
+          }
+    const box = { x: padding + Math.round(column * step), y: top, ...size }
+    placed.set(id, { layoutKey, box, inset, content })
+    column = content === null ? (column + 1) % columns : 0
+    bottom = top + box.height
+    right = Math.max(right, box.x + box.width)
+  }
+  return { groups: placed, width: right + padding, height: bottom + padding }
+}

@@ -1,0 +1,59 @@
+import { Box } from 'lucide-react'
+import { expect, it } from 'vitest'
+import type { GraphGroup } from '../model.ts'
+import { outlineRows } from './rows.ts'
+
+const status = { text: '', meaning: null }
+
+/** A group from text such as `a>b c~b`, where `~` is a dashed edge. */
+function group(text: string, title: string | null = null): GraphGroup {
+  const parts = text.split(' ')
+  const ids = new Set(text.split(/[ >~]/).filter(Boolean))
+  return {
+    id: title ?? '',
+    header: title === null ? null : { title, caption: '', status, summary: '' },
+    isExpanded: ids.size > 0,
+    nodes: [...ids].map(id => ({ id, icon: Box, caption: '', title: id, status })),
+    edges: parts.flatMap(part => {
+      const [from = '', to] = part.split(/[>~]/)
+      return to === undefined ? [] : [{ from, to, label: '', isDashed: part.includes('~'), isFailing: false }]
+    }),
+  }
+}
+
+const lines = (groups: readonly GraphGroup[], folded: readonly string[] = []) =>
+  outlineRows(groups, new Set(folded)).map(
+    row => `${'-'.repeat(row.level - 1)}${row.id} ${row.position}/${row.siblings}`,
+  )
+
+it('lists each group with its nodes, and counts siblings under their own parent', () => {
+  expect(lines([group('a>b a>c b>d', 'G'), group('', 'H')])).toEqual([
+    'G 1/2',
+    '-a 1/1',
+    '--b 1/2',
+    '---d 1/1',
+    '--c 2/2',
+    'H 2/2',
+  ])
+})
+
+it('hides all descendants of a folded row', () => {
+  expect(lines([group('a>b a>c b>d d>e')], ['b'])).toEqual(['a 1/1', '-b 1/2', '-c 2/2'])
+})
+
+it('nests a node under its solid edge', () => {
+  expect(lines([group('service~pod set>pod')])).toEqual(['service 1/2', 'set 2/2', '-pod 1/1'])
+})
+
+it.each(['a>a', 'a>b b>a', 'a>b b>c c>a c>d', 'a>b b~a c>d d>c d~a'])(
+  'lists each node of the cycle %s once',
+  text => {
+    const cyclic = group(text)
+    const ids = outlineRows([cyclic], new Set()).map(({ id }) => id)
+    expect(ids.sort()).toEqual(cyclic.nodes.map(({ id }) => id).sort())
+  },
+)
+
+it('records the parent of each row', () => {
+  expect(outlineRows([group('a>b', 'G')], new Set()).map(({ parent }) => parent)).toEqual([null, 'G', 'a'])
+})

@@ -1,0 +1,70 @@
+import type { GraphEdge, GraphGroup, GraphHeader, GraphNode } from '../model.ts'
+
+export interface OutlineRow {
+  readonly id: string
+  readonly content: GraphNode | GraphHeader
+  /** The label of the edge from the parent. Empty at the top of a group. */
+  readonly relation: string
+  readonly parent: string | null
+  /** `level` and `position` start at 1. */
+  readonly level: number
+  readonly position: number
+  readonly siblings: number
+  /** Undefined if the row cannot be expanded. */
+  readonly isExpanded: boolean | undefined
+  /** Whether the outline hides the children itself. Otherwise the source of the data does. */
+  readonly isFoldable: boolean
+}
+
+/** The visible rows: each group, then a spanning tree of its edges in which every node appears once. */
+export function outlineRows(
+  groups: readonly GraphGroup[],
+  folded: ReadonlySet<string>,
+): readonly OutlineRow[] {
+  const rows: OutlineRow[] = []
+  for (const [index, group] of groups.entries()) {
+    const { id, header, isExpanded } = group
+    if (header !== null) {
+      const place = { parent: null, level: 1, position: index + 1, siblings: groups.length }
+      rows.push({ id, content: header, relation: '', ...place, isExpanded, isFoldable: false })
+    }
+    const parents = spanningTree(group)
+    const isWeak = (node: GraphNode) => Number(parents.get(node.id)?.isDashed ?? false)
+    const ordered = group.nodes.toSorted((a, b) => isWeak(a) - isWeak(b))
+    const children = Map.groupBy(ordered, node => parents.get(node.id)?.from ?? null)
+    const addChildren = (parent: string | null, level: number) => {
+      const nodes = children.get(parent) ?? []
+      for (const [position, node] of nodes.entries()) {
+        const isStack = node.shape === 'stacked'
+        const isFoldable = !isStack && children.has(node.id)
+        rows.push({
+          id: node.id,
+          content: node,
+          relation: parents.get(node.id)?.label ?? '',
+          parent: parent ?? (header === null ? null : id),
+          level,
+          position: position + 1,
+          siblings: nodes.length,
+          isExpanded: isFoldable ? !folded.has(node.id) : isStack ? false : undefined,
+          isFoldable,
+        })
+        if (!folded.has(node.id)) addChildren(node.id, level + 1)
+      }
+    }
+    addChildren(null, header === null ? 1 : 2)
+  }
+  return rows
+}
+
+/** The edge to each node's parent. Solid edges win, and an edge that would close a cycle is skipped. */
+function spanningTree({ nodes, edges }: GraphGroup): ReadonlyMap<string, GraphEdge> {
+  const ids = new Set(nodes.map(({ id }) => id))
+  const parents = new Map<string, GraphEdge>()
+  for (const edge of edges.toSorted((a, b) => Number(a.isDashed) - Number(b.isDashed))) {
+    if (parents.has(edge.to) || !ids.has(edge.from)) continue
+    let ancestor: string | undefined = edge.from
+    while (ancestor !== undefined && ancestor !== edge.to) ancestor = parents.get(ancestor)?.from
+    if (ancestor === undefined) parents.set(edge.to, edge)
+  }
+  return parents
+}

@@ -1,0 +1,26 @@
+import type { ReactNode } from 'react'
+import { type ContextId, parseApiVersion, visibleText } from '../../shared/kube/index.ts'
+import type { NetworkRef, PeerRef } from '../../shared/network/index.ts'
+import { useDiscovery } from '../live/index.ts'
+import { ObjectLink } from '../parts/index.ts'
+
+export const refLabel = ({ namespace, name }: NetworkRef): string =>
+  namespace === '' ? name : `${namespace}/${name}`
+
+/** A link to a workload or policy. Addresses, and kinds that the cluster does not serve, are plain text. */
+export function RefLink({
+  context,
+  target,
+}: {
+  readonly context: ContextId
+  readonly target: PeerRef
+}): ReactNode {
+  const resources = useDiscovery(context)?.resources
+  if ('cidr' in target) return visibleText(target.cidr)
+  const { group } = parseApiVersion(target.apiVersion)
+  const resource = resources?.find(each => each.group === group && each.kind === target.kind)
+  if (resource === undefined) return visibleText(refLabel(target))
+  return (
+    <ObjectLink context={context} target={{ resource, namespace: target.namespace, name: target.name }} />
+  )
+}

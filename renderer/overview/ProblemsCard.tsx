@@ -1,0 +1,101 @@
+import { type ReactNode, useState } from 'react'
+import { namesInWords } from '../../shared/admission/index.ts'
+import { isNotInDump } from '../../shared/errors/index.ts'
+import type { ContextId } from '../../shared/kube/index.ts'
+import { counted } from '../../shared/words/index.ts'
+import type { Gap, ProblemReport } from '../problems/index.ts'
+import { addressOf } from '../routing/index.ts'
+import { Button, Chip, MeaningMark } from '../ui/index.ts'
+import { ProblemRow } from './ProblemRow.tsx'
+import styles from './Problems.module.css'
+import { AppLink, Card, numberText } from './parts.tsx'
+import { ViolationsRow } from './ViolationsRow.tsx'
+
+interface ProblemsCardProps {
+  readonly context: ContextId
+  readonly report: ProblemReport | null
+  /** The namespaces that the user's access is limited to. Empty without such a limit. */
+  readonly namespaces: readonly string[]
+}
+
+const initialRows = 10
+
+/** Everything that is wrong in the cluster, by root cause, the worst first. */
+export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps): ReactNode {
+  const [showsAll, setShowsAll] = useState(false)
+  const { problems = [], count = 0, risks = 0, gaps = [] } = report ?? {}
+  const shown = showsAll ? problems : problems.slice(0, initialRows)
+  return (
+    <Card
+      title="Problems"
+      aside={count > 0 ? numberText(count) : undefined}
+      status={count > 0 && report?.isLoading && <Chip>checking…</Chip>}
+    >
+      {count === 0 ? (
+        <NoProblems report={report} />
+      ) : (
+        <ol className={styles.list} aria-label="Problems">
+          {shown.map(problem => (
+            <ProblemRow key={problem.id} context={context} problem={problem} />
+          ))}
+        </ol>
+      )}
+      {problems.length > initialRows && (
+        <div className={styles.footer}>
+          <Button onPress={() => setShowsAll(!showsAll)}>{showsAll ? 'Show fewer' : 'Show all'}</Button>
+          {`Showing ${numberText(shown.length)} of ${numberText(count)}.`}
+          {showsAll && count > shown.length && (
+            <AppLink to={addressOf.map(context)}>See the rest on the map</AppLink>
+          )}
+        </div>
+      )}
+      {risks > 0 && (
+        <p className={styles.footer}>
+          <AppLink
+            to={addressOf.findings(context)}
+          >{`${counted(risks, 'risk')} in the admission configuration`}</AppLink>
+        </p>
+      )}
+      <ViolationsRow context={context} />
+      {gaps.length > 0 && <Gaps gaps={gaps} namespaces={namespaces} />}
+    </Card>
+  )
+}
+
+function NoProblems({ report }: { readonly report: ProblemReport | null }): ReactNode {
+  if (report === null || report.isLoading) return <p className={styles.verdict}>Checking for problems…</p>
+  const isChecked = report.gaps.length === 0 && report.staleSince === null
+  return (
+    <p className={styles.verdict} data-meaning={isChecked ? 'good' : 'unknown'}>
+      <MeaningMark meaning={isChecked ? 'good' : 'unknown'} />
+      {isChecked ? 'No problems found' : 'No problems in the objects that could be checked'}
+    </p>
+  )
+}
+
+function Gaps({
+  gaps,
+  namespaces,
+}: Pick<ProblemsCardProps, 'namespaces'> & { readonly gaps: readonly Gap[] }): ReactNode {
+  const groups = Map.groupBy(gaps, ({ error }) =>
+    isNotInDump(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
+  )
+  const namesOf = (group: readonly Gap[]): readonly string[] => group.map(({ name }) => name)
+  // Failures are unexpected, so they are named even when access is limited.
+  const named = namespaces.length === 0 ? gaps : gaps.filter(({ error }) => error.kind !== 'denied')
+  return (
+    <details className={styles.gaps}>
+      <summary>
+        {namespaces.length > 0 && `Your access is limited to ${namesInWords(namespaces, 6)}. `}
+        {named.length > 0 && `Not fully checked: ${namesInWords(namesOf(named), 4)}`}
+      </summary>
+      <ul>
+        {[...groups].map(([reason, group]) => (
+          <li key={reason}>
+            <strong>{reason.replace(/\.$/, '')}:</strong> {namesOf(group).join(', ')}
+          </li>
+        ))}
+      </ul>
+    </details>
+  )
+}

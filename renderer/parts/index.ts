@@ -1,0 +1,10 @@
+/** Parts that several views share. */
+export { ChoiceFilter } from './ChoiceFilter.tsx'
+export { FilterText } from './FilterText.tsx'
+export { type Mark, MarkLabel, Matrix, type MatrixCell, type MatrixHeader } from './Matrix.tsx'
+export { MatrixFooter } from './MatrixFooter.tsx'
+export { ObjectLink } from './ObjectLink.tsx'
+export { Pending } from './Pending.tsx'
+export { stepTo } from './rowKeys.ts'
+export { SourceBanners, WholeState } from './SourceBanners.tsx'
+export { default as viewStyles } from './View.module.css'

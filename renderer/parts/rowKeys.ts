@@ -1,0 +1,25 @@
+/** Row that a key leads to from row `at` of `count`; null for other keys. */
+export function stepTo(key: string, at: number, count: number): number | null {
+  if (count === 0) return null
+  const last = count - 1
+  switch (key) {
+    case 'ArrowDown':
+    case 'nextRow':
+      return Math.min(last, at + 1)
+    case 'ArrowUp':
+    case 'previousRow':
+      return Math.max(0, at - 1)
+    case 'PageDown':
+      return Math.min(last, at + 10)
+    case 'PageUp':
+      return Math.max(0, at - 10)
+    case 'Home':
+    case 'firstRow':
+      return 0
+    case 'End':
+    case 'lastRow':
+      return last
+    default:
+      return null
+  }
+}

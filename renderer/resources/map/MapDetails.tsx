@@ -1,0 +1,153 @@
+import { type ReactNode, useRef } from 'react'
+import type { Coverage, MapGroup, MapNode } from '../../../shared/ipc/index.ts'
+import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
+import { counted } from '../../../shared/words/index.ts'
+import type { GraphStatus, Point } from '../../graph/index.ts'
+import { useContextEntry } from '../../live/index.ts'
+import { CauseNotice } from '../../problems/index.ts'
+import { addressOf, navigate } from '../../routing/index.ts'
+import { Button, Chip, Icon, type MenuEntry } from '../../ui/index.ts'
+import { usePermissions } from '../permissions.ts'
+import { streamActions } from '../streamActions.ts'
+import styles from './Map.module.css'
+import { relationsOf } from './relations.ts'
+import { nodeStatus, stateStatus } from './status.ts'
+import { groupSource, itemId, type MapItem } from './toGraph.ts'
+
+interface MapDetailsProps {
+  readonly context: ContextId
+  readonly item: MapItem
+  readonly coverage: Coverage
+  /** The actions of the group or the stack. */
+  readonly actions: readonly MenuEntry[]
+  readonly onMenu: (at: Point) => void
+  readonly onSelect: (id: string | null) => void
+}
+
+/** The health, cause, relations and actions of the selected node or group. */
+export function MapDetails({
+  context,
+  item,
+  coverage,
+  actions,
+  onMenu,
+  onSelect,
+}: MapDetailsProps): ReactNode {
+  const { group, node } = item
+  const ref = node?.object?.ref ?? null
+  const namespace = node === null ? group.namespace : (node.object?.namespace ?? '')
+  const caption = [node?.kind ?? groupSource(group), namespace, node?.detail].filter(Boolean).join(' · ')
+  return (
+    <section className={styles.details} aria-label="Details">
+      <div className={styles.head}>
+        <h2 className={styles.name}>{node?.title ?? group.title}</h2>
+        <span className={styles.caption}>{caption}</span>
+        <span className={styles.actions}>
+          {actions.map(({ id, label, run }) => (
+            <Button key={id} onPress={run}>
+              {label}
+            </Button>
+          ))}
+          {ref !== null && <ObjectButtons context={context} objectRef={ref} onMenu={onMenu} />}
+          <Button look="quiet" label="Close details" onPress={() => onSelect(null)}>
+            <Icon name="close" />
+          </Button>
+        </span>
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be focusable */}
+      <div className={styles.content} tabIndex={0}>
+        <dl className={styles.facts}>
+          {node === null ? (
+            <>
+              <StatusFact label="Worst health" status={stateStatus(group.state, coverage)} />
+              <div>
+                <dt>Contains</dt>
+                <dd>{counted(group.count, 'object')}</dd>
+              </div>
+            </>
+          ) : (
+            <>
+              <StatusFact label="Health" status={nodeStatus(node, coverage)} />
+              {node.below !== null && (
+                <StatusFact label="Worst downstream" status={stateStatus(node.below, coverage)} />
+              )}
+              <Relations group={group} node={node} onSelect={onSelect} />
+            </>
+          )}
+        </dl>
+        <div className={styles.cause}>
+          {node?.cause ? <CauseNotice context={context} cause={node.cause} /> : node?.health.message}
+        </div>
+      </div>
+    </section>
+  )
+}
+
+function StatusFact({ label, status }: { readonly label: string; readonly status: GraphStatus }): ReactNode {
+  return (
+    <div>
+      <dt>{label}</dt>
+      <dd>
+        <Chip meaning={status.meaning ?? undefined}>{status.text || 'No status'}</Chip>
+      </dd>
+    </div>
+  )
+}
+
+const maxRelations = 6
+
+/** All edges of a node, including those that the outline's spanning tree leaves out. */
+function Relations(
+  props: { readonly group: MapGroup; readonly node: MapNode } & Pick<MapDetailsProps, 'onSelect'>,
+) {
+  const { group, node, onSelect } = props
+  return relationsOf(group, node).map(([label, others]) => (
+    <div key={label}>
+      <dt>{label}</dt>
+      <dd>
+        {others.slice(0, maxRelations).map(other => (
+          <button
+            key={other.id}
+            type="button"
+            className={styles.link}
+            onClick={() => onSelect(itemId(group, other.id))}
+          >
+            {other.type === 'stack' ? other.title : `${other.kind} ${other.title}`}
+          </button>
+        ))}
+        {others.length > maxRelations && `${others.length - maxRelations} more`}
+      </dd>
+    </div>
+  ))
+}
+
+function ObjectButtons(
+  props: { readonly objectRef: ObjectRef } & Pick<MapDetailsProps, 'context' | 'onMenu'>,
+) {
+  const { context, objectRef, onMenu } = props
+  const entry = useContextEntry(context)
+  const logs = streamActions(context, objectRef, entry).filter(({ id }) => id === 'logs')
+  const { allows } = usePermissions(context, entry?.origin === 'snapshot' ? null : objectRef, logs)
+  const open = (tab?: string) => () => navigate(addressOf.object(context, objectRef, tab))
+  const button = useRef<HTMLButtonElement>(null)
+  const showMenu = () => {
+    const { left = 0, bottom = 0 } = button.current?.getBoundingClientRect() ?? {}
+    onMenu({ x: left, y: bottom })
+  }
+  return (
+    <>
+      <Button onPress={open()}>Open</Button>
+      {logs.filter(allows).map(({ id, label, run }) => (
+        <Button key={id} onPress={run}>
+          {label}
+        </Button>
+      ))}
+      <Button onPress={open('yaml')}>YAML</Button>
+      <Button onPress={open('admission')}>Trace</Button>
+      <Button ref={button} onPress={showMenu}>
+        Actions
+        <Icon name="chevronDown" />
+      </Button>
+    </>
+  )
+}

@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest'
+import { stateStatus } from './status.ts'
+
+it.each([
+  [true, null, 'good'],
+  [false, null, null],
+  [true, 1000, null],
+])('shows healthy with complete=%s and staleSince=%s as %s', (complete, staleSince, meaning) => {
+  const coverage = { complete, staleSince, unreadable: [] }
+  expect(stateStatus('healthy', coverage).meaning).toBe(meaning)
+  expect(stateStatus('degraded', coverage).meaning).toBe('bad')
+})

@@ -1,0 +1,101 @@
+/** Converts a resource map to the graph component's model. */
+import type { MapGroup, MapNode, MapOptions, ResourceMap } from '../../../shared/ipc/index.ts'
+import { counted } from '../../../shared/words/index.ts'
+import type { GraphGroup, GraphHeader, GraphNode } from '../../graph/index.ts'
+import { iconOf } from './icons.ts'
+import { nodeStatus, stateStatus } from './status.ts'
+
+/** A group, or a node in it. */
+export interface MapItem {
+  readonly id: string
+  readonly group: MapGroup
+  readonly node: MapNode | null
+}
+
+/** Node IDs are unique only within their group. */
+export const itemId = (group: MapGroup, node = ''): string => `${group.id}\t${node}`
+
+/** All groups and nodes by their ID in the graph. */
+export function itemsOf(map: ResourceMap | null): ReadonlyMap<string, MapItem> {
+  const items = new Map<string, MapItem>()
+  for (const group of map?.groups ?? [])
+    for (const node of [null, ...group.nodes]) {
+      const id = itemId(group, node?.id)
+      items.set(id, { id, group, node })
+    }
+  return items
+}
+
+/** @param namespace the namespace of the map, which is empty for the cluster and null for an object */
+export function toGraph(
+  map: ResourceMap,
+  options: MapOptions,
+  namespace: string | null,
+): readonly GraphGroup[] {
+  const toggled = new Set([...options.expanded, ...options.collapsed])
+  const hasFrames = namespace !== null
+  return map.groups
+    .filter(group => hasFrames || group.nodes.length > 0)
+    .map(group => {
+      const failing = new Set(
+        group.nodes.filter(({ health }) => health.state === 'degraded').map(({ id }) => id),
+      )
+      const stacks = group.nodes.flatMap(({ id, type, stack }) =>
+        type === 'stack' && toggled.has(id)
+          ? [`-${id}`]
+          : stack !== null && toggled.has(stack)
+            ? [stack]
+            : [],
+      )
+      return {
+        id: itemId(group),
+        header: hasFrames ? headerOf(group, map, group.namespace !== namespace) : null,
+        isExpanded: group.isExpanded,
+        // The group is laid out again when the user expands or collapses one of its stacks.
+        layoutKey: [...new Set(stacks)].sort().join(),
+        nodes: group.nodes.map(node => nodeOf(group, node, map)),
+        edges: group.edges.map(({ from, to, type, label }) => ({
+          from: itemId(group, from),
+          to: itemId(group, to),
+          label,
+          isDashed: type !== 'owns',
+          isFailing: type === 'blockedBy' || (failing.has(from) && failing.has(to)),
+        })),
+      }
+    })
+}
+
+/** Where a group comes from, such as `Helm release`. */
+export function groupSource({ application }: MapGroup): string {
+  return application?.source === 'Labels' ? 'Application' : (application?.source ?? '')
+}
+
+function headerOf(group: MapGroup, map: ResourceMap, showsNamespace: boolean): GraphHeader {
+  const { title, namespace, count, omitted } = group
+  const objects = counted(count, 'object')
+  return {
+    title,
+    caption: joined(showsNamespace && namespace !== title ? namespace : '', groupSource(group)),
+    status: stateStatus(group.state, map),
+    summary: omitted > 0 ? `${objects}, ${omitted.toLocaleString('en')} not shown` : objects,
+  }
+}
+
+function nodeOf(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
+  const status = nodeStatus(node, map)
+  const below = stateStatus(node.below, map)
+  // The mark would add nothing if it repeated the node's own state.
+  const showsBelow = node.below !== null && node.below !== 'healthy' && node.below !== node.health.state
+  return {
+    id: itemId(group, node.id),
+    icon: iconOf(node.kind),
+    caption: joined(node.kind, status.text === '' ? '' : node.detail),
+    title: node.title,
+    status: status.text === '' ? { text: node.detail, meaning: null } : status,
+    below: showsBelow ? { ...below, text: `${below.text} downstream` } : undefined,
+    shape: node.type === 'stack' ? 'stacked' : node.type === 'object' ? undefined : 'dashed',
+    isHighlighted: node.isMatch || node.isSubject,
+  }
+}
+
+const joined = (...parts: readonly string[]): string => parts.filter(Boolean).join(' · ')

@@ -1,0 +1,51 @@
+import { useState } from 'react'
+import type { MapItem } from './toGraph.ts'
+
+interface Selection {
+  readonly selected: MapItem | null
+  /** False for an automatic selection that has no cause to show. */
+  readonly showsDetails: boolean
+  readonly select: (id: string | null) => void
+  /** Moves the selection between a stack and its first member when the selected node disappears. */
+  readonly followStack: (group: string, stack: string) => void
+  /** Whether the map has been complete at least once for this key. */
+  readonly isLoaded: boolean
+}
+
+interface State {
+  readonly loadedKey: string | null
+  readonly id: string | null
+  readonly isQuiet?: boolean
+  readonly fallback?: { readonly group: string; readonly stack: string }
+}
+
+/** The selected item. When a map has loaded, its subject, first match or first failing node is selected. */
+export function useSelection(
+  items: ReadonlyMap<string, MapItem>,
+  key: string,
+  isComplete: boolean,
+): Selection {
+  const [state, setState] = useState<State>({ loadedKey: null, id: null })
+  const find = (test: (item: MapItem) => boolean | undefined) => items.values().find(test)
+  if (isComplete && state.loadedKey !== key) {
+    const first =
+      find(({ node }) => node?.isMatch) ??
+      find(({ node }) => node?.isSubject) ??
+      find(({ node }) => node?.cause?.state === 'degraded')
+    setState({ loadedKey: key, id: first?.id ?? null, isQuiet: !first?.node?.cause })
+  }
+  const { id, fallback } = state
+  const selected =
+    (id === null ? undefined : items.get(id)) ??
+    (fallback &&
+      find(
+        ({ group, node }) => group.id === fallback.group && [node?.id, node?.stack].includes(fallback.stack),
+      ))
+  return {
+    selected: selected ?? null,
+    showsDetails: state.isQuiet !== true,
+    select: next => setState(({ loadedKey }) => ({ loadedKey, id: next })),
+    followStack: (group, stack) => setState(last => ({ ...last, fallback: { group, stack } })),
+    isLoaded: state.loadedKey === key,
+  }
+}

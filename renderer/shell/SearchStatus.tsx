@@ -1,0 +1,69 @@
+import type { ReactNode } from 'react'
+import { namesInWords } from '../../shared/admission/index.ts'
+import type { SkippedResource } from '../../shared/ipc/index.ts'
+import { counted } from '../../shared/words/index.ts'
+import { MeaningMark } from '../ui/index.ts'
+import styles from './Palette.module.css'
+import type { ObjectSearch } from './useObjectSearch.ts'
+
+interface SearchStatusProps {
+  readonly search: ObjectSearch
+  readonly hasItems: boolean
+  readonly isWaiting: boolean
+}
+
+const reasons: Partial<Record<SkippedResource['code'], string>> = {
+  forbidden: 'Forbidden.',
+  notInSnapshot: 'Not in the snapshot.',
+}
+
+/** The palette's footer: the progress of the object search, and what it could not search. */
+export function SearchStatus({ search, hasItems, isWaiting }: SearchStatusProps): ReactNode {
+  // Failures first, and partly searched kinds last, which is also the alphabetical order of the codes.
+  const skipped = (search.results?.skipped ?? []).toSorted(
+    (a, b) => a.code.localeCompare(b.code) || a.resource.localeCompare(b.resource),
+  )
+  const reasonOf = ({ code, reason }: SkippedResource): string => reasons[code] ?? reason
+  const groups = Map.groupBy(skipped, entry => `${search.contextName(entry.context)}: ${reasonOf(entry)}`)
+  const names = skipped.map(entry =>
+    entry.resource === '*' ? search.contextName(entry.context) : entry.resource,
+  )
+  const isLimitedAccess = skipped.some(({ code }) => code === 'partial')
+  return (
+    <div className={styles.status}>
+      <p role="status">{statusText(search, hasItems, isWaiting)}</p>
+      {skipped.length > 0 && (
+        <details>
+          <summary>
+            <MeaningMark meaning="unknown" />{' '}
+            {isLimitedAccess
+              ? 'Not fully searched: your permissions do not cover all namespaces and kinds'
+              : `Not fully searched: ${namesInWords([...new Set(names)], 3)}`}
+          </summary>
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the list scrolls */}
+          <ul className={styles.skipped} tabIndex={0} aria-label="Kinds that were not fully searched">
+            {[...groups].map(([heading, entries]) => (
+              <li key={heading}>
+                <strong>{heading}</strong>{' '}
+                {entries.map(({ resource }) => (resource === '*' ? 'All kinds' : resource)).join(', ')}
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </div>
+  )
+}
+
+function statusText({ results, error }: ObjectSearch, hasItems: boolean, isWaiting: boolean): string {
+  if (error !== '') return error
+  if (isWaiting) return 'Searching… The best match will open when it is found.'
+  if (results === null) return 'Searching…'
+  const { text, hits, total, pending, skipped } = results
+  if (pending > 0) return `Searching… ${counted(pending, 'kind')} left`
+  if (total > hits.length)
+    return `Showing the first ${hits.length} of ${counted(total, 'object')}. Add a kind or namespace to narrow the search.`
+  if (total > 0) return counted(total, 'object')
+  if (skipped.length > 0) return `No objects match “${text}” in the kinds that were searched.`
+  return hasItems ? 'No matching objects' : `No results for “${text}” in the open contexts.`
+}

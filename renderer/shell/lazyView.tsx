@@ -1,0 +1,36 @@
+import { type FunctionComponent, type ReactNode, useEffect, useState } from 'react'
+import { EmptyState, useLater } from '../ui/index.ts'
+
+/**
+ * Loads a component's code when it is first rendered. `React.lazy` is not used, because React holds back the
+ * content of a Suspense boundary for 300 ms after its fallback appears.
+ */
+export function lazyView<Props extends object>(
+  load: () => Promise<FunctionComponent<Props>>,
+): FunctionComponent<Props> {
+  let Loaded: FunctionComponent<Props> | undefined
+  // biome-ignore lint/correctness/noComponentHookFactories: called once for each view, when the module loads
+  return function LazyView(props: Props): ReactNode {
+    const [, setState] = useState({})
+    const isMissing = Loaded === undefined
+    useEffect(() => {
+      if (!isMissing) return
+      load().then(
+        component => {
+          Loaded = component
+          setState({})
+        },
+        // An error thrown by an updater reaches the error boundary.
+        (error: unknown) =>
+          setState(() => {
+            throw error
+          }),
+      )
+    }, [isMissing])
+    return Loaded === undefined ? <Loading /> : <Loaded {...props} />
+  }
+}
+
+export function Loading(): ReactNode {
+  return useLater(200) ? <EmptyState title="Loading…" /> : null
+}

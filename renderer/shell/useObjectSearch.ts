@@ -1,0 +1,62 @@
+import { useEffect, useMemo, useState } from 'react'
+import type { SearchHit, SearchResults } from '../../shared/ipc/index.ts'
+import type { ContextId } from '../../shared/kube/index.ts'
+import { fullName, useContextList, useStream, useTwins } from '../live/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
+import type { PaletteItem } from './palette.ts'
+import { joinParts } from './tabTitles.ts'
+
+export interface ObjectSearch {
+  /** Can belong to the previous text until `results` arrives. */
+  readonly items: readonly PaletteItem[]
+  /** Null until the current text is answered. */
+  readonly results: SearchResults | null
+  readonly error: string
+  readonly contextName: (context: ContextId) => string
+}
+
+const limit = 50
+const maxTextLength = 2048
+
+/** Searches the open contexts. Nothing is requested until the user has paused typing for `delayMs`. */
+export function useObjectSearch(context: ContextId | null, typed: string, delayMs: number): ObjectSearch {
+  const text = typed.trim().slice(0, maxTextLength)
+  const [isStarted, setIsStarted] = useState(false)
+  useEffect(() => {
+    if (text === '') return
+    const timer = setTimeout(() => setIsStarted(true), delayMs)
+    return () => clearTimeout(timer)
+  }, [text, delayMs])
+  const params = { text, limit, context, namespaces: [], kind: null }
+  const { value, error } = useStream('search.objects', isStarted ? params : null, { updateWith: 'text' })
+  const list = useContextList()
+  const twins = useTwins()
+  return useMemo(() => {
+    const contextName = (id: ContextId): string =>
+      fullName(list?.contexts.find(entry => entry.id === id)?.name ?? id, twins.get(id))
+    const hits = text === '' ? [] : (value?.hits ?? [])
+    const results = value?.text === text ? value : null
+    const items = hits.map(hit => objectItem(hit, hits, contextName(hit.context)))
+    return { items, results, error: error?.message ?? results?.error ?? '', contextName }
+  }, [value, error, text, list, twins])
+}
+
+function objectItem(hit: SearchHit, all: readonly SearchHit[], contextName: string): PaletteItem {
+  const { context, resource, kind, namespace, name, match } = hit
+  const group = resource?.group ?? ''
+  const isAmbiguous = all.some(other => other.kind === kind && (other.resource?.group ?? '') !== group)
+  return {
+    id: JSON.stringify([context, group, kind, namespace, name]),
+    group: 'Objects',
+    title: name,
+    detail: joinParts(kind, isAmbiguous ? group : '', namespace),
+    aliases: [],
+    object: { match, contextName },
+    run: () =>
+      navigate(
+        resource === null
+          ? addressOf.helm(context, namespace, name)
+          : addressOf.object(context, { resource, namespace, name }),
+      ),
+  }
+}

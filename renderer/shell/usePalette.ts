@@ -1,0 +1,99 @@
+import { useEffect, useMemo, useState } from 'react'
+import { bestItems, enterDelayMs, isExactMatch, keepOrder, type PaletteItem } from './palette.ts'
+import { type ObjectSearch, useObjectSearch } from './useObjectSearch.ts'
+import { type PaletteSource, usePaletteItems } from './usePaletteItems.ts'
+import { usePastedError } from './usePastedError.ts'
+
+interface PaletteState {
+  readonly text: string
+  readonly items: readonly PaletteItem[]
+  /** -1 if there are no items. */
+  readonly selected: number
+  readonly search: ObjectSearch
+  /** Null unless the text is an error message. */
+  readonly errorNotes: readonly string[] | null
+  /** The user pressed Enter, and the best match is not known yet. */
+  readonly isWaiting: boolean
+  type(text: string): void
+  select(index: number): void
+  submit(): void
+}
+
+/** The user's selection, with the rows that were shown when it was made. */
+interface Selection {
+  readonly id: string
+  readonly seen: readonly PaletteItem[]
+}
+
+const maxItems = 60
+const maxCommandLength = 2048
+const searchDelayMs = 150
+/** A text such as `po` is rarely a search for objects, so the user gets more time to press Enter. */
+const searchDelayAfterExactMatchMs = 600
+
+/** The palette's text, rows and selection. Rows that arrive late never move a selection that the user made. */
+export function usePalette(source: PaletteSource, run: (item: PaletteItem) => void): PaletteState {
+  const [{ text, typedAt }, setInput] = useState({ text: '', typedAt: 0 })
+  const [selection, setSelection] = useState<Selection | null>(null)
+  const [isWaiting, setIsWaiting] = useState(false)
+  const pasted = usePastedError(source.context, text)
+  const commands = usePaletteItems(source, text)
+  const isCommand = text.length <= maxCommandLength
+  const best = useMemo(
+    () => (isCommand ? bestItems(commands, text, maxItems) : []),
+    [commands, text, isCommand],
+  )
+  const isExact = isExactMatch(best[0], text)
+  const delayMs = isWaiting ? 0 : isExact ? searchDelayAfterExactMatchMs : searchDelayMs
+  const search = useObjectSearch(source.context, pasted === null ? text : '', delayMs)
+  const ranked = useMemo(
+    () => bestItems([...best, ...search.items], text, maxItems),
+    [best, search.items, text],
+  )
+  const isTruncated = ranked.length === maxItems || (search.results?.total ?? 0) > search.items.length
+  const items = keepOrder([...(pasted?.items ?? []), ...ranked], selection?.seen ?? [], isTruncated)
+  const chosen = items.findIndex(({ id }) => id === selection?.id)
+  const selected = chosen >= 0 || items.length === 0 ? chosen : 0
+  // Objects that matched the previous text stay visible for a moment, but Enter must not open them.
+  const target = chosen >= 0 ? items[chosen] : pasted === null && search.results === null ? best[0] : items[0]
+  const isFinal =
+    chosen >= 0 || isExact || text.trim() === '' || search.error !== '' || search.results?.isBestFinal
+  const remainingMs = (): number => {
+    if (pasted !== null) return pasted.hasOwnCause ? 0 : Number.POSITIVE_INFINITY
+    return isFinal ? 0 : typedAt + enterDelayMs(target, text) - performance.now()
+  }
+  const finish = (): void => {
+    setIsWaiting(false)
+    if (target !== undefined) run(target)
+  }
+  useEffect(() => {
+    const waitMs = remainingMs()
+    if (!isWaiting || waitMs === Number.POSITIVE_INFINITY) return
+    const timer = setTimeout(finish, waitMs)
+    return () => clearTimeout(timer)
+  })
+  return {
+    text,
+    items,
+    selected,
+    search,
+    errorNotes: pasted?.notes ?? null,
+    isWaiting,
+    type: next => {
+      setInput({ text: next, typedAt: performance.now() })
+      setSelection(null)
+      setIsWaiting(false)
+    },
+    select: index => {
+      const id = items[index]?.id
+      if (id === undefined || id === selection?.id) return
+      setSelection({ id, seen: items })
+      setIsWaiting(false)
+    },
+    submit: () => {
+      const mustWait = pasted === null ? remainingMs() > 0 : target === undefined
+      if (mustWait) setIsWaiting(true)
+      else finish()
+    },
+  }
+}

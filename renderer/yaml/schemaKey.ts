@@ -1,0 +1,1 @@
+export const schemaKey = (apiVersion: string, kind: string): string => `${apiVersion} ${kind}`

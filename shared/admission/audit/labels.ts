@@ -1,0 +1,30 @@
+/** How findings are named and counted in the app and the CLI. */
+import type { AuditFinding, EngineRuleId } from './types.ts'
+
+const violationEffects: readonly string[] = ['denied', 'warned', 'audited', 'reported']
+
+export const isViolation = ({ effect }: AuditFinding): boolean => violationEffects.includes(effect)
+
+/** The rule that the user wrote: for a generated native policy, the engine rule behind it. */
+export function sourceRule(finding: AuditFinding): AuditFinding | EngineRuleId {
+  return finding.generatedFrom ?? finding
+}
+
+/** A constraint's name, or a policy's name with its rule. */
+export function ruleLabel(finding: AuditFinding): string {
+  const { kind, policy, binding, rule } = sourceRule(finding)
+  if (kind === 'ConstraintTemplate' && binding !== undefined) return binding
+  return rule === undefined ? policy : `${policy}/${rule}`
+}
+
+export function capText({
+  binding,
+  listed,
+  total,
+}: {
+  readonly binding: string
+  readonly listed: number
+  readonly total: number
+}): string {
+  return `Only ${listed.toLocaleString('en-US')} of the ${total.toLocaleString('en-US')} violations that constraint ${binding} counts are listed.`
+}

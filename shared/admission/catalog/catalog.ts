@@ -1,0 +1,51 @@
+import { identityOf, type Known, type KubeObject, noteOf } from '../../kube/index.ts'
+import { bySeverity, type Problem } from '../problem.ts'
+import { podSecurityLevels } from './podSecurity.ts'
+import type {
+  CatalogNamespace,
+  CatalogPolicy,
+  CatalogSource,
+  PolicyAction,
+  PolicyCatalog,
+  PolicyStatus,
+} from './types.ts'
+
+/** Joins the policies of all engines, and adds the Pod Security levels that the namespaces use. */
+export function policyCatalog(known: Known, engines: readonly CatalogSource[]): PolicyCatalog {
+  const namespaces =
+    known.state === 'known'
+      ? known.items.map(catalogNamespace).sort((a, b) => (a.name < b.name ? -1 : 1))
+      : null
+  const notes = [...engines.flatMap(({ sources }) => sources), noteOf('Namespace', known)]
+  return {
+    sources: [...new Map(notes.map(note => [note.kind, note])).values()],
+    policies: [...engines.flatMap(({ policies }) => policies), ...podSecurityLevels(namespaces ?? [])],
+    namespaces,
+  }
+}
+
+/** The API server adds the name label to every Namespace, but a manifest may not have it. */
+export function catalogNamespace(object: KubeObject): CatalogNamespace {
+  const { name, labels } = identityOf(object)
+  return { name, labels: { ...labels, 'kubernetes.io/metadata.name': name } }
+}
+
+const actionOrder: readonly PolicyAction[] = ['Deny', 'Warn', 'Audit', 'Mutate', 'Generate', 'Delete', 'Call']
+
+export function actionsOf({ bindings }: CatalogPolicy): readonly PolicyAction[] {
+  return actionOrder.filter(action => bindings.some(({ actions }) => actions.includes(action)))
+}
+
+/** The problems of the policy and its bindings, worst first. */
+export function problemsOf({ problems, bindings }: CatalogPolicy): readonly Problem[] {
+  return bySeverity([...problems, ...bindings.flatMap(binding => binding.problems)])
+}
+
+export function statusOf(policy: CatalogPolicy): PolicyStatus {
+  const [worst] = problemsOf(policy)
+  if (worst !== undefined)
+    return { meaning: worst.severity, label: worst.label.charAt(0).toUpperCase() + worst.label.slice(1) }
+  const isUnknown =
+    policy.bindings.length === 0 || policy.bindings.some(({ override }) => override?.state === 'unknown')
+  return isUnknown ? { meaning: 'unknown', label: 'Unknown' } : { meaning: 'good', label: 'Active' }
+}

@@ -1,0 +1,133 @@
+import { expect, it } from 'vitest'
+import type { Known } from '../../../kube/index.ts'
+import { clusterOf, forbidden } from '../../engines/engines.fixture.ts'
+import { readEngines } from '../../engines/index.ts'
+import {
+  clusterPolicy,
+  constraint,
+  documents,
+  engineObject,
+  exception,
+  gatekeeperWebhook,
+  kyvernoWebhook,
+  template,
+  validatingPolicy,
+} from '../../findings/engineExamples.fixture.ts'
+import { objectsOf, sourcesOf } from '../../findings/findings.fixture.ts'
+import { webhookInventory } from '../../webhook-inventory.ts'
+import { type CatalogPolicy, coverageOf, enginePolicyAddress, nativePolicies, statusOf } from '../index.ts'
+import { engineCluster, withEnginePolicies } from './index.ts'
+
+function rowsOf(
+  parts: readonly string[],
+  known: Record<string, Known> = {},
+  isPartial = false,
+): readonly CatalogPolicy[] {
+  const yaml = documents(...parts)
+  const world = clusterOf(objectsOf(yaml), known)
+  const sources = { ...sourcesOf(yaml), served: { ...world.served, isPartial } }
+  const cluster = engineCluster(readEngines(world), sources, webhookInventory(sources).webhooks)
+  return withEnginePolicies(nativePolicies(sources), cluster, []).policies
+}
+
+function coverage([policy]: readonly CatalogPolicy[], name: string, labels = {}): string {
+  const [result] = policy === undefined ? [] : coverageOf(policy, { name, labels }).results
+  return `${result?.state}: ${result?.reason}`
+}
+
+const gatekeeper = [template(), constraint(), gatekeeperWebhook()]
+const config = engineObject(
+  'config.gatekeeper.sh/v1alpha1',
+  'Config',
+  'config',
+  "spec: {match: [{excludedNamespaces: [lab], processes: ['*']}]}",
+  'namespace: acme',
+)
+const filters = engineObject(
+  'v1',
+  'ConfigMap',
+  'kyverno',
+  "data: {resourceFilters: '[*/*,lab,*]'}",
+  'namespace: acme',
+)
+
+it('shows a template as the policy and its constraints as bindings', () => {
+  expect(rowsOf(gatekeeper)).toMatchObject([
+    {
+      id: 'ConstraintTemplate/labels',
+      bindings: [{ id: 'Labels/owner', role: 'Constraint', actions: ['Deny'] }],
+      rules: [{ path: 'targets[0].rego' }],
+      webhooks: ['validating/gatekeeper/0'],
+    },
+  ])
+})
+
+it('gives the reason for each exemption', () => {
+  expect(coverage(rowsOf([...gatekeeper, config]), 'shop')).toMatch(/^enforced/)
+  expect(coverage(rowsOf([...gatekeeper, config]), 'lab')).toBe('exempt: Gatekeeper’s Config lists lab.')
+  expect(coverage(rowsOf([validatingPolicy(), kyvernoWebhook(), filters]), 'lab')).toBe(
+    'exempt: Kyverno’s resourceFilters lists lab.',
+  )
+  const selective = gatekeeperWebhook('namespaceSelector: {matchLabels: {checked: always}}')
+  expect(coverage(rowsOf([template(), constraint(), selective]), 'shop')).toMatch(
+    /^exempt: The namespaceSelector of webhook/,
+  )
+  expect(coverage(rowsOf([validatingPolicy()]), 'shop')).toMatch(/^exempt: No Kyverno webhook/)
+})
+
+it.each([
+  ['Config', [...gatekeeper, config]],
+  ['Labels', gatekeeper],
+  ['ConfigMap', [validatingPolicy(), kyvernoWebhook(), filters]],
+])('is unknown if %s objects are unreadable', (kind, objects) => {
+  const rows = rowsOf(objects, { [kind]: forbidden })
+  expect(coverage(rows, 'shop')).toMatch(/^unknown/)
+  expect(rows.map(row => statusOf(row).label)).toEqual(['Unknown'])
+})
+
+it('applies failureActionOverrides', () => {
+  const policy = clusterPolicy(
+    'failureAction: Enforce, failureActionOverrides: [{action: Audit, namespaces: [lab]}]',
+  )
+  const rows = rowsOf([policy, kyvernoWebhook('/validate/fail')])
+  expect(coverage(rows, 'shop')).toMatch(/^enforced/)
+  expect(coverage(rows, 'lab')).toMatch(/^audited/)
+})
+
+it('counts a generated policy once, and lists exceptions', () => {
+  const native = (metadata: string) =>
+    engineObject(
+      'admissionregistration.k8s.io/v1',
+      'ValidatingAdmissionPolicy',
+      'vpol-v',
+      'spec: {}',
+      metadata,
+    )
+  const rows = rowsOf([
+    validatingPolicy(),
+    exception(),
+    native('ownerReferences: [{kind: ValidatingPolicy, name: v}]'),
+  ])
+  expect(rows).toMatchObject([
+    { aliases: ['validating/vpol-v'], related: [{ role: 'Exception' }, { role: 'Generated policy' }] },
+  ])
+  expect(rowsOf([validatingPolicy(), native('')])).toHaveLength(2)
+})
+
+it('has a rule for the address of each expression', () => {
+  const [row] = rowsOf([validatingPolicy()])
+  const address =
+    row?.ref && enginePolicyAddress({ kind: row.kind, ref: row.ref }, null, 'spec.validations[0].expression')
+  expect(address).toEqual({ policy: row?.id, rule: row?.rules[0]?.path })
+})
+
+it('does not compare exceptions that a snapshot may lack', () => {
+  expect(rowsOf([validatingPolicy()])[0]?.digests?.exceptions).toBe('none')
+  expect(rowsOf([validatingPolicy()], {}, true)[0]?.digests?.exceptions).toBe('')
+})
+
+it('changes only the digest of the part that differs', () => {
+  const [one, other] = [constraint(), constraint('warn')].map(each => rowsOf([template(), each])[0]?.digests)
+  expect(one?.spec).toBe(other?.spec)
+  expect(one?.constraints).not.toBe(other?.constraints)
+})

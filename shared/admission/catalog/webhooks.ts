@@ -1,0 +1,63 @@
+import type { WebhookEntry } from '../webhook-inventory.ts'
+import { matchLimits, selectorCondition } from './match.ts'
+import type { CatalogPolicy, Outcome } from './types.ts'
+
+const callFailures = new Set([
+  ...['noTarget', 'serviceMissing', 'portMissing', 'noEndpointSlice', 'noReadyEndpoint'],
+  ...['bundleUndecodable', 'bundleExpired', 'bundleNotYetValid'],
+])
+
+/** A webhook in the form of a policy, for Coverage. */
+export function webhookAsPolicy(entry: WebhookEntry): CatalogPolicy {
+  const { id, ref, webhook, reach, problems } = entry
+  const kind = webhook.phase === 'mutating' ? 'Mutating webhook' : 'Validating webhook'
+  const override = overrideOf(entry)
+  return {
+    id: `webhook/${id}`,
+    engine: kind,
+    kind,
+    name: webhook.name,
+    ref,
+    resourceRules: webhook.rules,
+    excludedRules: [],
+    rules: [],
+    bindings: [
+      {
+        id,
+        name: webhook.configuration,
+        role: 'Configuration',
+        ref,
+        actions: ['Call'],
+        namespaces: reach.namespacedKinds
+          ? selectorCondition('namespaceSelector', webhook.namespaceSelector)
+          : null,
+        limits: matchLimits([webhook.objectSelector], webhook.matchConditions, webhook.failurePolicy),
+        ...(override && { override }),
+        parameter: null,
+        resourceRules: [],
+        excludedRules: [],
+        facts: [],
+        problems: [],
+      },
+    ],
+    facts: [],
+    problems,
+    tools: [],
+  }
+}
+
+function overrideOf({ webhook, problems }: WebhookEntry): Outcome | null {
+  if (webhook.rules.length === 0 || problems.some(({ matchesNothing }) => matchesNothing))
+    return { state: 'inactive', reason: 'The webhook’s rules match no served resource.' }
+  const failure = problems.find(({ code }) => callFailures.has(code))
+  if (failure === undefined) return null
+  return webhook.failurePolicy.value === 'Ignore'
+    ? {
+        state: 'exempt',
+        reason: `${failure.title}. With failurePolicy Ignore, requests are allowed unchecked.`,
+      }
+    : {
+        state: 'enforced',
+        reason: `${failure.title}. With failurePolicy Fail, matching requests are denied.`,
+      }
+}

@@ -1,0 +1,208 @@
+/** Reads and evaluates the policies of all engines. Pure and synchronous, like `traceRequest`. */
+
+import { once } from '../../flow/index.ts'
+import { compareNames, gapOf, identityOf, itemsOf, type ResourceInfo } from '../../kube/index.ts'
+import type { NamespaceCondition } from '../catalog/types.ts'
+import type { Served } from '../served.ts'
+import type { TraceRequest, World } from '../trace/types.ts'
+import type { Webhook } from '../webhooks.ts'
+import { gatekeeper } from './gatekeeper/engine.ts'
+import { kyverno } from './kyverno/engine.ts'
+import { rolesOf } from './kyverno/roles.ts'
+import { requestSubject } from './matcher.ts'
+import type {
+  EngineCheck,
+  EngineContext,
+  EngineId,
+  EngineObjects,
+  EngineOptions,
+  EnginePolicy,
+  EngineResource,
+  EngineResponse,
+  EngineResult,
+  EngineState,
+  Outcome,
+  PolicyEngine,
+  RegoQuery,
+} from './model.ts'
+import { outcomeOf } from './outcomes.ts'
+
+export const policyEngines: Readonly<Record<EngineId, PolicyEngine>> = { kyverno, gatekeeper }
+
+/** The served resources that hold policies, constraints and exceptions, in one version each. */
+export function engineResources({ resources }: Served): readonly ResourceInfo[] {
+  const engines = Object.values(policyEngines)
+  const owned = resources.filter(info => engines.some(engine => engine.owns(info)))
+  return [...Map.groupBy(owned, ({ group, kind }) => `${group}/${kind}`).values()].flatMap(
+    versions => versions.find(({ preferred }) => preferred) ?? versions.slice(0, 1),
+  )
+}
+
+/**
+ * Reads `engineResources` from the source. Engine configuration is read later, and only when a rule needs it.
+ * @param isOffline the objects come from test files, so no engine is installed and exceptions are enabled
+ */
+export function readEngines(source: EngineObjects, isOffline = false): EngineState {
+  const resources = engineResources(source.served)
+  const gaps: EngineState['gaps'][number][] = []
+  const installations = Object.values(policyEngines).flatMap(engine => {
+    const owned = resources.filter(engine.owns)
+    const objects = owned.flatMap(({ group, version, resource, kind }): readonly EngineResource[] => {
+      const known = source.objects({ group, version, kind, namespace: '', name: '' })
+      const why = known.state === 'loading' ? `Loading ${kind} objects.` : gapOf(known)?.message
+      if (why !== undefined) gaps.push({ engine: engine.id, kind, why })
+      return itemsOf(known).map(object => {
+        const { namespace, name } = identityOf(object)
+        return { kind, object, ref: { resource: { group, version, resource }, namespace, name } }
+      })
+    })
+    objects.sort(
+      (one, other) => compareNames(one.kind, other.kind) || compareNames(one.ref.name, other.ref.name),
+    )
+    return owned.length === 0 ? [] : [engine.read(objects, source, isOffline)]
+  })
+  return {
+    installations,
+    gaps,
+    policies: installations.flatMap(({ policies }) => policies),
+    exceptions: installations.flatMap(({ exceptions }) => exceptions),
+  }
+}
+
+/** The engine that sends policy decisions through this webhook. */
+export function engineOfWebhook(webhook: Webhook): EngineId | null {
+  return Object.values(policyEngines).find(engine => engine.ownsWebhook(webhook))?.id ?? null
+}
+
+export function webhookPath({ client }: Webhook): string {
+  if (client.type === 'neither') return ''
+  return client.type === 'service' ? client.service.path : client.url.replace(/^\w+:\/\/[^/]*/, '')
+}
+
+/** For a manifest that omits the path. */
+function usualPath({ name, phase }: Webhook): string {
+  if (name.endsWith('.gatekeeper.sh')) return phase === 'mutating' ? '/v1/mutate' : '/v1/admit'
+  const [, type, failurePolicy] = /^(validate|mutate)\.kyverno\.svc-(fail|ignore)$/.exec(name) ?? []
+  return type === undefined ? '' : `/${type}/${failurePolicy}`
+}
+
+/** Whether a call of the webhook runs the check. */
+export function isServedBy(policy: EnginePolicy, check: EngineCheck, webhook: Webhook): boolean {
+  if (check.webhook?.phase !== webhook.phase || !policyEngines[policy.engine].ownsWebhook(webhook))
+    return false
+  const actual = webhookPath(webhook) || usualPath(webhook)
+  const { path } = check.webhook
+  if (actual === path || (/^\/(validate|mutate)$/.test(actual) && path.startsWith(actual))) return true
+  // Kyverno's CEL policies share a webhook, whose path lists all their names.
+  const [, prefix] = /^(\/n?(?:[vmg]pol|ivpol\/\w+)\/)/.exec(path) ?? []
+  return (
+    prefix !== undefined &&
+    actual.startsWith(prefix) &&
+    actual.slice(prefix.length).split('/').includes(policy.ref.name)
+  )
+}
+
+/** The check's namespace scope with the engine-wide exclusions. `isComplete` is false if those are unknown. */
+export function namespaceConditions(
+  state: EngineState,
+  policy: EnginePolicy,
+  check: EngineCheck,
+): { readonly conditions: readonly NamespaceCondition[]; readonly isComplete: boolean } {
+  const exemptions =
+    state.installations.find(({ engine }) => engine === policy.engine)?.exemptions(check) ?? null
+  return { conditions: [...check.namespaces, ...(exemptions ?? [])], isComplete: exemptions !== null }
+}
+
+export interface EvaluateOptions extends EngineOptions {
+  /** Selects the checks to evaluate, for example with `isServedBy`. The default is all. */
+  readonly select?: (policy: EnginePolicy, check: EngineCheck) => boolean
+}
+
+/** Returns at least one result for each selected check. Later checks see the object as earlier mutations left it. */
+export function evaluateEngines(
+  state: EngineState,
+  original: TraceRequest,
+  world: World,
+  { select = () => true, point = 'admission', ...options }: EvaluateOptions = {},
+): readonly EngineResult[] {
+  const roles = once(() => options.roles ?? rolesOf(original.user, world))
+  const results: EngineResult[] = []
+  let request = original
+  let subject = requestSubject(request, world, roles)
+  for (const installation of state.installations)
+    for (const policy of [
+      ...installation.policies,
+      ...((point === 'admission' && installation.incomplete) || []),
+    ])
+      for (const check of policy.checks) {
+        if (!select(policy, check)) continue
+        const context = { ...options, point, request, world, policy, installation, subject }
+        for (const outcome of evaluateCheck(check, context)) {
+          results.push({ actions: check.actions, ...outcome, policy, check })
+          if (outcome.object === undefined || point === 'audit') continue
+          request = { ...request, object: outcome.object }
+          subject = requestSubject(request, world, roles)
+        }
+      }
+  return results
+}
+
+function evaluateCheck(check: EngineCheck, context: EngineContext): readonly Outcome[] {
+  const { point, policy, installation, subject } = context
+  if (point === 'admission' && check.webhook === null)
+    return [
+      { outcome: 'notMatched', field: check.rule.field, reason: 'The rule does not run during admission.' },
+    ]
+  const outcomes = check.evaluate(context)
+  if (outcomes.every(({ outcome }) => outcome === 'notMatched')) return outcomes
+  if (point !== 'test' && policy.generated?.replacesWebhook && check.rule.language === 'cel') {
+    const { kind, name } = policy.generated
+    return [{ outcome: 'skip', field: 'status', reason: `The generated ${kind} ${name} applies instead.` }]
+  }
+  const filtered = installation.filter(check, point)(subject)
+  if (filtered?.type === 'no') return [outcomeOf(filtered)]
+  const isNotReady =
+    point === 'admission' && [policy, check.binding].some(each => each?.readiness.state === 'notReady')
+  const doubt =
+    filtered?.reason ?? (isNotReady ? 'The policy is not ready, so the engine may not enforce it.' : null)
+  return doubt === null ? outcomes : outcomes.map(outcome => ({ ...outcome, doubt }))
+}
+
+/** What one webhook responds, given the results of the checks that it serves. */
+export function engineResponse(
+  state: EngineState,
+  engine: EngineId,
+  results: readonly EngineResult[],
+  request: TraceRequest,
+): EngineResponse {
+  const { respond } = policyEngines[engine]
+  const response = respond(results, request)
+  const gaps = state.gaps.filter(gap => gap.engine === engine)
+  if (response.denial !== null) {
+    const certain = respond(
+      results.filter(({ doubt }) => doubt === undefined),
+      request,
+    )
+    const mayBeExempt = gaps.some(({ kind }) => kind === 'PolicyException')
+    return { ...response, verdict: certain.denial === null || mayBeExempt ? 'unknown' : 'denied' }
+  }
+  const isOpen = results.some(
+    ({ outcome, actions, doubt, object }) =>
+      (outcome === 'notEvaluated' && actions.some(action => action === 'Deny' || action === 'Mutate')) ||
+      (outcome === 'error' && actions.includes('Mutate')) ||
+      (doubt !== undefined && object !== undefined),
+  )
+  return { ...response, verdict: isOpen || gaps.length > 0 ? 'unknown' : 'allowed' }
+}
+
+/** A `rego` option that adds each query without an answer to `queries`. */
+export function collectingQueries(
+  answerOf: NonNullable<EngineOptions['rego']>,
+  queries: RegoQuery[],
+): NonNullable<EngineOptions['rego']> {
+  return query => {
+    const answer = answerOf(query)
+    if (answer === undefined) queries.push(query)
+    return answer
+  }
+}

@@ -1,0 +1,129 @@
+/** Gatekeeper's engine-wide settings: excluded namespaces and replicated data. */
+
+import {
+  apiVersionOf,
+  at,
+  gapOf,
+  identityOf,
+  itemsOf,
+  type KubeObject,
+  listAt,
+  stringsOf,
+  textAt,
+} from '../../../kube/index.ts'
+import type { NamespaceCondition } from '../../catalog/types.ts'
+import { goJson } from '../../values/index.ts'
+import { type Matcher, no } from '../matcher.ts'
+import type { EngineObjects, Installation } from '../model.ts'
+import { namesCondition } from '../outcomes.ts'
+import { matchesGlob } from './match.ts'
+
+const configGroup = 'config.gatekeeper.sh'
+
+/** All objects of a kind. Null if they are not all known. */
+function readAll(
+  source: EngineObjects,
+  group: string,
+  kind: string,
+  version = '',
+): readonly KubeObject[] | null {
+  const info = source.served.resources.find(each => each.group === group && each.kind === kind)
+  if (info === undefined) return []
+  const known = source.objects({ group, version: version || info.version, kind, namespace: '', name: '' })
+  return known.state === 'loading' || gapOf(known) !== null ? null : itemsOf(known)
+}
+
+/** Undefined if there is no Config, and null if that is unknown. */
+export function readConfig(source: EngineObjects): KubeObject | null | undefined {
+  const configs = readAll(source, configGroup, 'Config')
+  return configs === null ? null : configs.find(each => identityOf(each).name === 'config')
+}
+
+/** The excluded namespaces of each entry of `spec.match`. */
+const exclusions = (config: KubeObject | undefined, process: string): readonly (readonly string[])[] =>
+  listAt(config, 'spec', 'match').map(entry =>
+    stringsOf(at(entry, 'processes')).some(each => each === '*' || each === process)
+      ? stringsOf(at(entry, 'excludedNamespaces'))
+      : [],
+  )
+
+const exclusionIndex = (config: KubeObject | undefined, process: string, namespace: string): number =>
+  namespace === ''
+    ? -1
+    : exclusions(config, process).findIndex(names => names.some(each => matchesGlob(each, namespace)))
+
+export const configExemptions = (
+  config: KubeObject | null | undefined,
+  process: string,
+): readonly NamespaceCondition[] | null =>
+  config === null ? null : namesCondition('Gatekeeper’s Config', exclusions(config, process).flat(), true)
+
+export function configFilter(config: KubeObject | null | undefined, process: string): Matcher {
+  const home = textAt(config, 'metadata', 'namespace') || 'gatekeeper-system'
+  const ref = {
+    resource: { group: configGroup, version: 'v1alpha1', resource: 'configs' },
+    namespace: home,
+    name: 'config',
+  }
+  return ({ request, namespace }) => {
+    if (request.user.username === `system:serviceaccount:${home}:gatekeeper-admin`)
+      return no('', 'Gatekeeper does not check requests from its own ServiceAccount.')
+    if (config === null)
+      return {
+        type: 'unknown',
+        field: '',
+        reason: 'Gatekeeper’s Config is not loaded, so its excluded namespaces are unknown.',
+      }
+    const index = exclusionIndex(config, process, namespace)
+    if (index < 0) return null
+    const mismatch = no(
+      `spec.match[${index}].excludedNamespaces`,
+      `Gatekeeper’s Config excludes namespace ${namespace}.`,
+    )
+    return { ...mismatch, source: { kind: 'Config', ref } }
+  }
+}
+
+interface Tree {
+  [key: string]: Tree | KubeObject
+}
+
+/** Builds `data.inventory` from the kinds that Gatekeeper replicates. In a test, it holds every supplied object. */
+export function readInventory(
+  source: EngineObjects,
+  isOffline: boolean,
+): ReturnType<Installation['inventory']> {
+  const config = readConfig(source)
+  const syncSets = readAll(source, 'syncset.gatekeeper.sh', 'SyncSet')
+  if (config === null || syncSets === null)
+    return { why: 'The template reads replicated data, and Gatekeeper’s sync settings are not loaded.' }
+  const synced = isOffline
+    ? source.served.resources.filter(({ group }) => !group.endsWith('gatekeeper.sh'))
+    : [...listAt(config, 'spec', 'sync', 'syncOnly'), ...syncSets.flatMap(set => listAt(set, 'spec', 'gvks'))]
+  const lists = synced.map(entry => {
+    const type = {
+      group: textAt(entry, 'group'),
+      version: textAt(entry, 'version'),
+      kind: textAt(entry, 'kind'),
+    }
+    return { ...type, objects: readAll(source, type.group, type.kind, type.version) }
+  })
+  const root: Tree = Object.create(null)
+  for (const { objects, kind, ...groupVersion } of lists) {
+    if (objects === null)
+      return { why: `The template reads replicated data, and ${kind} objects are not loaded.` }
+    const apiVersion = apiVersionOf(groupVersion)
+    for (const object of objects) {
+      const { namespace, name } = identityOf(object)
+      if (exclusionIndex(config, 'sync', namespace) >= 0 || (isOffline && object.apiVersion !== apiVersion))
+        continue
+      let node = root
+      for (const key of [...(namespace ? ['namespace', namespace] : ['cluster']), apiVersion, kind]) {
+        node[key] ??= Object.create(null) as Tree
+        node = node[key] as Tree
+      }
+      node[name] = { ...object, apiVersion, kind }
+    }
+  }
+  return { json: goJson(root), hasSecrets: lists.some(({ kind }) => kind === 'Secret') }
+}

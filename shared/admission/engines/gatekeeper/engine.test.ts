@@ -1,0 +1,175 @@
+import { expect, test } from 'vitest'
+import { type KubeObject, objectOf } from '../../../kube/index.ts'
+import { clusterOf, creating, deployment, evaluate, objectNamed, pod } from '../engines.fixture.ts'
+import { engineResponse, readEngines } from '../index.ts'
+
+const cel = {
+  engine: 'K8sNativeValidation',
+  source: {
+    validations: [
+      {
+        expression: 'variables.params.label in variables.anyObject.metadata.?labels.orValue({})',
+        messageExpression: "'missing ' + variables.params.label",
+      },
+    ],
+  },
+}
+const rego = { engine: 'Rego', source: { rego: 'package a\nviolation[{"msg": "m"}] { data.inventory }' } }
+const openAPIV3Schema = { properties: { label: { default: 'team' } } }
+
+const template = (code: readonly object[] = [rego, cel]): KubeObject =>
+  objectNamed('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'needslabel', {
+    spec: {
+      crd: { spec: { names: { kind: 'NeedsLabel' }, validation: { openAPIV3Schema } } },
+      targets: [{ code }],
+    },
+  })
+const constraint = (spec: object = {}): KubeObject =>
+  objectNamed('constraints.gatekeeper.sh/v1beta1', 'NeedsLabel', 'team', {
+    spec: { parameters: {}, ...spec },
+  })
+const config = (spec: object): KubeObject =>
+  objectNamed(
+    'config.gatekeeper.sh/v1alpha1',
+    'Config',
+    'config',
+    { spec },
+    { namespace: 'gatekeeper-system' },
+  )
+
+test.each<[string, unknown, unknown]>([
+  ['kinds', [{ apiGroups: ['*'], kinds: ['Pod'] }], [{ apiGroups: ['apps'], kinds: ['Pod'] }]],
+  ['scope', 'misspelled', 'Cluster'],
+  ['namespaces', ['sh*'], ['s*p']],
+  ['excludedNamespaces', ['lab'], ['*op']],
+  ['namespaceSelector', { matchLabels: { env: 'prod' } }, { matchLabels: { env: 'dev' } }],
+  ['labelSelector', {}, { matchLabels: { app: 'db' } }],
+  ['name', '*e*', 'db'],
+  ['source', 'Original', 'Generated'],
+])('tests spec.match.%s', (key, matching, other) => {
+  expect(evaluate([template(), constraint({ match: { [key]: matching } })])).toMatchObject([
+    { outcome: 'fail' },
+  ])
+  expect(evaluate([template(), constraint({ match: { [key]: other } })])).toMatchObject([
+    { outcome: 'notMatched', field: `spec.match.${key}`, source: { kind: 'NeedsLabel' } },
+  ])
+})
+
+test('lets cluster-scoped objects pass namespace criteria, and tests a Namespace by its name', () => {
+  const objects = [template(), constraint({ match: { namespaces: ['shop'] } })]
+  expect(evaluate(objects, creating(objectNamed('v1', 'Node', 'a')))).toMatchObject([{ outcome: 'fail' }])
+  expect(evaluate(objects, creating(objectNamed('v1', 'Namespace', 'lab')))).toMatchObject([
+    { outcome: 'notMatched' },
+  ])
+})
+
+test('matches the old object of an update', () => {
+  const request = creating(pod(), {
+    operation: 'UPDATE',
+    oldObject: objectOf(pod({ labels: { app: 'db' } })),
+  })
+  expect(
+    evaluate([template(), constraint({ match: { labelSelector: { matchLabels: { app: 'db' } } } })], request),
+  ).toMatchObject([{ outcome: 'fail' }])
+})
+
+test.each([
+  ['deny', { verdict: 'denied', denial: { code: 403, message: '[team] missing team' }, warnings: [] }],
+  ['warn', { verdict: 'allowed', denial: null, warnings: ['[team] missing team'] }],
+  ['dryrun', { verdict: 'allowed', denial: null, warnings: [] }],
+])('responds to a CEL violation with the action %s', (enforcementAction, response) => {
+  const objects = [template(), constraint({ enforcementAction })]
+  const results = evaluate(objects)
+  expect(results).toMatchObject([{ field: 'spec.targets[0].code[1].source.validations[0].expression' }])
+  expect(engineResponse(readEngines(clusterOf(objects)), 'gatekeeper', results, creating(pod()))).toEqual(
+    response,
+  )
+})
+
+test('applies scoped actions and the Config for each enforcement point', () => {
+  const scopedEnforcementActions = [{ action: 'warn', enforcementPoints: [{ name: 'audit.gatekeeper.sh' }] }]
+  const scoped = [template(), constraint({ enforcementAction: 'scoped', scopedEnforcementActions })]
+  const excluded = [
+    template(),
+    constraint(),
+    config({ match: [{ processes: ['webhook'], excludedNamespaces: ['sh*'] }] }),
+  ]
+  expect(evaluate(scoped)).toMatchObject([{ outcome: 'notMatched', field: 'spec.scopedEnforcementActions' }])
+  expect(evaluate(excluded)).toMatchObject([
+    { outcome: 'notMatched', field: 'spec.match[0].excludedNamespaces', source: { kind: 'Config' } },
+  ])
+  expect(evaluate(scoped, creating(pod()), { point: 'audit' })).toMatchObject([
+    { outcome: 'fail', actions: ['Warn'] },
+  ])
+  expect(evaluate(excluded, creating(pod()), { point: 'audit' })).toMatchObject([{ outcome: 'fail' }])
+})
+
+test('asks for a Rego query with the replicated data, and uses its answer', () => {
+  const objects = [
+    template([rego]),
+    constraint(),
+    config({ sync: { syncOnly: [{ version: 'v1', kind: 'Namespace' }] } }),
+  ]
+  const [pending] = evaluate(objects)
+  expect(pending).toMatchObject({ outcome: 'notEvaluated', remedy: 'runQuery' })
+  expect(JSON.parse(pending?.query?.input ?? '')).toMatchObject({
+    parameters: { label: 'team' },
+    review: { operation: 'CREATE', object: pod() },
+  })
+  expect(Object.keys(JSON.parse(pending?.query?.inventory ?? '').cluster.v1.Namespace)).toEqual([
+    'lab',
+    'shop',
+  ])
+  expect(evaluate(objects, creating(pod({ name: 'db' })))[0]?.query?.key).not.toBe(pending?.query?.key)
+  const answered = { rego: () => ({ type: 'violations', messages: ['value'] }) as const }
+  expect(evaluate(objects, creating(pod()), answered)).toMatchObject([
+    { outcome: 'fail', messages: ['value'] },
+  ])
+  expect(evaluate(objects, creating(objectNamed('v1', 'Secret', 's')), answered)[0]?.reason).toContain(
+    'hidden',
+  )
+})
+
+test.each(['Assign', 'ModifySet', 'AssignImage', 'AssignMetadata'])(
+  'matches %s without evaluating it',
+  kind => {
+    const applyTo = [{ groups: [''], versions: ['v1'], kinds: ['Pod'] }]
+    const mutator = objectNamed('mutations.gatekeeper.sh/v1', kind, 'm', {
+      spec: { applyTo, location: 'spec.x' },
+    })
+    expect(evaluate([mutator])).toMatchObject([{ outcome: 'notEvaluated', actions: ['Mutate'] }])
+    expect(evaluate([mutator], creating(deployment()))).toMatchObject([
+      { outcome: kind === 'AssignMetadata' ? 'notEvaluated' : 'notMatched' },
+    ])
+  },
+)
+
+test('does not report an expanded workload as unmatched', () => {
+  const spec = {
+    applyTo: [{ groups: ['apps'], versions: ['v1'], kinds: ['Deployment'] }],
+    generatedGVK: { version: 'v1', kind: 'Pod' },
+  }
+  const expansion = objectNamed('expansion.gatekeeper.sh/v1beta1', 'ExpansionTemplate', 'pods', { spec })
+  expect(
+    evaluate(
+      [template(), constraint({ match: { kinds: [{ kinds: ['Pod'] }] } }), expansion],
+      creating(deployment()),
+    ),
+  ).toMatchObject([{ outcome: 'notEvaluated' }])
+})
+
+test('reads constraints as bindings, with readiness and generated names', () => {
+  const broken = { ...template(), status: { created: true, byPod: [{ errors: [{ message: 'bad' }] }] } }
+  expect(readEngines(clusterOf([broken, constraint()])).policies).toMatchObject([
+    {
+      readiness: { state: 'notReady', errors: ['bad'] },
+      generated: { name: 'gatekeeper-needslabel' },
+      bindings: [
+        {
+          readiness: { state: 'unknown' },
+          generatedNames: ['gatekeeper-needslabel-team', 'gatekeeper-team'],
+        },
+      ],
+    },
+  ])
+})

@@ -1,0 +1,279 @@
+import { once } from '../../../flow/index.ts'
+import {
+  apiVersionOf,
+  at,
+  type Fields,
+  fieldsOf,
+  type KubeObject,
+  listAt,
+  listOf,
+  textAt,
+} from '../../../kube/index.ts'
+import { allOf, always, labelsOf, type Matcher, type Mismatch, no } from '../matcher.ts'
+import type {
+  EnforcementPoint,
+  EngineAction,
+  EngineCheck,
+  EngineContext,
+  EnginePolicy,
+  EngineResource,
+  Outcome,
+  PolicyEngine,
+  Readiness,
+} from '../model.ts'
+import { cachedByObject, notEvaluated, outcomeOf } from '../outcomes.ts'
+import { configExemptions, configFilter, readConfig, readInventory } from './config.ts'
+import { appliesTo, matchesKinds, namespaceMatcher, namespacesOf, readMatch, resourcesOf } from './match.ts'
+import { readCode, type TemplateCode } from './template.ts'
+
+const templateGroup = 'templates.gatekeeper.sh'
+const constraintGroup = 'constraints.gatekeeper.sh'
+const mutationGroup = 'mutations.gatekeeper.sh'
+const expansionGroup = 'expansion.gatekeeper.sh'
+
+const pointNames: Readonly<Record<EnforcementPoint, string>> = {
+  admission: 'validation.gatekeeper.sh',
+  audit: 'audit.gatekeeper.sh',
+  test: 'gator.gatekeeper.sh',
+}
+
+const actionNames = new Map<unknown, EngineAction>([
+  ['deny', 'Deny'],
+  ['warn', 'Warn'],
+  ['dryrun', 'Audit'],
+])
+
+function actionsAt(spec: Fields, point: string): readonly EngineAction[] {
+  const action = spec.enforcementAction || 'deny'
+  const scoped = listOf(spec.scopedEnforcementActions).filter(entry =>
+    listAt(entry, 'enforcementPoints').some(each => ['*', point].includes(textAt(each, 'name'))),
+  )
+  const names = action === 'scoped' ? scoped.map(entry => at(entry, 'action')) : [action]
+  // Gatekeeper reports violations of a constraint with an unknown action, but does not enforce it.
+  return [...new Set(names.map(name => actionNames.get(name) ?? 'Audit'))]
+}
+
+function readinessOf(object: KubeObject): Readiness {
+  const pods = listAt(object, 'status', 'byPod')
+  const errors = [
+    ...new Set(pods.flatMap(pod => listAt(pod, 'errors').map(error => textAt(error, 'message')))),
+  ]
+  const created = at(object, 'status', 'created')
+  // A constraint also reports an error if no native binding is generated for it, and is still enforced.
+  if (pods.length > 0 && pods.every(pod => at(pod, 'enforced') === true)) return { state: 'ready', errors }
+  if (errors.length > 0 || created === false || pods.some(pod => at(pod, 'enforced') === false))
+    return { state: 'notReady', errors }
+  return { state: created === true || pods.length > 0 ? 'ready' : 'unknown', errors }
+}
+
+/** Constraints also apply to the objects that an ExpansionTemplate derives from a workload. */
+function expansionOutcome(match: Fields, { installation, request, subject }: EngineContext): Outcome | null {
+  const expansion = installation.expansions.find(each => {
+    const generated = at(each, 'spec', 'generatedGVK')
+    const kind = {
+      group: textAt(generated, 'group'),
+      version: textAt(generated, 'version'),
+      kind: textAt(generated, 'kind'),
+    }
+    return appliesTo(at(each, 'spec', 'applyTo'), request.kind) && matchesKinds(match, kind)
+  })
+  if (
+    expansion === undefined ||
+    match.source === 'Original' ||
+    namespaceMatcher(match)(subject)?.type === 'no'
+  )
+    return null
+  const name = textAt(expansion, 'metadata', 'name')
+  return notEvaluated(
+    `ExpansionTemplate ${name} derives objects from this workload, which Gatehouse does not evaluate.`,
+    '',
+  )
+}
+
+/** A constraint applies if it matches the new or the old object. */
+function matchEither(matcher: Matcher, { subject, request }: EngineContext): Mismatch | null {
+  const mismatch = matcher(subject)
+  if (mismatch === null || request.oldObject === null || subject.object === null) return mismatch
+  const { oldObject } = request
+  const old = matcher({
+    ...subject,
+    object: oldObject,
+    ...(subject.isNamespace ? { namespaceLabels: () => labelsOf(oldObject) } : {}),
+  })
+  return old?.type === 'no' ? mismatch : old
+}
+
+function constraintCheck(constraint: EngineResource, code: TemplateCode): EngineCheck {
+  const { kind, ref, object } = constraint
+  const spec = fieldsOf(object.spec)
+  const match = fieldsOf(spec.match)
+  const matcher = readMatch(match)
+  const admitted = actionsAt(spec, pointNames.admission)
+  const source = { kind, ref }
+  return {
+    rule: code.rule,
+    binding: {
+      ...constraint,
+      readiness: readinessOf(object),
+      generatedNames: [`gatekeeper-${kind.toLowerCase()}-${ref.name}`, `gatekeeper-${ref.name}`],
+    },
+    actions: [admitted, actionsAt(spec, 'vap.k8s.io')].find(each => each.length > 0) ?? ['Audit'],
+    resources: resourcesOf(match.kinds, match),
+    namespaces: namespacesOf(match),
+    webhook: { phase: 'validating', path: '/v1/admit' },
+    evaluate: context => {
+      const point = pointNames[context.point]
+      const actions = actionsAt(spec, point)
+      if (actions.length === 0)
+        return [
+          {
+            ...outcomeOf(no('spec.scopedEnforcementActions', `The constraint has no action for ${point}.`)),
+            source,
+          },
+        ]
+      const mismatch = matchEither(matcher, context)
+      const outcome = mismatch === null ? code.run(object, context) : { ...outcomeOf(mismatch), source }
+      const expanded = outcome.outcome === 'fail' ? null : expansionOutcome(match, context)
+      return [{ ...(expanded ?? outcome), actions }]
+    },
+  }
+}
+
+const common = { engine: 'gatekeeper', isDeprecated: false, failurePolicy: null, exceptions: [] } as const
+
+const readTemplate = cachedByObject(({ object }: EngineResource) => {
+  const code = readCode(object)
+  return { code, checkOf: cachedByObject((constraint: EngineResource) => constraintCheck(constraint, code)) }
+})
+
+function templatePolicy(template: EngineResource, constraints: readonly EngineResource[]): EnginePolicy {
+  const { code, checkOf } = readTemplate(template)
+  const checks = constraints.map(checkOf)
+  const name = `gatekeeper-${template.ref.name}`
+  return {
+    ...template,
+    ...common,
+    readiness: readinessOf(template.object),
+    rules: [code.rule],
+    bindings: checks.flatMap(({ binding }) => binding ?? []),
+    checks,
+    generated:
+      code.rule.language === 'cel'
+        ? { kind: 'ValidatingAdmissionPolicy', name, replacesWebhook: false }
+        : null,
+  }
+}
+
+function missingTemplate(kind: string, constraints: readonly EngineResource[]): EnginePolicy {
+  const name = kind.toLowerCase()
+  const resource = { group: templateGroup, version: 'v1', resource: 'constrainttemplates' }
+  const object = { apiVersion: apiVersionOf(resource), kind: 'ConstraintTemplate', metadata: { name } }
+  const template = { kind: object.kind, object, ref: { resource, namespace: '', name } }
+  const code = {
+    rule: readCode(object).rule,
+    run: () => notEvaluated(`The constraint matches, but ConstraintTemplate ${name} is not loaded.`, ''),
+  }
+  return { ...templatePolicy(template, []), checks: constraints.map(each => constraintCheck(each, code)) }
+}
+
+const mutatorPolicy = cachedByObject((mutator: EngineResource): EnginePolicy => {
+  const spec = fieldsOf(mutator.object.spec)
+  const match = fieldsOf(spec.match)
+  const applyTo = mutator.kind === 'AssignMetadata' ? null : listOf(spec.applyTo)
+  const matcher = allOf([
+    ({ request: { kind } }) =>
+      applyTo === null || appliesTo(applyTo, kind)
+        ? null
+        : no('spec.applyTo', `spec.applyTo does not include ${apiVersionOf(kind)} ${kind.kind}.`),
+    readMatch(match),
+  ])
+  const rule = {
+    name: '',
+    field: 'spec',
+    type: 'mutate',
+    language: 'other',
+    expressions: [],
+    autogen: [],
+  } as const
+  const matched = notEvaluated(
+    `The mutator matches and may change ${textAt(spec, 'location')}.`,
+    'spec.location',
+  )
+  const check: EngineCheck = {
+    rule,
+    binding: null,
+    actions: ['Mutate'],
+    resources: resourcesOf(applyTo ?? match.kinds, match),
+    namespaces: namespacesOf(match),
+    webhook: { phase: 'mutating', path: '/v1/mutate' },
+    evaluate: ({ subject }) => {
+      const mismatch = matcher(subject)
+      return [mismatch === null ? matched : outcomeOf(mismatch)]
+    },
+  }
+  return {
+    ...mutator,
+    ...common,
+    readiness: readinessOf(mutator.object),
+    rules: [rule],
+    bindings: null,
+    checks: [check],
+    generated: null,
+  }
+})
+
+/** Source: gatekeeper, pkg/webhook/policy.go. */
+const respond: PolicyEngine['respond'] = results => {
+  const lines = (action: EngineAction): readonly string[] =>
+    results
+      // A Rego error is reported as a violation. A CEL error has this outcome only if failurePolicy ignores it.
+      .filter(
+        ({ outcome, check }) => outcome === 'fail' || (outcome === 'error' && check.rule.language === 'rego'),
+      )
+      .filter(({ actions }) => actions.includes(action))
+      .flatMap(({ check, messages = [] }) =>
+        messages.map(message => `[${check.binding?.ref.name}] ${message}`),
+      )
+  const denials = lines('Deny')
+  return {
+    denial: denials.length === 0 ? null : { code: 403, message: denials.join('\n') },
+    warnings: lines('Warn'),
+  }
+}
+
+const processOf = ({ rule }: EngineCheck): string => (rule.type === 'mutate' ? 'mutation-webhook' : 'webhook')
+
+export const gatekeeper: PolicyEngine = {
+  id: 'gatekeeper',
+  name: 'Gatekeeper',
+  owns: ({ group }) => [templateGroup, constraintGroup, mutationGroup, expansionGroup].includes(group),
+  ownsWebhook: ({ name }) => name === 'validation.gatekeeper.sh' || name === 'mutation.gatekeeper.sh',
+  respond,
+  read: (objects, source, isOffline) => {
+    const inGroup = (group: string): readonly EngineResource[] =>
+      objects.filter(({ ref }) => ref.resource.group === group)
+    const constraints = Map.groupBy(inGroup(constraintGroup), ({ kind }) => kind)
+    const config = once(() => readConfig(source))
+    const kindOf = ({ object }: EngineResource): string =>
+      textAt(object, 'spec', 'crd', 'spec', 'names', 'kind')
+    const defined = new Set(inGroup(templateGroup).map(kindOf))
+    return {
+      engine: 'gatekeeper',
+      policies: [
+        ...inGroup(mutationGroup).map(mutatorPolicy),
+        ...inGroup(templateGroup).map(template =>
+          templatePolicy(template, constraints.get(kindOf(template)) ?? []),
+        ),
+      ],
+      incomplete: [...constraints].flatMap(([kind, own]) =>
+        defined.has(kind) ? [] : missingTemplate(kind, own),
+      ),
+      exceptions: [],
+      filter: (check, point) =>
+        point === 'test' ? always : configFilter(config(), point === 'audit' ? 'audit' : processOf(check)),
+      exemptions: check => configExemptions(config(), processOf(check)),
+      expansions: inGroup(expansionGroup).map(({ object }) => object),
+      inventory: once(() => readInventory(source, isOffline)),
+    }
+  },
+}

@@ -1,0 +1,122 @@
+/** `spec.match` of constraints and mutators. Source: gatekeeper, pkg/mutation/match. */
+
+import {
+  at,
+  type Fields,
+  fieldsOf,
+  type GroupVersionKind,
+  listOf,
+  stringOf,
+  stringsOf,
+  textAt,
+} from '../../../kube/index.ts'
+import type { NamespaceCondition } from '../../catalog/types.ts'
+import type { Rule } from '../../rules.ts'
+import { readSelector } from '../../selectors.ts'
+import { allOf, always, labelsOf, type Matcher, no, notListed, onObject, testSelector } from '../matcher.ts'
+import { namesCondition, resourceOfKind, selectorCondition } from '../outcomes.ts'
+
+/** Gatekeeper allows `*` only at the start and the end of a name. */
+export function matchesGlob(pattern: string, name: string): boolean {
+  const core = pattern.replace(/^\*/, '').replace(/\*$/, '')
+  if (pattern.startsWith('*')) return pattern.endsWith('*') ? name.includes(core) : name.endsWith(core)
+  return pattern.endsWith('*') ? name.startsWith(core) : name === pattern
+}
+
+const orAny = (value: unknown): readonly string[] => (stringsOf(value).length > 0 ? stringsOf(value) : ['*'])
+const covers = (list: unknown, value: string): boolean =>
+  orAny(list).some(each => each === '*' || each === value)
+
+export function matchesKinds(
+  match: Fields,
+  { group, kind }: Pick<GroupVersionKind, 'group' | 'kind'>,
+): boolean {
+  const entries = listOf(match.kinds)
+  return (
+    entries.length === 0 ||
+    entries.some(entry => covers(at(entry, 'kinds'), kind) && covers(at(entry, 'apiGroups'), group))
+  )
+}
+
+/** `applyTo` of mutators and ExpansionTemplates has no wildcards. */
+export function appliesTo(entries: unknown, { group, version, kind }: GroupVersionKind): boolean {
+  const has = (entry: unknown, key: string, value: string): boolean =>
+    stringsOf(at(entry, key)).includes(value)
+  return listOf(entries).some(
+    entry => has(entry, 'groups', group) && has(entry, 'versions', version) && has(entry, 'kinds', kind),
+  )
+}
+
+/** The namespace criteria. Cluster-scoped objects pass all of them. */
+export function namespaceMatcher(match: Fields): Matcher {
+  const [included, excluded] = [stringsOf(match.namespaces), stringsOf(match.excludedNamespaces)]
+  const selector = readSelector(match.namespaceSelector)
+  return ({ namespace, namespaceLabels }) => {
+    if (namespace === '') return null
+    if (included.length > 0 && !included.some(each => matchesGlob(each, namespace)))
+      return notListed('spec.match.namespaces', included, namespace)
+    if (excluded.some(each => matchesGlob(each, namespace)))
+      return no(
+        'spec.match.excludedNamespaces',
+        `spec.match.excludedNamespaces excludes namespace ${namespace}.`,
+      )
+    if (selector.requirements.length === 0) return null
+    return testSelector('spec.match.namespaceSelector', selector, namespaceLabels(), `namespace ${namespace}`)
+  }
+}
+
+export function readMatch(match: Fields): Matcher {
+  const kinds = listOf(match.kinds).flatMap(entry => {
+    const groups = orAny(at(entry, 'apiGroups'))
+    return orAny(at(entry, 'kinds')).flatMap(kind =>
+      groups.map(group => (group === '' || group === '*' ? kind : `${kind}.${group}`)),
+    )
+  })
+  const selector = readSelector(match.labelSelector)
+  const name = stringOf(match.name)
+  return allOf([
+    ({ request: { kind } }) =>
+      matchesKinds(match, kind)
+        ? null
+        : notListed('spec.match.kinds', kinds, kind.group ? `${kind.kind}.${kind.group}` : kind.kind),
+    ({ namespace, isNamespace }) => {
+      const other = namespace === '' || isNamespace ? 'Namespaced' : 'Cluster'
+      return match.scope === other ? no('spec.match.scope', `spec.match.scope is ${other}.`) : null
+    },
+    namespaceMatcher(match),
+    selector.requirements.length === 0
+      ? always
+      : onObject('spec.match.labelSelector', object =>
+          testSelector('spec.match.labelSelector', selector, labelsOf(object), 'the object'),
+        ),
+    name === ''
+      ? always
+      : onObject('spec.match.name', object => {
+          const own = textAt(object, 'metadata', 'name')
+          const isGenerated =
+            name.endsWith('*') && matchesGlob(name, textAt(object, 'metadata', 'generateName'))
+          return isGenerated || matchesGlob(name, own) ? null : notListed('spec.match.name', [name], own)
+        }),
+    match.source === 'Generated'
+      ? () => no('spec.match.source', 'spec.match.source selects only generated objects.')
+      : always,
+  ])
+}
+
+/** Gatekeeper's webhooks receive CREATE and UPDATE by default. */
+export function resourcesOf(entries: unknown, match: Fields): readonly Rule[] {
+  return (listOf(entries).length > 0 ? listOf(entries) : [{}]).map(fieldsOf).map(entry => ({
+    operations: ['CREATE', 'UPDATE'],
+    apiGroups: orAny(entry.apiGroups ?? entry.groups),
+    apiVersions: orAny(entry.versions),
+    resources: orAny(entry.kinds).map(kind => (kind === '*' ? kind : resourceOfKind(kind))),
+    resourceNames: [],
+    scope: match.scope === 'Cluster' || match.scope === 'Namespaced' ? match.scope : '*',
+  }))
+}
+
+export const namespacesOf = (match: Fields): readonly NamespaceCondition[] => [
+  ...namesCondition('spec.match.namespaces', stringsOf(match.namespaces)),
+  ...namesCondition('spec.match.excludedNamespaces', stringsOf(match.excludedNamespaces), true),
+  ...selectorCondition('spec.match.namespaceSelector', readSelector(match.namespaceSelector)),
+]

@@ -1,0 +1,99 @@
+/** Builds the queries that opa runs for a Rego template, and reads their answers. */
+import { requestJson } from '../../../cel/kubernetes/index.ts'
+import { once } from '../../../flow/index.ts'
+import type { JsonObject } from '../../../kube/index.ts'
+import { attributesOf } from '../../trace/run.ts'
+import { hiddenText } from '../../trace/secrecy.ts'
+import { requestNamespace } from '../../trace/surroundings.ts'
+import { goJson } from '../../values/index.ts'
+import type { EngineContext, Outcome, RegoAnswer, RegoProgram } from '../model.ts'
+import { needsObject, notEvaluated } from '../outcomes.ts'
+
+/** A 128-bit fingerprint for cache keys. It is not cryptographic. */
+function fingerprint(text: string): string {
+  let [a, b, c, d] = [0x811c9dc5, 0x9e3779b9, 0x85ebca6b, 0xc2b2ae35]
+  for (let index = 0; index < text.length; index += 1) {
+    const code = text.charCodeAt(index)
+    a = Math.imul(a ^ code, 0x01000193) ^ (d >>> 15)
+    b = Math.imul(b ^ code, 0x5bd1e995) ^ (a >>> 13)
+    c = Math.imul(c ^ code, 0x27d4eb2f) ^ (b >>> 16)
+    d = Math.imul(d ^ code, 0x165667b1) ^ (c >>> 14)
+  }
+  return [a, b, c, d, text.length].map(part => (part >>> 0).toString(36)).join('.')
+}
+
+const inventoryKeys = new WeakMap<object, string>()
+const noInventory = { json: '{}', hasSecrets: false }
+
+export function regoRunner(
+  program: RegoProgram,
+  field: string,
+): (parameters: JsonObject, context: EngineContext) => Outcome {
+  const text = [program.version, program.rego, ...program.libs].join('\n')
+  const programKey = once(() => fingerprint(text))
+  const readsInventory = /\binventory\b/.test(text)
+  const readsNamespace = text.includes('namespaceObject')
+  return (parameters, context) => {
+    const { request, world, installation } = context
+    if (!request.isObjectKnown) return needsObject(field)
+    const inventory = readsInventory ? installation.inventory() : noInventory
+    if ('why' in inventory) return notEvaluated(inventory.why, field)
+    const namespace = readsNamespace ? requestNamespace(request, world) : null
+    if (namespace?.type === 'unknown' || namespace?.type === 'missing')
+      return notEvaluated(`The template reads namespace ${request.namespace}, which is not loaded.`, field)
+    const review = {
+      ...requestJson(attributesOf(request, request)),
+      // Gatekeeper passes the old object as `object` for a deletion.
+      object: request.object ?? request.oldObject,
+      oldObject: request.oldObject,
+      ...(namespace?.type === 'found' ? { namespaceObject: namespace.namespace } : {}),
+    }
+    const input = goJson({ review, parameters })
+    const inventoryKey = inventoryKeys.get(inventory) ?? fingerprint(inventory.json)
+    inventoryKeys.set(inventory, inventoryKey)
+    const batchKey = `${programKey()} ${inventoryKey}`
+    const query = {
+      batchKey,
+      key: `${batchKey} ${fingerprint(input)}`,
+      program,
+      input,
+      inventory: inventory.json,
+    }
+    const answer = context.rego?.(query)
+    if (answer === undefined)
+      return {
+        outcome: 'notEvaluated',
+        field,
+        remedy: 'runQuery',
+        query,
+        reason: 'The Rego template has not run yet.',
+      }
+    // A test prints only messages about its own files.
+    const isHidden = context.point !== 'test' && (request.kind.kind === 'Secret' || inventory.hasSecrets)
+    return outcomeOfAnswer(answer, field, message => (isHidden ? hiddenText : message))
+  }
+}
+
+function outcomeOfAnswer(answer: RegoAnswer, field: string, mask: (message: string) => string): Outcome {
+  if (answer.type === 'unavailable')
+    return answer.isOpaMissing
+      ? {
+          outcome: 'notEvaluated',
+          field,
+          remedy: 'installOpa',
+          reason: `${answer.why} Install opa, or set its path in Settings.`,
+        }
+      : notEvaluated(answer.why, field)
+  if (answer.type === 'error')
+    return {
+      outcome: 'error',
+      field,
+      reason: `Evaluation failed: ${mask(answer.message)}`,
+      messages: [mask(answer.message)],
+    }
+  const messages = answer.messages.map(mask)
+  const [first] = messages
+  return first === undefined
+    ? { outcome: 'pass', field, reason: 'The template reports no violations.' }
+    : { outcome: 'fail', field, reason: first, messages }
+}

@@ -1,0 +1,120 @@
+/** A ConstraintTemplate's code. CEL takes precedence over Rego. Source: gatekeeper, pkg/drivers/k8scel. */
+import { once } from '../../../flow/index.ts'
+import {
+  at,
+  type Fields,
+  fieldsOf,
+  isMapping,
+  type JsonObject,
+  type KubeObject,
+  listAt,
+  listOf,
+  objectOf,
+  stringsOf,
+  textAt,
+} from '../../../kube/index.ts'
+import type { TraceRequest } from '../../trace/types.ts'
+import type { EngineContext, EngineRule, Outcome } from '../model.ts'
+import { compileAsNative, evaluateAsNative, expressionsAt } from '../outcomes.ts'
+import { regoRunner } from './rego.ts'
+
+export interface TemplateCode {
+  readonly rule: EngineRule
+  run(constraint: KubeObject, context: EngineContext): Outcome
+}
+
+const builtInVariables = [
+  { name: 'anyObject', expression: 'object != null ? object : oldObject' },
+  {
+    name: 'params',
+    expression: 'has(params.spec) && has(params.spec.parameters) ? params.spec.parameters : null',
+  },
+]
+
+export function readCode(template: KubeObject): TemplateCode {
+  const [target] = listAt(template, 'spec', 'targets')
+  const code = listAt(target, 'code')
+  const indexOf = (engine: string): number => code.findIndex(each => textAt(each, 'engine') === engine)
+  const [celIndex, regoIndex] = [indexOf('K8sNativeValidation'), indexOf('Rego')]
+  const index = celIndex >= 0 ? celIndex : regoIndex
+  const field = index < 0 ? 'spec.targets[0]' : `spec.targets[0].code[${index}].source`
+  const source = fieldsOf(index < 0 ? target : at(code[index], 'source'))
+  const { rule, run } = celIndex >= 0 ? celCode(source, field) : regoCode(source, field)
+  const schema = at(template, 'spec', 'crd', 'spec', 'validation', 'openAPIV3Schema')
+  const defaulted = new WeakMap<KubeObject, KubeObject>()
+  return {
+    rule,
+    run: (constraint, context) => {
+      const complete = defaulted.get(constraint) ?? withDefaultParameters(constraint, schema)
+      defaulted.set(constraint, complete)
+      const isBare = context.isBareObject === true || context.point === 'audit'
+      const operation = '' as TraceRequest['operation']
+      return run(complete, isBare ? { ...context, request: { ...context.request, operation } } : context)
+    },
+  }
+}
+
+function withDefaults(value: unknown, schema: unknown): unknown {
+  if (Array.isArray(value)) return value.map(each => withDefaults(each, at(schema, 'items')))
+  if (!isMapping(value)) return value
+  const properties = Object.entries(fieldsOf(at(schema, 'properties')))
+    .map(([name, property]) => [name, withDefaults(at(value, name) ?? at(property, 'default'), property)])
+    .filter(([, filled]) => filled !== undefined)
+  return { ...value, ...Object.fromEntries(properties) }
+}
+
+function withDefaultParameters(constraint: KubeObject, schema: unknown): KubeObject {
+  const parameters = withDefaults(at(constraint, 'spec', 'parameters') ?? at(schema, 'default'), schema)
+  return parameters === undefined
+    ? constraint
+    : { ...constraint, spec: { ...fieldsOf(constraint.spec), parameters } }
+}
+
+const ruleOf = (
+  field: string,
+  language: EngineRule['language'],
+  expressions: EngineRule['expressions'],
+): EngineRule => ({
+  name: '',
+  field,
+  type: 'validate',
+  language,
+  expressions,
+  autogen: [],
+})
+
+function celCode(source: Fields, field: string): TemplateCode {
+  // Gatekeeper's schema spells this key in the singular.
+  const conditionsKey = 'matchCondition'
+  const program = once(() =>
+    compileAsNative({
+      paramKind: {},
+      failurePolicy: source.failurePolicy ?? 'Fail',
+      matchConditions: listOf(source[conditionsKey]),
+      variables: [...builtInVariables, ...listOf(source.variables)],
+      validations: listOf(source.validations),
+    }),
+  )
+  const locate = (path: string): string =>
+    path.replace('matchConditions', conditionsKey).replace('spec', field)
+  return {
+    rule: ruleOf(field, 'cel', [
+      ...expressionsAt('condition', `${field}.${conditionsKey}`, source[conditionsKey]),
+      ...expressionsAt('variable', `${field}.variables`, source.variables),
+      ...expressionsAt('validation', `${field}.validations`, source.validations),
+    ]),
+    run: (constraint, context) => evaluateAsNative(program(), objectOf(constraint), locate, context),
+  }
+}
+
+function regoCode(source: Fields, field: string): TemplateCode {
+  const rego = textAt(source, 'rego')
+  const run = regoRunner(
+    { rego, libs: stringsOf(source.libs), version: source.version === 'v1' ? 'v1' : 'v0' },
+    `${field}.rego`,
+  )
+  return {
+    rule: ruleOf(field, 'rego', [{ role: 'rego', field: `${field}.rego`, source: rego, label: '' }]),
+    run: (constraint, context) => run((at(constraint, 'spec', 'parameters') ?? {}) as JsonObject, context),
+  }
+}

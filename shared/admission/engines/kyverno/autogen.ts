@@ -1,0 +1,158 @@
+/** Kyverno extends Pod rules to Pod controllers. Source: kyverno, pkg/autogen/v1 and pkg/cel/autogen. */
+import {
+  at,
+  type Fields,
+  fieldsOf,
+  isMapping,
+  isSet,
+  type KubeObject,
+  listAt,
+  listOf,
+  stringsOf,
+  textAt,
+} from '../../../kube/index.ts'
+import { filtersOf, kindsOf, parseKind } from './match.ts'
+
+export interface Controller {
+  readonly group: string
+  readonly kind: string
+  readonly resource: string
+}
+
+const controller = (group: string, kind: string): Controller => ({
+  group,
+  kind,
+  resource: `${kind.toLowerCase()}s`,
+})
+
+const controllers: readonly Controller[] = [
+  ...['DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet'].map(kind => controller('apps', kind)),
+  ...['Job', 'CronJob'].map(kind => controller('batch', kind)),
+]
+const legacyControllers = [...controllers, controller('', 'ReplicationController')]
+
+const templatePath = ({ kind }: Controller): string =>
+  kind === 'CronJob' ? 'spec.jobTemplate.spec.template' : 'spec.template'
+
+function mapStrings(value: unknown, change: (text: string) => string): unknown {
+  if (typeof value === 'string') return change(value)
+  if (Array.isArray(value)) return value.map(each => mapStrings(each, change))
+  if (!isMapping(value)) return value
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, mapStrings(each, change)]))
+}
+
+const hasPod = (kinds: readonly string[]): boolean => kinds.some(kind => parseKind(kind).kind === 'Pod')
+
+function preventsAutogen(rule: unknown): boolean {
+  const mutations = [at(rule, 'mutate'), ...listAt(rule, 'mutate', 'foreach')]
+  if (isSet(rule, 'generate') || mutations.some(each => textAt(each, 'patchesJson6902') !== '')) return true
+  return [at(rule, 'match'), at(rule, 'exclude')].flatMap(filtersOf).some(({ resources }) => {
+    const { name, names, selector, annotations, kinds } = fieldsOf(resources)
+    return (
+      Boolean(name || selector || annotations) ||
+      listOf(names).length > 0 ||
+      (listOf(kinds).length > 1 && hasPod(stringsOf(kinds)))
+    )
+  })
+}
+
+/** The controllers that a legacy rule is extended to. One unsuitable rule turns autogen off for the whole policy. */
+export function legacyAutogen(policy: KubeObject, rule: Fields): readonly Controller[] {
+  const excluded = kindsOf(rule.exclude)
+  if (!hasPod(kindsOf(rule.match)) || (excluded.length > 0 && !hasPod(excluded))) return []
+  if (textAt(rule, 'name').startsWith('autogen-') || listAt(policy, 'spec', 'rules').some(preventsAutogen))
+    return []
+  const chosen = at(policy, 'metadata', 'annotations', 'pod-policies.kyverno.io/autogen-controllers')
+  if (typeof chosen !== 'string' || chosen === 'all') return legacyControllers
+  return legacyControllers.filter(({ kind }) => chosen.split(',').includes(kind))
+}
+
+export function legacyRuleFor(rule: Fields, target: Controller): Fields {
+  const retarget = (block: unknown): unknown => {
+    if (!isMapping(block)) return block
+    const key = ['any', 'all'].find(name => listAt(block, name).length > 0)
+    if (key !== undefined) return { [key]: listAt(block, key).map(retarget) }
+    const resources = fieldsOf(block.resources)
+    if (!hasPod(stringsOf(resources.kinds))) return block
+    return { ...block, resources: { ...resources, kinds: [`${target.group}/v1/${target.kind}`] } }
+  }
+  const rewritten = mapStrings(rule, text =>
+    text.replace(/(object|oldObject)\.(spec|metadata)/g, `$1.${templatePath(target)}.$2`),
+  )
+  const name = `autogen-${target.kind === 'CronJob' ? 'cronjob-' : ''}${textAt(rule, 'name')}`.slice(0, 63)
+  return { ...fieldsOf(rewritten), name, match: retarget(rule.match), exclude: retarget(rule.exclude) }
+}
+
+/** The controllers that a CEL policy is extended to. Custom controllers have an empty `kind`. */
+export function celAutogen(spec: Fields): readonly Controller[] {
+  const match = fieldsOf(spec.matchConstraints)
+  const [rule, ...others] = listOf(match.resourceRules)
+  const isOnly = (key: string, value: string): boolean =>
+    listAt(rule, key).length === 1 && listAt(rule, key)[0] === value
+  const narrowing = [
+    others,
+    listOf(match.excludeResourceRules),
+    listAt(rule, 'resourceNames'),
+    listAt(match, 'objectSelector', 'matchExpressions'),
+    Object.keys(fieldsOf(at(match, 'objectSelector', 'matchLabels'))),
+  ]
+  if (
+    narrowing.some(list => list.length > 0) ||
+    !isOnly('apiGroups', '') ||
+    !isOnly('apiVersions', 'v1') ||
+    !isOnly('resources', 'pods')
+  )
+    return []
+  const chosen = at(spec, 'autogen', 'podControllers', 'controllers')
+  if (!Array.isArray(chosen)) return controllers
+  return stringsOf(chosen).map(name => {
+    const [resource = '', , ...group] = name.split('.')
+    return (
+      controllers.find(each => each.resource === name) ?? {
+        group: group.join('.') || '*',
+        kind: '',
+        resource,
+      }
+    )
+  })
+}
+
+export function validatingSpecFor(spec: Fields, target: Controller): Fields {
+  const pattern = /(object|oldObject)\.(spec|metadata)(?!\.namespace\b)/g
+  return fieldsOf(mapStrings(spec, text => text.replace(pattern, `$1.${templatePath(target)}.$2`)))
+}
+
+/** Kyverno rewrites only match conditions and apply configurations, not variables or JSON patches. */
+export function mutatingSpecFor(spec: Fields, target: Controller): Fields {
+  const path = templatePath(target)
+  const rewrite = (text: string): string =>
+    text.replace(
+      /\b(object|oldObject|Object)\.(spec|metadata\.labels|metadata\.annotations)/g,
+      `$1.${path}.$2`,
+    )
+  const mutations = listOf(spec.mutations).map(mutation => ({
+    ...fieldsOf(mutation),
+    applyConfiguration: {
+      expression: nestObject(rewrite(textAt(mutation, 'applyConfiguration', 'expression')), path),
+    },
+  }))
+  return { ...spec, mutations, matchConditions: mapStrings(spec.matchConditions, rewrite) }
+}
+
+/** Moves the fields of a leading `Object{…}` into the Pod template. */
+function nestObject(expression: string, path: string): string {
+  const start = /^\s*Object\s*\{/.exec(expression)?.[0].length
+  if (start === undefined) return expression
+  const steps = path.split('.')
+  const opening = steps
+    .map((step, index) => `${step}: Object.${steps.slice(0, index + 1).join('.')}{`)
+    .join('')
+  let depth = 1
+  for (let end = start; end < expression.length; end += 1) {
+    if (expression[end] === '{') depth += 1
+    if (expression[end] === '}') depth -= 1
+    if (depth === 0)
+      return `Object{${opening}${expression.slice(start, end)}${'}'.repeat(steps.length)}${expression.slice(end)}`
+  }
+  return expression
+}

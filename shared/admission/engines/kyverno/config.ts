@@ -1,0 +1,134 @@
+/** Kyverno's engine-wide settings: its ConfigMap and the flags of its admission controller. */
+
+import {
+  findObject,
+  itemsOf,
+  type KubeObject,
+  listAt,
+  listObjects,
+  stringsOf,
+  textAt,
+} from '../../../kube/index.ts'
+import type { NamespaceCondition } from '../../catalog/types.ts'
+import {
+  always,
+  type Matcher,
+  type Mismatch,
+  matchesWildcard,
+  no,
+  type Subject,
+  unknown,
+} from '../matcher.ts'
+import type { EngineObjects } from '../model.ts'
+import { cachedByObject, namesCondition } from '../outcomes.ts'
+import { matchesKind, parseKind } from './match.ts'
+
+/** The namespace of the Service behind Kyverno's webhooks. */
+export function kyvernoNamespace(source: EngineObjects): string {
+  const kind = 'ValidatingWebhookConfiguration'
+  const known = source.objects({
+    group: 'admissionregistration.k8s.io',
+    version: 'v1',
+    kind,
+    namespace: '',
+    name: '',
+  })
+  const namespaces = itemsOf(known)
+    .filter(item => textAt(item, 'metadata', 'name').startsWith('kyverno-'))
+    .flatMap(item =>
+      listAt(item, 'webhooks').map(webhook => textAt(webhook, 'clientConfig', 'service', 'namespace')),
+    )
+  return namespaces.find(Boolean) ?? 'kyverno'
+}
+
+/** Whether an exception in a namespace takes effect. Null if the admission controller's Deployment is not found. */
+export function exceptionSwitch(
+  source: EngineObjects,
+  namespace: string,
+): (namespace: string) => boolean | null {
+  const found = listObjects(source, { group: 'apps', version: 'v1', kind: 'Deployment' }, namespace)
+  const container = (found.state === 'known' ? found.items : [])
+    .flatMap(item => listAt(item, 'spec', 'template', 'spec', 'containers'))
+    .find(each => textAt(each, 'name') === 'kyverno')
+  if (container === undefined) return () => null
+  const args = stringsOf(listAt(container, 'args'))
+  const flag = (name: string): string | undefined => {
+    const index = args.findLastIndex(arg => arg.replace(/^--?/, '').split('=')[0] === name)
+    return index < 0
+      ? undefined
+      : (args[index]?.split('=')[1] ?? (name.startsWith('enable') ? 'true' : args[index + 1]))
+  }
+  const isEnabled = /^(true|t|1)$/i.test(flag('enablePolicyException') ?? '')
+  const allowed = flag('exceptionNamespace') || '*'
+  return own => isEnabled && (allowed === '*' || allowed === own)
+}
+
+export interface KyvernoConfig {
+  readonly filter: Matcher
+  readonly exemptions: readonly NamespaceCondition[] | null
+}
+
+export function readConfig(source: EngineObjects, namespace: string): KyvernoConfig {
+  const found = findObject(source, { group: '', version: 'v1', kind: 'ConfigMap' }, namespace, 'kyverno')
+  if (found.state === 'found') return parseConfig(found)
+  if (found.state === 'absent') return { filter: always, exemptions: [] }
+  const reason = `Kyverno’s ConfigMap ${namespace}/kyverno is not loaded, so its resource filters are unknown.`
+  return { filter: () => ({ type: 'unknown', field: 'data.resourceFilters', reason }), exemptions: null }
+}
+
+const parseConfig = cachedByObject(({ object }: { readonly object: KubeObject }): KyvernoConfig => {
+  const resource = { group: '', version: 'v1', resource: 'configmaps' }
+  const source = {
+    kind: 'ConfigMap',
+    ref: { resource, namespace: textAt(object, 'metadata', 'namespace'), name: 'kyverno' },
+  }
+  const filters = [...textAt(object, 'data', 'resourceFilters').matchAll(/\[([^[\]]*)\]/g)].map(
+    ([text, inner = '']) => {
+      const [kind = '', namespace = '', name = ''] = inner.split(',')
+      return { text, kind: parseKind(kind), namespace, name }
+    },
+  )
+  // Every rule asks about the same subject.
+  const answers = new WeakMap<Subject, Mismatch | null>()
+  const test: Matcher = subject => {
+    const { request, namespace, isNamespace } = subject
+    const filter = filters.find(each => {
+      if (!matchesWildcard(each.namespace, namespace)) return false
+      return matchesKind(each.kind, request) && (isNamespace || matchesWildcard(each.name, request.name))
+    })
+    if (filter === undefined) return excludedUser(object, subject)
+    return no('data.resourceFilters', `Kyverno’s resource filter ${filter.text} excludes the request.`)
+  }
+  const cached: Matcher = subject => {
+    if (!answers.has(subject)) answers.set(subject, test(subject))
+    const mismatch = answers.get(subject)
+    return mismatch ? { ...mismatch, source } : null
+  }
+  const names = filters
+    .filter(({ kind, name }) => kind.group === '*' && kind.kind === '*' && name === '*')
+    .map(each => each.namespace)
+  return { filter: cached, exemptions: namesCondition('Kyverno’s resourceFilters', names, true) }
+})
+
+/** An entry that starts with `!` includes the user again. */
+function excludedUser(config: KubeObject, { request, roles }: Subject): Mismatch | null {
+  const lists = {
+    excludeUsernames: () => [request.user.username],
+    excludeGroups: () => request.user.groups,
+    excludeRoles: () => roles()?.roles,
+    excludeClusterRoles: () => roles()?.clusterRoles,
+  }
+  let mismatch: Mismatch | null = null
+  for (const [key, read] of Object.entries(lists))
+    for (const entry of textAt(config, 'data', key)
+      .split(',')
+      .map(each => each.trim())
+      .filter(Boolean)) {
+      const values = read()
+      if (values === undefined) return unknown(`data.${key}`, 'RoleBindings that could not be read')
+      if (!values.some(value => matchesWildcard(entry.replace(/^!\s*/, ''), value))) continue
+      if (entry.startsWith('!')) return null
+      mismatch ??= no(`data.${key}`, `Kyverno’s ${key} (${entry}) excludes user ${request.user.username}.`)
+    }
+  return mismatch
+}

@@ -1,0 +1,355 @@
+import { describe, expect, test } from 'vitest'
+import type { KubeObject } from '../../../kube/index.ts'
+import { webhooks } from '../../trace/world.fixture.ts'
+import { readWebhooks } from '../../webhooks.ts'
+import { clusterOf, creating, deployment, evaluate, forbidden, objectNamed, pod } from '../engines.fixture.ts'
+import {
+  engineResources,
+  engineResponse,
+  evaluateEngines,
+  isServedBy,
+  namespaceConditions,
+  readEngines,
+} from '../index.ts'
+
+const hasTeam = { expression: "'team' in object.metadata.?labels.orValue({})", message: 'Add a team label.' }
+const pods = { resources: { kinds: ['Pod'] } }
+const podRule = { apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] }
+
+const legacy = (rule: object = {}, spec: object = {}, metadata: object = {}): KubeObject =>
+  objectNamed(
+    'kyverno.io/v1',
+    'ClusterPolicy',
+    'team',
+    {
+      spec: {
+        validationFailureAction: 'Enforce',
+        rules: [
+          { name: 'check', match: { any: [pods] }, validate: { cel: { expressions: [hasTeam] } }, ...rule },
+        ],
+        ...spec,
+      },
+    },
+    metadata,
+  )
+
+const celPolicy = (spec: object = {}, kind = 'ValidatingPolicy', metadata: object = {}): KubeObject =>
+  objectNamed(
+    'policies.kyverno.io/v1',
+    kind,
+    'team',
+    { spec: { matchConstraints: { resourceRules: [podRule] }, validations: [hasTeam], ...spec } },
+    metadata,
+  )
+
+const config = (data: object): KubeObject =>
+  objectNamed('v1', 'ConfigMap', 'kyverno', { data }, { namespace: 'kyverno' })
+
+const controller = (...args: readonly string[]): KubeObject =>
+  objectNamed(
+    'apps/v1',
+    'Deployment',
+    'admission',
+    { spec: { template: { spec: { containers: [{ name: 'kyverno', args }] } } } },
+    { namespace: 'kyverno' },
+  )
+
+function respond(objects: readonly KubeObject[], known = {}, request = creating(pod())) {
+  const world = clusterOf(objects, known)
+  const state = readEngines(world)
+  return engineResponse(state, 'kyverno', evaluateEngines(state, request, world), request)
+}
+
+describe('legacy matching', () => {
+  const labeled = creating(pod({ labels: { app: 'web' }, annotations: { note: 'yes' } }))
+
+  test.each<[string, unknown, unknown]>([
+    ['kinds', ['v1/Pod'], ['Pod/status', 'apps/v1/Pod']],
+    ['operations', ['CREATE'], ['UPDATE']],
+    ['namespaces', ['sh?p'], ['lab*']],
+    ['names', ['w*'], ['db']],
+    ['annotations', { 'no*': '*' }, { note: 'no' }],
+    [
+      'selector',
+      { matchLabels: { app: 'w*' } },
+      { matchExpressions: [{ key: 'app', operator: 'DoesNotExist' }] },
+    ],
+    ['namespaceSelector', { matchLabels: { env: 'prod' } }, { matchLabels: { env: 'dev' } }],
+  ])('tests %s in match and exclude', (key, matching, other) => {
+    const block = (value: unknown) => ({ any: [{ resources: { kinds: ['Pod'], [key]: value } }] })
+    expect(evaluate([legacy({ match: block(matching), exclude: block(other) })], labeled)).toMatchObject([
+      { outcome: 'fail' },
+    ])
+    expect(evaluate([legacy({ match: block(other) })], labeled)).toMatchObject([
+      { outcome: 'notMatched', field: `spec.rules[0].match.any[0].resources.${key}` },
+    ])
+    expect(evaluate([legacy({ exclude: block(matching) })], labeled)).toMatchObject([
+      { outcome: 'notMatched', field: 'spec.rules[0].exclude.any[0]' },
+    ])
+  })
+
+  test('needs every entry of all', () => {
+    const all = [pods, { resources: { namespaces: ['lab'] } }]
+    expect(evaluate([legacy({ match: { all } })])).toMatchObject([
+      { field: 'spec.rules[0].match.all[1].resources.namespaces' },
+    ])
+    expect(evaluate([legacy({ exclude: { all } })])).toMatchObject([{ outcome: 'fail' }])
+  })
+
+  test('matches subjects and bound roles', () => {
+    const subjects = [{ kind: 'User', name: 'ada' }]
+    const binding = objectNamed('rbac.authorization.k8s.io/v1', 'ClusterRoleBinding', 'b', {
+      subjects,
+      roleRef: { kind: 'ClusterRole', name: 'admin' },
+    })
+    const byRole = legacy({ exclude: { any: [{ clusterRoles: ['admin'] }] } })
+    expect(evaluate([legacy({ exclude: { any: [{ subjects }] } })])).toMatchObject([
+      { outcome: 'notMatched' },
+    ])
+    expect(evaluate([byRole, binding])).toMatchObject([{ outcome: 'notMatched' }])
+    expect(respond([byRole]).verdict).toBe('denied')
+    expect(respond([byRole], { RoleBinding: forbidden }).verdict).toBe('unknown')
+  })
+
+  test('extends Pod rules to controllers unless autogen is off', () => {
+    const request = creating(deployment())
+    expect(evaluate([legacy()], request)).toMatchObject([{ outcome: 'fail', ruleName: 'autogen-check' }])
+    expect(evaluate([legacy()], creating(deployment({ team: 'a' })))).toMatchObject([{ outcome: 'pass' }])
+    const annotations = { 'pod-policies.kyverno.io/autogen-controllers': 'none' }
+    for (const policy of [
+      legacy({}, {}, { annotations }),
+      legacy({ match: { resources: { kinds: ['Pod'], names: ['*'] } } }),
+    ])
+      expect(evaluate([policy], request)).toMatchObject([{ outcome: 'notMatched' }])
+  })
+
+  test.each([
+    [{ validate: { pattern: { metadata: { name: '*' } } } }, 'unknown'],
+    [{ preconditions: { all: [{ key: 'a' }] } }, 'unknown'],
+    [{ validate: undefined, mutate: { patchStrategicMerge: {} } }, 'unknown'],
+    [{ validate: undefined, generate: { kind: 'ConfigMap' } }, 'allowed'],
+  ])('only matches %j', (rule, verdict) => {
+    expect(evaluate([legacy(rule)])).toMatchObject([{ outcome: 'notEvaluated', remedy: 'dryRun' }])
+    expect(respond([legacy(rule)]).verdict).toBe(verdict)
+  })
+
+  test('applies failureActionOverrides', () => {
+    const policy = legacy(
+      {},
+      { validationFailureActionOverrides: [{ action: 'Audit', namespaces: ['sh*'] }] },
+    )
+    expect(respond([policy]).verdict).toBe('allowed')
+    expect(respond([policy], {}, creating(pod({ namespace: 'lab' }))).verdict).toBe('denied')
+  })
+
+  test('does not allow a request if an override enforces a rule whose match is unknown', () => {
+    const policy = legacy(
+      { match: { any: [{ resources: { kinds: ['Pod'], names: ['web'] } }] } },
+      {
+        validationFailureAction: 'Audit',
+        validationFailureActionOverrides: [{ action: 'Enforce', namespaces: ['shop'] }],
+      },
+    )
+    expect(respond([policy], {}, creating(pod(), { isObjectKnown: false })).verdict).toBe('unknown')
+  })
+})
+
+describe('CEL policies', () => {
+  test('stops at the first failed validation and shows its values', () => {
+    const validations = [{ expression: 'true' }, { expression: 'size(object.spec.containers) > 1' }, hasTeam]
+    const [result] = evaluate([celPolicy({ validations })])
+    expect(result).toMatchObject({
+      outcome: 'fail',
+      field: 'spec.validations[1].expression',
+      messages: ['CEL expression validation failed at index 1'],
+    })
+    expect(result?.expressions).toHaveLength(2)
+    expect(result?.expressions?.[1]?.explanation).toContain('(1)')
+  })
+
+  test.each([
+    ["image('nginx').registry() == 'index.docker.io' && image('a.io/b/c:1').repository() == 'b/c'", 'pass'],
+    ["resource.Get('v1', 'namespaces', '', 'shop').metadata.labels.env == 'prod'", 'pass'],
+    ["size(resource.List('v1', 'namespaces', '').items) == 1", 'fail'],
+    ["resource.Get('v1', 'namespaces', '', 'other').kind == ''", 'error'],
+    ["object.metadata.name.orValue('') == 'web'", 'pass'],
+    ['object.spec.missing == 1', 'error'],
+    ['1 +', 'error'],
+    ["http.Get('https://example.invalid').ok == true", 'notEvaluated'],
+    ["image.GetMetadata('nginx').config.User == ''", 'notEvaluated'],
+  ])('evaluates %s to %s', (expression, outcome) => {
+    expect(evaluate([celPolicy({ validations: [{ expression }] })])).toMatchObject([{ outcome }])
+  })
+
+  test('reports why a policy does not apply', () => {
+    expect(
+      evaluate([celPolicy({ matchConditions: [{ name: 'never', expression: 'false' }] })]),
+    ).toMatchObject([{ outcome: 'skip', field: 'spec.matchConditions[0].expression' }])
+    expect(evaluate([celPolicy({}, 'NamespacedValidatingPolicy', { namespace: 'lab' })])).toMatchObject([
+      { outcome: 'notMatched', field: 'metadata.namespace' },
+    ])
+    expect(evaluate([{ ...celPolicy(), status: { generated: true } }])).toMatchObject([
+      { outcome: 'skip', reason: 'The generated ValidatingAdmissionPolicy vpol-team applies instead.' },
+    ])
+    expect(evaluate([celPolicy()], creating(pod(), { isObjectKnown: false }))).toMatchObject([
+      { outcome: 'notEvaluated', remedy: 'provideObject' },
+    ])
+  })
+
+  test('keeps metadata.namespace in autogen', () => {
+    const validations = [hasTeam, { expression: "object.metadata.namespace == 'shop'" }]
+    const request = creating(deployment({ team: 'a' }))
+    expect(evaluate([celPolicy({ validations })], request)).toMatchObject([{ outcome: 'pass' }])
+    expect(
+      evaluate([celPolicy({ autogen: { podControllers: { controllers: ['jobs'] } } })], request),
+    ).toMatchObject([{ outcome: 'notMatched' }])
+  })
+
+  test('passes a mutated object to later policies', () => {
+    const expression = "Object{metadata: Object.metadata{labels: {'team': 'a'}}}"
+    const mutating = celPolicy(
+      {
+        validations: [],
+        mutations: [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression } }],
+      },
+      'MutatingPolicy',
+    )
+    expect(evaluate([mutating, celPolicy()])).toMatchObject([
+      { outcome: 'pass', object: { metadata: { labels: { team: 'a' } } } },
+      { outcome: 'pass' },
+    ])
+  })
+
+  test('hides the values of a Secret', () => {
+    const policy = celPolicy({
+      matchConstraints: { resourceRules: [{ ...podRule, resources: ['secrets'] }] },
+      validations: [{ expression: "object.data.key == ''", messageExpression: 'string(object.data.key)' }],
+    })
+    const [result] = evaluate(
+      [policy],
+      creating(objectNamed('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })),
+    )
+    expect(result?.outcome).toBe('fail')
+    expect(JSON.stringify(result)).not.toContain('c2VjcmV0')
+  })
+})
+
+describe('exceptions', () => {
+  const enabled = controller('--enablePolicyException=true')
+  const exception = (spec: object = {}): KubeObject =>
+    objectNamed(
+      'policies.kyverno.io/v1',
+      'PolicyException',
+      'web',
+      { spec: { policyRefs: [{ kind: 'ValidatingPolicy', name: 'team' }], ...spec } },
+      { namespace: 'shop' },
+    )
+
+  test.each<[string, readonly KubeObject[], string]>([
+    ['applies', [exception(), enabled], 'skip'],
+    ['is disabled', [exception(), controller()], 'fail'],
+    [
+      'is in the wrong namespace',
+      [exception(), controller('--enablePolicyException', '--exceptionNamespace=ops')],
+      'fail',
+    ],
+    ['has expired', [exception({ expiresAt: '1969-01-01T00:00:00Z' }), enabled], 'fail'],
+    [
+      'does not match',
+      [exception({ matchConditions: [{ name: 'a', expression: 'false' }] }), enabled],
+      'fail',
+    ],
+    ['may be disabled', [exception()], 'notEvaluated'],
+  ])('an exception that %s', (_, objects, outcome) => {
+    expect(evaluate([celPolicy(), ...objects])).toMatchObject([{ outcome }])
+  })
+
+  test('a legacy exception covers only the rules that it names', () => {
+    const spec = {
+      exceptions: [{ policyName: 'team', ruleNames: ['check'] }],
+      match: { any: [{ resources: { names: ['web'] } }] },
+    }
+    const objects = [
+      legacy(),
+      enabled,
+      objectNamed('kyverno.io/v2', 'PolicyException', 'web', { spec }, { namespace: 'shop' }),
+    ]
+    expect(evaluate(objects)).toMatchObject([{ outcome: 'skip', source: { kind: 'PolicyException' } }])
+    expect(evaluate(objects, creating(deployment()))).toMatchObject([{ outcome: 'fail' }])
+  })
+})
+
+describe('the engine', () => {
+  test.each([
+    [{ resourceFilters: '[Event,*,*] [*/*,shop,*]' }, 'notMatched'],
+    [{ resourceFilters: '[Pod,*,db] [Pod/*,lab,*]' }, 'fail'],
+    [{ excludeGroups: 'system:nodes, system:auth*' }, 'notMatched'],
+    [{ excludeGroups: 'system:auth*', excludeUsernames: '!ada' }, 'fail'],
+  ])('applies the ConfigMap %j', (data, outcome) => {
+    expect(evaluate([celPolicy(), config(data)])).toMatchObject([{ outcome }])
+    expect(evaluate([celPolicy(), config(data)], creating(pod()), { point: 'audit' })).toMatchObject([
+      { outcome: 'fail' },
+    ])
+  })
+
+  test('writes denials and warnings like Kyverno', () => {
+    expect(respond([celPolicy()]).denial?.message).toBe('Policy team failed: Add a team label.')
+    expect(respond([celPolicy({ validationActions: ['Warn'] })])).toEqual({
+      verdict: 'allowed',
+      denial: null,
+      warnings: ['Policy team failed: Add a team label.'],
+    })
+    expect(respond([legacy()]).denial?.message).toBe(
+      '\n\nresource Pod/shop/web was blocked due to the following policies \n\nteam:\n  check: Add a team label.\n',
+    )
+  })
+
+  test('gives no verdict if policies or the ConfigMap are unreadable', () => {
+    expect(respond([celPolicy()], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
+    expect(respond([celPolicy()], { ConfigMap: forbidden }).verdict).toBe('unknown')
+  })
+
+  test.each([
+    ['/vpol/other/team', ['ValidatingPolicy']],
+    ['/vpol/teams', []],
+    ['/validate/fail', ['ClusterPolicy']],
+    ['/validate/ignore', []],
+  ])('finds the policies behind %s', (path, kinds) => {
+    const clientConfig = { service: { namespace: 'kyverno', name: 'kyverno-svc', path } }
+    const hooks = readWebhooks(
+      webhooks('Validating', 'kyverno-resource-validating-webhook-cfg', { clientConfig }),
+    )
+    const results = evaluate([legacy(), celPolicy()], creating(pod()), {
+      select: (policy, check) => hooks.some(hook => isServedBy(policy, check, hook)),
+    })
+    expect(results.map(({ policy }) => policy.kind)).toEqual(kinds)
+  })
+
+  test('describes the namespace scope with the engine-wide exclusions', () => {
+    const exclude = {
+      any: [{ resources: { namespaces: ['lab'] } }, { resources: { namespaces: ['shop'], names: ['db'] } }],
+    }
+    const state = readEngines(
+      clusterOf([legacy({ exclude }), config({ resourceFilters: '[*/*,kube-system,*][Pod,ops,*]' })]),
+    )
+    expect(
+      state.policies.flatMap(policy => policy.checks.map(check => namespaceConditions(state, policy, check))),
+    ).toMatchObject([
+      {
+        isComplete: true,
+        conditions: [
+          { names: ['lab'], excludes: true },
+          { names: ['kube-system'], excludes: true },
+        ],
+      },
+    ])
+  })
+
+  test('reads each object once, and ignores kinds of other groups', () => {
+    const world = clusterOf([legacy()])
+    expect(readEngines(world).policies[0]).toBe(readEngines(world).policies[0])
+    expect(engineResources(clusterOf([objectNamed('nvidia.com/v1', 'ClusterPolicy', 'gpu')]).served)).toEqual(
+      [],
+    )
+  })
+})

@@ -1,0 +1,126 @@
+import { printYaml } from '../../../diff/index.ts'
+import { once } from '../../../flow/index.ts'
+import { at, type KubeObject, listAt, textAt } from '../../../kube/index.ts'
+import { always } from '../matcher.ts'
+import type { EnginePolicy, EngineResource, EngineResult, PolicyEngine, Readiness } from '../model.ts'
+import { cachedByObject } from '../outcomes.ts'
+import { baseKind, celChecks, celKinds } from './celPolicy.ts'
+import { exceptionSwitch, kyvernoNamespace, readConfig } from './config.ts'
+import { readException, targetsFor } from './exceptions.ts'
+import { legacyChecks } from './legacy.ts'
+import { failurePolicyOf, isLegacy } from './spec.ts'
+
+const legacyKinds = ['ClusterPolicy', 'Policy', 'CleanupPolicy', 'ClusterCleanupPolicy', 'PolicyException']
+
+function readinessOf(object: KubeObject): Readiness {
+  const conditions = [
+    ...listAt(object, 'status', 'conditions').filter(each => textAt(each, 'type') === 'Ready'),
+    ...listAt(object, 'status', 'conditionStatus', 'conditions'),
+  ]
+  const failed = conditions.filter(each => textAt(each, 'status') === 'False')
+  const ready =
+    at(object, 'status', 'conditionStatus', 'ready') ?? (conditions.length > 0 ? failed.length === 0 : null)
+  if (ready === null) return { state: 'unknown', errors: [] }
+  return {
+    state: ready === true ? 'ready' : 'notReady',
+    errors: failed.map(each => textAt(each, 'message')).filter(Boolean),
+  }
+}
+
+const generatedPrefixes = new Map([
+  ['ClusterPolicy', 'cpol'],
+  ['ValidatingPolicy', 'vpol'],
+  ['MutatingPolicy', 'mpol'],
+])
+
+const readKyvernoPolicy = cachedByObject((resource: EngineResource): EnginePolicy => {
+  const { kind, ref, object } = resource
+  const checks = isLegacy(resource) ? legacyChecks(resource) : celChecks(resource)
+  const prefix = checks.some(({ rule }) => rule.language === 'cel') ? generatedPrefixes.get(kind) : undefined
+  return {
+    ...resource,
+    engine: 'kyverno',
+    isDeprecated: isLegacy(resource),
+    readiness: readinessOf(object),
+    failurePolicy: failurePolicyOf(object),
+    rules: checks.map(({ rule }) => rule),
+    bindings: null,
+    checks,
+    exceptions: [],
+    generated:
+      prefix === undefined
+        ? null
+        : {
+            kind: prefix === 'mpol' ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy',
+            name: `${prefix}-${ref.name}`,
+            replacesWebhook:
+              (at(object, 'status', 'generated') ??
+                at(object, 'status', 'validatingadmissionpolicy', 'generated')) === true,
+          },
+  }
+})
+
+const messageOf = ({ messages = [] }: EngineResult): string => messages.join('; ')
+
+const celText = (result: EngineResult): string =>
+  `Policy ${result.policy.ref.name} ${result.outcome === 'fail' ? 'failed' : 'error'}: ${messageOf(result)}`
+
+/** Source: kyverno, pkg/webhooks/utils/block.go and pkg/webhooks/resource/vpol. */
+const respond: PolicyEngine['respond'] = (results, { kind, namespace, name }) => {
+  const failed = results.filter(({ outcome }) => outcome === 'fail' || outcome === 'error')
+  const denied = failed.filter(({ actions }) => actions.includes('Deny'))
+  const warnings = failed
+    .filter(({ actions }) => actions.includes('Warn'))
+    .map(result =>
+      isLegacy(result.policy)
+        ? `policy ${result.policy.ref.name}.${result.ruleName}: ${messageOf(result)}`
+        : celText(result),
+    )
+  if (denied.length === 0) return { denial: null, warnings }
+  const legacy = denied.filter(({ policy }) => isLegacy(policy))
+  if (legacy.length === 0) return { denial: { code: 400, message: denied.map(celText).join('; ') }, warnings }
+  const byPolicy = [...Map.groupBy(legacy, ({ policy }) => policy.ref.name)].map(
+    ([policy, rules]) =>
+      [policy, Object.fromEntries(rules.map(result => [result.ruleName ?? '', messageOf(result)]))] as const,
+  )
+  const list = printYaml(Object.fromEntries(byPolicy))
+  const message = `\n\nresource ${kind.kind}/${namespace}/${name} was blocked due to the following policies \n\n${list}`
+  return { denial: { code: 400, message }, warnings }
+}
+
+export const kyverno: PolicyEngine = {
+  id: 'kyverno',
+  name: 'Kyverno',
+  owns: ({ group, kind }) =>
+    group === 'kyverno.io'
+      ? legacyKinds.includes(kind)
+      : group === 'policies.kyverno.io' && (kind === 'PolicyException' || celKinds.has(baseKind(kind))),
+  ownsWebhook: ({ configuration }) =>
+    /^kyverno-resource-(validating|mutating)-webhook-cfg/.test(configuration),
+  respond,
+  read: (objects, source, isOffline) => {
+    const namespace = once(() => kyvernoNamespace(source))
+    const isEnabled = once(() => exceptionSwitch(source, namespace()))
+    const config = once(() => readConfig(source, namespace()))
+    const exceptions = objects
+      .filter(({ kind }) => kind === 'PolicyException')
+      .map(resource => readException(resource, isOffline || isEnabled()(resource.ref.namespace)))
+    const policies = objects
+      .filter(({ kind }) => kind !== 'PolicyException')
+      .map(resource => {
+        const own = exceptions.filter(exception => targetsFor(exception, resource).length > 0)
+        const policy = readKyvernoPolicy(resource)
+        return own.length === 0 ? policy : { ...policy, exceptions: own }
+      })
+    return {
+      engine: 'kyverno',
+      policies,
+      exceptions,
+      // Background scans ignore the resource filters by default.
+      filter: (_check, point) => (point === 'admission' ? config().filter : always),
+      exemptions: () => config().exemptions,
+      expansions: [],
+      inventory: () => ({ json: '{}', hasSecrets: false }),
+    }
+  },
+}

@@ -1,0 +1,92 @@
+/** PolicyExceptions of both API groups. */
+import { at, fieldsOf, isSet, listAt, stringsOf, textAt, timeAt } from '../../../kube/index.ts'
+import { matchesWildcard } from '../matcher.ts'
+import type { EngineContext, EngineException, EngineResource, Outcome } from '../model.ts'
+import { cachedByObject, notEvaluated } from '../outcomes.ts'
+import { readMatch } from './match.ts'
+import { type Allowances, compileProgram, runProgram } from './program.ts'
+import { isLegacy } from './spec.ts'
+
+export function readException(resource: EngineResource, isEnabled: boolean | null): EngineException {
+  const { object } = resource
+  const targets = listAt(object, 'spec', isLegacy(resource) ? 'exceptions' : 'policyRefs').map(entry => ({
+    kind: textAt(entry, 'kind'),
+    name: textAt(entry, 'policyName') || textAt(entry, 'name'),
+    rules: stringsOf(at(entry, 'ruleNames')),
+  }))
+  return { ...resource, targets, isEnabled, expiresAt: timeAt(object, 'spec', 'expiresAt') || null }
+}
+
+export function targetsFor(exception: EngineException, policy: EngineResource): EngineException['targets'] {
+  if (isLegacy(exception) !== isLegacy(policy)) return []
+  const { namespace, name } = policy.ref
+  if (!isLegacy(policy))
+    return exception.targets.filter(target => target.kind === policy.kind && target.name === name)
+  return exception.targets.filter(
+    target => target.name === (policy.kind === 'Policy' ? `${namespace}/${name}` : name),
+  )
+}
+
+const matcherOf = cachedByObject(({ object }: EngineResource) =>
+  readMatch(at(object, 'spec', 'match'), 'spec.match'),
+)
+
+const conditionsOf = cachedByObject(({ object }: EngineResource) =>
+  compileProgram({ matchConditions: listAt(object, 'spec', 'matchConditions') }, 'validate'),
+)
+
+/** Null if unknown. */
+function applies(exception: EngineException, ruleName: string, context: EngineContext): boolean | null {
+  const { object, expiresAt, isEnabled } = exception
+  if (isEnabled === false || (expiresAt !== null && expiresAt <= context.world.now)) return false
+  if (!isLegacy(exception)) {
+    const { outcome } = runProgram(conditionsOf(exception), context, { allowedImages: [], allowedValues: [] })
+    if (outcome === 'skip') return false
+    return outcome === 'pass' ? isEnabled : null
+  }
+  if (
+    !targetsFor(exception, context.policy).some(({ rules }) =>
+      rules.some(each => matchesWildcard(each, ruleName)),
+    )
+  )
+    return false
+  const mismatch = matcherOf(exception)(context.subject)
+  if (mismatch?.type === 'no') return false
+  return mismatch !== null || isSet(object, 'spec', 'conditions') || isSet(object, 'spec', 'podSecurity')
+    ? null
+    : isEnabled
+}
+
+/** Runs a rule unless an exception exempts the request. */
+export function withExceptions(
+  context: EngineContext,
+  ruleName: string,
+  run: (allowances: Allowances) => Outcome,
+): Outcome {
+  const allowedImages: string[] = []
+  const allowedValues: string[] = []
+  let undecided: EngineException | undefined
+  for (const exception of context.policy.exceptions) {
+    const result = applies(exception, ruleName, context)
+    if (result === null) undecided ??= exception
+    if (result !== true) continue
+    const { kind, ref, object } = exception
+    const spec = fieldsOf(object.spec)
+    const [images, values] = [stringsOf(spec.images), stringsOf(spec.allowedValues)]
+    if (images.length === 0 && values.length === 0)
+      return {
+        outcome: spec.reportResult === 'pass' ? 'pass' : 'skip',
+        reason: `PolicyException ${ref.namespace}/${ref.name} exempts the request.`,
+        field: isLegacy(exception) ? 'spec.match' : 'spec.matchConditions',
+        source: { kind, ref },
+      }
+    allowedImages.push(...images)
+    allowedValues.push(...values)
+  }
+  const outcome = run({ allowedImages, allowedValues })
+  const hasEffect = outcome.outcome === 'fail' || outcome.outcome === 'error' || outcome.object !== undefined
+  if (undecided === undefined || !hasEffect) return outcome
+  const { namespace, name } = undecided.ref
+  const why = `Gatehouse cannot determine whether PolicyException ${namespace}/${name} exempts the request.`
+  return { ...notEvaluated(why, outcome.field), expressions: outcome.expressions ?? [] }
+}

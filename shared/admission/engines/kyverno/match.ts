@@ -1,0 +1,284 @@
+/** `match` and `exclude` of Kyverno's legacy kinds. Source: kyverno, pkg/engine/utils/match.go. */
+
+import {
+  apiVersionOf,
+  at,
+  type Fields,
+  fieldsOf,
+  isMapping,
+  listAt,
+  listOf,
+  stringOf,
+  stringsOf,
+  textAt,
+  textsAt,
+} from '../../../kube/index.ts'
+import type { NamespaceCondition } from '../../catalog/types.ts'
+import { type Labels, readSelector } from '../../selectors.ts'
+import type { TraceRequest } from '../../trace/types.ts'
+import {
+  allOf,
+  always,
+  anyOf,
+  excluding,
+  labelsOf,
+  type Matcher,
+  type Mismatch,
+  matchesWildcard,
+  no,
+  notListed,
+  onObject,
+  type Subject,
+  testSelector,
+  unknown,
+} from '../matcher.ts'
+import { namesCondition, selectorCondition } from '../outcomes.ts'
+
+export interface KindSelector {
+  readonly group: string
+  readonly version: string
+  readonly kind: string
+  readonly subresource: string
+}
+
+/** Parses `[[GROUP/]VERSION/]KIND[/SUBRESOURCE]`. */
+export function parseKind(text: string): KindSelector {
+  const segments = text.split('/')
+  const parts = [...segments.slice(0, -1), ...(segments.at(-1) ?? '').split('.')]
+  const [first = '', second = ''] = parts
+  const isAnyKind = parts.length === 2 && first === '*' && second === second.toLowerCase()
+  const startsWithVersion = /^(v\d((alpha|beta)\d)?|\*)$/.test(first)
+  let missing = startsWithVersion ? ['*'] : []
+  if (parts.length === 1 || isAnyKind || (parts.length === 2 && !startsWithVersion)) missing = ['*', '*']
+  const [group = '', version = '', kind = '', subresource = ''] =
+    parts.length > 3 ? parts : [...missing, ...parts]
+  return { group, version, kind, subresource }
+}
+
+export function matchesKind(selector: KindSelector, { kind, subresource }: TraceRequest): boolean {
+  return (
+    matchesWildcard(selector.kind, kind.kind) &&
+    matchesWildcard(selector.group, kind.group) &&
+    matchesWildcard(selector.version, kind.version) &&
+    matchesWildcard(selector.subresource, subresource)
+  )
+}
+
+/** The alternatives or conjuncts of a `match` or `exclude` block. */
+export function filtersOf(block: unknown): readonly Fields[] {
+  const listed = [listAt(block, 'any'), listAt(block, 'all')].find(list => list.length > 0)
+  return (listed ?? [block]).map(fieldsOf)
+}
+
+export const kindsOf = (block: unknown): readonly string[] =>
+  filtersOf(block).flatMap(filter => stringsOf(at(filter, 'resources', 'kinds')))
+
+function combine<Part>(
+  block: unknown,
+  field: string,
+  read: (filter: Fields, field: string) => Part,
+): readonly Part[] {
+  const key = ['any', 'all'].find(name => listAt(block, name).length > 0)
+  return filtersOf(block).map((filter, index) => read(filter, key ? `${field}.${key}[${index}]` : field))
+}
+
+export function readMatch(block: unknown, field: string): Matcher {
+  const filters = combine(block, field, (filter, path) => readFilter(filter, path, true))
+  return listAt(block, 'any').length > 0 ? anyOf(filters) : allOf(filters)
+}
+
+export function readExclude(block: unknown, field: string): Matcher {
+  if (!isMapping(block)) return always
+  const read = (filter: Fields, path: string): Matcher => readFilter(filter, path, false)
+  if (listAt(block, 'any').length === 0) return excluding(field, allOf(combine(block, field, read)))
+  return allOf(combine(block, field, (filter, path) => excluding(path, read(filter, path))))
+}
+
+function readFilter(filter: Fields, field: string, matchesWithoutUser: boolean): Matcher {
+  const criteria = [
+    ...resourceCriteria(fieldsOf(filter.resources), `${field}.resources`),
+    ...userCriteria(filter, field, matchesWithoutUser),
+  ]
+  return criteria.length === 0 ? () => no(field, `${field} is empty.`) : allOf(criteria)
+}
+
+function kindCriterion(kinds: readonly string[], field: string): Matcher {
+  const selectors = kinds.map(parseKind)
+  return ({ request }) => {
+    const { kind, subresource } = request
+    // A rule for Pods also covers their ephemeral containers.
+    const alternatives =
+      subresource === 'ephemeralcontainers' ? [request, { ...request, subresource: '' }] : [request]
+    if (selectors.some(selector => alternatives.some(each => matchesKind(selector, each)))) return null
+    const isOtherVersion = selectors.some(each => each.kind === kind.kind && each.version !== '*')
+    const name = isOtherVersion ? `${apiVersionOf(kind)}/${kind.kind}` : kind.kind
+    return notListed(field, kinds, subresource === '' ? name : `${name}/${subresource}`)
+  }
+}
+
+function resourceCriteria(resources: Fields, path: string): readonly Matcher[] {
+  const criteria: Matcher[] = []
+  const add = (key: string, make: (values: readonly string[], field: string) => Matcher): void => {
+    const values = stringsOf(key === 'name' ? [resources.name || null] : resources[key])
+    if (values.length > 0) criteria.push(make(values, `${path}.${key}`))
+  }
+  add('kinds', kindCriterion)
+  add(
+    'operations',
+    (values, field) =>
+      ({ request: { operation } }) =>
+        values.includes(operation) ? null : notListed(field, values, operation),
+  )
+  add(
+    'namespaces',
+    (values, field) =>
+      ({ namespace }) =>
+        values.some(each => matchesWildcard(each, namespace))
+          ? null
+          : notListed(field, values, namespace || 'cluster-scoped objects'),
+  )
+  for (const key of ['name', 'names'])
+    add(key, (values, field) =>
+      onObject(field, object => {
+        const name = textAt(object, 'metadata', 'name') || textAt(object, 'metadata', 'generateName')
+        return values.some(each => matchesWildcard(each, name)) ? null : notListed(field, values, name)
+      }),
+    )
+  const annotations = Object.entries(textsAt(resources, 'annotations') ?? {})
+  if (annotations.length > 0) {
+    const field = `${path}.annotations`
+    criteria.push(
+      onObject(field, object =>
+        testPairs(field, annotations, textsAt(object, 'metadata', 'annotations') ?? {}, 'the object'),
+      ),
+    )
+  }
+  if (isMapping(resources.selector)) {
+    const field = `${path}.selector`
+    criteria.push(
+      onObject(field, object =>
+        testWildcardSelector(field, resources.selector, labelsOf(object), 'the object'),
+      ),
+    )
+  }
+  if (isMapping(resources.namespaceSelector)) {
+    const field = `${path}.namespaceSelector`
+    criteria.push(({ isNamespace, namespace, namespaceLabels }) =>
+      isNamespace
+        ? no(field, `${field} never matches a Namespace.`)
+        : testWildcardSelector(
+            field,
+            resources.namespaceSelector,
+            namespaceLabels(),
+            namespace ? `namespace ${namespace}` : 'a cluster-scoped object',
+          ),
+    )
+  }
+  return criteria
+}
+
+function testPairs(
+  field: string,
+  pairs: readonly (readonly [string, string])[],
+  actual: Labels,
+  owner: string,
+): Mismatch | null {
+  const entries = Object.entries(actual)
+  const unmet = pairs.find(
+    ([key, value]) =>
+      !entries.some(entry => matchesWildcard(key, entry[0]) && matchesWildcard(value, entry[1])),
+  )
+  return unmet === undefined ? null : no(field, `${field} (${unmet.join('=')}) does not match ${owner}.`)
+}
+
+/** Kyverno allows wildcards in the keys and values of `matchLabels`. */
+export function testWildcardSelector(
+  field: string,
+  selector: unknown,
+  labels: Labels | null,
+  owner: string,
+): Mismatch | null {
+  if (labels === null) return testSelector(field, readSelector(selector), null, owner)
+  return (
+    testPairs(field, Object.entries(textsAt(selector, 'matchLabels') ?? {}), labels, owner) ??
+    testSelector(field, readSelector({ matchExpressions: at(selector, 'matchExpressions') }), labels, owner)
+  )
+}
+
+function isSubject(subject: unknown, { username, groups }: TraceRequest['user']): boolean {
+  const { kind, name, namespace } = fieldsOf(subject)
+  if (kind === 'Group') return groups.some(group => matchesWildcard(stringOf(name), group))
+  if (kind === 'User') return matchesWildcard(stringOf(name), username)
+  return (
+    kind === 'ServiceAccount' &&
+    matchesWildcard(`system:serviceaccount:${stringOf(namespace)}:${stringOf(name)}`, username)
+  )
+}
+
+/** Without a user, as in a background scan or a test, `match` ignores these criteria and `exclude` never meets them. */
+function userCriteria(filter: Fields, path: string, matchesWithoutUser: boolean): readonly Matcher[] {
+  return (['subjects', 'roles', 'clusterRoles'] as const)
+    .filter(key => listOf(filter[key]).length > 0)
+    .map(key => {
+      const field = `${path}.${key}`
+      const values = listOf(filter[key])
+      return (subject: Subject) => {
+        const { user } = subject.request
+        const mismatch = no(field, `${field} does not match user ${user.username}.`)
+        if (user.username === '' && user.groups.length === 0) return matchesWithoutUser ? null : mismatch
+        if (key === 'subjects') return values.some(each => isSubject(each, user)) ? null : mismatch
+        const roles = subject.roles()
+        if (roles === null) return unknown(field, 'RoleBindings that could not be read')
+        return roles[key].some(role => values.includes(role)) ? null : mismatch
+      }
+    })
+}
+
+function conditionsOf(filter: Fields, field: string): readonly NamespaceCondition[] {
+  const names = stringsOf(at(filter, 'resources', 'namespaces'))
+  const requirements = readSelector(at(filter, 'resources', 'namespaceSelector')).requirements.map(each =>
+    each.operator === '=' && each.values[0] === '*'
+      ? { key: each.key, operator: 'Exists', values: [] }
+      : each,
+  )
+  return [
+    ...namesCondition(`${field}.resources.namespaces`, names),
+    ...selectorCondition(`${field}.resources.namespaceSelector`, { requirements }),
+  ]
+}
+
+/** Whether a filter selects every request of the rule in its namespaces. */
+function isNamespaceWide({ resources, ...user }: Fields, matchedKinds: readonly string[]): boolean {
+  const { namespaces, namespaceSelector, kinds, ...others } = fieldsOf(resources)
+  const listed = stringsOf(kinds)
+  const coversKinds =
+    listed.length === 0 || listed.includes('*') || matchedKinds.every(kind => listed.includes(kind))
+  return (
+    coversKinds &&
+    Boolean(namespaces ?? namespaceSelector) &&
+    Object.keys({ ...user, ...others }).length === 0
+  )
+}
+
+export function namespaceScope({ match, exclude }: Fields, field: string): readonly NamespaceCondition[] {
+  const included = combine(match, `${field}.match`, conditionsOf)
+  const isAny = listAt(match, 'any').length > 1
+  const conditions: NamespaceCondition[] = isAny ? [] : included.flat()
+  if (isAny && included.every(each => each.length > 0))
+    conditions.push({ type: 'any', field: `${field}.match.any`, alternatives: included })
+  const excluded = combine(exclude, `${field}.exclude`, (filter, path) =>
+    isNamespaceWide(filter, kindsOf(match)) ? conditionsOf(filter, path) : [],
+  )
+  const isAll = listAt(exclude, 'any').length === 0
+  if (isAll && excluded.some(each => each.length === 0)) return conditions
+  for (const all of isAll ? [excluded.flat()] : excluded) {
+    const [only] = all
+    if (only === undefined) continue
+    conditions.push(
+      all.length === 1
+        ? { ...only, excludes: true }
+        : { type: 'any', field: `${field}.exclude`, alternatives: [all], excludes: true },
+    )
+  }
+  return conditions
+}

@@ -1,0 +1,262 @@
+/** Compiles and runs CEL in Kyverno's dialect. Source: kyverno, pkg/cel/policies/{vpol,mpol}/compiler. */
+import { LRUCache } from 'lru-cache'
+import type { Compiled } from '../../../cel/index.ts'
+import {
+  budgets,
+  type KyvernoHost,
+  kyvernoDialects,
+  kyvernoValues,
+  PolicyCompiler,
+} from '../../../cel/kubernetes/index.ts'
+import {
+  type Fields,
+  findObject,
+  gapOf,
+  itemsOf,
+  type LookedFor,
+  parseApiVersion,
+} from '../../../kube/index.ts'
+import { type Policy, readPolicy } from '../../policies.ts'
+import type { PolicyExpressions } from '../../trace/compiled.ts'
+import { evaluateConditions, type Surroundings, TracedGroup } from '../../trace/evaluate.ts'
+import { mutate } from '../../trace/mutation.ts'
+import { hiddenText } from '../../trace/secrecy.ts'
+import type { ExpressionTrace } from '../../trace/types.ts'
+import { goJson } from '../../values/index.ts'
+import type { EngineContext, Outcome } from '../model.ts'
+import { celInput, engineMinor, needsObject, notEvaluated, unknownInput } from '../outcomes.ts'
+
+export interface Program extends PolicyExpressions {
+  readonly type: 'validate' | 'mutate'
+  readonly policy: Policy
+  /** The first expression that does not compile. */
+  readonly problem: { readonly field: string; readonly compiled: Compiled } | undefined
+}
+
+export type Allowances = Pick<KyvernoHost, 'allowedImages' | 'allowedValues'>
+
+const programs = new LRUCache<string, Program>({ max: 4000 })
+
+export function compileProgram(spec: Fields, type: Program['type']): Program {
+  const key = `${type} ${goJson(spec)}`
+  const program = programs.get(key) ?? compile(spec, type)
+  programs.set(key, program)
+  return program
+}
+
+export const mutationField = (patchType: string, index: number): string =>
+  `spec.mutations[${index}].${patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration'}.expression`
+
+function compile(spec: Fields, type: Program['type']): Program {
+  const policy = readPolicy({ apiVersion: '', kind: '', metadata: { name: '' }, spec })
+  const compiler = new PolicyCompiler({
+    minor: engineMinor,
+    hasParams: false,
+    dialect: kyvernoDialects[type],
+  })
+  let problem: Program['problem']
+  const checked = (field: string, compiled: Compiled): Compiled => {
+    if (compiled.issues.length > 0) problem ??= { field, compiled }
+    return compiled
+  }
+  for (const [index, { name, expression }] of policy.variables.entries())
+    checked(`spec.variables[${index}].expression`, compiler.addVariable(name, expression))
+  const expressions = {
+    variables: compiler.variables,
+    auditAnnotations: [],
+    matchConditions: policy.matchConditions.map(({ expression }, index) =>
+      checked(
+        `spec.matchConditions[${index}].expression`,
+        compiler.compile('policyMatchCondition', expression),
+      ),
+    ),
+    validations: policy.validations.map(({ expression }, index) =>
+      checked(`spec.validations[${index}].expression`, compiler.compile('validation', expression)),
+    ),
+    messages: policy.validations.map(({ messageExpression }, index) =>
+      messageExpression === ''
+        ? null
+        : checked(
+            `spec.validations[${index}].messageExpression`,
+            compiler.compile('messageExpression', messageExpression),
+          ),
+    ),
+    mutations: policy.mutations.map(({ patchType, expression }, index) =>
+      checked(
+        mutationField(patchType, index),
+        compiler.compile(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', expression),
+      ),
+    ),
+  }
+  return { ...expressions, type, policy, problem }
+}
+
+/** Stops an evaluation that needs data that Gatehouse does not have. */
+class MissingData extends Error {}
+
+function hostOf({ world, images, point, policy }: EngineContext, allowances: Allowances): KyvernoHost {
+  const kindOf = (apiVersion: string, resource: string, namespace: string): LookedFor => {
+    const { group, version } = parseApiVersion(apiVersion)
+    const info = world.served.resources.find(each => each.group === group && each.resource === resource)
+    if (info === undefined)
+      throw new MissingData(`The policy reads ${resource}, which Gatehouse cannot find.`)
+    if (info.kind === 'Secret' && point !== 'test')
+      throw new MissingData('The policy reads Secrets, which Gatehouse does not load.')
+    if (policy.kind.startsWith('Namespaced') && namespace !== policy.ref.namespace)
+      throw new MissingData('The namespaced policy reads resources outside its namespace.')
+    return { group, version, kind: info.kind }
+  }
+  return {
+    ...allowances,
+    now: world.now,
+    get: (apiVersion, resource, namespace, name) => {
+      const found = findObject(world, kindOf(apiVersion, resource, namespace), namespace, name)
+      if (found.state === 'unknown')
+        throw new MissingData(`The policy reads ${resource} that are not loaded.`)
+      return found.state === 'found' ? found.object : null
+    },
+    list: (apiVersion, resource, namespace) => {
+      const known = world.objects({ ...kindOf(apiVersion, resource, namespace), namespace, name: '' })
+      if (known.state !== 'known' || gapOf(known) !== null)
+        throw new MissingData(`The policy reads ${resource} that are not loaded.`)
+      return itemsOf(known)
+    },
+    imageMetadata: image => {
+      if (!images?.has(image)) throw new MissingData('The policy reads image metadata from a registry.')
+      return images.get(image)
+    },
+  }
+}
+
+export function runProgram(program: Program, context: EngineContext, allowances: Allowances): Outcome {
+  const base = celInput(context, program.variables)
+  const input = { ...base, input: { ...base.input, extras: kyvernoValues(hostOf(context, allowances)) } }
+  const expressions: ExpressionTrace[] = []
+  try {
+    const run = program.type === 'validate' ? runValidations : runMutations
+    const outcome =
+      checkConditions(program, input, context, expressions) ?? run(program, input, context, expressions)
+    return { ...outcome, expressions }
+  } catch (error) {
+    if (!(error instanceof MissingData)) throw error
+    return { ...notEvaluated(error.message, 'spec'), expressions }
+  }
+}
+
+function checkConditions(
+  program: Program,
+  input: Surroundings,
+  context: EngineContext,
+  traces: ExpressionTrace[],
+): Outcome | null {
+  const { policy, problem } = program
+  const result = evaluateConditions(
+    policy.matchConditions,
+    program.matchConditions,
+    input,
+    'spec.matchConditions',
+  )
+  traces.push(...result.expressions)
+  const field = result.type === 'true' ? '' : `spec.matchConditions[${result.index}].expression`
+  if (result.type === 'false')
+    return { outcome: 'skip', field, reason: `Match condition ${result.name} is false.` }
+  if (problem !== undefined) {
+    const { compiled } = problem
+    if (compiled.expr === undefined) return failure(compiled.message, problem.field, compiled)
+    // Kyverno has libraries that Gatehouse lacks, such as http and globalContext.
+    return notEvaluated(
+      `Gatehouse cannot compile ${problem.field}: ${compiled.issues[0]?.message}.`,
+      problem.field,
+    )
+  }
+  if (result.type === 'true') return null
+  if (result.type === 'unknown') return unknownInput(result.why, field, context)
+  if (program.type === 'validate' && policy.failurePolicy.value === 'Ignore')
+    return {
+      outcome: 'skip',
+      field,
+      reason: `A match condition failed, and failurePolicy is Ignore: ${result.message}`,
+    }
+  return failure(result.message, field, program.matchConditions[result.index], 'failed to load context: ')
+}
+
+/** Kyverno reports CEL's error without the API server's wrapping. */
+function bareError(message: string, compiled: Compiled | undefined): string {
+  return message
+    .replace(`expression '${compiled?.source}' resulted in error: `, '')
+    .replace(/composited variable "\w+" fails to evaluate: /g, '')
+}
+
+function failure(
+  message: string,
+  field: string,
+  compiled: Compiled | undefined,
+  prefix = 'error: ',
+): Outcome {
+  // Kyverno does not apply the API server's cost limits.
+  if (/cost limit exceeded|out of cost budget/.test(message))
+    return notEvaluated('The expression exceeds Gatehouse’s cost limit.', field)
+  const cause = bareError(message, compiled)
+  return { outcome: 'error', field, reason: `Evaluation failed: ${cause}`, messages: [`${prefix}${cause}`] }
+}
+
+/** Stops at the first validation that fails. */
+function runValidations(
+  program: Program,
+  input: Surroundings,
+  context: EngineContext,
+  traces: ExpressionTrace[],
+): Outcome {
+  const group = new TracedGroup(input, budgets.validations)
+  for (const [index, compiled] of program.validations.entries()) {
+    const field = `spec.validations[${index}].expression`
+    const result = group.evaluate(compiled, field)
+    traces.push(result.trace)
+    if (result.type === 'unknown') return unknownInput(result.why, field, context)
+    const evidence = result.evidence && { evidence: [result.evidence] }
+    if (result.type !== 'value') return { ...failure(result.message, field, compiled), ...evidence }
+    if (result.value === true) continue
+    let message = program.policy.validations[index]?.message ?? ''
+    const expression = program.messages[index]
+    if (expression) {
+      const text = group.evaluate(expression, `spec.validations[${index}].messageExpression`)
+      traces.push(text.trace)
+      if (text.type === 'value') message = text.isHidden ? hiddenText : String(text.value)
+      if (text.type === 'error')
+        message = `failed to evaluate message expression: ${bareError(text.message, expression)}`
+    }
+    message ||= `CEL expression validation failed at index ${index}`
+    return { outcome: 'fail', field, reason: message, messages: [message], ...evidence }
+  }
+  return { outcome: 'pass', field: 'spec.validations', reason: 'All validations pass.' }
+}
+
+function runMutations(
+  program: Program,
+  input: Surroundings,
+  { request, world }: EngineContext,
+  traces: ExpressionTrace[],
+): Outcome {
+  if (!request.isObjectKnown) return needsObject('spec.mutations')
+  let { object } = request
+  if (object === null)
+    return { outcome: 'skip', field: 'spec.mutations', reason: 'The request has no object to mutate.' }
+  for (const [index, compiled] of program.mutations.entries()) {
+    const patchType = program.policy.mutations[index]?.patchType ?? ''
+    const field = mutationField(patchType, index)
+    // Kyverno applies JSON patches without a schema.
+    const found = patchType === 'JSONPatch' ? null : world.schema(request.kind)
+    const schema = found?.state === 'known' ? found : ({ state: 'loading' } as const)
+    const result = mutate(
+      { compiled, patchType, field, object, schema },
+      { ...input, input: { ...input.input, object } },
+    )
+    if (result.expression !== null) traces.push(result.expression)
+    if (result.type === 'unknown')
+      return notEvaluated(`The mutation’s result is unknown: ${result.why}.`, field)
+    if (result.type === 'ended') return notEvaluated('Gatehouse cannot apply this patch.', field)
+    if (result.type === 'failed') return failure(result.message, field, compiled)
+    object = result.object
+  }
+  return { outcome: 'pass', field: 'spec.mutations', reason: 'The mutations apply.', object }
+}

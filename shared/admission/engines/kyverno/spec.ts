@@ -1,0 +1,30 @@
+/** Fields that Kyverno's legacy and CEL kinds share. */
+
+import { type KubeObject, textAt } from '../../../kube/index.ts'
+import type { NamespaceCondition } from '../../catalog/types.ts'
+import { always, type Matcher, no } from '../matcher.ts'
+import type { EngineResource } from '../model.ts'
+import { namesCondition } from '../outcomes.ts'
+
+export const isLegacy = ({ ref }: EngineResource): boolean => ref.resource.group === 'kyverno.io'
+
+export const failurePolicyOf = (object: KubeObject): string =>
+  textAt(object, 'spec', 'webhookConfiguration', 'failurePolicy') ||
+  textAt(object, 'spec', 'failurePolicy') ||
+  'Fail'
+
+const isNamespaced = ({ kind, ref }: EngineResource): boolean =>
+  ref.namespace !== '' && /^(Namespaced|Policy$|CleanupPolicy$)/.test(kind)
+
+export const ownScope = (policy: EngineResource): readonly NamespaceCondition[] =>
+  namesCondition('metadata.namespace', isNamespaced(policy) ? [policy.ref.namespace] : [])
+
+/** A namespaced policy applies only to objects in its own namespace. */
+export function ownNamespace(policy: EngineResource): Matcher {
+  if (!isNamespaced(policy)) return always
+  const { ref } = policy
+  return ({ namespace, isNamespace }) =>
+    namespace === ref.namespace && !isNamespace
+      ? null
+      : no('metadata.namespace', `The policy applies only in namespace ${ref.namespace}.`)
+}

@@ -1,0 +1,132 @@
+/** Three-valued match criteria that report the deciding field. */
+import { once } from '../../flow/index.ts'
+import { type JsonObject, matchesName, type ObjectRef, textsAt } from '../../kube/index.ts'
+import { namespaceOf } from '../matching/index.ts'
+import {
+  describeRequirement,
+  type LabelSelector,
+  type Labels,
+  selectorMatches,
+  unmetRequirement,
+} from '../selectors.ts'
+import type { TraceRequest, World } from '../trace/types.ts'
+
+export interface UserRoles {
+  /** As `namespace:name`. */
+  readonly roles: readonly string[]
+  readonly clusterRoles: readonly string[]
+}
+
+/** What criteria are tested against. */
+export interface Subject {
+  readonly request: TraceRequest
+  /** The new object, or the old one for a deletion. Null if unknown. */
+  readonly object: JsonObject | null
+  /** Empty for a cluster-scoped object. A Namespace has its own name. */
+  readonly namespace: string
+  readonly isNamespace: boolean
+  /** Null if unknown. */
+  readonly namespaceLabels: () => Labels | null
+  readonly roles: () => UserRoles | null
+}
+
+export interface Mismatch {
+  readonly reason: string
+  readonly field: string
+  /** The object that `field` belongs to, if it is not the policy. */
+  readonly source?: { readonly kind: string; readonly ref: ObjectRef }
+  readonly type: 'no' | 'unknown'
+}
+
+/** Returns null for a match. */
+export type Matcher = (subject: Subject) => Mismatch | null
+
+export const always: Matcher = () => null
+
+export const no = (field: string, reason: string): Mismatch => ({ type: 'no', field, reason })
+
+export const unknown = (field: string, input: string): Mismatch => ({
+  type: 'unknown',
+  field,
+  reason: `The result of ${field} depends on ${input}.`,
+})
+
+export function allOf(matchers: readonly Matcher[]): Matcher {
+  return subject => {
+    let undecided: Mismatch | null = null
+    for (const matcher of matchers) {
+      const mismatch = matcher(subject)
+      if (mismatch?.type === 'no') return mismatch
+      undecided ??= mismatch
+    }
+    return undecided
+  }
+}
+
+/** If nothing matches, reports an alternative for the right kind if there is one. */
+export function anyOf(matchers: readonly Matcher[]): Matcher {
+  return subject => {
+    const mismatches: Mismatch[] = []
+    for (const matcher of matchers) {
+      const mismatch = matcher(subject)
+      if (mismatch === null) return null
+      mismatches.push(mismatch)
+    }
+    return (
+      mismatches.find(({ type }) => type === 'unknown') ??
+      mismatches.find(({ field }) => !field.endsWith('kinds')) ??
+      mismatches[0] ??
+      null
+    )
+  }
+}
+
+export function excluding(field: string, matcher: Matcher): Matcher {
+  return subject => {
+    const mismatch = matcher(subject)
+    if (mismatch !== null) return mismatch.type === 'no' ? null : mismatch
+    return no(field, `${field} excludes the request.`)
+  }
+}
+
+export const onObject =
+  (field: string, test: (object: JsonObject) => Mismatch | null): Matcher =>
+  ({ object }) =>
+    object === null ? unknown(field, 'the object') : test(object)
+
+export const notListed = (field: string, values: readonly string[], value: string): Mismatch =>
+  no(field, `${field} (${values.join(', ')}) does not include ${value}.`)
+
+/** Kyverno's wildcards, `*` and `?`. */
+export function matchesWildcard(pattern: string, text: string): boolean {
+  return pattern === '*' || (/[*?]/.test(pattern) ? matchesName(pattern, text) : pattern === text)
+}
+
+export const labelsOf = (object: unknown): Labels => textsAt(object, 'metadata', 'labels') ?? {}
+
+export function testSelector(
+  field: string,
+  selector: LabelSelector,
+  labels: Labels | null,
+  owner: string,
+): Mismatch | null {
+  if (selector.requirements.length === 0) return null
+  if (labels === null) return unknown(field, `the labels of ${owner}`)
+  const matches = selectorMatches(selector, labels)
+  if (matches === null) return { type: 'unknown', field, reason: `${field} is invalid.` }
+  const unmet = matches ? null : unmetRequirement(selector, labels)
+  return unmet && no(field, `${field} (${describeRequirement(unmet)}) does not match ${owner}.`)
+}
+
+export function requestSubject(request: TraceRequest, world: World, roles: Subject['roles']): Subject {
+  const object = request.isObjectKnown ? (request.object ?? request.oldObject) : null
+  const isNamespace = request.kind.group === '' && request.kind.kind === 'Namespace'
+  const namespace = isNamespace ? request.name : request.namespace
+  const namespaceLabels = once(() => {
+    if (isNamespace) return object && labelsOf(object)
+    if (namespace === '') return {}
+    const found = namespaceOf(namespace, world)
+    return found.type === 'found' ? labelsOf(found.namespace) : null
+  })
+  return { request, object, namespace, isNamespace, namespaceLabels, roles }
+}

@@ -1,0 +1,247 @@
+/** The engine-neutral model of Kyverno's and Gatekeeper's policies. docs/engines.md describes the behavior. */
+
+import type { JsonObject, KubeObject, ObjectRef, ResourceInfo } from '../../kube/index.ts'
+import type { NamespaceCondition } from '../catalog/types.ts'
+import type { Rule } from '../rules.ts'
+import type { Evidence, ExpressionTrace, TraceRequest, TraceStatus, World } from '../trace/types.ts'
+import type { Webhook, WebhookPhase } from '../webhooks.ts'
+import type { Matcher, Subject, UserRoles } from './matcher.ts'
+
+export type EngineId = 'kyverno' | 'gatekeeper'
+
+export type EngineAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete'
+
+/** The part of `World` that reading needs. */
+export type EngineObjects = Pick<World, 'objects' | 'served'>
+
+/** A Kubernetes object that belongs to an engine. */
+export interface EngineResource {
+  readonly kind: string
+  readonly ref: ObjectRef
+  readonly object: KubeObject
+}
+
+export interface Readiness {
+  /** `unknown` if the engine has not written a status, as in a manifest. */
+  readonly state: 'ready' | 'notReady' | 'unknown'
+  /** The engine's own error messages. */
+  readonly errors: readonly string[]
+}
+
+/** A Kyverno policy, a Gatekeeper ConstraintTemplate or a Gatekeeper mutator. */
+export interface EnginePolicy extends EngineResource {
+  readonly engine: EngineId
+  readonly isDeprecated: boolean
+  readonly readiness: Readiness
+  /** Null for Gatekeeper, where only the webhook has one. */
+  readonly failurePolicy: string | null
+  readonly rules: readonly EngineRule[]
+  /** A template's constraints. Null for kinds that need no binding. */
+  readonly bindings: readonly EngineBinding[] | null
+  /** One for each Kyverno rule, Gatekeeper constraint or mutator. Not serializable. */
+  readonly checks: readonly EngineCheck[]
+  readonly exceptions: readonly EngineException[]
+  /** The native policy that the engine generates from this one, if it can. */
+  readonly generated: {
+    readonly kind: 'ValidatingAdmissionPolicy' | 'MutatingAdmissionPolicy'
+    readonly name: string
+    /** True if the native policy has replaced the engine's own evaluation. */
+    readonly replacesWebhook: boolean
+  } | null
+}
+
+export interface EngineRule {
+  /** Empty for kinds without named rules. */
+  readonly name: string
+  /** The path in the policy, such as `spec.rules[0]`. */
+  readonly field: string
+  readonly type: 'validate' | 'mutate' | 'generate' | 'verifyImages' | 'delete'
+  /** `other` covers patterns, JMESPath and Gatekeeper's mutators, which Gatehouse only matches. */
+  readonly language: 'cel' | 'rego' | 'other'
+  readonly expressions: readonly EngineExpression[]
+  /** The Pod controller kinds that Kyverno extends the rule to. */
+  readonly autogen: readonly string[]
+}
+
+export interface EngineExpression {
+  readonly role: 'condition' | 'variable' | 'validation' | 'mutation' | 'rego'
+  /** The path in the policy. Equal to the `field` of the corresponding `ExpressionTrace`. */
+  readonly field: string
+  readonly source: string
+  /** The name of a condition or variable, or the message of a validation. */
+  readonly label: string
+}
+
+/** A Gatekeeper constraint. */
+export interface EngineBinding extends EngineResource {
+  readonly readiness: Readiness
+  /** Current and former names of the generated ValidatingAdmissionPolicyBinding. */
+  readonly generatedNames: readonly string[]
+}
+
+export interface EngineException extends EngineResource {
+  /** The policies that it names. `kind` is empty for the legacy kind, and `rules` is empty for the new one. */
+  readonly targets: readonly {
+    readonly kind: string
+    readonly name: string
+    readonly rules: readonly string[]
+  }[]
+  /** Milliseconds since the epoch. */
+  readonly expiresAt: number | null
+  /** Whether Kyverno's flags enable it. Null if Kyverno's Deployment could not be read. */
+  readonly isEnabled: boolean | null
+}
+
+/** The unit of matching and evaluation: one rule, with its constraint if it has one. */
+export interface EngineCheck {
+  readonly rule: EngineRule
+  readonly binding: EngineBinding | null
+  /** Before per-namespace overrides. */
+  readonly actions: readonly EngineAction[]
+  /** The matched resources as native rules, autogen included. Names, labels and users can narrow them. */
+  readonly resources: readonly Rule[]
+  /** The policy's own namespace scope. `namespaceConditions` adds the engine-wide exclusions. */
+  readonly namespaces: readonly NamespaceCondition[]
+  /** Null if the rule does not run during admission. */
+  readonly webhook: { readonly phase: WebhookPhase; readonly path: string } | null
+  /** One outcome, or several if generated rules also match. */
+  evaluate(context: EngineContext): readonly Outcome[]
+}
+
+/** Everything that was read from one cluster. */
+export interface EngineState {
+  readonly policies: readonly EnginePolicy[]
+  /** Includes exceptions that name no existing policy. */
+  readonly exceptions: readonly EngineException[]
+  /** The engines that have resources in the cluster. */
+  readonly installations: readonly Installation[]
+  /** Why policies or exceptions may be missing: still loading, or forbidden. */
+  readonly gaps: readonly { readonly engine: EngineId; readonly kind: string; readonly why: string }[]
+}
+
+export interface Installation {
+  readonly engine: EngineId
+  readonly policies: readonly EnginePolicy[]
+  readonly exceptions: readonly EngineException[]
+  /** Constraints whose template is missing, as in a snapshot, under a placeholder. They can only be matched. */
+  readonly incomplete?: readonly EnginePolicy[]
+  /** The engine-wide exclusions: Kyverno's ConfigMap or Gatekeeper's Config. */
+  filter(check: EngineCheck, point: EnforcementPoint): Matcher
+  /** The namespaces that `filter` excludes entirely from admission. Null if the configuration is unknown. */
+  exemptions(check: EngineCheck): readonly NamespaceCondition[] | null
+  /** Gatekeeper's ExpansionTemplates. */
+  readonly expansions: readonly KubeObject[]
+  /** Gatekeeper's `data.inventory` as JSON, or why it is unknown. */
+  inventory(): { readonly json: string; readonly hasSecrets: boolean } | { readonly why: string }
+}
+
+export interface PolicyEngine {
+  readonly id: EngineId
+  readonly name: string
+  /** Whether the resource holds policies, constraints or exceptions. */
+  owns(resource: ResourceInfo): boolean
+  read(objects: readonly EngineResource[], source: EngineObjects, isOffline: boolean): Installation
+  /** Whether the webhook is one of the engine's policy webhooks. */
+  ownsWebhook(webhook: Webhook): boolean
+  /** The denial and warnings that the engine's webhook returns for these results. */
+  respond(
+    results: readonly EngineResult[],
+    request: TraceRequest,
+  ): Pick<EngineResponse, 'denial' | 'warnings'>
+}
+
+/** `audit` is a background scan of an existing object. `test` is `kyverno test` or `gator verify`. */
+export type EnforcementPoint = 'admission' | 'audit' | 'test'
+
+export interface EngineOptions {
+  /** The default is `admission`. */
+  readonly point?: EnforcementPoint
+  /** Returns undefined for a query that has not run yet. The result then carries the query. */
+  readonly rego?: (query: RegoQuery) => RegoAnswer | undefined
+  /** Omits sub-expression values, for evaluating many objects. */
+  readonly isBrief?: boolean
+  readonly isCancelled?: () => boolean
+  /** Gatekeeper reviews an object without an operation. Always true in an audit. */
+  readonly isBareObject?: boolean
+  /** Test data: registry metadata by image. */
+  readonly images?: ReadonlyMap<string, unknown>
+  /** Test data: the user's roles, instead of those from RoleBindings. */
+  readonly roles?: UserRoles
+}
+
+export interface EngineContext extends EngineOptions {
+  readonly point: EnforcementPoint
+  readonly request: TraceRequest
+  readonly world: World
+  readonly policy: EnginePolicy
+  readonly installation: Installation
+  readonly subject: Subject
+}
+
+export interface Outcome {
+  /** `skip` means that the rule matched, but a condition or an exception applies. */
+  readonly outcome: 'notMatched' | 'skip' | 'pass' | 'fail' | 'error' | 'notEvaluated'
+  /** One or two sentences. For `notEvaluated`, they include how to get an answer. */
+  readonly reason: string
+  /** The deciding field of the policy, or of `source` if that is set. */
+  readonly field: string
+  /** The constraint, exception or engine configuration that `field` belongs to. */
+  readonly source?: Pick<EngineResource, 'kind' | 'ref'>
+  /** The rule's name in denials and reports, such as `autogen-require-labels`. */
+  readonly ruleName?: string
+  /** The engine's messages for `fail` and `error`. */
+  readonly messages?: readonly string[]
+  readonly expressions?: readonly ExpressionTrace[]
+  readonly evidence?: readonly Evidence[]
+  /** Set if a namespace override changes the check's actions. */
+  readonly actions?: readonly EngineAction[]
+  /** The object after a mutation that passed. */
+  readonly object?: JsonObject
+  /** For `notEvaluated`: how to get an answer. `runQuery` comes with `query`. */
+  readonly remedy?: 'dryRun' | 'installOpa' | 'runQuery' | 'provideObject'
+  readonly query?: RegoQuery
+  /** For `notEvaluated`: it is also unknown whether the rule matches. */
+  readonly isMatchUnknown?: boolean
+  /** Why the engine may skip the request despite this outcome, such as an unreadable configuration. */
+  readonly doubt?: string
+}
+
+export interface EngineResult extends Outcome {
+  readonly policy: EnginePolicy
+  readonly check: EngineCheck
+  readonly actions: readonly EngineAction[]
+}
+
+export interface EngineResponse {
+  /** `allowed` only if every rule that could deny or mutate the request was evaluated. */
+  readonly verdict: 'allowed' | 'denied' | 'unknown'
+  /** The webhook's status, without the API server's prefix. Can be set for `unknown` if a result has a `doubt`. */
+  readonly denial: Pick<TraceStatus, 'code' | 'message'> | null
+  readonly warnings: readonly string[]
+}
+
+export interface RegoProgram {
+  readonly rego: string
+  readonly libs: readonly string[]
+  readonly version: 'v0' | 'v1'
+}
+
+/** One evaluation of a template's `violation` rule. Plain data, so it can leave a worker. */
+export interface RegoQuery {
+  /** Equal for equal queries. */
+  readonly key: string
+  /** Equal for queries with the same program and inventory. */
+  readonly batchKey: string
+  readonly program: RegoProgram
+  /** JSON of `input`. */
+  readonly input: string
+  /** JSON of `data.inventory`. */
+  readonly inventory: string
+}
+
+export type RegoAnswer =
+  | { readonly type: 'violations'; readonly messages: readonly string[] }
+  /** The Rego does not compile, or fails at run time. */
+  | { readonly type: 'error'; readonly message: string }
+  /** opa is missing, reached a limit, or the template needs a disabled built-in. */
+  | { readonly type: 'unavailable'; readonly why: string; readonly isOpaMissing?: boolean }

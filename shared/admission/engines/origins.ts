@@ -1,0 +1,45 @@
+/** Identifies the rule behind a result or a generated native policy, as plain data. */
+import type { PolicyOrigin } from '../trace/types.ts'
+import type { EngineCheck, EnginePolicy, EngineState } from './model.ts'
+
+/** @param field an expression of the check's rule; any other field selects the whole rule */
+export function originOf(
+  { engine, kind, ref }: EnginePolicy,
+  { rule, binding }: EngineCheck,
+  field = '',
+): PolicyOrigin {
+  return {
+    engine,
+    kind,
+    namespace: ref.namespace,
+    name: ref.name,
+    ...(binding !== null && { constraint: { kind: binding.kind, name: binding.ref.name } }),
+    ...(rule.name !== '' && { rule: rule.name }),
+    field: rule.expressions.some(each => each.field === field) ? field : rule.field,
+  }
+}
+
+/** Whether an engine may have generated a native policy with this name. */
+export const mayBeGenerated = (name: string): boolean => /^(cpol|vpol|mpol|gatekeeper)-/.test(name)
+
+export interface NativeRule {
+  readonly kind: string
+  readonly name: string
+  readonly binding?: string | undefined
+  /** For example `spec.validations[1].expression`. */
+  readonly field?: string | undefined
+}
+
+/** The rule that a native policy was generated from, or null. */
+export function generatedOrigin(state: EngineState, native: NativeRule): PolicyOrigin | null {
+  const { kind, name, binding = '', field = '' } = native
+  const policy = state.policies.find(({ generated }) => generated?.kind === kind && generated.name === name)
+  const check = policy?.checks.find(each => each.binding?.generatedNames.includes(binding) ?? true)
+  if (policy === undefined || check === undefined) return null
+  const [, role, index] = /^spec\.(validation|mutation)s\[(\d+)\]/.exec(field) ?? []
+  return originOf(
+    policy,
+    check,
+    check.rule.expressions.filter(each => each.role === role)[Number(index)]?.field,
+  )
+}

@@ -1,0 +1,147 @@
+/** Helpers that both engines use to read policies and report outcomes. */
+
+import { LRUCache } from 'lru-cache'
+import { pluralOf } from '../../kinds/index.ts'
+import { type Fields, type KubeObject, listOf, textAt } from '../../kube/index.ts'
+import type { NamespaceCondition } from '../catalog/types.ts'
+import type { LabelSelector } from '../selectors.ts'
+import { CompiledPolicies, type CompiledPolicy } from '../trace/compiled.ts'
+import { type Decided, decideValidations } from '../trace/decisions.ts'
+import type { Surroundings } from '../trace/evaluate.ts'
+import { requestNamespace, surroundingsOf, withNamespace } from '../trace/surroundings.ts'
+import { goJson, type JsonObject } from '../values/index.ts'
+import type { Mismatch } from './matcher.ts'
+import type { EngineContext, EngineExpression, Outcome } from './model.ts'
+
+/** An engine brings its own CEL libraries, so the cluster's version does not limit them. */
+export const engineMinor = 36
+
+export function notEvaluated(why: string, field: string): Outcome {
+  return {
+    outcome: 'notEvaluated',
+    field,
+    remedy: 'dryRun',
+    reason: `${why} A server dry run gives the result.`,
+  }
+}
+
+export const needsObject = (field: string): Outcome => ({
+  outcome: 'notEvaluated',
+  field,
+  remedy: 'provideObject',
+  reason: 'The result depends on the object. Provide a manifest to evaluate the rule.',
+})
+
+/** For an expression that reads something unknown. `why` is a clause from the CEL trace. */
+export const unknownInput = (why: string, field: string, { request }: EngineContext): Outcome =>
+  request.isObjectKnown ? notEvaluated(`Result unknown: ${why}.`, field) : needsObject(field)
+
+export function outcomeOf({ type, ...mismatch }: Mismatch): Outcome {
+  if (type === 'no') return { outcome: 'notMatched', ...mismatch }
+  return { ...mismatch, ...notEvaluated(mismatch.reason, mismatch.field), isMatchUnknown: true }
+}
+
+export function expressionsAt(
+  role: EngineExpression['role'],
+  field: string,
+  entries: unknown,
+): readonly EngineExpression[] {
+  return listOf(entries).map((entry, index) => ({
+    role,
+    field: `${field}[${index}].expression`,
+    source: textAt(entry, 'expression'),
+    label: textAt(entry, 'name') || textAt(entry, 'message'),
+  }))
+}
+
+/** Caches what is read from an object for as long as the object exists. */
+export function cachedByObject<Source extends { readonly object: KubeObject }, Value extends object>(
+  read: (source: Source) => Value,
+): (source: Source) => Value {
+  const cache = new WeakMap<KubeObject, Value>()
+  return source => {
+    const value = cache.get(source.object) ?? read(source)
+    cache.set(source.object, value)
+    return value
+  }
+}
+
+/** Keyed by content, so that a status update does not cause a recompilation. */
+const nativePrograms = new LRUCache<string, CompiledPolicy>({ max: 4000 })
+
+/** Compiles the `spec` of a ValidatingAdmissionPolicy. Kyverno's `validate.cel` and Gatekeeper use the API server's validator. */
+export function compileAsNative(spec: Fields): CompiledPolicy {
+  const key = goJson(spec)
+  const object = { apiVersion: '', kind: 'ValidatingAdmissionPolicy', metadata: { name: '' }, spec }
+  const program = nativePrograms.get(key) ?? new CompiledPolicies().policy(object, engineMinor)
+  nativePrograms.set(key, program)
+  return program
+}
+
+export function celInput(
+  context: EngineContext,
+  variables: Surroundings['variables'],
+  params: JsonObject | null = null,
+): Surroundings {
+  const { request, world, isCancelled, isBrief = false } = context
+  const base = surroundingsOf({ request, world, isCancelled }, request, variables, params)
+  const found = requestNamespace(request, world)
+  const namespace =
+    found.type === 'missing' ? ({ type: 'unknown', reason: found.status.message } as const) : found
+  return { ...withNamespace(base, namespace), isBrief }
+}
+
+/** Runs a program from `compileAsNative`. `locate` maps a native field path to the engine's. */
+export function evaluateAsNative(
+  program: CompiledPolicy,
+  params: JsonObject | null,
+  locate: (field: string) => string,
+  context: EngineContext,
+): Outcome {
+  const decided = decideValidations(program, celInput(context, program.expressions().variables, params))
+  const outcome = nativeOutcome(decided, context)
+  const expressions = decided.expressions.map(each => ({ ...each, field: locate(each.field) }))
+  const evidence = (decided.evidence ?? []).map(each => ({ ...each, field: locate(each.field) }))
+  return { ...outcome, field: locate(outcome.field), expressions, ...(evidence.length > 0 && { evidence }) }
+}
+
+function nativeOutcome({ conditions, refusals, ignored, unknown }: Decided, context: EngineContext): Outcome {
+  if (conditions.type === 'false' || conditions.type === 'unknown') {
+    const field = `spec.matchConditions[${conditions.index}].expression`
+    if (conditions.type === 'unknown') return unknownInput(conditions.why, field, context)
+    return { outcome: 'skip', field, reason: `Match condition ${conditions.name} is false.` }
+  }
+  const [first] = refusals
+  if (first !== undefined)
+    return {
+      outcome: 'fail',
+      field: first.field,
+      reason: first.message,
+      messages: refusals.map(each => each.message),
+    }
+  if (unknown !== null) return unknownInput(unknown, 'spec.validations', context)
+  const [error] = ignored
+  if (error !== undefined)
+    return {
+      outcome: 'error',
+      field: error.field,
+      reason: `Evaluation failed, but failurePolicy is Ignore: ${error.message}`,
+      messages: [error.message],
+    }
+  return { outcome: 'pass', field: 'spec.validations', reason: 'All validations pass.' }
+}
+
+/** The conventional resource name of a kind, for policies that name only kinds. */
+export function resourceOfKind(kind: string): string {
+  if (kind === 'Endpoints') return 'endpoints'
+  return (/(x|ch|sh)$/.test(kind) ? `${kind}es` : pluralOf(kind)).toLowerCase()
+}
+
+export const namesCondition = (
+  field: string,
+  names: readonly string[],
+  excludes = false,
+): readonly NamespaceCondition[] => (names.length === 0 ? [] : [{ type: 'names', field, names, excludes }])
+
+export const selectorCondition = (field: string, selector: LabelSelector): readonly NamespaceCondition[] =>
+  selector.requirements.length === 0 ? [] : [{ type: 'selector', field, selector }]

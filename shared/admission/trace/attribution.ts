@@ -1,0 +1,167 @@
+import type { TraceStep } from './types.ts'
+
+/** Who refused a request, or said something of it, as far as the text of the server tells. */
+export interface Attribution {
+  readonly phase: TraceStep['phase']
+  readonly kind: string
+  readonly name: string
+  readonly webhook?: string
+  readonly binding?: string
+}
+
+const webhook = (name: string): Attribution => ({
+  // Which of the two it is only the configuration tells.
+  phase: 'validatingWebhook',
+  kind: 'webhook',
+  name: '',
+  webhook: name,
+})
+
+const builtIn = (kind: string, name = ''): Attribution => ({ phase: 'builtIn', kind, name })
+
+const validatingPolicy = (name: string, binding?: string): Attribution => ({
+  phase: 'validatingPolicy',
+  kind: 'ValidatingAdmissionPolicy',
+  name,
+  ...(binding === undefined ? {} : { binding }),
+})
+
+const mutatingPolicy = (name: string, binding?: string): Attribution => ({
+  phase: 'mutatingPolicy',
+  kind: 'MutatingAdmissionPolicy',
+  name,
+  ...(binding === undefined ? {} : { binding }),
+})
+
+export type MessagePattern = readonly [RegExp, (found: readonly string[]) => Attribution]
+
+/**
+ * The API server's denial messages. `findDenials` also matches them with all spaces removed, so every
+ * repetition must be bounded or end at a delimiter that the pattern's start contains. That keeps matching linear.
+ *
+ * Sources: apiserver, pkg/admission/plugin/{webhook,policy} and
+ * pkg/endpoints/handlers/responsewriters; kubernetes, plugin/pkg/admission; pod-security-admission.
+ */
+const denialPatterns: readonly MessagePattern[] = [
+  [
+    /User "[^"]*" cannot \S{1,64}? (?:resource|path) "/,
+    () => ({ phase: 'authorization', kind: 'SubjectAccessReview', name: '' }),
+  ],
+  [
+    /admission webhook "([^"]+)" (?:denied the request|does not support dry run)/,
+    ([name = '']) => webhook(name),
+  ],
+  [/failed calling webhook "([^"]+)"/, ([name = '']) => webhook(name)],
+  [/^admission webhook "([^"]+)" /, ([name = '']) => webhook(name)],
+  [
+    /ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)' denied request/,
+    ([policy = '', binding]) => validatingPolicy(policy, binding),
+  ],
+  [/ValidatingAdmissionPolicy '([^']+)' denied request/, ([policy = '']) => validatingPolicy(policy)],
+  [
+    /policy '([^']+)' with binding '([^']+)' denied request/,
+    ([policy = '', binding = '']) => mutatingPolicy(policy, binding),
+  ],
+  [/(?:exceeded|failed) quota: ([^,:\s]+)/, ([quota = '']) => builtIn('ResourceQuota', quota)],
+  [/status unknown for quota: ([^,:\s]+)/, ([quota = '']) => builtIn('ResourceQuota', quota)],
+  [/violates PodSecurity "/, () => builtIn('PodSecurity')],
+  [
+    /(?:minimum|maximum) [\w./-]{1,317}? usage per |max limit to request ratio per /,
+    () => builtIn('LimitRanger'),
+  ],
+  [
+    /error looking up service account |service account [^'"]{0,512}? is not allowed/,
+    () => builtIn('ServiceAccount'),
+  ],
+  [/no PriorityClass with name|the integer value of priority/, () => builtIn('Priority')],
+  [/pod rejected: (?:RuntimeClass|Pod's Overhead|conflict)/, () => builtIn('RuntimeClass')],
+  [/because it is being terminated|this namespace may not be deleted/, () => builtIn('NamespaceLifecycle')],
+  [/^namespaces "[^"]+" not found$/, () => builtIn('NamespaceLifecycle')],
+]
+
+/** The denial messages, and a mutating policy's configuration error, which `whoRefused` does not report. */
+export const pastedPatterns: readonly MessagePattern[] = [
+  ...denialPatterns,
+  [/policy "([^"]+)" denied request/, ([policy = '']) => mutatingPolicy(policy)],
+]
+
+/** The kind of an attribution whose policy or constraint belongs to Kyverno or Gatekeeper. */
+export const engineRuleKind = 'PolicyEngineRule'
+
+const engineRule = ([name = '']: readonly string[]): Attribution => ({
+  phase: 'validatingPolicy',
+  kind: engineRuleKind,
+  name,
+})
+
+/** The warnings of Gatekeeper and Kyverno, as kubectl prints them. */
+export const engineWarningPatterns: readonly MessagePattern[] = [
+  [/Warning: \[([a-z\d][a-z\d.-]{0,252})\]/, engineRule],
+  [/Warning: Policy ([a-z\d][a-z\d.-]{0,252}?) (?:failed|error):/, engineRule],
+  [/Warning: policy ([a-z\d][a-z\d-]{0,252})\.[^:]{1,320}:/, engineRule],
+]
+
+export const warningPatterns: readonly MessagePattern[] = [
+  [
+    /^Validation failed for ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)':/,
+    ([policy = '', binding]) => validatingPolicy(policy, binding),
+  ],
+  [/^would violate PodSecurity "/, () => builtIn('PodSecurity')],
+]
+
+function firstMatch(patterns: readonly MessagePattern[], message: string): Attribution | null {
+  for (const [pattern, attribution] of patterns) {
+    const found = pattern.exec(message)
+    if (found !== null) return attribution(found.slice(1))
+  }
+  return null
+}
+
+/** Who wrote a refusal; null where the text could be anybody's. */
+export function whoRefused(message: string, code: number): Attribution | null {
+  const who = firstMatch(denialPatterns, message)
+  if (who !== null) return who
+  // What is left with this code is the validation of the object itself.
+  const isObject =
+    code === 422 || (code === 400 && /strict decoding|cannot be handled as|cannot unmarshal/.test(message))
+  return isObject ? { phase: 'schema', kind: '', name: '' } : null
+}
+
+/** Which policy warned; null for a text of anybody else. */
+export function whoWarned(warning: string): Attribution | null {
+  return firstMatch(warningPatterns, warning)
+}
+
+/** Whether a step is that of an attribution. */
+export function isBy(step: TraceStep, who: Attribution): boolean {
+  if (who.webhook !== undefined)
+    return (
+      (step.phase === 'mutatingWebhook' || step.phase === 'validatingWebhook') && step.webhook === who.webhook
+    )
+  if (step.phase !== who.phase) return false
+  if (who.phase === 'authorization' || who.phase === 'schema') return true
+  if (step.kind !== who.kind) return false
+  if (who.name !== '' && step.name !== '' && step.name !== who.name) return false
+  return who.binding === undefined || step.binding === undefined || step.binding === who.binding
+}
+
+/** Who a step is. */
+export function attributionOf({ phase, kind, name, webhook: hook, binding }: TraceStep): Attribution {
+  return {
+    phase,
+    kind,
+    name,
+    ...(hook === undefined ? {} : { webhook: hook }),
+    ...(binding === undefined ? {} : { binding }),
+  }
+}
+
+/** Who it is, in a sentence. */
+export function inWords({ phase, kind, name, webhook: hook, binding }: Attribution): string {
+  if (hook !== undefined) return `webhook ${hook}`
+  if (phase === 'authorization') return 'authorization'
+  if (phase === 'schema') return 'schema validation'
+  return [kind, name, binding === undefined ? '' : `with binding ${binding}`]
+    .filter(part => part !== '')
+    .join(' ')
+}

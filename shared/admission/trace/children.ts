@@ -1,0 +1,52 @@
+/** Helpers for the steps that stand for Kyverno's and Gatekeeper's rules. */
+import { enginePolicyAddress } from '../catalog/engineIds.ts'
+import type { PolicyOrigin, StepOutcome, TraceStep } from './types.ts'
+
+/** The name under which the engine reports a rule: the constraint, `policy/rule`, or the policy. */
+export function originTitle({ name, rule, constraint }: PolicyOrigin): string {
+  return constraint?.name ?? (rule === undefined ? name : `${name}/${rule}`)
+}
+
+/** For example `Kyverno ValidatingPolicy` or `Gatekeeper constraint`. */
+export function originType({ engine, kind, constraint }: PolicyOrigin): string {
+  return `${engine === 'kyverno' ? 'Kyverno' : 'Gatekeeper'} ${constraint === undefined ? kind : 'constraint'}`
+}
+
+/** Selects the rule in the Policies view. */
+export function originSelection({ kind, namespace, name, constraint, field }: PolicyOrigin): {
+  readonly policy: string
+  readonly binding: string
+  readonly rules: readonly string[]
+} {
+  const {
+    policy,
+    binding = '',
+    rule,
+  } = enginePolicyAddress(
+    { kind, ref: { namespace, name } },
+    constraint && { kind: constraint.kind, ref: { namespace: '', name: constraint.name } },
+    field,
+  )
+  return { policy, binding, rules: rule === undefined ? [] : [rule] }
+}
+
+const effects: readonly StepOutcome[] = ['denied', 'warned', 'audited']
+
+/** The rule with the strongest effect. An observed result comes before a predicted one. */
+export function decidingStep(children: readonly TraceStep[]): TraceStep | undefined {
+  const steps = effects
+    .map(effect => children.filter(({ outcome }) => outcome === effect))
+    .find(own => own.length > 0)
+  return steps?.find(({ certainty }) => certainty === 'observed') ?? steps?.[0]
+}
+
+/** The rule that gives an engine's webhook its outcome. Any other step is its own cause. */
+export function causeOfStep(step: TraceStep): TraceStep {
+  const child = decidingStep(step.children ?? [])
+  return child?.outcome === step.outcome ? child : step
+}
+
+/** The steps, each followed by its children. */
+export function withChildren(steps: readonly TraceStep[]): readonly TraceStep[] {
+  return steps.flatMap(step => [step, ...(step.children ?? [])])
+}

@@ -1,0 +1,132 @@
+/** Finds the API server's denials inside other text, such as the output of kubectl or Helm. */
+import {
+  type Attribution,
+  engineWarningPatterns,
+  type MessagePattern,
+  pastedPatterns,
+  warningPatterns,
+} from './attribution.ts'
+import { type CompactText, compactText, maxErrorLength, readableText } from './errorText.ts'
+
+/** A range of the original text. */
+interface Span {
+  readonly start: number
+  readonly end: number
+}
+
+export interface Denial {
+  readonly who: Attribution
+  /** The request was allowed with a warning. */
+  readonly isWarning: boolean
+  /** The words that identify the denial, without whitespace. */
+  readonly phrase: string
+  /** The text after the phrase, up to the next denial. It can end with unrelated output. */
+  readonly message: string
+  /** The namespace of the request. Empty if the text does not name it. */
+  readonly namespace: string
+  /** The name of the requested object. Empty if the text does not name it. */
+  readonly name: string
+  /** The user that RBAC denied, including spaces. Empty if the text names none or is wrapped there. */
+  readonly user: string
+  /** The name of the policy, webhook or quota, then the name of the binding. Otherwise the whole phrase. */
+  readonly spans: readonly Span[]
+}
+
+interface Match extends Span {
+  readonly who: Attribution
+  readonly isWarning: boolean
+  readonly spans: readonly Span[]
+}
+
+const maxDenials = 50
+const maxMessageLength = 8192
+/** The longest phrase has two names of 253 characters. */
+const maxPhraseLength = 640
+
+/**
+ * The first 50 denials and warnings in the text, in order. Takes linear time and never throws.
+ * Text longer than `maxErrorLength` has no results.
+ */
+export function findDenials(original: string): readonly Denial[] {
+  if (original.length > maxErrorLength) return []
+  const compact = compactText(original)
+  const matches = outermost(compact.text, [
+    ...matchesOf(compact.text, [...warningPatterns, ...engineWarningPatterns], true),
+    ...matchesOf(compact.text, pastedPatterns, false),
+  ])
+  let commandNamespace = ''
+  return matches.slice(0, maxDenials).map((match, index) => {
+    const { start, end } = originalSpan(compact, match)
+    const [previous, next] = [matches[index - 1], matches[index + 1]]
+    const before = readableText(original.slice(previous ? originalSpan(compact, previous).end : 0, start))
+    const after = original.slice(end, next && originalSpan(compact, next).start).slice(0, maxMessageLength)
+    commandNamespace = lastCapture(before, namespaceFlag) || commandNamespace
+    return {
+      who: match.who,
+      isWarning: match.isWarning,
+      phrase: compact.text.slice(match.start, match.end),
+      message: readableText(after).replace(/^: ?/, ''),
+      namespace: lastCapture(before, objectNamespace) || commandNamespace,
+      name:
+        objectName.exec(compact.text.slice(Math.max(0, match.start - maxPhraseLength), match.start))?.[1] ??
+        '',
+      user: userIn(original.slice(start, end)),
+      spans: match.spans.map(span => originalSpan(compact, span)),
+    }
+  })
+}
+
+function matchesOf(text: string, patterns: readonly MessagePattern[], isWarning: boolean): readonly Match[] {
+  return patterns.flatMap(([{ source }, attribution]) => {
+    const unanchored = new RegExp(source.replace(/^\^|\$$| /g, ''), 'dg')
+    return [...text.matchAll(unanchored)]
+      .filter(found => found[0].length <= maxPhraseLength)
+      .map(found => {
+        const whole = { start: found.index, end: found.index + found[0].length }
+        const names = (found.indices ?? []).slice(1).flatMap(at => (at ? [{ start: at[0], end: at[1] }] : []))
+        return {
+          ...whole,
+          who: attribution(found.slice(1)),
+          isWarning,
+          spans: names.length ? names : [whole],
+        }
+      })
+  })
+}
+
+/** Drops overlapping matches, and phrases of built-in plugins that a policy or webhook only quotes. */
+function outermost(text: string, matches: readonly Match[]): readonly Match[] {
+  const kept: Match[] = []
+  for (const match of matches.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
+    const last = kept.at(-1)
+    if (last !== undefined && match.start < last.end) continue
+    const isQuoted =
+      last !== undefined &&
+      /Policy|Webhook/.test(last.who.phase) &&
+      match.who.phase === 'builtIn' &&
+      !/(?:forbidden|Warning):\[?[\w./-]*$/.test(text.slice(Math.max(0, match.start - 64), match.start))
+    if (!isQuoted) kept.push(match)
+  }
+  return kept
+}
+
+function originalSpan({ offsets }: CompactText, { start, end }: Span): Span {
+  return { start: offsets[start] ?? 0, end: (offsets[end - 1] ?? 0) + 1 }
+}
+
+/** In wrapped text, a space in the name cannot be distinguished from indentation. */
+function userIn(phrase: string): string {
+  return /\n|\\n/.test(phrase) ? '' : (/^User "([^"]*)" cannot /.exec(readableText(phrase))?.[1] ?? '')
+}
+
+/** The start of a Forbidden error, such as `secrets "db" is forbidden:`, without whitespace. */
+const objectName = /"([^"]{1,253})"isforbidden:$/
+/** How `kubectl apply`, Flux and Helm name the object of a failed request. */
+const objectNamespace =
+  /Namespace: "([a-z\d-]{1,63})"|\b[A-Z]\w{1,63}\/([a-z\d-]{1,63})\/[\w.:-]{1,253} (?:dry-run|apply) failed|object ([a-z\d-]{1,63})\/[\w.:-]{1,253} \S{1,320}, Kind=/g
+/** A command line that was pasted with its output. */
+const namespaceFlag = / (?:-n|--namespace)[ =]([a-z\d-]{1,63})(?= |$)/g
+
+function lastCapture(text: string, pattern: RegExp): string {
+  return [...text.matchAll(pattern)].at(-1)?.slice(1).join('') ?? ''
+}

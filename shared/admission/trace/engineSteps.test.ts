@@ -1,0 +1,115 @@
+import { expect, test } from 'vitest'
+import type { Known, KubeObject } from '../../kube/index.ts'
+import { clusterOf, forbidden, objectNamed } from '../engines/engines.fixture.ts'
+import { traceRequest } from './traceRequest.ts'
+import type { Trace, World } from './types.ts'
+import { binding, policy, requestOf, rule, webhooks } from './world.fixture.ts'
+
+const validating = (name: string, expression: string, spec: object = {}): KubeObject =>
+  objectNamed('policies.kyverno.io/v1', 'ValidatingPolicy', name, {
+    spec: {
+      matchConstraints: { resourceRules: [rule()] },
+      validations: [{ expression, message: 'No.' }],
+      ...spec,
+    },
+  })
+
+const webhook = (
+  path: string,
+  clientConfig: object = { url: `https://kyverno.example.com${path}` },
+): KubeObject => webhooks('Validating', 'kyverno-resource-validating-webhook-cfg', { clientConfig })
+
+const trace = (objects: readonly KubeObject[], known: Readonly<Record<string, Known>> = {}): Trace =>
+  traceRequest(requestOf(), clusterOf(objects, known))
+
+const webhookStep = ({ steps }: Trace) => steps.find(step => step.webhook !== undefined)
+
+test('names the policy and the field behind a denial', () => {
+  const result = trace([
+    webhook('/vpol/a/b'),
+    validating('a', "object.data.a == '2'"),
+    validating('b', 'true'),
+  ])
+  expect(result.verdict).toBe('denied')
+  expect(result.status?.message).toMatch(/denied the request: Policy a failed: No\.$/)
+  expect(webhookStep(result)?.children).toMatchObject([
+    {
+      outcome: 'denied',
+      origin: { engine: 'kyverno', name: 'a', field: 'spec.validations[0].expression' },
+      evidence: [{ paths: [['data', 'a']] }],
+    },
+    { outcome: 'passed' },
+  ])
+})
+
+test('keeps the response unknown unless every policy is loaded and evaluated', () => {
+  const passing = validating('a', 'true')
+  expect(trace([webhook('/vpol/a'), passing]).verdict).toBe('allowed')
+  expect(trace([webhook('/vpol/a/missing'), passing]).verdict).toBe('unknown')
+  expect(trace([webhook('/validate/fail'), passing]).verdict).toBe('unknown')
+  expect(trace([webhook('/vpol/a'), passing], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
+  const remote = trace([webhook('/vpol/a'), validating('a', "http.Get('https://example.com').ok")])
+  expect(remote.verdict).toBe('unknown')
+  expect(webhookStep(remote)?.children?.[0]?.reason).toContain('dry run')
+})
+
+test('does not count an unevaluated warning rule as checked', () => {
+  const remote = validating('a', "http.Get('https://example.com').ok", { validationActions: ['Warn'] })
+  const result = trace([webhook('/vpol/a'), remote])
+  expect(result.verdict).toBe('allowed')
+  expect(webhookStep(result)?.reason).toContain('did not evaluate 1 rule')
+})
+
+test('prefers a prediction to an assumed response', () => {
+  const world = clusterOf([webhook('/vpol/a'), validating('a', 'false')])
+  const assuming: World = { ...world, webhookAnswer: () => ({ type: 'answered', allowed: true }) }
+  expect(traceRequest(requestOf(), assuming).verdict).toBe('denied')
+})
+
+test('fails the call if the backend is down', () => {
+  const service = { namespace: 'kyverno', name: 'kyverno-svc', path: '/vpol/a' }
+  const result = trace([webhook('', { service }), validating('a', 'true')])
+  expect(result.status).toMatchObject({ code: 500, message: expect.stringContaining('not found') })
+  expect(webhookStep(result)?.children).toBeUndefined()
+})
+
+test('links a generated native policy to its source', () => {
+  const generated = [policy('vpol-a', { validations: [{ expression: 'false' }] }), binding('vpol-a')]
+  const { steps } = trace([...generated, validating('a', 'false')])
+  expect(steps.filter(({ origin }) => origin !== undefined)).toMatchObject([
+    { name: 'vpol-a', outcome: 'denied', origin: { name: 'a', field: 'spec.validations[0].expression' } },
+  ])
+})
+
+test('reads no engine objects unless an engine has a part in the request', () => {
+  const world = clusterOf([webhooks('Validating', 'other', {}), validating('a', 'false')])
+  const kinds: string[] = []
+  traceRequest(requestOf(), {
+    ...world,
+    objects: wanted => {
+      kinds.push(wanted.kind)
+      return world.objects(wanted)
+    },
+  })
+  expect(kinds).not.toContain('ValidatingPolicy')
+})
+
+test('names the rules of a snapshot that lacks webhook paths and templates', () => {
+  const hook = (configuration: string, name: string): KubeObject =>
+    webhooks('Validating', configuration, { name, clientConfig: { url: 'https://engine.example.com' } })
+  const result = trace([
+    hook('gatekeeper', 'validation.gatekeeper.sh'),
+    hook('kyverno-resource-validating-webhook-cfg', 'validate.kyverno.svc-fail'),
+    objectNamed('constraints.gatekeeper.sh/v1beta1', 'NeedsTeam', 'needs-team-too'),
+    objectNamed('kyverno.io/v1', 'ClusterPolicy', 'needs-team', {
+      spec: {
+        rules: [{ name: 'team', match: { resources: { kinds: ['ConfigMap'] } }, validate: { pattern: {} } }],
+      },
+    }),
+  ])
+  expect(result.verdict).toBe('unknown')
+  expect(result.steps.flatMap(({ children = [] }) => children)).toMatchObject([
+    { outcome: 'unknown', binding: 'needs-team-too' },
+    { outcome: 'unknown', name: 'needs-team' },
+  ])
+})

@@ -1,0 +1,209 @@
+/** Predicts the response of a Kyverno or Gatekeeper webhook from the policies that it serves. */
+import { at, formatPointer, isEqual, type JsonObject } from '../../kube/index.ts'
+import { counted } from '../../words/index.ts'
+import {
+  engineOfWebhook,
+  engineResponse,
+  evaluateEngines,
+  isServedBy,
+  policyEngines,
+  readEngines,
+  webhookPath,
+} from '../engines/engine.ts'
+import type { EngineCheck, EngineId, EnginePolicy, EngineResult, EngineState } from '../engines/model.ts'
+import { generatedOrigin, mayBeGenerated, originOf } from '../engines/origins.ts'
+import type { Webhook } from '../webhooks.ts'
+import { decidingStep, originTitle } from './children.ts'
+import type { Run } from './run.ts'
+import type { StepOutcome, Trace, TraceStep, WebhookAnswer } from './types.ts'
+
+export interface Prediction {
+  /** Null if the policies do not determine the response. */
+  readonly answer:
+    | (Extract<WebhookAnswer, { type: 'answered' }> & { readonly patch?: readonly unknown[] })
+    | null
+  /** The result, or why the response is unknown. */
+  readonly reason: string
+  readonly children: readonly TraceStep[]
+}
+
+const states = new WeakMap<Run, EngineState>()
+
+/** Read on first use, so that other clusters load nothing. Unreadable policies make only their webhooks unknown. */
+function stateOf(run: Run): EngineState {
+  const state = states.get(run) ?? run.engines.offline ?? readEngines(run.quietWorld)
+  states.set(run, state)
+  return state
+}
+
+/** Null for a webhook of another product, and if the cluster has none of the engine's resources. */
+export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
+  if (run.engines.isAnswered) return null
+  if (webhook.name === 'check-ignore-label.gatekeeper.sh') return predictLabelCheck(run)
+  const engine = engineOfWebhook(webhook)
+  if (engine === null) return null
+  const state = stateOf(run)
+  if (!state.installations.some(each => each.engine === engine)) return null
+  const { request, quietWorld, isCancelled } = run
+  const { offline, rego } = run.engines
+  const select = (policy: EnginePolicy, check: EngineCheck): boolean =>
+    policy.engine === engine &&
+    (offline ? check.webhook?.phase === webhook.phase : isServedBy(policy, check, webhook))
+  const results = evaluateEngines(state, request, quietWorld, {
+    select,
+    ...(rego && { rego }),
+    ...(isCancelled && { isCancelled }),
+  })
+  const children = results.map(result => childStep(result, webhook, run))
+  const { verdict, denial, warnings } = engineResponse(state, engine, results, request)
+  const missing = offline ? null : whyIncomplete(webhook, engine, results, run)
+  // Without a path, the rules are only those that a webhook of this name usually runs.
+  if (!offline && webhookPath(webhook) === '')
+    return { answer: null, children, reason: whyUnknown(state, engine, children, 'The webhook has no path.') }
+  if (verdict === 'unknown' || (missing !== null && denial === null))
+    return { answer: null, children, reason: whyUnknown(state, engine, children, missing) }
+  const { name } = policyEngines[engine]
+  run.assume(
+    `${name}’s responses are predicted from its policies. Its webhooks are assumed to respond in time.`,
+  )
+  const object = results.findLast(each => each.object !== undefined)?.object
+  const answer = {
+    type: 'answered',
+    allowed: denial === null,
+    warnings,
+    ...(denial !== null && { status: denial }),
+    ...(object !== undefined && { patch: patchBetween(request.object ?? {}, object) }),
+  } as const
+  return { answer, children, reason: summary(name, children) }
+}
+
+const ignoreLabel = 'admission.gatekeeper.sh/ignore'
+
+/** Only the namespaces in Gatekeeper's flags may have the label. Source: gatekeeper, pkg/webhook/namespacelabel.go. */
+function predictLabelCheck(run: Run): Prediction | null {
+  const { isObjectKnown, object } = run.request
+  if (!isObjectKnown || at(object, 'metadata', 'labels', ignoreLabel) !== undefined) return null
+  if (!stateOf(run).installations.some(({ engine }) => engine === 'gatekeeper')) return null
+  const reason = `Gatekeeper allows the request, because the object has no ${ignoreLabel} label.`
+  return { answer: { type: 'answered', allowed: true }, children: [], reason }
+}
+
+/** Why the webhook may do more than the loaded policies show, or null. */
+function whyIncomplete(
+  webhook: Webhook,
+  engine: EngineId,
+  results: readonly EngineResult[],
+  { request, world: { served } }: Run,
+): string | null {
+  const { name } = policyEngines[engine]
+  const ownGroup = engine === 'kyverno' ? /(^|\.)kyverno\.io(\/|$)/ : /\.gatekeeper\.sh(\/|$)/
+  if ((served.isPartial && !served.isComplete) || [...served.failedGroups].some(each => ownGroup.test(each)))
+    return `Some of ${name}’s policy kinds may be missing.`
+  if (engine === 'gatekeeper')
+    return ownGroup.test(request.kind.group) ? 'Gatekeeper also validates its own resources.' : null
+  const listed = /^\/n?(?:[vmg]pol|ivpol\/\w+)\/(.+)/.exec(webhookPath(webhook))?.[1]?.split('/') ?? []
+  const found = new Set(results.map(({ policy }) => policy.ref.name))
+  return results.length === 0 || listed.some(each => !found.has(each))
+    ? 'Gatehouse did not find all policies behind this webhook.'
+    : null
+}
+
+function whyUnknown(
+  { gaps }: EngineState,
+  engine: EngineId,
+  children: readonly TraceStep[],
+  missing: string | null,
+): string {
+  const open = children.filter(({ outcome }) => outcome === 'unknown')
+  const [first] = open.length > 0 ? open : children.filter(({ certainty }) => certainty === 'unknown')
+  const gap = gaps.find(each => each.engine === engine)
+  const cause =
+    gap === undefined
+      ? (missing ?? (first?.origin && `The result of ${originTitle(first.origin)} is unknown.`))
+      : `Could not load all ${gap.kind} objects.`
+  return `${cause ?? 'A mutation failed.'} Run a dry run to see the webhook’s response.`
+}
+
+function summary(engine: string, children: readonly TraceStep[]): string {
+  const denying = children.filter(({ outcome }) => outcome === 'denied')
+  const names = denying.slice(0, 3).flatMap(({ origin }) => (origin ? originTitle(origin) : []))
+  const rest = denying.length > 3 ? ` and ${denying.length - 3} more` : ''
+  if (names.length > 0) return `${engine} denies the request: ${names.join(', ')}${rest}.`
+  const matching = children.filter(({ outcome }) => outcome !== 'notMatched' && outcome !== 'skipped').length
+  const unknown = children.filter(({ outcome }) => outcome === 'unknown').length
+  if (unknown > 0)
+    return `${engine} allows the request. Gatehouse did not evaluate ${counted(unknown, 'rule')} that cannot deny it.`
+  return matching === 0
+    ? `${engine} allows the request, because no rule applies.`
+    : `${engine} allows the request after checking ${counted(matching, 'rule')}.`
+}
+
+/** Replaces whole top-level fields. The engine's own patch is finer, but has the same result. */
+function patchBetween(before: JsonObject, after: JsonObject): readonly unknown[] {
+  return Object.keys({ ...before, ...after })
+    .filter(key => !isEqual(before[key], after[key]))
+    .map(key =>
+      Object.hasOwn(after, key)
+        ? { op: 'add', path: formatPointer([key]), value: after[key] }
+        : { op: 'remove', path: formatPointer([key]) },
+    )
+}
+
+function outcomeOf(
+  { outcome, actions, object, policy, check }: EngineResult,
+  { object: sent }: Run,
+): StepOutcome {
+  if (outcome === 'notMatched') return outcome
+  if (outcome === 'skip') return 'skipped'
+  if (outcome === 'notEvaluated') return 'unknown'
+  if (outcome === 'pass') return object === undefined || isEqual(object, sent) ? 'passed' : 'mutated'
+  if (actions.includes('Mutate')) return 'unknown'
+  // Gatekeeper's CEL reports an error only if failurePolicy ignores it.
+  if (outcome === 'error' && policy.engine === 'gatekeeper' && check.rule.language === 'cel') return 'error'
+  if (actions.includes('Deny')) return 'denied'
+  return actions.includes('Warn') ? 'warned' : 'audited'
+}
+
+function childStep(result: EngineResult, { phase }: Webhook, run: Run): TraceStep {
+  const { policy, check, field, actions, doubt, messages = [], expressions = [], evidence } = result
+  const outcome = outcomeOf(result, run)
+  const isCertain =
+    outcome !== 'unknown' && doubt === undefined && (run.contentDoubt === null || outcome === 'notMatched')
+  const reason = result.outcome === 'fail' && messages.length > 1 ? messages.join('\n') : result.reason
+  return {
+    phase: `${phase}Policy`,
+    kind: policy.kind,
+    name: policy.ref.name,
+    ...(check.binding !== null && { binding: check.binding.ref.name }),
+    round: 0,
+    outcome,
+    certainty: isCertain ? 'predicted' : 'unknown',
+    reason: doubt === undefined ? reason : `${reason} ${doubt}`,
+    ...(field !== '' && { field }),
+    actions,
+    ...(expressions.length > 0 && { expressions }),
+    ...(evidence && { evidence }),
+    origin: originOf(policy, check, field),
+  }
+}
+
+/** The outcome of a webhook that allows the request: that of a rule that warns or audits, if there is one. */
+export function allowedOutcome(children: readonly TraceStep[]): StepOutcome {
+  const outcome = decidingStep(children)?.outcome
+  return outcome === 'warned' || outcome === 'audited' ? outcome : 'passed'
+}
+
+/** Finishes a run, and links each generated native policy to the engine's policy. */
+export function finishWithOrigins(run: Run): Trace {
+  const isCandidate = ({ kind, name }: TraceStep): boolean =>
+    kind.endsWith('AdmissionPolicy') && mayBeGenerated(name)
+  // The policies are read first, so that the trace lists them as dependencies.
+  const state = !run.engines.isAnswered && run.hasStep(isCandidate) ? stateOf(run) : null
+  const trace = run.finish()
+  if (state === null) return trace
+  const steps = trace.steps.map(step => {
+    const origin = isCandidate(step) ? generatedOrigin(state, step) : null
+    return origin === null ? step : { ...step, origin }
+  })
+  return { ...trace, steps }
+}

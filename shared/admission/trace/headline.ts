@@ -1,0 +1,68 @@
+import { openRefusal } from './refusal.ts'
+import type { Trace, Verdict } from './types.ts'
+
+/** The kind whose validation rules were neither modeled nor observed in a dry run, or null. */
+export function unmodeledKind({ steps }: Pick<Trace, 'steps'>): string | null {
+  return steps.find(step => step.isUnmodeled === true && step.certainty !== 'observed')?.kind ?? null
+}
+
+export type PodOutlook = 'allowed' | 'denied' | 'mayBeDenied' | 'unknown'
+
+/** `mayBeDenied`: a step denies the Pod unless an earlier webhook changes it. */
+export function podOutlook(pods: Trace): PodOutlook {
+  if (pods.verdict === 'allowed' || pods.verdict === 'denied') return pods.verdict
+  return openRefusal(pods) === null && pods.status === null ? 'unknown' : 'mayBeDenied'
+}
+
+/** The result for a workload and its Pods in one sentence. */
+export function podHeadline(kind: string, workload: Verdict, pods: Trace): string {
+  const isAllowed = workload === 'allowed'
+  switch (podOutlook(pods)) {
+    case 'allowed':
+      return isAllowed
+        ? `The ${kind} and its Pods are allowed`
+        : `The result for the ${kind} is unknown, but its Pods are allowed`
+    case 'denied':
+      return isAllowed
+        ? `The ${kind} is allowed, but its Pods are denied`
+        : `The result for the ${kind} is unknown, and its Pods are denied`
+    case 'mayBeDenied':
+      return isAllowed
+        ? `The ${kind} is allowed, but its Pods may be denied`
+        : `The result for the ${kind} is unknown, and its Pods may be denied`
+    case 'unknown':
+      return isAllowed
+        ? `The ${kind} is allowed, but the result for its Pods is unknown`
+        : `The result for the ${kind} and its Pods is unknown`
+  }
+}
+
+/** The API server's message for a denied Pod, or what its result depends on. Empty if the Pod is allowed. */
+export function podCause(pods: Trace): string {
+  if (pods.verdict === 'allowed') return ''
+  if (pods.status !== null) return pods.status.message
+  const reached = pods.steps.filter(step => step.isNotReached !== true)
+  const denials = reached.filter(step => step.outcome === 'denied')
+  const denial = denials.find(step => step.certainty !== 'unknown') ?? denials[0]
+  const message = denial?.status?.message ?? denial?.reason
+  const refusal = openRefusal(pods)
+  if (refusal !== null) return `Unless ${refusal.unless.join(' or ')} changes the Pod: ${message}`
+  if (message !== undefined) return message
+  const open = reached.filter(({ outcome }) => outcome === 'called' || outcome === 'unknown')
+  const names = [
+    ...new Set(
+      open.flatMap(step => step.webhook ?? (step.phase === 'schema' && step.name !== '' ? step.name : [])),
+    ),
+  ]
+  if (names.length > 0) return `Depends on ${names.join(', ')}.`
+  return pods.gaps[0]?.message ?? open[0]?.reason ?? ''
+}
+
+/** The result for the Pods of a workload, in a word or two and as a sentence. */
+export const podResults: Readonly<Record<PodOutlook, { readonly label: string; readonly sentence: string }>> =
+  {
+    allowed: { label: 'Pods allowed', sentence: 'New Pods will be allowed.' },
+    denied: { label: 'Pods denied', sentence: 'New Pods will be denied.' },
+    mayBeDenied: { label: 'Pods may be denied', sentence: 'New Pods may be denied.' },
+    unknown: { label: 'Pods unknown', sentence: 'The admission result for new Pods is unknown.' },
+  }

@@ -1,0 +1,100 @@
+import { expect, it } from 'vitest'
+import type { KubeObject } from '../../kube/index.ts'
+import { podCause, podHeadline, unmodeledKind } from './headline.ts'
+import { defaultServiceAccount, type Trace, type TraceRequest, traceWithPods } from './index.ts'
+import {
+  binding,
+  json,
+  mutatingBinding,
+  mutatingPolicy,
+  namespaceNamed,
+  policy,
+  requestOf,
+  rule,
+  webhooks,
+  worldOf,
+} from './world.fixture.ts'
+
+const deployment = json({
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name: 'a', namespace: 'shop' },
+  spec: {
+    selector: { matchLabels: { app: 'a' } },
+    template: { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'a', image: 'a:1' }] } },
+  },
+})
+const onDeployments = [rule({ apiGroups: ['apps'], resources: ['deployments'] })]
+const podPolicy = (expression: string): readonly KubeObject[] => [
+  policy('pods', {
+    matchConstraints: { resourceRules: [rule({ resources: ['pods'] })] },
+    validations: [{ expression }],
+  }),
+  binding('pods'),
+]
+const needsTeam = podPolicy("'team' in object.metadata.labels")
+
+function trace(objects: readonly KubeObject[], over: Partial<TraceRequest> = {}): Trace {
+  const request = requestOf({
+    resource: { group: 'apps', version: 'v1', resource: 'deployments' },
+    kind: { group: 'apps', version: 'v1', kind: 'Deployment' },
+    object: deployment,
+    ...over,
+  })
+  return traceWithPods(
+    request,
+    worldOf({ objects: [namespaceNamed('shop'), defaultServiceAccount('shop'), ...objects] }),
+  )
+}
+
+it('traces the Pod as the controller', () => {
+  const isController =
+    "request.userInfo.username == 'system:serviceaccount:kube-system:replicaset-controller'"
+  expect(trace(podPolicy(isController)).pods?.verdict).toBe('allowed')
+  expect(trace(needsTeam)).toMatchObject({ verdict: 'allowed', pods: { verdict: 'denied' } })
+})
+
+it('builds the Pod from the mutated template', () => {
+  const patch = "[JSONPatch{op: 'add', path: '/spec/template/metadata/labels/team', value: 'a'}]"
+  const addsTeam = mutatingPolicy('team', patch, { matchConstraints: { resourceRules: onDeployments } })
+  expect(trace([...needsTeam, addsTeam, mutatingBinding('team')]).pods?.verdict).toBe('allowed')
+})
+
+it('has no definite Pod verdict while a webhook may change a new template', () => {
+  const webhook = webhooks('Mutating', 'm', { rules: onDeployments })
+  expect(trace([webhook]).pods?.verdict).toBe('unknown')
+  const { verdict, pods } = trace([...needsTeam, webhook])
+  expect(pods && [podHeadline('Deployment', verdict, pods), podCause(pods)]).toEqual([
+    'The result for the Deployment is unknown, and its Pods may be denied',
+    expect.stringMatching(/^Unless h0\.m\.example\.com changes the Pod: .*'pods'/),
+  ])
+  const stored = trace([]).objects.at(-1) ?? null
+  const update = trace([...needsTeam, webhook], { operation: 'UPDATE', object: stored, oldObject: stored })
+  expect(update.pods?.verdict).toBe('denied')
+})
+
+it('traces no Pod for a denied workload, a deletion or a subresource', () => {
+  const denies = policy('no', {
+    matchConstraints: { resourceRules: onDeployments },
+    validations: [{ expression: 'false' }],
+  })
+  expect(trace([denies, binding('no')]).pods).toBeUndefined()
+  expect(trace([], { operation: 'DELETE', object: null, oldObject: deployment }).pods).toBeUndefined()
+  expect(
+    trace([], { operation: 'UPDATE', subresource: 'status', oldObject: deployment }).pods,
+  ).toBeUndefined()
+})
+
+it('names a kind with unmodeled validation until a dry run has checked it', () => {
+  const step = {
+    phase: 'schema',
+    kind: 'Lease',
+    name: '',
+    round: 0,
+    outcome: 'passed',
+    reason: '',
+    isUnmodeled: true,
+  } as const
+  expect(unmodeledKind({ steps: [{ ...step, certainty: 'predicted' }] })).toBe('Lease')
+  expect(unmodeledKind({ steps: [{ ...step, certainty: 'observed' }] })).toBeNull()
+})

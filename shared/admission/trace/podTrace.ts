@@ -1,0 +1,69 @@
+import { isEqual, type JsonObject } from '../../kube/index.ts'
+import { templateStepKind, unknownMutators } from './refusal.ts'
+import { type TraceOptions, traceRequest } from './traceRequest.ts'
+import type { Trace, TraceRequest, TraceStep, World } from './types.ts'
+import { podRequestOf, workloadTemplate } from './workloadPod.ts'
+
+const podAssumptions: readonly string[] = [
+  'One new Pod is traced. Quotas are checked for that Pod on top of the current usage, not for all replicas.',
+  'The controller is assumed to use its own ServiceAccount with the default permissions. Hashes, node names and new UIDs are placeholders. Other objects that controllers create, such as ReplicaSets and PVCs, are not traced.',
+]
+
+/** Traces a request and, if it writes a workload and is not denied, also the workload's Pod. */
+export function traceWithPods(request: TraceRequest, world: World, options: TraceOptions = {}): Trace {
+  const trace = traceRequest(request, world, options)
+  const { operation, subresource, isObjectKnown, namespace, oldObject } = request
+  const isWrite = (operation === 'CREATE' || operation === 'UPDATE') && subresource === '' && isObjectKnown
+  if (!isWrite || trace.verdict === 'denied' || trace.status !== null) return trace
+  const workload = trace.objects.at(-1) ?? null
+  // A stored template has already been through the workload's mutating webhooks.
+  const isStored = isEqual(workloadTemplate(workload), workloadTemplate(oldObject))
+  const pods = tracePod(workload, namespace, world, options, isStored ? [] : unknownMutators(trace.steps))
+  return pods === null ? trace : { ...trace, pods }
+}
+
+/**
+ * Traces the Pod of an admitted workload. Null if the object is not a workload.
+ * @param mutators webhooks and policies that may still change the Pod template
+ */
+export function tracePod(
+  workload: JsonObject | null,
+  namespace: string,
+  world: World,
+  options: TraceOptions,
+  mutators: readonly string[] = [],
+): Trace | null {
+  const request = podRequestOf(workload, namespace)
+  if (request === null) return null
+  const user = request.user.username
+  const authorization: TraceStep = {
+    phase: 'authorization',
+    kind: 'RBAC',
+    name: '',
+    round: 0,
+    outcome: 'passed',
+    certainty: 'predicted',
+    access: { user },
+    reason: `${user} can create pods with the default RBAC roles.`,
+  }
+  const name = mutators.join(' or ')
+  const template: TraceStep = {
+    phase: 'schema',
+    kind: templateStepKind,
+    name,
+    round: 0,
+    outcome: 'unknown',
+    certainty: 'unknown',
+    reason: `May change the workload's Pod template. Run a dry run to see the result.`,
+  }
+  const trace = traceRequest(request, world, {
+    ...options,
+    authorize: run => {
+      run.add(authorization)
+      if (mutators.length === 0) return
+      run.add(template)
+      run.doubtContent(`${name} may have changed the Pod template`)
+    },
+  })
+  return { ...trace, assumptions: [...podAssumptions, ...trace.assumptions] }
+}

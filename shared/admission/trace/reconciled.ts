@@ -1,0 +1,26 @@
+import { fieldsOf, type KubeObject } from '../../kube/index.ts'
+
+/** The ServiceAccount that the control plane creates in every namespace. */
+export function defaultServiceAccount(namespace: string): KubeObject {
+  return { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace } }
+}
+
+/** A namespace that has no manifest. */
+export function bareNamespace(name: string): KubeObject {
+  return reconciled({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
+}
+
+/** A manifest with the fields that the control plane adds and that admission depends on. */
+export function reconciled(object: KubeObject): KubeObject {
+  if (object.apiVersion !== 'v1') return object
+  const { metadata } = object
+  const status = fieldsOf(object.status)
+  if (object.kind === 'Namespace') {
+    const labels = { ...metadata.labels, 'kubernetes.io/metadata.name': metadata.name }
+    return { ...object, metadata: { ...metadata, labels }, status: { phase: 'Active', ...status } }
+  }
+  if (object.kind !== 'ResourceQuota') return object
+  const hard = fieldsOf(fieldsOf(object.spec).hard)
+  const used = Object.keys(hard).map(resource => [resource, fieldsOf(status.used)[resource] ?? '0'])
+  return { ...object, status: { hard, used: Object.fromEntries(used) } }
+}

@@ -1,0 +1,224 @@
+import {
+  at,
+  isMapping,
+  type JsonObject,
+  numberAt,
+  objectOf,
+  objectsAt,
+  textAt,
+  withImplicitGroups,
+} from '../../kube/index.ts'
+import type { TraceRequest } from './types.ts'
+
+/** Placeholders for values that exist only after the workload is stored. */
+const hash = 'xxxxxxxxxx'
+const placeholderUid = '00000000-0000-0000-0000-000000000000'
+const scheduledTime = '00000000'
+
+interface Owner {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly name: string
+  readonly uid: string
+}
+
+/** What a controller adds to the Pod template. */
+interface Additions {
+  readonly owner: Owner
+  readonly metadata?: JsonObject
+  readonly labels?: JsonObject
+  readonly annotations?: JsonObject
+  readonly spec?: JsonObject
+}
+
+interface Controller {
+  /** Its ServiceAccount in kube-system. */
+  readonly account: string
+  /** Path of the spec that contains the Pod template. Default: `spec`. */
+  readonly specPath?: readonly string[]
+  readonly additions: (workload: Owner, spec: JsonObject, object: JsonObject) => Additions
+}
+
+/** Source: kubernetes, pkg/controller. */
+const controllers: ReadonlyMap<string, Controller> = new Map<string, Controller>([
+  [
+    'apps/v1 Deployment',
+    {
+      account: 'replicaset-controller',
+      additions: ({ name }) => ({
+        owner: { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: `${name}-${hash}`, uid: placeholderUid },
+        labels: { 'pod-template-hash': hash },
+      }),
+    },
+  ],
+  ['apps/v1 ReplicaSet', { account: 'replicaset-controller', additions: owner => ({ owner }) }],
+  ['v1 ReplicationController', { account: 'replication-controller', additions: owner => ({ owner }) }],
+  ['apps/v1 StatefulSet', { account: 'statefulset-controller', additions: statefulSetAdditions }],
+  ['apps/v1 DaemonSet', { account: 'daemon-set-controller', additions: daemonSetAdditions }],
+  ['batch/v1 Job', { account: 'job-controller', additions: jobAdditions }],
+  [
+    'batch/v1 CronJob',
+    {
+      account: 'job-controller',
+      specPath: ['spec', 'jobTemplate', 'spec'],
+      additions: ({ name }, spec) =>
+        jobAdditions(
+          { apiVersion: 'batch/v1', kind: 'Job', name: `${name}-${scheduledTime}`, uid: placeholderUid },
+          spec,
+        ),
+    },
+  ],
+])
+
+function controllerOf(object: unknown): Controller | undefined {
+  return controllers.get(`${textAt(object, 'apiVersion')} ${textAt(object, 'kind')}`)
+}
+
+/** The Pod template of a workload that a built-in controller manages, or undefined. */
+export function workloadTemplate(object: unknown): JsonObject | undefined {
+  const controller = controllerOf(object)
+  const template = controller && at(object, ...(controller.specPath ?? ['spec']), 'template')
+  return isMapping(template) ? objectOf(template) : undefined
+}
+
+/** The request with which a workload's controller creates its first Pod. Null for other objects. */
+export function podRequestOf(object: JsonObject | null, namespace: string): TraceRequest | null {
+  const controller = controllerOf(object)
+  const template = workloadTemplate(object)
+  if (object === null || controller === undefined || template === undefined) return null
+  const workload: Owner = {
+    apiVersion: textAt(object, 'apiVersion'),
+    kind: textAt(object, 'kind'),
+    name: textAt(object, 'metadata', 'name') || `${textAt(object, 'metadata', 'generateName')}xxxxx`,
+    uid: textAt(object, 'metadata', 'uid') || placeholderUid,
+  }
+  const spec = objectOf(at(object, ...(controller.specPath ?? ['spec'])))
+  const pod = podOf(template, namespace, controller.additions(workload, spec, object))
+  return {
+    operation: 'CREATE',
+    verb: 'create',
+    resource: { group: '', version: 'v1', resource: 'pods' },
+    kind: { group: '', version: 'v1', kind: 'Pod' },
+    subresource: '',
+    namespace,
+    name: textAt(pod, 'metadata', 'name'),
+    object: pod,
+    oldObject: null,
+    options: { kind: 'CreateOptions', apiVersion: 'meta.k8s.io/v1' },
+    user: withImplicitGroups(`system:serviceaccount:kube-system:${controller.account}`),
+    dryRun: false,
+    isObjectKnown: true,
+  }
+}
+
+function podOf(template: JsonObject, namespace: string, added: Additions): JsonObject {
+  const own = objectOf(template.metadata)
+  const labels = { ...objectOf(own.labels), ...added.labels }
+  const annotations = { ...objectOf(own.annotations), ...added.annotations }
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: {
+      generateName: `${added.owner.name}-`,
+      namespace,
+      ...(Object.keys(labels).length === 0 ? {} : { labels }),
+      ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
+      ...(Array.isArray(own.finalizers) ? { finalizers: own.finalizers } : {}),
+      ownerReferences: [{ ...added.owner, controller: true, blockOwnerDeletion: true }],
+      ...added.metadata,
+    },
+    spec: { ...objectOf(template.spec), ...added.spec },
+  }
+}
+
+function statefulSetAdditions(owner: Owner, spec: JsonObject): Additions {
+  const ordinal = String(numberAt(spec, 'ordinals', 'start') ?? 0)
+  const name = `${owner.name}-${ordinal}`
+  const claims = objectsAt(spec, 'volumeClaimTemplates').map(claim => textAt(claim, 'metadata', 'name'))
+  const volumes = [
+    ...claims.map(claim => ({ name: claim, persistentVolumeClaim: { claimName: `${claim}-${name}` } })),
+    ...objectsAt(spec, 'template', 'spec', 'volumes').filter(
+      volume => !claims.includes(textAt(volume, 'name')),
+    ),
+  ]
+  const subdomain = textAt(spec, 'serviceName')
+  return {
+    owner,
+    metadata: { name },
+    labels: {
+      'controller-revision-hash': `${owner.name}-${hash}`,
+      'statefulset.kubernetes.io/pod-name': name,
+      'apps.kubernetes.io/pod-index': ordinal,
+    },
+    spec: {
+      hostname: name,
+      ...(subdomain === '' ? {} : { subdomain }),
+      ...(volumes.length === 0 ? {} : { volumes }),
+    },
+  }
+}
+
+function daemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObject): Additions {
+  const pod = objectOf(at(spec, 'template', 'spec'))
+  const tolerate = (effect: string, taints: readonly string[]): readonly JsonObject[] =>
+    taints.map(taint => ({ key: `node.kubernetes.io/${taint}`, operator: 'Exists', effect }))
+  const added = [
+    ...tolerate('NoExecute', ['not-ready', 'unreachable']),
+    ...tolerate('NoSchedule', ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable']),
+    ...tolerate('NoSchedule', pod.hostNetwork === true ? ['network-unavailable'] : []),
+  ]
+  const kept = objectsAt(pod, 'tolerations').filter(
+    own => !added.some(each => ['key', 'operator', 'effect'].every(field => own[field] === each[field])),
+  )
+  const affinity = objectOf(pod.affinity)
+  const nodeAffinity = {
+    ...objectOf(affinity.nodeAffinity),
+    requiredDuringSchedulingIgnoredDuringExecution: {
+      nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['xxxxx'] }] }],
+    },
+  }
+  const generation = textAt(object, 'metadata', 'annotations', 'deprecated.daemonset.template.generation')
+  return {
+    owner,
+    labels: { 'controller-revision-hash': hash, 'pod-template-generation': generation || '1' },
+    spec: { tolerations: [...kept, ...added], affinity: { ...affinity, nodeAffinity } },
+  }
+}
+
+const completionIndex = 'batch.kubernetes.io/job-completion-index'
+
+function jobAdditions(owner: Owner, spec: JsonObject): Additions {
+  const { name, uid } = owner
+  const template = objectOf(spec.template)
+  const labels =
+    spec.manualSelector === true
+      ? {}
+      : {
+          'batch.kubernetes.io/controller-uid': uid,
+          'batch.kubernetes.io/job-name': name,
+          'controller-uid': uid,
+          'job-name': name,
+        }
+  const own = objectOf(template.metadata).finalizers
+  const finalizers = [...new Set([...(Array.isArray(own) ? own : []), 'batch.kubernetes.io/job-tracking'])]
+  if (spec.completionMode !== 'Indexed') return { owner, labels, metadata: { finalizers } }
+  const lists = ['initContainers', 'containers'].flatMap(list => {
+    const containers = objectsAt(template, 'spec', list)
+    return containers.length === 0 ? [] : [[list, containers.map(withIndexVariable)] as const]
+  })
+  return {
+    owner,
+    metadata: { finalizers, generateName: `${name}-0-` },
+    labels: { ...labels, [completionIndex]: '0' },
+    annotations: { [completionIndex]: '0' },
+    spec: { hostname: `${name}-0`, ...Object.fromEntries(lists) },
+  }
+}
+
+function withIndexVariable(container: JsonObject): JsonObject {
+  const name = 'JOB_COMPLETION_INDEX'
+  const env = objectsAt(container, 'env')
+  if (env.some(variable => variable.name === name)) return container
+  const valueFrom = { fieldRef: { fieldPath: `metadata.labels['${completionIndex}']` } }
+  return { ...container, env: [...env, { name, valueFrom }] }
+}

@@ -1,0 +1,145 @@
+import { resourceFieldRef, volumeFieldRef } from './downwardApi.ts'
+import type { Field } from './field.ts'
+import { annotations, dnsLabel, labels, noBacksteps, relativePath } from './formats.ts'
+import {
+  atLeast,
+  between,
+  compareQuantities,
+  each,
+  fields,
+  invalidIf,
+  oneOf,
+  type Result,
+  type Rule,
+  repeated,
+  reportedAt,
+  required,
+  validate,
+  withDefault,
+} from './rules.ts'
+import { claimSpec } from './storage.ts'
+
+const fileMode = between(0, 0o777, 'must be a number between 0 and 0777 (octal), both inclusive')
+
+const filePath = required([
+  relativePath,
+  invalidIf(({ text }) => text.startsWith('..') && !text.startsWith('../'), "must not start with '..'"),
+])
+
+const items = each({ key: required(), path: filePath, mode: fileMode })
+
+/** The API server reports these items under the path of the volume source. */
+const downwardItems = each(
+  reportedAt(
+    item => item.parent.parent.path,
+    [
+      {
+        path: filePath,
+        fieldRef: volumeFieldRef,
+        resourceFieldRef: [{ containerName: required() }, resourceFieldRef],
+        mode: fileMode,
+      },
+      item =>
+        item.has('fieldRef')
+          ? item.has('resourceFieldRef') &&
+            item.invalid('fieldRef and resourceFieldRef can not be specified simultaneously', 'resource')
+          : !item.has('resourceFieldRef') &&
+            item.required('one of fieldRef and resourceFieldRef is required'),
+    ],
+  ),
+)
+
+const projection: Rule = [
+  {
+    ...fields('secret configMap', { name: required(), items }),
+    downwardAPI: { items: downwardItems },
+    serviceAccountToken: [
+      { expirationSeconds: atLeast(600, 'may not specify a duration less than 10 minutes') },
+      token => token.get('path').isEmpty && token.parent.parent.parent.get('path').required(),
+    ],
+  },
+  source => source.keys.length > 1 && source.forbidden('may not specify more than 1 volume type per source'),
+]
+
+function conflictingPaths(projected: Field): Result {
+  const files = projected
+    .get('sources')
+    .items.flatMap(source =>
+      ['secret', 'configMap', 'downwardAPI'].flatMap(name => source.get(name).get('items').items),
+    )
+  return repeated(files, file => file.get('path').value).map(file =>
+    projected.invalid(
+      'conflicting duplicate paths',
+      file.parent.parent.get('name').value ?? file.get('path').value,
+    ),
+  )
+}
+
+const needs = (names: string): Rule => fields(names, required())
+
+/** Volume sources, in the order in which the API server checks them. */
+const sources: Readonly<Record<string, Rule>> = {
+  emptyDir: {
+    sizeLimit: size =>
+      compareQuantities(size.value, 0) < 0 &&
+      size.forbidden('SizeLimit field must be a valid resource quantity'),
+  },
+  hostPath: {
+    path: required(noBacksteps),
+    type: oneOf(
+      '',
+      'BlockDevice',
+      'CharDevice',
+      'Directory',
+      'DirectoryOrCreate',
+      'File',
+      'FileOrCreate',
+      'Socket',
+    ),
+  },
+  gitRepo: needs('repository'),
+  gcePersistentDisk: [],
+  awsElasticBlockStore: needs('volumeID'),
+  secret: { secretName: required(), defaultMode: fileMode, items },
+  nfs: {
+    server: required(),
+    path: required(invalidIf(({ text }) => !text.startsWith('/'), 'must be an absolute path')),
+  },
+  iscsi: needs('targetPortal iqn'),
+  glusterfs: needs('endpoints path'),
+  flocker: [],
+  persistentVolumeClaim: needs('claimName'),
+  rbd: needs('monitors image'),
+  cinder: needs('volumeID'),
+  cephfs: needs('monitors'),
+  quobyte: needs('registry volume'),
+  downwardAPI: { defaultMode: fileMode, items: downwardItems },
+  fc: [],
+  flexVolume: needs('driver'),
+  configMap: { name: required(), defaultMode: fileMode, items },
+  azureFile: needs('secretName shareName'),
+  vsphereVolume: needs('volumePath'),
+  photonPersistentDisk: needs('pdID'),
+  portworxVolume: needs('volumeID'),
+  azureDisk: needs('diskName diskURI'),
+  storageos: [],
+  projected: [{ defaultMode: fileMode, sources: each(projection) }, conflictingPaths],
+  scaleIO: needs('gateway system'),
+  csi: needs('driver'),
+  ephemeral: {
+    volumeClaimTemplate: required({ metadata: { annotations, labels }, spec: withDefault({}, claimSpec) }),
+  },
+  image: [],
+}
+
+function volumeSource(volume: Field): Result {
+  return Object.entries(sources)
+    .filter(([name]) => volume.has(name))
+    .map(([name, rule], index) =>
+      index === 0
+        ? validate(rule, volume.get(name))
+        : volume.get(name).forbidden('may not specify more than 1 volume type'),
+    )
+}
+
+export const volume: Rule = [volumeSource, { name: required(dnsLabel) }]

@@ -1,0 +1,123 @@
+import type { Subject } from '../cel/kubernetes/index.ts'
+import type { SourceNote } from '../kube/index.ts'
+import type {
+  AccessRequest,
+  BindingProblem,
+  EscalationPath,
+  FlowSchemaRow,
+  Grant,
+  NearGrant,
+  RbacSubject,
+  ScopedRule,
+  SubjectGrants,
+} from '../rbac/index.ts'
+import { stateStream } from './define.ts'
+import { contextId, nothing, z } from './schemas.ts'
+
+const text = z.string().max(2000)
+
+const accessQuery = z.strictObject({
+  type: z.enum(['whoCan', 'permissions', 'check', 'risks', 'flow']),
+  /** `whoCan` accepts several, separated by commas. The other types use the first. */
+  verb: text,
+  /** `RESOURCE[.GROUP][/SUBRESOURCE]`, or a non-resource URL, which starts with a slash. */
+  resource: text,
+  name: text,
+  /** Empty for any namespace, and `*` for the cluster scope. */
+  namespace: text,
+  /** As `parseSubject` accepts it. Empty for the current user. */
+  subject: text,
+})
+
+export type AccessQuery = z.infer<typeof accessQuery>
+
+/** An access review. `skipped`: a snapshot, or too many subjects. `failed`: usually, reviews are forbidden. */
+export interface AccessReview {
+  readonly state: 'allowed' | 'denied' | 'pending' | 'failed' | 'skipped'
+  readonly reason: string
+}
+
+export interface AllowedSubject extends SubjectGrants {
+  readonly verbs: readonly string[]
+  /** A Kubernetes component that only default bindings allow. */
+  readonly isDefault: boolean
+  readonly review: AccessReview
+}
+
+export interface WhoCanAnswer {
+  readonly type: 'whoCan'
+  /** Has the first verb, and a namespace if any of the verbs is authorized in one. */
+  readonly request: AccessRequest
+  readonly subjects: readonly AllowedSubject[]
+  /** Differences between RBAC and the API server. */
+  readonly disagreements: readonly string[]
+  /** Reviews that failed, and unknown verbs. */
+  readonly warnings: readonly string[]
+  /** Which RoleBindings count for a cluster-scoped resource, and whether other verbs can read a Secret. */
+  readonly notes: readonly string[]
+  /** True if discovery does not list the resource, which is usually a typing mistake. */
+  readonly isUnknownResource: boolean
+  readonly isReviewing: boolean
+}
+
+export interface PermissionsAnswer {
+  readonly type: 'permissions'
+  readonly identity: Subject
+  readonly rules: readonly ScopedRule[]
+  /** Whether a permission that no rule has is known to be absent. */
+  readonly isComplete: boolean
+  /** True if the API server reported the rules, because RBAC objects are unreadable. */
+  readonly isFromReview: boolean
+  readonly note: string
+}
+
+export interface RequestAnswer {
+  readonly type: 'check'
+  readonly identity: Subject
+  readonly request: AccessRequest
+  /** According to the readable roles and bindings. */
+  readonly isAllowed: boolean
+  readonly grant: Grant | null
+  readonly review: AccessReview
+  readonly nearest: readonly NearGrant[]
+  /** YAML of a role and a binding that allow only this request. */
+  readonly draft: string
+  /** Set if no binding names the subject. */
+  readonly note: string
+}
+
+export interface RisksAnswer {
+  readonly type: 'risks'
+  readonly paths: readonly EscalationPath[]
+  readonly problems: readonly BindingProblem[]
+}
+
+export interface FlowAnswer {
+  readonly type: 'flow'
+  readonly schemas: readonly (Omit<FlowSchemaRow, 'rules'> & { readonly limit: string })[]
+  /** Null if no FlowSchema matches. A string says what the question lacks. */
+  readonly match: { readonly name: string; readonly rule: number } | string | null
+}
+
+export type AccessAnswer = WhoCanAnswer | PermissionsAnswer | RequestAnswer | RisksAnswer | FlowAnswer
+
+export interface AccessState {
+  /** The query that `answer` belongs to. */
+  readonly query: AccessQuery
+  readonly sources: readonly SourceNote[]
+  /** Roles and bindings that could not be fully evaluated. */
+  readonly malformed: readonly string[]
+  /** Every subject that a binding names. */
+  readonly subjects: readonly RbacSubject[]
+  /** Null while loading. A string says why there is no answer. */
+  readonly answer: AccessAnswer | string | null
+}
+
+export const access = {
+  'access.view': stateStream<AccessState>()(
+    z.strictObject({ context: contextId, query: accessQuery }),
+    accessQuery,
+  ),
+  /** The name of a FlowSchema. Empty while it is unknown. */
+  'access.flowSchemaName': stateStream<string>()(z.strictObject({ context: contextId, uid: text }), nothing),
+}

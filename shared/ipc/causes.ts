@@ -1,0 +1,62 @@
+import { type ContextId, longest, type ObjectRef } from '../kube/index.ts'
+import type { AccessQuery } from './access.ts'
+import { stateStream } from './define.ts'
+import { contextId, nothing, z } from './schemas.ts'
+
+/** A policy or binding is identified as `validating/<name>` or `mutating/<name>`. */
+export interface PolicySelection {
+  /** Empty to select the binding. */
+  readonly policy: string
+  readonly binding: string
+  /** Paths under the policy's `spec`, such as `validations[1]`. */
+  readonly rules: readonly string[]
+}
+
+export interface WebhookSelection {
+  readonly webhook: string
+  /** `validating/<name>` or `mutating/<name>`. Empty for the first configuration that has the webhook. */
+  readonly configuration: string
+}
+
+export interface PodSecurityViolation {
+  /** For example `restricted:latest`. */
+  readonly level: string
+  /** The violated checks, as the API server reports them. */
+  readonly checks: readonly string[]
+}
+
+/** The place that shows the cause of a denial. */
+export type CauseTarget = { readonly title: string; readonly detail: string } & (
+  | { readonly type: 'policy'; readonly selection: PolicySelection }
+  | { readonly type: 'webhook'; readonly selection: WebhookSelection }
+  | { readonly type: 'object'; readonly ref: ObjectRef; readonly violation?: PodSecurityViolation }
+  | { readonly type: 'access'; readonly request: Omit<AccessQuery, 'type'> }
+)
+
+export interface DenialCause {
+  /** `unknown` if the objects could not be listed completely. */
+  readonly state: 'loading' | 'found' | 'missing' | 'unknown'
+  /** The most likely first. There are several if the message fits several objects. */
+  readonly targets: readonly CauseTarget[]
+  /** Why there is no target, or more than one. */
+  readonly note: string
+}
+
+export interface ContextCauses {
+  readonly context: ContextId
+  /** One for each result of `findDenials`, in the same order. */
+  readonly causes: readonly DenialCause[]
+}
+
+export const causes = {
+  /** Looks up the objects that an error names. The text is not sent to a cluster. */
+  'admission.causes': stateStream<readonly ContextCauses[]>()(
+    z.strictObject({
+      contexts: z.array(contextId).max(200),
+      text: z.string().max(1_000_000),
+      /** The namespace of the request, if it is known and the text does not name it. */
+      namespace: z.string().max(longest.namespace),
+    }),
+    nothing,
+  ),
+}

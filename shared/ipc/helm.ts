@@ -1,0 +1,112 @@
+import type { DiffRow } from '../diff/index.ts'
+import type { AppErrorBody } from '../errors/index.ts'
+import type { Health } from '../kinds/index.ts'
+import { longest, type ObjectRef } from '../kube/index.ts'
+import { method, stateStream } from './define.ts'
+import { contextId, nothing, objectRef, z } from './schemas.ts'
+
+/** The fields of a revision that only its decoded content has. */
+export interface HelmDetails {
+  /** Name and version, as `helm history` prints them. */
+  readonly chart: string
+  readonly appVersion: string
+  readonly description: string
+  /** Milliseconds since the epoch, or 0. */
+  readonly updated: number
+}
+
+export interface HelmRevision extends HelmDetails {
+  readonly namespace: string
+  readonly name: string
+  readonly revision: number
+  /** For example `deployed`, `failed` or `pending-upgrade`. */
+  readonly status: string
+  /** The Secret or ConfigMap that stores the revision. */
+  readonly storage: ObjectRef
+  /** False while the details are loading. */
+  readonly isLoaded: boolean
+  /** Why the details could not be read. */
+  readonly error: AppErrorBody | null
+}
+
+export interface HelmRevisions {
+  readonly isLoading: boolean
+  readonly revisions: readonly HelmRevision[]
+  /** Why revisions may be missing from the result. */
+  readonly gap: AppErrorBody | null
+  readonly isStale: boolean
+}
+
+/** Each text matches the output of the `helm get` command of the same name, except for hidden values. */
+export interface HelmContent {
+  readonly values: string
+  /** `helm get values --all` */
+  readonly computedValues: string
+  readonly manifest: string
+  readonly hooks: string
+  /** Null while hidden. */
+  readonly notes: string | null
+}
+
+export interface HelmChange {
+  /** For example `Deployment web`, or `User-supplied values`. */
+  readonly title: string
+  readonly change: 'added' | 'removed' | 'changed'
+  readonly rows: readonly DiffRow[]
+}
+
+export interface HelmDiff {
+  readonly changes: readonly HelmChange[]
+  readonly unchangedObjects: number
+  /** Manifest documents that could not be parsed, and so were not compared. */
+  readonly invalidDocuments: number
+}
+
+export type HelmDrift =
+  | { readonly state: 'loading' | 'inSync' | 'missing' }
+  | { readonly state: 'drifted'; readonly rows: readonly DiffRow[] }
+  | { readonly state: 'unknown'; readonly reason: string }
+
+export interface HelmResource {
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+  /** Null if the API server does not serve the kind. */
+  readonly ref: ObjectRef | null
+  /** Null unless the live object was read. */
+  readonly health: Health | null
+  readonly drift: HelmDrift
+}
+
+export interface HelmResources {
+  readonly isLoading: boolean
+  readonly error: AppErrorBody | null
+  readonly resources: readonly HelmResource[]
+  readonly invalidDocuments: number
+}
+
+const namespace = z.string().min(1).max(longest.namespace)
+const name = z.string().min(1).max(longest.name)
+const storage = objectRef
+/** Unless `reveal` is true, results contain no values, notes or Secret data. */
+const reveal = z.boolean()
+
+export const helm = {
+  /** The latest revision of each release. */
+  'helm.releases': stateStream<HelmRevisions>()(z.strictObject({ context: contextId }), nothing),
+  /** All revisions of a release, newest first. */
+  'helm.history': stateStream<HelmRevisions>()(
+    z.strictObject({ context: contextId, namespace, name }),
+    nothing,
+  ),
+  'helm.content': method<HelmContent>()(z.strictObject({ context: contextId, storage, reveal })),
+  /** If `before` is null, everything in `after` counts as added. */
+  'helm.diff': method<HelmDiff>()(
+    z.strictObject({ context: contextId, before: storage.nullable(), after: storage, reveal }),
+  ),
+  /** The objects in a revision's manifest, with their live health and drift. */
+  'helm.resources': stateStream<HelmResources>()(
+    z.strictObject({ context: contextId, storage, reveal }),
+    nothing,
+  ),
+}

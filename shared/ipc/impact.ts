@@ -1,0 +1,51 @@
+import type { ObjectRef } from '../kube/index.ts'
+import { stateStream } from './define.ts'
+import { nothing, z } from './schemas.ts'
+
+export interface ImpactObject {
+  readonly kind: string
+  readonly ref: ObjectRef
+}
+
+/** One reason for an effect, such as a policy and its message. */
+export interface ImpactCause {
+  readonly source: string
+  readonly message: string
+  readonly count: number
+  readonly examples: readonly ImpactObject[]
+}
+
+/** One thing that a change would do. The type does not depend on the engine that predicts it. */
+export interface ImpactEffect {
+  /** Stable, such as `denied` or `uncovered`. */
+  readonly id: string
+  readonly severity: 'danger' | 'warning' | 'unknown' | 'info'
+  /** Such as `Would deny 48 existing Deployments`. */
+  readonly headline: string
+  readonly count: number
+  /** The largest causes first. */
+  readonly causes: readonly ImpactCause[]
+  readonly omittedCauses: number
+}
+
+/** What a planned change would do to the rest of the cluster. */
+export interface Impact {
+  /** `none`: the change is unrelated. `pending`: whether it is related is not known yet. */
+  readonly state: 'none' | 'pending' | 'running' | 'done'
+  /** Existing objects evaluated so far, out of `total`. */
+  readonly checked: number
+  readonly total: number
+  /** The most severe first. */
+  readonly effects: readonly ImpactEffect[]
+  /** What could not be checked. With any gap, an empty `effects` does not mean that the change is safe. */
+  readonly gaps: readonly string[]
+  readonly assumptions: readonly string[]
+}
+
+export const impact = {
+  /** The impact of the given steps of a plan. Runs until it is done or the stream is closed. */
+  'impact.ofPlan': stateStream<Impact>()(
+    z.strictObject({ plan: z.uuid(), steps: z.array(z.int()).max(100_000) }),
+    nothing,
+  ),
+}

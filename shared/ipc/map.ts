@@ -1,0 +1,132 @@
+import type { AppErrorBody } from '../errors/index.ts'
+import type { Application, Cause, EdgeType, Health, HealthState, LinkedObject } from '../kinds/index.ts'
+import { longest } from '../kube/index.ts'
+import { stateStream } from './define.ts'
+import { contextId, nothing, objectRef, z } from './schemas.ts'
+
+export interface MapNode {
+  /** Unique within its group, and stable across updates. */
+  readonly id: string
+  /**
+   * A `stack` stands for several similar objects, such as replicas. A `missing` object is referenced but
+   * does not exist. An `unknown` object is referenced but could not be read.
+   */
+  readonly type: 'object' | 'stack' | 'missing' | 'unknown'
+  /** For example `Deployment`, or `Configuration` for a stack of ConfigMaps, Secrets and ServiceAccounts. */
+  readonly kind: string
+  /** The object's name, or a summary such as `3 Pods`. */
+  readonly title: string
+  /** For example `revision 8`, `3 endpoints` or a host name. Often empty. */
+  readonly detail: string
+  /** Null for stacks and for a selector that matches nothing. */
+  readonly object: LinkedObject | null
+  /** The number of objects that the node stands for. */
+  readonly count: number
+  /** The object's own health, the same as in lists. */
+  readonly health: Health
+  /** The worst health of what the object owns or depends on. */
+  readonly below: HealthState | null
+  readonly cause: Cause | null
+  /** The ID of the expanded stack that this node came from. Collapse that ID to fold it again. */
+  readonly stack: string | null
+  /** The object that an object map is about. */
+  readonly isSubject: boolean
+  /** Matches the `find` option. */
+  readonly isMatch: boolean
+}
+
+/** Points from the owner or user to the owned or used object. Edges can form cycles. */
+export interface MapEdge {
+  readonly from: string
+  readonly to: string
+  readonly type: EdgeType
+  /** A verb phrase such as `mounts`. */
+  readonly label: string
+}
+
+export interface MapGroup {
+  readonly id: string
+  readonly title: string
+  /** Null for a namespace, for ungrouped objects and for the only group of an object map. */
+  readonly application: Application | null
+  readonly namespace: string
+  readonly count: number
+  /** The worst health in the group. */
+  readonly state: HealthState | null
+  readonly isExpanded: boolean
+  /** Empty while collapsed. */
+  readonly nodes: readonly MapNode[]
+  readonly edges: readonly MapEdge[]
+  /** Objects that are not drawn because the group is too large. */
+  readonly omitted: number
+}
+
+/** How much of the cluster an answer covers. */
+export interface Coverage {
+  /** False while objects are still loading. Nothing may be shown as healthy until then. */
+  readonly complete: boolean
+  /** Kinds that could not be read, or could be read only in some namespaces. */
+  readonly unreadable: readonly { readonly kind: string; readonly error: AppErrorBody }[]
+  /** When the connection was lost, in milliseconds since the epoch. Null while connected. */
+  readonly staleSince: number | null
+}
+
+export interface ResourceMap extends Coverage {
+  /** The worst first. An object map has exactly one group, which is always expanded. */
+  readonly groups: readonly MapGroup[]
+  readonly omittedGroups: number
+  readonly objects: number
+  /** Messages about the data, such as an ownership cycle. */
+  readonly notices: readonly string[]
+}
+
+/** All objects that fail for one reason. */
+export interface ClusterProblem extends Cause {
+  /** The first few affected objects, each as its topmost owner. */
+  readonly affected: readonly LinkedObject[]
+  /** The number of topmost owners, including those that are not in `affected`. */
+  readonly affectedCount: number
+  readonly podCount: number
+}
+
+export interface ClusterProblems extends Coverage {
+  /** The worst and widest first. At most 100. */
+  readonly problems: readonly ClusterProblem[]
+  readonly total: number
+  /** A background stream does not watch a very large cluster. `complete` is false then. */
+  readonly isPaused: boolean
+}
+
+const mapScope = z.discriminatedUnion('type', [
+  /** An empty namespace means the whole cluster. */
+  z.strictObject({ type: z.literal('namespace'), namespace: z.string().max(longest.namespace) }),
+  /** `isFlat` gives every object its own node and raises the node limit. */
+  z.strictObject({ type: z.literal('object'), ref: objectRef, isFlat: z.boolean().optional() }),
+])
+export type MapScope = z.infer<typeof mapScope>
+
+const ids = z.array(z.string().max(2048)).max(500)
+const mapOptions = z.strictObject({
+  groupBy: z.enum(['application', 'namespace']),
+  /** IDs of groups and stacks that the user opened or closed. Others follow the defaults. */
+  expanded: ids,
+  collapsed: ids,
+  /** Keeps the groups whose name or members match, expands the first few, and marks the matching nodes. */
+  find: z.string().max(256),
+  problemsOnly: z.boolean(),
+  /** Shows only this group, expanded. Empty for all groups. */
+  group: z.string().max(2048),
+})
+export type MapOptions = z.infer<typeof mapOptions>
+
+export const map = {
+  /** Send new options as stream updates, which keeps the loaded objects. */
+  'graph.map': stateStream<ResourceMap>()(
+    z.strictObject({ context: contextId, scope: mapScope, options: mapOptions }),
+    mapOptions,
+  ),
+  'graph.problems': stateStream<ClusterProblems>()(
+    z.strictObject({ context: contextId, isBackground: z.boolean() }),
+    nothing,
+  ),
+}

@@ -1,0 +1,1 @@
+export type Meaning = 'good' | 'warning' | 'bad' | 'unknown'

@@ -1,0 +1,83 @@
+import type { SourceNote } from '../kube/index.ts'
+import type {
+  Connection,
+  NamespaceMatrix,
+  NetworkAnswer,
+  NetworkProblem,
+  NetworkRef,
+  Reach,
+} from '../network/index.ts'
+import { stateStream } from './define.ts'
+import { contextId, z } from './schemas.ts'
+
+const peer = z.string().max(1500)
+
+/** Each part is computed only if it is set. A peer is `NAMESPACE/KIND/NAME`, an address or a CIDR block. */
+const networkQuery = z.strictObject({
+  /** `port` is empty, `N` or `N/PROTOCOL`. */
+  question: z.strictObject({ from: peer, to: peer, port: z.string().max(20) }).optional(),
+  matrix: z.boolean().optional(),
+  /** Two namespaces. An empty one stands for external addresses. */
+  cell: z.strictObject({ from: peer, to: peer }).optional(),
+  /** A workload or a policy. */
+  peersOf: peer.optional(),
+  /** Empty values do not filter. */
+  list: z.strictObject({ from: peer, to: peer, port: z.string().max(20), namespace: peer }).optional(),
+})
+
+export type NetworkQuery = z.infer<typeof networkQuery>
+
+export interface WorkloadMatrix {
+  /** As a question accepts them. */
+  readonly from: readonly string[]
+  readonly to: readonly string[]
+  /** Indexes into `outcomes`, by source and then by target. */
+  readonly cells: readonly (readonly number[])[]
+  readonly outcomes: readonly { readonly reach: Reach; readonly ports: string }[]
+}
+
+/** Peers that have the same ports. A namespace or a cluster stands for all of its workloads. */
+export interface PeerGroup {
+  readonly type: 'workload' | 'namespace' | 'cluster' | 'addresses'
+  readonly title: string
+  /** A member, as a question accepts it. */
+  readonly example: string
+  readonly kind: string
+  readonly ports: string
+  readonly isUncertain: boolean
+}
+
+export interface NetworkPeers {
+  /** The workload, or those that the policy selects. */
+  readonly subjects: readonly NetworkRef[]
+  readonly sources: readonly PeerGroup[]
+  readonly targets: readonly PeerGroup[]
+}
+
+/** A string in place of a part says why it has no result. */
+export interface NetworkResult {
+  readonly workloads: readonly NetworkRef[]
+  readonly services: readonly NetworkRef[]
+  readonly policies: readonly NetworkRef[]
+  readonly problems: readonly NetworkProblem[]
+  /** Why the answers may be wrong: malformed policies, and policies that are not evaluated. */
+  readonly incomplete: readonly string[]
+  readonly answer?: NetworkAnswer | string
+  readonly matrix?: NamespaceMatrix
+  readonly cell?: WorkloadMatrix
+  readonly peers?: NetworkPeers | string
+  readonly list?: readonly Connection[] | string
+}
+
+export interface NetworkState {
+  readonly sources: readonly SourceNote[]
+  /** Null until all sources have loaded and the current query is answered. */
+  readonly result: NetworkResult | null
+}
+
+export const network = {
+  'network.view': stateStream<NetworkState>()(
+    z.strictObject({ context: contextId, query: networkQuery }),
+    networkQuery,
+  ),
+}

@@ -1,0 +1,113 @@
+import type { AuditChange, AuditEffect, AuditFinding } from '../admission/audit/index.ts'
+import { method, stateStream } from './define.ts'
+import { contextId, nothing, z } from './schemas.ts'
+
+export interface Violation extends AuditFinding {
+  /** Set if the row stands for this many objects that a rule was not evaluated for. `object` is then blank. */
+  readonly objects?: number
+}
+
+export interface ViolationGroup {
+  /** The value of `group` in a query that lists the members. */
+  readonly key: string
+  readonly name: string
+  /** The policy's engine. Empty for a namespace. */
+  readonly engine: string
+  readonly violations: number
+  /** Results that are not violations, such as errors and rules that were not evaluated. */
+  readonly others: number
+  readonly time: number
+}
+
+/** A Gatekeeper constraint that has more violations than are listed. */
+export interface ViolationCap {
+  readonly policy: string
+  readonly binding: string
+  readonly listed: number
+  readonly total: number
+}
+
+export interface ViolationSources {
+  readonly isLoading: boolean
+  /** Whether the cluster serves report or constraint kinds. */
+  readonly hasReports: boolean
+  /** Why reported violations may be missing or outdated. */
+  readonly gaps: readonly string[]
+  readonly caps: readonly ViolationCap[]
+  /** The finished audit whose results are included. */
+  readonly run: string | null
+}
+
+export interface ViolationsView extends ViolationSources {
+  /** Names the stream in `violations.export`. */
+  readonly id: string
+  readonly start: number
+  /** The window. One of the two lists is empty. */
+  readonly rows: readonly Violation[]
+  readonly groups: readonly ViolationGroup[]
+  /** Rows or groups that pass the filter. */
+  readonly matching: number
+  /** Results in the scope, before the filter. */
+  readonly total: number
+  readonly byEffect: Readonly<Partial<Record<AuditEffect, number>>>
+  readonly byChange: Readonly<Partial<Record<AuditChange, number>>>
+}
+
+/** The results of one binding or constraint, or of a policy if they name none. */
+export interface ViolationCount {
+  readonly kind: string
+  readonly policy: string
+  /** Empty for a cluster-scoped policy. */
+  readonly namespace: string
+  readonly binding?: string
+  /** Includes violations that a constraint counts but does not list. */
+  readonly count: number
+  /** The count without the audit. */
+  readonly reported: number
+  /** Some results are errors or unknown. */
+  readonly isPartial: boolean
+}
+
+export interface ViolationSummary extends ViolationSources {
+  readonly counts: readonly ViolationCount[]
+}
+
+const name = z.string().max(1024)
+
+const scope = z.strictObject({
+  context: contextId,
+  /** The audit to include. The default is the context's latest audit without a draft. */
+  run: z.string().max(100).optional(),
+  /** Names of policies or constraints. */
+  policies: z.array(name).max(2000).optional(),
+  policyKind: name.optional(),
+  namespaces: z.array(name).max(2000).optional(),
+  object: z.strictObject({ group: name, kind: name, namespace: name, name }).optional(),
+})
+
+const query = z.strictObject({
+  start: z.int().min(0),
+  count: z.int().min(0).max(1000),
+  /** Words that must all occur in a row. */
+  text: z.string().max(1000).optional(),
+  effect: name.optional(),
+  change: name.optional(),
+  groupBy: z.enum(['policy', 'namespace']).optional(),
+  /** Lists the members of this group instead of the groups. */
+  group: z.string().max(4096).optional(),
+  sort: z.strictObject({ column: name, descending: z.boolean() }).optional(),
+})
+
+export type ViolationScope = z.infer<typeof scope>
+export type ViolationQuery = z.infer<typeof query>
+
+export const violations = {
+  /** A window of the results from the audit, PolicyReports and constraint status. */
+  'violations.view': stateStream<ViolationsView>()(scope.extend({ query }), query),
+  'violations.summary': stateStream<ViolationSummary>()(z.strictObject({ context: contextId }), nothing),
+  /** The filtered results of an open view as CSV. */
+  'violations.export': method<string>()(z.strictObject({ id: name })),
+  'violations.save': method<{ readonly path: string }>()(
+    z.strictObject({ id: name, folder: z.string().min(1).max(4096) }),
+  ),
+}

@@ -1,0 +1,99 @@
+/** Which application an object belongs to, and which objects Argo CD and Flux manage. */
+import { at, isSet, type KubeObject, listAt, parseApiVersion, textAt } from '../kube/index.ts'
+import type { Application } from './graphTypes.ts'
+import { named, namespaceOf, type Reference } from './lookup.ts'
+
+const fluxSources = {
+  'helm.toolkit.fluxcd.io': 'Flux HelmRelease',
+  'kustomize.toolkit.fluxcd.io': 'Flux Kustomization',
+} as const
+const fluxLabels = Object.entries(fluxSources).map(([group, source]) => ({
+  source,
+  name: `${group}/name`,
+  namespace: `${group}/namespace`,
+}))
+const applicationLabels = [
+  'app.kubernetes.io/instance',
+  'app.kubernetes.io/part-of',
+  'app.kubernetes.io/name',
+  'app',
+  'k8s-app',
+]
+
+/** The ID of an application's group on the map. */
+export function applicationGroupId({ source, namespace, name }: Application): string {
+  return `${source}|${namespace}|${name}`
+}
+
+/** The application by the object's own metadata. On the map, an owned object follows its owner instead. */
+export function applicationOf(object: KubeObject): Application | null {
+  const { name, labels, annotations } = object.metadata
+  const namespace = namespaceOf(object)
+  const { group } = parseApiVersion(String(object.apiVersion))
+  const label = (key: string): string => textAt(labels, key)
+  if (group === 'argoproj.io' && object.kind === 'Application')
+    return { source: 'Argo CD', name, namespace: '' }
+  if (group === 'helm.toolkit.fluxcd.io' || group === 'kustomize.toolkit.fluxcd.io')
+    return { source: fluxSources[group], name, namespace }
+  const flux = fluxLabels.find(keys => label(keys.name) !== '')
+  if (flux !== undefined)
+    return { source: flux.source, name: label(flux.name), namespace: label(flux.namespace) || namespace }
+  // Applications outside Argo CD's namespace are tracked as `namespace_name`.
+  const argo = argoApplication(object)
+  if (argo !== '') return { source: 'Argo CD', name: argo.slice(argo.indexOf('_') + 1), namespace: '' }
+  const release = label('owner') === 'helm' ? label('name') : textAt(annotations, 'meta.helm.sh/release-name')
+  if (release !== '')
+    return {
+      source: 'Helm release',
+      name: release,
+      namespace: textAt(annotations, 'meta.helm.sh/release-namespace') || namespace,
+    }
+  const key = applicationLabels.find(key => label(key) !== '')
+  if (key !== undefined) return { source: 'Labels', name: label(key), namespace }
+  return textAt(annotations, 'helm.sh/hook') === '' ? null : { source: 'Helm hook', name, namespace }
+}
+
+/** The Argo CD Application that tracks an object, or an empty string. */
+export function argoApplication(object: KubeObject): string {
+  const trackingId = textAt(object, 'metadata', 'annotations', 'argocd.argoproj.io/tracking-id')
+  // An ID that names another object was copied from that object.
+  const isOwn = trackingId.includes(`/${object.kind}:`) && trackingId.endsWith(`/${object.metadata.name}`)
+  return isOwn
+    ? (trackingId.split(':')[0] ?? '')
+    : textAt(object, 'metadata', 'labels', 'argocd.argoproj.io/instance')
+}
+
+/** The resources of an Application that deploys to its own cluster. Argo CD reports missing ones itself. */
+export function argoReferences(application: KubeObject): readonly Reference[] {
+  const destination = at(application, 'spec', 'destination')
+  const isLocal =
+    textAt(destination, 'name') === 'in-cluster' ||
+    textAt(destination, 'server').startsWith('https://kubernetes.default.svc')
+  return (isLocal ? listAt(application, 'status', 'resources') : []).flatMap(resource => {
+    const kind = { group: textAt(resource, 'group'), kind: textAt(resource, 'kind') }
+    return named('manages', kind, textAt(resource, 'namespace'), textAt(resource, 'name'), true)
+  })
+}
+
+/** The source of a Kustomization or HelmRelease, and its inventory unless it deploys to another cluster. */
+export function fluxReferences(object: KubeObject): readonly Reference[] {
+  const source =
+    at(object, 'spec', 'sourceRef') ??
+    at(object, 'spec', 'chartRef') ??
+    at(object, 'spec', 'chart', 'spec', 'sourceRef')
+  const sourceKind = { group: 'source.toolkit.fluxcd.io', kind: textAt(source, 'kind') }
+  const entries = isSet(object, 'spec', 'kubeConfig') ? [] : listAt(object, 'status', 'inventory', 'entries')
+  return [
+    ...named(
+      'uses source',
+      sourceKind,
+      textAt(source, 'namespace') || namespaceOf(object),
+      textAt(source, 'name'),
+    ),
+    ...entries.flatMap(entry => {
+      const [, namespace = '', name = '', group = '', kind = ''] =
+        /^([^_]*)_(.+)_([^_]*)_([^_]+)$/.exec(textAt(entry, 'id')) ?? []
+      return named('manages', { group, kind }, namespace, name.replaceAll('__', ':'), true)
+    }),
+  ]
+}

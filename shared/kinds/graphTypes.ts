@@ -1,0 +1,54 @@
+import type { ObjectRef } from '../kube/index.ts'
+
+export type EdgeType =
+  | 'owns'
+  | 'selects'
+  | 'routes'
+  | 'mounts'
+  | 'configures'
+  | 'scales'
+  | 'runsAs'
+  | 'uses'
+  | 'blockedBy'
+
+/** An object that a view can name and link to. */
+export interface LinkedObject {
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+  /** Null if the object does not exist or its kind is not served. */
+  readonly ref: ObjectRef | null
+  /** The API group, if `ref` is null. */
+  readonly group?: string
+}
+
+/** What is released together. */
+export interface Application {
+  readonly source:
+    | 'Helm release'
+    | 'Helm hook'
+    | 'Argo CD'
+    | 'Flux HelmRelease'
+    | 'Flux Kustomization'
+    | 'Labels'
+  readonly name: string
+  /** Of the release or the Flux object. Empty for Argo CD. */
+  readonly namespace: string
+}
+
+/** The root cause of a failure. Objects that fail for the same reason have causes with the same ID. */
+export interface Cause {
+  readonly id: string
+  /** The type of cause, such as `image`, `missing` or `policy`. Stable across releases. */
+  readonly code: string
+  /** `progressing` may still resolve without help. */
+  readonly state: 'degraded' | 'progressing' | 'unknown'
+  /** One line that names the cause, such as `Secret db-password not found`. */
+  readonly title: string
+  /** What Kubernetes reported, or what to do. Can be empty or several lines long. */
+  readonly detail: string
+  /** The object to fix, create or inspect. */
+  readonly responsible: LinkedObject
+  /** When the failure started, in milliseconds since the epoch. 0 if unknown. */
+  readonly since: number
+}

@@ -1,0 +1,153 @@
+/** The health rules of built-in kinds other than workloads. */
+import { at, listAt, numberAt, textAt } from '../kube/index.ts'
+import { conditionOf, explained, hasStatus, health, noStatus } from './healthRules.ts'
+import type { Health, HealthState } from './types.ts'
+
+/** The health that a condition gives while it has this status. */
+function when(object: unknown, type: string, status: string, state: HealthState): Health | undefined {
+  const condition = conditionOf(object, type)
+  if (condition.status !== status) return undefined
+  const fallback = status === 'True' ? type : `Not ${type}`
+  return explained(health(state, state === 'healthy' ? type : condition.reason || fallback), condition.source)
+}
+
+/** The STATUS column of `kubectl get nodes`. */
+export function nodeStatus(node: unknown): string {
+  const { status } = conditionOf(node, 'Ready')
+  const word = status === '' ? 'Unknown' : status === 'True' ? 'Ready' : 'NotReady'
+  return at(node, 'spec', 'unschedulable') === true ? `${word},SchedulingDisabled` : word
+}
+
+function nodeStatusHealth(status: string): Health {
+  if (status === 'Ready') return health('healthy', status)
+  if (status.startsWith('Ready')) return health('suspended', 'Cordoned')
+  return health(status.startsWith('NotReady') ? 'degraded' : 'unknown', status)
+}
+
+export const nodeProblems: readonly string[] = [
+  'MemoryPressure',
+  'DiskPressure',
+  'PIDPressure',
+  'NetworkUnavailable',
+  // Reported by node-problem-detector.
+  'KernelDeadlock',
+  'ReadonlyFilesystem',
+  'CorruptDockerOverlay2',
+  'FrequentKubeletRestart',
+  'FrequentContainerdRestart',
+  'FrequentUnregisterNetDevice',
+  'KubeletUnhealthy',
+  'ContainerRuntimeUnhealthy',
+  'KubeletProblem',
+  'ContainerRuntimeProblem',
+  'FilesystemCorruptionProblem',
+  'NTPProblem',
+]
+
+export function nodeHealth(node: unknown): Health {
+  const base = nodeStatusHealth(nodeStatus(node))
+  if (base.state === 'degraded') return explained(base, conditionOf(node, 'Ready').source)
+  const problem = listAt(node, 'status', 'conditions').find(
+    condition => at(condition, 'status') === 'True' && nodeProblems.includes(textAt(condition, 'type')),
+  )
+  return problem === undefined ? base : explained(health('degraded', textAt(problem, 'type')), problem)
+}
+
+export function phaseHealth(phase: string): Health {
+  if (phase === 'Active' || phase === 'Bound') return health('healthy', phase)
+  if (phase === 'Lost' || phase === 'Failed') return health('degraded', phase)
+  return health(/^(Pending|Released|Terminating)$/.test(phase) ? 'progressing' : null, phase)
+}
+
+/** An empty slice is normal for a workload that is scaled to zero. */
+export function sliceHealth(slice: unknown): Health {
+  const endpoints = listAt(slice, 'endpoints')
+  const ready = endpoints.filter(endpoint => at(endpoint, 'conditions', 'ready') !== false).length
+  const state = ready === 0 ? 'degraded' : ready < endpoints.length ? 'progressing' : 'healthy'
+  return health(endpoints.length === 0 ? null : state, `${ready}/${endpoints.length} ready`)
+}
+
+/** Only a Service of type LoadBalancer has a status. */
+export function serviceHealth(service: unknown): Health {
+  if (at(service, 'spec', 'type') !== 'LoadBalancer') return health(null)
+  const ingress = listAt(service, 'status', 'loadBalancer', 'ingress')
+  const failed = ingress.flatMap(entry => listAt(entry, 'ports')).find(port => textAt(port, 'error') !== '')
+  if (failed !== undefined) return health('degraded', textAt(failed, 'error'))
+  return (
+    when(service, 'LoadBalancerPortsError', 'True', 'degraded') ??
+    (ingress.length > 0 ? health('healthy', 'Address assigned') : health('progressing', 'Address pending'))
+  )
+}
+
+export function autoscalerHealth(autoscaler: unknown): Health {
+  const isDisabled = conditionOf(autoscaler, 'ScalingActive').reason === 'ScalingDisabled'
+  return (
+    when(autoscaler, 'AbleToScale', 'False', 'degraded') ??
+    when(autoscaler, 'ScalingActive', 'False', isDisabled ? 'suspended' : 'degraded') ??
+    when(autoscaler, 'ScalingActive', 'True', 'healthy') ??
+    when(autoscaler, 'AbleToScale', 'True', 'healthy') ??
+    noStatus
+  )
+}
+
+/** A budget that is met is healthy, even if it allows no disruption. */
+export function budgetHealth(budget: unknown): Health {
+  if (!hasStatus(budget)) return noStatus
+  const { reason, source } = conditionOf(budget, 'DisruptionAllowed')
+  if (reason === 'SyncFailed') return explained(health('degraded', reason), source)
+  const count = (field: string): number => numberAt(budget, 'status', field) ?? 0
+  if (count('expectedPods') === 0 && count('currentHealthy') === 0) return health(null, 'No matching Pods')
+  const ready = `${count('currentHealthy')}/${count('desiredHealthy')}`
+  if (count('currentHealthy') < count('desiredHealthy'))
+    return explained(health('degraded', 'InsufficientPods', ready), source)
+  return health('healthy', count('disruptionsAllowed') === 0 ? 'No disruptions allowed' : 'Budget met')
+}
+
+export function apiServiceHealth(service: unknown): Health {
+  return (
+    when(service, 'Available', 'False', 'degraded') ??
+    when(service, 'Available', 'True', 'healthy') ??
+    when(service, 'Available', 'Unknown', 'unknown') ??
+    noStatus
+  )
+}
+
+export function definitionHealth(definition: unknown): Health {
+  return (
+    when(definition, 'NamesAccepted', 'False', 'degraded') ??
+    when(definition, 'NonStructuralSchema', 'True', 'degraded') ??
+    when(definition, 'Established', 'False', 'progressing') ??
+    when(definition, 'Established', 'True', 'healthy') ??
+    noStatus
+  )
+}
+
+export function signingRequestHealth(request: unknown): Health {
+  const failure = when(request, 'Denied', 'True', 'degraded') ?? when(request, 'Failed', 'True', 'degraded')
+  if (failure !== undefined) return failure
+  if (textAt(request, 'status', 'certificate') !== '') return health('healthy', 'Issued')
+  return health('progressing', conditionOf(request, 'Approved').status === 'True' ? 'Approved' : 'Pending')
+}
+
+export function resourceClaimHealth(claim: unknown): Health {
+  if (at(claim, 'status', 'allocation') === undefined) return health('progressing', 'Pending')
+  for (const status of listAt(claim, 'status', 'devices')) {
+    const failure = when({ status }, 'Ready', 'False', 'degraded')
+    if (failure !== undefined) return failure
+  }
+  return health('healthy', listAt(claim, 'status', 'reservedFor').length > 0 ? 'Reserved' : 'Allocated')
+}
+
+export function attachmentHealth(attachment: unknown): Health {
+  const detachError = at(attachment, 'status', 'detachError')
+  if (detachError !== undefined) return explained(health('degraded', 'DetachError'), detachError)
+  if (at(attachment, 'status', 'attached') === true) return health('healthy', 'Attached')
+  const attachError = at(attachment, 'status', 'attachError')
+  return attachError === undefined
+    ? health('progressing', 'Attaching')
+    : explained(health('degraded', 'AttachError'), attachError)
+}
+
+export function flowSchemaHealth(schema: unknown): Health {
+  return when(schema, 'Dangling', 'True', 'degraded') ?? health(null)
+}

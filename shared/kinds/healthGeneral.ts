@@ -1,0 +1,270 @@
+/**
+ * Health for kinds without a rule of their own. Conditions, state fields and replica counts each give
+ * signals, and the strongest signal wins. This file must not name any kind or API group.
+ */
+import {
+  at,
+  type Fields,
+  fieldsOf,
+  isMapping,
+  listOf,
+  numberAt,
+  numberOf,
+  stringOf,
+  textAt,
+} from '../kube/index.ts'
+import { explained, hasStatus, health, statusOf } from './healthRules.ts'
+import { classifyWords, polarityOf, type WordClass } from './healthWords.ts'
+import type { Health, HealthState } from './types.ts'
+
+interface Signal {
+  readonly type: WordClass
+  readonly reason: string
+  /** The condition or the part of the status that gave the signal. */
+  readonly source: unknown
+}
+
+/** An object that is not ready is degraded, unless it says that it is paused or still working. */
+const strength: Readonly<Record<WordClass, number>> = {
+  failure: 6,
+  paused: 5,
+  activity: 4,
+  absent: 3,
+  good: 2,
+  unknown: 1,
+}
+const states: Readonly<Record<WordClass, HealthState>> = {
+  failure: 'degraded',
+  paused: 'suspended',
+  activity: 'progressing',
+  absent: 'degraded',
+  good: 'healthy',
+  unknown: 'unknown',
+}
+
+/** Limits the work for objects with very long lists or maps in their status. */
+const maxEntries = 100
+
+export const waiting: Health = health('progressing', 'Waiting for status')
+
+export function generalHealth(object: unknown): Health {
+  if (isPaused(object)) return health('suspended', 'Paused')
+  const status = fieldsOf(at(object, 'status'))
+  const generation = numberAt(object, 'metadata', 'generation') ?? 0
+  const replicas = replicaCounts(object, status)
+  const ready = replicas === null ? '' : `${replicas.ready}/${replicas.desired}`
+  const fields = fieldSignals(status)
+  const conditions = conditionSignals(
+    status.conditions,
+    generation,
+    /^(complete|succe)/i.test(mainState(status)),
+  )
+  // A condition such as Initialized covers only one part, so it does not outweigh an unrecognized phase.
+  const isUnrecognized = fields.some(each => each?.type === 'unknown')
+  const signal = strongest([
+    ...conditions.filter(
+      each => !isUnrecognized || each?.type !== 'good' || polarityOf(each.reason) === 'summary',
+    ),
+    ...fields,
+    ...nestedSignals(status, generation),
+    replicas && replicaSignal(replicas, status),
+  ])
+  // Many controllers do not advance observedGeneration while they fail, so a failure still counts.
+  if (isOutdated(status, generation) && signal?.type !== 'failure')
+    return health('progressing', 'Updating', ready)
+  if (signal === null) return ready === '' && isUnreported(object) ? waiting : health(null, '', ready)
+  const result = health(states[signal.type], signal.reason, ready)
+  return signal.type === 'good' ? result : explained(result, signal.source, status)
+}
+
+function strongest(signals: readonly (Signal | null)[]): Signal | null {
+  let best: Signal | null = null
+  for (const signal of signals)
+    if (signal !== null && (best === null || strength[signal.type] > strength[best.type])) best = signal
+  return best
+}
+
+/** An empty status shows that the kind has one. Many kinds never have a status, so its absence shows nothing. */
+function isUnreported(object: unknown): boolean {
+  const conditions = at(object, 'status', 'conditions')
+  if (conditions !== undefined) return listOf(conditions).length === 0
+  return isMapping(at(object, 'status')) && !hasStatus(object)
+}
+
+function isPaused(object: unknown): boolean {
+  const spec = fieldsOf(at(object, 'spec'))
+  const flags = [spec.paused, spec.pause, spec.suspend, spec.suspended, at(spec, 'updateStrategy', 'paused')]
+  const annotations = fieldsOf(at(object, 'metadata', 'annotations'))
+  return (
+    flags.includes(true) ||
+    Object.keys(annotations).some(key => key.endsWith('/paused') && annotations[key] === 'true')
+  )
+}
+
+function isOutdated(source: unknown, generation: number): boolean {
+  const value = at(source, 'observedGeneration')
+  const observed = typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : numberOf(value)
+  // Some controllers serialize the field but never set it.
+  return observed !== null && observed !== 0 && observed < generation
+}
+
+function conditionSignals(
+  value: unknown,
+  generation: number,
+  isFinished = false,
+): readonly (Signal | null)[] {
+  // Some controllers append conditions as a history. The last entry of each type is current.
+  const byType = new Map<string, unknown>()
+  for (const condition of listOf(value).slice(-maxEntries)) byType.set(textAt(condition, 'type'), condition)
+  const conditions = [...byType.values()]
+  const isSummary = (condition: unknown): boolean => polarityOf(textAt(condition, 'type')) === 'summary'
+  const summaries = conditions.filter(isSummary)
+  const isReady =
+    summaries.length > 0 ? summaries.every(condition => statusOf(condition) === 'True') : isFinished
+  // The summary conditions come first, so that they give the reason when signals are equally strong.
+  return [...summaries, ...conditions.filter(condition => !isSummary(condition))].map(condition => {
+    const signal = conditionSignal(condition)
+    if (signal === null || (isReady && isMinor(condition, signal))) return null
+    // The Ready condition can be current although the conditions of the parts were written earlier.
+    const isStale = (isSummary(condition) || !isReady) && isOutdated(condition, generation)
+    return isStale && signal.type !== 'failure'
+      ? { type: 'activity', reason: 'Updating', source: null }
+      : signal
+  })
+}
+
+/** A part that is off or pending does not count while the object reports that it is ready. */
+function isMinor(condition: unknown, { type }: Signal): boolean {
+  if (statusOf(condition) === 'True') return type === 'absent'
+  return polarityOf(textAt(condition, 'type')) === null || (type !== 'failure' && type !== 'paused')
+}
+
+function conditionSignal(condition: unknown): Signal | null {
+  const name = textAt(condition, 'type')
+  const reason = textAt(condition, 'reason')
+  const status = statusOf(condition)
+  const type = status === 'True' ? whenTrue(name, reason) : whenNotTrue(condition, name, reason, status)
+  if (type === null) return null
+  const fallback = status === 'True' ? name : status === 'False' ? `Not ${name}` : `${name}: Unknown`
+  return { type, reason: type === 'good' ? name : reason || fallback, source: condition }
+}
+
+function whenTrue(name: string, reason: string): WordClass | null {
+  const said = classifyWords(reason)
+  switch (polarityOf(name)) {
+    case 'summary':
+    case 'positive':
+      return 'good'
+    case 'negative':
+      return 'failure'
+    case 'unready':
+      return said === 'activity' || said === 'failure' ? said : 'absent'
+    case 'paused':
+      return 'paused'
+    case 'activity':
+      // By the Deployment convention, Progressing stays True after a rollout and its reason changes.
+      return said === 'good' && name === 'Progressing' ? null : 'activity'
+    default:
+      return null
+  }
+}
+
+function whenNotTrue(condition: unknown, name: string, reason: string, status: string): WordClass | null {
+  const said = classifyWords(reason)
+  const polarity = polarityOf(name)
+  if (polarity === 'activity') return said === 'failure' || said === 'paused' ? said : null
+  if (polarity === null) return said === 'failure' && status === 'False' ? said : null
+  if (polarity !== 'summary' && polarity !== 'positive') return null
+  const severity = textAt(condition, 'severity')
+  if (severity === 'Info') return 'activity'
+  if (said === 'failure' || (severity === 'Error' && status === 'False')) return 'failure'
+  if (said === 'paused' || said === 'activity') return said
+  return status === 'False' ? 'absent' : 'activity'
+}
+
+const stateField = /(phase|state|status|statuses|health|result|compliant)$/i
+const mainStateField = /^(phase|state|status|health)$/
+const readyField = /^(ready|healthy|available|readyToUse|pass|passed)$/
+const errorField = /^(error|errorMessage|failureReason|failureMessage)$/
+
+const failureList = /^(errors|failures|failed[A-Z]\w*)$/
+const pastField = /^(last|previous)|history/i
+
+function mainState({ phase, state, status }: Fields): string {
+  return stringOf(phase) || stringOf(state) || stringOf(status)
+}
+
+function fieldSignals(source: Fields): readonly (Signal | null)[] {
+  return Object.keys(source)
+    .slice(0, maxEntries)
+    .map((name): Signal | null => {
+      const value = source[name]
+      if (typeof value === 'boolean' && readyField.test(name))
+        return { type: value ? 'good' : 'absent', reason: `${name}: ${value}`, source }
+      if (errorField.test(name)) {
+        const message = typeof value === 'string' ? value : textAt(value, 'message')
+        return message === '' ? null : { type: 'failure', reason: 'Error', source: { message } }
+      }
+      if (failureList.test(name) && typeof value === 'object' && Object.keys(value ?? {}).length > 0)
+        return { type: 'failure', reason: name, source }
+      if (typeof value !== 'string' || value === '' || !stateField.test(name)) return null
+      const type = classifyWords(value)
+      if (mainStateField.test(name)) return { type: type ?? 'unknown', reason: value, source }
+      // A field such as `backupStatus: Disabled` describes one feature, not the object.
+      return type === null || /^disabled$/i.test(value) ? null : { type, reason: value, source }
+    })
+}
+
+/** Conditions one level down, such as one list for each parent, and state objects such as `health.status`. */
+function nestedSignals(status: Fields, generation: number): readonly (Signal | null)[] {
+  const signals: (Signal | null)[] = []
+  for (const name of Object.keys(status).slice(0, maxEntries)) {
+    if (name === 'conditions' || pastField.test(name)) continue
+    const value = status[name]
+    const parts = Array.isArray(value)
+      ? value
+      : /statuses$/i.test(name)
+        ? Object.values(fieldsOf(value))
+        : [value]
+    for (const part of parts.slice(0, maxEntries)) {
+      if (!isMapping(part)) continue
+      if (Array.isArray(part.conditions))
+        signals.push(strongest(conditionSignals(part.conditions, generation)))
+      else if (
+        stateField.test(name) ||
+        (Array.isArray(value) && mainState(status) === '' && mainState(part) !== '')
+      ) {
+        const signal = strongest(fieldSignals(part))
+        if (signal?.type !== 'unknown') signals.push(signal)
+      }
+    }
+  }
+  return signals
+}
+
+interface ReplicaCounts {
+  readonly ready: number
+  readonly desired: number
+}
+
+function replicaCounts(object: unknown, status: Fields): ReplicaCounts | null {
+  const ratio = /^(\d+)\/(\d+)$/.exec(stringOf(status.ready) || textAt(status, 'scale', 'statusReplicas'))
+  if (ratio !== null) return { ready: Number(ratio[1]), desired: Number(ratio[2]) }
+  const desired =
+    numberAt(object, 'spec', 'replicas') ??
+    numberOf(status.desiredReplicas ?? status.desiredNumberScheduled ?? status.replicas)
+  const ready =
+    numberOf(status.readyReplicas ?? status.availableReplicas ?? status.numberReady) ??
+    // Go omits zero counts.
+    (status.updatedReplicas === undefined && status.unavailableReplicas === undefined ? null : 0)
+  return desired === null || ready === null ? null : { ready, desired }
+}
+
+function replicaSignal({ ready, desired }: ReplicaCounts, status: Fields): Signal | null {
+  if (desired === 0) return null
+  if (ready < desired) return { type: ready === 0 ? 'absent' : 'activity', reason: '', source: null }
+  const updated = numberOf(status.updatedReplicas ?? status.updatedNumberScheduled)
+  return updated !== null && updated < Math.max(desired, numberOf(status.replicas) ?? 0)
+    ? { type: 'activity', reason: `${updated} updated`, source: null }
+    : { type: 'good', reason: '', source: null }
+}

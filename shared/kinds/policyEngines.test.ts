@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest'
+import type { KubeObject } from '../kube/index.ts'
+import { healthOf } from './health.ts'
+import { referencesOf } from './info.ts'
+
+const object = (apiVersion: string, kind: string, rest: object): KubeObject => ({
+  apiVersion,
+  kind,
+  metadata: { name: 'x' },
+  ...rest,
+})
+
+it.each([
+  ['policies.kyverno.io/v1', 'ValidatingPolicy', { conditionStatus: { ready: true } }, 'healthy'],
+  ['policies.kyverno.io/v1', 'NamespacedMutatingPolicy', { conditionStatus: { ready: false } }, 'degraded'],
+  [
+    'templates.gatekeeper.sh/v1',
+    'ConstraintTemplate',
+    { created: true, byPod: [{ errors: [{}] }] },
+    'degraded',
+  ],
+  ['constraints.gatekeeper.sh/v1beta1', 'Labels', { byPod: [{ enforced: true }] }, 'healthy'],
+  ['constraints.gatekeeper.sh/v1beta1', 'Labels', {}, null],
+])('uses the readiness of a %s %s as its health', (apiVersion, kind, status, state) => {
+  expect(healthOf(object(apiVersion, kind, { status })).state).toBe(state)
+})
+
+it('relates constraints to templates and exceptions to policies', () => {
+  const targets = [
+    object('constraints.gatekeeper.sh/v1beta1', 'Labels', {}),
+    object('policies.kyverno.io/v1', 'PolicyException', {
+      spec: { policyRefs: [{ kind: 'ValidatingPolicy', name: 'v' }] },
+    }),
+    object('kyverno.io/v2', 'PolicyException', {
+      spec: { exceptions: [{ policyName: 'c' }, { policyName: 'shop/p' }] },
+    }),
+  ].flatMap(referencesOf)
+  expect(targets.map(({ kind, namespace, name }) => `${kind.kind} ${namespace}/${name}`)).toEqual([
+    'ConstraintTemplate /labels',
+    'ValidatingPolicy /v',
+    'ClusterPolicy /c',
+    'Policy shop/p',
+  ])
+})

@@ -1,0 +1,101 @@
+/** Registry entries for Kyverno and Gatekeeper. Generated native policies are found by their owner references. */
+import { at, type KubeObject, listAt, textAt } from '../kube/index.ts'
+import { explained, health } from './healthRules.ts'
+import { kindsIn, named, namespaceOf, type Reference } from './lookup.ts'
+import type { Health, KindEntry } from './types.ts'
+
+export const constraintGroup = 'constraints.gatekeeper.sh'
+const celGroup = 'policies.kyverno.io'
+
+const nativeKinds = (...phases: readonly string[]) =>
+  kindsIn(
+    'admissionregistration.k8s.io',
+    ...phases.flatMap(phase => [`${phase}AdmissionPolicy`, `${phase}AdmissionPolicyBinding`]),
+  )
+
+function kyvernoHealth(policy: KubeObject): Health {
+  const status = at(policy, 'status', 'conditionStatus')
+  const ready = at(status, 'ready')
+  if (ready === undefined) return health(null)
+  const failed = listAt(status, 'conditions').find(each => textAt(each, 'status') === 'False')
+  return ready === true
+    ? health('healthy', 'Ready')
+    : explained(health('degraded', 'NotReady'), failed, status)
+}
+
+function gatekeeperHealth(object: KubeObject): Health {
+  const pods = listAt(object, 'status', 'byPod')
+  const [error] = pods.flatMap(pod => listAt(pod, 'errors'))
+  const created = at(object, 'status', 'created')
+  if (error !== undefined || created === false || pods.some(pod => at(pod, 'enforced') === false))
+    return explained(health('degraded', 'NotReady'), error)
+  return created === true || pods.length > 0 ? health('healthy', 'Ready') : health(null)
+}
+
+function exceptionReferences(exception: KubeObject): readonly Reference[] {
+  return listAt(exception, 'spec', 'policyRefs').flatMap(entry =>
+    named(
+      'exempts from',
+      { group: celGroup, kind: textAt(entry, 'kind') },
+      namespaceOf(exception),
+      textAt(entry, 'name'),
+      true,
+    ),
+  )
+}
+
+function legacyExceptionReferences(exception: KubeObject): readonly Reference[] {
+  return listAt(exception, 'spec', 'exceptions').flatMap(entry => {
+    const [name = '', namespace = ''] = textAt(entry, 'policyName').split('/').reverse()
+    return named(
+      'exempts from',
+      { group: 'kyverno.io', kind: namespace === '' ? 'ClusterPolicy' : 'Policy' },
+      namespace,
+      name,
+      true,
+    )
+  })
+}
+
+/** Applies to every kind in `constraintGroup`. A template's name is its constraint kind in lowercase. */
+export const constraintEntry: KindEntry = {
+  health: gatekeeperHealth,
+  references: ({ kind }) =>
+    named(
+      'binds',
+      { group: 'templates.gatekeeper.sh', kind: 'ConstraintTemplate' },
+      '',
+      String(kind).toLowerCase(),
+      true,
+    ),
+  owns: kindsIn('admissionregistration.k8s.io', 'ValidatingAdmissionPolicyBinding'),
+}
+
+const celEntries = ['Validating', 'Mutating', 'Generating', 'Deleting', 'ImageValidating'].flatMap(type => {
+  const entry: KindEntry = { health: kyvernoHealth, usedBy: kindsIn(celGroup, 'PolicyException'), owns: [] }
+  const owns = type === 'Validating' || type === 'Mutating' ? nativeKinds(type) : []
+  return [
+    [`${celGroup}/${type}Policy`, { ...entry, owns }],
+    [`${celGroup}/Namespaced${type}Policy`, entry],
+  ] as const
+})
+
+const legacyExceptions = kindsIn('kyverno.io', 'PolicyException')
+
+export const policyEngineEntries: Readonly<Record<string, KindEntry>> = {
+  ...Object.fromEntries(celEntries),
+  [`${celGroup}/PolicyException`]: { references: exceptionReferences, owns: [] },
+  'kyverno.io/ClusterPolicy': { usedBy: legacyExceptions, owns: nativeKinds('Validating') },
+  'kyverno.io/Policy': { usedBy: legacyExceptions, owns: [] },
+  'kyverno.io/PolicyException': { references: legacyExceptionReferences, owns: [] },
+  'templates.gatekeeper.sh/ConstraintTemplate': {
+    health: gatekeeperHealth,
+    owns: kindsIn('admissionregistration.k8s.io', 'ValidatingAdmissionPolicy'),
+  },
+  ...Object.fromEntries(
+    ['Assign', 'AssignMetadata', 'AssignImage', 'ModifySet'].map(kind => [
+      `mutations.gatekeeper.sh/${kind}`,
+      { health: gatekeeperHealth, owns: [] },
+    ]),
+  ),
+}

@@ -1,0 +1,36 @@
+/** User names of ServiceAccounts, and the groups that the API server adds to a user. */
+
+interface User {
+  readonly username: string
+  readonly groups: readonly string[]
+}
+
+/** The ServiceAccount that a user name stands for, or null. */
+export function serviceAccountOf(
+  username: string,
+): { readonly namespace: string; readonly name: string } | null {
+  const [, namespace, name] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(username) ?? []
+  return namespace && name ? { namespace, name } : null
+}
+
+export const serviceAccountUsername = (namespace: string, name: string): string =>
+  `system:serviceaccount:${namespace}:${name}`
+
+export const serviceAccountGroups = (namespace: string): readonly string[] => [
+  'system:serviceaccounts',
+  `system:serviceaccounts:${namespace}`,
+]
+
+/**
+ * A user as the API server sees it when it is impersonated with these groups. A ServiceAccount gets its own groups
+ * only if none are given. Source: apiserver, pkg/endpoints/filters/impersonation.
+ */
+export function withImplicitGroups(username: string, groups: readonly string[] = []): User {
+  const account = serviceAccountOf(username)
+  const own = account !== null && groups.length === 0 ? serviceAccountGroups(account.namespace) : groups
+  const isAnonymous = username === 'system:anonymous' || groups.includes('system:unauthenticated')
+  return {
+    username,
+    groups: [...new Set([...own, isAnonymous ? 'system:unauthenticated' : 'system:authenticated'])],
+  }
+}

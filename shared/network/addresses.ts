@@ -1,0 +1,46 @@
+import { parseAddress, printAddress } from '../cel/kubernetes/index.ts'
+import { pairsOf, type Ranges, unionAll } from './ranges.ts'
+
+/** IPv6 addresses follow IPv4 on the number line. The gap keeps a range within one family. */
+const ipv6Offset = 1n << 33n
+
+export const allIpv4: Ranges = [0n, 1n << 32n]
+export const allIpv6: Ranges = [ipv6Offset, ipv6Offset + (1n << 128n)]
+
+/** The addresses of a CIDR block or a single address, or null. Host bits are ignored. */
+export function parseBlock(text: string): Ranges | null {
+  const [host = '', length, ...rest] = text.split('/')
+  const address = parseAddress(host)
+  if (typeof address === 'string' || rest.length > 0) return null
+  const width = address.bytes.length * 8
+  if (length !== undefined && !(/^\d{1,3}$/.test(length) && Number(length) <= width)) return null
+  const size = 1n << BigInt(width - Number(length ?? width))
+  const value = address.bytes.reduce((sum, byte) => (sum << 8n) + BigInt(byte), 0n)
+  const start = value - (value % size) + (width === 32 ? 0n : ipv6Offset)
+  return [start, start + size]
+}
+
+/** The ranges from which clusters usually assign Pod addresses. */
+export const privateAddresses: Ranges = unionAll(
+  ['10.0.0.0/8', '100.64.0.0/10', '172.16.0.0/12', '192.168.0.0/16', 'fc00::/7'].map(
+    block => parseBlock(block) ?? [],
+  ),
+)
+
+/** The fewest CIDR blocks that make up the set. */
+export function toCidrs(ranges: Ranges): readonly string[] {
+  const cidrs: string[] = []
+  for (const [first, last] of pairsOf(ranges)) {
+    const [offset, width] = first < ipv6Offset ? [0n, 32] : [ipv6Offset, 128]
+    for (let start = first - offset; start < last - offset; ) {
+      let hostBits = BigInt(width)
+      while (start % (1n << hostBits) !== 0n || start + (1n << hostBits) > last - offset) hostBits--
+      const bytes = Array.from({ length: width / 8 }, (_, index) =>
+        Number((start >> BigInt(width - 8 - 8 * index)) & 255n),
+      )
+      cidrs.push(`${printAddress({ bytes, zone: '' })}/${width - Number(hostBits)}`)
+      start += 1n << hostBits
+    }
+  }
+  return cidrs
+}

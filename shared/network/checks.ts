@@ -1,0 +1,155 @@
+/** Finds network policies that probably do not do what their author meant. */
+import { at, listAt, textAt } from '../kube/index.ts'
+import { portsOf } from './decide.ts'
+import { matchPeer, no } from './matching.ts'
+import type { NetworkModel } from './model.ts'
+import type { NetworkPolicy } from './policies.ts'
+import { formatPorts, portRange, toPorts } from './ports.ts'
+import { serviceTargets, type Target } from './question.ts'
+import { overlaps, type Ranges } from './ranges.ts'
+import { type NetworkRef, refId } from './refs.ts'
+
+export interface NetworkProblem {
+  readonly check: 'malformed' | 'selectsNothing' | 'blocksDns' | 'blocksWebhook' | 'servicePort'
+  readonly policy: NetworkRef
+  readonly message: string
+  readonly workloads: readonly NetworkRef[]
+}
+
+/** The Service that an admission webhook calls. */
+export interface WebhookService {
+  readonly webhook: string
+  readonly namespace: string
+  readonly name: string
+  readonly port: number
+}
+
+export function networkProblems(
+  model: NetworkModel,
+  webhooks: readonly WebhookService[],
+): readonly NetworkProblem[] {
+  const problems = new Map<string, NetworkProblem & { readonly workloads: NetworkRef[] }>()
+  const add = (
+    check: NetworkProblem['check'],
+    policy: NetworkRef,
+    message: string,
+    workload?: NetworkRef | null,
+  ): void => {
+    const key = `${check} ${refId(policy)} ${message}`
+    const problem = problems.get(key) ?? { check, policy, message, workloads: [] }
+    problems.set(key, problem)
+    if (workload && !problem.workloads.includes(workload)) problem.workloads.push(workload)
+  }
+  const endpoints = model.workloads.flatMap(workload => workload.endpoints)
+  for (const { ref, subject, tier, problems: faults } of model.policies) {
+    for (const fault of faults) add('malformed', ref, fault)
+    if (endpoints.every(endpoint => matchPeer(subject, tier, endpoint) === no))
+      add('selectsNothing', ref, 'The policy selects no Pods.')
+  }
+  const dns = dnsTargets(model)
+  // A resolver outside the cluster, such as a cache on the node, also counts.
+  const resolvers = [...dns, ...model.external().map(endpoint => ({ endpoint, ports: dnsPort }))]
+  for (const workload of model.workloads)
+    for (const endpoint of workload.endpoints) {
+      if (model.selecting('egress', endpoint).length === 0) continue
+      const isReachable = resolvers.some(target => {
+        const { allowed, uncertain } = model.outcome('egress', endpoint, target.endpoint)
+        return overlaps(allowed, target.ports) || overlaps(uncertain, target.ports)
+      })
+      if (isReachable) continue
+      if (dns.length === 0 && mayAllowDns(model, endpoint)) continue
+      const steps = resolvers.slice(0, 1).flatMap(target => model.steps('egress', endpoint, target.endpoint))
+      for (const { ref } of steps.find(({ action, ports }) => action === 'deny' && overlaps(ports, dnsPort))
+        ?.policies ?? [])
+        add(
+          'blocksDns',
+          ref,
+          'The policy restricts egress, and no rule allows DNS (UDP port 53).',
+          workload.ref,
+        )
+    }
+  for (const { webhook, namespace, name, port } of webhooks)
+    for (const { peer, endpoint, ports } of targetsOf(
+      model,
+      namespace,
+      name,
+      portRange('TCP', port, port) ?? [],
+    )) {
+      // The API server's address is unknown, so a rule for the port counts whatever its peers are.
+      const policies = model.selecting('ingress', endpoint)
+      if (allowsPort(policies, endpoint, ports) || endpoint.pod?.isHostNetwork === true) continue
+      for (const { ref } of policies.filter(({ tier }) => tier === 'namespace'))
+        add(
+          'blocksWebhook',
+          ref,
+          `The policy isolates the Pods of webhook ${webhook}, and no rule allows their port.`,
+          peer.ref,
+        )
+    }
+  for (const { policy, message, workload } of servicePortRules(model))
+    add('servicePort', policy, message, workload)
+  return [...problems.values()]
+}
+
+/** Ingress rules that name a Service's port, while no rule allows the different port that its Pods use. */
+function* servicePortRules(model: NetworkModel): Generator<{
+  readonly policy: NetworkRef
+  readonly message: string
+  readonly workload: NetworkRef | null
+}> {
+  const withPolicies = new Set(model.policies.map(({ ref }) => ref.namespace))
+  for (const service of model.services.filter(({ metadata }) => withPolicies.has(metadata.namespace ?? '')))
+    for (const entry of listAt(service, 'spec', 'ports')) {
+      const port = at(entry, 'port')
+      if ((at(entry, 'targetPort') ?? port) === port) continue
+      const exposed = portRange(textAt(entry, 'protocol') || 'TCP', port, port) ?? []
+      const targets = serviceTargets(model, service, exposed)
+      for (const { peer, endpoint, ports } of typeof targets === 'string' ? [] : targets) {
+        const policies = model.selecting('ingress', endpoint)
+        if (allowsPort(policies, endpoint, ports)) continue
+        for (const { ref, rules } of policies.filter(({ tier }) => tier === 'namespace'))
+          for (const rule of rules.ingress?.filter(each => overlaps(each.ports, exposed)) ?? [])
+            yield {
+              policy: ref,
+              message: `${rule.field} allows ${formatPorts(toPorts(exposed))}, the port of Service ${service.metadata.name}. Policies apply to the Pods’ port, ${formatPorts(toPorts(ports))}.`,
+              workload: peer.ref,
+            }
+      }
+    }
+}
+
+/** Whether an ingress rule allows one of the ports, whatever its peers are. */
+function allowsPort(policies: readonly NetworkPolicy[], { pod }: Target['endpoint'], ports: Ranges): boolean {
+  return policies.some(({ rules }) =>
+    rules.ingress?.some(rule => rule.action === 'allow' && overlaps(portsOf(rule, pod), ports)),
+  )
+}
+
+const dnsPort: Ranges = portRange('UDP', 53, 53) ?? []
+
+function targetsOf(model: NetworkModel, namespace: string, name: string, ports: Ranges): readonly Target[] {
+  const service = model.services.find(
+    ({ metadata }) => metadata.namespace === namespace && metadata.name === name,
+  )
+  const targets = service === undefined ? [] : serviceTargets(model, service, ports)
+  return typeof targets === 'string' ? [] : targets
+}
+
+/** The Pods behind every Service on UDP port 53. */
+function dnsTargets(model: NetworkModel): readonly Target[] {
+  return model.services.flatMap(service => {
+    const targets = serviceTargets(model, service, dnsPort)
+    return typeof targets === 'string' ? [] : targets
+  })
+}
+
+/** Where the DNS Pods are unknown, any rule for the port may be the one for DNS. */
+function mayAllowDns(model: NetworkModel, endpoint: Target['endpoint']): boolean {
+  return model
+    .selecting('egress', endpoint)
+    .some(({ rules }) =>
+      rules.egress?.some(
+        rule => rule.action === 'allow' && (rule.namedPorts.length > 0 || overlaps(rule.ports, dnsPort)),
+      ),
+    )
+}

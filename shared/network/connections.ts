@@ -1,0 +1,161 @@
+/** Lists and summarizes connections, in forms that can be sent as JSON. */
+import { toCidrs } from './addresses.ts'
+import type { Outcome } from './decide.ts'
+import { cached, type NetworkModel, type Peer, type Workload } from './model.ts'
+import { allPorts, type Ports, toPorts } from './ports.ts'
+import { covers, intersect, type Ranges, subtract, union } from './ranges.ts'
+import { type NetworkRef, refId } from './refs.ts'
+
+export type PeerRef = NetworkRef | { readonly cidr: string }
+
+export interface Connection {
+  readonly from: PeerRef
+  readonly to: PeerRef
+  readonly ports: Ports
+  /** Ports whose result depends on the network plugin, on a malformed rule, or on the individual Pod. */
+  readonly uncertain: Ports
+}
+
+export interface ConnectionFilter {
+  /** Default: all workloads and external addresses. */
+  readonly from?: readonly Peer[] | undefined
+  readonly to?: readonly Peer[] | undefined
+  readonly ports?: Ranges | undefined
+}
+
+export function externalPeers(model: NetworkModel, addresses?: Ranges): readonly Peer[] {
+  return model.external(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] }))
+}
+
+/** The text by which a question names a peer. A range of addresses is named by its first CIDR block. */
+export function peerId({ ref, endpoints }: Peer): string {
+  return ref === null ? (toCidrs(endpoints[0]?.addresses ?? [])[0] ?? '') : refId(ref)
+}
+
+/** Every connection with an allowed or uncertain port. A workload's traffic to itself is left out. */
+export function* connections(model: NetworkModel, filter: ConnectionFilter = {}): Generator<Connection> {
+  const everyone = [...model.workloads, ...externalPeers(model)]
+  const { from = everyone, to = everyone, ports = allPorts } = filter
+  const converted = new Map<Outcome, Pick<Connection, 'ports' | 'uncertain'> | false>()
+  const portsOf = (outcome: Outcome) =>
+    cached(converted, outcome, () => {
+      const [allowed, uncertain] = [intersect(outcome.allowed, ports), intersect(outcome.uncertain, ports)]
+      return (
+        allowed.length + uncertain.length > 0 && { ports: toPorts(allowed), uncertain: toPorts(uncertain) }
+      )
+    })
+  for (const { source, target, result } of pairs(from, to, (a, b) => portsOf(model.connection(a, b))))
+    yield { from: source, to: target, ...result }
+}
+
+/** The pairs that have a result. External ranges with the same result object are merged into CIDR blocks. */
+function* pairs<Result>(
+  from: readonly Peer[],
+  to: readonly Peer[],
+  resultOf: (source: Peer, target: Peer) => Result | false,
+): Generator<{ readonly source: PeerRef; readonly target: PeerRef; readonly result: Result }> {
+  function* blocks(peers: readonly Peer[], of: (peer: Peer) => Result | false): Generator<[PeerRef, Result]> {
+    const merged = new Map<Result, Ranges>()
+    for (const peer of peers) {
+      const result = of(peer)
+      if (result !== false)
+        merged.set(result, union(merged.get(result) ?? [], peer.endpoints[0]?.addresses ?? []))
+    }
+    for (const [result, addresses] of merged) for (const cidr of toCidrs(addresses)) yield [{ cidr }, result]
+  }
+  const [externalFrom, externalTo] = [
+    from.filter(({ ref }) => ref === null),
+    to.filter(({ ref }) => ref === null),
+  ]
+  for (const source of from) {
+    if (source.ref === null) continue
+    for (const target of to) {
+      if (target.ref === null || target === source) continue
+      const result = resultOf(source, target)
+      if (result !== false) yield { source: source.ref, target: target.ref, result }
+    }
+    for (const [target, result] of blocks(externalTo, peer => resultOf(source, peer)))
+      yield { source: source.ref, target, result }
+  }
+  for (const target of to)
+    if (target.ref !== null)
+      for (const [source, result] of blocks(externalFrom, peer => resultOf(peer, target)))
+        yield { source, target: target.ref, result }
+}
+
+export type Reach = 'all' | 'some' | 'none' | 'unknown'
+
+/** `unknown` if no port is certainly allowed but one may be. */
+export function reachOf({ allowed, uncertain }: Outcome): Reach {
+  const certain = subtract(allowed, uncertain)
+  if (certain.length === 0) return uncertain.length === 0 ? 'none' : 'unknown'
+  return covers(certain, allPorts) ? 'all' : 'some'
+}
+
+export interface NamespaceMatrix {
+  /** Sorted. The last entry is empty and stands for external addresses. */
+  readonly namespaces: readonly string[]
+  /** `cells[from][to]` counts the pairs of peers by their reach. */
+  readonly cells: readonly (readonly Readonly<Record<Reach, number>>[])[]
+}
+
+export function namespaceMatrix(model: NetworkModel): NamespaceMatrix {
+  const groups = new Map<string, Peer[]>()
+  for (const workload of model.workloads) cached(groups, workload.ref.namespace, () => []).push(workload)
+  const namespaces = [...[...groups.keys()].sort(), '']
+  const peers = namespaces.map(namespace => groups.get(namespace) ?? externalPeers(model))
+  const reaches = new Map<Outcome, Reach>()
+  const cell = (sources: readonly Peer[], targets: readonly Peer[]): Record<Reach, number> => {
+    const counts = { all: 0, some: 0, none: 0, unknown: 0 }
+    for (const source of sources)
+      for (const target of targets) {
+        if (source.ref === null && target.ref === null) continue
+        const outcome = model.connection(source, target)
+        counts[reaches.get(outcome) ?? cached(reaches, outcome, () => reachOf(outcome))]++
+      }
+    return counts
+  }
+  return { namespaces, cells: peers.map(sources => peers.map(targets => cell(sources, targets))) }
+}
+
+export interface ConnectionChange {
+  readonly from: PeerRef
+  readonly to: PeerRef
+  readonly gained: Ports
+  readonly lost: Ports
+  /** True if the result was or becomes uncertain on some port. */
+  readonly isUncertain: boolean
+}
+
+/** The connections that differ between two models of the same workloads. */
+export function* changedConnections(before: NetworkModel, after: NetworkModel): Generator<ConnectionChange> {
+  const earlier = new Map(before.workloads.map(workload => [refId(workload.ref), workload]))
+  const counterpart = new Map<Peer, Peer>(
+    after.workloads.map((workload: Workload) => [workload, earlier.get(refId(workload.ref)) ?? workload]),
+  )
+  const external = before
+    .external(union(before.addressSpace, after.addressSpace))
+    .flatMap(({ addresses }) => externalPeers(after, addresses))
+  const changes = new Map<Outcome, Map<Outcome, Omit<ConnectionChange, 'from' | 'to'> | false>>()
+  const changeOf = (source: Peer, target: Peer) => {
+    const old = before.connection(counterpart.get(source) ?? source, counterpart.get(target) ?? target)
+    const now = after.connection(source, target)
+    return cached(
+      cached(changes, old, () => new Map()),
+      now,
+      () =>
+        `${old.allowed} ${old.uncertain}` !== `${now.allowed} ${now.uncertain}` && {
+          gained: toPorts(subtract(now.allowed, old.allowed)),
+          lost: toPorts(subtract(old.allowed, now.allowed)),
+          isUncertain: old.uncertain.length + now.uncertain.length > 0,
+        },
+    )
+  }
+  const everyone = [...after.workloads, ...external]
+  for (const { source, target, result } of pairs<Omit<ConnectionChange, 'from' | 'to'>>(
+    everyone,
+    everyone,
+    changeOf,
+  ))
+    yield { from: source, to: target, ...result }
+}

@@ -1,0 +1,140 @@
+/** Decides one direction of a connection: the admin tier, then NetworkPolicy, then the baseline tier. */
+import { type Match, no, yes } from './matching.ts'
+import type { Action, NetworkPolicy, NetworkRule, Tier } from './policies.ts'
+import { allPorts } from './ports.ts'
+import { intersect, type Ranges, subtract, union, unionAll } from './ranges.ts'
+import type { PodFacts } from './workloads.ts'
+
+/** A policy that selects the Pod, with how its rules match the other end. */
+export interface AppliedPolicy {
+  readonly policy: NetworkPolicy
+  readonly selects: Match
+  readonly rules: readonly { readonly rule: NetworkRule; readonly match: Match }[]
+}
+
+export interface Step {
+  readonly action: Action
+  readonly ports: Ranges
+  /** Several for isolation by NetworkPolicies. None if no policy decides. */
+  readonly policies: readonly NetworkPolicy[]
+  readonly rule: NetworkRule | null
+  readonly doubt: string
+}
+
+export interface Outcome {
+  /** Allowed under the usual reading of every doubt. */
+  readonly allowed: Ranges
+  /** Ports that may be either allowed or denied. */
+  readonly uncertain: Ranges
+}
+
+const tie = 'Another policy has the same priority, so the network plugin chooses between them.'
+
+/** Every step that may decide a port. `policies` is sorted by priority. */
+export function possibleSteps(
+  policies: readonly AppliedPolicy[],
+  destination: PodFacts | null,
+): readonly Step[] {
+  const steps: Step[] = []
+  const ofTier = (tier: Tier): readonly AppliedPolicy[] =>
+    policies.filter(({ policy }) => policy.tier === tier)
+  let open = orderedTier(ofTier('admin'), allPorts, destination, steps)
+  open = namespaceTier(ofTier('namespace'), open, destination, steps)
+  open = orderedTier(ofTier('baseline'), open, destination, steps)
+  steps.push({ action: 'allow', ports: open, policies: [], rule: null, doubt: '' })
+  return steps.filter(({ ports }) => ports.length > 0)
+}
+
+export function decide(policies: readonly AppliedPolicy[], destination: PodFacts | null): Outcome {
+  const portsWith = (action: Action, steps: readonly Step[]): Ranges =>
+    unionAll(steps.filter(step => step.action === action).map(({ ports }) => ports))
+  const steps = possibleSteps(policies, destination)
+  const uncertain = intersect(portsWith('allow', steps), portsWith('deny', steps))
+  if (uncertain.length === 0) return { allowed: portsWith('allow', steps), uncertain }
+  // The usual reading settles each doubt, and breaks ties by order.
+  const usual = policies
+    .filter(({ selects }) => selects.matches)
+    .map(({ policy, rules }, priority) => ({
+      policy: { ...policy, priority },
+      selects: yes,
+      rules: rules.map(({ rule, match }) => ({ rule, match: match.matches ? yes : no })),
+    }))
+  return { allowed: portsWith('allow', possibleSteps(usual, destination)), uncertain }
+}
+
+/** Adds the steps of one policy's rules, and returns the ports that they certainly match. */
+function applyRules(
+  { policy, selects, rules }: AppliedPolicy,
+  open: Ranges,
+  destination: PodFacts | null,
+  steps: Step[],
+): Ranges {
+  let matched: Ranges = []
+  for (const { rule, match } of rules) {
+    if (match === no) continue
+    const ports = subtract(intersect(open, portsOf(rule, destination)), matched)
+    steps.push({ action: rule.action, ports, policies: [policy], rule, doubt: selects.doubt || match.doubt })
+    if (match === yes) matched = union(matched, ports)
+  }
+  return selects === yes ? matched : []
+}
+
+export function portsOf({ ports, namedPorts }: NetworkRule, destination: PodFacts | null): Ranges {
+  const named = (destination?.ports ?? []).filter(port =>
+    namedPorts.some(
+      ({ name, protocol }) => name === port.name && (protocol === '' || protocol === port.protocol),
+    ),
+  )
+  return unionAll([ports, ...named.map(({ port }) => port)])
+}
+
+/** The first matching rule decides. Returns the ports that may reach the next tier. */
+function orderedTier(
+  policies: readonly AppliedPolicy[],
+  reached: Ranges,
+  destination: PodFacts | null,
+  steps: Step[],
+): Ranges {
+  let open = reached
+  let passed: Ranges = []
+  for (const priority of new Set(policies.map(({ policy }) => policy.priority))) {
+    const own: Step[] = []
+    const peers = policies.filter(({ policy }) => policy.priority === priority)
+    open = subtract(open, unionAll(peers.map(each => applyRules(each, open, destination, own))))
+    for (const step of own) {
+      const isTied = own.some(
+        other =>
+          other.policies[0] !== step.policies[0] &&
+          other.action !== step.action &&
+          intersect(other.ports, step.ports).length > 0,
+      )
+      steps.push(isTied ? { ...step, doubt: tie } : step)
+      if (step.action === 'pass') passed = union(passed, step.ports)
+    }
+  }
+  return union(open, passed)
+}
+
+/** NetworkPolicies add up, and deny what none of them allows. Returns the ports that may reach the next tier. */
+function namespaceTier(
+  policies: readonly AppliedPolicy[],
+  open: Ranges,
+  destination: PodFacts | null,
+  steps: Step[],
+): Ranges {
+  if (policies.length === 0) return open
+  // A policy that only may select the Pod still allows its rules' ports whenever it is the one that isolates.
+  const isIsolated = policies.some(({ selects }) => selects === yes)
+  const sure = (each: AppliedPolicy): AppliedPolicy =>
+    isIsolated || !each.selects.matches ? each : { ...each, selects: yes }
+  const allowed = unionAll(policies.map(each => applyRules(sure(each), open, destination, steps)))
+  const doubt = isIsolated ? '' : (policies[0]?.selects.doubt ?? '')
+  steps.push({
+    action: 'deny',
+    ports: subtract(open, allowed),
+    policies: policies.map(({ policy }) => policy),
+    rule: null,
+    doubt,
+  })
+  return isIsolated ? [] : open
+}

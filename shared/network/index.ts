@@ -1,0 +1,17 @@
+/** Reachability under NetworkPolicy and the admin policy kinds. docs/network.md describes the rules. */
+export { parseBlock } from './addresses.ts'
+export * from './checks.ts'
+export * from './connections.ts'
+export {
+  isNetworkPolicy,
+  type NetworkInput,
+  NetworkModel,
+  type Peer,
+  policyKinds,
+  unevaluatedKinds,
+  type Workload,
+} from './model.ts'
+export { formatPorts, type Ports, parsePorts, portRange, toPorts } from './ports.ts'
+export * from './question.ts'
+export { type NetworkRef, refId, refOf } from './refs.ts'
+export { type WorkloadFacts, workloadFacts } from './workloads.ts'

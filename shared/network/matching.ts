@@ -1,0 +1,77 @@
+import { type Labels, matchesLabels } from '../kube/index.ts'
+import { privateAddresses } from './addresses.ts'
+import type { NetworkRule, PeerSelector, Tier } from './policies.ts'
+import { covers, overlaps, type Ranges } from './ranges.ts'
+import type { PodFacts } from './workloads.ts'
+
+/** One end of a connection: Pods that no policy tells apart, or addresses outside the cluster. */
+export interface Endpoint {
+  readonly addresses: Ranges
+  /** Null for external addresses. */
+  readonly pod: PodFacts | null
+  /** Equal for Pods with the same named ports. */
+  readonly portsKey: string
+  readonly namespace: string
+  readonly namespaceLabels: Labels
+}
+
+/** Whether a selector matches. If there is a doubt, `matches` is the usual reading and the opposite is possible. */
+export interface Match {
+  readonly matches: boolean
+  readonly doubt: string
+}
+
+export const yes: Match = { matches: true, doubt: '' }
+export const no: Match = { matches: false, doubt: '' }
+
+// Matches are constants, so that results can be cached by their identity.
+const malformed: Match = { matches: false, doubt: 'The policy is malformed here, so its effect is unknown.' }
+const hostNetwork: Match = {
+  matches: true,
+  doubt: 'The Pod uses the host network. Many network plugins treat it as its node instead.',
+}
+const podInBlock: Match = {
+  matches: false,
+  doubt: 'The ipBlock contains the Pod’s address. Only some network plugins apply ipBlock to Pods.',
+}
+const unknownAddress: Match = {
+  matches: false,
+  doubt: 'The Pod’s address is unknown, and the rule’s address range may contain it.',
+}
+const someAddresses: Match = {
+  matches: true,
+  doubt: 'The rule’s address range contains only some addresses of these Pods.',
+}
+const unresolved: Match = {
+  matches: false,
+  doubt: 'The rule selects nodes or domain names, and Gatehouse does not resolve their addresses.',
+}
+
+export function matchPeer(selector: PeerSelector, tier: Tier, endpoint: Endpoint): Match {
+  const { pod, addresses } = endpoint
+  switch (selector.type) {
+    case 'any':
+      return yes
+    case 'malformed':
+      return malformed
+    case 'unresolved':
+      return pod === null || (pod.isHostNetwork && selector.field === 'nodes') ? unresolved : no
+    case 'pods':
+      if (pod === null || !matchesLabels(selector.namespaces, endpoint.namespaceLabels)) return no
+      if (!matchesLabels(selector.pods, pod.labels)) return no
+      return pod.isHostNetwork ? (tier === 'namespace' ? hostNetwork : no) : yes
+    case 'addresses':
+      if (addresses.length === 0) return overlaps(selector.addresses, privateAddresses) ? unknownAddress : no
+      if (!overlaps(selector.addresses, addresses)) return no
+      if (pod !== null && tier === 'namespace') return podInBlock
+      return covers(selector.addresses, addresses) ? yes : someAddresses
+  }
+}
+
+/** A rule matches if any of its peers does. */
+export function matchRule({ peers }: NetworkRule, tier: Tier, endpoint: Endpoint): Match {
+  const matches = peers.map(peer => matchPeer(peer, tier, endpoint))
+  return matches.includes(yes)
+    ? yes
+    : (matches.find(each => each.matches) ?? matches.find(each => each !== no) ?? no)
+}

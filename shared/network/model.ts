@@ -1,0 +1,280 @@
+import { at, type KubeObject, type Labels, parseApiVersion, textsAt } from '../kube/index.ts'
+import { allIpv4, allIpv6 } from './addresses.ts'
+import { type AppliedPolicy, decide, type Outcome, possibleSteps, type Step } from './decide.ts'
+import { type Endpoint, type Match, matchPeer, matchRule, no } from './matching.ts'
+import {
+  type Direction,
+  type NetworkPolicy,
+  type NetworkRule,
+  readNetworkPolicy,
+  type Tier,
+} from './policies.ts'
+import { allPorts } from './ports.ts'
+import { intersect, overlaps, pairsOf, type Ranges, subtract, union, unionAll } from './ranges.ts'
+import { type NetworkRef, refId, refOf } from './refs.ts'
+import { groupWorkloads, portsKey, type WorkloadFacts } from './workloads.ts'
+
+export const policyKinds = [
+  { group: 'networking.k8s.io', kind: 'NetworkPolicy' },
+  ...['ClusterNetworkPolicy', 'AdminNetworkPolicy', 'BaselineAdminNetworkPolicy'].map(kind => ({
+    group: 'policy.networking.k8s.io',
+    kind,
+  })),
+]
+
+/** Kinds that affect reachability and are not evaluated: plugin policies and additional networks. */
+export const unevaluatedKinds = Object.entries({
+  'cilium.io': ['CiliumNetworkPolicy', 'CiliumClusterwideNetworkPolicy'],
+  'crd.projectcalico.org': ['NetworkPolicy', 'GlobalNetworkPolicy'],
+  'projectcalico.org': ['NetworkPolicy', 'GlobalNetworkPolicy'],
+  'crd.antrea.io': ['NetworkPolicy', 'ClusterNetworkPolicy'],
+  'k8s.cni.cncf.io': ['NetworkAttachmentDefinition', 'MultiNetworkPolicy'],
+  'k8s.ovn.org': ['UserDefinedNetwork', 'ClusterUserDefinedNetwork'],
+}).flatMap(([group, kinds]) => kinds.map(kind => ({ group, kind })))
+
+export interface NetworkInput {
+  /** Namespaces, Services, and objects of `policyKinds` and `unevaluatedKinds`. Others are ignored. */
+  readonly objects: readonly KubeObject[]
+  readonly workloads: readonly WorkloadFacts[]
+}
+
+/** A workload, or a range of external addresses if `ref` is null. */
+export interface Peer {
+  readonly ref: NetworkRef | null
+  readonly endpoints: readonly Endpoint[]
+}
+
+export interface Workload extends Peer {
+  readonly ref: NetworkRef
+}
+
+/** Outcomes for one endpoint and direction, in a tree keyed by how each rule matches the other end. */
+interface OutcomeTree {
+  readonly next: Map<Match | string, OutcomeTree>
+  outcome?: Outcome
+}
+
+interface Subject {
+  readonly policies: readonly Pick<AppliedPolicy, 'policy' | 'selects'>[]
+  readonly rules: readonly {
+    readonly rule: NetworkRule
+    readonly tier: Tier
+    /** By the index of the other end. */
+    readonly matches: Match[]
+  }[]
+  readonly hasNamedPorts: boolean
+  readonly tree: OutcomeTree
+}
+
+const open: Outcome = { allowed: allPorts, uncertain: [] }
+
+const isOf = (
+  kinds: readonly { readonly group: string; readonly kind: string }[],
+  object: KubeObject,
+): boolean =>
+  kinds.some(({ group, kind }) => kind === object.kind && group === parseApiVersion(object.apiVersion).group)
+
+export const isNetworkPolicy = (object: KubeObject): boolean => isOf(policyKinds, object)
+
+/** The reachability of one cluster state. Answers are computed on demand and cached. */
+export class NetworkModel {
+  readonly policies: readonly NetworkPolicy[]
+  readonly workloads: readonly Workload[]
+  /** All Pods and workloads, including those that are listed under an owner. */
+  readonly facts: readonly WorkloadFacts[]
+  readonly services: readonly KubeObject[]
+  /** Objects that may change the answers, but are not evaluated. */
+  readonly unevaluated: readonly NetworkRef[]
+  /** IPv4, and IPv6 if a policy or Pod uses it. */
+  readonly addressSpace: Ranges
+  readonly #bounds: readonly bigint[]
+  readonly #subjects = { ingress: new Map<Endpoint, Subject>(), egress: new Map<Endpoint, Subject>() }
+  readonly #sharedSubjects = new Map<string, Subject>()
+  readonly #indexes = new Map<Endpoint, number>()
+  readonly #matches = new Map<NetworkRule, Match[]>()
+  readonly #outcomes = new Map<string, Outcome>([[`${allPorts} `, open]])
+  readonly #combined = new Map<Outcome, Map<Outcome, Outcome>>()
+
+  constructor({ objects, workloads }: NetworkInput) {
+    this.facts = workloads
+    this.policies = objects
+      .filter(isNetworkPolicy)
+      .map(readNetworkPolicy)
+      .sort((a, b) => a.priority - b.priority || (a.ref.name < b.ref.name ? -1 : 1))
+    this.services = objects.filter(object => isOf([{ group: '', kind: 'Service' }], object))
+    this.unevaluated = objects.filter(object => isOf(unevaluatedKinds, object)).map(refOf)
+    const selectors = this.policies.flatMap(({ subject, rules }) => [
+      subject,
+      ...[...(rules.ingress ?? []), ...(rules.egress ?? [])].flatMap(({ peers }) => peers),
+    ])
+    const labelKeys = new Set([
+      ...selectors.flatMap(each => (each.type === 'pods' ? each.pods.map(({ key }) => key) : [])),
+      ...this.services.flatMap(service => Object.keys(textsAt(service, 'spec', 'selector') ?? {})),
+    ])
+    const labels = new Map(
+      objects
+        .filter(({ kind }) => kind === 'Namespace')
+        .map(object => [object.metadata.name, at(object, 'metadata', 'labels') as Labels | undefined]),
+    )
+    this.workloads = groupWorkloads(workloads, labelKeys).map(({ ref, pods }) => {
+      const { namespace } = ref
+      const namespaceLabels = { ...labels.get(namespace), 'kubernetes.io/metadata.name': namespace }
+      return {
+        ref,
+        endpoints: pods.map(pod => ({
+          pod,
+          addresses: pod.addresses,
+          portsKey: portsKey(pod),
+          namespace,
+          namespaceLabels,
+        })),
+      }
+    })
+    const blocks = selectors.flatMap(each => (each.type === 'addresses' ? [each.addresses] : []))
+    const used = [
+      ...blocks,
+      ...this.workloads.flatMap(({ endpoints }) => endpoints.map(({ addresses }) => addresses)),
+    ]
+    this.addressSpace = used.some(each => overlaps(each, allIpv6)) ? union(allIpv4, allIpv6) : allIpv4
+    this.#bounds = [...new Set(blocks.flat())].sort((a, b) => (a < b ? -1 : 1))
+  }
+
+  /** External addresses, split so that every rule treats all addresses of a part alike. */
+  external(addresses: Ranges = this.addressSpace): readonly Endpoint[] {
+    return pairsOf(addresses).flatMap(([start, end]) => {
+      const starts = [start, ...this.#bounds.filter(bound => bound > start && bound < end)]
+      return starts.map((first, index) => ({
+        addresses: [first, starts[index + 1] ?? end],
+        pod: null,
+        portsKey: '',
+        namespace: '',
+        namespaceLabels: {},
+      }))
+    })
+  }
+
+  /** The ports on which some endpoint of `from` reaches some endpoint of `to`. Equal outcomes are the same object. */
+  connection(from: Peer, to: Peer): Outcome {
+    let result: Outcome | undefined
+    for (const source of from.endpoints)
+      for (const target of to.endpoints) {
+        const outcome = this.between(source, target)
+        if (result !== undefined && result !== outcome) {
+          const allowed = union(result.allowed, outcome.allowed)
+          const differing = subtract(allowed, intersect(result.allowed, outcome.allowed))
+          result = this.#intern({
+            allowed,
+            uncertain: unionAll([result.uncertain, outcome.uncertain, differing]),
+          })
+        } else result = outcome
+      }
+    return result ?? this.#intern({ allowed: [], uncertain: [] })
+  }
+
+  /** Both the source's egress and the target's ingress must allow a port. */
+  between(source: Endpoint, target: Endpoint): Outcome {
+    const egress = this.outcome('egress', source, target)
+    const ingress = this.outcome('ingress', target, source)
+    if (egress === open || ingress === open) return egress === open ? ingress : egress
+    const byIngress =
+      this.#combined.get(egress) ?? remember(this.#combined, egress, new Map<Outcome, Outcome>())
+    return byIngress.get(ingress) ?? remember(byIngress, ingress, this.#intern(both(egress, ingress)))
+  }
+
+  /** The steps that decide one direction of `subject`'s traffic with `other`. */
+  steps(direction: Direction, subject: Endpoint, other: Endpoint): readonly Step[] {
+    return possibleSteps(
+      this.#applied(direction, subject, other),
+      (direction === 'egress' ? other : subject).pod,
+    )
+  }
+
+  /** The policies that select, or may select, an endpoint for a direction. */
+  selecting(direction: Direction, endpoint: Endpoint): readonly NetworkPolicy[] {
+    return this.#subject(direction, endpoint).policies.map(({ policy }) => policy)
+  }
+
+  /** The outcome of one direction of `endpoint`'s traffic with `other`. */
+  outcome(direction: Direction, endpoint: Endpoint, other: Endpoint): Outcome {
+    const { policies, rules, hasNamedPorts, tree } = this.#subject(direction, endpoint)
+    if (policies.length === 0) return open
+    const index = this.#indexes.get(other) ?? remember(this.#indexes, other, this.#indexes.size)
+    let node = tree
+    for (const { rule, tier, matches } of rules) {
+      matches[index] ??= matchRule(rule, tier, other)
+      const match = matches[index]
+      node = node.next.get(match) ?? remember(node.next, match, newTree())
+    }
+    const { pod, portsKey } = direction === 'egress' ? other : endpoint
+    if (hasNamedPorts) node = node.next.get(portsKey) ?? remember(node.next, portsKey, newTree())
+    node.outcome ??= this.#intern(decide(this.#applied(direction, endpoint, other), pod))
+    return node.outcome
+  }
+
+  #applied(direction: Direction, endpoint: Endpoint, other: Endpoint): readonly AppliedPolicy[] {
+    return this.#subject(direction, endpoint).policies.map(({ policy, selects }) => ({
+      policy,
+      selects,
+      rules: (policy.rules[direction] ?? []).map(rule => ({
+        rule,
+        match: matchRule(rule, policy.tier, other),
+      })),
+    }))
+  }
+
+  #subject(direction: Direction, endpoint: Endpoint): Subject {
+    const known = this.#subjects[direction].get(endpoint)
+    if (known !== undefined) return known
+    const policies = this.policies
+      .filter(
+        ({ ref, rules }) =>
+          endpoint.pod !== null &&
+          rules[direction] !== null &&
+          (ref.namespace === '' || ref.namespace === endpoint.namespace),
+      )
+      .map(policy => ({ policy, selects: matchPeer(policy.subject, policy.tier, endpoint) }))
+      .filter(({ selects }) => selects !== no)
+    const rules = policies.flatMap(({ policy }) =>
+      (policy.rules[direction] ?? []).map(rule => ({
+        rule,
+        tier: policy.tier,
+        matches: cached(this.#matches, rule, () => []),
+      })),
+    )
+    // Endpoints that the same policies select share their outcomes.
+    const key = [direction, ...policies.map(({ policy, selects }) => refId(policy.ref) + selects.doubt)].join(
+      '\n',
+    )
+    const subject = cached(this.#sharedSubjects, key, () => ({
+      policies,
+      rules,
+      hasNamedPorts: rules.some(({ rule }) => rule.namedPorts.length > 0),
+      tree: newTree(),
+    }))
+    return remember(this.#subjects[direction], endpoint, subject)
+  }
+
+  #intern(outcome: Outcome): Outcome {
+    return cached(this.#outcomes, `${outcome.allowed} ${outcome.uncertain}`, () => outcome)
+  }
+}
+
+const newTree = (): OutcomeTree => ({ next: new Map() })
+
+function both(a: Outcome, b: Outcome): Outcome {
+  const possible = intersect(union(a.allowed, a.uncertain), union(b.allowed, b.uncertain))
+  return {
+    allowed: intersect(a.allowed, b.allowed),
+    uncertain: intersect(possible, union(a.uncertain, b.uncertain)),
+  }
+}
+
+export function cached<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
+  return map.get(key) ?? remember(map, key, create())
+}
+
+/** The hot loops use this instead of `cached`, which would allocate a closure for each pair. */
+function remember<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): Value {
+  map.set(key, value)
+  return value
+}

@@ -1,0 +1,315 @@
+import { describe, expect, it } from 'vitest'
+import { toCidrs } from './addresses.ts'
+import {
+  changedConnections,
+  explain,
+  findTargets,
+  formatPorts,
+  NetworkModel,
+  namespaceMatrix,
+  networkProblems,
+  parseBlock,
+  portRange,
+  workloadFacts,
+} from './index.ts'
+import { intersect, subtract, union } from './ranges.ts'
+
+const object = (apiVersion: string, kind: string, id: string, rest: object) => {
+  const [name = '', namespace] = id.split('/').reverse()
+  return { apiVersion, kind, metadata: { name, ...(namespace ? { namespace } : {}) }, ...rest }
+}
+function pod(id: string, { labels = {}, owner = '', ip = '', spec = {} } = {}) {
+  const base = object('v1', 'Pod', id, {
+    spec: { containers: [{ ports: [{ name: 'http', containerPort: 8080 }] }], ...spec },
+    status: { podIP: ip },
+  })
+  const ownerReferences =
+    owner === '' ? [] : [{ apiVersion: 'apps/v1', kind: 'StatefulSet', name: owner, controller: true }]
+  return {
+    ...base,
+    metadata: { ...base.metadata, labels: { app: owner || base.metadata.name, ...labels }, ownerReferences },
+  }
+}
+const policy = (id: string, spec: object) => object('networking.k8s.io/v1', 'NetworkPolicy', id, { spec })
+const cluster = (name: string, tier: string, priority: number, rules: object) =>
+  object('policy.networking.k8s.io/v1beta1', 'ClusterNetworkPolicy', name, {
+    spec: { tier, priority, subject: { namespaces: {} }, ...rules },
+  })
+const service = (id: string, app: string, port: object) =>
+  object('v1', 'Service', id, { spec: { selector: { app }, ports: [port], clusterIP: '10.96.0.9' } })
+const fromAll = (action: string, protocols?: object[]) => ({
+  ingress: [{ action, from: [{ namespaces: {} }], protocols }],
+})
+const pods = [pod('a/web', { ip: '10.0.0.1' }), pod('b/db', { ip: '10.0.0.2' })]
+const isolateDb = policy('b/deny', { podSelector: {} })
+
+function modelOf(objects: ReturnType<typeof object>[], workloads = pods) {
+  return new NetworkModel({ objects, workloads: workloads.map(workloadFacts) })
+}
+
+function ask(objects: ReturnType<typeof object>[], { to = 'b/Pod/db', port = 80, workloads = pods } = {}) {
+  const model = modelOf(objects, workloads)
+  const [sources, targets] = [
+    findTargets(model, 'a/pod/web'),
+    findTargets(model, to, portRange('TCP', port, port) ?? []),
+  ]
+  if (typeof sources === 'string' || typeof targets === 'string') throw new Error(String(targets))
+  return explain(model, sources, targets)
+}
+
+it('combines ranges like sets', () => {
+  const rangesOf = (bits: number) =>
+    [0, 1, 2, 3, 4].reduce<readonly bigint[]>(
+      (all, bit) => ((bits >> bit) & 1 ? union(all, [BigInt(bit), BigInt(bit + 1)]) : all),
+      [],
+    )
+  expect(rangesOf(0b11011)).toEqual([0n, 2n, 3n, 5n])
+  for (let a = 0; a < 32; a++)
+    for (let b = 0; b < 32; b++)
+      expect([union, intersect, subtract].map(op => op(rangesOf(a), rangesOf(b)))).toEqual(
+        [a | b, a & b, a & ~b].map(rangesOf),
+      )
+})
+
+it('parses and prints address blocks', () => {
+  expect(toCidrs(subtract(parseBlock('10.0.0.9/29') ?? [], parseBlock('10.0.0.8') ?? []))).toEqual([
+    '10.0.0.9/32',
+    '10.0.0.10/31',
+    '10.0.0.12/30',
+  ])
+  expect(toCidrs(union(parseBlock('::/0') ?? [], parseBlock('0.0.0.0/0') ?? []))).toEqual([
+    '0.0.0.0/0',
+    '::/0',
+  ])
+  expect(['10.0.0.0/33', '10.0.0/8', '10.0.0.0/', ''].map(parseBlock)).toEqual([null, null, null, null])
+})
+
+describe('ClusterNetworkPolicy', () => {
+  const allowDb = policy('b/allow', { podSelector: {}, ingress: [{}] })
+  it.each([
+    ['Admin Deny overrides a NetworkPolicy', [cluster('x', 'Admin', 1, fromAll('Deny')), allowDb], 'denied'],
+    ['Admin Accept overrides isolation', [cluster('x', 'Admin', 1, fromAll('Accept')), isolateDb], 'allowed'],
+    [
+      'the lower priority value wins',
+      [cluster('x', 'Admin', 2, fromAll('Deny')), cluster('y', 'Admin', 1, fromAll('Accept'))],
+      'allowed',
+    ],
+    [
+      'Pass skips the rest of its tier',
+      [cluster('x', 'Admin', 1, fromAll('Pass')), cluster('y', 'Admin', 2, fromAll('Deny'))],
+      'allowed',
+    ],
+    ['Baseline applies without a NetworkPolicy', [cluster('x', 'Baseline', 1, fromAll('Deny'))], 'denied'],
+    [
+      'a NetworkPolicy overrides Baseline',
+      [cluster('x', 'Baseline', 1, fromAll('Deny')), allowDb],
+      'allowed',
+    ],
+    [
+      'a tie is unknown',
+      [cluster('x', 'Admin', 1, fromAll('Deny')), cluster('y', 'Admin', 1, fromAll('Accept'))],
+      'unknown',
+    ],
+    [
+      'a range includes its end',
+      [
+        cluster(
+          'x',
+          'Admin',
+          1,
+          fromAll('Deny', [{ tcp: { destinationPort: { range: { start: 70, end: 80 } } } }]),
+        ),
+      ],
+      'denied',
+    ],
+    [
+      'another protocol does not match',
+      [cluster('x', 'Admin', 1, fromAll('Deny', [{ udp: { destinationPort: { number: 80 } } }]))],
+      'allowed',
+    ],
+    [
+      'networks include Pods',
+      [cluster('x', 'Admin', 1, { egress: [{ action: 'Deny', to: [{ networks: ['10.0.0.2/32'] }] }] })],
+      'denied',
+    ],
+  ])('%s', (_, objects, verdict) => {
+    expect(ask(objects).verdict).toBe(verdict)
+  })
+})
+
+it('names the deciding egress and ingress rules', () => {
+  const allow = policy('b/allow', { ingress: [{ ports: [{ port: 443 }] }, { ports: [{ port: 80 }] }] })
+  expect(ask([isolateDb, allow]).paths).toMatchObject([
+    {
+      egress: [{ action: 'allow', policies: [] }],
+      ingress: [{ action: 'allow', policies: [{ name: 'allow' }], field: 'spec.ingress[1]' }],
+    },
+  ])
+  expect(ask([isolateDb, allow], { port: 81 }).paths[0]?.ingress).toMatchObject([
+    { action: 'deny', policies: [{ name: 'allow' }, { name: 'deny' }], field: '' },
+  ])
+})
+
+it('translates the port of a Service, given by name or by address', () => {
+  const objects = [
+    service('b/db', 'db', { port: 80, targetPort: 'http' }),
+    policy('b/allow', { ingress: [{ ports: [{ port: 8080 }] }] }),
+  ]
+  expect(['b/Service/db', '10.96.0.9', '10.0.0.2'].map(to => ask(objects, { to }).verdict)).toEqual([
+    'allowed',
+    'allowed',
+    'denied',
+  ])
+  expect(() => ask(objects, { to: 'b/Service/db', port: 81 })).toThrow('does not expose')
+})
+
+it('reports a workload or block that is only partly reachable', () => {
+  const workloads = [
+    pods[0],
+    pod('b/db-0', { owner: 'db', labels: { role: 'primary' } }),
+    pod('b/db-1', { owner: 'db' }),
+  ]
+  const primary = policy('b/primary', { podSelector: { matchLabels: { role: 'primary' } } })
+  expect(ask([primary], { to: 'b/StatefulSet/db', workloads }).verdict).toBe('partial')
+  const egress = policy('a/out', {
+    egress: [{ to: [{ ipBlock: { cidr: '8.0.0.0/8', except: ['8.8.0.0/16'] } }] }],
+  })
+  expect(['8.1.1.1', '8.8.8.8', '8.0.0.0/8'].map(to => ask([egress], { to }).verdict)).toEqual([
+    'allowed',
+    'denied',
+    'partial',
+  ])
+})
+
+it.each([
+  [
+    'an ipBlock that contains the Pod',
+    [policy('b/p', { ingress: [{ from: [{ ipBlock: { cidr: '10.0.0.0/8' } }] }] })],
+    pods,
+  ],
+  ['a host network Pod', [isolateDb], [pods[0], pod('b/db', { spec: { hostNetwork: true } })]],
+  [
+    'an unknown Pod address',
+    [cluster('x', 'Admin', 1, { egress: [{ action: 'Deny', to: [{ networks: ['10.0.0.0/8'] }] }] })],
+    [pod('a/web'), pod('b/db')],
+  ],
+])('gives no verdict for %s', (_, objects, workloads) => {
+  expect(ask(objects, { workloads }).verdict).toBe('unknown')
+})
+
+it.each([
+  policy('b/p', { ingress: [{ from: [{ ipBlock: { cidr: 'x' } }] }] }),
+  policy('b/p', { ingress: [{ from: [{ podSelector: { app: 'web' } }] }] }),
+  policy('b/p', { ingress: [{ from: [{ podSelector: { matchExpressions: [null] } }] }] }),
+  policy('b/p', { ingress: [{ ports: [{ port: 90, endPort: 80 }] }] }),
+  policy('b/p', { ingress: 'all' }),
+  policy('b/p', { podSelector: { matchExpressions: [{ key: 'a', operator: 'Like' }] } }),
+  cluster('p', 'Admin', 1, fromAll('Drop')),
+  cluster('p', 'Admin', 1, { ingress: [{ action: 'Deny', from: [{ future: {} }] }] }),
+])('names a malformed policy and gives no verdict: %j', malformed => {
+  expect(ask([malformed]).verdict).toBe('unknown')
+  expect(networkProblems(modelOf([malformed]), [])).toMatchObject([
+    { check: 'malformed', message: expect.stringMatching(/^spec\./) },
+  ])
+})
+
+it('counts connections by namespace, and lists those that a change gains and loses', () => {
+  const after = modelOf([
+    policy('b/p', { ingress: [{ from: [{ namespaceSelector: {} }], ports: [{ port: 80 }] }] }),
+  ])
+  const { namespaces, cells } = namespaceMatrix(after)
+  expect(namespaces).toEqual(['a', 'b', ''])
+  expect([cells[0]?.[1], cells[1]?.[0], cells[2]?.[1]]).toMatchObject([{ some: 1 }, { all: 1 }, { none: 1 }])
+  const changes = [...changedConnections(modelOf([isolateDb]), after)]
+  expect(
+    changes.map(({ from, to, gained, lost }) => [from, to, formatPorts(gained), formatPorts(lost)]),
+  ).toMatchObject([[{ name: 'web' }, { name: 'db' }, 'TCP 80', 'None']])
+})
+
+describe('checks', () => {
+  const checks = (
+    objects: ReturnType<typeof object>[],
+    webhooks: Parameters<typeof networkProblems>[1] = [],
+  ) => networkProblems(modelOf(objects), webhooks).map(({ check }) => check)
+
+  it('finds a policy that selects nothing', () => {
+    expect(checks([policy('a/p', { podSelector: { matchLabels: { app: 'db' } } })])).toEqual([
+      'selectsNothing',
+    ])
+    expect(checks([isolateDb])).toEqual([])
+  })
+
+  it('finds egress isolation that blocks DNS', () => {
+    const dns = service('b/dns', 'db', { port: 53, protocol: 'UDP' })
+    const egress = (peer: object) =>
+      policy('a/p', { egress: [{ to: [peer], ports: [{ port: 53, protocol: 'UDP' }] }] })
+    expect(checks([policy('a/p', { policyTypes: ['Egress'] })])).toEqual(['blocksDns'])
+    expect(checks([dns, egress({ podSelector: {} })])).toEqual(['blocksDns'])
+    expect(checks([dns, egress({ namespaceSelector: {} })])).toEqual([])
+  })
+
+  it('finds isolated webhook Pods with no rule for their port', () => {
+    const backend = service('b/hook', 'db', { port: 443, targetPort: 8080 })
+    const webhooks = [{ webhook: 'check.example.com', namespace: 'b', name: 'hook', port: 443 }]
+    const allow = (port: number | string) => policy('b/p', { ingress: [{ ports: [{ port }] }] })
+    expect([443, 8080, 'http'].map(port => checks([backend, allow(port)], webhooks))).toEqual([
+      ['blocksWebhook', 'servicePort'],
+      [],
+      [],
+    ])
+  })
+
+  it.each([8080, 'http'])('finds a rule for a Service’s port instead of its target port %s', targetPort => {
+    const backend = service('b/db', 'db', { port: 80, targetPort })
+    const allow = (...ports: number[]) =>
+      policy('b/p', { ingress: [{ ports: ports.map(port => ({ port })) }] })
+    expect(networkProblems(modelOf([backend, allow(80)]), [])).toMatchObject([
+      {
+        message:
+          'spec.ingress[0] allows TCP 80, the port of Service db. Policies apply to the Pods’ port, TCP 8080.',
+      },
+    ])
+    expect([allow(80, 8080), allow(9000), isolateDb].flatMap(each => checks([backend, each]))).toEqual([])
+  })
+})
+
+it.each([
+  [{ policyTypes: 'Egress' }, 'spec.policyTypes'],
+  [{ policyTypes: ['Egres'] }, 'spec.policyTypes'],
+  [{ egress: { to: [] } }, 'spec.egress[0]'],
+  [{ egress: [{ ports: [{ port: '80' }] }] }, 'spec.egress[0]'],
+  [{ egres: [] }, 'spec.egres: unknown field'],
+  [{ egress: [{ from: [{ podSelector: {} }] }] }, 'a rule has no field "from"'],
+  [{ egress: [{ to: [{ namespaceSelector: {}, podselector: {} }] }] }, 'a peer has no field "podselector"'],
+  [
+    { egress: [{ to: [{ ipBlock: { cidr: '0.0.0.0/0', exclude: [] } }] }] },
+    'an ipBlock has no field "exclude"',
+  ],
+  [
+    { egress: [{ to: [{ ipBlock: { cidr: '0.0.0.0/0' }, podSelector: {} }] }] },
+    'either a selector or an ipBlock',
+  ],
+  [{ egress: [{ ports: [{ targetPort: 80 }] }] }, 'a port has no field "targetPort"'],
+])('gives no verdict for the malformed policy %j', (spec, field) => {
+  const objects = [policy('a/odd', spec)]
+  expect(ask(objects).verdict).toBe('unknown')
+  expect(modelOf(objects).policies[0]?.problems).toEqual([expect.stringContaining(field)])
+})
+
+it('resolves the second address of a dual-stack Service', () => {
+  const spec = {
+    selector: { app: 'db' },
+    ports: [{ port: 80 }],
+    clusterIP: '10.96.0.9',
+    clusterIPs: ['10.96.0.9', 'fd00::9'],
+  }
+  expect(ask([isolateDb, object('v1', 'Service', 'b/db', { spec })], { to: 'fd00::9' }).verdict).toBe(
+    'denied',
+  )
+})
+
+it('names the owner under which a Pod is listed', () => {
+  expect(findTargets(modelOf([], [pod('b/db-0', { owner: 'db' })]), 'b/pod/db-0')).toBe(
+    'b/pod/db-0 is listed under its owner. Use b/StatefulSet/db.',
+  )
+})

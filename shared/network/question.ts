@@ -1,0 +1,193 @@
+/** Answers "can A reach B on this port?", with the deciding rules. */
+import { at, type KubeObject, listAt, stringOf, textAt, textsAt } from '../kube/index.ts'
+import { parseBlock, toCidrs } from './addresses.ts'
+import type { PeerRef } from './connections.ts'
+import type { Step } from './decide.ts'
+import type { Endpoint } from './matching.ts'
+import type { NetworkModel, Peer } from './model.ts'
+import type { Action, Direction } from './policies.ts'
+import { allPorts, type Ports, portRange, toPorts } from './ports.ts'
+import { covers, intersect, overlaps, type Ranges, subtract, unionAll } from './ranges.ts'
+import { type NetworkRef, refId, refOf } from './refs.ts'
+import { ownerOf } from './workloads.ts'
+
+/** An endpoint, with the ports of it that a question is about. */
+export interface Target {
+  readonly peer: Peer
+  readonly endpoint: Endpoint
+  readonly ports: Ranges
+}
+
+/** A rule, or isolation by `policies` if `field` is empty, or the default if there are no policies. */
+export interface Decision {
+  readonly action: Action
+  readonly ports: Ports
+  readonly policies: readonly NetworkRef[]
+  readonly field: string
+  readonly ruleName: string
+  /** Why the decision may not apply. Empty if it is certain. */
+  readonly doubt: string
+}
+
+/** `partial`: only some of the ports, Pods or addresses in the question are allowed. */
+export type NetworkVerdict = 'allowed' | 'denied' | 'partial' | 'unknown'
+
+export interface NetworkPath extends Readonly<Record<Direction, readonly Decision[]>> {
+  readonly from: PeerRef
+  readonly to: PeerRef
+  readonly verdict: NetworkVerdict
+  /** The ports that are certainly allowed. */
+  readonly ports: Ports
+}
+
+export interface NetworkAnswer {
+  readonly verdict: NetworkVerdict
+  readonly paths: readonly NetworkPath[]
+}
+
+/**
+ * Resolves `NAMESPACE/KIND/NAME` of a workload or Service, an address or a CIDR block. A Service's ports are
+ * translated to its target ports. Returns a message if nothing can be evaluated.
+ */
+export function findTargets(
+  model: NetworkModel,
+  text: string,
+  ports: Ranges = allPorts,
+): readonly Target[] | string {
+  const all = (peers: readonly Peer[]): readonly Target[] =>
+    peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports })))
+  const addresses = parseBlock(text)
+  const name = addresses === null ? fullName(model, text) : ''
+  const isNamed = (ref: NetworkRef): boolean => refId(ref).toLowerCase() === name
+  const isSingle = addresses !== null && (addresses[1] ?? 0n) - (addresses[0] ?? 0n) === 1n
+  const service = model.services.find(
+    each => isNamed(refOf(each)) || (isSingle && overlaps(addresses, clusterAddresses(each))),
+  )
+  if (service !== undefined) return serviceTargets(model, service, ports)
+  const workloads = all(model.workloads).filter(({ peer, endpoint }) =>
+    addresses === null
+      ? peer.ref !== null && isNamed(peer.ref)
+      : isSingle && endpoint.pod?.isHostNetwork === false && covers(endpoint.addresses, addresses),
+  )
+  if (workloads.length > 0) return workloads
+  if (addresses !== null)
+    return all(model.external(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] })))
+  const owner = ownerOf(model.facts, isNamed)
+  if (owner !== null) return `${text} is listed under its owner. Use ${refId(owner)}.`
+  return `No single workload or Service matches ${text}. Use NAMESPACE/KIND/NAME, an address or a CIDR block.`
+}
+
+function clusterAddresses({ spec }: KubeObject): Ranges {
+  const addresses = [at(spec, 'clusterIP'), ...listAt(spec, 'clusterIPs')]
+  return unionAll(addresses.map(address => parseBlock(stringOf(address)) ?? []))
+}
+
+/** `NAME` and `NAMESPACE/NAME` are accepted if only one workload, or else one Service, has that name. */
+function fullName(model: NetworkModel, text: string): string {
+  const named = (refs: readonly NetworkRef[]): readonly NetworkRef[] =>
+    refs.filter(({ namespace, name }) => text === name || text === `${namespace}/${name}`)
+  const workloads = named(model.workloads.map(({ ref }) => ref))
+  const [only, ...others] = workloads.length > 0 ? workloads : named(model.services.map(refOf))
+  return (only === undefined || others.length > 0 ? text : refId(only)).toLowerCase()
+}
+
+export function serviceTargets(
+  model: NetworkModel,
+  service: KubeObject,
+  asked: Ranges,
+): readonly Target[] | string {
+  const { namespace, name } = refOf(service)
+  const selector = Object.entries(textsAt(service, 'spec', 'selector') ?? {})
+  if (selector.length === 0)
+    return `Service ${namespace}/${name} has no selector. Ask about the address of its backend.`
+  const numbered = (entry: unknown, port: unknown): Ranges =>
+    portRange(textAt(entry, 'protocol') || 'TCP', port ?? 0, port ?? 0) ?? []
+  const entries = listAt(service, 'spec', 'ports').filter(entry =>
+    overlaps(asked, numbered(entry, at(entry, 'port'))),
+  )
+  if (entries.length === 0) return `Service ${namespace}/${name} does not expose that port.`
+  const targets = model.workloads.flatMap(peer =>
+    peer.endpoints.flatMap(endpoint => {
+      const { pod } = endpoint
+      if (
+        pod === null ||
+        endpoint.namespace !== namespace ||
+        selector.some(([key, value]) => pod.labels[key] !== value)
+      )
+        return []
+      const ports = unionAll(
+        entries.map(entry => {
+          const target = at(entry, 'targetPort') || at(entry, 'port')
+          if (typeof target !== 'string') return numbered(entry, target)
+          return (
+            pod.ports.find(
+              port => port.name === target && port.protocol === (textAt(entry, 'protocol') || 'TCP'),
+            )?.port ?? []
+          )
+        }),
+      )
+      return ports.length === 0 ? [] : { peer, endpoint, ports }
+    }),
+  )
+  return targets.length > 0
+    ? targets
+    : `Service ${namespace}/${name} selects no Pods that have its target port.`
+}
+
+export function explain(
+  model: NetworkModel,
+  sources: readonly Target[],
+  targets: readonly Target[],
+): NetworkAnswer {
+  const paths = sources.flatMap(source =>
+    targets.map((target): NetworkPath => {
+      const { allowed, uncertain } = model.between(source.endpoint, target.endpoint)
+      const certain = intersect(target.ports, subtract(allowed, uncertain))
+      const isUncertain = overlaps(uncertain, target.ports)
+      return {
+        from: peerRef(source),
+        to: peerRef(target),
+        verdict: covers(certain, target.ports)
+          ? 'allowed'
+          : certain.length > 0
+            ? 'partial'
+            : isUncertain
+              ? 'unknown'
+              : 'denied',
+        ports: toPorts(certain),
+        egress: decisions(model.steps('egress', source.endpoint, target.endpoint), target.ports),
+        ingress: decisions(model.steps('ingress', target.endpoint, source.endpoint), target.ports),
+      }
+    }),
+  )
+  const verdicts = new Set(paths.map(({ verdict }) => verdict))
+  const [only = 'unknown'] = verdicts
+  return { verdict: verdicts.size <= 1 ? only : verdicts.has('unknown') ? 'unknown' : 'partial', paths }
+}
+
+/** The words that precede a decision's policies, such as `allowed by`. */
+export function describeDecision({ action, policies, field }: Decision, isIncomplete: boolean): string {
+  if (policies.length === 0)
+    return isIncomplete
+      ? 'unknown, because not all policies were evaluated'
+      : 'allowed, because no policy restricts it'
+  if (field === '') return 'denied, because no rule allows it in'
+  return { allow: 'allowed by', deny: 'denied by', pass: 'passed to the next tier by' }[action]
+}
+
+function peerRef({ peer, endpoint }: Target): PeerRef {
+  return peer.ref ?? { cidr: toCidrs(endpoint.addresses).join(', ') }
+}
+
+function decisions(steps: readonly Step[], asked: Ranges): readonly Decision[] {
+  return steps
+    .filter(({ ports }) => overlaps(ports, asked))
+    .map(({ action, ports, policies, rule, doubt }) => ({
+      action,
+      ports: toPorts(intersect(ports, asked)),
+      policies: policies.map(({ ref }) => ref),
+      field: rule?.field ?? '',
+      ruleName: rule?.name ?? '',
+      doubt,
+    }))
+}

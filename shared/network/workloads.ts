@@ -1,0 +1,131 @@
+import { kindInfo, kindOf } from '../kinds/index.ts'
+import { at, type KubeObject, type Labels, listAt, textAt, textsAt } from '../kube/index.ts'
+import { parseBlock } from './addresses.ts'
+import { portRange } from './ports.ts'
+import { type Ranges, union, unionAll } from './ranges.ts'
+import { type NetworkRef, refId, refOf } from './refs.ts'
+
+export interface ContainerPort {
+  readonly name: string
+  readonly protocol: string
+  readonly port: Ranges
+}
+
+export interface PodFacts {
+  readonly labels: Labels
+  readonly ports: readonly ContainerPort[]
+  readonly isHostNetwork: boolean
+  /** Empty if unknown. */
+  readonly addresses: Ranges
+}
+
+/** What reachability needs from a Pod or a workload. Keep these instead of whole objects. */
+export interface WorkloadFacts {
+  readonly ref: NetworkRef
+  readonly owner: NetworkRef | null
+  /** The Pod, or the template of a workload. */
+  readonly pod: PodFacts
+}
+
+export function workloadFacts(object: KubeObject): WorkloadFacts {
+  const ref = refOf(object)
+  const owners = listAt(object, 'metadata', 'ownerReferences').filter(
+    owner => textAt(owner, 'kind') !== 'Node',
+  )
+  const owner = owners.find(each => at(each, 'controller') === true)
+  const template = at(object, ...(kindInfo(kindOf(object)).podTemplate ?? []))
+  const isFinished = ref.kind === 'Pod' && ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase'))
+  const containers = [
+    ...listAt(template, 'spec', 'containers'),
+    ...listAt(template, 'spec', 'initContainers'),
+  ]
+  const addresses = [
+    textAt(template, 'status', 'podIP'),
+    ...listAt(template, 'status', 'podIPs').map(each => textAt(each, 'ip')),
+  ]
+  return {
+    ref,
+    owner:
+      owner === undefined
+        ? null
+        : {
+            apiVersion: textAt(owner, 'apiVersion'),
+            kind: textAt(owner, 'kind') || ref.kind,
+            namespace: ref.namespace,
+            name: textAt(owner, 'name'),
+          },
+    pod: {
+      labels: textsAt(template, 'metadata', 'labels') ?? {},
+      ports: containers.flatMap(container => listAt(container, 'ports').flatMap(containerPort)),
+      isHostNetwork: at(template, 'spec', 'hostNetwork') === true,
+      // Another Pod may have the address of a finished Pod.
+      addresses: isFinished ? [] : unionAll(addresses.map(address => parseBlock(address) ?? [])),
+    },
+  }
+}
+
+function containerPort(entry: unknown): readonly ContainerPort[] {
+  const [name, protocol] = [textAt(entry, 'name'), textAt(entry, 'protocol') || 'TCP']
+  const number = at(entry, 'containerPort') ?? 0
+  const port = portRange(protocol, number, number)
+  return name === '' || port === null ? [] : [{ name, protocol, port }]
+}
+
+export interface GroupedWorkload {
+  readonly ref: NetworkRef
+  /** Pods that no selector tells apart are merged. Most workloads have one entry. */
+  readonly pods: readonly PodFacts[]
+}
+
+/**
+ * Groups Pods under their topmost known owner. A workload without Pods is represented by its template.
+ * @param labelKeys the label keys that any selector uses
+ */
+export function groupWorkloads(
+  all: readonly WorkloadFacts[],
+  labelKeys: ReadonlySet<string>,
+): readonly GroupedWorkload[] {
+  const byId = new Map(all.map(facts => [refId(facts.ref), facts]))
+  const groups = new Map<string, { readonly ref: NetworkRef; readonly pods: Map<string, PodFacts> }>()
+  const add = (ref: NetworkRef, pod: PodFacts): void => {
+    const group = groups.get(refId(ref)) ?? { ref, pods: new Map<string, PodFacts>() }
+    groups.set(refId(ref), group)
+    const labels = Object.entries(pod.labels).filter(([key]) => labelKeys.has(key))
+    const key = JSON.stringify([labels.sort(), portsKey(pod), pod.isHostNetwork])
+    group.pods.set(key, { ...pod, addresses: union(pod.addresses, group.pods.get(key)?.addresses ?? []) })
+  }
+  for (const facts of all) if (facts.ref.kind === 'Pod') add(topOwner(facts, byId), facts.pod)
+  const withPods = new Set(groups.keys())
+  for (const facts of all) {
+    const isTop = facts.owner === null || !byId.has(refId(facts.owner))
+    const top = topOwner(facts, byId)
+    if (isTop && !withPods.has(refId(top))) add(top, facts.pod)
+  }
+  return [...groups]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([, { ref, pods }]) => ({ ref, pods: [...pods.values()] }))
+}
+
+export function portsKey({ ports }: PodFacts): string {
+  return ports.map(({ name, port }) => `${name}:${port[0]}`).join()
+}
+
+/** The topmost known owner of a Pod or workload, which is the name under which it is listed. */
+export function ownerOf(
+  all: readonly WorkloadFacts[],
+  isNamed: (ref: NetworkRef) => boolean,
+): NetworkRef | null {
+  const found = all.find(({ ref }) => isNamed(ref))
+  return found === undefined ? null : topOwner(found, new Map(all.map(facts => [refId(facts.ref), facts])))
+}
+
+/** The depth limit ends ownership cycles. */
+function topOwner(facts: WorkloadFacts, byId: ReadonlyMap<string, WorkloadFacts>): NetworkRef {
+  let current = facts
+  for (let depth = 0; depth < 10 && current.owner !== null; depth++) {
+    const owner = byId.get(refId(current.owner))
+    if (owner === undefined) return current.owner
+    current = owner
+  }
+  return current.ref
+}

@@ -1,0 +1,55 @@
+import type { AccessModel, RbacRef } from './model.ts'
+
+export interface BindingProblem {
+  readonly check: 'malformed' | 'missingRole' | 'missingAccount' | 'anonymous'
+  readonly ref: RbacRef
+  readonly message: string
+  readonly isDefault: boolean
+}
+
+export interface KnownObjects {
+  /** Whether all roles that could have this name were read. */
+  readonly hasReadRole: (role: RbacRef) => boolean
+  /** Null if unknown. */
+  readonly accountExists: (namespace: string, name: string) => boolean | null
+}
+
+export function bindingProblems(
+  model: AccessModel,
+  { hasReadRole, accountExists }: KnownObjects,
+): readonly BindingProblem[] {
+  const problems: BindingProblem[] = model.malformed.map(({ ref, field }) => ({
+    check: 'malformed',
+    ref,
+    message: `${field} is malformed, so answers may miss what it grants.`,
+    isDefault: false,
+  }))
+  for (const { ref, role, rules, subjects, isDefault } of model.bindings) {
+    // Kubernetes has one anonymous grant. Any other was added to a default binding later.
+    const add = (check: BindingProblem['check'], message: string): number =>
+      problems.push({
+        check,
+        ref,
+        message,
+        isDefault: isDefault && (check !== 'anonymous' || role.name === 'system:public-info-viewer'),
+      })
+    if (rules === null && hasReadRole(role))
+      add(
+        'missingRole',
+        `${role.kind} ${role.name} does not exist. Anyone who can create it controls what this binding grants.`,
+      )
+    for (const { kind, name, namespace } of subjects) {
+      if (kind === 'ServiceAccount' && accountExists(namespace, name) === false)
+        add(
+          'missingAccount',
+          `ServiceAccount ${namespace}/${name} does not exist. An account created with that name gets ${role.kind} ${role.name}.`,
+        )
+      if (
+        `${kind} ${name}` === 'User system:anonymous' ||
+        `${kind} ${name}` === 'Group system:unauthenticated'
+      )
+        add('anonymous', `Anonymous users get ${role.kind} ${role.name}.`)
+    }
+  }
+  return problems
+}

@@ -1,0 +1,127 @@
+/** Finds the shortest chain of steps by which each subject can become a cluster administrator. */
+import type { AccountUse, EscalationContext } from './escalationRules.ts'
+import { type Escalator, Escalators } from './escalators.ts'
+import { type AccessModel, type Binding, findGrant, type Grant, masters } from './model.ts'
+import {
+  type AccessRequest,
+  accessRequest,
+  identityOfSubject,
+  type RbacSubject,
+  subjectKey,
+} from './subjects.ts'
+
+export interface EscalationStep {
+  /** The ID of the escalation rule. */
+  readonly rule: string
+  readonly summary: string
+  readonly from: RbacSubject
+  /** Null if the step makes `from` a cluster administrator. */
+  readonly to: RbacSubject | null
+  /** The permissions that the step uses, which an access review can confirm. */
+  readonly permissions: readonly { readonly request: AccessRequest; readonly grant: Grant }[]
+  /** True if the step needs a Pod or token Secret, and those could not be listed. */
+  readonly isAssumed: boolean
+}
+
+export interface EscalationPath {
+  readonly subject: RbacSubject
+  /** Empty if the subject is a cluster administrator already. */
+  readonly steps: readonly EscalationStep[]
+  /** True if only Kubernetes' default bindings make the subject an administrator, or allow its first step. */
+  readonly isDefault: boolean
+}
+
+/** Each list is null if it is unknown. */
+export interface AccountUses {
+  readonly pods: readonly AccountUse[] | null
+  readonly tokens: readonly AccountUse[] | null
+}
+
+/** A ClusterRoleBinding with this permission makes an administrator. */
+const everything = accessRequest('*', '*.*')
+
+/** Default bindings come last, so a step prefers the others. */
+const ordered = (bindings: readonly Binding[]): readonly Binding[] =>
+  bindings.toSorted((a, b) => Number(a.isDefault) - Number(b.isDefault))
+
+export function escalationPaths(model: AccessModel, uses: AccountUses): readonly EscalationPath[] {
+  const paths: EscalationPath[] = [{ subject: masters, steps: [], isDefault: true }]
+  const open = new Set<RbacSubject>()
+  for (const subject of candidates(model)) {
+    const admin = findGrant(ordered(model.bindingsOf(identityOfSubject(subject), '')), everything)
+    if (admin === null) open.add(subject)
+    else paths.push({ subject, steps: [], isDefault: admin.isDefault })
+  }
+  const escalators = new Escalators(model, [...open])
+  const adminRoles = [...new Set(['cluster-admin', ...model.clusterRolesAllowing(everything)])]
+  const [podsOf, tokensOf] = [usesByAccount(uses.pods), usesByAccount(uses.tokens)]
+  // A breadth-first search backward from the administrators. The loop also visits the paths that it adds.
+  for (const { subject: target, steps } of paths) {
+    const facts = { pods: podsOf(target), tokens: tokensOf(target), isAdmin: steps.length === 0 }
+    for (const escalator of escalators.toTry(target, facts)) {
+      const { subject } = escalator
+      const step = open.has(subject) ? findStep(model, escalator, target, { ...facts, adminRoles }) : null
+      if (step === null) continue
+      open.delete(subject)
+      paths.push({
+        subject,
+        steps: [step, ...steps],
+        isDefault: step.permissions.every(({ grant }) => grant.isDefault),
+      })
+    }
+  }
+  return paths
+}
+
+/** The bound subjects. A group of ServiceAccounts is also represented by its `default` account. */
+function candidates(model: AccessModel): readonly RbacSubject[] {
+  const subjects = model.subjects().flatMap((subject): readonly RbacSubject[] => {
+    const match = subject.kind === 'Group' ? /^system:serviceaccounts(?::(.+))?$/.exec(subject.name) : null
+    return match === null
+      ? [subject]
+      : [subject, { kind: 'ServiceAccount', name: 'default', namespace: match[1] ?? 'default' }]
+  })
+  const byKey = new Map(subjects.map(subject => [subjectKey(subject), subject]))
+  byKey.delete(subjectKey(masters))
+  return [...byKey.values()]
+}
+
+function usesByAccount(all: readonly AccountUse[] | null): (subject: RbacSubject) => readonly AccountUse[] {
+  const byAccount = Map.groupBy(all ?? [], use => `${use.namespace}/${use.serviceAccount}`)
+  return ({ namespace, name }) =>
+    all === null
+      ? [{ namespace, name: '', serviceAccount: name }]
+      : (byAccount.get(`${namespace}/${name}`) ?? [])
+}
+
+function findStep(
+  model: AccessModel,
+  { subject: from, identity, rules, impersonatesIn }: Escalator,
+  target: RbacSubject,
+  facts: Omit<EscalationContext, 'bindings' | 'impersonatesIn'>,
+): EscalationStep | null {
+  const bindings = ordered(model.bindingsOf(identity, target.namespace))
+  const grantFor = (request: AccessRequest): Grant | null =>
+    findGrant(
+      ['', target.namespace].includes(request.namespace)
+        ? bindings
+        : model.bindingsOf(identity, request.namespace),
+      request,
+    )
+  const context = { ...facts, bindings, impersonatesIn }
+  const isKnown = ({ name }: AccountUse): boolean => name !== ''
+  const known = { ...context, pods: context.pods.filter(isKnown), tokens: context.tokens.filter(isKnown) }
+  const hasUnknown = ![...context.pods, ...context.tokens].every(isKnown)
+  for (const each of hasUnknown ? [known, context] : [known])
+    for (const { id, summary, needs } of rules)
+      for (const requests of needs(target, each)) {
+        if (!requests.every(request => grantFor(request) !== null)) continue
+        const permissions = requests.flatMap(request => {
+          const grant = grantFor(request)
+          return grant === null ? [] : { request, grant }
+        })
+        const to = target === masters && id !== 'impersonate' ? null : target
+        return { rule: id, summary, from, to, permissions, isAssumed: each === context }
+      }
+  return null
+}

@@ -1,0 +1,253 @@
+/** The ways in which one subject can gain the permissions of another. */
+import type { Binding } from './model.ts'
+import { type AccessRequest, type RbacSubject, accessRequest as request } from './subjects.ts'
+
+/** A running Pod, or a Secret of type `kubernetes.io/service-account-token`. */
+export interface AccountUse {
+  readonly namespace: string
+  readonly name: string
+  readonly serviceAccount: string
+}
+
+export interface EscalationContext {
+  /** The bindings of the subject that escalates, cluster-wide and in the target's namespace. */
+  readonly bindings: readonly Binding[]
+  /** The namespaces in which the subject may be able to impersonate. */
+  readonly impersonatesIn: readonly string[]
+  /** The ClusterRoles that allow everything. */
+  readonly adminRoles: readonly string[]
+  /** The Pods and token Secrets of the target. A single entry without a name if they are unknown. */
+  readonly pods: readonly AccountUse[]
+  readonly tokens: readonly AccountUse[]
+  /** True if the target is a cluster administrator without further steps. */
+  readonly isAdmin: boolean
+}
+
+/** Each inner list is a set of permissions that is enough on its own. */
+type Alternatives = readonly (readonly AccessRequest[])[]
+
+export interface EscalationRule {
+  readonly id: string
+  /** Completes "The subject can …". */
+  readonly summary: string
+  /** The verbs and resources of the permissions that the rule can need. Only roles that have one are searched. */
+  readonly uses: { readonly verbs: readonly string[]; readonly resources: readonly string[] }
+  /** For the target `system:masters`, a rule must make the subject a cluster administrator. */
+  needs(target: RbacSubject, context: EscalationContext): Alternatives
+}
+
+const rbac = (resource: string): string => `${resource}.rbac.authorization.k8s.io`
+const admission = (resource: string): string => `${resource}.admissionregistration.k8s.io`
+const csr = 'certificatesigningrequests.certificates.k8s.io'
+const reads = ['get', 'list', 'watch']
+const writes = ['create', 'update', 'patch']
+const workloads = [
+  'replicationcontrollers',
+  'deployments.apps',
+  'daemonsets.apps',
+  'statefulsets.apps',
+  'replicasets.apps',
+  'jobs.batch',
+  'cronjobs.batch',
+]
+
+const pluralOf = (resource: string): string => resource.split('.')[0] ?? ''
+
+const isMasters = ({ kind, name }: RbacSubject): boolean => kind === 'Group' && name === 'system:masters'
+
+const forAccounts =
+  (needs: EscalationRule['needs']): EscalationRule['needs'] =>
+  (target, context) =>
+    target.kind === 'ServiceAccount' ? needs(target, context) : []
+
+/** Full control of a ServiceAccount's namespace gives control of the account. */
+const byScope =
+  (needs: (namespace: string, context: EscalationContext) => Alternatives): EscalationRule['needs'] =>
+  (target, context) =>
+    isMasters(target) || target.kind === 'ServiceAccount' ? needs(target.namespace, context) : []
+
+/** The names that a subject's rules restrict a verb to, and the empty name for no restriction. */
+function namesFor(verb: string, resource: string, { bindings }: EscalationContext): readonly string[] {
+  const has = (list: readonly string[], value: string): boolean => list.includes(value) || list.includes('*')
+  const names = new Set([''])
+  for (const { rules } of bindings)
+    for (const { rule } of rules ?? [])
+      if (rule.resourceNames.length > 0 && has(rule.verbs, verb) && has(rule.resources, pluralOf(resource)))
+        for (const name of rule.resourceNames) names.add(name)
+  return [...names]
+}
+
+/** The ways to write an object. Changing one existing object is enough. */
+function writing(resource: string, namespace: string, context: EscalationContext): readonly AccessRequest[] {
+  return writes.flatMap(verb =>
+    (verb === 'create' ? [''] : namesFor(verb, resource, context)).map(name =>
+      request(verb, resource, namespace, name),
+    ),
+  )
+}
+
+/** The first name, and the others that the subject's rules name. The rest would give the same answer. */
+function namesAmong(uses: readonly AccountUse[], { bindings }: EscalationContext): readonly string[] {
+  if (uses.length < 2) return uses.map(({ name }) => name)
+  const named = new Set(
+    bindings.flatMap(({ rules }) => (rules ?? []).flatMap(({ rule }) => rule.resourceNames)),
+  )
+  return uses.filter(({ name }, index) => index === 0 || named.has(name)).map(({ name }) => name)
+}
+
+export const escalationRules: readonly EscalationRule[] = [
+  {
+    id: 'bind',
+    summary: 'bind any role to itself',
+    uses: { verbs: ['bind', ...writes], resources: ['clusterroles', 'clusterrolebindings', 'rolebindings'] },
+    needs: byScope((namespace, { adminRoles }) =>
+      [...adminRoles, ...(namespace === '' ? [] : ['admin', 'edit'])].flatMap(role =>
+        writes.map(verb => [
+          request('bind', rbac('clusterroles'), namespace, role),
+          request(verb, rbac(namespace === '' ? 'clusterrolebindings' : 'rolebindings'), namespace),
+        ]),
+      ),
+    ),
+  },
+  {
+    id: 'escalate',
+    summary: 'add any permission to its own role',
+    uses: { verbs: ['escalate'], resources: ['roles', 'clusterroles'] },
+    needs: byScope((namespace, { bindings }) =>
+      bindings
+        .filter(({ ref }) => ref.namespace === namespace)
+        .flatMap(({ role }) => {
+          const resource = rbac(role.kind === 'Role' ? 'roles' : 'clusterroles')
+          return ['update', 'patch'].map(verb =>
+            ['escalate', verb].map(each => request(each, resource, role.namespace, role.name)),
+          )
+        }),
+    ),
+  },
+  {
+    id: 'impersonate',
+    summary: 'impersonate',
+    uses: { verbs: ['impersonate'], resources: ['users', 'groups', 'serviceaccounts'] },
+    needs({ kind, name, namespace }, context) {
+      if (kind !== 'Group')
+        return [[request('impersonate', kind === 'User' ? 'users' : 'serviceaccounts', namespace, name)]]
+      // A group can be impersonated only together with a user.
+      const users = [
+        ...namesFor('impersonate', 'users', context).map(user => request('impersonate', 'users', '', user)),
+        ...context.impersonatesIn.map(scope => request('impersonate', 'serviceaccounts', scope)),
+      ]
+      return users.map(user => [request('impersonate', 'groups', '', name), user])
+    },
+  },
+  {
+    id: 'impersonate-constrained',
+    summary: 'create ClusterRoleBindings while impersonating',
+    uses: {
+      verbs: ['serviceaccount', 'user-info'].flatMap(mode => [
+        `impersonate:${mode}`,
+        `impersonate-on:${mode}:create`,
+      ]),
+      resources: ['users', 'groups', 'serviceaccounts', 'clusterrolebindings'],
+    },
+    needs(target, context) {
+      const { kind, name, namespace } = target
+      if (!context.isAdmin || isMasters(target)) return []
+      const mode = kind === 'ServiceAccount' ? 'serviceaccount' : 'user-info'
+      const identity = (resource: string, subject: string): AccessRequest =>
+        request(`impersonate:${mode}`, `${resource}.authentication.k8s.io`, namespace, subject)
+      const action = request(`impersonate-on:${mode}:create`, rbac('clusterrolebindings'))
+      if (kind !== 'Group') return [[action, identity(kind === 'User' ? 'users' : 'serviceaccounts', name)]]
+      return namesFor(`impersonate:${mode}`, 'users', context).map(user => [
+        action,
+        identity('groups', name),
+        identity('users', user),
+      ])
+    },
+  },
+  {
+    id: 'token-request',
+    summary: 'request a token for',
+    uses: { verbs: ['create'], resources: ['serviceaccounts/token'] },
+    needs: forAccounts(({ namespace, name }) => [
+      [request('create', 'serviceaccounts/token', namespace, name)],
+    ]),
+  },
+  {
+    id: 'token-secret',
+    summary: 'read a token Secret of',
+    uses: { verbs: [...reads, 'create'], resources: ['secrets'] },
+    needs: forAccounts(({ namespace }, context) =>
+      reads.flatMap(verb => [
+        [request(verb, 'secrets', namespace), request('create', 'secrets', namespace)],
+        ...namesAmong(context.tokens, context).map(name => [request(verb, 'secrets', namespace, name)]),
+      ]),
+    ),
+  },
+  {
+    id: 'create-pod',
+    summary: 'run a Pod as',
+    uses: { verbs: writes, resources: ['pods', ...workloads.map(pluralOf)] },
+    needs: forAccounts(({ namespace }, context) => [
+      [request('create', 'pods', namespace)],
+      ...workloads.flatMap(resource => writing(resource, namespace, context).map(each => [each])),
+    ]),
+  },
+  {
+    id: 'enter-pod',
+    summary: 'run commands in a Pod of',
+    uses: { verbs: writes, resources: ['pods', 'pods/exec', 'pods/attach', 'pods/ephemeralcontainers'] },
+    needs: forAccounts(({ namespace }, context) =>
+      namesAmong(context.pods, context).flatMap(name => [
+        ...['exec', 'attach'].map(subresource => [request('create', `pods/${subresource}`, namespace, name)]),
+        ...['update', 'patch'].flatMap(verb =>
+          ['pods/ephemeralcontainers', 'pods'].map(resource => [request(verb, resource, namespace, name)]),
+        ),
+      ]),
+    ),
+  },
+  {
+    id: 'approve-csr',
+    summary: 'issue itself a client certificate for',
+    uses: {
+      verbs: ['approve', ...writes],
+      resources: ['signers', pluralOf(csr), `${pluralOf(csr)}/approval`],
+    },
+    // The API server refuses certificate requests for system:masters.
+    needs: target =>
+      isMasters(target)
+        ? []
+        : ['kubernetes.io/kube-apiserver-client', 'kubernetes.io/*'].flatMap(signer =>
+            ['update', 'patch'].map(verb => [
+              request('approve', 'signers.certificates.k8s.io', '', signer),
+              request('create', csr),
+              request(verb, `${csr}/approval`),
+            ]),
+          ),
+  },
+  {
+    id: 'node-proxy',
+    summary: 'use the kubelet API to run commands in a Pod of',
+    uses: { verbs: ['create', 'get'], resources: ['nodes/proxy'] },
+    needs: forAccounts((_, { pods }) =>
+      pods.length === 0 ? [] : ['create', 'get'].map(verb => [request(verb, 'nodes/proxy')]),
+    ),
+  },
+  {
+    id: 'admission',
+    summary: 'use mutating admission to inject a container into the Pods of',
+    uses: {
+      verbs: writes,
+      resources: [
+        'mutatingwebhookconfigurations',
+        'mutatingadmissionpolicies',
+        'mutatingadmissionpolicybindings',
+      ],
+    },
+    needs: forAccounts((_, context) => [
+      ...writing(admission('mutatingwebhookconfigurations'), '', context).map(each => [each]),
+      ...writing(admission('mutatingadmissionpolicies'), '', context).flatMap(policy =>
+        writing(admission('mutatingadmissionpolicybindings'), '', context).map(binding => [policy, binding]),
+      ),
+    ]),
+  },
+]

@@ -1,0 +1,99 @@
+/** Indexes the subjects that have a sensitive permission, so that a search tries few of them on each target. */
+import type { Subject } from '../cel/kubernetes/index.ts'
+import { type EscalationContext, type EscalationRule, escalationRules } from './escalationRules.ts'
+import type { AccessModel, Binding } from './model.ts'
+import type { RoleRule } from './roleRule.ts'
+import { identityOfSubject, type RbacSubject, subjectKey, subjectKeysOf } from './subjects.ts'
+
+export interface Escalator {
+  readonly subject: RbacSubject
+  readonly identity: Subject
+  /** The escalation rules for which the subject has at least one permission. */
+  readonly rules: readonly EscalationRule[]
+  readonly impersonatesIn: readonly string[]
+}
+
+type TargetFacts = Pick<EscalationContext, 'pods' | 'tokens' | 'isAdmin'>
+
+/** One escalation rule that a binding has a permission for. */
+interface Foothold {
+  readonly namespace: string
+  readonly rule: EscalationRule
+  readonly names: readonly string[]
+}
+
+function isUsedBy({ uses }: EscalationRule, { verbs, resources }: RoleRule): boolean {
+  const matches = (own: string, used: string): boolean =>
+    own === '*' || own === used || (own.startsWith('*/') && used.endsWith(own.slice(1)))
+  return (
+    verbs.some(verb => verb === '*' || uses.verbs.includes(verb)) &&
+    resources.some(own => uses.resources.some(used => matches(own, used)))
+  )
+}
+
+function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): void {
+  const list = lists.get(key)
+  if (list === undefined) lists.set(key, [value])
+  else if (list.at(-1) !== value) list.push(value)
+}
+
+function footholdsBySubject(model: AccessModel): ReadonlyMap<string, readonly Foothold[]> {
+  const byRole = new Map<Binding['rules'], readonly Omit<Foothold, 'namespace'>[]>()
+  const found = new Map<string, Foothold[]>()
+  for (const { ref, rules, subjects } of model.bindings) {
+    const ofRole =
+      byRole.get(rules) ??
+      escalationRules.flatMap(rule => {
+        const used = (rules ?? []).filter(each => isUsedBy(rule, each.rule))
+        return used.length === 0 ? [] : { rule, names: used.flatMap(each => each.rule.resourceNames) }
+      })
+    byRole.set(rules, ofRole)
+    for (const each of ofRole)
+      for (const subject of subjects)
+        append(found, subjectKey(subject), { ...each, namespace: ref.namespace })
+  }
+  return found
+}
+
+export class Escalators {
+  readonly #byNamespace = new Map<string, Escalator[]>()
+  /** By a name in `resourceNames`. */
+  readonly #byName = new Map<string, Escalator[]>()
+  readonly #tried = new Set<string>()
+
+  constructor(model: AccessModel, subjects: readonly RbacSubject[]) {
+    const bySubject = footholdsBySubject(model)
+    for (const subject of subjects) {
+      const identity = identityOfSubject(subject)
+      const footholds = subjectKeysOf(identity).flatMap(key => bySubject.get(key) ?? [])
+      if (footholds.length === 0) continue
+      const scopesOf = (id: string): readonly string[] =>
+        footholds.filter(({ rule }) => rule.id === id).map(({ namespace }) => namespace)
+      const rules = escalationRules.filter(rule => footholds.some(each => each.rule === rule))
+      const escalator = { subject, identity, rules, impersonatesIn: scopesOf('impersonate') }
+      for (const { namespace, names } of footholds) {
+        append(this.#byNamespace, namespace, escalator)
+        for (const name of names) append(this.#byName, `${namespace}/${name}`, escalator)
+      }
+      // With cluster-wide `escalate`, a binding to any role can become sensitive.
+      if (scopesOf('escalate').includes(''))
+        for (const { ref } of model.bindingsOf(identity)) append(this.#byNamespace, ref.namespace, escalator)
+    }
+  }
+
+  /**
+   * The subjects that may be able to act as a target, except those that an earlier call returned for an equivalent
+   * target. Targets of one shape differ only for subjects whose bindings have their namespace or one of their names.
+   */
+  toTry(target: RbacSubject, { pods, tokens, isAdmin }: TargetFacts): ReadonlySet<Escalator> {
+    const shape = [target.kind, target.name === 'system:masters', isAdmin, pods.length > 0, tokens.length > 0]
+    const names = [target, ...pods, ...tokens].map(({ name }) => name)
+    const lists = [...new Set(['', target.namespace])].flatMap(namespace => {
+      const key = `${shape} ${namespace}`
+      const general = this.#tried.has(key) ? [] : (this.#byNamespace.get(namespace) ?? [])
+      this.#tried.add(key)
+      return [general, ...names.map(name => this.#byName.get(`${namespace}/${name}`) ?? [])]
+    })
+    return new Set(lists.flat())
+  }
+}

@@ -1,0 +1,186 @@
+import { describe, expect, it } from 'vitest'
+import type { KubeObject } from '../kube/index.ts'
+import {
+  AccessModel,
+  accessRequest,
+  bindingProblems,
+  changedPermissions,
+  escalationPaths,
+  identityOfSubject,
+  minimalGrant,
+  nearestGrants,
+  permissionsOf,
+  rulesOf,
+  userSubject,
+} from './index.ts'
+
+const apiVersion = 'rbac.authorization.k8s.io/v1'
+const role = (name: string, rest: object, labels = {}): KubeObject => ({
+  apiVersion,
+  kind: 'ClusterRole',
+  metadata: { name, labels },
+  ...rest,
+})
+const rules = (verbs: string[], resources: string[]) => ({ rules: [{ apiGroups: [''], resources, verbs }] })
+const binding = (name: string, namespace: string, subject: object): KubeObject => ({
+  apiVersion,
+  kind: namespace === '' ? 'ClusterRoleBinding' : 'RoleBinding',
+  metadata: { name, namespace },
+  roleRef: { kind: 'ClusterRole', name },
+  subjects: [subject],
+})
+const ada = userSubject('ada')
+const identity = identityOfSubject(ada)
+const aggregated = (name: string, rest = {}, labels = {}) =>
+  role(name, { aggregationRule: { clusterRoleSelectors: [{ matchLabels: { to: name } }] }, ...rest }, labels)
+
+it('collects the rules of nested aggregated roles, and names their source', () => {
+  const model = new AccessModel([
+    aggregated('edit', {}, { to: 'view' }),
+    aggregated('view', {}, { to: 'edit' }),
+    role('part', rules(['get'], ['pods']), { to: 'view' }),
+    binding('edit', 'shop', ada),
+  ])
+  expect(model.whoCan(accessRequest('get', 'pods', 'shop'))).toMatchObject([
+    { name: 'system:masters' },
+    { name: 'ada', grants: [{ role: { name: 'edit' }, aggregatedFrom: 'part' }] },
+  ])
+  expect(model.whoCan(accessRequest('get', 'pods'))).toHaveLength(1)
+  expect(model.whoCan(accessRequest('get', 'pods'), true)).toHaveLength(2)
+})
+
+it('includes the permissions of implicit groups', () => {
+  const model = new AccessModel([
+    role('r', rules(['get', 'list'], ['pods'])),
+    binding('r', 'shop', { kind: 'Group', name: 'system:serviceaccounts:ci' }),
+  ])
+  const verbs = (username: string) =>
+    permissionsOf(rulesOf(model, identityOfSubject(userSubject(username)))).map(({ verb }) => verb)
+  expect(verbs('system:serviceaccount:ci:runner')).toEqual(['get', 'list'])
+  expect(verbs('system:serviceaccount:other:runner')).toEqual([])
+})
+
+it('lists the permissions that a change gains and loses, also through aggregation', () => {
+  const common = [
+    aggregated('view', rules(['get', 'list'], ['pods'])),
+    binding('view', 'shop', ada),
+    role('all', rules(['get'], ['*'])),
+    binding('all', '', { kind: 'Group', name: 'system:authenticated' }),
+  ]
+  const withPart = (verbs: string[]) =>
+    new AccessModel([...common, role('part', rules(verbs, ['pods']), { to: 'view' })], true)
+  const only = (verb: string) => [{ ref: { namespace: 'shop' }, rules: [{ rule: { verbs: [verb] } }] }]
+  expect(changedPermissions(withPart(['get', 'list']), withPart(['delete']))).toMatchObject([
+    { subject: ada, gained: only('delete'), lost: only('list') },
+  ])
+  expect(changedPermissions(withPart(['list']), withPart(['list']))).toEqual([])
+})
+
+it('finds the nearest grants of a forbidden request, and a minimal grant that allows only that request', () => {
+  const objects = [role('r', rules(['get'], ['pods'])), binding('r', 'shop', ada)]
+  const differs = (...request: Parameters<typeof accessRequest>) =>
+    nearestGrants(new AccessModel(objects), identity, accessRequest(...request)).map(grant => grant.differs)
+  expect([
+    differs('delete', 'pods', 'shop'),
+    differs('get', 'pods', 'ci'),
+    differs('get', 'pods/log', 'shop'),
+    differs('get', 'secrets', 'shop'),
+  ]).toEqual([['verb'], ['namespace'], ['subresource'], []])
+  const request = accessRequest('get', 'secrets', 'shop', 'key')
+  const model = new AccessModel(minimalGrant(ada, request))
+  expect(
+    [request, { ...request, name: 'other' }, { ...request, namespace: 'ci' }].map(each =>
+      model.can(identity, each),
+    ),
+  ).toEqual([true, false, false])
+})
+
+it('flags missing roles and accounts only where they are known to be missing, anonymous grants and malformed rules', () => {
+  const model = new AccessModel([
+    role('open', { rules: [{ verbs: 'get' }] }),
+    binding('open', '', { kind: 'User', name: 'system:anonymous' }),
+    binding('gone', 'shop', { kind: 'ServiceAccount', name: 'robot' }),
+  ])
+  const checks = (isKnown: boolean) =>
+    bindingProblems(model, { hasReadRole: () => isKnown, accountExists: () => (isKnown ? false : null) }).map(
+      ({ check }) => check,
+    )
+  expect(checks(true)).toEqual(['malformed', 'anonymous', 'missingRole', 'missingAccount'])
+  expect(checks(false)).toEqual(['malformed', 'anonymous'])
+})
+
+it('marks a step that depends on Pods that could not be listed', () => {
+  const admin = userSubject('system:serviceaccount:ops:admin')
+  const model = new AccessModel([
+    role('all', { rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }] }),
+    binding('all', '', admin),
+    ...minimalGrant(ada, accessRequest('create', 'pods/exec', 'ops')),
+  ])
+  const steps = (pods: [] | null) =>
+    escalationPaths(model, { pods, tokens: [] }).find(({ subject }) => subject.name === 'ada')?.steps
+  expect(steps(null)).toMatchObject([{ rule: 'enter-pod', to: admin, isAssumed: true }])
+  expect(steps([])).toBeUndefined()
+})
+
+it.each([
+  ['rules[0]', { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['get'], resourceNames: 'web' }] }],
+  ['rules[0]', { rules: [{ resources: ['pods'], verbs: ['get'] }] }],
+  ['aggregationRule', { aggregationRule: { clusterRoleSelectors: ['to=r'] } }],
+  ['aggregationRule', { aggregationRule: { clusterRoleSelectors: [{ matchExpressions: [null] }] } }],
+])('names a malformed %s, which grants nothing', (field, content) => {
+  const model = new AccessModel([
+    role('r', content),
+    role('part', rules(['get'], ['pods'])),
+    binding('r', '', ada),
+  ])
+  expect(model.malformed).toMatchObject([{ ref: { name: 'r' }, field }])
+  expect(model.can(identity, accessRequest('get', 'pods'))).toBe(false)
+})
+
+it('does not treat a RoleBinding without a namespace as cluster-wide', () => {
+  const model = new AccessModel([
+    role('r', rules(['get'], ['pods'])),
+    { ...binding('r', '', ada), kind: 'RoleBinding' },
+  ])
+  expect(model.malformed).toMatchObject([{ field: 'metadata.namespace' }])
+  expect(model.can(identity, accessRequest('get', 'pods'))).toBe(false)
+})
+
+describe('escalation to one of several administrators', () => {
+  const accounts = ['a:admin', 'ops:first', 'ops:admin'].map(each =>
+    userSubject(`system:serviceaccount:${each}`),
+  )
+  const admins = [
+    role('all', { rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }] }),
+    { ...binding('all', '', ada), subjects: accounts },
+  ]
+  const pods = accounts.flatMap(({ namespace, name }) =>
+    Array.from({ length: 30 }, (_, index) => ({ namespace, name: `${name}-${index}`, serviceAccount: name })),
+  )
+  const rbac = '.rbac.authorization.k8s.io'
+  const webhooks = 'mutatingwebhookconfigurations.admissionregistration.k8s.io'
+
+  it.each<[string, string | undefined, ...Parameters<typeof accessRequest>[]]>([
+    ['enter-pod', 'ops/admin', ['create', 'pods/exec', 'ops', 'admin-29']],
+    ['token-request', 'ops/first', ['create', 'serviceaccounts/token', '', 'first']],
+    ['token-secret', 'ops/first', ['get', 'secrets'], ['create', 'secrets', 'ops']],
+    ['create-pod', 'ops/first', ['patch', 'deployments.apps', 'ops', 'web']],
+    ['admission', 'a/admin', ['update', webhooks, '', 'injector']],
+    [
+      'escalate',
+      'ops/first',
+      ['escalate', `roles${rbac}`],
+      ['patch', `roles${rbac}`],
+      ['get', 'pods', 'ops'],
+    ],
+    ['bind', undefined, ['bind', `clusterroles${rbac}`, '', 'all'], ['create', `clusterrolebindings${rbac}`]],
+    ['impersonate', '/system:masters', ['impersonate', 'groups'], ['impersonate', 'serviceaccounts', 'shop']],
+  ])('finds the step %s', (rule, target, ...requests) => {
+    const grants = requests.flatMap(each => minimalGrant(ada, accessRequest(...each)))
+    const paths = escalationPaths(new AccessModel([...admins, ...grants]), { pods, tokens: [] })
+    const steps = paths.find(({ subject }) => subject.name === 'ada')?.steps
+    expect(
+      steps?.map(step => [step.rule, step.to ? `${step.to.namespace}/${step.to.name}` : undefined]),
+    ).toEqual([[rule, target]])
+  })
+})

@@ -1,0 +1,298 @@
+import type { Subject } from '../cel/kubernetes/index.ts'
+import {
+  at,
+  isEqual,
+  isMapping,
+  type KubeObject,
+  type LabelSelector,
+  labelSelectorOf,
+  listAt,
+  matchesLabels,
+  textAt,
+} from '../kube/index.ts'
+import { ruleAllows } from './authorize.ts'
+import { type RoleRule, readRoleRules } from './roleRule.ts'
+import {
+  type AccessRequest,
+  groupSubject,
+  questionOf,
+  type RbacSubject,
+  subjectKey,
+  subjectKeysOf,
+  userSubject,
+} from './subjects.ts'
+
+export interface RbacRef {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+}
+
+export interface BoundRule {
+  readonly rule: RoleRule
+  /** The ClusterRole that contributes the rule to an aggregated role. Empty otherwise. */
+  readonly aggregatedFrom: string
+}
+
+export interface Binding {
+  readonly ref: RbacRef
+  readonly role: RbacRef
+  /** Null if the role was not found. */
+  readonly rules: readonly BoundRule[] | null
+  readonly subjects: readonly RbacSubject[]
+  /** True for a binding that Kubernetes creates. */
+  readonly isDefault: boolean
+}
+
+export interface Grant extends BoundRule {
+  readonly binding: RbacRef
+  readonly role: RbacRef
+  readonly isDefault: boolean
+}
+
+export interface SubjectGrants extends RbacSubject {
+  /** Empty for the group `system:masters`, which needs no binding. */
+  readonly grants: readonly Grant[]
+}
+
+export const masters = groupSubject('system:masters')
+const apiVersion = 'rbac.authorization.k8s.io/v1'
+const defaultRoles = /^(cluster-admin|admin|edit|view|system:.*)$/
+const anyUser: Subject = { username: '', groups: [] }
+
+const refOf = ({ kind, metadata }: KubeObject): RbacRef => ({
+  apiVersion,
+  kind,
+  namespace: kind.startsWith('Cluster') ? '' : (metadata.namespace ?? ''),
+  name: metadata.name,
+})
+const refKey = ({ kind, namespace, name }: RbacRef): string => `${kind}/${namespace}/${name}`
+
+export function allows({ rule }: BoundRule, request: AccessRequest): boolean {
+  // Checking the verb first is much faster.
+  const hasVerb = rule.verbs.includes(request.verb) || rule.verbs.includes('*')
+  return hasVerb && ruleAllows(rule, questionOf(anyUser, request))
+}
+
+/** Whether a binding has any effect on requests in a namespace. */
+const appliesIn = ({ ref }: Binding, { namespace, path }: AccessRequest): boolean =>
+  ref.kind === 'ClusterRoleBinding' || (path === '' && ref.namespace === namespace)
+
+/** The roles and bindings of a cluster, indexed for questions about all subjects. */
+export class AccessModel {
+  readonly bindings: readonly Binding[]
+  /** Objects with a part that could not be read. Answers may miss what they grant. */
+  readonly malformed: { readonly ref: RbacRef; readonly field: string }[] = []
+  /** The bound default ClusterRoles that are missing from manifests, although every cluster has them. */
+  readonly absentDefaultRoles = new Set<string>()
+  readonly #roles: ReadonlyMap<string, KubeObject>
+  readonly #rules = new Map<KubeObject, readonly BoundRule[]>()
+  /** By subject, and by subject and namespace. */
+  readonly #bySubject = new Map<string, Binding[]>()
+  readonly #reaggregate: boolean
+
+  /**
+   * @param objects Roles, ClusterRoles and their bindings
+   * @param reaggregate ignore the stored rules of aggregated roles, to predict the effect of a change
+   */
+  constructor(objects: readonly KubeObject[], reaggregate = false) {
+    this.#reaggregate = reaggregate
+    const roles = objects.filter(({ kind }) => kind.endsWith('Role'))
+    this.#roles = new Map(roles.map(role => [refKey(refOf(role)), role]))
+    for (const role of roles) this.#checkRules(role)
+    this.bindings = objects.filter(({ kind }) => kind.endsWith('RoleBinding')).map(each => this.#read(each))
+    for (const binding of this.bindings)
+      for (const key of binding.subjects
+        .map(subjectKey)
+        .flatMap(each => [each, `${each}\n${binding.ref.namespace}`])) {
+        const list = this.#bySubject.get(key)
+        if (list === undefined) this.#bySubject.set(key, [binding])
+        else list.push(binding)
+      }
+  }
+
+  /** The subjects that may make a request. With `inAnyNamespace`, the RoleBindings of every namespace count. */
+  whoCan(request: AccessRequest, inAnyNamespace = false): readonly SubjectGrants[] {
+    const found = new Map([[subjectKey(masters), { ...masters, grants: [] as Grant[] }]])
+    const allowing = new Map<readonly BoundRule[], BoundRule | undefined>()
+    for (const binding of this.bindings) {
+      const { rules } = binding
+      if (rules === null || !(appliesIn(binding, request) || (inAnyNamespace && request.path === '')))
+        continue
+      if (!allowing.has(rules))
+        allowing.set(
+          rules,
+          rules.find(rule => allows(rule, request)),
+        )
+      const rule = allowing.get(rules)
+      if (rule === undefined) continue
+      for (const subject of binding.subjects) {
+        const key = subjectKey(subject)
+        const entry = found.get(key) ?? { ...subject, grants: [] }
+        found.set(key, entry)
+        entry.grants.push(grantOf(binding, rule))
+      }
+    }
+    return [...found.keys()].sort().flatMap(key => found.get(key) ?? [])
+  }
+
+  /**
+   * The bindings that name the user or one of the groups.
+   * @param namespace limits the RoleBindings to one namespace, or to none if it is empty
+   */
+  bindingsOf(identity: Subject, namespace?: string): readonly Binding[] {
+    const suffixes = namespace === undefined ? [''] : namespace === '' ? ['\n'] : ['\n', `\n${namespace}`]
+    const found = new Set<Binding>()
+    for (const key of subjectKeysOf(identity))
+      for (const suffix of suffixes)
+        for (const binding of this.#bySubject.get(key + suffix) ?? []) found.add(binding)
+    return [...found]
+  }
+
+  can(identity: Subject, request: AccessRequest): boolean {
+    return (
+      identity.groups.includes(masters.name) ||
+      findGrant(this.bindingsOf(identity, request.namespace), request) !== null
+    )
+  }
+
+  /** The names of the ClusterRoles that allow a request, whether or not they are bound. */
+  clusterRolesAllowing(request: AccessRequest): readonly string[] {
+    return [...this.#roles.values()]
+      .filter(role => role.kind === 'ClusterRole' && this.#rulesOf(role).some(rule => allows(rule, request)))
+      .map(({ metadata }) => metadata.name)
+  }
+
+  /** Every subject that a binding names. */
+  subjects(): readonly RbacSubject[] {
+    return [
+      ...new Map(
+        this.bindings.flatMap(({ subjects }) => subjects.map(each => [subjectKey(each), each] as const)),
+      ).values(),
+    ]
+  }
+
+  #read(binding: KubeObject): Binding {
+    const ref = refOf(binding)
+    const kind = textAt(binding, 'roleRef', 'kind')
+    const role = {
+      apiVersion,
+      kind,
+      namespace: kind === 'Role' ? ref.namespace : '',
+      name: textAt(binding, 'roleRef', 'name'),
+    }
+    if (role.name === '' || (kind !== 'ClusterRole' && role.namespace === ''))
+      this.malformed.push({ ref, field: 'roleRef' })
+    if (!Array.isArray(binding.subjects ?? [])) this.malformed.push({ ref, field: 'subjects' })
+    const subjects = listAt(binding, 'subjects').flatMap((entry, index) => {
+      const subject = readSubject(entry, ref.namespace)
+      if (subject === null) this.malformed.push({ ref, field: `subjects[${index}]` })
+      return subject === null ? [] : [[subjectKey(subject), subject] as const]
+    })
+    const object = this.#roles.get(refKey(role))
+    const isDefaultRole = kind === 'ClusterRole' && defaultRoles.test(role.name)
+    if (object === undefined && isDefaultRole && !this.#roles.has('ClusterRole//cluster-admin'))
+      this.absentDefaultRoles.add(role.name)
+    // Without a namespace, a RoleBinding would count as cluster-wide.
+    const lacksNamespace = ref.kind === 'RoleBinding' && ref.namespace === ''
+    if (lacksNamespace) this.malformed.push({ ref, field: 'metadata.namespace' })
+    return {
+      ref,
+      role,
+      rules: object === undefined ? null : this.#rulesOf(object),
+      subjects: lacksNamespace ? [] : [...new Map(subjects).values()],
+      isDefault: binding.metadata.labels?.['kubernetes.io/bootstrapping'] === 'rbac-defaults',
+    }
+  }
+
+  #checkRules(role: KubeObject): void {
+    const flag = (field: string): number => this.malformed.push({ ref: refOf(role), field })
+    if (!Array.isArray(role.rules ?? [])) flag('rules')
+    for (const [index, rule] of listAt(role, 'rules').entries())
+      if (!isValidRule(rule)) flag(`rules[${index}]`)
+    const selectors = listAt(role, 'aggregationRule', 'clusterRoleSelectors')
+    if (role.aggregationRule && (selectors.length === 0 || selectors.map(readSelector).includes(null)))
+      flag('aggregationRule')
+  }
+
+  /** A manifest of an aggregated role has no rules yet, so they are collected as the controller would. */
+  #rulesOf(role: KubeObject): readonly BoundRule[] {
+    const known = this.#rules.get(role)
+    if (known !== undefined) return known
+    const stored = validRules(role)
+    const collected = this.#sources(role, new Set([role])).flatMap(source =>
+      validRules(source).map(rule => ({ rule, aggregatedFrom: source.metadata.name })),
+    )
+    const useCollected = collected.length > 0 && (this.#reaggregate || stored.length === 0)
+    const rules = useCollected
+      ? collected
+      : stored.map(rule => collected.find(each => isEqual(each.rule, rule)) ?? { rule, aggregatedFrom: '' })
+    this.#rules.set(role, rules)
+    return rules
+  }
+
+  /** The roles with rules of their own that an aggregation rule selects, directly or through other roles. */
+  #sources(role: KubeObject, seen: Set<KubeObject>): readonly KubeObject[] {
+    const selectors = listAt(role, 'aggregationRule', 'clusterRoleSelectors').map(readSelector)
+    if (selectors.length === 0) return []
+    return [...this.#roles.values()].flatMap(other => {
+      const isSelected = selectors.some(
+        selector => selector !== null && matchesLabels(selector, other.metadata.labels),
+      )
+      if (other.kind !== 'ClusterRole' || seen.has(other) || !isSelected) return []
+      seen.add(other)
+      return isMapping(at(other, 'aggregationRule')) ? this.#sources(other, seen) : other
+    })
+  }
+}
+
+const isStrings = (value: unknown): boolean =>
+  Array.isArray(value) && value.every(each => typeof each === 'string')
+
+function isValidRule(rule: unknown): boolean {
+  const fields = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs']
+  const has = (field: string): boolean => listAt(rule, field).length > 0
+  return (
+    fields.every(field => isStrings(at(rule, field) ?? [])) &&
+    has('verbs') &&
+    (has('nonResourceURLs') || (has('apiGroups') && has('resources')))
+  )
+}
+
+/** A malformed rule grants nothing. For example, unreadable `resourceNames` must not mean all names. */
+const validRules = (role: KubeObject): readonly RoleRule[] =>
+  readRoleRules(listAt(role, 'rules').filter(isValidRule))
+
+/** Null if the selector is malformed. */
+function readSelector(value: unknown): LabelSelector | null {
+  if (!isMapping(value)) return null
+  const [labels, expressions] = [value.matchLabels ?? {}, value.matchExpressions ?? []]
+  const isWellFormed =
+    isMapping(labels) &&
+    isStrings(Object.values(labels)) &&
+    Array.isArray(expressions) &&
+    expressions.every(each => isMapping(each) && isStrings(each.values ?? []))
+  const parsed = isWellFormed ? labelSelectorOf(value) : null
+  return parsed?.ok ? parsed.selector : null
+}
+
+function readSubject(entry: unknown, bindingNamespace: string): RbacSubject | null {
+  const [kind, name] = [textAt(entry, 'kind'), textAt(entry, 'name')]
+  const namespace = textAt(entry, 'namespace') || bindingNamespace
+  if (name === '') return null
+  if (kind === 'ServiceAccount') return namespace === '' ? null : { kind, name, namespace }
+  return kind === 'User' ? userSubject(name) : kind === 'Group' ? groupSubject(name) : null
+}
+
+export function grantOf({ ref, role, isDefault }: Binding, rule: BoundRule): Grant {
+  return { binding: ref, role, isDefault, ...rule }
+}
+
+export function findGrant(bindings: readonly Binding[], request: AccessRequest): Grant | null {
+  for (const binding of bindings) {
+    const rule = appliesIn(binding, request) ? binding.rules?.find(each => allows(each, request)) : undefined
+    if (rule !== undefined) return grantOf(binding, rule)
+  }
+  return null
+}

@@ -1,0 +1,157 @@
+/** What a subject can do, as single permissions that can be listed and compared. */
+import type { Subject } from '../cel/kubernetes/index.ts'
+import type { KubeObject } from '../kube/index.ts'
+import { brokenDown } from './heldRules.ts'
+import { type AccessModel, allows, type Binding, type Grant, grantOf, masters } from './model.ts'
+import type { RoleRule } from './roleRule.ts'
+import type { AccessRequest, RbacSubject } from './subjects.ts'
+
+/** Rules that hold in a namespace, or everywhere if it is empty. `grant` is null if the source is unknown. */
+export interface ScopedRule {
+  readonly namespace: string
+  readonly rule: RoleRule
+  readonly grant: Grant | null
+}
+
+/** One verb on one resource or URL. `*` stands for all. `resource` includes the subresource. */
+export interface Permission extends Omit<AccessRequest, 'subresource'> {
+  readonly grants: readonly Grant[]
+}
+
+const everything: RoleRule = {
+  verbs: ['*'],
+  apiGroups: ['*'],
+  resources: ['*'],
+  resourceNames: [],
+  nonResourceURLs: ['*'],
+}
+
+export function scopedRules(bindings: readonly Binding[]): readonly ScopedRule[] {
+  return bindings.flatMap(binding =>
+    (binding.rules ?? []).map(each => ({
+      namespace: binding.ref.namespace,
+      rule: each.rule,
+      grant: grantOf(binding, each),
+    })),
+  )
+}
+
+export function rulesOf(model: AccessModel, identity: Subject): readonly ScopedRule[] {
+  const bypass = identity.groups.includes(masters.name)
+    ? [{ namespace: '', rule: everything, grant: null }]
+    : []
+  return [...bypass, ...scopedRules(model.bindingsOf(identity))]
+}
+
+export function permissionsOf(rules: readonly ScopedRule[]): readonly Permission[] {
+  const found = new Map<string, Permission & { readonly grants: Grant[] }>()
+  for (const { namespace, rule, grant } of rules) {
+    for (const part of brokenDown(rule)) {
+      const [path = ''] = part.nonResourceURLs
+      // Only a ClusterRoleBinding grants URLs.
+      if (path !== '' && namespace !== '') continue
+      const permission = {
+        namespace,
+        path,
+        group: part.apiGroups[0] ?? '',
+        resource: part.resources[0] ?? '',
+        name: part.resourceNames[0] ?? '',
+        verb: part.verbs[0] ?? '',
+      }
+      const key = Object.values(permission).join('\n')
+      const entry = found.get(key) ?? { ...permission, grants: [] }
+      found.set(key, entry)
+      if (grant !== null) entry.grants.push(grant)
+    }
+  }
+  return [...found.keys()].sort().flatMap(key => found.get(key) ?? [])
+}
+
+/** The most single permissions that are listed or compared for one subject. */
+export const maxPermissions = 250_000
+
+export function permissionCount({
+  verbs,
+  apiGroups,
+  resources,
+  resourceNames,
+  nonResourceURLs,
+}: RoleRule): number {
+  return (
+    verbs.length *
+    (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
+  )
+}
+
+export interface NearGrant extends Grant {
+  /** The one part of the request that the grant does not allow. */
+  readonly differs: 'verb' | 'namespace' | 'name' | 'subresource' | 'group'
+}
+
+/** The grants of a user that would allow a forbidden request if one part of it were different. */
+export function nearestGrants(
+  model: AccessModel,
+  identity: Subject,
+  request: AccessRequest,
+): readonly NearGrant[] {
+  return model.bindingsOf(identity).flatMap(binding => {
+    const inScope = binding.ref.namespace === '' || binding.ref.namespace === request.namespace
+    return (binding.rules ?? []).flatMap((bound): NearGrant | [] => {
+      const { verbs, resourceNames, apiGroups } = bound.rule
+      const variants: readonly (readonly [NearGrant['differs'], Partial<AccessRequest>])[] = inScope
+        ? [
+            ['verb', { verb: verbs[0] ?? '' }],
+            ['name', { name: resourceNames[0] ?? '' }],
+            ['subresource', { subresource: '' }],
+            ['group', { group: apiGroups[0] ?? '' }],
+          ]
+        : [['namespace', {}]]
+      const near = variants.find(([, change]) => allows(bound, { ...request, ...change }))
+      return near === undefined || (inScope && allows(bound, request))
+        ? []
+        : { ...grantOf(binding, bound), differs: near[0] }
+    })
+  })
+}
+
+/** The smallest role and binding that allow one request. */
+export function minimalGrant(subject: RbacSubject, request: AccessRequest): readonly KubeObject[] {
+  const { verb, group, resource, subresource, namespace, name, path } = request
+  const kind = namespace === '' || path !== '' ? 'ClusterRole' : 'Role'
+  const words = [subject.name, verb, path || resource, subresource].join('-').toLowerCase()
+  const metadata = {
+    name: words
+      .split(/[^a-z0-9]+/)
+      .filter(Boolean)
+      .join('-')
+      .slice(0, 253),
+    ...(kind === 'Role' ? { namespace } : {}),
+  }
+  // RBAC cannot limit the creation of an object by name.
+  const resourceNames =
+    name === '' || (verb === 'create' && subresource === '') ? {} : { resourceNames: [name] }
+  const rule =
+    path === ''
+      ? {
+          apiGroups: [group],
+          resources: [subresource === '' ? resource : `${resource}/${subresource}`],
+          ...resourceNames,
+        }
+      : { nonResourceURLs: [path] }
+  const apiGroup = 'rbac.authorization.k8s.io'
+  const apiVersion = `${apiGroup}/v1`
+  return [
+    { apiVersion, kind, metadata, rules: [{ ...rule, verbs: [verb] }] },
+    {
+      apiVersion,
+      kind: `${kind}Binding`,
+      metadata,
+      roleRef: { apiGroup, kind, name: metadata.name },
+      subjects: [
+        subject.kind === 'ServiceAccount'
+          ? { ...subject }
+          : { apiGroup, kind: subject.kind, name: subject.name },
+      ],
+    },
+  ]
+}

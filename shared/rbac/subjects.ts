@@ -1,0 +1,97 @@
+import type { AuthorizationQuestion, Subject } from '../cel/kubernetes/index.ts'
+import { serviceAccountOf, serviceAccountUsername, withImplicitGroups } from '../kube/index.ts'
+
+/** A subject of a binding. Only a ServiceAccount has a namespace. */
+export interface RbacSubject {
+  readonly kind: 'User' | 'Group' | 'ServiceAccount'
+  readonly name: string
+  readonly namespace: string
+}
+
+/** A request for a non-resource URL if `path` is set. An empty namespace is the cluster scope. */
+export interface AccessRequest {
+  readonly verb: string
+  readonly group: string
+  readonly resource: string
+  readonly subresource: string
+  readonly namespace: string
+  readonly name: string
+  readonly path: string
+}
+
+/** `resource` is written as `RESOURCE[.GROUP][/SUBRESOURCE]`. */
+export function accessRequest(verb: string, resource: string, namespace = '', name = ''): AccessRequest {
+  const [qualified = '', subresource = ''] = resource.split('/')
+  const [plural = '', ...group] = qualified.split('.')
+  return { verb, group: group.join('.'), resource: plural, subresource, namespace, name, path: '' }
+}
+
+export function questionOf(
+  subject: Subject,
+  { verb, path, ...resource }: AccessRequest,
+): AuthorizationQuestion {
+  return path === ''
+    ? { kind: 'resource', subject, verb, resource: { ...resource, fieldSelector: '', labelSelector: '' } }
+    : { kind: 'path', subject, verb, path }
+}
+
+export const groupSubject = (name: string): RbacSubject => ({ kind: 'Group', name, namespace: '' })
+
+/** A user name of the form `system:serviceaccount:NAMESPACE:NAME` is that ServiceAccount. */
+export function userSubject(username: string): RbacSubject {
+  const account = serviceAccountOf(username)
+  return account === null
+    ? { kind: 'User', name: username, namespace: '' }
+    : { kind: 'ServiceAccount', name: account.name, namespace: account.namespace }
+}
+
+export function subjectKey({ kind, namespace, name }: RbacSubject): string {
+  return `${kind}/${namespace}/${name}`
+}
+
+/** The keys of the subjects under which a binding can name a user. */
+export function subjectKeysOf({ username, groups }: Subject): readonly string[] {
+  return [...(username === '' ? [] : [userSubject(username)]), ...groups.map(groupSubject)].map(subjectKey)
+}
+
+/** The identity of a subject, with the groups that the API server adds. A group's identity is any member's. */
+export function identityOfSubject({ kind, name, namespace }: RbacSubject): Subject {
+  if (kind !== 'Group')
+    return withImplicitGroups(kind === 'User' ? name : serviceAccountUsername(namespace, name))
+  const accounts = name.startsWith('system:serviceaccounts:') ? ['system:serviceaccounts'] : []
+  return withImplicitGroups('', [name, ...accounts])
+}
+
+/** Reads `Group:NAME`, `User:NAME` or a user name. */
+export function parseSubject(text: string): RbacSubject {
+  return text.startsWith('Group:') ? groupSubject(text.slice(6)) : userSubject(text.replace(/^User:/, ''))
+}
+
+/** The inverse of `parseSubject`. */
+export function subjectId(subject: RbacSubject): string {
+  return subject.kind === 'Group' ? `Group:${subject.name}` : `User:${identityOfSubject(subject).username}`
+}
+
+/** Describes a subject, role or binding, such as `Role shop/reader`. */
+export function rbacLabel({ kind, namespace, name }: Record<keyof RbacSubject, string>): string {
+  return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
+}
+
+/** `RESOURCE[.GROUP][/SUBRESOURCE]` or a URL. `resource` may include the subresource. */
+export function resourceText(
+  request: Pick<AccessRequest, 'group' | 'resource'> & Partial<AccessRequest>,
+): string {
+  const { group, resource, subresource, path } = request
+  const [plural, ...rest] = resource.split('/')
+  return (
+    path || [group === '' ? plural : `${plural}.${group}`, ...rest, subresource].filter(Boolean).join('/')
+  )
+}
+
+/** Such as `get secrets "db" in namespace shop`. */
+export function requestText(request: Omit<AccessRequest, 'subresource'> & Partial<AccessRequest>): string {
+  const { verb, name, namespace } = request
+  return [verb, resourceText(request), name && `"${name}"`, namespace && `in namespace ${namespace}`]
+    .filter(Boolean)
+    .join(' ')
+}

@@ -1,0 +1,144 @@
+/** Unusual and invalid webhook responses. Each is sent to the API server and compared with the prediction. */
+import type { KubeObject } from '../../shared/kube/index.ts'
+import type { WebhookAnswer } from '../cluster/harness/index.ts'
+import { type AdmissionCase, hookAuthority, hookUrl, type Variant } from './case.ts'
+
+const set = (path: string, value: unknown): WebhookAnswer => ({ patch: [{ op: 'add', path, value }] })
+const label = { op: 'add', path: '/metadata/labels', value: { added: 'yes' } }
+
+const responses: Record<string, WebhookAnswer> = {
+  'valid-patch': { patch: [label] },
+  'text-patch': { patchRaw: 'nonsense' },
+  'null-patch': { patchRaw: 'null' },
+  'empty-patch': { patchRaw: '[]' },
+  'object-patch': { patchRaw: '{"op":"add"}' },
+  'truncated-patch': { patchRaw: '[{"op":' },
+  'number-operation': { patchRaw: '[1]' },
+  'null-operation': { patchRaw: '[null]' },
+  'unknown-operation': { patch: [{ op: 'merge', path: '/data' }] },
+  'failed-test': { patch: [{ op: 'test', path: '/metadata/name', value: 'other' }] },
+  'wrong-type': set('/metadata/labels', 'text'),
+  'wrong-value-type': set('/metadata/labels', { count: 1 }),
+  'invalid-label': set('/metadata/labels', { 'not a key': 'x' }),
+  'unknown-field': set('/unknown', 1),
+  'other-kind': set('/kind', 'Secret'),
+  'unknown-kind': set('/kind', 'Nothing'),
+  'no-kind': { patch: [{ op: 'remove', path: '/kind' }] },
+  'other-version': set('/apiVersion', 'v2'),
+  'other-name': set('/metadata/name', 'other'),
+  'other-namespace': set('/metadata/namespace', 'default'),
+  'no-namespace': { patch: [{ op: 'remove', path: '/metadata/namespace' }] },
+  'no-metadata': { patch: [{ op: 'remove', path: '/metadata' }] },
+  'list-document': { patch: [{ op: 'replace', path: '', value: [] }] },
+  'invalid-managed-fields': set('/metadata/managedFields', [{ manager: 'x', operation: 'Other' }]),
+  'denied-with-patch': { allowed: false, patch: [label], warnings: ['a warning'] },
+  'denied-with-causes': {
+    allowed: false,
+    status: {
+      code: 422,
+      reason: 'Invalid',
+      message: 'too big',
+      details: { causes: [{ reason: 'FieldValueInvalid', message: 'too big', field: 'data.k' }] },
+    },
+  },
+  'denied-with-reason': { allowed: false, status: { code: 200, reason: 'Forbidden' } },
+  'allowed-with-status': { status: { code: 403, message: 'ignored' } },
+  'http-error': { httpStatus: 500, body: 'broken' },
+}
+
+const definition: KubeObject = {
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  metadata: { name: 'samples.responses.example.com' },
+  spec: {
+    group: 'responses.example.com',
+    scope: 'Namespaced',
+    names: { plural: 'samples', kind: 'Sample' },
+    versions: [
+      {
+        name: 'v1',
+        served: true,
+        storage: true,
+        schema: {
+          openAPIV3Schema: {
+            type: 'object',
+            properties: { data: { type: 'object', additionalProperties: { type: 'string' } } },
+          },
+        },
+      },
+    ],
+  },
+}
+
+const targets = [
+  { group: '', resource: 'configmaps', apiVersion: 'v1', kind: 'ConfigMap' },
+  {
+    group: 'responses.example.com',
+    resource: 'samples',
+    apiVersion: 'responses.example.com/v1',
+    kind: 'Sample',
+  },
+]
+
+/** One namespace and webhook configuration. Each webhook answers only the object that is named after it. */
+function variant(phase: 'Mutating' | 'Validating', failurePolicy: 'Fail' | 'Ignore'): Variant {
+  const id = `responses-${phase}-${failurePolicy}`.toLowerCase()
+  const prefix = phase === 'Mutating' ? 'm' : 'v'
+  const names = Object.keys(responses)
+  const webhooks = names.map(name => ({
+    name: `${name}.responses.example.com`,
+    admissionReviewVersions: ['v1'],
+    sideEffects: 'None',
+    failurePolicy,
+    clientConfig: { url: `${hookUrl}/${id}/${prefix}-${name}`, caBundle: hookAuthority },
+    rules: [
+      { apiGroups: ['*'], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps', 'samples'] },
+    ],
+    namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': id } },
+    matchConditions: [{ name: 'named', expression: `request.name == '${name}'` }],
+  }))
+  return {
+    id,
+    setup: [
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: id } },
+      definition,
+      {
+        apiVersion: 'admissionregistration.k8s.io/v1',
+        kind: `${phase}WebhookConfiguration`,
+        metadata: { name: id },
+        webhooks,
+      },
+    ],
+    wait: [{ path: '/apis/responses.example.com/v1/samples', code: 200 }],
+    webhookAnswers: Object.fromEntries(
+      Object.entries(responses).map(([name, response]) => [`${prefix}-${name}`, response]),
+    ),
+    requests: names.flatMap(name =>
+      targets.map(({ group, resource, apiVersion, kind }) => ({
+        id: `${name}-${resource}`,
+        operation: 'create',
+        group,
+        version: 'v1',
+        resource,
+        namespace: id,
+        name,
+        dryRun: true,
+        object: { apiVersion, kind, metadata: { name, namespace: id }, data: { k: 'v' } },
+        // The API server's response is the expectation. `calls` makes the test record the webhook calls.
+        expect: { outcome: 'called', calls: [] },
+      })),
+    ),
+  }
+}
+
+export const webhookResponses: AdmissionCase = {
+  id: 'responses',
+  class: 'S',
+  text: 'unusual and invalid webhook responses',
+  variants: [
+    variant('Mutating', 'Fail'),
+    variant('Mutating', 'Ignore'),
+    variant('Validating', 'Fail'),
+    variant('Validating', 'Ignore'),
+  ],
+}

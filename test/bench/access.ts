@@ -1,0 +1,63 @@
+import { accessEffects } from '../../main/access/changes.ts'
+import {
+  AccessModel,
+  accessRequest,
+  escalationPaths,
+  minimalGrant,
+  userSubject,
+} from '../../shared/rbac/index.ts'
+import { escalationCluster, roleEdit } from './accessObjects.ts'
+import { percentile, report } from './figures.ts'
+
+/** The worst case: every binding has its own role, and a quarter of them allow the request. */
+export async function benchAccess(): Promise<void> {
+  for (const count of [1000, 10_000]) {
+    const objects = Array.from({ length: count }, (_, index) =>
+      minimalGrant(
+        userSubject(`user-${index}`),
+        accessRequest('get', index % 4 === 0 ? 'secrets' : 'pods', `team-${index % 200}`),
+      ),
+    ).flat()
+    const start = performance.now()
+    const model = new AccessModel(objects)
+    report(`access.model.${count}`, performance.now() - start, 'ms')
+    const times = Array.from({ length: 20 }, () => {
+      const began = performance.now()
+      const found = model.whoCan(accessRequest('get', 'secrets'), true).length
+      if (found !== count / 4 + 1) throw new Error(`Found ${found} subjects.`)
+      return performance.now() - began
+    })
+    report(`access.whoCan.${count}`, percentile(times, 0.5), 'ms', '50')
+    benchImpact(count)
+    benchEscalation(count)
+  }
+}
+
+/** The median of five runs, in milliseconds. */
+function median(run: () => void): number {
+  const times = Array.from({ length: 5 }, () => {
+    const began = performance.now()
+    run()
+    return performance.now() - began
+  })
+  return percentile(times, 0.5)
+}
+
+function benchImpact(count: number): void {
+  const { stored, change, self } = roleEdit(count)
+  const time = median(() => {
+    const found = accessEffects(stored, [change], self).effects.at(-1)?.count
+    if (found !== count + 1) throw new Error(`${found} subjects gained permissions.`)
+  })
+  report(`access.impact.${count}`, time, 'ms')
+}
+
+function benchEscalation(count: number): void {
+  const { objects, uses } = escalationCluster(count)
+  const model = new AccessModel(objects)
+  const time = median(() => {
+    const found = escalationPaths(model, uses).length
+    if (found !== (count / 5) * 3 + 1) throw new Error(`Found ${found} paths.`)
+  })
+  report(`access.escalation.${count}`, time, 'ms')
+}

@@ -1,0 +1,103 @@
+import type { KubeObject } from '../../shared/kube/index.ts'
+import { objectOf, type Placed, podBelow } from './objects.ts'
+
+const { namespace } = podBelow
+const replicas = 12
+const perApplication = replicas + 8
+const since = '2026-01-01T00:00:00Z'
+
+/** About `count` objects in one namespace, twenty for each Helm release. Every twentieth release has a crashing Pod. */
+export function applicationObjects(count: number): readonly Placed[] {
+  if (count === 0) return []
+  const objects = [
+    objectOf('v1', 'Namespace', '', namespace, null),
+    ...Array.from({ length: count / perApplication }, (_, index) =>
+      application(index === 0 ? 'everything' : `service-${index}`, index % 20 === 0),
+    ).flat(),
+  ]
+  return objects.map(object => ({
+    resource: {
+      group: object.apiVersion === 'v1' ? '' : (object.apiVersion.split('/')[0] ?? ''),
+      resource: `${object.kind.toLowerCase()}s`,
+    },
+    object,
+  }))
+}
+
+function application(name: string, isFailing: boolean): readonly KubeObject[] {
+  const selector = { 'app.kubernetes.io/name': name, 'app.kubernetes.io/instance': name }
+  const labels = { ...selector, 'app.kubernetes.io/version': '1.4.2', 'app.kubernetes.io/managed-by': 'Helm' }
+  const make = (
+    apiVersion: string,
+    kind: string,
+    suffix: string,
+    owner: KubeObject | null,
+    fields: object,
+  ): KubeObject => {
+    const { metadata } = objectOf(apiVersion, kind, namespace, name + suffix, owner)
+    const annotations = { 'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace }
+    return { apiVersion, kind, metadata: { ...metadata, labels, annotations }, ...fields }
+  }
+  const spec = podSpec(name)
+  const workload = (desired: number, ready: number) => ({
+    spec: {
+      replicas: desired,
+      selector: { matchLabels: selector },
+      template: { metadata: { labels }, spec },
+    },
+    status: { replicas: desired, readyReplicas: ready, updatedReplicas: desired, availableReplicas: ready },
+  })
+  const current = workload(replicas, replicas - Number(isFailing))
+  const deployment = make('apps/v1', 'Deployment', '', null, current)
+  const set = make('apps/v1', 'ReplicaSet', '-new', deployment, current)
+  const service = make('v1', 'Service', '', null, { spec: { selector, ports: [{ port: 80 }] } })
+  const pods = Array.from({ length: replicas }, (_, index) =>
+    make('v1', 'Pod', `-${index}`, set, { spec, status: podStatus(isFailing && index === 0) }),
+  )
+  const endpoints = pods.map((pod, index) => ({
+    addresses: [`10.0.0.${index}`],
+    targetRef: { kind: 'Pod', name: pod.metadata.name },
+  }))
+  return [
+    ...[deployment, set, make('apps/v1', 'ReplicaSet', '-old', deployment, workload(0, 0)), service, ...pods],
+    make('discovery.k8s.io/v1', 'EndpointSlice', '-x', service, { addressType: 'IPv4', endpoints }),
+    ...['ConfigMap', 'Secret', 'ServiceAccount'].map(kind => make('v1', kind, '', null, {})),
+  ]
+}
+
+function podSpec(name: string): object {
+  const probe = {
+    httpGet: { path: '/healthz', port: 8080, scheme: 'HTTP' },
+    periodSeconds: 10,
+    timeoutSeconds: 1,
+  }
+  const container = {
+    name: 'app',
+    image: `registry.example.com/shop/${name}:1.4.2`,
+    ports: [{ name: 'http', containerPort: 8080, protocol: 'TCP' }],
+    env: Array.from({ length: 8 }, (_, index) => ({ name: `SETTING_${index}`, value: `value-${index}` })),
+    envFrom: [{ secretRef: { name } }],
+    resources: { requests: { cpu: '100m', memory: '128Mi' }, limits: { memory: '256Mi' } },
+    volumeMounts: [{ name: 'config', mountPath: '/etc/app' }],
+    livenessProbe: probe,
+    readinessProbe: probe,
+  }
+  return {
+    serviceAccountName: name,
+    containers: [container],
+    volumes: [{ name: 'config', configMap: { name } }],
+  }
+}
+
+function podStatus(isCrashing: boolean): object {
+  const state = isCrashing ? { waiting: { reason: 'CrashLoopBackOff' } } : { running: { startedAt: since } }
+  return {
+    phase: 'Running',
+    conditions: ['Initialized', 'Ready', 'ContainersReady', 'PodScheduled'].map(type => ({
+      type,
+      status: isCrashing && type.endsWith('Ready') ? 'False' : 'True',
+      lastTransitionTime: since,
+    })),
+    containerStatuses: [{ name: 'app', ready: !isCrashing, restartCount: 0, state }],
+  }
+}

@@ -1,0 +1,110 @@
+import type { Page } from '@playwright/test'
+import type { ResourceMap } from '../../shared/ipc/index.ts'
+import { mapOptions, startProduct } from '../live/running.ts'
+import { kindLink, lastInput, launchBrowser, openContext, openPage, pageHeap, pause } from './browser.ts'
+import { report, reportSpread } from './figures.ts'
+import { type Crowd, startCrowd, startMeasured, withFolder } from './product.ts'
+
+const phases = Array.from({ length: 20 }, (_, index) => (index % 2 === 0 ? 'Failed' : 'Running'))
+const megabyte = 1_000_000
+
+/** The map of a cluster with 2,000 and with 20,000 objects. */
+export function benchMap(): Promise<void> {
+  return withFolder(async folder => {
+    for (const [count, maxPaintMs] of [
+      [2000, 1000],
+      [20_000, 3000],
+    ] as const) {
+      const crowd = await startCrowd(0, 0, { applications: count })
+      try {
+        const kubeconfig = await folder.kubeconfig('map', [{ name: 'crowd', server: crowd.server }])
+        await measureWindow(kubeconfig, crowd, count, maxPaintMs)
+        await measureEngine(kubeconfig, crowd, count)
+      } finally {
+        await crowd.stop()
+      }
+    }
+  })
+}
+
+/** Milliseconds from each change of one Pod on the API server until the client has the new map. */
+export async function timeChanges(
+  crowd: Crowd,
+  map: { until(claim: (value: ResourceMap) => boolean, timeout: number): Promise<unknown> },
+): Promise<readonly number[]> {
+  const hasFailedPod = ({ groups }: ResourceMap): boolean =>
+    groups.some(({ nodes }) => nodes.some(({ health }) => health.reason === 'Failed'))
+  const times: number[] = []
+  for (const phase of phases) {
+    await pause(300)
+    const began = performance.now()
+    crowd.changeOne(phase)
+    await map.until(value => hasFailedPod(value) === (phase === 'Failed'), 10_000)
+    times.push(performance.now() - began)
+  }
+  return times
+}
+
+async function measureWindow(
+  kubeconfig: string,
+  crowd: Crowd,
+  count: number,
+  maxPaintMs: number,
+): Promise<void> {
+  const app = await startMeasured({ kubeconfig })
+  const browser = await launchBrowser()
+  try {
+    const page = await openPage(browser)
+    await page.goto(app.address)
+    await openContext(page, kubeconfig, 'crowd')
+    const heap = async (): Promise<number> => (await app.memory()).live + (await pageHeap(page))
+    const before = await heap()
+    await app.watchLoop()
+    const painted = page.evaluate(() =>
+      window.bench.painted(() => document.querySelector('[data-map-complete="true"]') !== null),
+    )
+    await kindLink(page, 'Map').click()
+    report(`map.${count}.first-paint`, (await painted) - (await lastInput(page)), 'ms', String(maxPaintMs))
+    await pause(5000)
+    reportSpread(`map.${count}.update.browser`, await timeRendering(page, crowd), '16')
+    report(`map.${count}.longest-task`, (await app.loop()).longestTask, 'ms', '20')
+    report(`map.${count}.memory`, ((await heap()) - before) / megabyte, 'MB', '150')
+  } finally {
+    await browser.close()
+    await app.stop()
+  }
+}
+
+async function measureEngine(kubeconfig: string, crowd: Crowd, count: number): Promise<void> {
+  const product = await startProduct({ kubeconfig })
+  try {
+    const { id: context } = await product.ready()
+    const scope = { type: 'namespace', namespace: '' } as const
+    const map = product.client.open('graph.map', { context, scope, options: mapOptions })
+    await map.until(({ complete, objects }) => complete && objects >= count * 0.95, 60_000)
+    await pause(3000)
+    reportSpread(`map.${count}.update.engine`, await timeChanges(crowd, map), '16')
+  } finally {
+    await product.stop()
+  }
+}
+
+/** CPU time of the page's main thread for each change of one drawn Pod, which adds or removes a node. */
+async function timeRendering(page: Page, crowd: Crowd): Promise<readonly number[]> {
+  const session = await page.context().newCDPSession(page)
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' })
+  const busyMs = async (): Promise<number> =>
+    1000 *
+    ((await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')
+      ?.value ?? Number.NaN)
+  const times: number[] = []
+  for (const phase of phases) {
+    const before = await busyMs()
+    crowd.changeOne(phase)
+    await pause(300)
+    times.push((await busyMs()) - before)
+    const isDrawn = (await page.locator('[data-map-complete]').textContent())?.includes('Failed')
+    if (isDrawn !== (phase === 'Failed')) throw new Error(`the map does not show that the Pod is ${phase}`)
+  }
+  return times
+}

@@ -1,0 +1,38 @@
+import { startCluster } from '../cluster/harness/index.ts'
+import { startApp } from '../e2e/app.ts'
+import { openSection } from '../e2e/navigation.ts'
+import { namespaces, policies } from '../support/realistic/platform.ts'
+import { kindLink, lastInput, launchBrowser, openContext, openPage, paintedRows, pause } from './browser.ts'
+import { report } from './figures.ts'
+
+/** Policies and Coverage on a real API server with 300 bound policies and 200 namespaces. */
+export async function benchPolicies(): Promise<void> {
+  await using cluster = await startCluster()
+  const input = [...namespaces, ...policies].map(object => JSON.stringify(object)).join('\n')
+  const { code, stderr } = await cluster.kubectl(['create', '--validate=false', '-f', '-'], { input })
+  if (code !== 0) throw new Error(`could not create the policies: ${stderr}`)
+  const name = (await cluster.kubectl(['config', 'current-context'])).stdout.trim()
+  await using browser = await launchBrowser()
+  const app = await startApp({ kubeconfig: cluster.kubeconfig })
+  try {
+    const page = await openPage(browser)
+    await page.goto(app.address)
+    await openContext(page, cluster.kubeconfig, name)
+    // The controller manager type-checks the new policies for a while.
+    await pause(15_000)
+    const table = paintedRows(page, 'Policies', 300)
+    await kindLink(page, 'Policies').click()
+    report('policies.first-paint', (await table) - (await lastInput(page)), 'ms', '500')
+    await pause(2000)
+    const matrix = page.evaluate(() =>
+      window.bench.painted(
+        () =>
+          document.querySelector('[aria-label="Coverage"][aria-rowcount="302"] [role="gridcell"]') !== null,
+      ),
+    )
+    await openSection(page, 'Coverage')
+    report('coverage.first-paint', (await matrix) - (await lastInput(page)), 'ms', '500')
+  } finally {
+    await app.stop()
+  }
+}

@@ -1,0 +1,63 @@
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { launchBrowser, openPage, pageHeap, paintedRows, pause } from './browser.ts'
+import { percentile, report } from './figures.ts'
+import { startMeasured, withFolder } from './product.ts'
+import { pageThrough } from './scroll.ts'
+
+const resultsPerReport = 5
+const megabyte = 1024 * 1024
+
+/** Memory and scrolling of the Violations table, on a snapshot whose report results all fail with different messages. */
+export function benchViolations(results = 50_000): Promise<void> {
+  return withFolder(async folder => {
+    const file = join(folder.path, 'reports.json')
+    const items = Array.from({ length: results / resultsPerReport }, (_, index) => policyReport(index))
+    await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+    await using browser = await launchBrowser()
+    const app = await startMeasured({ args: ['--snapshot', file] })
+    try {
+      // Overview already loads the reports, so the main process is measured before the page opens.
+      const mainBefore = (await app.memory()).live
+      const page = await openPage(browser)
+      await page.goto(app.address)
+      await page.waitForURL(/#\/c\//, { timeout: 120_000 })
+      const [context] = /#\/c\/[^/]+/.exec(page.url()) ?? []
+      const show = (view: string): Promise<void> =>
+        page.evaluate(hash => location.assign(hash), `${context}/${view}`)
+      await show('webhooks')
+      await pause(3000)
+      const before = mainBefore + (await pageHeap(page))
+      const painted = paintedRows(page, 'Violations', results)
+      await show('audit')
+      await painted
+      await page.getByRole('grid', { name: 'Violations' }).focus()
+      await pause(1000)
+      const { frames, longTasks } = await pageThrough(page)
+      report('violations.frame.p95', percentile(frames, 0.95), 'ms', '17')
+      report('violations.long-tasks', longTasks, 'tasks', '0')
+      const after = (await app.memory()).live + (await pageHeap(page))
+      report('violations.memory', (after - before) / megabyte, 'MB', '100')
+    } finally {
+      await app.stop()
+    }
+  })
+}
+
+function policyReport(index: number): object {
+  const [namespace, name] = [`team-${index % 200}`, `worker-${index}`]
+  return {
+    apiVersion: 'wgpolicyk8s.io/v1alpha2',
+    kind: 'PolicyReport',
+    metadata: { namespace, name, uid: `uid-${index}`, creationTimestamp: '2026-01-01T00:00:00Z' },
+    scope: { apiVersion: 'v1', kind: 'Pod', namespace, name },
+    results: Array.from({ length: resultsPerReport }, (_, rule) => ({
+      source: 'kyverno',
+      policy: `policy-${(index + rule) % 40}`,
+      rule: `rule-${rule}`,
+      result: 'fail',
+      message: `validation error: ${name} must set resource limits. rule rule-${rule} failed at path /spec/containers/0/resources/limits/`,
+      timestamp: { seconds: 1_767_225_600 + index, nanos: 0 },
+    })),
+  }
+}

@@ -1,0 +1,94 @@
+/** Job 10 (see what a drafted policy would deny) and the fix of a finding, on the realistic fixture. */
+import type { Page } from '@playwright/test'
+import { sidebar } from '../navigation.ts'
+import { expect, expectAccessible, test } from '../realistic.ts'
+
+const slow = { timeout: 40_000 }
+
+async function replaceLine(page: Page, line: string, text: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Manifest' }).locator('.cm-line', { hasText: line }).click()
+  await page.keyboard.press('End')
+  await page.keyboard.press('Shift+Home')
+  await page.keyboard.insertText(text)
+}
+
+test('shows what a drafted policy would deny, and marks a misspelled field', async ({
+  page,
+  cluster,
+  openOverview,
+}) => {
+  const listed = await cluster.kubectl([
+    'get',
+    'deployments',
+    '-A',
+    '-o',
+    'name',
+    '--field-selector=metadata.namespace!=kube-system',
+  ])
+  const deployments = listed.stdout.trim().split('\n').length
+  await openOverview()
+  // Actions 1 and 2.
+  await page.keyboard.press('ControlOrMeta+k')
+  await expect(page.getByRole('combobox')).toBeFocused()
+  await page.keyboard.type('create policy replicas')
+  await expect(page.getByRole('option', { selected: true })).toContainText('Require at least two replicas')
+  await page.keyboard.press('Enter')
+
+  await replaceLine(page, 'validationActions', 'validationActions: [Deny]')
+  await replaceLine(page, '- expression', '- expression: object.spec.replicaz >= 3')
+  const problems = page.getByRole('region', { name: 'Problems' })
+  await expect(problems).toContainText("undefined field 'replicaz'. Did you mean replicas?", slow)
+
+  // Action 3.
+  await page.keyboard.press('ControlOrMeta+s')
+  const impact = page.getByRole('dialog').getByRole('region', { name: 'Impact' })
+  await expect(impact).toContainText(`Checked ${deployments} existing objects`, slow)
+  await expect(impact.getByRole('paragraph').first()).toHaveText(
+    `Would deny ${deployments} existing Deployments`,
+  )
+  await expect(impact).toContainText('no such key: replicaz')
+  await expect(impact.getByRole('link', { name: 'blog/blog' })).toHaveAttribute(
+    'href',
+    /deployments\/blog\/blog/,
+  )
+  await expectAccessible(page)
+  await page.getByRole('button', { name: 'Cancel', exact: true }).click()
+
+  await problems.getByRole('button', { name: 'Change to replicas' }).click()
+  await expect(problems).toContainText('No problems')
+  await replaceLine(page, '- expression', '- expression: object.spec')
+  await page.keyboard.type('.min')
+  await expect(page.getByRole('option', { name: /minReadySeconds/ })).toBeVisible()
+})
+
+test('applies the fix of a finding from the review', async ({ page, cluster, openOverview }) => {
+  const kind = 'validatingadmissionpolicybinding'
+  await cluster.apply(`
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: forgotten}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [statefulsets]}]
+  validations: [{expression: object.spec.replicas > 10}]
+`)
+  try {
+    await openOverview()
+    await sidebar(page).getByRole('link', { name: 'Findings' }).click()
+    await page.getByRole('textbox', { name: 'Filter findings' }).fill('forgotten')
+    await page.getByRole('option', { name: /no binding/i }).click(slow)
+    await page.getByRole('button', { name: 'Review fix…' }).click()
+    const impact = page.getByRole('region', { name: 'Impact' })
+    await expect(impact).toContainText('Would resolve 1 finding', slow)
+    await expect(impact).toContainText('Would warn about 2 existing StatefulSets', slow)
+    await page.getByRole('button', { name: /^Apply to/ }).click()
+    await expect.poll(async () => (await cluster.kubectl(['get', kind, 'forgotten-binding'])).code).toBe(0)
+  } finally {
+    await cluster.kubectl([
+      'delete',
+      '--ignore-not-found',
+      `${kind}/forgotten-binding`,
+      'validatingadmissionpolicy/forgotten',
+    ])
+  }
+})

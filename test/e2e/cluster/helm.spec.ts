@@ -1,0 +1,29 @@
+import { sidebar } from '../navigation.ts'
+import { expect, expectAccessible, realistic, test } from '../realistic.ts'
+
+const { before, after } = realistic.lastUpgrade
+
+for (const user of ['admin', 'team'] as const)
+  test(`${user} sees what the last Helm upgrade changed in three actions`, async ({ page, openOverview }) => {
+    await page.setViewportSize({ width: 1440, height: 900 })
+    await openOverview(user)
+    await sidebar(page).getByRole('link', { name: 'Helm releases' }).click()
+    await page
+      .getByRole('grid', { name: 'Helm releases' })
+      .getByRole('row', { name: /checkout/ })
+      .dblclick()
+
+    const change = (title: string) =>
+      page.getByRole('article').filter({ has: page.getByRole('heading', { name: title, exact: true }) })
+    await expect(change('Deployment checkout')).toContainText(new RegExp(`:${before.tag}.*:${after.tag}`))
+    await expect(change('ConfigMap checkout')).toContainText(`LOG_LEVEL: ${after.logLevel}`)
+    await expect(change('Secret checkout')).toContainText('API_KEY: (hidden, changed)')
+    await expect(change('User-supplied values')).toContainText('apiKey: (hidden, changed)')
+
+    await page.getByRole('button', { name: 'Reveal values' }).click()
+    await expect(change('User-supplied values')).toContainText(
+      new RegExp(`${before.apiKey}.*${after.apiKey}`),
+    )
+    await expectAccessible(page)
+    await expect(sidebar(page).getByRole('button', { name: 'Tools' })).toBeInViewport({ ratio: 1 })
+  })

@@ -1,0 +1,79 @@
+import { details, expectMapPainted, graph, item, screenBoxes } from '../map.ts'
+import { goTo, openInSidebar } from '../navigation.ts'
+import { expect, expectAccessible, realistic, test } from '../realistic.ts'
+
+test('all resources of an application are three actions from Overview', async ({ page, openOverview }) => {
+  const { name, namespace } = realistic.releases.checkout
+  await openOverview()
+  await openInSidebar(page, 'Map')
+  await expectMapPainted(page)
+  await page.keyboard.press('/')
+  await page.keyboard.type(name)
+  await page.keyboard.press('Enter')
+  await expect(item(page, /^checkout, .*Helm release/)).toHaveAttribute('aria-expanded', 'true')
+  for (const kind of [/^Deployment/, /^Service\b/, /^Ingress/, /^ReplicaSet/, /ConfigMap/, /Secret/])
+    await expect(item(page, kind).first()).toBeInViewport()
+  await expectAccessible(page)
+
+  await item(page, /^checkout, .*Helm release/).click()
+  await details(page).getByRole('button', { name: 'Open release' }).click()
+  await expect(page).toHaveURL(new RegExp(`helm\\?namespace=${namespace}&name=${name}`))
+})
+
+test('a user with rights in one namespace gets its map', async ({ page, openOverview }) => {
+  await openOverview('team')
+  await openInSidebar(page, 'Map')
+  await expectMapPainted(page)
+  await expect(page.getByRole('button', { name: `Namespace ${realistic.teamNamespace}` })).toBeVisible()
+  await expect(item(page, /^checkout, .*Helm release/)).toBeAttached()
+  await expectAccessible(page)
+})
+
+const service = (name: string, app: string) => `
+apiVersion: v1
+kind: Service
+metadata: {name: ${name}, namespace: default, labels: {app: ${app}}}
+spec: {ports: [{port: 80}]}
+`
+
+test('updates keep the viewport and the positions of nodes', async ({ page, openOverview, cluster }) => {
+  test.setTimeout(120_000)
+  const kubectl = (...args: readonly string[]) => cluster.kubectl(['-n', 'default', ...args])
+  await cluster.apply(
+    [service('front', 'steady'), service('back', 'steady'), service('other', 'zzz')].join('---'),
+  )
+  try {
+    await openOverview()
+    await goTo(page, 'map?namespace=default')
+    await expectMapPainted(page)
+    const group = item(page, /^steady,/)
+    if ((await group.getAttribute('aria-expanded')) === 'false') await group.click()
+    const front = item(page, /^Service\b.* front/)
+    await expect(front).toBeVisible()
+    const initial = await screenBoxes(page)
+    for (let step = 0; step < 2; step++) await page.getByRole('button', { name: 'Zoom in' }).click()
+    await graph(page).hover()
+    await page.mouse.wheel(40, 30)
+    await page.waitForTimeout(300)
+    const before = await screenBoxes(page)
+    expect(before).not.toEqual(initial)
+
+    const label = await front.getAttribute('aria-label')
+    await kubectl('patch', 'service', 'front', '-p', '{"spec":{"type":"LoadBalancer"}}')
+    await expect(front).not.toHaveAttribute('aria-label', label ?? '')
+    expect(await screenBoxes(page)).toEqual(before)
+
+    await cluster.apply([service('added', 'steady'), service('first', 'aaa')].join('---'))
+    await expect(item(page, /^Service\b.* added/)).toBeAttached()
+    await expect(item(page, /^aaa,/)).toBeAttached()
+    const after = await screenBoxes(page)
+    expect(after).toMatchObject(before)
+    expect(new Set(Object.values(after).map(String)).size).toBe(Object.keys(after).length)
+
+    await kubectl('delete', 'service', 'back')
+    await expect(item(page, /^Service\b.* back/)).toHaveCount(0)
+    expect(after).toMatchObject(await screenBoxes(page))
+  } finally {
+    await kubectl('delete', 'service', '-l', 'app in (steady,aaa,zzz)')
+  }
+})

@@ -1,0 +1,59 @@
+/** Job 4 (from a pasted kubectl error to its rule) on the realistic fixture. */
+import type { Cluster } from '../../cluster/harness/index.ts'
+import { markedRule, paletteStatus, pasteError } from '../pasteError.ts'
+import { expect, realistic, test } from '../realistic.ts'
+
+// This policy matches Deployments in the namespaces of one tenant, and its binding denies.
+const index = 297
+const policy = realistic.policies[index] ?? ''
+
+async function realError(cluster: Cluster): Promise<string> {
+  const namespace = realistic.namespaces.find(name => name.startsWith(`tenant-${policy.split('-')[0]}-`))
+  const labels = { [`reserved-${index}`]: 'yes' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'app', image: 'app:1' }] } }
+  const input = JSON.stringify({
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web', namespace, labels },
+    spec: { selector: { matchLabels: labels }, template },
+  })
+  const apply = async () =>
+    (await cluster.kubectl(['apply', '--dry-run=server', '-f', '-'], { input })).stderr
+  await expect.poll(apply, { timeout: 30_000 }).toContain('denied request')
+  return apply()
+}
+
+test('opens the rule behind a kubectl error with a shortcut, a paste and Enter', async ({
+  page,
+  cluster,
+  openOverview,
+}) => {
+  const error = await realError(cluster)
+  await openOverview()
+  await pasteError(page, error)
+  await page.keyboard.press('Enter')
+  await expect(markedRule(page)).toContainText(`The label reserved-${index} is reserved`, { timeout: 40_000 })
+  await expect(markedRule(page)).toBeInViewport()
+  await expect(page.getByRole('heading', { name: policy })).toBeVisible()
+  await expect(page.getByRole('row', { name: policy })).toBeInViewport()
+
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.getByRole('combobox').fill('Sample cluster')
+  await page
+    .getByRole('option', { name: /^Sample cluster/ })
+    .first()
+    .click()
+  await expect(page).toHaveURL(/#\/c\/sample\/overview$/)
+  await pasteError(page, error)
+  await expect(paletteStatus(page)).toContainText(`${policy} was not found in this context.`)
+  await expect(page.getByRole('option').first()).toContainText(`Policy ${policy} in context`)
+  await page.keyboard.press('Enter')
+  await expect(markedRule(page)).toBeInViewport()
+})
+
+test('names the policy for a user who cannot list policies', async ({ page, cluster, openOverview }) => {
+  const error = await realError(cluster)
+  await openOverview('team')
+  await pasteError(page, error)
+  await expect(paletteStatus(page)).toContainText(`Could not look up ValidatingAdmissionPolicy ${policy}`)
+})

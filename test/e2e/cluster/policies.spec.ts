@@ -1,0 +1,49 @@
+/** Job 5 (every policy that applies to a namespace) on the realistic fixture. */
+import { goTo } from '../navigation.ts'
+import { expect, expectAccessible, realistic, test } from '../realistic.ts'
+
+const slow = { timeout: 40_000 }
+const namespace = 'tenant-support-192'
+const applying = realistic.policies.filter(name => name.startsWith('support-'))
+
+test('shows the policies of a namespace, the coverage matrix and the backends', async ({
+  page,
+
+  openOverview,
+}) => {
+  await openOverview()
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.getByRole('combobox').fill(namespace)
+  await expect(page.getByRole('option').first()).toContainText(namespace, slow)
+  await page.keyboard.press('Enter')
+  const items = page.getByRole('list', { name: `Policies in ${namespace}` }).getByRole('listitem')
+  await expect(items.first()).toContainText(/Enforced.*matches: example.com\/tenant=support/, slow)
+  await page.getByRole('button', { name: /^Show all/ }).click()
+  await expect(items.filter({ hasText: /Kubernetes/ })).toHaveCount(applying.length)
+  await expect(items.filter({ hasText: realistic.policies[15] ?? '' })).toContainText('Warn only')
+  await expect(items.filter({ hasText: 'Pod Security' })).toContainText('Unknown')
+  await expectAccessible(page)
+
+  await goTo(page, 'coverage')
+  const matrix = page.getByRole('grid', { name: 'Coverage' })
+  const cell = page.getByRole('region', { name: 'Selected cell' })
+  await expect(cell).toContainText('Pod Security', slow)
+  await matrix.press('End')
+  await matrix.press('ArrowDown')
+  await expect(cell).toContainText(
+    'requires example.com/tenant=billing. The namespace has example.com/tenant=support.',
+  )
+  await expect(matrix.getByRole('gridcell', { selected: true })).toHaveAccessibleName(`${namespace}: Exempt`)
+  await expect(matrix.getByRole('gridcell', { selected: true })).toBeInViewport()
+  await expect(matrix.getByRole('rowheader', { name: realistic.policies[0] ?? '' })).toBeInViewport()
+  expect(await matrix.getByRole('gridcell').count()).toBeLessThan(2000)
+  await expectAccessible(page)
+  await matrix.press('Enter')
+  await expect(items.filter({ hasText: /Kubernetes/ })).toHaveCount(applying.length)
+
+  await goTo(page, 'webhooks')
+  await page.getByRole('tab', { name: 'Conversion webhooks and APIServices' }).click()
+  await page.getByRole('row', { name: realistic.databaseCrd }).click(slow)
+  await expect(page.getByRole('region', { name: 'Conversion webhook', exact: true })).toContainText('Address')
+  await expectAccessible(page)
+})

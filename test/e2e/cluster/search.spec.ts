@@ -1,0 +1,180 @@
+/** Jobs 1 and 2 (find an object, see what is broken) on the realistic fixture. */
+import { writeFile } from 'node:fs/promises'
+import type { Locator, Page } from '@playwright/test'
+import { type Cluster, startProxy } from '../../cluster/harness/index.ts'
+import { sidebar } from '../navigation.ts'
+import { expect, expectAccessible, realistic, test } from '../realistic.ts'
+
+const slow = { timeout: 40_000 }
+const problems = (page: Page): Locator => page.getByRole('region', { name: 'Problems' })
+const status = (page: Page): Locator => page.getByRole('dialog').getByRole('status')
+const tile = (page: Page, name: string): Locator =>
+  page.getByRole('navigation', { name: 'Contexts' }).getByRole('button', { name, exact: true })
+
+async function typeInPalette(page: Page, text: string, key?: 'Enter'): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.getByRole('combobox').fill(text)
+  if (key !== undefined) await page.keyboard.press(key)
+}
+
+/** Other kinds have the same name and may be found first, so this waits for the Deployment to be on top. */
+async function openDeployment(page: Page, name: string): Promise<void> {
+  await typeInPalette(page, name)
+  await expect(page.getByRole('option', { selected: true })).toHaveAccessibleName(
+    new RegExp(`^${name} Deployment`),
+    slow,
+  )
+  await page.keyboard.press('Enter')
+}
+
+/** Creates a Deployment whose Pods need a PVC that does not exist. */
+function breakDeployment(cluster: Cluster, namespace: string, name: string): Promise<void> {
+  const labels = { app: name }
+  const containers = [{ name: 'app', image: 'app:1' }]
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'lost-data' } }]
+  return cluster.apply(
+    JSON.stringify({
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata: { name, namespace, labels: { planted: 'true' } },
+      spec: {
+        replicas: 2,
+        selector: { matchLabels: labels },
+        template: {
+          metadata: { labels },
+          spec: { containers, volumes },
+        },
+      },
+    }),
+  )
+}
+
+test.afterEach(async ({ cluster }) => {
+  await cluster.kubectl(['delete', 'deployments', '-A', '-l', 'planted', '--cascade=foreground'])
+})
+
+test('job 1: the palette opens objects and Helm releases by name in two actions', async ({
+  page,
+  openOverview,
+}) => {
+  await openOverview()
+  await typeInPalette(page, realistic.certificate.name, 'Enter')
+  await expect(page).toHaveURL(/\/certificates\/gateways\/public-tls/, slow)
+  await openDeployment(page, 'checkout')
+  await expect(page).toHaveURL(/\/deployments\/shop\/checkout/, slow)
+  await typeInPalette(page, 'helm checkout', 'Enter')
+  await expect(page).toHaveURL(/\/helm.*checkout/, slow)
+  await typeInPalette(page, 'workloads-must-not')
+  await expect(status(page)).toContainText('Showing the first 50 of 600 objects', slow)
+  await expectAccessible(page)
+})
+
+test('late results never move the selection, and Enter waits for a match', async ({
+  page,
+  open,
+  cluster,
+}) => {
+  const proxy = await startProxy(cluster)
+  try {
+    await open({ kubeconfig: proxy.kubeconfig })
+    await page.getByRole('row', { name: /127\.0\.0\.1/ }).dblclick()
+    await expect(page).toHaveURL(/\/overview$/)
+    const stall = () =>
+      proxy.addFault({ action: 'stall', match: { path: '/(deployments|gateways)\\?', watch: false } })
+    await stall()
+    await typeInPalette(page, 'checkout')
+    await expect(status(page)).toHaveText('Searching… 2 kinds left', slow)
+    await page.keyboard.press('ArrowDown')
+    const chosen = (await page.getByRole('option').nth(1).textContent()) ?? ''
+    await proxy.clearFaults()
+    await expect(page.getByRole('option', { name: /^checkout Deployment/ })).toBeAttached(slow)
+    await expect(page.getByRole('option').nth(1)).toHaveText(chosen)
+    await expect(page.getByRole('option').nth(1)).toHaveAttribute('aria-selected', 'true')
+    await page.keyboard.press('Escape')
+
+    await stall()
+    await breakDeployment(cluster, 'shop', 'brand-new')
+    await typeInPalette(page, 'brand-new deploy', 'Enter')
+    await expect(status(page)).toContainText('The best match will open')
+    await proxy.clearFaults()
+    await expect(page).toHaveURL(/\/deployments\/shop\/brand-new/, slow)
+  } finally {
+    await proxy.stop()
+  }
+})
+
+test('job 2: Overview is green when healthy, and groups failures by their cause', async ({
+  page,
+  openOverview,
+  cluster,
+}) => {
+  await openOverview()
+  await expect(problems(page)).toContainText('No problems found', slow)
+  for (const name of ['mailer', 'reports']) await breakDeployment(cluster, 'shop', name)
+  const rows = problems(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
+  await expect(rows).toHaveText([/PersistentVolumeClaim lost-data not found.*4 Pods/], slow)
+  await expect(rows.getByRole('link', { name: /^Deployment (mailer|reports)$/ })).toHaveCount(2)
+  await expect(sidebar(page).getByRole('link', { name: 'Overview 1 problem' })).toBeVisible()
+  await expectAccessible(page)
+  await rows.getByRole('link', { name: 'Map', exact: true }).click()
+  await expect(page).toHaveURL(/\/deployments\/shop\/(mailer|reports)\/tree/)
+})
+
+test('a user with one namespace gets results, and is told what was not checked', async ({
+  page,
+  openOverview,
+}) => {
+  await openOverview('team')
+  await expect(problems(page)).toContainText('No problems in the objects that could be checked', slow)
+  await expect(problems(page)).toContainText('Your access is limited to shop.')
+  await typeInPalette(page, 'storefront')
+  await expect(page.getByRole('option').first()).toContainText('storefrontDeployment · shop', slow)
+  await page.getByRole('combobox').fill(realistic.database.name)
+  await expect(status(page)).toHaveText('No objects match “orders” in the kinds that were searched.', slow)
+  await page.getByText('Not fully searched').click()
+  await expect(
+    page.getByRole('dialog').getByRole('listitem').filter({ hasText: ': Forbidden.' }),
+  ).toContainText('nodes')
+  await expectAccessible(page)
+})
+
+test('each open context shows its own problem count, and search covers both', async ({
+  page,
+  open,
+  cluster,
+}) => {
+  await breakDeployment(cluster, 'shop', 'mailer')
+  await breakDeployment(cluster, 'blog', 'comments')
+  const kubeconfig = test.info().outputPath('kubeconfig')
+  const names = ['admin', 'team']
+  const config = {
+    apiVersion: 'v1',
+    kind: 'Config',
+    clusters: [
+      { name: 'real', cluster: { server: cluster.server, 'certificate-authority': cluster.caFile } },
+    ],
+    users: names.map(name => ({ name, user: { token: `${name}-token` } })),
+    contexts: names.map(name => ({ name, context: { cluster: 'real', user: name, namespace: 'shop' } })),
+  }
+  await writeFile(kubeconfig, JSON.stringify(config))
+  await open({ kubeconfig })
+  await expect(page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^team/ })).toBeVisible()
+  const rows = problems(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
+  for (const [name, count] of [
+    ['admin', 2],
+    ['team', 1],
+  ] as const) {
+    await typeInPalette(page, name, 'Enter')
+    await expect(tile(page, name)).toHaveAttribute('aria-current', 'true')
+    await expect(rows).toHaveCount(count, slow)
+  }
+  await expect(tile(page, 'admin')).toHaveAttribute('aria-description', '2 problems')
+  await expect(tile(page, 'team')).toHaveAttribute('aria-description', '1 problem')
+  await openDeployment(page, 'comments')
+  await expect(page).toHaveURL(/\/deployments\/blog\/comments/, slow)
+  await expect(tile(page, 'admin')).toHaveAttribute('aria-current', 'true')
+  // No Overview is visible now, and the counts still follow the cluster.
+  await cluster.kubectl(['delete', 'deployment', 'mailer', '-n', 'shop'])
+  await expect(tile(page, 'admin')).toHaveAttribute('aria-description', '1 problem', slow)
+  await expect(tile(page, 'team')).not.toHaveAttribute('aria-description', slow)
+})

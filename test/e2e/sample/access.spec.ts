@@ -1,0 +1,32 @@
+import { writeFile } from 'node:fs/promises'
+import { accessRequest, minimalGrant, userSubject } from '../../../shared/rbac/index.ts'
+import { expect, test } from '../fixtures.ts'
+import { goTo } from '../navigation.ts'
+
+test('answers on a snapshot, and compares a subject with the sample cluster', async ({
+  page,
+  open,
+}, info) => {
+  const user = 'ines@lanternfish.example'
+  const file = info.outputPath('rbac.json')
+  const items = minimalGrant(userSubject(user), accessRequest('delete', 'secrets', 'vault'))
+  await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+  await open({ args: ['--snapshot', file, '--assume-complete'] })
+  await expect(page.getByRole('heading', { name: 'Overview of rbac.json' })).toBeVisible()
+  await goTo(page, 'access?verb=delete&resource=secrets&namespace=vault')
+  await expect(page.getByRole('grid', { name: 'Subjects' })).toContainText(user)
+
+  const snapshot = decodeURIComponent(/#\/c\/([^/]+)/.exec(page.url())?.[1] ?? '')
+  const query = new URLSearchParams({ tab: 'permissions', subject: `User:${user}`, cluster: snapshot })
+  await page.goto(page.url().replace(/#.*/, `#/c/sample/access?${query}`))
+  await page.getByRole('button', { name: 'Open', exact: true }).click()
+  const grid = page.getByRole('grid', { name: 'Permissions' })
+  await expect(
+    grid.getByRole('gridcell', { name: `get: Only ${user} in this cluster` }).first(),
+  ).toBeVisible()
+  await page.getByRole('textbox', { name: 'Filter resources' }).fill('vault')
+  await expect(grid.getByRole('gridcell', { name: `delete: Only ${user} in rbac.json` })).toBeVisible()
+
+  await goTo(page, 'access?tab=flow')
+  await expect(page.getByRole('heading', { name: /^Matches interactive/ })).toBeVisible()
+})

@@ -1,0 +1,316 @@
+/** The impact of planned changes, on a real API server. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { Impact, Operation, Plan } from '../../shared/ipc/index.ts'
+import type { ObjectRef } from '../../shared/kube/index.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { runCli } from '../support/cli.ts'
+import { eventually } from './operationsEngine.ts'
+import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+
+let cluster: Cluster
+let app: WritingEngine
+const never = new AbortController().signal
+const group = 'admissionregistration.k8s.io'
+const admission = (kind: string, name: string, rest: object) => ({
+  apiVersion: `${group}/v1`,
+  kind,
+  metadata: { name },
+  ...rest,
+})
+const rule = {
+  apiGroups: ['apps'],
+  apiVersions: ['v1'],
+  operations: ['CREATE', 'UPDATE'],
+  resources: ['deployments'],
+}
+const namespaceSelector = { matchLabels: { guarded: 'yes' } }
+const policy = (name: string, expression: string, spec: object = {}) =>
+  admission('ValidatingAdmissionPolicy', name, {
+    spec: { matchConstraints: { resourceRules: [rule] }, validations: [{ expression }], ...spec },
+  })
+const binding = (name: string, action: string, spec: object = {}) =>
+  admission('ValidatingAdmissionPolicyBinding', name, {
+    spec: { policyName: name, validationActions: [action], matchResources: { namespaceSelector }, ...spec },
+  })
+const webhook = (change: object = {}) =>
+  admission('ValidatingWebhookConfiguration', 'hook', {
+    webhooks: [
+      {
+        ...{
+          name: 'hook.example.com',
+          sideEffects: 'None',
+          admissionReviewVersions: ['v1'],
+          failurePolicy: 'Ignore',
+        },
+        clientConfig: { service: { namespace: 'one', name: 'absent' } },
+        ...{ rules: [rule], namespaceSelector, ...change },
+      },
+    ],
+  })
+const configMap = (name: string, max: string) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name, namespace: 'one' },
+  data: { max },
+})
+const podSpec = { containers: [{ name: 'app', image: 'app:1' }] }
+const deployment = (namespace: string, name: string, replicas: number) => ({
+  ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { namespace, name } },
+  spec: {
+    replicas,
+    paused: true,
+    selector: { matchLabels: { name } },
+    template: { metadata: { labels: { name } }, spec: podSpec },
+  },
+})
+const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' }
+const paramRef = { name: 'limits', namespace: 'one', parameterNotFoundAction: 'Deny' }
+const limit = 'object.spec.replicas <= int(params.data.max)'
+const documents = (objects: readonly object[]) => objects.map(each => JSON.stringify(each)).join('\n---\n')
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  await cluster.apply(
+    documents([
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'one', labels: { guarded: 'yes' } } },
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'two' } },
+      { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare', namespace: 'default' }, spec: podSpec },
+      ...[
+        deployment('one', 'small', 1),
+        deployment('one', 'large', 4),
+        deployment('two', 'huge', 9),
+        deployment('default', 'web', 1),
+      ],
+      ...[
+        configMap('limits', '5'),
+        policy('limit', limit, { paramKind }),
+        binding('limit', 'Deny', { paramRef }),
+        webhook(),
+      ],
+    ]),
+  )
+  app = await startWriting(cluster.kubeconfig)
+})
+afterAll(async () => {
+  await app?.stop()
+  await cluster?.stop()
+})
+
+async function impactOf(plan: Plan, { engine } = app): Promise<Impact> {
+  expect(plan.steps.flatMap(({ problem }) => problem ?? [])).toEqual([])
+  const stream = engine.handlers['impact.ofPlan'](
+    { plan: plan.id, steps: plan.steps.map(({ index }) => index) },
+    () => undefined,
+  )
+  let latest: Impact | undefined
+  try {
+    await eventually(
+      'the impact is known',
+      () => {
+        latest = stream.take() ?? latest
+        return latest?.state === 'done'
+      },
+      30_000,
+    )
+  } finally {
+    stream.close()
+  }
+  return latest as Impact
+}
+const applying = async (...objects: readonly object[]) =>
+  impactOf(await app.plan(documents(objects), { method: apply(true) }))
+const operating = async (operation: Operation, target: ObjectRef) =>
+  impactOf(
+    await app.engine.handlers['operations.plan'](
+      { context: app.context, targets: [target], operation },
+      never,
+    ),
+  )
+const ref = (apiGroup: string, resource: string, name: string, namespace = ''): ObjectRef => ({
+  resource: { group: apiGroup, version: 'v1', resource },
+  namespace,
+  name,
+})
+const deletion = { type: 'delete', propagation: null, grace: -1, preconditions: 'none' } as const
+const labeling = (name: string, key: string, value: string | null) =>
+  operating({ type: 'labels', changes: { [key]: value } }, ref('', 'namespaces', name))
+const headlines = ({ effects }: Impact) => effects.map(({ headline }) => headline)
+
+it('notes that a rule for Pods may affect workloads that have none', async () => {
+  const matchConstraints = { resourceRules: [{ ...rule, apiGroups: [''], resources: ['pods'] }] }
+  const { gaps } = await applying(policy('pods', 'true', { matchConstraints }), binding('pods', 'Deny'))
+  expect(gaps).toEqual([expect.stringContaining('Workloads that have no Pods now')])
+})
+
+it('shows that a typo denies every matched object', async () => {
+  const impact = await applying(policy('typo', 'object.spec.replicaz >= 3'), binding('typo', 'Deny'))
+  expect(impact.gaps).toEqual([])
+  expect(impact.effects[0]).toMatchObject({
+    headline: 'Would deny 2 existing Deployments',
+    causes: [
+      {
+        source: 'Policy typo',
+        message: expect.stringContaining('no such key: replicaz'),
+        examples: [{ ref: { name: 'large' } }, { ref: { name: 'small' } }],
+      },
+    ],
+  })
+})
+
+it('evaluates a policy that only fails on UPDATE', async () => {
+  const impact = await applying(policy('frozen', "request.operation == 'CREATE'"), binding('frozen', 'Warn'))
+  expect(headlines(impact)[0]).toBe('Would warn about 2 existing Deployments')
+})
+
+it('reports no effect for a reworded message', async () => {
+  const reworded = policy('limit', limit, {
+    paramKind,
+    validations: [{ expression: limit, message: 'Too many.' }],
+  })
+  expect(await applying(reworded)).toMatchObject({ effects: [], gaps: [], checked: 4 })
+})
+
+it('evaluates a changed and a deleted parameter', async () => {
+  expect(headlines(await applying(configMap('limits', '3')))).toEqual(['Would deny 1 existing Deployment'])
+  const deleted = headlines(await operating(deletion, ref('', 'configmaps', 'limits', 'one')))
+  expect(deleted).toEqual(
+    expect.arrayContaining(['Would deny 2 existing Deployments', 'Would add 1 finding']),
+  )
+})
+
+it('reports a weakened and a deleted binding', async () => {
+  const target = ref(group, 'validatingadmissionpolicybindings', 'limit')
+  const { id } = await app.engine.handlers['writes.openDraft']({ context: app.context, ref: target }, never)
+  const text = app.draftOf(id).text.replace('- Deny', '- Warn')
+  expect(headlines(await impactOf(await app.plan(text, { draft: id, method: apply(true) })))).toContain(
+    'Would no longer be enforced for 2 existing Deployments',
+  )
+  const deleted = await operating(deletion, target)
+  expect(headlines(deleted)).toEqual(
+    expect.arrayContaining(['Would no longer cover 2 existing Deployments', 'Would add 1 finding']),
+  )
+})
+
+it('evaluates namespace labels against policies and webhooks', async () => {
+  expect(headlines(await labeling('two', 'guarded', 'yes'))).toEqual([
+    'Would deny 1 existing Deployment',
+    'Would send 1 existing Deployment to a webhook, whose response is unknown',
+  ])
+  expect(headlines(await labeling('one', 'guarded', null))).toEqual(
+    expect.arrayContaining([
+      'Would no longer cover 2 existing Deployments',
+      'Would no longer send 2 existing Deployments to a webhook',
+    ]),
+  )
+})
+
+it('evaluates a new Pod Security level', async () => {
+  expect(headlines(await labeling('default', 'pod-security.kubernetes.io/enforce', 'restricted'))).toEqual([
+    'Would deny 1 existing Pod',
+    'Would deny new Pods of 1 existing Deployment',
+    'Would change the Pod Security level of 1 namespace',
+  ])
+})
+
+it('applies webhook match conditions, and lists what it did not check', async () => {
+  const matchConditions = [{ name: 'large', expression: 'object.spec.replicas > 2' }]
+  expect(headlines(await applying(webhook({ matchConditions })))).toContain(
+    'Would no longer send 1 existing Deployment to a webhook',
+  )
+  const secrets = { ...rule, apiGroups: [''], operations: ['CREATE', 'DELETE'], resources: ['secrets'] }
+  const impact = await applying(webhook({ rules: [rule, secrets] }))
+  expect(impact.effects.find(({ id }) => id === 'rulesAdded')?.causes[0]?.message).toBe(
+    'CREATE secrets, DELETE secrets',
+  )
+  expect(impact.gaps).toEqual([expect.stringContaining('DELETE'), expect.stringContaining('Secrets')])
+})
+
+it('does not call a new failurePolicy harmless', async () => {
+  expect(headlines(await applying(webhook({ failurePolicy: 'Fail' })))).toEqual([
+    expect.stringMatching(/^Would add \d+ finding/),
+    'Would change the call settings of 1 webhook',
+  ])
+})
+
+it('says so when it cannot read the policies', async () => {
+  const user = await startWriting(cluster.userKubeconfig('team'))
+  try {
+    await cluster.kubectl(['create', 'rolebinding', 'team', '-n', 'one', '--clusterrole=edit', '--user=team'])
+    const text = documents([configMap('other', '1')])
+    await eventually('the role is granted', async () => (await user.plan(text)).canSend)
+    expect((await impactOf(await user.plan(text), user)).gaps).toEqual([
+      expect.stringContaining('Cannot check whether a policy uses'),
+    ])
+  } finally {
+    await user.stop()
+  }
+})
+
+it('prints the impact on standard error in diff and a dry run, but not in apply --yes', async () => {
+  const cli = (command: string, ...objects: readonly object[]) =>
+    runCli([...command.split(' '), '-f', '-', '--force-conflicts', '--kubeconfig', cluster.kubeconfig], {
+      home: app.home,
+      input: documents(objects),
+    })
+  const denyAll = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'deny-all', namespace: 'two' },
+    spec: { podSelector: {}, policyTypes: ['Ingress', 'Egress'] },
+  }
+  const grant = {
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'RoleBinding',
+    metadata: { name: 'carol', namespace: 'two' },
+    roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
+    subjects: [{ kind: 'User', name: 'carol' }],
+  }
+  // Only the stored policies show that this ConfigMap is a parameter.
+  const diff = await cli('diff', configMap('limits', '3'))
+  expect(diff).toMatchObject({ code: 1, stdout: expect.not.stringContaining('Would') })
+  expect(diff.stderr).toContain('danger: Would deny 1 existing Deployment\n  Policy limit: ')
+  const dryRun = await cli('apply --dry-run=server', denyAll, grant)
+  expect(dryRun).toMatchObject({ code: 0, stdout: expect.not.stringContaining('Would') })
+  for (const text of ['DNS', 'Would block traffic on', 'Would grant permissions to 1 subject'])
+    expect(dryRun.stderr).toContain(text)
+  expect(await cli('diff', configMap('unrelated', '1'))).toMatchObject({ code: 1, stderr: '' })
+  expect(await cli('apply --yes', denyAll)).toMatchObject({ code: 0, stderr: '' })
+})
+
+it('warns of a lockout in the CLI when the user can read only the changed namespace', async () => {
+  const object = (kind: string, rest: object) => ({
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind,
+    metadata: { name: 'owner', namespace: 'two' },
+    ...rest,
+  })
+  const owner = (name: string) =>
+    object('RoleBinding', { roleRef: { kind: 'Role', name: 'owner' }, subjects: [{ kind: 'User', name }] })
+  const rules = [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }]
+  await cluster.apply(documents([object('Role', { rules }), owner('team')]))
+  const kubeconfig = cluster.userKubeconfig('team')
+  const canPatch = ['--kubeconfig', kubeconfig, 'auth', 'can-i', 'patch', 'rolebindings', '-n', 'two']
+  await eventually('the role is granted', async () => (await cluster.kubectl(canPatch)).code === 0)
+  const { code, stderr } = await runCli(
+    ['diff', '-f', '-', '--force-conflicts', '--kubeconfig', kubeconfig],
+    {
+      home: app.home,
+      input: documents([owner('carol')]),
+    },
+  )
+  expect([code, stderr]).toEqual([1, expect.stringContaining('danger: Would lock you out')])
+  expect(stderr).toContain('The impact check is incomplete.')
+})
+
+it('does not apply a reviewed patch to an object that has changed since', async () => {
+  const target = ref('', 'configmaps', 'patched', 'one')
+  await cluster.apply(documents([configMap('patched', '1')]))
+  const patch = JSON.stringify([{ op: 'replace', path: '/data/max', value: '2' }])
+  const plan = await app.engine.handlers['writes.planPatch'](
+    { context: app.context, ref: target, kind: 'ConfigMap', patch },
+    never,
+  )
+  await cluster.apply(documents([configMap('patched', '3')]))
+  expect((await app.over(await app.send(plan))).phase).toBe('failed')
+  expect((await app.get(target)).data).toEqual({ max: '3' })
+})

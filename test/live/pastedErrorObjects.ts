@@ -1,0 +1,211 @@
+/** The policies, webhooks and limits that produce the errors in pastedErrors.test.ts. */
+import type { Webhook } from '../cluster/harness/index.ts'
+
+const apiVersion = 'admissionregistration.k8s.io/v1'
+const rule = (group: string, resource: string, ...operations: readonly string[]) => ({
+  apiGroups: [group],
+  apiVersions: ['v1'],
+  operations,
+  resources: [resource],
+})
+const inNamespace = (name: string) => ({
+  namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
+})
+const configMaps = rule('', 'configmaps', 'CREATE', 'UPDATE')
+const hasKey = (key: string): string => `has(object.data) && '${key}' in object.data`
+const lacksKey = (key: string): string => `!(${hasKey(key)})`
+const onlyWithKey = (key: string) => [{ name: key, expression: hasKey(key) }]
+
+function policy(
+  type: 'Validating' | 'Mutating',
+  name: string,
+  match: object,
+  spec: object,
+  bindings: Readonly<Record<string, object>> = { [name]: inNamespace('rules') },
+  bindingSpec: object = {},
+): readonly object[] {
+  const isValidating = type === 'Validating'
+  return [
+    {
+      apiVersion,
+      kind: `${type}AdmissionPolicy`,
+      metadata: { name },
+      spec: {
+        matchConstraints: { resourceRules: [match] },
+        ...(isValidating ? {} : { reinvocationPolicy: 'Never' }),
+        ...spec,
+      },
+    },
+    ...Object.entries(bindings).map(([binding, matchResources]) => ({
+      apiVersion,
+      kind: `${type}AdmissionPolicyBinding`,
+      metadata: { name: binding },
+      spec: {
+        policyName: name,
+        matchResources,
+        ...(isValidating ? { validationActions: ['Deny'] } : {}),
+        ...bindingSpec,
+      },
+    })),
+  ]
+}
+
+const patch = (expression: string) => ({ patchType: 'JSONPatch', jsonPatch: { expression } })
+const always = [{ expression: 'false', message: 'not allowed here' }]
+
+const policies: readonly object[] = [
+  ...policy(
+    'Validating',
+    'keys',
+    configMaps,
+    {
+      validations: [
+        { expression: lacksKey('short'), message: 'this key is reserved' },
+        { expression: lacksKey('long'), message: 'this key is reserved for "platform" & <admins>' },
+        { expression: lacksKey('bare') },
+        {
+          expression: lacksKey('joined'),
+          messageExpression: `'ConfigMap ' + object.metadata.name + ' has a joined key'`,
+        },
+        {
+          expression: lacksKey('format'),
+          messageExpression: `'%s has %d keys'.format([object.metadata.name, size(object.data)])`,
+          reason: 'Forbidden',
+        },
+        { expression: `${lacksKey('crash')} ||\n  object.data.absent == 'x'`, message: 'never shown' },
+        { expression: lacksKey('twin-a'), message: 'ask the platform team' },
+        { expression: lacksKey('twin-b'), message: 'ask the platform team' },
+        {
+          expression: lacksKey('fallback'),
+          message: 'the fallback message',
+          messageExpression: `'value ' + object.data.absent`,
+        },
+      ],
+    },
+    { 'keys-rules': inNamespace('rules'), 'keys-other': inNamespace('other') },
+  ),
+  ...policy('Validating', 'condition', configMaps, {
+    matchConditions: [
+      ...onlyWithKey('condition'),
+      { name: 'broken', expression: `object.data.absent == 'x'` },
+    ],
+    validations: always,
+  }),
+  ...policy(
+    'Validating',
+    'advice',
+    configMaps,
+    { matchConditions: onlyWithKey('advice'), validations: always },
+    undefined,
+    { validationActions: ['Warn'] },
+  ),
+  ...policy(
+    'Validating',
+    'params',
+    rule('', 'secrets', 'CREATE'),
+    { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' }, validations: always },
+    { 'params-missing': inNamespace('other') },
+    { paramRef: { name: 'absent', namespace: 'other', parameterNotFoundAction: 'Deny' } },
+  ),
+  ...policy('Validating', 'keep', rule('', 'configmaps', 'DELETE'), { validations: always }),
+  ...policy('Validating', 'no-exec', rule('', 'pods/exec', 'CONNECT'), { validations: always }),
+  ...policy('Validating', 'replicas', rule('apps', 'deployments', 'CREATE', 'UPDATE'), {
+    validations: [
+      { expression: 'object.spec.replicas != 7', message: 'seven replicas are not allowed' },
+      {
+        expression: 'object.spec.replicas <= 5',
+        messageExpression: `'at most 5 replicas, not ' + string(object.spec.replicas)`,
+      },
+    ],
+  }),
+  ...policy('Validating', 'images', rule('', 'pods', 'CREATE'), {
+    validations: [
+      { expression: `object.spec.containers.all(c, c.image.contains(':'))`, message: 'images need a tag' },
+      {
+        expression: `object.spec.containers.all(c, !c.image.endsWith(':latest'))`,
+        message: 'the tag latest is not allowed',
+      },
+    ],
+  }),
+  ...policy('Mutating', 'mutate-error', configMaps, {
+    matchConditions: onlyWithKey('mutate-error'),
+    mutations: [
+      patch(`[JSONPatch{op: 'add', path: '/data/a', value: 'a'}]`),
+      patch(`[JSONPatch{op: 'add', path: '/data/b', value: object.data.absent}]`),
+    ],
+  }),
+  ...policy('Mutating', 'mutate-patch', configMaps, {
+    matchConditions: onlyWithKey('mutate-patch'),
+    mutations: [
+      { patchType: 'ApplyConfiguration', applyConfiguration: { expression: `Object{data: {'a': 'a'}}` } },
+      patch(`[JSONPatch{op: 'remove', path: '/data/absent'}]`),
+    ],
+  }),
+]
+
+function webhooks(server: Webhook): readonly object[] {
+  const hook = (key: string, path: string) => ({
+    name: `${key}.example.com`,
+    clientConfig: server.clientConfig(path),
+    rules: [configMaps],
+    matchConditions: onlyWithKey(key),
+    sideEffects: 'None',
+    timeoutSeconds: 1,
+    admissionReviewVersions: ['v1'],
+    ...inNamespace('rules'),
+  })
+  return [
+    {
+      apiVersion,
+      kind: 'ValidatingWebhookConfiguration',
+      metadata: { name: 'checks' },
+      webhooks: [hook('deny', '/deny'), hook('error', '/error'), hook('slow', '/slow-5s')],
+    },
+    {
+      apiVersion,
+      kind: 'MutatingWebhookConfiguration',
+      metadata: { name: 'changes' },
+      webhooks: [hook('invalid', '/invalid')],
+    },
+  ]
+}
+
+const core = (kind: string, namespace: string, name: string, spec: object) => ({
+  apiVersion: 'v1',
+  kind,
+  metadata: { namespace, name },
+  spec,
+})
+const enforce = 'pod-security.kubernetes.io/enforce'
+const namespaceLabels = {
+  rules: {},
+  other: {},
+  full: {},
+  sized: {},
+  limits: {},
+  strict: { [enforce]: 'restricted' },
+  'base-a': { [enforce]: 'baseline' },
+  'base-b': { [enforce]: 'baseline' },
+}
+
+export const namespaces: readonly string[] = Object.keys(namespaceLabels)
+
+export function pastedErrorObjects(server: Webhook): readonly object[] {
+  return [
+    ...Object.entries(namespaceLabels).map(([name, labels]) => ({
+      apiVersion: 'v1',
+      kind: 'Namespace',
+      metadata: { name, labels },
+    })),
+    core('ResourceQuota', 'full', 'compute', { hard: { pods: '0' } }),
+    core('ResourceQuota', 'sized', 'compute', { hard: { pods: '9' } }),
+    core('ResourceQuota', 'sized', 'memory', { hard: { 'requests.memory': '1Gi' } }),
+    core('LimitRange', 'limits', 'cpu', { limits: [{ type: 'Container', max: { cpu: '1' } }] }),
+    core('LimitRange', 'limits', 'memory', { limits: [{ type: 'Container', min: { memory: '64Mi' } }] }),
+    core('LimitRange', 'other', 'ratio', {
+      limits: [{ type: 'Container', maxLimitRequestRatio: { cpu: '2' } }],
+    }),
+    ...policies,
+    ...webhooks(server),
+  ]
+}

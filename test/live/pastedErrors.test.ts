@@ -1,0 +1,267 @@
+/** Real errors from kubectl, Helm and the workload controllers lead to the rule that caused them. */
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import type { CauseTarget, DenialCause } from '../../shared/ipc/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
+import { canInstallRealistic, upgradeRelease } from '../support/realistic/index.ts'
+import { namespaces, pastedErrorObjects } from './pastedErrorObjects.ts'
+import { type Running, startBoth, startProduct } from './running.ts'
+
+const patience = { timeout: 40_000, interval: 200 }
+let cluster: Cluster
+let product: Running
+let context: string
+
+const json = (objects: readonly object[]): string => objects.map(each => JSON.stringify(each)).join('\n')
+const kubectl = async (command: string, ...objects: readonly object[]): Promise<string> =>
+  (await cluster.kubectl(command.split(' '), { input: json(objects) })).stderr
+
+const configMap = (name: string, key: string) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name },
+  data: { [key]: 'x' },
+})
+const createKey =
+  (key: string, namespace = 'rules') =>
+  () =>
+    kubectl(`create configmap ${key} -n ${namespace} --from-literal=${key}=x --dry-run=server`)
+const podSpec = (container: object = {}, spec: object = {}) => ({
+  containers: [{ name: 'app', image: 'app:1', ...container }],
+  ...spec,
+})
+const createPod = (namespace: string, container?: object, spec?: object) => () =>
+  kubectl(`create -n ${namespace} -f -`, {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'denied' },
+    spec: podSpec(container, spec),
+  })
+
+/** Creates a workload, and returns its condition (ReplicaSet) or its event (other kinds). */
+const controllerError =
+  (kind: string, namespace: string, container?: object) => async (): Promise<string> => {
+    const name = kind.toLowerCase()
+    const isJob = kind === 'Job'
+    const template = {
+      metadata: { labels: { name } },
+      spec: podSpec(container, isJob ? { restartPolicy: 'Never' } : {}),
+    }
+    const spec = isJob ? { template } : { template, selector: { matchLabels: { name } } }
+    await kubectl(`create -n ${namespace} -f -`, {
+      apiVersion: isJob ? 'batch/v1' : 'apps/v1',
+      kind,
+      metadata: { name },
+      spec,
+    })
+    const query =
+      kind === 'ReplicaSet'
+        ? `replicaset ${name} -o jsonpath={.status.conditions[0].message}`
+        : `events --field-selector=reason=FailedCreate,involvedObject.kind=${kind} -o jsonpath={.items[*].message}`
+    return vi.waitUntil(
+      async () => (await cluster.kubectl(`get -n ${namespace} ${query}`.split(' '))).stdout,
+      patience,
+    )
+  }
+
+const helm = (name: string, replicas: number): Promise<string> =>
+  upgradeRelease(cluster, { namespace: 'rules', name }, 'webapp', { replicas }).then(
+    () => '',
+    (error: { readonly stderr: string }) => error.stderr,
+  )
+
+function summaryOf(target: CauseTarget): string {
+  if (target.type === 'policy') {
+    const { policy, binding, rules } = target.selection
+    return [policy, binding, ...rules].join(' ').trim()
+  }
+  if (target.type === 'webhook') return `${target.selection.configuration} ${target.selection.webhook}`
+  if (target.type === 'access') return target.detail
+  const { resource, namespace, name } = target.ref
+  const checks = target.violation?.checks.map(check => check.split(' (')[0]) ?? []
+  return [`${resource.resource} ${namespace}/${name}`, ...checks].join(', ')
+}
+
+async function causesOf(text: string, { client } = product, id = context): Promise<readonly DenialCause[]> {
+  const stream = client.open('admission.causes', { contexts: [id], text, namespace: '' })
+  const [result] = await stream.until(
+    ([first]) => first?.causes.every(({ state }) => state !== 'loading') === true,
+  )
+  stream.close()
+  return result?.causes ?? []
+}
+
+async function expectCauses(text: string, expected: readonly string[]): Promise<void> {
+  const wrapped = text.replace(/.{60}/g, '$&\n')
+  for (const form of [text, JSON.stringify({ message: text }), wrapped]) {
+    const targets = (await causesOf(form)).flatMap(cause => cause.targets)
+    const summaries = [...new Set(targets.map(summaryOf))]
+    // A line break inside the name of a Pod Security check becomes a space.
+    const comparable = (all: readonly string[]) =>
+      form === wrapped ? all.map(each => each.replaceAll(' ', '')) : all
+    expect(comparable(summaries), form).toEqual(comparable(expected))
+  }
+}
+
+const rule = (policy: string, path: string, binding = policy): string =>
+  `validating/${policy} validating/${binding} ${path}`
+const keys = (index: number): string => rule('keys', `validations[${index}]`, 'keys-rules')
+const latest = rule('images', 'validations[1]')
+const restricted =
+  'namespaces /strict, allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile'
+
+const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] = [
+  ['a message', createKey('short'), keys(0)],
+  ['a message that starts with another rule’s message', createKey('long'), keys(1)],
+  ['a rule without a message', createKey('bare'), keys(2)],
+  ['a concatenated messageExpression', createKey('joined'), keys(3)],
+  ['a formatted messageExpression', createKey('format'), keys(4)],
+  ['a CEL runtime error', createKey('crash'), keys(5)],
+  ['two rules with one message', createKey('twin-b'), `${keys(6)} validations[7]`],
+  ['a messageExpression that fails', createKey('fallback'), keys(8)],
+  ['a second binding', createKey('short', 'other'), rule('keys', 'validations[0]', 'keys-other')],
+  ['a match condition that fails', createKey('condition'), rule('condition', 'matchConditions[1]')],
+  ['a warning', createKey('advice'), rule('advice', 'validations[0]')],
+  ['a missing parameter', () => kubectl('create secret generic s -n other'), 'validating/params-missing'],
+  [
+    'a mutation’s CEL error',
+    createKey('mutate-error'),
+    'mutating/mutate-error mutating/mutate-error mutations[1]',
+  ],
+  [
+    'a mutation’s invalid patch',
+    createKey('mutate-patch'),
+    'mutating/mutate-patch mutating/mutate-patch mutations[1]',
+  ],
+  ['kubectl apply of a change', () => kubectl('apply -n rules -f -', configMap('stored', 'joined')), keys(3)],
+  ['server-side apply', () => kubectl('apply --server-side -n rules -f -', configMap('a', 'bare')), keys(2)],
+  [
+    'kubectl apply with three errors',
+    () =>
+      kubectl(
+        'apply -n rules -f -',
+        configMap('a', 'short'),
+        configMap('b', 'deny'),
+        configMap('c', 'format'),
+      ),
+    keys(0),
+    'validating/checks deny.example.com',
+    keys(4),
+  ],
+  ['kubectl delete', () => kubectl('delete configmap stored -n rules'), rule('keep', 'validations[0]')],
+  ['kubectl exec', () => kubectl('exec -n rules running -- true'), rule('no-exec', 'validations[0]')],
+  ['a webhook denial', createKey('deny'), 'validating/checks deny.example.com'],
+  ['a webhook’s HTTP 500', createKey('error'), 'validating/checks error.example.com'],
+  ['a webhook timeout', createKey('slow'), 'validating/checks slow.example.com'],
+  ['a mutating webhook’s invalid response', createKey('invalid'), 'mutating/changes invalid.example.com'],
+  ['an exceeded quota whose name is not unique', createPod('full'), 'resourcequotas full/compute'],
+  ['a quota that requires requests', createPod('sized'), 'resourcequotas sized/memory'],
+  ['a maximum', createPod('limits', { resources: { limits: { cpu: '2' } } }), 'limitranges limits/cpu'],
+  [
+    'a minimum',
+    createPod('limits', { resources: { requests: { memory: '1Mi' } } }),
+    'limitranges limits/memory',
+  ],
+  [
+    'a ratio',
+    createPod('other', { resources: { requests: { cpu: '100m' }, limits: { cpu: '1' } } }),
+    'limitranges other/ratio',
+  ],
+  ['Pod Security', createPod('strict'), restricted],
+  [
+    'a Pod Security level of two namespaces',
+    createPod('base-b', {}, { hostPID: true }),
+    'namespaces /base-a, host namespaces',
+    'namespaces /base-b, host namespaces',
+  ],
+  [
+    'a Pod Security warning',
+    () => kubectl('create deployment web -n strict --image=app:1 --dry-run=server'),
+    restricted,
+  ],
+  [
+    'a ReplicaSet condition from a policy',
+    controllerError('ReplicaSet', 'rules', { image: 'app:latest' }),
+    latest,
+  ],
+  [
+    'a ReplicaSet condition from a quota',
+    controllerError('ReplicaSet', 'full'),
+    'resourcequotas full/compute',
+  ],
+  [
+    'a StatefulSet event from a policy',
+    controllerError('StatefulSet', 'rules', { image: 'app' }),
+    rule('images', 'validations[0]'),
+  ],
+  ['a StatefulSet event from Pod Security', controllerError('StatefulSet', 'strict'), restricted],
+  ['a Job event from a policy', controllerError('Job', 'rules', { image: 'app:latest' }), latest],
+  [
+    'a Job event from a LimitRange',
+    controllerError('Job', 'limits', { resources: { limits: { cpu: '2' } } }),
+    'limitranges limits/cpu',
+  ],
+  [
+    'RBAC',
+    () => kubectl('get deployments -n rules --as=intern'),
+    'No RoleBinding or ClusterRoleBinding allowed intern to list deployments.apps in namespace rules.',
+  ],
+]
+
+beforeAll(async () => {
+  ;({ cluster, product } = await startBoth())
+  context = (await product.ready()).id
+  expect(await kubectl('create -f -', ...pastedErrorObjects(cluster.webhook))).toBe('')
+  // The API server loads policies and webhooks in the background.
+  for (const key of ['advice', 'mutate-patch', 'deny', 'invalid'])
+    await vi.waitUntil(createKey(key), patience)
+  await vi.waitUntil(
+    () =>
+      kubectl('run probe -n rules --image=app --dry-run=server').then(text => text.includes('need a tag')),
+    patience,
+  )
+  for (const name of namespaces)
+    await vi.waitUntil(async () => (await kubectl(`get serviceaccount default -n ${name}`)) === '', patience)
+  await kubectl('wait resourcequota --all -A --for=jsonpath={.status.used}')
+  await kubectl('apply -n rules -f -', configMap('stored', 'fine'))
+  await kubectl('run running -n rules --image=app:1')
+  await kubectl('wait pod running -n rules --for=condition=Ready')
+}, 240_000)
+
+afterAll(async () => {
+  await product?.stop()
+  await cluster?.stop()
+})
+
+for (const [name, produce, ...expected] of cases)
+  it(name, async () => expectCauses(await produce(), expected))
+
+describe.skipIf(!canInstallRealistic)('Helm', () => {
+  it('install', async () => expectCauses(await helm('first', 7), [rule('replicas', 'validations[0]')]))
+
+  it('upgrade', async () => {
+    expect(await helm('second', 1)).toBe('')
+    await expectCauses(await helm('second', 6), [rule('replicas', 'validations[1]')])
+  })
+})
+
+it('reports ambiguous rules and namespaces', async () => {
+  expect((await causesOf(await createKey('twin-a')()))[0]?.targets[0]?.detail).toContain('Ambiguous')
+  const error = await createPod('base-b', {}, { hostPID: true })()
+  expect((await causesOf(error))[0]?.note).toContain('Ambiguous')
+  await expectCauses(`$ kubectl create -n base-b -f pod.yaml\n${error}`, [
+    'namespaces /base-b, host namespaces',
+  ])
+})
+
+it('tells a missing policy from one that the user cannot list', async () => {
+  const error = await createKey('short')()
+  expect(await causesOf(error.replace("'keys'", "'gone'"))).toMatchObject([{ state: 'missing', targets: [] }])
+  const viewer = await startProduct({ kubeconfig: cluster.userKubeconfig('viewer') })
+  try {
+    expect(await causesOf(error, viewer, (await viewer.ready()).id)).toMatchObject([
+      { state: 'unknown', targets: [] },
+    ])
+  } finally {
+    await viewer.stop()
+  }
+})

@@ -1,0 +1,138 @@
+/** The real API server accepts every policy template, and each warns about bad objects only. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { policyTemplates, templateManifest } from '../../shared/admission/authoring/index.ts'
+import { checkExpressions, expressionGroups } from '../../shared/admission/scratch/index.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { startWriting, type WritingEngine } from './writesEngine.ts'
+
+let cluster: Cluster
+let app: WritingEngine
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  app = await startWriting(cluster.kubeconfig)
+  const text = policyTemplates.map(templateManifest).join('---\n')
+  expect(await app.write(text, { method: { type: 'create' } })).toMatchObject({
+    phase: 'done',
+    counts: { failed: 0 },
+  })
+})
+afterAll(async () => {
+  await app?.stop()
+  await cluster?.stop()
+})
+
+const labels = { team: 'a', 'app.kubernetes.io/name': 'web' }
+const metadata = { name: 'web', namespace: 'default', labels }
+const container = {
+  name: 'web',
+  image: 'registry.example.com/web:1',
+  resources: { requests: { cpu: '1m', memory: '1Mi' }, limits: { memory: '1Mi' } },
+}
+const podSpec = (change: object, spec: object = {}) => ({
+  containers: [{ ...container, ...change }],
+  ...spec,
+})
+const pod = (change: object = {}, spec: object = {}) => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata,
+  spec: podSpec(change, spec),
+})
+const deployment = (change: object = {}, replicas = 2) => ({
+  ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata },
+  spec: {
+    replicas,
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: podSpec(change) },
+  },
+})
+const service = (type?: string) => ({
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata,
+  spec: { type, ports: [{ port: 80 }] },
+})
+const ingress = (tls?: object) => ({
+  ...{ apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata },
+  spec: { rules: [{ host: 'a.example.com' }], tls },
+})
+const ports = [{ containerPort: 80 }]
+const init = (change: object) => ({ initContainers: [{ ...container, name: 'init', ...change }] })
+const privileged = { securityContext: { privileged: true } }
+
+/** A good object, then bad ones. */
+const cases: Readonly<Record<string, readonly [object, ...object[]]>> = {
+  'require-labels': [deployment(), { ...deployment(), metadata: { name: 'web' } }],
+  'min-replicas': [deployment(), deployment({}, 1)],
+  'disallow-latest-tag': [
+    deployment(),
+    deployment({ image: 'web:latest' }),
+    deployment({ image: 'registry:5000/web' }),
+  ],
+  'allowed-registries': [
+    pod(),
+    pod({ image: 'registry.example.com.example.org/web:1' }),
+    pod({}, init({ image: 'web:1' })),
+  ],
+  'require-resources': [deployment(), deployment({ resources: {} })],
+  'require-readiness-probe': [
+    deployment({ ports, readinessProbe: { tcpSocket: { port: 80 } } }),
+    deployment({ ports }),
+  ],
+  'disallow-privileged': [pod(), pod(privileged), pod({}, init(privileged))],
+  'disallow-host-access': [
+    pod(),
+    pod({}, { hostPID: true }),
+    pod({}, { volumes: [{ name: 'a', hostPath: { path: '/a' } }] }),
+  ],
+  'internal-services-only': [service(), service('NodePort')],
+  'require-ingress-tls': [
+    ingress([{ hosts: ['a.example.com'] }]),
+    ingress(),
+    ingress([{ hosts: ['b.example.com'] }]),
+  ],
+}
+
+async function warningsFor(object: object): Promise<string> {
+  const { code, stderr } = await cluster.kubectl(['create', '--dry-run=server', '-f', '-'], {
+    input: JSON.stringify(object),
+  })
+  expect(code, stderr).toBe(0)
+  return stderr
+}
+
+it.each(policyTemplates)(
+  '$name type-checks and warns about bad objects only',
+  async ({ name, group, resources }) => {
+    const resource = {
+      group: 'admissionregistration.k8s.io',
+      version: 'v1',
+      resource: 'validatingadmissionpolicies',
+    }
+    const stored = () => app.get({ resource, namespace: '', name })
+    await expect
+      .poll(async () => (await stored()).status, { timeout: 30_000 })
+      .toEqual({ observedGeneration: 1, typeChecking: {} })
+
+    const api = app.engine.contexts.get(app.context)
+    const matched = api.discovery
+      .get()
+      .resources.filter(info => info.group === group && resources.includes(info.resource))
+    const kinds = await Promise.all(
+      matched.map(async ({ kind }) => ({ kind, schema: await api.schema(group, 'v1', kind) })),
+    )
+    const setup = { minor: 36, kinds, params: await api.schema('', 'v1', 'ConfigMap') }
+    expect(expressionGroups(await stored()).map(each => checkExpressions(each, setup))).toEqual([[]])
+
+    const [good = {}, ...bad] = cases[name] ?? []
+    expect(bad).not.toEqual([])
+    for (const object of bad) {
+      await expect
+        .poll(() => warningsFor(object), { timeout: 30_000 })
+        .toContain(`ValidatingAdmissionPolicy '${name}'`)
+      expect(await warningsFor(object)).not.toContain('resulted in error')
+    }
+    expect(await warningsFor(good)).not.toContain('ValidatingAdmissionPolicy')
+  },
+)

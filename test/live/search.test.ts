@@ -1,0 +1,214 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { type AddressInfo, createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { SearchResults } from '../../shared/ipc/index.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { type CliResult, runCli } from '../support/cli.ts'
+import { type Running, startProduct } from './running.ts'
+
+let cluster: Cluster
+let product: Running
+let home: string
+let kubeconfig: string
+let connections = 0
+/** The API server of the context `unopened`. */
+const trap = createServer(socket => {
+  connections++
+  socket.destroy()
+})
+
+const objects = `
+apiVersion: v1
+kind: Namespace
+metadata: {name: shop}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: needle-settings, namespace: shop, labels: {app: needle}, annotations: {note: private-note}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: needle-other, namespace: default}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: needle, namespace: shop}
+rules: [{apiGroups: [''], resources: [configmaps], verbs: [list]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: team, namespace: shop}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: needle}
+subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: team}]
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: widgets.example.com}
+spec:
+  group: example.com
+  scope: Cluster
+  names: {kind: Widget, plural: widgets}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+`
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  await cluster.apply(objects)
+  await cluster.seed({ count: 2600, namespaces: ['seed'] })
+  await cluster.apply(
+    'apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: a-needle, labels: {app: needle}}',
+  )
+  await new Promise<void>(resolve => trap.listen(0, '127.0.0.1', resolve))
+  home = await mkdtemp(join(tmpdir(), 'gatehouse-search-'))
+  kubeconfig = join(home, 'kubeconfig')
+  const servers = { real: cluster.server, trap: `https://127.0.0.1:${(trap.address() as AddressInfo).port}` }
+  const config = {
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': 'admin',
+    clusters: Object.entries(servers).map(([name, server]) => ({
+      name,
+      cluster: { server, 'certificate-authority': cluster.caFile },
+    })),
+    users: ['admin', 'team'].map(name => ({ name, user: { token: `${name}-token` } })),
+    contexts: [
+      { name: 'admin', context: { cluster: 'real', user: 'admin' } },
+      { name: 'team', context: { cluster: 'real', user: 'team', namespace: 'shop' } },
+      { name: 'unopened', context: { cluster: 'trap', user: 'admin' } },
+    ],
+  }
+  await writeFile(kubeconfig, JSON.stringify(config))
+  product = await startProduct({ kubeconfig })
+})
+afterAll(async () => {
+  await product?.stop()
+  await cluster?.stop()
+  trap.close()
+  await rm(home, { recursive: true, force: true })
+})
+
+async function search(text: string, context: string | null = null): Promise<SearchResults> {
+  const stream = product.client.open('search.objects', {
+    text,
+    limit: 50,
+    context,
+    namespaces: [],
+    kind: null,
+  })
+  const results = await stream.until(({ pending }) => pending === 0, 60_000)
+  stream.close()
+  return results
+}
+const nameOf = (id: string) => product.contexts.find(entry => entry.id === id)?.name
+const found = ({ hits }: SearchResults) => hits.map(hit => `${nameOf(hit.context)} ${hit.kind} ${hit.name}`)
+const cli = (...args: string[]): Promise<CliResult> =>
+  runCli(['search', ...args], { home, env: { KUBECONFIG: kubeconfig } })
+
+it('finds built-in and custom objects by name and label, and never by annotation', async () => {
+  await product.ready('admin')
+  const results = await search('needle')
+  expect(results.skipped).toEqual([])
+  expect(found(results)).toEqual([
+    'admin Role needle',
+    'admin ConfigMap needle-other',
+    'admin ConfigMap needle-settings',
+    'admin Widget a-needle',
+  ])
+  expect(found(await search('app=needle'))).toEqual([
+    'admin Widget a-needle',
+    'admin ConfigMap needle-settings',
+  ])
+  expect((await search('private-note')).total + (await search('note=private-note')).total).toBe(0)
+})
+
+it('sees created and deleted objects in the next search', async () => {
+  expect(found(await search('fresh'))).toEqual([])
+  await cluster.kubectl(['create', 'configmap', 'fresh'])
+  expect(found(await search('fresh'))).toEqual(['admin ConfigMap fresh'])
+  await cluster.kubectl(['delete', 'configmap', 'fresh'])
+  expect(found(await search('fresh'))).toEqual([])
+})
+
+it('searches every open context, falls back to readable namespaces, and names what it skipped', async () => {
+  const team = await product.ready('team')
+  const results = await search('needle-', team.id)
+  expect(found(results)).toEqual([
+    'team ConfigMap needle-settings',
+    'admin ConfigMap needle-other',
+    'admin ConfigMap needle-settings',
+  ])
+  expect(new Set(results.skipped.map(({ context }) => context))).toEqual(new Set([team.id]))
+  const skipped = (name: string) => results.skipped.find(({ resource }) => resource === name)
+  expect(skipped('configmaps')).toMatchObject({
+    code: 'partial',
+    reason: expect.stringContaining('only in shop'),
+  })
+  expect(skipped('secrets')).toMatchObject({
+    code: 'forbidden',
+    reason: expect.stringContaining('cannot list'),
+  })
+  await product.client.call('contexts.close', { context: team.id })
+  expect((await search('needle-')).total).toBe(2)
+})
+
+it('never contacts a context that is not open', async () => {
+  const unopened = product.contexts.find(({ name }) => name === 'unopened')?.id ?? ''
+  expect((await search('needle', unopened)).total).toBe(4)
+  expect((await cli('needle')).code).toBe(0)
+  expect(connections).toBe(0)
+})
+
+it('prints the same Pods as kubectl for a selector, across several pages', async () => {
+  const { stdout } = await cli(
+    'pods',
+    'test-cluster.gatehouse.test/shown-only!=no',
+    '-n',
+    'seed',
+    '-o',
+    'json',
+  )
+  const names = JSON.parse(stdout).items.map(
+    (item: { object: { name: string } }) => `pod/${item.object.name}`,
+  )
+  const expected = (await cluster.kubectl(['get', 'pods', '-n', 'seed', '-o', 'name'])).stdout
+    .trim()
+    .split('\n')
+  expect(expected).toHaveLength(2600)
+  expect(names.sort()).toEqual(expected.sort())
+})
+
+it('prints several contexts as text and JSON', async () => {
+  const args = ['needle-settings', '--context', 'admin', '--context', 'team']
+  const text = await cli(...args)
+  expect(text.stdout).toMatch(
+    /^CONTEXT +NAMESPACE +KIND +NAME\n(\w+ +shop +ConfigMap +needle-settings\n){2}$/,
+  )
+  expect(text.stderr).toContain('incomplete: team: ')
+  const json = JSON.parse((await cli(...args, '-o', 'json')).stdout)
+  const object = { apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'needle-settings' }
+  expect(json).toMatchObject({ version: 1, items: [{ object }, { object }] })
+  expect(json.skipped).toContainEqual(expect.objectContaining({ context: 'team', resource: 'secrets' }))
+})
+
+it('searches a snapshot', async () => {
+  await writeFile(join(home, 'objects.yaml'), objects)
+  const { stdout, code } = await cli('app=needle', '--snapshot', join(home, 'objects.yaml'), '-o', 'json')
+  expect(code).toBe(0)
+  expect(JSON.parse(stdout).items).toMatchObject([{ object: { name: 'needle-settings' } }])
+})
+
+it.each([
+  [0, ['no-such-name']],
+  [0, ['needle', '--context', 'team']],
+  [3, ['no-such-name', '--context', 'team']],
+  [3, ['needle', '--context', 'admin,unopened']],
+  [2, ['app in (']],
+  [2, [' ']],
+  [2, ['needle', '--context', 'missing']],
+  [2, ['needle', '-n', '../x']],
+  [2, ['needle', '--snapshot', '/nowhere/at-all']],
+])('exits with %i for %j', async (code, args) => {
+  expect((await cli(...args)).code).toBe(code)
+})

@@ -1,0 +1,260 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { type JsonObject, objectOf, textAt } from '../../shared/kube/index.ts'
+import { ApiServer } from '../admission/server.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { runCli } from '../support/cli.ts'
+import { corpusQuestions, hasCorpus, sampleQuestions } from './defaultsCorpus.ts'
+import { figure } from './figures.ts'
+import { Mistakes } from './validationMistakes.ts'
+import { Comparer, type Comparison } from './validationServer.ts'
+
+const seed = Number(process.env.VALIDATION_SEED ?? 1)
+const count = Number(process.env.VALIDATION_COUNT ?? 300)
+
+const folder = join(import.meta.dirname, '../cases/validation')
+const read = (name: string): string => readFileSync(join(folder, name), 'utf8')
+const manifests: readonly JsonObject[] = parse(read('valid.yaml'))
+const storedIn = (manifest: JsonObject): string => textAt(manifest, 'metadata', 'namespace') || 'stored'
+
+let cluster: Cluster
+let server: ApiServer
+let comparer: Comparer
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  server = new ApiServer(cluster)
+  await cluster.apply(read('setup.yaml'))
+  const namespaces = ['stored', 'quotas', 'empty']
+  for (const name of namespaces) {
+    await server.call('POST', '/api/v1/namespaces', { body: { metadata: { name } } })
+    await server.call('POST', `/api/v1/namespaces/${name}/serviceaccounts`, {
+      body: { metadata: { name: 'default' } },
+    })
+  }
+  comparer = await Comparer.on(server, [...namespaces, 'shop'])
+  for (const manifest of manifests) {
+    const { code, message, trace } = await comparer.compare(manifest, storedIn(manifest), null, false)
+    expect([code, message, trace.status]).toEqual([201, '', null])
+  }
+})
+afterAll(() => {
+  server?.close()
+  return cluster?.stop()
+})
+
+/** The API server checks that a name is free only after it has validated the object. */
+const isValid = ({ code }: Comparison): boolean => code < 300 || code === 409
+
+describe('gatehouse trace', () => {
+  const trace = async (name: string) => {
+    const operation = name.startsWith('update-') ? 'patch' : 'create'
+    const args = ['-f', join(folder, 'invalid', `${name}.yaml`), '--operation', operation, '-o', 'json']
+    const { code, stdout } = await runCli(['trace', ...args, '--kubeconfig', cluster.kubeconfig], {
+      home: cluster.dir,
+    })
+    return { code, output: JSON.parse(stdout) }
+  }
+  const container = 'spec.template.spec.containers[0]'
+
+  it.each([
+    ['template-label-value', 'spec.template.labels'],
+    ['volume-missing', `${container}.volumeMounts[0].name`],
+    ['port-name-long', `${container}.ports[0].name`],
+    ['probe-no-handler', `${container}.livenessProbe`],
+    ['deployment-restart-never', 'spec.template.spec.restartPolicy'],
+    ['toleration-exists-value', 'spec.template.spec.tolerations[0].operator'],
+    ['job-restart-missing', 'spec.template.spec.restartPolicy'],
+    ['cron-schedule', 'spec.schedule'],
+    ['cron-name-long', 'metadata.name'],
+    ['service-ports-unnamed', 'spec.ports[0].name'],
+    ['node-port-range', 'spec.ports[0].nodePort'],
+    ['tls-secret-keys', 'data[tls.crt]'],
+    ['claim-no-access-mode', 'spec.accessModes'],
+    ['hpa-min-above-max', 'spec.maxReplicas'],
+    ['network-policy-cidr', 'spec.ingress[0].from[0].ipBlock.cidr'],
+    ['role-no-api-groups', 'rules[0].apiGroups'],
+    ['update-claim-template', 'spec'],
+    ['update-job-image', 'spec.template'],
+    ['update-role-ref', 'roleRef'],
+    [
+      'definition-rule-cost',
+      'spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0].rule',
+    ],
+  ])('denies %s at %s, as the API server does', async (name, field) => {
+    const { code, output } = await trace(name)
+    expect([code, output.verdict, output.status.code]).toEqual([1, 'denied', 422])
+    expect(output.status.message).toMatch(/ is invalid: /)
+    expect(output.steps).toContainEqual(
+      expect.objectContaining({ phase: 'schema', outcome: 'denied', field }),
+    )
+    const file = join(folder, 'invalid', `${name}.yaml`)
+    if (name.startsWith('update-')) {
+      const applied = await cluster.kubectl([
+        'apply',
+        '--server-side',
+        '--force-conflicts',
+        '--dry-run=server',
+        '-f',
+        file,
+      ])
+      expect(applied.stderr).toContain(` ${field}: `)
+    } else {
+      const { message } = await comparer.compare(parse(readFileSync(file, 'utf8')), 'shop', null, false)
+      expect(output.status.message).toBe(message)
+    }
+  })
+
+  it('allows an unknown field and says that kubectl apply rejects it', async () => {
+    const { code, output } = await trace('unknown-field')
+    expect([code, output.verdict, output.warnings]).toEqual([0, 'allowed', ['unknown field "spec.replica"']])
+    expect(output.steps).toContainEqual(
+      expect.objectContaining({
+        outcome: 'warned',
+        reason: expect.stringContaining('kubectl apply would fail with 400'),
+      }),
+    )
+    const applied = await cluster.kubectl([
+      'apply',
+      '--dry-run=server',
+      '-f',
+      join(folder, 'invalid/unknown-field.yaml'),
+    ])
+    expect(applied.stderr).toMatch(/BadRequest.*unknown field "spec.replica"/s)
+  })
+})
+
+it('marks a kind without rules as unmodeled', async () => {
+  const isUnmodeled = async (manifest: JsonObject) =>
+    (await comparer.compare(manifest, 'empty', null)).trace.steps.some(step => step.isUnmodeled)
+  expect(await isUnmodeled({ apiVersion: 'v1', kind: 'Endpoints', metadata: { name: 'a' } })).toBe(true)
+  for (const manifest of manifests) expect(await isUnmodeled(manifest)).toBe(false)
+})
+
+it('allows applying the manifest of a stored object again', async () => {
+  const results = []
+  for (const manifest of manifests) {
+    const [code, trace] = await comparer.compareApply(manifest, storedIn(manifest))
+    if (code === 200) results.push(trace.status)
+  }
+  expect(results.filter(status => status !== null)).toEqual([])
+  // The API server rejects the Pod, because its list of tolerations replaces the default ones.
+  expect(results.length).toBeGreaterThanOrEqual(manifests.length - 1)
+})
+
+const strings = { type: 'array', items: { type: 'string' } }
+const boundedStrings = { type: 'array', maxItems: 20, items: { type: 'string', maxLength: 60 } }
+const withRule = (schema: object, rule: string, rest: object = {}) => ({
+  ...schema,
+  'x-kubernetes-validations': [{ rule, ...rest }],
+})
+
+it.each([
+  [201, withRule(boundedStrings, 'self.all(a, self.exists_one(b, a == b))')],
+  [201, withRule(strings, "self.all(a, a.startsWith('x'))")],
+  [422, withRule(strings, "self.all(a, a.contains('x'))")],
+  [422, withRule({ ...strings, maxItems: 100 }, "self.all(a, a.matches('^[a-z]+$'))")],
+  [422, { type: 'array', items: withRule({ type: 'string', maxLength: 100 }, "self.matches('^[a-z]+$')") }],
+  [422, { type: 'object', additionalProperties: withRule({ type: 'string' }, 'self == oldSelf') }],
+  [422, { ...boundedStrings, items: withRule(boundedStrings.items, 'self == oldSelf') }],
+  [422, withRule({ type: 'integer' }, 'self > 0', { optionalOldSelf: true })],
+  [422, withRule({ type: 'integer' }, 'self > 0', { message: 'a\nb' })],
+  [422, withRule({ type: 'integer' }, 'self.size > 0')],
+  [422, withRule({ type: 'integer' }, ' ')],
+])('answers %i for a CRD with the schema %j', async (expected, spec) => {
+  const definition = parse(read('invalid/definition-rule-cost.yaml'))
+  definition.spec.versions[0].schema.openAPIV3Schema.properties.spec = spec
+  const { code, message, trace } = await comparer.compare(definition, '', null)
+  expect([code, trace.status?.message ?? '']).toEqual([expected, message])
+})
+
+async function tryMistake(mistakes: Mistakes, manifest: JsonObject, isUpdate: boolean) {
+  const namespace = isUpdate ? storedIn(manifest) : 'empty'
+  const old = isUpdate ? await comparer.read(manifest, namespace) : null
+  const { description, object } = mistakes.make(old ?? manifest, isUpdate)
+  const title = `${isUpdate ? 'update' : 'create'} ${manifest.kind} ${textAt(manifest, 'metadata', 'name')}: ${description}`
+  const result = await comparer.compare(object, namespace, old)
+  // A controller changed the object in the meantime.
+  return isUpdate && result.code === 409 ? [] : [{ title, ...result }]
+}
+
+async function expectAgreement(
+  id: string,
+  originals: readonly JsonObject[],
+  withUpdates: boolean,
+): Promise<void> {
+  const mistakes = new Mistakes(seed, originals)
+  const results = []
+  for (let index = 0; index < count; index++)
+    results.push(...(await tryMistake(mistakes, mistakes.pick(originals), withUpdates && index % 3 === 2)))
+  const rejected = results.filter(({ code }) => code === 422)
+  const missed = rejected.filter(
+    ({ causes, trace }) => !causes.some(({ field }) => field === trace.status?.causes?.[0]?.field),
+  )
+  const reworded = rejected.filter(
+    result => result.message !== result.trace.status?.message && !missed.includes(result),
+  )
+  const valid = results.filter(isValid)
+  const denied = valid.filter(({ trace }) => trace.verdict === 'denied')
+  const percent = (wrong: number): number => Math.floor(1000 * (1 - wrong / rejected.length)) / 10
+  for (const { title, message, trace } of [
+    ...denied,
+    ...missed,
+    ...(process.env.VALIDATION_MESSAGES ? reworded : []),
+  ])
+    console.log(
+      `${title}\n  server: ${message.slice(0, 600)}\n  trace:  ${trace.status?.message.slice(0, 600)}`,
+    )
+  console.log(
+    `${id}: seed ${seed}, ${results.length} writes, ${valid.length} valid, ${rejected.length} rejected with 422, ${missed.length} missed, ${percent(missed.length + reworded.length)}% with the same message`,
+  )
+  figure(`${id}-predicted`, percent(missed.length), '%', '>=97')
+  figure(`${id}-false-denials`, denied.length, 'objects', '0')
+  expect(denied.map(({ title }) => title)).toEqual([])
+  expect(percent(missed.length)).toBeGreaterThanOrEqual(97)
+  expect(Math.min(rejected.length, valid.length)).toBeGreaterThan(count / 10)
+}
+
+it(
+  'predicts the rejections of random one-field mistakes',
+  () => expectAgreement('validation', manifests, true),
+  900_000,
+)
+
+/** Returns the manifests that the API server accepts. */
+async function expectNoFalseDenial(id: string, questions: readonly { readonly object: unknown }[]) {
+  const accepted: JsonObject[] = []
+  const denied: string[] = []
+  for (const manifest of questions.map(({ object }) => objectOf(object))) {
+    if (comparer.resourceOf(manifest)?.verbs.includes('list') !== true) continue
+    const metadata = { ...objectOf(manifest.metadata), resourceVersion: '' }
+    const result = await comparer.compare({ ...manifest, metadata }, 'empty', null)
+    if (!isValid(result)) continue
+    accepted.push({ ...manifest, metadata })
+    if (result.trace.verdict === 'denied') denied.push(result.trace.status?.message ?? '')
+  }
+  figure(id, denied.length, `of-${accepted.length}-valid-objects`, '0')
+  expect(denied).toEqual([])
+  expect(accepted.length).toBeGreaterThan(100)
+  return accepted
+}
+
+it('denies no valid object of the sample cluster', async () => {
+  await expectNoFalseDenial('validation-sample-denied', sampleQuestions())
+})
+
+it.skipIf(!hasCorpus)(
+  'denies no valid manifest of the corpus, and predicts mistakes in them',
+  async () => {
+    const accepted = await expectNoFalseDenial('validation-corpus-denied', corpusQuestions())
+    const kinds = new Set(manifests.map(({ kind }) => kind))
+    await expectAgreement(
+      'validation-corpus',
+      accepted.filter(({ kind }) => kinds.has(kind)),
+      false,
+    )
+  },
+  900_000,
+)

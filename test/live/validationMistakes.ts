@@ -1,0 +1,110 @@
+import { isMapping, type Json, type JsonObject } from '../../shared/kube/index.ts'
+import { randomOf } from './celRandom.ts'
+
+/** Random one-field mistakes in manifests. Nothing here knows a kind or a validation rule. */
+
+type Path = readonly (string | number)[]
+
+interface Place {
+  readonly path: Path
+  readonly value: Json
+}
+
+export interface Mistake {
+  readonly description: string
+  readonly object: JsonObject
+}
+
+const childrenOf = (value: Json): readonly (readonly [string | number, Json])[] =>
+  Array.isArray(value) ? [...value.entries()] : isMapping(value) ? Object.entries(value as JsonObject) : []
+
+function placesOf(value: Json, path: Path = []): readonly Place[] {
+  return childrenOf(value).flatMap(([key, child]) => [
+    { path: [...path, key], value: child },
+    ...placesOf(child, [...path, key]),
+  ])
+}
+
+/** Replaces the value at a path. `undefined` removes it. */
+function edited(value: Json, [key, ...rest]: Path, replacement: Json | undefined): Json | undefined {
+  if (key === undefined) return replacement
+  const children = childrenOf(value).flatMap(([name, child]) => {
+    const result = name === key ? edited(child, rest, replacement) : child
+    return result === undefined ? [] : [[name, result] as const]
+  })
+  return Array.isArray(value) ? children.map(([, child]) => child) : Object.fromEntries(children)
+}
+
+const badNumbers = [-1, 0, 1, 2, 101, 1000, 70_000, 2_000_000_000]
+
+const badTexts = (text: string): readonly string[] => [
+  ...['', text.toUpperCase(), text.toLowerCase(), text.slice(1), text.slice(0, -1), `${text}x`, `${text}0`],
+  ...[
+    `${text} `,
+    `-${text}`,
+    `${text}_1`,
+    `${text}.`,
+    `/${text}`,
+    `../${text}`,
+    `${text}:1`,
+    `${text} ${text}`,
+  ],
+  ...[text.padEnd(20, 'a'), text.padEnd(64, 'a'), text.padEnd(260, 'a'), 'Unknown', '0', '0.5', '150%', '*'],
+]
+
+const fieldName = (path: Path): string => String(path.findLast(key => typeof key === 'string'))
+
+/** The type, the request URL and the fields that the API server manages stay as they are. */
+function isEditable({ path: [top, second] }: Place, isUpdate: boolean): boolean {
+  if (top !== 'metadata') return top !== 'apiVersion' && top !== 'kind' && top !== 'status'
+  return second === 'labels' || second === 'annotations' || (second === 'name' && !isUpdate)
+}
+
+export class Mistakes {
+  readonly #random: () => number
+  /** The values that the manifests have under each field name. */
+  readonly #values: ReadonlyMap<string, readonly Place[]>
+
+  constructor(seed: number, manifests: readonly JsonObject[]) {
+    this.#random = randomOf(seed)
+    const places = manifests.flatMap(manifest => placesOf(manifest)).filter(place => isEditable(place, true))
+    this.#values = Map.groupBy(places, ({ path }) => fieldName(path))
+  }
+
+  pick<T>(list: readonly T[]): T {
+    return list[Math.floor(this.#random() * list.length)] as T
+  }
+
+  make(manifest: JsonObject, isUpdate: boolean): Mistake {
+    const place = this.pick(placesOf(manifest).filter(each => isEditable(each, isUpdate)))
+    const replacement = this.pick([undefined, ...this.#replacements(place), ...this.#replacements(place)])
+    return {
+      description: `${place.path.join('.')} = ${JSON.stringify(replacement)?.slice(0, 160) ?? '(removed)'}`,
+      object: edited(manifest, place.path, replacement) as JsonObject,
+    }
+  }
+
+  #replacements({ path, value }: Place): readonly Json[] {
+    const similar = (this.#values.get(fieldName(path)) ?? [])
+      .map(place => place.value)
+      .filter(other => typeof other === typeof value && Array.isArray(other) === Array.isArray(value))
+    const other = this.pick(similar) ?? value
+    if (typeof value === 'boolean') return [!value]
+    if (typeof value === 'number') return [this.pick(badNumbers), this.pick([...badNumbers, other])]
+    if (typeof value === 'string') return [this.pick(badTexts(value)), this.pick(badTexts(value)), other]
+    if (Array.isArray(value)) return value.length === 0 ? [] : [[], [...value, this.pick(value)]]
+    const fields = childrenOf(value)
+    if (fields.length === 0) return []
+    const [renamed] = this.pick(fields)
+    const misspelled = this.pick(badTexts(String(renamed)))
+    return [
+      {},
+      Object.fromEntries(fields.map(([name, child]) => [name === renamed ? misspelled : name, child])),
+      // A field that belongs in a similar place.
+      Object.fromEntries([
+        ...fields,
+        ...(childrenOf(other).length > 0 ? [this.pick(childrenOf(other))] : []),
+      ]),
+    ]
+  }
+}

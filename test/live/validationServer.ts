@@ -1,0 +1,128 @@
+import { traceRequest } from '../../shared/admission/trace/traceRequest.ts'
+import type { SchemaKnown, Trace, TraceRequest, World } from '../../shared/admission/trace/types.ts'
+import { namespaceNamed, requestOf, worldOf } from '../../shared/admission/trace/world.fixture.ts'
+import {
+  apiVersionOf,
+  at,
+  fieldsOf,
+  type JsonObject,
+  listAt,
+  objectOf,
+  type ResourceInfo,
+  textAt,
+} from '../../shared/kube/index.ts'
+import type { ApiServer } from '../admission/server.ts'
+
+export interface Cause {
+  readonly field: string
+  readonly message: string
+}
+
+export interface Comparison {
+  /** The HTTP status of the API server's response. */
+  readonly code: number
+  readonly message: string
+  readonly causes: readonly Cause[]
+  readonly trace: Trace
+}
+
+/** Sends a write to the API server and traces the same write. */
+export class Comparer {
+  readonly #server: ApiServer
+  readonly #resources: readonly ResourceInfo[]
+  readonly #world: World
+
+  private constructor(server: ApiServer, resources: readonly ResourceInfo[], world: World) {
+    this.#server = server
+    this.#resources = resources
+    this.#world = world
+  }
+
+  static async on(server: ApiServer, namespaces: readonly string[]): Promise<Comparer> {
+    const resources = await server.resources()
+    const schemas = new Map<string, SchemaKnown>()
+    for (const version of new Set(resources.map(apiVersionOf))) {
+      const { body } = await server.call('GET', `/openapi/v3/${version === 'v1' ? 'api' : 'apis'}/${version}`)
+      const all = fieldsOf(at(body, 'components', 'schemas'))
+      for (const [root, schema] of Object.entries(all))
+        for (const kind of listAt(schema, 'x-kubernetes-group-version-kind'))
+          schemas.set(['group', 'version', 'kind'].map(part => textAt(kind, part)).join('/'), {
+            state: 'known',
+            root,
+            schemas: all,
+          })
+    }
+    const objects = [
+      ...namespaces.map(name => namespaceNamed(name)),
+      ...(await server.list('/api/v1/serviceaccounts')),
+      ...(await server.list('/apis/scheduling.k8s.io/v1/priorityclasses')),
+    ]
+    const world = worldOf({
+      objects,
+      served: resources,
+      schema: ({ group, version, kind }) => schemas.get(`${group}/${version}/${kind}`) ?? { state: 'none' },
+    })
+    return new Comparer(server, resources, world)
+  }
+
+  resourceOf({ apiVersion, kind }: JsonObject): ResourceInfo | undefined {
+    return this.#resources.find(info => apiVersionOf(info) === apiVersion && info.kind === kind)
+  }
+
+  async read(manifest: JsonObject, namespace: string): Promise<JsonObject> {
+    const path = `${this.#target(manifest, namespace).path}/${textAt(manifest, 'metadata', 'name')}`
+    return objectOf(await this.#server.read(path))
+  }
+
+  /** A create, or an update if `old` is given. */
+  async compare(
+    manifest: JsonObject,
+    namespace: string,
+    old: JsonObject | null,
+    dryRun = true,
+  ): Promise<Comparison> {
+    const { path } = this.#target(manifest, namespace)
+    const request = this.#request(manifest, namespace, old, dryRun)
+    const { code, body } = await this.#server.call(
+      old ? 'PUT' : 'POST',
+      old ? `${path}/${request.name}` : path,
+      {
+        body: request.object,
+        query: dryRun ? { dryRun: 'All' } : {},
+      },
+    )
+    const causes = listAt(body, 'details', 'causes') as readonly Cause[]
+    return { code, message: textAt(body, 'message'), causes, trace: traceRequest(request, this.#world) }
+  }
+
+  /** Sends a manifest as a server-side apply in a dry run, and traces it as a patch. */
+  async compareApply(manifest: JsonObject, namespace: string): Promise<readonly [number, Trace]> {
+    const { path } = this.#target(manifest, namespace)
+    const request = this.#request(manifest, namespace, await this.read(manifest, namespace), true)
+    const { code } = await this.#server.call('PATCH', `${path}/${request.name}`, {
+      body: request.object,
+      type: 'application/apply-patch+yaml',
+      query: { dryRun: 'All', fieldManager: 'test', force: 'true' },
+    })
+    return [code, traceRequest({ ...request, verb: 'patch' }, this.#world)]
+  }
+
+  #request(manifest: JsonObject, namespace: string, old: JsonObject | null, dryRun: boolean): TraceRequest {
+    const { group, version, resource, kind, namespaced } = this.#target(manifest, namespace).info
+    const scope = namespaced ? namespace : ''
+    const object = { ...manifest, metadata: { ...objectOf(manifest.metadata), namespace: scope } }
+    return requestOf({
+      ...(old ? { operation: 'UPDATE', verb: 'update' } : {}),
+      ...{ resource: { group, version, resource }, kind: { group, version, kind } },
+      ...{ namespace: scope, name: textAt(object, 'metadata', 'name'), object, oldObject: old, dryRun },
+      user: { username: 'admin', groups: ['system:masters'] },
+    })
+  }
+
+  #target(manifest: JsonObject, namespace: string): { readonly info: ResourceInfo; readonly path: string } {
+    const info = this.resourceOf(manifest)
+    if (info === undefined) throw new Error(`The API server does not serve ${String(manifest.kind)}`)
+    const prefix = `/${info.group === '' ? 'api' : 'apis'}/${apiVersionOf(info)}`
+    return { info, path: `${prefix}${info.namespaced ? `/namespaces/${namespace}` : ''}/${info.resource}` }
+  }
+}

@@ -1,0 +1,300 @@
+/** Reports, constraint status, the audit of engine policies and their impact, on a real API server. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { Impact, OpenState, ViolationsView } from '../../shared/ipc/index.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { runCli } from '../support/cli.ts'
+import { eventually } from './operationsEngine.ts'
+import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+
+let cluster: Cluster
+let app: WritingEngine
+const never = new AbortController().signal
+const documents = (objects: readonly object[]): string =>
+  objects.map(each => JSON.stringify(each)).join('\n---\n')
+const object = (
+  apiVersion: string,
+  kind: string,
+  name: string,
+  rest: object = {},
+  metadata: object = {},
+) => ({ apiVersion, kind, metadata: { name, ...metadata }, ...rest })
+
+function definition(apiVersion: string, kind: string, plural: string, scope = 'Cluster'): object {
+  const [group, name] = apiVersion.split('/')
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  const spec = {
+    group,
+    scope,
+    names: { kind, plural },
+    versions: [{ name, served: true, storage: true, schema }],
+  }
+  const annotations = { 'api-approved.kubernetes.io': 'unapproved, for tests' }
+  return object(
+    'apiextensions.k8s.io/v1',
+    'CustomResourceDefinition',
+    `${plural}.${group}`,
+    { spec },
+    { annotations },
+  )
+}
+
+const [reports, openReports, kyverno] = [
+  'wgpolicyk8s.io/v1alpha2',
+  'openreports.io/v1alpha1',
+  'policies.kyverno.io/v1',
+]
+const [templates, constraints] = ['templates.gatekeeper.sh/v1', 'constraints.gatekeeper.sh/v1beta1']
+const names = Array.from({ length: 25 }, (_, index) => `s${index}`)
+const report = (apiVersion: string, kind: string, namespace: string | undefined, message: string) =>
+  object(
+    apiVersion,
+    kind,
+    'report',
+    {
+      scope: { apiVersion: 'v1', kind: namespace ? 'Service' : 'Namespace', namespace, name: 'one' },
+      results: ['fail', 'pass'].map(result => ({ source: 'scanner', policy: 'scan', result, message })),
+    },
+    { namespace },
+  )
+const template = (condition: string) =>
+  object(templates, 'ConstraintTemplate', 'owner', {
+    spec: {
+      crd: { spec: { names: { kind: 'Owner' } } },
+      targets: [
+        {
+          target: 'admission.k8s.gatekeeper.sh',
+          rego: `package owner\nviolation[{"msg": "no owner"}] { ${condition} }`,
+        },
+      ],
+    },
+  })
+const constraint = (namespaces: readonly string[]) =>
+  object(constraints, 'Owner', 'owners', {
+    spec: { match: { namespaces, kinds: [{ apiGroups: [''], kinds: ['Service'] }] } },
+    status: {
+      totalViolations: names.length,
+      violations: names.slice(0, 20).map(name => ({
+        group: '',
+        version: 'v1',
+        kind: 'Service',
+        namespace: 'one',
+        name,
+        message: 'no owner',
+        enforcementAction: 'deny',
+      })),
+    },
+  })
+const policy = (expression: string) =>
+  object(kyverno, 'ValidatingPolicy', 'guard', {
+    spec: {
+      matchConstraints: {
+        namespaceSelector: { matchLabels: { guarded: 'yes' } },
+        resourceRules: [
+          { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['services'] },
+        ],
+      },
+      validations: [{ expression }],
+    },
+  })
+const exception = object(
+  kyverno,
+  'PolicyException',
+  'skip-s1',
+  {
+    spec: {
+      policyRefs: [{ kind: 'ValidatingPolicy', name: 'guard' }],
+      matchConditions: [{ name: 's1', expression: 'object.metadata.name == "s1"' }],
+    },
+  },
+  { namespace: 'one' },
+)
+const kyvernoController = object(
+  'apps/v1',
+  'Deployment',
+  'kyverno',
+  {
+    spec: {
+      replicas: 0,
+      selector: { matchLabels: { app: 'kyverno' } },
+      template: {
+        metadata: { labels: { app: 'kyverno' } },
+        spec: { containers: [{ name: 'kyverno', image: 'kyverno', args: ['--enablePolicyException'] }] },
+      },
+    },
+  },
+  { namespace: 'kyverno' },
+)
+const namespace = (name: string, guarded: string) =>
+  object('v1', 'Namespace', name, {}, { labels: { guarded } })
+const service = (name: string, namespace: string) =>
+  object('v1', 'Service', name, { spec: { clusterIP: 'None' } }, { namespace })
+
+async function until<Value>(
+  stream: Pick<OpenState<never, Value>, 'take'>,
+  isDone: (value: Value) => boolean,
+): Promise<Value> {
+  let latest: Value | undefined
+  const check = (): boolean => {
+    latest = stream.take() ?? latest
+    return latest !== undefined && isDone(latest)
+  }
+  await eventually('the stream has the expected value', check, 30_000)
+  return latest as Value
+}
+
+const openView = ({ engine, context }: WritingEngine) =>
+  engine.handlers['violations.view']({ context, query: { start: 0, count: 10 } }, () => undefined)
+const isLimited = (gap: string): boolean => gap.includes('only these namespaces')
+const isLoaded = ({ isLoading }: ViolationsView): boolean => !isLoading
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  app = await startWriting(cluster.kubeconfig)
+})
+afterAll(async () => {
+  await app?.stop()
+  await cluster?.stop()
+})
+
+it('watches nothing without the CRDs, and picks up reports when they are installed', async () => {
+  const watches = app.engine.watches.openCount
+  const view = openView(app)
+  expect(await until(view, isLoaded)).toMatchObject({ total: 0, hasReports: false, gaps: [] })
+  expect(app.engine.watches.openCount).toBe(watches)
+  await cluster.apply(
+    documents([
+      definition(reports, 'PolicyReport', 'policyreports', 'Namespaced'),
+      definition(reports, 'ClusterPolicyReport', 'clusterpolicyreports'),
+      definition(openReports, 'Report', 'reports', 'Namespaced'),
+      definition(openReports, 'ClusterReport', 'clusterreports'),
+      definition(kyverno, 'ValidatingPolicy', 'validatingpolicies'),
+      definition(kyverno, 'PolicyException', 'policyexceptions', 'Namespaced'),
+      ...[namespace('kyverno', 'no'), kyvernoController],
+      definition(templates, 'ConstraintTemplate', 'constrainttemplates'),
+      definition(constraints, 'Owner', 'owner'),
+      ...[namespace('one', 'yes'), namespace('two', 'no'), service('other', 'two')],
+      ...names.map(name => service(name, 'one')),
+    ]),
+  )
+  await cluster.kubectl(['wait', '--for=condition=Established', 'crd', '--all'])
+  // The first list of a new kind can fail while its storage initializes. kubectl retries.
+  await cluster.kubectl(['get', 'policyexceptions', '--all-namespaces'])
+  await cluster.apply(
+    documents([
+      ...[report(reports, 'PolicyReport', 'one', '=same'), report(openReports, 'Report', 'one', '=same')],
+      ...[
+        report(reports, 'PolicyReport', 'two', 'two'),
+        report(reports, 'ClusterPolicyReport', undefined, 'a'),
+      ],
+      report(openReports, 'ClusterReport', undefined, 'b'),
+      ...[template('not input.review.object.metadata.labels.owner'), constraint(['one'])],
+      policy('object.metadata.namespace == "one"'),
+    ]),
+  )
+  const { id, rows, caps } = await until(view, ({ total, isLoading }) => total === 24 && !isLoading)
+  expect([rows.length, caps]).toEqual([10, [{ policy: 'owner', binding: 'owners', listed: 20, total: 25 }]])
+  const csv = await app.engine.handlers['violations.export']({ id }, never)
+  expect(csv).toContain(`"'=same"`)
+  expect(csv).toMatch(/incomplete,.*Only 20 of the 25/)
+  view.close()
+})
+
+it('goes past the cap of a constraint with an audit', async () => {
+  const audit = app.engine.handlers['admission.audit']({ context: app.context }, () => undefined)
+  const view = openView(app)
+  const { engines } = await until(audit, ({ state }) => state === 'done')
+  expect(engines).toMatchObject({
+    policies: 2,
+    totals: { byEffect: { denied: 25 } },
+    notEvaluated: [],
+    gaps: [],
+  })
+  expect(await until(view, each => each.run !== null && isLoaded(each))).toMatchObject({
+    total: 29,
+    caps: [],
+  })
+  view.close()
+  audit.close()
+})
+
+it('counts engine results toward the exit code only with --fail-on-engines', async () => {
+  const audit = (args: readonly string[], env = {}) =>
+    runCli(['audit', '--kubeconfig', cluster.kubeconfig, ...args], { home: cluster.dir, env })
+  const [plain, counted, withoutOpa] = await Promise.all([
+    audit(['--fail-on', 'error', '-o', 'json']),
+    audit(['--fail-on', 'error', '--fail-on-engines', '--policy', 'owners']),
+    audit(['--fail-on-engines'], { PATH: '' }),
+  ])
+  expect([plain.code, counted.code, withoutOpa.code]).toEqual([0, 1, 3])
+  expect(JSON.parse(plain.stdout)).toMatchObject({
+    findings: [],
+    gaps: [],
+    engines: { totals: { findings: 29 } },
+  })
+  expect(counted.stdout).toContain('owner, owners: 25 objects denied')
+  expect(withoutOpa.stderr).toMatch(/owner\/owners was not evaluated for 25 objects.*Install opa/)
+})
+
+it.each([
+  ['a Kyverno policy', policy('object.metadata.name != "s1"'), { denied: 1 }],
+  ['a Kyverno exception', exception, { uncovered: 1 }],
+  ['a template', template('input.review.name == "s1"'), { allowed: 24 }],
+  ['a constraint', constraint(['two']), { denied: 1, uncovered: 25, allowed: 25 }],
+  ['an added namespace label', namespace('two', 'yes'), { denied: 1 }],
+  ['a removed namespace label', namespace('one', 'no'), { uncovered: 25 }],
+])('reviews the impact of %s', async (_, changed, expected) => {
+  const plan = await app.plan(documents([changed]), { method: apply(true) })
+  const stream = app.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
+  const { effects } = await until<Impact>(stream, ({ state }) => state === 'done')
+  stream.close()
+  const ofObjects = effects.filter(({ id }) => id !== 'findings' && id !== 'resolved')
+  expect(Object.fromEntries(ofObjects.map(({ id, count }) => [id, count]))).toEqual(expected)
+})
+
+it('lists the rules that were not evaluated for one object, unless the engine reports a result', async () => {
+  const { handlers } = app.engine
+  const { context } = app
+  const remote = 'http.Get("https://example.invalid").ok'
+  await cluster.apply(documents([policy(remote), template('external_data({})')]))
+  const audit = handlers['admission.audit']({ context }, () => undefined)
+  await until(audit, ({ state }) => state === 'done')
+  const resultsOf = async (name: string, namespace: string) => {
+    const object = { group: '', kind: 'Service', namespace, name }
+    const view = handlers['violations.view'](
+      { context, object, query: { start: 0, count: 10 } },
+      () => undefined,
+    )
+    const { rows } = await until(view, each => each.run !== null && isLoaded(each))
+    view.close()
+    return rows.map(({ policy, effect }) => `${policy} ${effect}`)
+  }
+  expect(await resultsOf('s24', 'one')).toEqual(['guard unknown', 'owner unknown'])
+  expect(await resultsOf('s0', 'one')).toEqual(['owner denied', 'guard unknown'])
+  expect(await resultsOf('other', 'two')).toEqual([])
+  audit.close()
+})
+
+it('shows a user with one namespace its reports, and names what is forbidden', async () => {
+  const rbac = 'rbac.authorization.k8s.io'
+  const binding = {
+    roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'cluster-admin' },
+    subjects: [{ kind: 'User', name: 'team' }],
+  }
+  await cluster.apply(documents([object(`${rbac}/v1`, 'RoleBinding', 'team', binding, { namespace: 'one' })]))
+  const kubeconfig = cluster.userKubeconfig('team')
+  await cluster.kubectl(['config', 'set-context', '--current', '--namespace=one'], { user: 'team' })
+  const team = await startWriting(kubeconfig)
+  try {
+    const view = openView(team)
+    const { rows, gaps } = await until(
+      view,
+      each => isLoaded(each) && each.gaps.filter(isLimited).length === 2,
+    )
+    view.close()
+    expect(rows).toMatchObject([{ message: '=same', object: { namespace: 'one' } }])
+    expect(gaps).toContain('PolicyReport results cover only these namespaces: one.')
+    expect(gaps).toContain('Listing Owner objects is forbidden.')
+  } finally {
+    await team.stop()
+  }
+})

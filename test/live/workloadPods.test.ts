@@ -1,0 +1,301 @@
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { at, listAt, objectOf, textAt } from '../../shared/kube/index.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { runCli } from '../support/cli.ts'
+import { plantedRules } from './plantedFailures.ts'
+
+interface TraceJson {
+  readonly verdict: string
+  readonly status: { readonly code: number; readonly message: string } | null
+  readonly object: unknown
+  readonly request: { readonly user: { readonly username: string } }
+  readonly isDryRunSkipped?: true
+  readonly pods?: TraceJson
+}
+
+const cases = join(import.meta.dirname, '../cases/trace')
+const patience = { timeout: 90_000, interval: 500 }
+let cluster: Cluster
+
+function cli(args: readonly string[], objects: readonly object[] = [], kubeconfig = cluster.kubeconfig) {
+  const input = objects.map(each => JSON.stringify(each)).join('\n')
+  return runCli([...args, '--kubeconfig', kubeconfig], { home: cluster.dir, input })
+}
+
+async function traces(
+  args: readonly string[],
+  objects: readonly object[] = [],
+): Promise<readonly TraceJson[]> {
+  const { stdout, stderr } = await cli(['trace', '-o', 'json', ...args], objects)
+  expect(stdout, stderr).not.toBe('')
+  const json = JSON.parse(stdout)
+  return json.traces ?? [json]
+}
+
+async function kubectl(args: readonly string[], objects: readonly object[] = []): Promise<string> {
+  const input = objects.map(each => JSON.stringify(each)).join('\n')
+  const { code, stdout, stderr } = await cluster.kubectl(args, { input })
+  expect(code, stderr).toBe(0)
+  return stdout
+}
+
+const itemsOf = async (...args: readonly string[]): Promise<readonly unknown[]> =>
+  listAt(JSON.parse(await kubectl(['get', ...args, '-o', 'json'])), 'items')
+
+interface Cause {
+  readonly name: string
+  readonly namespace?: string
+  readonly app?: string
+  readonly container?: object
+  readonly spec?: object
+}
+
+const causes: readonly Cause[] = [
+  { name: 'policy', container: { image: 'app:latest' } },
+  { name: 'webhook', app: 'denied' },
+  { name: 'outage', app: 'unreachable' },
+  { name: 'quota', namespace: 'limited' },
+  { name: 'range', namespace: 'ranged', container: { resources: { limits: { memory: '1Gi' } } } },
+  { name: 'security', namespace: 'locked', spec: { hostPID: true } },
+  { name: 'account', spec: { serviceAccountName: 'robot' } },
+  { name: 'fine' },
+]
+const kinds = [
+  'Deployment',
+  'ReplicaSet',
+  'ReplicationController',
+  'StatefulSet',
+  'DaemonSet',
+  'Job',
+  'CronJob',
+]
+
+function workload(kind: string, { name: cause, namespace = 'broken', app = cause, container, spec }: Cause) {
+  const name = `${cause}-${kind.toLowerCase()}`
+  const labels = { app, workload: name }
+  const isBatch = kind.endsWith('Job')
+  const template = {
+    metadata: { labels },
+    spec: {
+      containers: [{ name: 'app', image: 'registry.example.com/app:1', ...container }],
+      ...(isBatch ? { restartPolicy: 'Never' } : {}),
+      ...spec,
+    },
+  }
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+  const selector = { matchLabels: labels }
+  const specs: Readonly<Record<string, object>> = {
+    ReplicationController: { selector: labels, template },
+    StatefulSet: {
+      selector,
+      template,
+      serviceName: 'web',
+      volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+    },
+    Job: { template, completions: 1, completionMode: 'Indexed' },
+    CronJob: { schedule: '* * * * *', jobTemplate: { spec: { template } } },
+  }
+  const apiVersion = isBatch ? 'batch/v1' : kind === 'ReplicationController' ? 'v1' : 'apps/v1'
+  return { apiVersion, kind, metadata: { name, namespace }, spec: specs[kind] ?? { selector, template } }
+}
+
+const planted = causes.flatMap(cause =>
+  kinds.map(kind => ({ cause: cause.name, kind, object: workload(kind, cause) })),
+)
+const objects = planted.map(({ object }) => object)
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  await kubectl(['apply', '-f', join(cases, 'setup.yaml')])
+  await kubectl(['create', '-f', '-'], plantedRules(cluster.webhook.clientConfig('/deny')))
+  const probe = async (namespace: string, text: string): Promise<void> => {
+    const args = ['run', 'probe', '-n', namespace, '--image=app:latest', '--dry-run=server']
+    await vi.waitUntil(async () => (await cluster.kubectl(args)).stderr.includes(text), patience)
+  }
+  await probe('broken', 'no-latest')
+  await probe('locked', 'no-latest')
+  const hasUsage = (quota: unknown): boolean => at(quota, 'status', 'used') !== undefined
+  await vi.waitUntil(async () => (await itemsOf('quota', '-A')).every(hasUsage), patience)
+}, 180_000)
+afterAll(() => cluster?.stop())
+
+describe('Pod verdicts and the real controllers', () => {
+  let predicted: readonly TraceJson[]
+  let checked: readonly TraceJson[]
+  let events: readonly unknown[] = []
+  let pods: readonly unknown[] = []
+  const failureOf = (name: string): string =>
+    textAt(
+      events.find(event => textAt(event, 'involvedObject', 'name').startsWith(name)),
+      'message',
+    )
+  const podOf = (name: string): unknown =>
+    pods.find(pod => textAt(pod, 'metadata', 'labels', 'workload') === name)
+
+  beforeAll(async () => {
+    predicted = await traces(['-f', '-'], objects)
+    checked = await traces(['-f', '-', '--dry-run'], objects)
+    await kubectl(['create', '-f', '-'], objects)
+    // A CronJob that has missed a schedule starts its Job at once.
+    const missed = { lastScheduleTime: new Date(Date.now() - 120_000).toISOString().replace(/\.\d+/, '') }
+    const cronJobs = objects.filter(({ kind }) => kind === 'CronJob')
+    await kubectl(
+      ['patch', '-f', '-', '--subresource=status', '--type=merge', '-p', JSON.stringify({ status: missed })],
+      cronJobs,
+    )
+    await vi.waitUntil(async () => {
+      events = await itemsOf('events', '-A', '--field-selector=reason=FailedCreate')
+      pods = await itemsOf('pods', '-n', 'broken')
+      return objects.every(({ metadata: { name } }) => failureOf(name) !== '' || podOf(name) !== undefined)
+    }, patience)
+  }, 240_000)
+
+  const withoutPodName = (message: string): string =>
+    message.replace(/pods "[^"]*"/, 'pods').replace(/\s+/g, ' ')
+  const indexed = planted.map((each, index) => ({ ...each, index }))
+
+  it.each(indexed.filter(({ cause }) => cause !== 'fine'))(
+    '$kind against $cause',
+    ({ cause, object, index }) => {
+      const reported = withoutPodName(failureOf(object.metadata.name))
+      // Only a dry run can tell a webhook's response.
+      if (cause === 'webhook') expect(predicted[index]?.pods?.verdict).toBe('unknown')
+      for (const trace of cause === 'webhook' ? [checked[index]] : [predicted[index], checked[index]]) {
+        expect([trace?.verdict, trace?.pods?.verdict]).toEqual(['allowed', 'denied'])
+        expect(reported).toContain(withoutPodName(trace?.pods?.status?.message ?? 'no status'))
+      }
+    },
+  )
+
+  it.each(indexed.filter(({ cause }) => cause === 'fine'))(
+    'builds the Pod of a $kind like its controller',
+    async ({ object, index }) => {
+      const shape = (pod: unknown): object => ({
+        labels: Object.keys(objectOf(at(pod, 'metadata', 'labels')))
+          .filter(key => !key.startsWith('topology.'))
+          .sort(),
+        owner: textAt(listAt(pod, 'metadata', 'ownerReferences')[0], 'kind'),
+        hostname: textAt(pod, 'spec', 'hostname'),
+        subdomain: textAt(pod, 'spec', 'subdomain'),
+        claims: listAt(pod, 'spec', 'volumes').map(volume =>
+          textAt(volume, 'persistentVolumeClaim', 'claimName'),
+        ),
+        tolerations: at(pod, 'spec', 'tolerations'),
+        env: at(listAt(pod, 'spec', 'containers')[0], 'env'),
+      })
+      expect([predicted[index]?.pods?.verdict, checked[index]?.pods?.verdict]).toEqual(['allowed', 'allowed'])
+      expect(shape(predicted[index]?.pods?.object)).toEqual(shape(podOf(object.metadata.name)))
+      const account = predicted[index]?.pods?.request.user.username.split(':').at(-1)
+      await kubectl(['get', 'clusterrolebinding', `system:controller:${account}`])
+    },
+  )
+})
+
+describe('a workload whose Pods will be denied', () => {
+  const file = (name: string): string => join(cases, 'workloads', `${name}.yaml`)
+
+  it.each([
+    ['by-policy', 'pods need a team label'],
+    ['by-quota', 'must specify requests.cpu'],
+  ])('%s is allowed, and trace, diff and apply name the cause', async (name, cause) => {
+    const [trace, failing, diff, apply] = await Promise.all([
+      cli(['trace', '-f', file(name)]),
+      cli(['trace', '-f', file(name), '--fail-on-pods', '--dry-run']),
+      cli(['diff', '-f', file(name)]),
+      cli(['apply', '-f', file(name), '--dry-run=server']),
+    ])
+    expect([trace.code, failing.code, diff.code, apply.code]).toEqual([0, 1, 1, 0])
+    expect(trace.stdout).toContain('The Deployment is allowed, but its Pods are denied.')
+    for (const text of [trace.stdout, failing.stdout, diff.stderr, apply.stderr])
+      expect(text).toContain(cause)
+  })
+
+  it('by-webhook names the webhook, and a dry run shows that it cannot be reached', async () => {
+    const { code, stdout } = await cli(['trace', '-f', file('by-webhook'), '--fail-on-pods'])
+    expect([code, stdout]).toEqual([3, expect.stringContaining('Depends on pods.guard.example.com.')])
+    const [checked] = await traces(['-f', file('by-webhook'), '--dry-run'])
+    expect(checked?.pods).toMatchObject({
+      verdict: 'denied',
+      status: {
+        code: 500,
+        message: expect.stringContaining('failed calling webhook "pods.guard.example.com"'),
+      },
+    })
+  })
+
+  it('is not reported as allowed to a user who cannot read the policies', async () => {
+    const object = workload('Deployment', { name: 'own', namespace: 'broken' })
+    await kubectl('create rolebinding team -n broken --clusterrole=edit --user=team'.split(' '))
+    const { stdout } = await cli(
+      ['trace', '-f', '-', '-o', 'json', '--dry-run'],
+      [object],
+      cluster.userKubeconfig('team'),
+    )
+    const { verdict, pods } = JSON.parse(stdout)
+    expect(verdict).toBe('allowed')
+    expect(['unknown', 'incomplete']).toContain(pods.verdict)
+    expect(pods.assumptions[0]).toContain('No permission to impersonate')
+  })
+})
+
+describe('documents that depend on earlier ones', () => {
+  const verdicts = (all: readonly TraceJson[]): readonly string[] => all.map(({ verdict }) => verdict)
+
+  it.each([
+    ['namespace', ['allowed', 'allowed']],
+    ['definition', ['allowed', 'allowed']],
+    ['policy', ['allowed', 'allowed', 'denied']],
+  ])('%s', async (name, expected) => {
+    const args = ['-f', join(cases, 'several', `${name}.yaml`)]
+    const [created, applied, checked] = await Promise.all([
+      traces(args),
+      traces([...args, '--operation=patch']),
+      traces([...args, '--dry-run']),
+    ])
+    expect([created, applied, checked].map(verdicts)).toEqual([expected, expected, expected])
+    expect(checked.at(-1)?.isDryRunSkipped).toBe(true)
+  })
+
+  const core = (kind: string, name: string, fields: object = {}, metadata: object = {}) => ({
+    apiVersion: 'v1',
+    kind,
+    metadata: { name, ...(kind === 'Namespace' ? {} : { namespace: 'new' }), ...metadata },
+    ...fields,
+  })
+  const pod = (name: string, spec: object = {}) =>
+    core('Pod', name, { spec: { containers: [{ name: 'a', image: 'a:1' }], ...spec } })
+  const app = workload('Deployment', { name: 'app', namespace: 'new', spec: { serviceAccountName: 'robot' } })
+
+  it('sees ServiceAccounts and the quota that earlier documents use', async () => {
+    const all = await traces(
+      ['-f', '-'],
+      [
+        core('Namespace', 'new'),
+        core('ResourceQuota', 'two', { spec: { hard: { pods: '2' } } }),
+        pod('early', { serviceAccountName: 'robot' }),
+        core('ServiceAccount', 'robot'),
+        pod('first', { serviceAccountName: 'robot' }),
+        pod('second'),
+        pod('third'),
+      ],
+    )
+    expect(verdicts(all)).toEqual(['allowed', 'allowed', 'denied', 'allowed', 'allowed', 'allowed', 'denied'])
+    expect(all.at(-1)?.status?.message).toContain('used: pods=2, limited: pods=2')
+  })
+
+  it('does not see a denied document', async () => {
+    const invalid = core('Namespace', 'new', {}, { labels: { 'not a key': 'x' } })
+    const all = await traces(['-f', '-'], [invalid, core('ConfigMap', 'a')])
+    expect(all.map(({ status }) => status?.code)).toEqual([422, 404])
+  })
+
+  it('lets diff see the namespace and ServiceAccount in the same manifests', async () => {
+    const [whole, partial] = await Promise.all([
+      cli(['diff', '-f', '-'], [app, core('Namespace', 'new'), core('ServiceAccount', 'robot')]),
+      cli(['diff', '-f', '-'], [app, core('Namespace', 'new')]),
+    ])
+    expect([whole.code, whole.stderr.includes('Pods')], whole.stderr).toEqual([1, false])
+    expect(partial.stderr).toContain('serviceaccount "robot" not found')
+  })
+})

@@ -1,0 +1,131 @@
+/** Compares Gatehouse's traces with the recorded responses of a real controller. */
+import { observe } from '../../main/admission/trace/observe.ts'
+import type { Opa } from '../../main/opa/index.ts'
+import { builtInResources, builtInSchema } from '../../main/snapshot/index.ts'
+import { collectingQueries, type RegoQuery } from '../../shared/admission/engines/index.ts'
+import { causeOfStep, type Trace, type TraceStep, withChildren } from '../../shared/admission/index.ts'
+import { testRequest, testWorld } from '../../shared/admission/policyTests/index.ts'
+import { CompiledPolicies, traceRequest } from '../../shared/admission/trace/index.ts'
+import { isEqual, textsAt } from '../../shared/kube/index.ts'
+import type { OracleRecording, OracleResponse } from './record.ts'
+import { seededRequests } from './requests.ts'
+
+export interface Comparison {
+  /** How many requests have each predicted verdict. */
+  readonly verdicts: Readonly<Record<string, number>>
+  /** How many denials and warnings were attributed to a rule. */
+  readonly attributed: number
+  readonly differences: readonly string[]
+}
+
+async function predict({ seed, objects }: OracleRecording, opa: Opa): Promise<readonly Trace[]> {
+  const builtIns = { resources: builtInResources(), schema: builtInSchema }
+  const world = testWorld({ builtIns, now: 0, load: () => [] }, objects, [])
+  const requests = seededRequests(seed).map(({ object, ...parts }) => {
+    const request = testRequest(world, object, parts)
+    return object.kind === 'Namespace' ? { ...request, namespace: request.name } : request
+  })
+  const options = { compiled: new CompiledPolicies(), authorize: () => undefined }
+  const queries: RegoQuery[] = []
+  for (const request of requests)
+    traceRequest(request, world, {
+      ...options,
+      engines: { rego: collectingQueries(() => undefined, queries) },
+    })
+  const answers = await opa.evaluate(queries)
+  return requests.map(request =>
+    traceRequest(request, world, { ...options, engines: { rego: ({ key }) => answers.get(key) } }),
+  )
+}
+
+const nameOf = ({ origin }: TraceStep): string => origin?.constraint?.name ?? origin?.name ?? ''
+
+/** Ignores the order of messages and the wrapping and quoting of Kyverno's YAML. */
+const words = (text: string): string => text.replaceAll(/['"]/g, '').split(/;?\s+/).sort().join(' ')
+
+function verdictDifferences(trace: Trace, response: OracleResponse): readonly string[] {
+  const { code, message = '', labels = {} } = response
+  const open = trace.steps
+    .flatMap(({ children = [] }) => children)
+    .filter(({ outcome }) => outcome === 'unknown')
+  if (open.some(rule => !/^always-.*(pattern|mutate|annotate)$/.test(rule.name)))
+    return [`not evaluated: ${open[0]?.reason}`]
+  if (trace.verdict === 'unknown' && open.length === 0) return ['the verdict is unknown']
+  const denials = trace.steps.flatMap(({ status, isNotReached }) => (status && !isNotReached ? status : []))
+  if (code < 400) {
+    if (denials.length > 0) return [`allowed, but predicted ${denials[0]?.message}`]
+    const predicted = textsAt(trace.objects.at(-1), 'metadata', 'labels') ?? {}
+    return trace.objects[0] === null || isEqual(predicted, labels)
+      ? []
+      : [`labels ${JSON.stringify(predicted)}`]
+  }
+  const isPredicted = denials.some(status => status.code === code && words(status.message) === words(message))
+  return isPredicted || open.some(({ name }) => message.includes(name))
+    ? []
+    : [`denied with ${code} ${message}, but predicted ${JSON.stringify(denials)}`]
+}
+
+/** Rules whose names start with `always-` show in the response whenever they match. */
+function matchDifferences(trace: Trace, response: OracleResponse): readonly string[] {
+  const text = JSON.stringify(response)
+  const matched = trace.steps
+    .flatMap(({ children = [] }) => children)
+    .filter(rule => nameOf(rule).startsWith('always-') && rule.outcome !== 'notMatched')
+  // A denial hides mutations, and the denials of other webhooks.
+  const expected = matched.filter(
+    ({ actions = [] }) => response.code < 400 || !actions.some(each => each === 'Mutate' || each === 'Deny'),
+  )
+  return [
+    ...expected.filter(rule => !text.includes(nameOf(rule))).map(rule => `${nameOf(rule)} did not match`),
+    ...(text.match(/always-[a-z-]+/g) ?? [])
+      .filter(name => !matched.some(rule => nameOf(rule) === name))
+      .map(name => `${name} matched`),
+  ]
+}
+
+function warningDifferences(trace: Trace, { warnings = [] }: OracleResponse): readonly string[] {
+  const evaluated = warnings.filter(warning => !warning.includes('always-pattern')).toSorted()
+  return isEqual(evaluated, trace.warnings.toSorted())
+    ? []
+    : [`warnings ${JSON.stringify(evaluated)}, but predicted ${JSON.stringify(trace.warnings)}`]
+}
+
+/** Merges the response into the trace, as a dry run does. Each denial and warning must then have its rule. */
+function attribute(trace: Trace, { code, message = '', warnings = [] }: OracleResponse) {
+  const seen = { allowed: code < 400, code, reason: '', message, warnings, causes: [], object: null, took: 0 }
+  const observed = observe(trace, seen)
+  const { steps } = observed.trace
+  const denier = steps.find(({ outcome, certainty }) => outcome === 'denied' && certainty === 'observed')
+  const warners = withChildren(steps).filter(
+    ({ outcome, certainty }) => outcome === 'warned' && certainty === 'observed',
+  )
+  const names = (text: string, rule: TraceStep): boolean =>
+    rule.origin !== undefined && text.includes(nameOf(rule))
+  const missing = [
+    ...(code < 400 || (denier && names(message, causeOfStep(denier))) ? [] : [message]),
+    ...warnings.filter(warning => !warners.some(rule => names(warning, rule))),
+  ]
+  return {
+    count: warnings.length + Number(code >= 400) - missing.length,
+    differences: [...observed.differences, ...missing.map(text => `not attributed: ${text}`)],
+  }
+}
+
+export async function compare(recording: OracleRecording, opa: Opa): Promise<Comparison> {
+  const traces = await predict(recording, opa)
+  const verdicts: Record<string, number> = {}
+  let attributed = 0
+  const differences = traces.flatMap((trace, index) => {
+    const response = recording.responses[index] ?? { code: 500, message: 'The recording has no response.' }
+    const attribution = attribute(trace, response)
+    verdicts[trace.verdict] = (verdicts[trace.verdict] ?? 0) + 1
+    attributed += attribution.count
+    return [
+      ...verdictDifferences(trace, response),
+      ...matchDifferences(trace, response),
+      ...warningDifferences(trace, response),
+      ...attribution.differences,
+    ].map(text => `request ${index}: ${text}`)
+  })
+  return { verdicts, attributed, differences }
+}

@@ -1,0 +1,163 @@
+/** Records the responses of a real controller to the seeded requests. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { parseAllDocuments } from 'yaml'
+import { type EngineId, engineResources, resourceOfKind } from '../../shared/admission/engines/index.ts'
+import {
+  fieldsOf,
+  type KubeObject,
+  listAt,
+  parseApiVersion,
+  textAt,
+  textsAt,
+} from '../../shared/kube/index.ts'
+import { pathOf } from '../admission/address.ts'
+import { ApiServer } from '../admission/server.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { startGatekeeper, startKyverno } from './controllers.ts'
+import { type OracleRequest, seededRequests, storedObjects } from './requests.ts'
+
+export interface OracleResponse {
+  readonly code: number
+  readonly message?: string
+  readonly warnings?: readonly string[]
+  /** Of the admitted object. The fixtures mutate nothing else. */
+  readonly labels?: Readonly<Record<string, string>>
+  readonly annotations?: Readonly<Record<string, string>>
+}
+
+export interface OracleRecording {
+  readonly seed: number
+  /** The policies and their configuration, as the controller left them. */
+  readonly objects: readonly KubeObject[]
+  readonly responses: readonly OracleResponse[]
+}
+
+function fixture(name: string): readonly KubeObject[] {
+  const text = readFileSync(join(import.meta.dirname, 'fixtures', `${name}.yaml`), 'utf8')
+  return parseAllDocuments(text).map(document => document.toJS() as KubeObject)
+}
+
+function placeOf({ apiVersion, kind, metadata }: KubeObject, isCollection = false): string {
+  const { namespace = '', name } = metadata
+  const resource = resourceOfKind(kind)
+  return pathOf({ ...parseApiVersion(apiVersion), resource, namespace, name: isCollection ? '' : name })
+}
+
+/** Retries, because a constraint needs its template's CRD, and a policy needs the controller's webhook. */
+async function applyAll(cluster: Cluster, items: readonly KubeObject[]): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    const input = items.map(item => JSON.stringify(item)).join('\n')
+    const { code, stderr } = await cluster.kubectl(['apply', '--server-side', '-f', '-'], { input })
+    if (code === 0) return
+    if (attempt === 10) throw new Error(`Could not apply the fixtures: ${stderr}`)
+    await sleep(2000)
+  }
+}
+
+function compact({ metadata, ...object }: KubeObject): KubeObject {
+  const { name, namespace, labels, ownerReferences } = fieldsOf(metadata)
+  const unread = [
+    'caBundle',
+    'uid',
+    'lastTransitionTime',
+    'violations',
+    'totalViolations',
+    'auditTimestamp',
+    'byPodStatus',
+  ]
+  const status = { ...fieldsOf(object.status), autogen: undefined }
+  const args = listAt(object, 'spec', 'template', 'spec', 'containers').map(each => ({
+    name: textAt(each, 'name'),
+    args: listAt(each, 'args'),
+  }))
+  const spec = object.kind === 'Deployment' ? { template: { spec: { containers: args } } } : object.spec
+  const kept = { ...object, metadata: { name, namespace, labels, ownerReferences }, spec, status }
+  return JSON.parse(JSON.stringify(kept, (key, value) => (unread.includes(key) ? undefined : value)))
+}
+
+async function readState(server: ApiServer): Promise<readonly KubeObject[]> {
+  const resources = await server.resources()
+  const kinds = [
+    ...engineResources({ resources, failedGroups: new Set() }),
+    ...resources.filter(
+      ({ group, kind, preferred }) =>
+        preferred &&
+        (kind === 'Namespace' || /^(admissionregistration\.k8s\.io|config\.gatekeeper\.sh)$/.test(group)),
+    ),
+  ]
+  const lists = await Promise.all(kinds.map(info => server.list(pathOf(info))))
+  const settings = await Promise.all([
+    server.read('/api/v1/namespaces/kyverno/configmaps/kyverno'),
+    server.read('/apis/apps/v1/namespaces/kyverno/deployments/kyverno-admission-controller'),
+  ])
+  return [...lists.flat(), ...settings.filter(each => each !== null)].map(compact)
+}
+
+/** Waits until the controller has generated its native policy and stopped changing its webhooks. */
+async function settledState(server: ApiServer): Promise<readonly KubeObject[]> {
+  let previous = ''
+  for (let attempt = 0; attempt < 24; attempt++) {
+    await sleep(6000)
+    const objects = await readState(server)
+    const text = JSON.stringify(objects)
+    if (text === previous && objects.some(({ kind }) => kind === 'ValidatingAdmissionPolicyBinding'))
+      return objects
+    previous = text
+  }
+  const cause = previous.includes('"kind":"ValidatingAdmissionPolicyBinding"')
+    ? 'its objects kept changing'
+    : 'it generated no native binding'
+  throw new Error(`The controller did not settle: ${cause}.`)
+}
+
+async function send(server: ApiServer, { operation, object, user }: OracleRequest): Promise<OracleResponse> {
+  const method = { CREATE: 'POST', UPDATE: 'PUT', DELETE: 'DELETE' }[operation]
+  const { code, body, warnings } = await server.call(method, placeOf(object, operation === 'CREATE'), {
+    ...(operation === 'DELETE' ? {} : { body: object }),
+    query: { dryRun: 'All' },
+    as: { user: user.username, groups: user.groups },
+  })
+  const [labels, annotations] = ['labels', 'annotations'].map(key => textsAt(body, 'metadata', key))
+  return {
+    code,
+    ...(code >= 400 && { message: textAt(body, 'message') }),
+    ...(warnings.length > 0 && { warnings }),
+    ...(labels && { labels }),
+    ...(annotations && { annotations }),
+  }
+}
+
+export async function record(engine: EngineId, seed: number): Promise<OracleRecording> {
+  const cluster = await startCluster({ nodes: 1 })
+  try {
+    return await recordOn(cluster, engine, seed)
+  } finally {
+    await cluster.stop()
+  }
+}
+
+async function recordOn(cluster: Cluster, engine: EngineId, seed: number): Promise<OracleRecording> {
+  await applyAll(cluster, [...fixture('namespaces'), ...storedObjects])
+  const controller = await (engine === 'kyverno' ? startKyverno : startGatekeeper)(cluster)
+  const server = new ApiServer(cluster)
+  try {
+    if (engine === 'kyverno') {
+      const path = '/api/v1/namespaces/kyverno/configmaps/kyverno'
+      const resourceFilters = `${textAt(await server.read(path), 'data', 'resourceFilters')} [*/*,filtered,*]`
+      await server.call('PATCH', path, {
+        type: 'application/merge-patch+json',
+        body: { data: { resourceFilters } },
+      })
+    }
+    await applyAll(cluster, fixture(engine))
+    const objects = await settledState(server)
+    const responses: OracleResponse[] = []
+    for (const request of seededRequests(seed)) responses.push(await send(server, request))
+    return { seed, objects, responses }
+  } finally {
+    server.close()
+    await controller.stop()
+  }
+}

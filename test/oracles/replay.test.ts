@@ -1,0 +1,19 @@
+/** Replays the responses of the real controllers. `npm run soak -- --engines --record` records them again. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { Opa } from '../../main/opa/index.ts'
+import { compare } from './compare.ts'
+
+test.each([
+  ['kyverno', { allowed: 135, denied: 54, unknown: 11 }, 113],
+  ['gatekeeper', { allowed: 164, denied: 29, unknown: 7 }, 122],
+])('agrees with %s on 200 requests', { timeout: 60_000 }, async (engine, verdicts, attributed) => {
+  const file = join(import.meta.dirname, `../cases/engines/${engine}.json`)
+  const opa = new Opa({ configuredPath: () => '', env: process.env })
+  expect(await compare(JSON.parse(readFileSync(file, 'utf8')), opa)).toEqual({
+    verdicts,
+    attributed,
+    differences: [],
+  })
+})

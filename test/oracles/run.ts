@@ -1,0 +1,35 @@
+/** `npm run soak -- --engines [--seed N] [--record] [--replay]`. docs/engines.md describes the method. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { Opa } from '../../main/opa/index.ts'
+import { compare } from './compare.ts'
+import { type OracleRecording, record } from './record.ts'
+
+const flag = { type: 'boolean' } as const
+const { values } = parseArgs({
+  options: { engines: flag, record: flag, replay: flag, seed: { type: 'string' } },
+})
+const seed = Number(values.seed ?? (values.record ? 1 : Date.now() % 1_000_000_000))
+if (!Number.isInteger(seed)) throw new Error('--seed must be an integer.')
+const opa = new Opa({ configuredPath: () => '', env: process.env })
+
+/** One object or response on each line, for readable diffs. */
+function print({ seed, objects, responses }: OracleRecording): string {
+  const lines = (items: readonly unknown[]): string => items.map(item => JSON.stringify(item)).join(',\n')
+  return `{"seed":${seed},"objects":[\n${lines(objects)}\n],"responses":[\n${lines(responses)}\n]}\n`
+}
+
+for (const engine of ['kyverno', 'gatekeeper'] as const) {
+  const file = join(import.meta.dirname, '../cases/engines', `${engine}.json`)
+  const recording: OracleRecording = values.replay
+    ? JSON.parse(readFileSync(file, 'utf8'))
+    : await record(engine, seed)
+  if (values.record) writeFileSync(file, print(recording))
+  const { verdicts, attributed, differences } = await compare(recording, opa)
+  for (const difference of differences) console.error(`${engine} ${difference}`)
+  console.log(
+    `${engine}, seed ${recording.seed}: ${JSON.stringify(verdicts)}, ${attributed} attributed, ${differences.length} differences`,
+  )
+  if (differences.length > 0) process.exitCode = 1
+}

@@ -1,0 +1,2 @@
+replicas: 2
+storage: 1024Mi

@@ -1,0 +1,97 @@
+/** Small CRDs with the names and status fields of well-known projects, and one of an imaginary operator. */
+import { realistic } from './names.ts'
+
+const anyObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
+const readyColumn = {
+  name: 'Ready',
+  type: 'string',
+  jsonPath: '.status.conditions[?(@.type=="Ready")].status',
+}
+
+function version(name: string, spec: object, storage: boolean, columns: readonly object[]): object {
+  return {
+    name,
+    served: true,
+    storage,
+    subresources: { status: {} },
+    schema: { openAPIV3Schema: { type: 'object', properties: { spec, status: anyObject } } },
+    additionalPrinterColumns: [
+      ...columns,
+      { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+    ],
+  }
+}
+
+function definition(name: string, kind: string, spec: object): object {
+  const [plural, ...group] = name.split('.')
+  const annotations = name.endsWith('.k8s.io')
+    ? { 'api-approved.kubernetes.io': 'unapproved, test fixture' }
+    : {}
+  return {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name, annotations },
+    spec: { group: group.join('.'), names: { plural, kind }, scope: 'Namespaced', ...spec },
+  }
+}
+
+const oneVersion = (name: string, ...columns: readonly object[]): object => ({
+  versions: [version(name, anyObject, true, columns)],
+})
+
+const engine = { type: 'string', enum: ['postgres', 'mysql'], description: 'The database engine.' }
+const replicas = { type: 'integer', minimum: 1, description: 'The number of database servers.' }
+
+const databaseV1 = {
+  type: 'object',
+  required: ['engine', 'replicas'],
+  properties: {
+    engine: {
+      ...engine,
+      'x-kubernetes-validations': [{ rule: 'self == oldSelf', message: 'engine is immutable' }],
+    },
+    replicas,
+    highAvailability: { type: 'boolean', description: 'Fail over to a standby server automatically.' },
+  },
+  'x-kubernetes-validations': [
+    {
+      rule: '!has(self.highAvailability) || !self.highAvailability || self.replicas >= 2',
+      message: 'high availability needs at least 2 replicas',
+    },
+  ],
+}
+
+/** v1 renamed `size` to `replicas`. */
+const databaseV1beta1 = {
+  type: 'object',
+  properties: { engine, size: replicas, highAvailability: { type: 'boolean' } },
+}
+
+export function definitions(clientConfig: object): readonly object[] {
+  const gateway = 'gateway.networking.k8s.io'
+  return [
+    definition(
+      'applications.argoproj.io',
+      'Application',
+      oneVersion(
+        'v1alpha1',
+        { name: 'Sync Status', type: 'string', jsonPath: '.status.sync.status' },
+        { name: 'Health Status', type: 'string', jsonPath: '.status.health.status' },
+      ),
+    ),
+    definition('kustomizations.kustomize.toolkit.fluxcd.io', 'Kustomization', oneVersion('v1', readyColumn)),
+    definition('gitrepositories.source.toolkit.fluxcd.io', 'GitRepository', oneVersion('v1', readyColumn)),
+    definition(`gatewayclasses.${gateway}`, 'GatewayClass', { ...oneVersion('v1'), scope: 'Cluster' }),
+    definition(`gateways.${gateway}`, 'Gateway', oneVersion('v1')),
+    definition(`httproutes.${gateway}`, 'HTTPRoute', oneVersion('v1')),
+    definition('issuers.cert-manager.io', 'Issuer', oneVersion('v1', readyColumn)),
+    definition('certificates.cert-manager.io', 'Certificate', oneVersion('v1', readyColumn)),
+    definition(realistic.databaseCrd, 'Database', {
+      versions: [
+        version('v1', databaseV1, true, [readyColumn]),
+        version('v1beta1', databaseV1beta1, false, [readyColumn]),
+      ],
+      conversion: { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } },
+    }),
+  ]
+}
