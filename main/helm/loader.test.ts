@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { AppError } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import { Loader } from './loader.ts'
@@ -23,7 +23,7 @@ it('runs four loads at a time, and none after the view closes', async () => {
   for (const key of 'abcdefgh') loader.read(key, '1', () => new Promise(resolve => finishers.push(resolve)))
   expect(finishers).toHaveLength(4)
   finishers[0]?.('a')
-  await vi.waitFor(() => expect(finishers).toHaveLength(5))
+  await expect.poll(() => finishers).toHaveLength(5)
   stop()
   finishers[1]?.('b')
   await new Promise(setImmediate)
@@ -33,7 +33,7 @@ it('runs four loads at a time, and none after the view closes', async () => {
 it('retries after a network error', async () => {
   const { loader, timers } = setUp()
   loader.read('a', '1', () => Promise.reject(new AppError({ kind: 'unreachable', message: 'timeout' })))
-  await vi.waitFor(() => expect(timers).toHaveLength(1))
+  await expect.poll(() => timers).toHaveLength(1)
   timers[0]?.()
-  await vi.waitFor(() => expect(loader.read('a', '1', async () => 'loaded')).toEqual({ value: 'loaded' }))
+  await expect.poll(() => loader.read('a', '1', async () => 'loaded')).toEqual({ value: 'loaded' })
 })

@@ -170,7 +170,7 @@ describe('a search', () => {
     const { view, put } = shown()
     for (let line = 0; line < 1000; line++) put(`line ${line}${line % 100 === 50 ? ' here' : ''}`)
     view.update(viewOf({ search: search('HERE') }))
-    await vi.waitFor(() => expect(view.part().hits).toBe(10))
+    await expect.poll(() => view.part().hits).toBe(10)
     const never = new AbortController().signal
     const find = (from: number, isBackward: boolean) => view.find(from, isBackward, never)
     expect(await find(-1, false)).toBe(50)
@@ -230,7 +230,7 @@ describe('long lines', () => {
       expect(now).toBeGreaterThan(before)
       expect(now - before).toBeLessThan(15)
       before = now
-      if (now < 40) await vi.waitFor(() => expect(changed).toHaveBeenCalled())
+      if (now < 40) await expect.poll(() => changed).toHaveBeenCalled()
     }
     const lengths = view.part().entries.map(entry => (entry.type === 'line' ? entry.cut : 0) + 4000)
     expect(lengths).toEqual(Array.from({ length: 40 }, (_, line) => long(line).length))

@@ -187,7 +187,7 @@ test('a search that a mistake of ours ended says so', async () => {
   })
   try {
     search.subscribe(() => undefined)
-    await vi.waitFor(() => expect(thrown).toHaveBeenCalledTimes(1))
+    await expect.poll(() => thrown).toHaveBeenCalledTimes(1)
     expect(search.state).toMatchObject({ state: 'unreadable', error: { kind: 'internal' } })
   } finally {
     search.close()
