@@ -35,8 +35,6 @@ export default defineConfig({
           expect,
           include: ['test/{live,cluster}/**/*.test.ts'],
           testTimeout: 300_000,
-          // See docs/decisions/0010-second-try.md.
-          retry: process.env.CI ? 1 : 0,
           hookTimeout: 300_000,
           // Four control planes at a time: they wait more than they compute.
           maxWorkers: 4,

@@ -3,24 +3,58 @@ import { join } from 'node:path'
 import { ensureBrowser } from './browser.ts'
 import { root } from './root.ts'
 import { run, runPackage } from './run-tool.ts'
-import { add, goTotals, none, playwrightTotals, type Totals, vitestTotals } from './tally.ts'
+import {
+  add,
+  goTotals,
+  none,
+  playwrightTotals,
+  readVitestReport,
+  type Totals,
+  type VitestFile,
+  vitestTotals,
+} from './tally.ts'
 
 const results = join(root, 'test-results')
 /** Tests start the program hundreds of times; compiled once, it starts in half the time. */
 const compiled = { NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/compiled') }
 const failedOnce: Totals = { passed: 0, failed: 1, skipped: 0 }
+const crashed: Totals = { ...failedOnce, failures: ['Vitest reported an error outside the tests'] }
 
-/** Runs one Vitest project; a crash without a report counts as one failure. */
+/** More failed files than this are not a stall, so they are not retried. */
+const maxRetriedFiles = 4
+
+/** Runs one Vitest project. In CI, failed live files run once more (docs/decisions/0010-second-try.md). */
 export async function vitest(project: 'unit' | 'live', filters: readonly string[]): Promise<Totals> {
+  const first = await runVitest(project, filters)
+  const failed = first.files.filter(({ status }) => status === 'failed').map(({ name }) => name)
+  const canRetry =
+    project === 'live' && process.env.CI && failed.length > 0 && failed.length <= maxRetriedFiles
+  const rerun = canRetry ? await runVitest(project, failed) : null
+  const totals = vitestTotals(first.files, rerun?.files)
+  return first.hasCrashed || rerun?.hasCrashed ? add(totals, crashed) : totals
+}
+
+/** `hasCrashed` means an error that no test file accounts for. */
+async function runVitest(
+  project: string,
+  filters: readonly string[],
+): Promise<{ readonly files: readonly VitestFile[]; readonly hasCrashed: boolean }> {
   const report = join(results, `vitest-${project}.json`)
   await rm(report, { force: true })
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`]
-  // Without colours a figure’s line begins with the word, for whoever collects them.
-  const finished = await runPackage('vitest', ['run', '--project', project, ...reporters, ...filters], {
-    env: { NO_COLOR: '1', ...compiled },
-  })
-  const totals = await vitestTotals(report).catch(() => failedOnce)
-  return finished.code !== 0 && totals.failed === 0 ? add(totals, failedOnce) : totals
+  // Without colors, a figure's line starts with `figure`, which the benchmarks look for.
+  const { code, output } = await runPackage(
+    'vitest',
+    ['run', '--project', project, ...reporters, ...filters],
+    {
+      env: { NO_COLOR: '1', ...compiled },
+    },
+  )
+  const files = await readVitestReport(report).catch(() => null)
+  // The JSON report omits unhandled errors.
+  const isExplained =
+    files?.some(({ status }) => status === 'failed') && !/Vitest caught \d+ unhandled error/.test(output)
+  return { files: files ?? [], hasCrashed: files === null || (code !== 0 && !isExplained) }
 }
 
 /** Runs Playwright projects. Without a browser that is a failure with the reason, not a skip. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { runPackage } from './run-tool.ts'
-import { closingLine, goTotals, vitestTotals } from './tally.ts'
+import { closingLine, goTotals, readVitestReport, vitestTotals } from './tally.ts'
 
 const lines = (...events: object[]): string => events.map(event => JSON.stringify(event)).join('\n')
 
@@ -23,22 +23,32 @@ it('counts a Go package that does not build as a failure', () => {
   expect(goTotals(lines({ Action: 'fail', Package: 'p' }))).toEqual({ passed: 0, failed: 1, skipped: 0 })
 })
 
-it('reports a test that passes on retry as flaky', async ({ onTestFinished }) => {
+it('reports failures as flaky only if their whole file passes when it runs again', async ({
+  onTestFinished,
+}) => {
   const cwd = await mkdtemp(join(tmpdir(), 'gatehouse-tally-'))
   onTestFinished(() => rm(cwd, { recursive: true }))
-  const source = `let runs = 0; it('unstable', () => expect(++runs).toBe(2)); it('stable', () => expect(runs).toBe(2))`
-  await writeFile(join(cwd, 'a.test.js'), source)
-  await runPackage(
-    'vitest',
-    ['run', '--globals', '--retry=1', '--reporter=json', '--outputFile=report.json'],
-    { cwd, quiet: true },
-  )
-  expect(await vitestTotals(join(cwd, 'report.json'))).toEqual({
-    passed: 1,
-    failed: 0,
-    skipped: 0,
-    flaky: ['unstable'],
-    failures: [],
+  const failsFirst = `() => { if (process.env.RUN === 'first') throw new Error('stalled') }`
+  const failsSecond = `() => { if (process.env.RUN === 'second') throw new Error('late') }`
+  const sources = {
+    flaky: `it('unstable', ${failsFirst}); it('stable', () => {}); it.skip('skipped')`,
+    setup: `beforeAll(${failsFirst}); it('after setup', () => {})`,
+    twice: `it('one', ${failsFirst}); it('other', ${failsSecond})`,
+  }
+  for (const [name, source] of Object.entries(sources)) await writeFile(join(cwd, `${name}.test.js`), source)
+  const run = async (RUN: string) => {
+    const args = ['run', '--globals', '--reporter=json', '--outputFile=report.json']
+    await runPackage('vitest', args, { cwd, quiet: true, env: { RUN } })
+    return (await readVitestReport(join(cwd, 'report.json'))).toSorted((a, b) => a.name.localeCompare(b.name))
+  }
+  const first = await run('first')
+  expect(vitestTotals(first)).toMatchObject({ passed: 2, failed: 3, skipped: 2, flaky: [] })
+  expect(vitestTotals(first, await run('second'))).toEqual({
+    passed: 3,
+    failed: 1,
+    skipped: 1,
+    flaky: ['flaky.test.js: unstable: Error: stalled', 'setup.test.js: stalled'],
+    failures: ['twice.test.js: one: Error: stalled'],
   })
 })
 

@@ -54,39 +54,55 @@ export async function readTotals(name: string): Promise<Totals> {
   }
 }
 
-interface VitestResult {
-  readonly fullName: string
+/** A test file in Vitest's JSON report. */
+export interface VitestFile {
+  readonly name: string
   readonly status: string
-  readonly failureMessages: readonly string[] | null
+  /** The error of an import or a hook. */
+  readonly message: string
+  readonly assertionResults: readonly {
+    readonly fullName: string
+    readonly status: string
+    readonly failureMessages: readonly string[] | null
+  }[]
 }
 
-/** Totals of Vitest's JSON report. */
-export async function vitestTotals(file: string): Promise<Totals> {
-  const report = JSON.parse(await readFile(file, 'utf8')) as {
-    numPassedTests: number
-    numFailedTests: number
-    numPendingTests: number
-    numTodoTests: number
-    numFailedTestSuites: number
-    testResults: readonly { status: string; assertionResults: readonly VitestResult[] }[]
-  }
-  // A file that fails before its first test counts as one failure, or it would go unseen.
-  const broken = report.testResults.filter(
-    result => result.status === 'failed' && result.assertionResults.length === 0,
-  ).length
-  const results = report.testResults.flatMap(({ assertionResults }) => assertionResults)
-  const flaky = results
-    .filter(({ status, failureMessages }) => status === 'passed' && failureMessages?.length)
-    .map(({ fullName }) => fullName)
+export async function readVitestReport(path: string): Promise<readonly VitestFile[]> {
+  const report = JSON.parse(await readFile(path, 'utf8')) as { testResults: readonly VitestFile[] }
+  return report.testResults
+}
+
+/** Totals of a Vitest run. If a failed file passed in `rerun`, its failures count as flaky. */
+export function vitestTotals(files: readonly VitestFile[], rerun: readonly VitestFile[] = []): Totals {
+  return files
+    .map((file): Totals => {
+      const first = fileTotals(file)
+      const passedRerun = rerun.find(({ name, status }) => name === file.name && status === 'passed')
+      if (passedRerun === undefined) return first
+      const { passed, skipped } = fileTotals(passedRerun)
+      return { passed: passed - countOf(file, 'failed'), failed: 0, skipped, flaky: first.failures }
+    })
+    .reduce(add, none)
+}
+
+function fileTotals(file: VitestFile): Required<Omit<Totals, 'flaky'>> {
+  const failures = file.assertionResults
+    .filter(({ status }) => status === 'failed')
+    .map(({ fullName, failureMessages }) => `${fullName}: ${failureMessages?.[0]}`)
+  const passed = countOf(file, 'passed')
+  const skipped = file.assertionResults.length - passed - failures.length
+  // A file that fails outside its tests counts as one failure.
+  if (file.status === 'failed' && failures.length === 0) failures.push(file.message)
   return {
-    flaky,
-    failures: results
-      .filter(({ status }) => status === 'failed')
-      .map(({ fullName, failureMessages }) => `${fullName}: ${failureMessages?.[0]?.split('\n')[0]}`),
-    passed: report.numPassedTests - flaky.length,
-    failed: report.numFailedTests + broken,
-    skipped: report.numPendingTests + report.numTodoTests,
+    passed,
+    skipped,
+    failed: failures.length,
+    failures: failures.map(text => `${basename(file.name)}: ${text.split('\n')[0]}`),
   }
+}
+
+function countOf({ assertionResults }: VitestFile, status: string): number {
+  return assertionResults.filter(test => test.status === status).length
 }
 
 /** Totals of Playwright's JSON report. */
