@@ -110,6 +110,18 @@ it('an apply gets through where the object changes faster than a request travels
   expect((await other.get(ref('far'))).data).toEqual({ mine: '1', theirs: `${await running.stop()}` })
 })
 
+it('plans an ownership change while a burst of updates makes its dry runs conflict', async () => {
+  await using proxy = await startProxy(cluster)
+  const busy = await startWriting(proxy.kubeconfig)
+  const text = configMap('busy', '  mine: "0"\n  released: "0"\n')
+  await other.write(text)
+  await proxy.addFault({ action: 'status', status: 409, count: 16, match: { path: 'dryRun=All' } })
+  const release = [{ ref: ref('busy'), path: ['data', 'released'] }]
+  const run = await busy.write(text, { release }).finally(busy.stop)
+  expect((await proxy.stats()).requests['/api/v1/namespaces/default/configmaps/busy']).toBeGreaterThan(16)
+  expect(run).toMatchObject({ phase: 'done', steps: [{ phase: 'done' }, { phase: 'done' }] })
+})
+
 it('a connection cut between sending and the answer: the outcome is found out, and nothing is written twice', async () => {
   const thief = await startThief(cluster)
   const behind = await startWriting(thief.kubeconfig)

@@ -1,5 +1,5 @@
 import { type ApplyConflict, kubectlManager, lastAppliedPath } from '../../../shared/apply/index.ts'
-import type { AppErrorBody } from '../../../shared/errors/index.ts'
+import { type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
 import type { FieldConflict } from '../../../shared/ipc/index.ts'
 import { formatPath, type KubeObject } from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
@@ -9,6 +9,19 @@ import { shownValue } from './shown.ts'
 
 /** As the server words it: structured-merge-diff, merge/conflict.go, and apiserver, fieldmanager/internal/conflict.go. */
 const conflictForm = /^(.*): conflict with ("(?:[^"\\]|\\.)*")/
+
+/** A rollout updates a workload's status many times in a row, and each update can cause a version conflict. */
+export const maxVersionRetries = 20
+
+/** Whether the object changed after it was read. Field ownership conflicts have causes; these do not. */
+export function isVersionConflict(error: unknown): boolean {
+  return (
+    isAppError(error) &&
+    error.body.status === 409 &&
+    error.body.reason === 'Conflict' &&
+    !error.body.causes?.length
+  )
+}
 
 /** Where an apply met other managers; empty for every other error. Both objects as they may be shown. */
 export function conflictsOf(

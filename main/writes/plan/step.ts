@@ -15,7 +15,7 @@ import type { AdmissionChange, PlannedRequest, WritesSources } from '../types.ts
 import { isLargeValue, shapeFor, type Work } from '../work/index.ts'
 import { type Asked, askDryRun, isDryRunRejection, readIfAllowed } from './ask.ts'
 import { isSame } from './changes.ts'
-import { conflictsOf, isOwnConflict, sides } from './conflicts.ts'
+import { conflictsOf, isOwnConflict, isVersionConflict, maxVersionRetries, sides } from './conflicts.ts'
 import { valueAt } from './fields.ts'
 import { immutableChanges, refusedChanges } from './immutable.ts'
 import { expectedSecret, withoutOldSecretValues } from './lastApplied.ts'
@@ -135,8 +135,6 @@ interface Seen extends Asked {
   readonly takes?: readonly string[]
 }
 
-const overtakenTries = 5
-
 function isForLive({ preview, renewed }: PlannedRequest): boolean {
   return preview !== undefined || renewed !== undefined
 }
@@ -146,15 +144,6 @@ function asShown(request: PlannedRequest, live: KubeObject | null): PlannedReque
   if (live === null) return request
   const body = request.renewed?.(live)
   return { ...request, ...(body === undefined ? {} : { body }), ...request.preview?.(live) }
-}
-
-function isOvertakenError(error: unknown): boolean {
-  return (
-    isAppError(error) &&
-    error.body.status === 409 &&
-    error.body.reason === 'Conflict' &&
-    error.body.causes === undefined
-  )
 }
 
 /** The same request that takes these fields from their managers. */
@@ -169,12 +158,12 @@ async function look(request: PlannedRequest, asking: StepSources): Promise<Seen>
   if (request.problem !== undefined) return { ...none, live, problem: request.problem }
   if (request.dryRun === 'none') return { ...none, live }
   const askFor = async (seen: KubeObject | null): Promise<Asked> => {
-    for (let left = overtakenTries; ; left--) {
+    for (let left = maxVersionRetries; ; left--) {
       try {
         return await askDryRun(api, asShown(request, seen), sources, signal)
       } catch (error) {
-        // Another writer came in between: it is worked out for what is there now.
-        if (left <= 0 || !isOvertakenError(error) || !isForLive(request)) throw error
+        // Rebuild the request from the latest object.
+        if (left <= 0 || !isVersionConflict(error) || !isForLive(request)) throw error
         seen = await readIfAllowed(api, request, signal)
         live = seen
       }

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { type ConsentedRequest, consentTo } from '../../session/index.ts'
 import { readLive } from '../plan/ask.ts'
+import { isVersionConflict, maxVersionRetries } from '../plan/conflicts.ts'
 import { replacesLastApplied } from '../plan/lastApplied.ts'
 import { applyType, parsed } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
@@ -57,27 +58,16 @@ export async function sendOnce(
     try {
       return await send(api, step, tries < boundTries ? 'resourceVersion' : 'uid', onLeaving, clock, signal)
     } catch (error) {
-      // Refused for another writer's change in between: worked out anew for what is there now.
-      if (
-        !isRenewed ||
-        tries >= overtakenTries ||
-        !isAppError(error) ||
-        !isOvertaken(error.body) ||
-        signal.aborted
-      )
-        throw error
+      // The next attempt rebuilds the request from the latest object.
+      if (!isRenewed || tries >= maxVersionRetries || !isVersionConflict(error) || signal.aborted) throw error
     }
   }
 }
 
-const overtakenTries = 20
 /** An object may change faster than a request travels. After so many tries an apply is checked beforehand only. */
 const boundTries = 3
 
 const isApply = ({ contentType }: PlannedStep['request']): boolean => contentType === applyType
-
-/** The object has another version by now; conflicts of an apply have causes, and no other reading mends them. */
-const isOvertaken = ({ status, causes = [] }: AppErrorBody): boolean => status === 409 && causes.length === 0
 
 async function send(
   api: ApiClient,
