@@ -195,12 +195,12 @@ test('a context that left its file goes on until closed, and its new name is tol
 
 test('namespaces of earlier use are candidates, and protection by id holds at once', async () => {
   const { session } = await contexts.open(id('c0'))
-  expect(session.namedNamespaces()).toEqual([])
+  expect(session.namedNamespaces()).toEqual(['default'])
   settings.change({
     usedNamespaces: { [id('c0')]: ['shop'] },
     defaultNamespaces: { [id('c0')]: ['pay', 'shop'] },
   })
-  expect(session.namedNamespaces()).toEqual(['pay', 'shop'])
+  expect(session.namedNamespaces()).toEqual(['default', 'pay', 'shop'])
   expect(session.isProtected).toBe(false)
   settings.change({ protectedIds: [id('c0')] })
   expect(session.isProtected).toBe(true)

@@ -166,6 +166,7 @@ function clientOf(base: string, kinds: readonly ResourceInfo[]): ApiClient {
     lastResponseAt: 0,
     suspect: () => undefined,
     namedNamespaces: () => [],
+    onNamedNamespaces: () => () => undefined,
     request,
   } as unknown as ApiClient['session']
   const read = async (path: string, query: ApiRequest['query'], signal?: AbortSignal): Promise<unknown> =>

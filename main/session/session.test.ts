@@ -415,6 +415,10 @@ test.each(['ready', 'unreachable', 'loginNeeded', 'connecting'] as const)(
 test('protection and named namespaces follow the settings', async () => {
   const session = open(contextTo('http://127.0.0.1:1'))
   expect([session.isProtected, session.namedNamespaces()]).toEqual([false, ['shop']])
+  const added: (readonly string[])[] = []
+  session.onNamedNamespaces(names => added.push(names))
   settings.change({ protectedContexts: ['d?v'], namespaces: { [session.context]: ['a', 'shop'] } })
   expect([session.isProtected, session.namedNamespaces()]).toEqual([true, ['shop', 'a']])
+  settings.change({ protectedContexts: [] })
+  expect(added).toEqual([['a']])
 })

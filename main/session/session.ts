@@ -1,5 +1,11 @@
 import { AppError, type AppErrorBody, errorMessage } from '../../shared/errors/index.ts'
-import { type Backoff, backoffDelays, Observable, type Timer } from '../../shared/flow/index.ts'
+import {
+  type Backoff,
+  backoffDelays,
+  Observable,
+  type Timer,
+  type Unsubscribe,
+} from '../../shared/flow/index.ts'
 import type { ConnectionFigures, SessionPhase, SessionState, SessionTrouble } from '../../shared/ipc/index.ts'
 import { ownValue } from '../../shared/kube/index.ts'
 import type { RequestRecording } from '../diagnostics/index.ts'
@@ -109,8 +115,17 @@ class Session implements OpenedSession {
     const named = [defaultNamespaces, namespaces, usedNamespaces].flatMap(
       one => ownValue(one, this.context) ?? [],
     )
-    const own = this.#target.type === 'socket' ? '' : this.#target.resolved.namespace
+    const own = this.#target.type === 'socket' ? '' : this.#target.resolved.namespace || 'default'
     return [...new Set([own, ...named])].filter(name => name !== '')
+  }
+
+  onNamedNamespaces(listener: (added: readonly string[]) => void): Unsubscribe {
+    let known = this.namedNamespaces()
+    return this.#options.settings.value.subscribe(() => {
+      const previous = known
+      known = this.namedNamespaces()
+      if (known.join() !== previous.join()) listener(known.filter(name => !previous.includes(name)))
+    })
   }
 
   async request(request: ApiRequest): Promise<ApiResponse> {

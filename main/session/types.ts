@@ -1,5 +1,5 @@
 import type { AppErrorBody } from '../../shared/errors/index.ts'
-import type { ReadonlyObservable } from '../../shared/flow/index.ts'
+import type { ReadonlyObservable, Unsubscribe } from '../../shared/flow/index.ts'
 import type { ConnectionFigures, SessionState } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { ResolvedContext } from '../kubeconfig/index.ts'
@@ -110,6 +110,8 @@ export interface ClusterSession {
   readonly state: ReadonlyObservable<SessionState>
   /** Namespaces named by the context, the settings or earlier use: candidates when listing is denied. */
   namedNamespaces(): readonly string[]
+  /** Calls `listener` when `namedNamespaces` changes, with the names that are new. */
+  onNamedNamespaces(listener: (added: readonly string[]) => void): Unsubscribe
   /** True when main must refuse everything that could change the cluster. */
   readonly isProtected: boolean
   /**

@@ -32,7 +32,7 @@ export function namespaceHandlers(
       }
       watch.subscribe(() => void update())
       void update()
-      const stopNamed = onNamedChange(api, clock, () => void update())
+      const stopNamed = api.session.onNamedNamespaces(() => void update())
       const state = observeState(list, notify)
       return {
         ...state,
@@ -44,20 +44,6 @@ export function namespaceHandlers(
       }
     },
   }
-}
-
-/** Notices namespaces that the user adds in the settings. Sends no request. */
-function onNamedChange(api: ApiClient, clock: Clock, listener: () => void): () => void {
-  const intervalMs = 5000
-  let known = api.session.namedNamespaces().join()
-  const compare = (): void => {
-    const named = api.session.namedNamespaces().join()
-    if (named !== known) listener()
-    known = named
-    timer = clock.after(intervalMs, compare)
-  }
-  let timer = clock.after(intervalMs, compare)
-  return () => timer.cancel()
 }
 
 async function readList(api: ApiClient, watch: ObjectWatch): Promise<NamespaceList> {

@@ -104,11 +104,11 @@ export class Phases {
     }
   }
 
-  /** Adds to a denial where reading is allowed. */
-  readable(namespaces: readonly string[]): void {
+  /** Adds to the namespaces that can be read although the cluster-wide list is forbidden. */
+  addReadable(namespaces: readonly string[]): void {
     const shown = this.#phase.get()
     if (shown.phase === 'denied' && namespaces.length > 0)
-      this.#set({ ...shown, readableNamespaces: namespaces })
+      this.#set({ ...shown, readableNamespaces: [...new Set([...shown.readableNamespaces, ...namespaces])] })
   }
 
   close(): void {

@@ -70,6 +70,7 @@ export class Reflector {
       environment.delivery.state.subscribe(() => this.#deliveryChanged()),
       api.session.wakeups.subscribe(() => this.#wake()),
       api.session.state.subscribe(({ phase }) => this.#sessionChanged(phase)),
+      api.session.onNamedNamespaces(added => void this.#findReadable(added)),
       api.discovery.subscribe(() => this.#discovered()),
     ]
     this.#run().catch(error => this.#broke(error))
@@ -158,7 +159,7 @@ export class Reflector {
     const delay = this.#delayOf(wait)
     this.#phases.show(show, Number.isFinite(delay) ? this.#environment.clock.now() + delay : null)
     if (show.type === 'kindGone') this.#store.clear()
-    if (show.type === 'denied') void this.#findReadable()
+    if (show.type === 'denied') void this.#findReadable(this.#api.session.namedNamespaces())
     if (wait.type === 'hold') await this.#untilRecheck(delay)
     else if (delay > 0) await this.#bell.wait(delay)
   }
@@ -262,13 +263,12 @@ export class Reflector {
     return this.#api.find(this.#target.resource)?.verbs.join() ?? 'none'
   }
 
-  /** Where all namespaces are denied, single ones may be allowed. */
-  async #findReadable(): Promise<void> {
-    if (this.#target.namespace !== '') return
-    const named = this.#api.session.namedNamespaces()
-    if (named.length === 0) return
+  /** If the cluster-wide list is forbidden, checks which of these namespaces can be listed. */
+  async #findReadable(namespaces: readonly string[]): Promise<void> {
+    if (this.#target.namespace !== '' || namespaces.length === 0 || this.phase.get().phase !== 'denied')
+      return
     try {
-      this.#phases.readable(await this.#api.allowedNamespaces('list', this.#target.resource, named))
+      this.#phases.addReadable(await this.#api.allowedNamespaces('list', this.#target.resource, namespaces))
     } catch (error) {
       this.#environment.log('warn', `cannot check namespace permissions for ${this.#words()}`, error)
     }

@@ -308,7 +308,7 @@ describe('named outcomes', () => {
   })
 
   test('403 says where reading is allowed', async () => {
-    session.namespaces = ['shop', 'till', 'bank']
+    session.namespaces.set(['shop', 'till', 'bank'])
     api.allowed = ['shop', 'till']
     server.script = (_, response) => {
       refuse(response, 403, 'Forbidden')

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest'
+import type { NetworkResult } from '../../shared/ipc/index.ts'
+import { startCluster } from '../cluster/harness/index.ts'
+import { startWriting } from './writesEngine.ts'
+
+it('adds a readable namespace to an open view when a restricted user names it', async ({
+  onTestFinished,
+}) => {
+  const cluster = await startCluster({ nodes: 0 })
+  onTestFinished(() => cluster.stop())
+  const commands = [
+    'create clusterrole reader --verb=get,list,watch --resource=pods,replicasets,deployments,networkpolicies',
+    ...['shop', 'bank'].map(name => `create namespace ${name}`),
+    ...['default', 'shop', 'bank'].map(name => `create deployment web --image=web -n ${name}`),
+    ...['default', 'shop'].map(name => `create rolebinding team --clusterrole=reader --user=team -n ${name}`),
+  ]
+  for (const command of commands) expect((await cluster.kubectl(command.split(' '))).stderr).toBe('')
+  const { engine, context, stop } = await startWriting(cluster.userKubeconfig('team'))
+  onTestFinished(stop)
+  const view = engine.handlers['network.view']({ context, query: { matrix: true } }, () => undefined)
+  onTestFinished(() => view.close())
+  let result: NetworkResult | undefined
+  const namespaces = () => {
+    result = view.take()?.result ?? result
+    return result?.workloads.map(({ namespace }) => namespace).sort()
+  }
+
+  await expect.poll(namespaces).toEqual(['default'])
+  await engine.handlers['settings.change'](
+    { namespaces: { [context]: ['bank', 'shop'] } },
+    new AbortController().signal,
+  )
+  await expect.poll(namespaces).toEqual(['default', 'shop'])
+})
