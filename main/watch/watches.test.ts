@@ -322,6 +322,12 @@ describe('named outcomes', () => {
         readableNamespaces: ['shop', 'till'],
       }),
     )
+    // A namespace that is named later is added without another cluster-wide request.
+    api.allowed = ['shop', 'till', 'lab']
+    session.namespaces.set(['shop', 'till', 'bank', 'lab'])
+    await eventually(() =>
+      expect(watch.phase.get()).toMatchObject({ readableNamespaces: ['shop', 'till', 'lab'] }),
+    )
     expect(server.asked).toHaveLength(2)
     server.script = null
     session.wake()
