@@ -3,6 +3,7 @@ import { AppError } from '../../shared/errors/index.ts'
 import { type Clock, Observable } from '../../shared/flow/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { MetricsFeed } from './metricsFeed.ts'
+import { followUse } from './order.ts'
 
 /** Time that goes on when a test says so. */
 class ManualClock implements Clock {
@@ -102,6 +103,23 @@ test('what was measured stays for who comes back, and grows into a history', asy
   const measured = feed.pods.items.get('shop/web')
   expect(measured?.latest).toEqual({ cpu: 10, memory: 2 ** 20 })
   expect(feed.beats.recent().times.length).toBeGreaterThanOrEqual(2)
+})
+
+test('sort values that were read during a poll are replaced when it ends', async () => {
+  const pods = { group: '', version: 'v1', resource: 'pods' }
+  const numbers = followUse(
+    () => feed,
+    pods,
+    [],
+    'CPU',
+    () => undefined,
+  )
+  answer = () => {
+    numbers?.values()
+    return { items: [podMetrics('shop', 'web', '10m')] }
+  }
+  await clock.pass(100)
+  expect(numbers?.values()).toEqual(new Map([['shop/web', 10]]))
 })
 
 test('a server that fails leaves the last figures with their age', async () => {

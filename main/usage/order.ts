@@ -22,21 +22,22 @@ export function followUse(
   const spaces = resource === 'nodes' || namespaces.length === 0 ? [''] : namespaces
   const scopes = spaces.map((namespace): Scope => ({ kind: resource, namespace }))
   const followed = feed()
-  const look = followed.look(scopes, changed)
   const items = resource === 'pods' ? followed.pods : followed.nodes
-  let madeAt = -1
-  let made: ReadonlyMap<string, number> = new Map()
+  let cached: ReadonlyMap<string, number> | null = null
+  const look = followed.look(scopes, () => {
+    cached = null
+    changed()
+  })
   return {
     values: () => {
-      if (madeAt === followed.beats.last) return made
-      madeAt = followed.beats.last
+      if (cached !== null) return cached
       const values = new Map<string, number>()
       for (const [key, measured] of items.items) {
         const value = measured.latest[name]
         if (value !== null) values.set(key, value)
       }
-      made = values
-      return made
+      cached = values
+      return values
     },
     close: () => look.close(),
   }
