@@ -107,15 +107,13 @@ async function ordered(): Promise<void> {
     ...viewOf(context, pods, { namespaces: ['shop'] }),
     sort: { column: 'CPU', descending: true },
   })
+  // An update holds only the rows that changed, but always all keys.
+  const hasOrder = (names: string) =>
+    view.until(({ keys }) => keys.map(key => key.split('|').at(-1)).join() === names)
   // sidecar: 6 × 12.3 + 7, plain: 7 × 12.3, …
-  await view.until(({ rows, keys }) => {
-    const order = keys.map(key => rows.find(row => row.key === key)?.name)
-    return order.join() === 'plain,sidecar,initial,whole,two'
-  })
+  await hasOrder('plain,sidecar,initial,whole,two')
   view.update({ sort: { column: 'Memory', descending: true } })
-  await view.until(
-    ({ keys }) => keys.map(key => key.split('|').at(-1)).join() === 'two,whole,initial,sidecar,plain',
-  )
+  await hasOrder('two,whole,initial,sidecar,plain')
   view.close()
 }
 

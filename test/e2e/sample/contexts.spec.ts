@@ -226,13 +226,13 @@ test('the address works once; a second window is told what to do', async ({ page
   await expect(page.getByRole('contentinfo')).toContainText('live')
 })
 
-test('a new link that is pasted over the old address is taken', async ({ page }) => {
+test('accepts a new token in an open tab', async ({ page }) => {
   const first = await startApp()
   await page.goto(first.address)
   await openPods(page)
   const { port } = new URL(first.address)
   await first.stop()
-  await expect(page.getByText('Lost the connection to the Gatehouse backend')).toBeVisible()
+  await expect(page.getByText('Lost the connection to the Gatehouse backend', { exact: true })).toBeVisible()
   const second = await startApp({ args: ['--port', port] })
   try {
     await expect(page.getByText('This link is not valid')).toBeVisible()
