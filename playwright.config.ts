@@ -7,9 +7,9 @@ const journeys = 'sample/{compat,stories,writes}.spec.ts'
 export default defineConfig({
   testDir: 'test/e2e',
   outputDir: 'test-results/playwright',
-  // Generous, because a busy machine can stall for seconds. Only a failing test waits this long.
-  timeout: 120_000,
-  expect: { timeout: 20_000 },
+  // Generous, because a shared machine can be four times slower for minutes. Only a failing test waits this long.
+  timeout: 300_000,
+  expect: { timeout: 60_000 },
   // Most of a journey is waiting: two at a time take two cores no longer than one.
   workers: 2,
   // On a shared machine a test is tried twice (docs/decisions/0010-second-try.md); the report names each that needed it.
@@ -23,7 +23,7 @@ export default defineConfig({
   ],
   use: {
     viewport: { width: 1600, height: 1000 },
-    actionTimeout: 20_000,
+    actionTimeout: 60_000,
     screenshot: 'only-on-failure',
     launchOptions,
   },

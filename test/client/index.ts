@@ -105,7 +105,7 @@ export class Client {
         seq += 1
         this.#send({ type: 'update', id, seq, params: update })
       },
-      until: (claim, milliseconds = 20_000) =>
+      until: (claim, milliseconds = 60_000) =>
         new Promise((resolve, reject) => {
           const timer = setTimeout(() => {
             waiting.delete(look)

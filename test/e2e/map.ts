@@ -10,7 +10,7 @@ export const item = (page: Page, name: RegExp): Locator => graph(page).getByRole
 export const selectedItem = (page: Page): Locator => graph(page).locator('[aria-current=true]')
 
 export async function expectMapPainted(page: Page): Promise<void> {
-  await expect(page.locator('[data-view-active] [data-map-complete=true]')).toBeVisible({ timeout: 30_000 })
+  await expect(page.locator('[data-view-active] [data-map-complete=true]')).toBeVisible()
 }
 
 /** The position and size on the screen of each node and group, by ID. */

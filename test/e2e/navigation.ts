@@ -50,6 +50,6 @@ export async function runCommand(page: Page, text: string): Promise<void> {
     if (!(await palette.isVisible())) await page.keyboard.press('ControlOrMeta+k')
     await palette.getByRole('combobox').fill(text, { timeout: 3000 })
     await expect(palette.getByRole('option', { selected: true })).toBeVisible({ timeout: 3000 })
-  }).toPass({ timeout: 20_000 })
+  }).toPass()
   await page.keyboard.press('Enter')
 }

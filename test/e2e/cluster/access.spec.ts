@@ -6,7 +6,6 @@ test('shows who can read a Secret in three actions, and the other Access tabs', 
 }) => {
   const openTab = (name: string) =>
     page.getByRole('tablist', { name: 'Access' }).getByRole('tab', { name }).click()
-  test.slow()
   await openOverview()
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('checkout')

@@ -4,7 +4,6 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 let cluster: Cluster
 
 test.beforeAll(async () => {
-  test.setTimeout(180_000)
   cluster = await startCluster()
 })
 test.afterAll(() => cluster?.stop())
@@ -86,9 +85,7 @@ test('what is created elsewhere appears by itself: policies, webhooks and new ki
   const bindings = page.getByRole('region', { name: 'Bindings' }).getByRole('listitem')
   await expect(bindings.filter({ hasText: 'replica-limit-strict' })).toContainText('Deny')
   await expect(bindings.filter({ hasText: 'replica-limit-warn' })).toContainText('parameter missing')
-  await expect(page.getByRole('region', { name: 'Rules' })).toContainText('type-check warning', {
-    timeout: 30_000,
-  })
+  await expect(page.getByRole('region', { name: 'Rules' })).toContainText('type-check warning')
   await expectAccessible(page)
 
   await page.getByRole('link', { name: 'Webhooks' }).focus()

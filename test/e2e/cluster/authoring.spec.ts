@@ -3,8 +3,6 @@ import type { Page } from '@playwright/test'
 import { sidebar } from '../navigation.ts'
 import { expect, expectAccessible, test } from '../realistic.ts'
 
-const slow = { timeout: 40_000 }
-
 async function replaceLine(page: Page, line: string, text: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Manifest' }).locator('.cm-line', { hasText: line }).click()
   await page.keyboard.press('End')
@@ -37,12 +35,12 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
   await replaceLine(page, 'validationActions', 'validationActions: [Deny]')
   await replaceLine(page, '- expression', '- expression: object.spec.replicaz >= 3')
   const problems = page.getByRole('region', { name: 'Problems' })
-  await expect(problems).toContainText("undefined field 'replicaz'. Did you mean replicas?", slow)
+  await expect(problems).toContainText("undefined field 'replicaz'. Did you mean replicas?")
 
   // Action 3.
   await page.keyboard.press('ControlOrMeta+s')
   const impact = page.getByRole('dialog').getByRole('region', { name: 'Impact' })
-  await expect(impact).toContainText(`Checked ${deployments} existing objects`, slow)
+  await expect(impact).toContainText(`Checked ${deployments} existing objects`)
   await expect(impact.getByRole('paragraph').first()).toHaveText(
     `Would deny ${deployments} existing Deployments`,
   )
@@ -76,11 +74,11 @@ spec:
     await openOverview()
     await sidebar(page).getByRole('link', { name: 'Findings' }).click()
     await page.getByRole('textbox', { name: 'Filter findings' }).fill('forgotten')
-    await page.getByRole('option', { name: /no binding/i }).click(slow)
+    await page.getByRole('option', { name: /no binding/i }).click()
     await page.getByRole('button', { name: 'Review fix…' }).click()
     const impact = page.getByRole('region', { name: 'Impact' })
-    await expect(impact).toContainText('Would resolve 1 finding', slow)
-    await expect(impact).toContainText('Would warn about 2 existing StatefulSets', slow)
+    await expect(impact).toContainText('Would resolve 1 finding')
+    await expect(impact).toContainText('Would warn about 2 existing StatefulSets')
     await page.getByRole('button', { name: /^Apply to/ }).click()
     await expect.poll(async () => (await cluster.kubectl(['get', kind, 'forgotten-binding'])).code).toBe(0)
   } finally {

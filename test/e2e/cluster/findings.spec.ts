@@ -33,7 +33,6 @@ spec: {policyName: refused-names, validationActions: [Deny]}
 `
 
 test.beforeAll(async () => {
-  test.setTimeout(180_000)
   cluster = await startCluster()
   proxy = await startProxy(cluster)
   await cluster.apply(configuration)
@@ -45,7 +44,7 @@ test.beforeAll(async () => {
     const counted = (pattern: RegExp) => pattern.test(stdout)
     expect(counted(/webhook_fail_open_count\{name="nowhere\.example\.com".* [1-9]/)).toBe(true)
     expect(counted(/validating_admission_policy_check_total\{.*policy="refused-names"/)).toBe(true)
-  }).toPass({ timeout: 60_000 })
+  }).toPass()
 })
 test.afterAll(async () => {
   await proxy?.stop()
@@ -85,7 +84,7 @@ test('measures of the server are told, and what a lost connection left says how 
   await expect(list.getByRole('option', { name: /Service not found/ })).toBeVisible()
   await expectAccessible(page)
   await proxy.clearFaults(refused)
-  await expect(page.getByRole('main')).not.toContainText('Connection lost. Reconnecting', { timeout: 40_000 })
+  await expect(page.getByRole('main')).not.toContainText('Connection lost. Reconnecting')
 })
 
 test('one who may read nothing of admission is told that nothing is known, not that all is well', async ({

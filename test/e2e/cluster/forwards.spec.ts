@@ -19,7 +19,6 @@ spec:
 `
 
 test.beforeAll(async () => {
-  test.setTimeout(180_000)
   cluster = await startCluster()
   await cluster.apply(objects)
   await cluster.kubectl(['rollout', 'status', 'deployment/web', '--timeout=90s'])

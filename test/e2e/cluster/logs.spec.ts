@@ -8,7 +8,6 @@ let cluster: Cluster
 let proxy: FaultProxy
 
 test.beforeAll(async () => {
-  test.setTimeout(180_000)
   cluster = await startCluster()
   proxy = await startProxy(cluster)
   await cluster.apply(workload('web', 1, 'i=0; while true; do i=$((i+1)); echo "line $i"; sleep 0.2; done'))
@@ -82,17 +81,15 @@ test('a Deployment is followed: a pod joins, and a lost connection leaves no gap
   await openLogs(page, 'kind=apps/v1/deployments&ns=default&name=web')
   await expect(lines(page).nth(3)).toContainText(/line \d+$/)
   await cluster.kubectl(['scale', 'deployment/web', '--replicas=2'])
-  await expect(log(page).getByText(/^Now following Pod web-\S+\.$/)).toBeVisible({ timeout: 30_000 })
-  await expect(page.getByRole('button', { name: /^Sources: 2 live/ })).toBeVisible({ timeout: 30_000 })
+  await expect(log(page).getByText(/^Now following Pod web-\S+\.$/)).toBeVisible()
+  await expect(page.getByRole('button', { name: /^Sources: 2 live/ })).toBeVisible()
 
   const refused = await proxy.addFault({ action: 'status', status: 503, match: { path: '/log' } })
   await proxy.cut()
-  await expect(page.getByRole('button', { name: /^Sources: .*reconnecting/ })).toBeVisible({
-    timeout: 30_000,
-  })
+  await expect(page.getByRole('button', { name: /^Sources: .*reconnecting/ })).toBeVisible()
   await expect(lines(page).nth(3)).toBeVisible()
   await proxy.clearFaults(refused)
-  await expect(page.getByRole('button', { name: 'Sources: 2 live' })).toBeVisible({ timeout: 40_000 })
+  await expect(page.getByRole('button', { name: 'Sources: 2 live' })).toBeVisible()
   await expectAccessible(page)
 })
 
@@ -102,7 +99,7 @@ test('hostile lines are text, hidden characters are marked, and a line of 10 MB 
 }) => {
   await open({ kubeconfig: proxy.kubeconfig })
   await openLogs(page, 'kind=/v1/pods&ns=default&name=hostile')
-  await expect(log(page).getByText('after all')).toBeVisible({ timeout: 30_000 })
+  await expect(log(page).getByText('after all')).toBeVisible()
   const title = await page.title()
   await expect(log(page).getByText('reversed ⟨U+202E⟩gnp.exe⟨U+202C⟩ end')).toBeVisible()
   await expect(log(page).getByText('width pay⟨U+200B⟩pal⟨U+FEFF⟩ end')).toBeVisible()

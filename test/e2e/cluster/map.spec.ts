@@ -37,7 +37,6 @@ spec: {ports: [{port: 80}]}
 `
 
 test('updates keep the viewport and the positions of nodes', async ({ page, openOverview, cluster }) => {
-  test.setTimeout(120_000)
   const kubectl = (...args: readonly string[]) => cluster.kubectl(['-n', 'default', ...args])
   await cluster.apply(
     [service('front', 'steady'), service('back', 'steady'), service('other', 'zzz')].join('---'),

@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test'
 import { sidebar } from '../navigation.ts'
 import { expect, expectAccessible, test } from '../realistic.ts'
 
-const slow = { timeout: 40_000 }
 const policy = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: redis-clients, namespace: shop}
@@ -25,7 +24,7 @@ test('explains a connection, follows a new policy, and previews its deletion', a
 }) => {
   await openOverview()
   await sidebar(page).getByRole('link', { name: 'Network', exact: true }).click()
-  await expect(page.getByRole('grid', { name: 'Connections' })).toBeVisible(slow)
+  await expect(page.getByRole('grid', { name: 'Connections' })).toBeVisible()
   await choose(page, 'From:', 'shop/storefront', 'Deployment')
   await choose(page, 'To:', 'shop/redis', 'Service')
   await expect(page.getByRole('button', { name: 'To: Service shop/redis' })).toBeVisible()
@@ -33,7 +32,7 @@ test('explains a connection, follows a new policy, and previews its deletion', a
   await expect(answer.getByRole('heading')).toHaveText('Allowed')
   await cluster.apply(policy)
   try {
-    await expect(answer.getByRole('heading')).toHaveText('Denied', slow)
+    await expect(answer.getByRole('heading')).toHaveText('Denied')
     await expect(answer).toContainText(
       'TCP 6379: denied, because no rule allows it in NetworkPolicy shop/redis-clients',
     )
@@ -66,7 +65,7 @@ test('explains a connection, follows a new policy, and previews its deletion', a
       .getByRole('button', { name: 'Review' })
       .click()
     const impact = page.getByRole('region', { name: 'Impact' })
-    await expect(impact).toContainText(/Would allow traffic on \d+ connections/, slow)
+    await expect(impact).toContainText(/Would allow traffic on \d+ connections/)
     await expect(impact).toContainText('To StatefulSet shop/redis: All ports')
   } finally {
     await cluster.kubectl(['delete', 'networkpolicy', 'redis-clients', '-n', 'shop'])

@@ -19,7 +19,7 @@ async function realError(cluster: Cluster): Promise<string> {
   })
   const apply = async () =>
     (await cluster.kubectl(['apply', '--dry-run=server', '-f', '-'], { input })).stderr
-  await expect.poll(apply, { timeout: 30_000 }).toContain('denied request')
+  await expect.poll(apply).toContain('denied request')
   return apply()
 }
 
@@ -32,7 +32,7 @@ test('opens the rule behind a kubectl error with a shortcut, a paste and Enter',
   await openOverview()
   await pasteError(page, error)
   await page.keyboard.press('Enter')
-  await expect(markedRule(page)).toContainText(`The label reserved-${index} is reserved`, { timeout: 40_000 })
+  await expect(markedRule(page)).toContainText(`The label reserved-${index} is reserved`)
   await expect(markedRule(page)).toBeInViewport()
   await expect(page.getByRole('heading', { name: policy })).toBeVisible()
   await expect(page.getByRole('row', { name: policy })).toBeInViewport()

@@ -2,7 +2,6 @@
 import { goTo } from '../navigation.ts'
 import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 
-const slow = { timeout: 40_000 }
 const namespace = 'tenant-support-192'
 const applying = realistic.policies.filter(name => name.startsWith('support-'))
 
@@ -14,10 +13,10 @@ test('shows the policies of a namespace, the coverage matrix and the backends', 
   await openOverview()
   await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox').fill(namespace)
-  await expect(page.getByRole('option').first()).toContainText(namespace, slow)
+  await expect(page.getByRole('option').first()).toContainText(namespace)
   await page.keyboard.press('Enter')
   const items = page.getByRole('list', { name: `Policies in ${namespace}` }).getByRole('listitem')
-  await expect(items.first()).toContainText(/Enforced.*matches: example.com\/tenant=support/, slow)
+  await expect(items.first()).toContainText(/Enforced.*matches: example.com\/tenant=support/)
   await page.getByRole('button', { name: /^Show all/ }).click()
   await expect(items.filter({ hasText: /Kubernetes/ })).toHaveCount(applying.length)
   await expect(items.filter({ hasText: realistic.policies[15] ?? '' })).toContainText('Warn only')
@@ -27,7 +26,7 @@ test('shows the policies of a namespace, the coverage matrix and the backends', 
   await goTo(page, 'coverage')
   const matrix = page.getByRole('grid', { name: 'Coverage' })
   const cell = page.getByRole('region', { name: 'Selected cell' })
-  await expect(cell).toContainText('Pod Security', slow)
+  await expect(cell).toContainText('Pod Security')
   await matrix.press('End')
   await matrix.press('ArrowDown')
   await expect(cell).toContainText(
@@ -43,7 +42,7 @@ test('shows the policies of a namespace, the coverage matrix and the backends', 
 
   await goTo(page, 'webhooks')
   await page.getByRole('tab', { name: 'Conversion webhooks and APIServices' }).click()
-  await page.getByRole('row', { name: realistic.databaseCrd }).click(slow)
+  await page.getByRole('row', { name: realistic.databaseCrd }).click()
   await expect(page.getByRole('region', { name: 'Conversion webhook', exact: true })).toContainText('Address')
   await expectAccessible(page)
 })

@@ -5,7 +5,6 @@ import { type Cluster, startProxy } from '../../cluster/harness/index.ts'
 import { sidebar } from '../navigation.ts'
 import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 
-const slow = { timeout: 40_000 }
 const problems = (page: Page): Locator => page.getByRole('region', { name: 'Problems' })
 const status = (page: Page): Locator => page.getByRole('dialog').getByRole('status')
 const tile = (page: Page, name: string): Locator =>
@@ -22,7 +21,6 @@ async function openDeployment(page: Page, name: string): Promise<void> {
   await typeInPalette(page, name)
   await expect(page.getByRole('option', { selected: true })).toHaveAccessibleName(
     new RegExp(`^${name} Deployment`),
-    slow,
   )
   await page.keyboard.press('Enter')
 }
@@ -59,13 +57,13 @@ test('job 1: the palette opens objects and Helm releases by name in two actions'
 }) => {
   await openOverview()
   await typeInPalette(page, realistic.certificate.name, 'Enter')
-  await expect(page).toHaveURL(/\/certificates\/gateways\/public-tls/, slow)
+  await expect(page).toHaveURL(/\/certificates\/gateways\/public-tls/)
   await openDeployment(page, 'checkout')
-  await expect(page).toHaveURL(/\/deployments\/shop\/checkout/, slow)
+  await expect(page).toHaveURL(/\/deployments\/shop\/checkout/)
   await typeInPalette(page, 'helm checkout', 'Enter')
-  await expect(page).toHaveURL(/\/helm.*checkout/, slow)
+  await expect(page).toHaveURL(/\/helm.*checkout/)
   await typeInPalette(page, 'workloads-must-not')
-  await expect(status(page)).toContainText('Showing the first 50 of 600 objects', slow)
+  await expect(status(page)).toContainText('Showing the first 50 of 600 objects')
   await expectAccessible(page)
 })
 
@@ -83,11 +81,11 @@ test('late results never move the selection, and Enter waits for a match', async
       proxy.addFault({ action: 'stall', match: { path: '/(deployments|gateways)\\?', watch: false } })
     await stall()
     await typeInPalette(page, 'checkout')
-    await expect(status(page)).toHaveText('Searching… 2 kinds left', slow)
+    await expect(status(page)).toHaveText('Searching… 2 kinds left')
     await page.keyboard.press('ArrowDown')
     const chosen = (await page.getByRole('option').nth(1).textContent()) ?? ''
     await proxy.clearFaults()
-    await expect(page.getByRole('option', { name: /^checkout Deployment/ })).toBeAttached(slow)
+    await expect(page.getByRole('option', { name: /^checkout Deployment/ })).toBeAttached()
     await expect(page.getByRole('option').nth(1)).toHaveText(chosen)
     await expect(page.getByRole('option').nth(1)).toHaveAttribute('aria-selected', 'true')
     await page.keyboard.press('Escape')
@@ -97,7 +95,7 @@ test('late results never move the selection, and Enter waits for a match', async
     await typeInPalette(page, 'brand-new deploy', 'Enter')
     await expect(status(page)).toContainText('The best match will open')
     await proxy.clearFaults()
-    await expect(page).toHaveURL(/\/deployments\/shop\/brand-new/, slow)
+    await expect(page).toHaveURL(/\/deployments\/shop\/brand-new/)
   } finally {
     await proxy.stop()
   }
@@ -109,10 +107,10 @@ test('job 2: Overview is green when healthy, and groups failures by their cause'
   cluster,
 }) => {
   await openOverview()
-  await expect(problems(page)).toContainText('No problems found', slow)
+  await expect(problems(page)).toContainText('No problems found')
   for (const name of ['mailer', 'reports']) await breakDeployment(cluster, 'shop', name)
   const rows = problems(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
-  await expect(rows).toHaveText([/PersistentVolumeClaim lost-data not found.*4 Pods/], slow)
+  await expect(rows).toHaveText([/PersistentVolumeClaim lost-data not found.*4 Pods/])
   await expect(rows.getByRole('link', { name: /^Deployment (mailer|reports)$/ })).toHaveCount(2)
   await expect(sidebar(page).getByRole('link', { name: 'Overview 1 problem' })).toBeVisible()
   await expectAccessible(page)
@@ -125,12 +123,12 @@ test('a user with one namespace gets results, and is told what was not checked',
   openOverview,
 }) => {
   await openOverview('team')
-  await expect(problems(page)).toContainText('No problems in the objects that could be checked', slow)
+  await expect(problems(page)).toContainText('No problems in the objects that could be checked')
   await expect(problems(page)).toContainText('Your access is limited to shop.')
   await typeInPalette(page, 'storefront')
-  await expect(page.getByRole('option').first()).toContainText('storefrontDeployment · shop', slow)
+  await expect(page.getByRole('option').first()).toContainText('storefrontDeployment · shop')
   await page.getByRole('combobox').fill(realistic.database.name)
-  await expect(status(page)).toHaveText('No objects match “orders” in the kinds that were searched.', slow)
+  await expect(status(page)).toHaveText('No objects match “orders” in the kinds that were searched.')
   await page.getByText('Not fully searched').click()
   await expect(
     page.getByRole('dialog').getByRole('listitem').filter({ hasText: ': Forbidden.' }),
@@ -166,15 +164,15 @@ test('each open context shows its own problem count, and search covers both', as
   ] as const) {
     await typeInPalette(page, name, 'Enter')
     await expect(tile(page, name)).toHaveAttribute('aria-current', 'true')
-    await expect(rows).toHaveCount(count, slow)
+    await expect(rows).toHaveCount(count)
   }
   await expect(tile(page, 'admin')).toHaveAttribute('aria-description', '2 problems')
   await expect(tile(page, 'team')).toHaveAttribute('aria-description', '1 problem')
   await openDeployment(page, 'comments')
-  await expect(page).toHaveURL(/\/deployments\/blog\/comments/, slow)
+  await expect(page).toHaveURL(/\/deployments\/blog\/comments/)
   await expect(tile(page, 'admin')).toHaveAttribute('aria-current', 'true')
   // No Overview is visible now, and the counts still follow the cluster.
   await cluster.kubectl(['delete', 'deployment', 'mailer', '-n', 'shop'])
-  await expect(tile(page, 'admin')).toHaveAttribute('aria-description', '1 problem', slow)
-  await expect(tile(page, 'team')).not.toHaveAttribute('aria-description', slow)
+  await expect(tile(page, 'admin')).toHaveAttribute('aria-description', '1 problem')
+  await expect(tile(page, 'team')).not.toHaveAttribute('aria-description')
 })

@@ -55,7 +55,6 @@ let cluster: Cluster
 const cleanups: (() => unknown)[] = []
 
 test.beforeAll(async () => {
-  test.setTimeout(180_000)
   cluster = await startCluster({ nodes: 1 })
   await cluster.apply(`${admission}---${deployment('example.com/web:1')}`)
 })
@@ -89,7 +88,6 @@ test('an exec plugin prompts in the window, can be canceled, and prompts again o
   page,
   open,
 }) => {
-  test.slow()
   await open({ kubeconfig: await writeKubeconfig(cluster.server, cluster.caPem) })
   await page.getByRole('row', { name: /^corp/ }).dblclick()
   await expect(prompt(page).getByRole('link')).toHaveAttribute('href', link)
@@ -109,7 +107,7 @@ test('an exec plugin prompts in the window, can be canceled, and prompts again o
 
   await draftManifest(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: after-expiry}\n')
   await page.keyboard.press('ControlOrMeta+s')
-  await expect(prompt(page)).toContainText('MFA code', { timeout: 60_000 })
+  await expect(prompt(page)).toContainText('MFA code')
   await respond(page, '123456')
   await expect(prompt(page)).toHaveCount(0)
   // The modal review stayed open underneath and is still usable.
@@ -125,7 +123,6 @@ test('the installed tarball works through nginx with an intermediate CA and a pr
   open,
 }) => {
   test.skip(findTool('nginx') === undefined, 'nginx is not installed')
-  test.slow()
   const root = new Authority('root')
   const intermediate = new Authority('intermediate', root)
   cleanups.push(

@@ -9,7 +9,6 @@ let cluster: Cluster
 let proxy: FaultProxy
 
 test.beforeAll(async () => {
-  test.setTimeout(180_000)
   cluster = await startCluster()
   proxy = await startProxy(cluster)
   await cluster.load({ kind: 'configmaps', count: 300, namespace: 'load' })
@@ -63,7 +62,7 @@ test('a context opens by keyboard, a list is live, and a cut shows as stale befo
   await expect(list.getByRole('row').nth(5)).toBeVisible()
   await expectAccessible(page)
   await proxy.clearFaults(refused)
-  await expect(page.getByRole('contentinfo')).toContainText('live', { timeout: 40_000 })
+  await expect(page.getByRole('contentinfo')).toContainText('live')
 })
 
 test('a login that ended is told once, with one way to try again', async ({ page, open }) => {
@@ -73,15 +72,13 @@ test('a login that ended is told once, with one way to try again', async ({ page
   await expect(page.getByRole('contentinfo')).toContainText('live')
   const refused = await proxy.addFault({ action: 'status', status: 401 })
   await proxy.cut()
-  await expect(page.getByRole('status').filter({ hasText: /Sign in to .* again/ })).toBeVisible({
-    timeout: 40_000,
-  })
+  await expect(page.getByRole('status').filter({ hasText: /Sign in to .* again/ })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Retry now' })).toHaveCount(1)
   await expect(page.getByRole('navigation', { name: 'Cluster' })).not.toContainText('Discovery failed')
   await expectAccessible(page)
   await proxy.clearFaults(refused)
   await page.getByRole('button', { name: 'Retry now' }).click()
-  await expect(page.getByRole('contentinfo')).toContainText('live', { timeout: 40_000 })
+  await expect(page.getByRole('contentinfo')).toContainText('live')
 })
 
 test('what is denied names verb, resource and scope, and the readable namespaces are offered', async ({

@@ -25,7 +25,6 @@ spec:
 let cluster: Cluster
 
 test.beforeAll(async () => {
-  test.setTimeout(180_000)
   cluster = await startCluster()
   await cluster.apply(pods)
   await cluster.kubectl(['wait', '--for=condition=Ready', 'pod', '--all', '--timeout=60s'])
@@ -213,12 +212,12 @@ test.describe('what a process puts out', () => {
 
   test('a line of 10 MB and a flood are drawn, and the page goes on', async () => {
     await line(page, `clear; head -c 10000000 /dev/zero | tr '\\0' x; echo; echo "long $((40+2))"`)
-    await expect(screen(page)).toContainText('long 42', { timeout: 40_000 })
+    await expect(screen(page)).toContainText('long 42')
     await line(page, 'yes')
     await expect(screen(page)).toContainText('y')
     await page.keyboard.press('Control+c')
     await line(page, 'clear; echo "calm $((40+2))"')
-    await expect(screen(page)).toContainText('calm 42', { timeout: 40_000 })
+    await expect(screen(page)).toContainText('calm 42')
   })
 
   test('a paste of several lines is shown and asked about, and none that is hidden goes along', async () => {
@@ -273,7 +272,7 @@ test('a debug container is planned, looked at and confirmed; a protected context
   await expect(dockTabs(page)).toHaveCount(1)
   await expect(page.getByRole('textbox', { name: 'Terminal in shop-0' })).toBeFocused()
   await line(page, 'echo debugged $((40+2))')
-  await expect(screen(page)).toContainText('debugged 42', { timeout: 30_000 })
+  await expect(screen(page)).toContainText('debugged 42')
 
   await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
   await page.goto(page.url().replace(/#.*/, '#/'))

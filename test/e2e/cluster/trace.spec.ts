@@ -2,9 +2,6 @@ import { goTo } from '../navigation.ts'
 import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 import { linkChecker } from '../stories.ts'
 
-test.describe.configure({ timeout: 180_000 })
-const patient = { timeout: 30_000 }
-
 const manifest = (namespace: string): string =>
   linkChecker.replace('namespace: platform', `namespace: ${namespace}`)
 const tracePath = (yaml: string): string => `whatif?${new URLSearchParams({ object: 'yaml', yaml })}`
@@ -16,18 +13,18 @@ test('finds the denying policy among 300, and the API server confirms it', async
   const dryRun = view.getByRole('button', { name: 'Dry run', exact: true })
   const deployment = manifest('tenant-logistics-004')
   await goTo(page, tracePath(deployment.replace('team: platform', 'reserved-3: x')))
-  await expect(verdict).toContainText('The Deployment is denied', patient)
+  await expect(verdict).toContainText('The Deployment is denied')
   await dryRun.click()
-  await expect(verdict).toContainText('Dry run: denied (422 Invalid), as predicted.', patient)
+  await expect(verdict).toContainText('Dry run: denied (422 Invalid), as predicted.')
   await expect(verdict.getByRole('link')).toHaveText(realistic.policies[3] ?? '')
   await expect(view.getByRole('row', { name: /denied.*labels:/ })).toBeInViewport()
   await expect(view.getByRole('button', { name: /^\d{3} did not match/ })).toBeInViewport()
   await expectAccessible(page)
 
   await goTo(page, tracePath(deployment.replace('replicas: 1', 'replicas: -1')))
-  await expect(verdict).toContainText('The Deployment is invalid', patient)
+  await expect(verdict).toContainText('The Deployment is invalid')
   await dryRun.click()
-  await expect(verdict).toContainText('Dry run: denied (422 Invalid), as predicted.', patient)
+  await expect(verdict).toContainText('Dry run: denied (422 Invalid), as predicted.')
   await expect(view.getByRole('row', { name: /denied.*replicas: -1/ })).toBeInViewport()
 })
 
@@ -36,7 +33,7 @@ test('names the missing permissions of a user with one namespace', async ({ page
   const view = page.locator('[data-view-active]')
   const verdict = view.getByRole('status', { name: 'Verdict' })
   await goTo(page, tracePath(manifest(realistic.teamNamespace)))
-  await expect(verdict).toContainText(/Could not load: .*admissionpolic/, patient)
+  await expect(verdict).toContainText(/Could not load: .*admissionpolic/)
   await expect(verdict).toHaveAttribute('data-meaning', 'unknown')
   await expect(view.getByRole('button', { name: 'Validating policies Not loaded' })).toBeVisible()
 })

@@ -10,7 +10,6 @@ let cluster: Cluster
 let folder: string
 
 test.beforeAll(async () => {
-  test.setTimeout(180_000)
   folder = await mkdtemp(join(tmpdir(), 'transfers-'))
   await mkdir(join(folder, 'etc/inner'), { recursive: true })
   await writeFile(join(folder, 'etc/app.conf'), 'colour = blue')

@@ -8,7 +8,6 @@ import { runCommand } from '../navigation.ts'
 let cluster: Cluster
 
 test.beforeAll(async () => {
-  test.setTimeout(180_000)
   cluster = await startCluster()
   await cluster.apply(policy)
 })
@@ -101,7 +100,7 @@ test('by keyboard: a text goes in the order of its needs, one is refused by a po
 
   await page.keyboard.press('Control+Enter')
   const results = page.getByRole('list', { name: 'Results' })
-  await expect(results.getByText('done', { exact: true })).toHaveCount(3, { timeout: 30_000 })
+  await expect(results.getByText('done', { exact: true })).toHaveCount(3)
   const refused = results.getByRole('listitem').filter({ hasText: 'failed' })
   await expect(refused).toContainText('at most 3 replicas')
   await expectAccessible(page)
@@ -114,7 +113,7 @@ test('by keyboard: a text goes in the order of its needs, one is refused by a po
     const isAccepted = await send.isEnabled()
     if (!isAccepted) await page.keyboard.press('Escape')
     expect(isAccepted).toBe(true)
-  }).toPass({ timeout: 30_000 })
+  }).toPass()
   await expect(page.getByRole('dialog')).toContainText('replicas')
   await page.keyboard.press('Control+Enter')
   await expect(results.getByRole('listitem')).toHaveText([/^done.*Deployment/])
@@ -274,7 +273,7 @@ test('500 documents are cancelled on their way and resumed; undoing them with th
   await applyYaml(page, [...maps, 'apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n'].join('---\n'))
   await page.keyboard.press('Control+s')
   const review = page.getByRole('dialog')
-  await expect(review).toContainText('500 of 500 requests selected', { timeout: 30_000 })
+  await expect(review).toContainText('500 of 500 requests selected')
   await review.getByRole('button', { name: /^Apply to/ }).press('Enter')
   const writes = page.getByRole('region', { name: 'Change results' })
   await writes.getByRole('button', { name: 'Cancel' }).press('Enter')

@@ -86,9 +86,7 @@ test('an audit that is cancelled keeps what it found, and says in view and file 
   await page.keyboard.insertText(slowDraft)
   await page.getByRole('button', { name: 'Test draft' }).click()
   const result = page.getByRole('region', { name: 'Result' })
-  await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible({
-    timeout: 30_000,
-  })
+  await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(result.getByText(/canceled after [\d,]+ of [\d,]+ objects\..*incomplete/)).toBeVisible()
   await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()

@@ -20,20 +20,17 @@ spec:
       containers: [{name: app, image: 'images.vendor.example/trial:1.0'}]
 `
 
-const patient = { timeout: 30_000 }
-
 test('traces and saves a denial by an engine, and opens the rules of pasted denials', async ({
   page,
   open,
 }) => {
   await open()
-  await expect(page.getByRole('region', { name: 'Problems' })).toBeVisible(patient)
+  await expect(page.getByRole('region', { name: 'Problems' })).toBeVisible()
   await goTo(page, `whatif?${new URLSearchParams({ object: 'yaml', yaml, webhooks: 'allow' })}`)
   const view = page.locator('[data-view-active]')
   const verdict = view.getByRole('status', { name: 'Verdict' })
   await expect(verdict).toContainText(
     'Gatekeeper constraint labs-expiry: The annotation expires is required.',
-    patient,
   )
   await expect(view.getByRole('region', { name: 'Selected step' })).toContainText(
     'metadata.annotationsEdit field',
@@ -47,7 +44,7 @@ test('traces and saves a denial by an engine, and opens the rules of pasted deni
   const dialog = page.getByRole('dialog', { name: 'Save as test' })
   await dialog.getByRole('textbox', { name: 'Folder' }).fill(folder)
   await dialog.getByRole('button', { name: 'Save' }).click()
-  await expect(dialog.getByRole('button', { name: 'Copy path' })).toBeVisible(patient)
+  await expect(dialog.getByRole('button', { name: 'Copy path' })).toBeVisible()
   await page.keyboard.press('Escape')
   expect(await readdir(folder)).toEqual(['deployment-trial-test.yaml'])
   expect(await runCli(['test', folder], { home: folder })).toMatchObject({

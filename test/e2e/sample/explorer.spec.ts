@@ -3,7 +3,6 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
 
 // Documents of a server are megabytes: reading them takes its time on a busy machine.
-const patient = { timeout: 30_000 }
 
 const openExplorer = (page: Page, query = ''): Promise<void> => goTo(page, `api${query}`)
 
@@ -15,13 +14,12 @@ test('an operation is found by keyboard, filled in, sent, and its answer read', 
   const filter = page.getByRole('textbox', { name: 'Filter operations' })
   await filter.fill('get namespaces/{namespace}/configmaps list')
   const tree = page.getByRole('tree', { name: 'Operations' })
-  await expect(tree.getByRole('treeitem')).toHaveCount(1, patient)
+  await expect(tree.getByRole('treeitem')).toHaveCount(1)
   await tree.getByRole('treeitem').first().focus()
   await page.keyboard.press('Enter')
   const panel = page.getByRole('article', { name: get })
   await expect(panel.getByRole('region', { name: 'Request' })).toContainText(
     'path parameter namespace is required',
-    patient,
   )
   await expect(panel.getByRole('button', { name: 'Send' })).toBeDisabled()
   await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
@@ -33,7 +31,7 @@ test('an operation is found by keyboard, filled in, sent, and its answer read', 
   await expectAccessible(page)
   await page.keyboard.press('Control+Enter')
   const answer = panel.getByRole('region', { name: 'Response', exact: true })
-  await expect(answer).toContainText('200', patient)
+  await expect(answer).toContainText('200')
   await expect(answer.getByRole('region', { name: 'Response body' })).toContainText('kind: ConfigMapList')
   await answer.getByRole('tab', { name: 'JSON' }).click()
   await expect(answer.getByRole('region', { name: 'Response body' })).toContainText('"kind": "ConfigMapList"')
@@ -44,21 +42,18 @@ test('a list as a table, and what the server refuses, are answers', async ({ pag
   await open()
   await openExplorer(page, `?op=${encodeURIComponent(get)}`)
   const panel = page.getByRole('article', { name: get })
-  await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop', patient)
+  await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
   await panel.getByRole('button', { name: /Response format/ }).click()
   await page.getByRole('option', { name: /^Table/ }).click()
   await panel.getByRole('button', { name: 'Send' }).click()
-  await expect(panel.getByRole('table')).toContainText('Name', patient)
+  await expect(panel.getByRole('table')).toContainText('Name')
   const one = 'GET /api/v1/namespaces/{namespace}/configmaps/{name}'
   await openOperation(page, one)
   const other = page.getByRole('article', { name: one })
   await other.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
   await other.getByRole('textbox', { name: 'name (required)' }).fill('nothing-of-it')
   await other.getByRole('button', { name: 'Send' }).click()
-  await expect(other.getByRole('region', { name: 'Response', exact: true })).toContainText(
-    '404 NotFound',
-    patient,
-  )
+  await expect(other.getByRole('region', { name: 'Response', exact: true })).toContainText('404 NotFound')
   await expect(other).toContainText('"nothing-of-it" not found')
 })
 
@@ -66,7 +61,7 @@ async function openOperation(page: Page, operation: string): Promise<void> {
   await page.evaluate(text => {
     location.hash = `#/c/sample/api?op=${encodeURIComponent(text)}`
   }, operation)
-  await expect(page.getByRole('article', { name: operation, exact: true })).toBeVisible(patient)
+  await expect(page.getByRole('article', { name: operation, exact: true })).toBeVisible()
 }
 
 test('a watch is shown as it comes, paused and stopped', async ({ page, open }) => {
@@ -78,7 +73,7 @@ test('a watch is shown as it comes, paused and stopped', async ({ page, open }) 
   await panel.getByRole('combobox', { name: 'watch', exact: true }).selectOption('true')
   await panel.getByRole('button', { name: 'Follow' }).click()
   const stream = panel.getByRole('region', { name: 'Stream' })
-  await expect(stream.getByRole('listitem').first()).toBeVisible(patient)
+  await expect(stream.getByRole('listitem').first()).toBeVisible()
   await stream.getByRole('button', { name: 'Pause' }).click()
   const first = stream.getByRole('listitem').first().getByRole('button')
   await first.click()
@@ -98,10 +93,10 @@ test('values of Secrets are told by their sizes until they are asked for', async
   const panel = page.getByRole('article', { name: secrets })
   await panel.getByRole('button', { name: 'Send' }).click()
   const body = panel.getByRole('region', { name: 'Response body' })
-  await expect(body).toContainText(/\d+ bytes, fingerprint/, patient)
+  await expect(body).toContainText(/\d+ bytes, fingerprint/)
   await panel.getByRole('checkbox', { name: /^Show Secret values/ }).check()
   await panel.getByRole('button', { name: 'Send' }).click()
-  await expect(body).not.toContainText('fingerprint', patient)
+  await expect(body).not.toContainText('fingerprint')
 })
 
 test('what could change something is reviewed before it is sent', async ({ page, open }) => {
@@ -112,11 +107,11 @@ test('what could change something is reviewed before it is sent', async ({ page,
   const panel = page.getByRole('article', { name: create })
   await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
   await panel.getByRole('button', { name: 'Insert template' }).click()
-  await expect(panel.getByRole('textbox', { name: 'Body' })).toContainText('kind: ConfigMap', patient)
+  await expect(panel.getByRole('textbox', { name: 'Body' })).toContainText('kind: ConfigMap')
   await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('create -f body.yaml -n shop')
   await expectAccessible(page)
   await panel.getByRole('button', { name: 'Review…' }).click()
-  await expect(panel).toContainText('Opened for review', patient)
+  await expect(panel).toContainText('Opened for review')
 })
 
 test('a kind is explained: its tree by keyboard, its fields by words, its versions compared', async ({
@@ -127,18 +122,18 @@ test('a kind is explained: its tree by keyboard, its fields by words, its versio
   await openExplorer(page, '?tab=schema&kind=apps%2Fv1%2FDeployment')
   const tree = page.getByRole('tree', { name: 'Fields of Deployment' })
   const spec = tree.getByRole('treeitem', { name: /^spec/ })
-  await expect(spec).toBeVisible(patient)
+  await expect(spec).toBeVisible()
   await spec.focus()
   await page.keyboard.press('ArrowRight')
-  await expect(tree.getByRole('treeitem', { name: /^replicas/ })).toBeVisible(patient)
+  await expect(tree.getByRole('treeitem', { name: /^replicas/ })).toBeVisible()
   await page.keyboard.press('ArrowRight')
   await page.keyboard.press('End')
   await page.keyboard.press('Home')
   await tree.getByRole('treeitem', { name: /^replicas/ }).click()
-  await expect(page.getByRole('region', { name: 'spec.replicas' })).toContainText('integer (int32)', patient)
+  await expect(page.getByRole('region', { name: 'spec.replicas' })).toContainText('integer (int32)')
   await expectAccessible(page)
   await page.getByRole('textbox', { name: /^Search fields/ }).fill('termination grace period')
-  await expect(tree.getByRole('treeitem').first()).toContainText('terminationGracePeriodSeconds', patient)
+  await expect(tree.getByRole('treeitem').first()).toContainText('terminationGracePeriodSeconds')
   await tree.getByRole('treeitem').first().click()
   await expect(page.getByRole('region', { name: /terminationGracePeriodSeconds$/ })).toContainText(
     'integer (int64)',

@@ -7,8 +7,6 @@ import { allAttacks, attacks } from '../hostile/strings.ts'
 
 /** Longest turn of the page in milliseconds, on a quiet machine. */
 const longestTurn = 2000
-/** Megabytes are parsed, laid out and looked through, on however busy a machine. */
-const patient = { timeout: 30_000 }
 
 let cluster: HostileCluster
 test.beforeAll(async () => {
@@ -57,7 +55,6 @@ async function reportLongestTask(page: Page, id: string): Promise<void> {
 }
 
 test('lists of hostile names, statuses and messages are text', async ({ page, open }) => {
-  test.setTimeout(120_000)
   const base = await enter(page, open)
   for (const [path, title] of [
     ['core/v1/pods', 'Pods'],
@@ -82,7 +79,6 @@ test('lists of hostile names, statuses and messages are text', async ({ page, op
 })
 
 test('every part of a hostile object is text', async ({ page, open }) => {
-  test.setTimeout(180_000)
   const base = await enter(page, open)
   const pod = (name: string): string =>
     `core/v1/pods/hostile/${encoded(`${name}-${allAttacks.indexOf(name)}`)}`
@@ -117,7 +113,6 @@ test('every part of a hostile object is text', async ({ page, open }) => {
 })
 
 test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', async ({ page, open }) => {
-  test.setTimeout(240_000)
   const base = await enter(page, open)
   for (const object of [
     'configmaps/hostile/crowded',
@@ -127,10 +122,10 @@ test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', async 
   ]) {
     await go(page, `${base}/o/core/v1/${object}/summary`)
     const name = object.replace(/.*\//, '')
-    await expect(page.getByRole('heading', { level: 1, name })).toBeVisible(patient)
+    await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()
     for (const tab of ['Summary', 'YAML', 'Fields']) {
       await page.getByRole('tab', { name: tab, exact: true }).click()
-      await expect(page.getByRole('tabpanel', { name: tab })).toBeVisible(patient)
+      await expect(page.getByRole('tabpanel', { name: tab })).toBeVisible()
       await page.waitForTimeout(300)
       await expectInert(page, `${object}, ${tab}`)
     }
@@ -140,14 +135,13 @@ test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', async 
     ['events', 'Events'],
   ] as const) {
     await go(page, `${base}/l/core/v1/${kind}?q=mega`)
-    await expect(page.getByRole('grid', { name: title }).getByRole('row').nth(1)).toBeVisible(patient)
+    await expect(page.getByRole('grid', { name: title }).getByRole('row').nth(1)).toBeVisible()
     await expectInert(page, `${kind}, mega`)
   }
   await reportLongestTask(page, 'large')
 })
 
 test('hostile webhooks and policies are text, in lists, details and diagrams', async ({ page, open }) => {
-  test.setTimeout(120_000)
   const base = await enter(page, open)
   await go(page, `${base}/webhooks`)
   const rows = page

@@ -115,7 +115,7 @@ test('levels, columns, a line in full and times, by pointer and by key, at 1024 
     if (await page.getByRole('menu').isVisible()) await page.keyboard.press('Escape')
     await cell.click({ button: 'right', timeout: 3000 })
     await page.getByRole('menuitem', { name: 'Exclude msg = request completed' }).click({ timeout: 3000 })
-  }).toPass({ timeout: 30_000 })
+  }).toPass()
   await expect(log(page).getByRole('gridcell', { name: 'request completed' })).toHaveCount(0)
   await page.getByRole('button', { name: 'Remove condition msg is not request completed' }).click()
   await cell.click()

@@ -18,7 +18,6 @@ let folder: string
 let packed: readonly Packed[]
 
 test.beforeAll(async () => {
-  test.setTimeout(120_000)
   folder = await mkdtemp(join(tmpdir(), 'gatehouse-packed-'))
   const finished = await packOnDummy(folder, { quiet: true })
   expect(finished.code, finished.output).toBe(0)

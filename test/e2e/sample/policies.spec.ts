@@ -24,7 +24,7 @@ test('lists policies with their problems, bindings and violations', async ({ pag
     .last()
   await expect(violations).toHaveText('–')
   await details.getByRole('button', { name: 'Run audit' }).click()
-  await expect(violations).toHaveText(/^\d+$/, { timeout: 30_000 })
+  await expect(violations).toHaveText(/^\d+$/)
   await expectAccessible(page)
 
   await page.getByLabel('Filter policies').fill('')

@@ -11,7 +11,6 @@ spec:
 `
 
 // Reading what decides takes its time on a busy machine.
-const patient = { timeout: 30_000 }
 
 async function openScratchpad(page: Page, query = ''): Promise<void> {
   await expect(sidebar(page)).toBeVisible()
@@ -34,7 +33,7 @@ test('an expression is completed, evaluated as it is typed, and marked where it 
   await page.keyboard.type("age.startsWith('nginx'))")
   const values = page.getByRole('region', { name: 'Values' })
   const card = values.getByRole('article', { name: 'Expression' })
-  await expect(card).toContainText('true', patient)
+  await expect(card).toContainText('true')
   await expect(card.getByRole('meter')).toBeVisible()
   await expect(editor).toContainText('c.image = "nginx:1.27"')
   await page.keyboard.press('Home')
@@ -56,11 +55,11 @@ test('a policy of the cluster is taken, and its expressions are told one by one'
   await page.getByRole('button', { name: 'Open in Playground' }).click()
   await expect(page).toHaveURL(/scratchpad\?.*replica-limits/)
   await expect(page.getByRole('textbox', { name: 'Policy' })).toContainText('replica-limits')
-  await expect(page.getByRole('article', { name: 'Validation 1', exact: true })).toBeVisible(patient)
+  await expect(page.getByRole('article', { name: 'Validation 1', exact: true })).toBeVisible()
   await expectAccessible(page)
   // Fields of `params` are those of the kind that the policy names.
   await page.getByRole('textbox', { name: 'Policy' }).click()
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('  - expression: params.spec.ma')
-  await expect(page.getByRole('option', { name: /^maxReplicas/ }).first()).toBeVisible(patient)
+  await expect(page.getByRole('option', { name: /^maxReplicas/ }).first()).toBeVisible()
 })

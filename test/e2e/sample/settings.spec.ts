@@ -39,7 +39,6 @@ test('every section is reached by keyboard, has an address and nothing that axe 
   open,
 }) => {
   // Ten runs of the accessibility checker.
-  test.slow()
   await open({ kubeconfig: await kubeconfigWith(['a-prod', 'b-dev']) })
   await page.getByRole('button', { name: 'Settings' }).press('Enter')
   const nav = page.getByRole('navigation', { name: 'Settings' })
