@@ -16,11 +16,11 @@ async function typeInPalette(page: Page, text: string, key?: 'Enter'): Promise<v
   if (key !== undefined) await page.keyboard.press(key)
 }
 
-/** Other kinds have the same name and may be found first, so this waits for the Deployment to be on top. */
-async function openDeployment(page: Page, name: string): Promise<void> {
+/** Other kinds have the same name and may be found first, so this waits for this kind to be on top. */
+async function openObject(page: Page, kind: string, name: string): Promise<void> {
   await typeInPalette(page, name)
   await expect(page.getByRole('option', { selected: true })).toHaveAccessibleName(
-    new RegExp(`^${name} Deployment`),
+    new RegExp(`^${name} ${kind}`),
   )
   await page.keyboard.press('Enter')
 }
@@ -56,9 +56,9 @@ test('job 1: the palette opens objects and Helm releases by name in two actions'
   openOverview,
 }) => {
   await openOverview()
-  await typeInPalette(page, realistic.certificate.name, 'Enter')
+  await openObject(page, 'Certificate', realistic.certificate.name)
   await expect(page).toHaveURL(/\/certificates\/gateways\/public-tls/)
-  await openDeployment(page, 'checkout')
+  await openObject(page, 'Deployment', 'checkout')
   await expect(page).toHaveURL(/\/deployments\/shop\/checkout/)
   await typeInPalette(page, 'helm checkout', 'Enter')
   await expect(page).toHaveURL(/\/helm.*checkout/)
@@ -168,7 +168,7 @@ test('each open context shows its own problem count, and search covers both', as
   }
   await expect(tile(page, 'admin')).toHaveAttribute('aria-description', '2 problems')
   await expect(tile(page, 'team')).toHaveAttribute('aria-description', '1 problem')
-  await openDeployment(page, 'comments')
+  await openObject(page, 'Deployment', 'comments')
   await expect(page).toHaveURL(/\/deployments\/blog\/comments/)
   await expect(tile(page, 'admin')).toHaveAttribute('aria-current', 'true')
   // No Overview is visible now, and the counts still follow the cluster.

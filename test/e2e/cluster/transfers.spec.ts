@@ -96,6 +96,7 @@ test('by keyboard: a container is browsed, a folder of it is copied here, and a 
   await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
   await expect(page.locator('[data-view-active] :focus')).toHaveCount(1)
   await page.keyboard.press('Shift+C')
+  await expect(list).toBeFocused()
   await expect(current).toContainText('etc/')
   await page.keyboard.press('Enter')
   await expect(list.getByRole('option')).toHaveCount(3)
