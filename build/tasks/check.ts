@@ -26,40 +26,47 @@ const checks: Readonly<Record<string, () => Promise<Finished>>> = {
   wording,
 }
 
-async function sizes(): Promise<Finished> {
+/** Reports the faults of each file whose path matches. Plain Node, because `git grep -P` is not in every Git. */
+async function scan(
+  isIncluded: (name: string) => boolean,
+  faultsOf: (name: string, lines: readonly string[]) => readonly string[],
+): Promise<Finished> {
   const start = Date.now()
-  const listed = await run('git', ['ls-files', '--cached', '--others', '--exclude-standard'], quiet)
-  const lines: string[] = []
-  for (const name of listed.output.split('\n').filter(isCode)) {
-    const length = (await readFile(join(root, name), 'utf8').catch(() => '')).split('\n').length
-    if (length > longestFile) lines.push(`${name} has ${length} lines; ${longestFile} are the most`)
+  const listed = await run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], quiet)
+  if (listed.code !== 0) return listed
+  const faults: string[] = []
+  for (const name of listed.output.split('\0').filter(isIncluded)) {
+    const text = await readFile(join(root, name), 'utf8').catch(() => '')
+    faults.push(...faultsOf(name, text.split('\n')))
   }
-  return { code: lines.length === 0 ? 0 : 1, output: lines.join('\n'), seconds: (Date.now() - start) / 1000 }
+  return {
+    code: faults.length === 0 ? 0 : 1,
+    output: faults.join('\n'),
+    seconds: (Date.now() - start) / 1000,
+  }
 }
 
-/** Rejects phrases that have no place in messages or docs. Comments are not checked. */
-async function wording(): Promise<Finished> {
-  const phrases = '\\b(anew|mistake of (ours|Gatehouse)|cannot be told|is said|[Ww]hoever|[Nn]obody)\\b'
-  const paths = [
-    'main',
-    'renderer',
-    'shared',
-    'docs',
-    'README.md',
-    ':!*.test.ts',
-    ':!*.fixture.ts',
-    ':!*.css',
-  ]
-  const found = await run(
-    'git',
-    ['grep', '-nP', `^(?!\\s*(/?\\*|//|\\{/\\*))(?:(?!//).)*${phrases}`, '--', ...paths],
-    quiet,
+function sizes(): Promise<Finished> {
+  return scan(
+    name => /\.(ts|tsx|mjs|css|go)$/.test(name),
+    (name, { length }) =>
+      length > longestFile ? [`${name} has ${length} lines. The limit is ${longestFile}.`] : [],
   )
-  return { ...found, code: found.code === 1 ? 0 : 1 }
 }
 
-function isCode(name: string): boolean {
-  return /\.(ts|tsx|mjs|css|go)$/.test(name)
+/** Rejects phrases and stray editing marks in messages and docs. Comments are not checked. */
+function wording(): Promise<Finished> {
+  const rejected = /\b(anew|mistake of (ours|Gatehouse)|cannot be told|is said|[Ww]hoever|[Nn]obody)\b|[⏎␤]/
+  const withoutComment = (line: string): string => line.replace(/^\s*(\/?\*|\{\/\*).*|\/\/.*/, '')
+  return scan(
+    name =>
+      /^(main\/|renderer\/|shared\/|docs\/|README\.md$)/.test(name) &&
+      !/\.(test\.tsx?|fixture\.ts|css|png)$/.test(name),
+    (name, lines) =>
+      lines.flatMap((line, index) =>
+        rejected.test(withoutComment(line)) ? [`${name}:${index + 1}:${line}`] : [],
+      ),
+  )
 }
 
 const results = await Promise.all(
