@@ -1,6 +1,6 @@
 /** Decides which sibling objects are drawn as one node. */
 import type { MapNode } from '../../shared/ipc/index.ts'
-import { pluralOf } from '../../shared/kinds/index.ts'
+import { pluralOf } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { claimKind, type Fact, type Kind, podKind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
@@ -88,11 +88,13 @@ export function byName(facts: readonly Fact[], limit: number): readonly Fact[] {
 export function stackFields(
   facts: readonly Fact[],
 ): Pick<MapNode, 'type' | 'kind' | 'title' | 'count' | 'health'> {
-  const counts = new Map<Kind, number>()
-  for (const { kind } of facts) counts.set(kind, (counts.get(kind) ?? 0) + 1)
-  const kinds = [...counts]
-    .map(([{ kind }, count]) => ({ kind, count }))
-    .sort((a, b) => (a.kind < b.kind ? -1 : 1))
+  const counts = new Map<Kind, { kind: string; resource: string; count: number }>()
+  for (const { kind, info } of facts) {
+    const entry = counts.get(kind) ?? { kind: kind.kind, resource: info.resource, count: 0 }
+    entry.count++
+    counts.set(kind, entry)
+  }
+  const kinds = [...counts.values()].sort((a, b) => (a.kind < b.kind ? -1 : 1))
   const { state = null, reason = '' } = facts[0]?.health ?? {}
   const kind = kinds.length > 1 ? 'Configuration' : (kinds[0]?.kind ?? '')
   const fallback =
@@ -107,9 +109,7 @@ export function stackFields(
     type: 'stack',
     kind,
     title: kinds
-      .map(each =>
-        counted(each.count, each.kind, each.kind === claimKind.kind ? 'PVCs' : pluralOf(each.kind)),
-      )
+      .map(each => counted(each.count, each.kind, each.kind === claimKind.kind ? 'PVCs' : pluralOf(each)))
       .join(', '),
     count: facts.length,
     health: { state, reason: reason || fallback, ready: '' },

@@ -9,7 +9,6 @@ import { checkKeys, checkPairs } from './metadata.ts'
 import { changedTaints, tolerates } from './nodes.ts'
 import { targetFixture } from './operations.fixture.ts'
 import { askedBy, replaceIfUnchanged } from './patches.ts'
-import { pluralOf } from './requests.ts'
 import { restartConsequences } from './rollouts.ts'
 import { sideEffects } from './scale.ts'
 
@@ -188,15 +187,6 @@ describe('deletion', () => {
     const pods = Array.from({ length: 3 }, () => ({ kind: 'Pod' }))
     expect(kindsIn([{ kind: 'ReplicaSet' }, ...pods])).toBe('3 Pods and 1 ReplicaSet')
     expect(kindsIn([{ kind: 'Ingress' }, { kind: 'Ingress' }])).toBe('2 Ingresses')
-  })
-
-  it.each([
-    ['Policy', 'Policies'],
-    ['Gateway', 'Gateways'],
-    ['StorageClass', 'StorageClasses'],
-    ['Endpoints', 'Endpoints'],
-  ])('the plural of %s is %s', (kind, plural) => {
-    expect(pluralOf(kind)).toBe(plural)
   })
 })
 

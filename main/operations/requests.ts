@@ -1,6 +1,6 @@
 import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import type { Consequence, Plan } from '../../shared/ipc/index.ts'
-import { type ObjectRef, refKey } from '../../shared/kube/index.ts'
+import { type ObjectRef, pluralOf, refKey } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
 import { type Executor, nameOf, type PlannedRequest } from '../writes/index.ts'
@@ -118,14 +118,8 @@ export function titleOf(verb: string, { info }: Setup, refs: readonly ObjectRef[
   const what =
     first !== undefined && refs.length === 1
       ? nameOf(info.kind, first)
-      : counted(refs.length, info.kind, pluralOf(info.kind))
+      : counted(refs.length, info.kind, pluralOf(info))
   return `${verb} ${what}`
-}
-
-/** Plural of a kind's name in a sentence. */
-export function pluralOf(kind: string): string {
-  if (/(?:s|x|ch|sh)$/.test(kind)) return /(?:ss|x|ch|sh)$/.test(kind) ? `${kind}es` : kind
-  return /[^aeiou]y$/.test(kind) ? `${kind.slice(0, -1)}ies` : `${kind}s`
 }
 
 /** Objects that a consequence names, at most. */

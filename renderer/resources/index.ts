@@ -4,7 +4,7 @@
  * folder beside, which the frame loads when it is opened.
  */
 export { type ListFacts, listKey, useListFacts } from './facts.ts'
-export { groupKinds, type KindGroup, kindKey, kindMatches, pluralTitle, preferredKinds } from './kinds.ts'
+export { groupKinds, type KindGroup, kindKey, kindMatches, preferredKinds } from './kinds.ts'
 export { listActions } from './list/listActions.ts'
 export { ResourceListView } from './list/ResourceListView.tsx'
 export { withoutLinkedFilters } from './list/typedFilters.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ResourceInfo } from '../../shared/kube/index.ts'
-import { groupKinds, kindMatches, pluralTitle, preferredKinds } from './kinds.ts'
+import { groupKinds, kindMatches, preferredKinds } from './kinds.ts'
 
 const kind = (
   group: string,
@@ -53,15 +53,4 @@ it.each(['dep', 'deploy', 'apps', 'DEPLOYMENT'])('a kind is found by %s', text =
   expect(kindMatches(kind('apps', 'v1', 'deployments', 'Deployment', { shortNames: ['deploy'] }), text)).toBe(
     true,
   )
-})
-
-it.each([
-  ['Pod', 'pods', 'Pods'],
-  ['NetworkPolicy', 'networkpolicies', 'NetworkPolicies'],
-  ['Ingress', 'ingresses', 'Ingresses'],
-  ['Endpoints', 'endpoints', 'Endpoints'],
-  ['Gateway', 'gateways', 'Gateways'],
-  ['Odd', 'strange', 'Odd'],
-])('the plural of %s (%s) is titled %s', (name, resource, title) => {
-  expect(pluralTitle({ kind: name, resource })).toBe(title)
 })

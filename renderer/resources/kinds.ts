@@ -59,12 +59,3 @@ export function kindMatches(kind: ResourceInfo, text: string): boolean {
     kind.shortNames.includes(wanted)
   )
 }
-
-/** A kind's plural as a title: `Pods`, `NetworkPolicies`. */
-export function pluralTitle(kind: Pick<ResourceInfo, 'kind' | 'resource'>): string {
-  const { kind: name, resource } = kind
-  if (name.toLowerCase() === resource) return name
-  const stem = name.toLowerCase().endsWith('y') && resource.endsWith('ies') ? name.slice(0, -1) : name
-  if (!resource.startsWith(stem.toLowerCase())) return name
-  return stem + resource.slice(stem.length)
-}

@@ -14,6 +14,7 @@ import { type ReactNode, useState } from 'react'
 import type { Discovery } from '../../shared/ipc/index.ts'
 import { kindInfo, type NavGroup, navGroups } from '../../shared/kinds/index.ts'
 import type { ContextId, ResourceInfo } from '../../shared/kube/index.ts'
+import { pluralOf } from '../../shared/kube/index.ts'
 import { useDiscovery, useForwards, useSession, useSettings, useSnapshot } from '../live/index.ts'
 import {
   groupKinds,
@@ -21,7 +22,6 @@ import {
   kindKey,
   kindMatches,
   listKey,
-  pluralTitle,
   preferredKinds,
   useListFacts,
 } from '../resources/index.ts'
@@ -187,7 +187,7 @@ function KindItem({ kind, icon, context, address, discovery }: KindItemProps) {
   const isPinned = useSettings()?.pinned.includes(key) ?? false
   const isCurrent = isCurrentKind(kind, address)
   const status = useSnapshot(context)?.status
-  const title = joinParts(pluralTitle(kind), ambiguousGroup(discovery.resources, kind))
+  const title = joinParts(pluralOf(kind), ambiguousGroup(discovery.resources, kind))
   const hasCount = facts !== null && facts.contexts <= 1 && facts.liveness.state !== 'absent'
   return (
     <NavItem

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import type { ContextEntry } from '../../shared/ipc/index.ts'
-import { type ContextId, kindNames, type ResourceInfo } from '../../shared/kube/index.ts'
+import { type ContextId, kindNames, pluralOf, type ResourceInfo } from '../../shared/kube/index.ts'
 import { useContextList, useDiscovery, useNamespaces, useSessions } from '../live/index.ts'
 import { createObject } from '../panels/index.ts'
-import { kindKey, pluralTitle, preferredKinds } from '../resources/index.ts'
+import { kindKey, preferredKinds } from '../resources/index.ts'
 import { addressOf, firstListOf, navigate } from '../routing/index.ts'
 import { actionItems, viewItem } from './actions.ts'
 import type { PaletteItem } from './palette.ts'
@@ -69,7 +69,7 @@ function kindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
   return {
     id: `kind ${kindKey(kind)}`,
     group: 'Kinds',
-    title: pluralTitle(kind),
+    title: pluralOf(kind),
     detail: kind.group === '' ? kind.version : `${kind.group}/${kind.version}`,
     // `map` is the Map view.
     aliases: kindNames(kind).filter(name => name !== 'map'),
@@ -95,7 +95,7 @@ function kindInNamespace(
     {
       id: `scoped ${kindKey(kind)} ${namespace}`,
       group: 'Kinds',
-      title: `${pluralTitle(kind)} in namespace ${namespace}`,
+      title: `${pluralOf(kind)} in namespace ${namespace}`,
       detail: ambiguousGroup(resources, kind),
       aliases: [text.trim().toLowerCase()],
       run: () => navigate(addressOf.list(context, kind, { namespaces: [namespace] })),

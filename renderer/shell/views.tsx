@@ -1,4 +1,5 @@
 /** Every view. To add one, add a `registerView` call here; the order is the sidebar's. */
+
 import {
   Braces,
   FileClock,
@@ -13,8 +14,8 @@ import {
   Waypoints,
   Webhook,
 } from 'lucide-react'
+import { pluralOf } from '../../shared/kube/index.ts'
 import { ContextsView, showDoor } from '../contexts/index.ts'
-import { pluralTitle } from '../resources/index.ts'
 import { type AdmissionQuestion, routes } from '../routing/index.ts'
 import { lazyView } from './lazyView.tsx'
 import { DraftsBadge, FindingsBadge, ProblemsBadge } from './NavItem.tsx'
@@ -176,7 +177,7 @@ registerView(routes.list, {
   tabTitle: ({ resource, query }, { kinds }) => {
     const kind = findKind(kinds, resource)
     return {
-      title: kind === undefined ? knownTitle(resource.resource) : pluralTitle(kind),
+      title: kind === undefined ? knownTitle(resource.resource) : pluralOf(kind),
       detail: joinParts(ambiguousGroup(kinds, kind), listDetail(query)),
     }
   },

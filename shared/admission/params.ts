@@ -52,7 +52,7 @@ export function paramQuery(policy: Policy, binding: Binding, served: readonly Re
     return { type: 'invalid', reason }
   }
   if (paramRef.selector !== null && selectorQuery(paramRef.selector) === null) {
-    return { type: 'invalid', reason: 'paramRef.selector has an invalid operator.' }
+    return { type: 'invalid', reason: 'paramRef.selector is not a valid label selector.' }
   }
   return {
     type: 'lookup',

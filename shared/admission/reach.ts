@@ -5,6 +5,7 @@ import { counted } from '../words/index.ts'
 import { type Rule, resourceMatches } from './rules.ts'
 import {
   isEmptySelector,
+  isValidSelector,
   type LabelSelector,
   namespacesInWords,
   objectsInWords,
@@ -74,7 +75,9 @@ export function reachOf(matchers: readonly Matcher[], cluster: Surroundings): Re
   const namespacedKinds = scopes.every(each => each.namespaced)
   const clusterScopedKinds = scopes.every(each => each.cluster)
   const identities = cluster.namespaces ?? []
-  const isKnown = cluster.namespaces !== null && namespacedKinds
+  // The API server fails a request on an invalid selector. It does not skip the webhook or policy.
+  const isValid = matchers.every(each => isValidSelector(each.namespaceSelector))
+  const isKnown = cluster.namespaces !== null && namespacedKinds && isValid
   const selected = matchers.map(each => cluster.selected(each.namespaceSelector))
   const reached = identities.filter(each => selected.every(names => names.has(each.name)))
   const namespaces = isKnown ? reached.map(each => each.name).sort() : null
@@ -94,7 +97,12 @@ export function reachOf(matchers: readonly Matcher[], cluster: Surroundings): Re
     matchers.every(each => servesAny(each.rules, cluster.served.resources))
   return {
     ...reach,
-    today: isServed ? todayInWords(reach, cluster.namespacesAway) : 'no served resources',
+    today: isServed
+      ? todayInWords(
+          reach,
+          isValid ? cluster.namespacesAway : 'unknown namespaces (invalid namespaceSelector)',
+        )
+      : 'no served resources',
   }
 }
 

@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { labelSelectorOf } from '../kube/index.ts'
+import { selectorError } from './matching/index.ts'
+import { reachOf, surroundingsOf } from './reach.ts'
 import {
   namespacesInWords,
   objectsInWords,
@@ -51,8 +54,7 @@ describe('selector matching', () => {
     [expression('a', 'DoesNotExist'), {}, true],
     [expression('a', 'Exists'), { a: '' }, true],
     [expression('constructor', 'Exists'), {}, false],
-    [expression('__proto__', 'Exists'), {}, false],
-    [expression('a', 'Near', '1'), { a: '1' }, null],
+    [expression('__proto__', 'Exists'), {}, null],
   ])('%j on %j is %s', (selector, labels, result) => {
     expect(selectorMatches(readSelector(selector), labels)).toBe(result)
   })
@@ -70,4 +72,29 @@ it('writes a selector as a query of the API', () => {
   })
   expect(selectorQuery(selector)).toBe('a=1,b in (x,y),c notin (z),d,!e')
   expect(selectorQuery(readSelector(expression('a', 'Near')))).toBeNull()
+})
+
+it.each([
+  expression('a', 'Near', '1'),
+  expression('a', 'NotIn'),
+  expression('a', 'In'),
+  expression('a', 'Exists', '1'),
+  expression('a', 'DoesNotExist', '1'),
+  expression('not a key', 'DoesNotExist'),
+  expression('a', 'NotIn', 'not a value'),
+  { matchLabels: { a: '-' } },
+])('treats %j as invalid everywhere', object => {
+  const selector = readSelector(object)
+  expect(labelSelectorOf(object).ok).toBe(false)
+  expect(selectorMatches(selector, { a: '1' })).toBeNull()
+  expect(selectorQuery(selector)).toBeNull()
+  expect(selectorError(selector)).toMatch(/Invalid value|not a valid label selector operator/)
+  const cluster = { ...surroundingsOf({ state: 'loading' }, { resources: [] }), namespaces: [] }
+  expect(
+    reachOf([{ namespaceSelector: selector, objectSelector: readSelector({}), rules: [] }], cluster),
+  ).toMatchObject({
+    namespaces: null,
+    everyNamespace: false,
+    today: expect.stringContaining('invalid namespaceSelector'),
+  })
 })

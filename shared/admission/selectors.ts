@@ -1,4 +1,14 @@
-import { type Fields, fieldsOf, isMapping, listOf, ownValue, stringOf, stringsOf } from '../kube/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  isMapping,
+  labelSelectorOf,
+  listOf,
+  matchesLabels,
+  type LabelSelector as Requirements,
+  stringOf,
+  stringsOf,
+} from '../kube/index.ts'
 
 export interface LabelRequirement {
   readonly key: string
@@ -35,40 +45,36 @@ export function isEmptySelector(selector: LabelSelector): boolean {
   return selector.requirements.length === 0
 }
 
-/**
- * Whether labels satisfy a selector; `null` when the selector itself is in error, which makes the
- * server fail the request instead of choosing. `NotIn` and `DoesNotExist` hold for an absent key.
- */
+const converted = new WeakMap<LabelSelector, Requirements | null>()
+
+/** The requirements for `matchesLabels`, in the same order. Null if the selector is invalid. */
+function convert(selector: LabelSelector): Requirements | null {
+  const cached = converted.get(selector)
+  if (cached !== undefined) return cached
+  const parsed = labelSelectorOf({
+    matchExpressions: selector.requirements.map(each =>
+      each.operator === '=' ? { ...each, operator: 'In' } : each,
+    ),
+  })
+  const requirements = parsed.ok ? parsed.selector : null
+  converted.set(selector, requirements)
+  return requirements
+}
+
+export function isValidSelector(selector: LabelSelector): boolean {
+  return convert(selector) !== null
+}
+
+/** Whether the labels match. Null if the selector is invalid, which makes the API server fail the request. */
 export function selectorMatches(selector: LabelSelector, labels: Labels): boolean | null {
-  let all = true
-  for (const requirement of selector.requirements) {
-    const holds = requirementHolds(requirement, labels)
-    if (holds === null) return null
-    all &&= holds
-  }
-  return all
+  const requirements = convert(selector)
+  return requirements && matchesLabels(requirements, labels)
 }
 
-function requirementHolds({ key, operator, values }: LabelRequirement, labels: Labels): boolean | null {
-  const label = ownValue(labels, key)
-  switch (operator) {
-    case '=':
-    case 'In':
-      return typeof label === 'string' && values.includes(label)
-    case 'NotIn':
-      return typeof label !== 'string' || !values.includes(label)
-    case 'Exists':
-      return label !== undefined
-    case 'DoesNotExist':
-      return label === undefined
-    default:
-      return null
-  }
-}
-
-/** The first requirement that labels do not meet; null where they meet all. */
+/** The first requirement that the labels do not meet. Null if they meet all, or if the selector is invalid. */
 export function unmetRequirement(selector: LabelSelector, labels: Labels): LabelRequirement | null {
-  return selector.requirements.find(each => requirementHolds(each, labels) !== true) ?? null
+  const index = convert(selector)?.findIndex(each => !matchesLabels([each], labels)) ?? -1
+  return selector.requirements[index] ?? null
 }
 
 /** A requirement as it is written on a command line: `team=web`, `team in (a, b)`, `!team`. */
@@ -83,14 +89,14 @@ export function describeRequirement({ key, operator, values }: LabelRequirement)
 
 /** The selector as a query parameter of the API; `null` when it is in error. */
 export function selectorQuery(selector: LabelSelector): string | null {
+  if (!isValidSelector(selector)) return null
   const parts: string[] = []
   for (const { key, operator, values } of selector.requirements) {
     if (operator === '=') parts.push(`${key}=${values[0] ?? ''}`)
     else if (operator === 'In') parts.push(`${key} in (${values.join(',')})`)
     else if (operator === 'NotIn') parts.push(`${key} notin (${values.join(',')})`)
     else if (operator === 'Exists') parts.push(key)
-    else if (operator === 'DoesNotExist') parts.push(`!${key}`)
-    else return null
+    else parts.push(`!${key}`)
   }
   return parts.join(',')
 }

@@ -222,9 +222,7 @@ export function problemsOfVersions(webhook: Callee, reviews = 'AdmissionReview')
   const versions = webhook.reviewVersions.value
   if (versions.includes('v1') || versions.includes('v1beta1')) return []
   const what = `The API server sends ${reviews} v1 or v1beta1, but the webhook accepts ${versions.join(', ') || 'no version'}.`
-  return [
-    failing(webhook, 'reviewVersions', 'unsupported version', 'No supported AdmissionReview version', what),
-  ]
+  return [failing(webhook, 'reviewVersions', 'unsupported version', `No supported ${reviews} version`, what)]
 }
 
 /**

@@ -1,4 +1,4 @@
-import { at, type KubeObject, parseApiVersion, type ResourceInfo } from '../kube/index.ts'
+import { at, type KubeObject, parseApiVersion, type ResourceInfo, resourceOfKind } from '../kube/index.ts'
 import type { KindName, Reference } from './lookup.ts'
 import { constraintEntry, constraintGroup } from './policyEngines.ts'
 import { registry } from './registry.ts'
@@ -22,18 +22,13 @@ function withDefaults(name: KindName, entry: KindEntry, navOrder: number): KindI
   return { ...defaults, ...entry, group: name.group, kind: name.kind, navOrder }
 }
 
-/** The English plural of a kind, such as `NetworkPolicies`. */
-export function pluralOf(kind: string): string {
-  return `${kind.replace(/s$/, 'se').replace(/(?<![aeiou])y$/, 'ie')}s`
-}
-
 const byKind = new Map<string, KindInfo>()
 const byResource = new Map<string, KindInfo>()
 for (const [key, entry] of Object.entries(registry)) {
   const [group = '', kind = ''] = key.split('/')
   const info = withDefaults({ group, kind }, entry, byKind.size)
   byKind.set(key, info)
-  byResource.set(`${group}/${entry.resource ?? pluralOf(kind).toLowerCase()}`, info)
+  byResource.set(`${group}/${resourceOfKind(kind)}`, info)
 }
 
 /** The registry entry of a kind. Kinds without one get the defaults. */

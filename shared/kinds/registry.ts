@@ -402,7 +402,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'flowcontrol.apiserver.k8s.io/FlowSchema': { health: flowSchemaHealth },
   'resource.k8s.io/ResourceClaim': { health: resourceClaimHealth },
   'storage.k8s.io/VolumeAttachment': { health: attachmentHealth },
-  '/Endpoints': { resource: 'endpoints' },
+  '/Endpoints': {},
 
   ...policyEngineEntries,
   'argoproj.io/Application': { references: argoReferences, owns: [] },

@@ -52,8 +52,6 @@ export type ActionId = KindOperation | StreamActionId
 
 /** What Gatehouse knows about a kind beyond discovery. Every field is optional. */
 export interface KindEntry {
-  /** Defaults to the lowercase English plural of the kind. */
-  readonly resource?: string
   /** Defaults to More for built-in API groups. Custom resources are listed by API group. */
   readonly navGroup?: NavGroup
   /** Custom resources default to the general rules in `healthGeneral.ts`. */

@@ -26,6 +26,7 @@ export {
   type PathElement,
   type Scalar,
 } from './path.ts'
+export { pluralOf, resourceOfKind } from './plural.ts'
 export { formatPointer, parsePointer } from './pointer.ts'
 export { quantityNumber } from './quantity.ts'
 export { isAllReady } from './readiness.ts'
@@ -49,6 +50,7 @@ export {
   matchesLabels,
   parseLabelSelector,
   printLabelSelector,
+  requirementFaults,
 } from './selector.ts'
 export * from './users.ts'
 export { minorOf, newestMinor } from './version.ts'

@@ -1,3 +1,4 @@
+import { labelValueFaults, qualifiedNameFaults } from './nameValidation.ts'
 import { attempt, type ParsedSelector, Refusal } from './selectorSyntax.ts'
 
 /** `=` and `==` are read as `in` with one value, `!=` as `notIn`: they mean the same. */
@@ -51,24 +52,50 @@ export function matchesLabels(selector: LabelSelector, labels: Labels | undefine
   return selector.every(requirement => requirementHolds(requirement, labels))
 }
 
-/**
- * The same requirements from an object's selector. An absent or odd-shaped part adds nothing;
- * an operator that does not exist makes the whole selector unreadable.
- */
+/** Converts the selector of an object. As in LabelSelectorAsSelector, one invalid requirement invalidates it. */
 export function labelSelectorOf(object: LabelSelectorObject): ParsedSelector<LabelSelector> {
-  return attempt(() => {
-    const requirements: LabelRequirement[] = []
-    for (const [key, value] of Object.entries(object.matchLabels ?? {}))
-      requirements.push({ key, operator: 'in', values: [value ?? ''] })
-    for (const { key, operator, values } of object.matchExpressions ?? []) {
-      const known = expressionOperators.get(operator)
-      if (known === undefined) throw new Refusal(`unknown operator "${operator}" for "${key}"`, 0)
-      if ((known === 'in' || known === 'notIn') && (values ?? []).length === 0)
-        throw new Refusal(`operator "${operator}" for "${key}" needs at least one value`, 0)
-      requirements.push({ key, operator: known, values: values ?? [] })
-    }
-    return requirements
-  })
+  return attempt(() => [
+    ...Object.entries(object.matchLabels ?? {}).map(([key, value]) => requirementOf(key, 'In', [value])),
+    ...(object.matchExpressions ?? []).map(({ key, operator, values }) =>
+      requirementOf(key, operator, values ?? []),
+    ),
+  ])
+}
+
+function requirementOf(key: string, name: string, given: readonly string[]): LabelRequirement {
+  const operator = expressionOperators.get(name)
+  if (operator === undefined) throw new Refusal(`unknown operator "${name}" for "${key}"`, 0)
+  const values = given.map(value => String(value ?? ''))
+  const [fault] = requirementFaults(String(key ?? ''), name, values)
+  if (fault !== undefined) throw new Refusal(`invalid requirement for "${key}": ${fault.message}`, 0)
+  return { key, operator, values }
+}
+
+interface RequirementFault {
+  readonly field: string
+  readonly value: unknown
+  readonly message: string
+}
+
+/** The API server's errors for a requirement with a known operator. Source: apimachinery, labels.NewRequirement. */
+export function requirementFaults(
+  key: string,
+  operator: string,
+  values: readonly string[],
+): readonly RequirementFault[] {
+  const faults: RequirementFault[] = []
+  const add = (field: string, value: unknown, messages: readonly string[]): void => {
+    if (messages.length > 0) faults.push({ field, value, message: messages.join('; ') })
+  }
+  add('key', key, qualifiedNameFaults(key))
+  const takesValues = operator !== 'Exists' && operator !== 'DoesNotExist'
+  if (takesValues && values.length === 0)
+    add('values', null, ["for 'in', 'notin' operators, values set can't be empty"])
+  if (!takesValues && values.length > 0)
+    add('values', values, ['values set must be empty for exists and does not exist'])
+  for (const [index, value] of values.entries())
+    add(`values[${index}][${key}]`, value, labelValueFaults(value))
+  return faults
 }
 
 const expressionOperators: ReadonlyMap<string, LabelOperator> = new Map([

@@ -3,12 +3,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseAllDocuments } from 'yaml'
-import { type EngineId, engineResources, resourceOfKind } from '../../shared/admission/engines/index.ts'
+import { type EngineId, engineResources } from '../../shared/admission/engines/index.ts'
 import {
   fieldsOf,
   type KubeObject,
   listAt,
   parseApiVersion,
+  resourceOfKind,
   textAt,
   textsAt,
 } from '../../shared/kube/index.ts'

@@ -7,7 +7,7 @@ import {
 } from '../../../shared/admission/audit/index.ts'
 import type { Finding } from '../../../shared/admission/findings/index.ts'
 import type { ImpactCause, ImpactEffect } from '../../../shared/ipc/index.ts'
-import { at, type KubeObject, listOf, stringsOf, textAt } from '../../../shared/kube/index.ts'
+import { at, type KubeObject, listOf, pluralOf, stringsOf, textAt } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 
 type Severity = ImpactEffect['severity']
@@ -41,17 +41,10 @@ export function objectEffects(groups: readonly ImpactGroup[]): readonly ImpactEf
         const objects =
           only === undefined
             ? `${counted(count, 'existing object')} of ${kinds.length} kinds`
-            : counted(count, `existing ${only.kind}`, `existing ${pluralOf(only.kind, only.resource)}`)
+            : counted(count, `existing ${only.kind}`, `existing ${pluralOf(only)}`)
         return { id, severity, headline: headline(objects), count, causes, omittedCauses }
       }),
   )
-}
-
-/** The resource name with the kind's capitals: `NetworkPolicies`. */
-function pluralOf(kind: string, resource: string): string {
-  return [...resource]
-    .map((letter, index) => (kind[index]?.toLowerCase() === letter ? kind[index] : letter))
-    .join('')
 }
 
 function effectOf(

@@ -1,8 +1,9 @@
 import type { Operation, Plan } from '../../../shared/ipc/index.ts'
+import { pluralOf } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { resourcePath } from '../../api/index.ts'
 import { nameOf } from '../../writes/index.ts'
-import { forEachTarget, type PlannedOperation, pluralOf, titleOf } from '../requests.ts'
+import { forEachTarget, type PlannedOperation, titleOf } from '../requests.ts'
 import { refsOf } from '../rollouts.ts'
 import { refusal, type Setup, type Target, type Targets } from '../targets.ts'
 import { isGrave } from './effects.ts'
@@ -64,7 +65,7 @@ function typedFor(
   if (targets.length >= manyTargets || ((takesMore || isForced) && targets.length > 1))
     return {
       text: String(targets.length),
-      why: `This deletes ${counted(targets.length, info.kind, pluralOf(info.kind))}.`,
+      why: `This deletes ${counted(targets.length, info.kind, pluralOf(info))}.`,
     }
   if (takesMore)
     return { text: first.ref.name, why: `Deleting this ${info.kind} also affects other objects or data.` }

@@ -1,10 +1,10 @@
 import type { Operation } from '../../../shared/ipc/index.ts'
-import { parseFieldSelector, parseLabelSelector } from '../../../shared/kube/index.ts'
+import { parseFieldSelector, parseLabelSelector, pluralOf } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { resourcePath } from '../../api/index.ts'
 import type { PlannedRequest } from '../../writes/index.ts'
 import { listKind } from '../listing.ts'
-import { consequence, type PlannedOperation, pluralOf } from '../requests.ts'
+import { consequence, type PlannedOperation } from '../requests.ts'
 import { refusal, type Setup } from '../targets.ts'
 import { deleteOptions } from './options.ts'
 import { previewDeletion } from './preview.ts'
@@ -26,8 +26,8 @@ export async function planDeleteCollection(setup: Setup, wish: DeleteCollection)
     most: mostPreviewed,
   })
   if (unreadable !== null) throw refusal('Unreadable', `Cannot list the objects to delete. ${unreadable}`)
-  if (total === 0) throw refusal('NothingToDo', `No ${pluralOf(info.kind)} match the selectors.`)
-  const what = `${counted(total, info.kind, pluralOf(info.kind))}${namespace === '' ? '' : ` in namespace ${namespace}`}`
+  if (total === 0) throw refusal('NothingToDo', `No ${pluralOf(info)} match the selectors.`)
+  const what = `${counted(total, info.kind, pluralOf(info))}${namespace === '' ? '' : ` in namespace ${namespace}`}`
   const { consequences } = await previewDeletion(setup, found, wish)
   return {
     title: `Delete ${what}`,

@@ -1,12 +1,12 @@
 import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence } from '../../../shared/ipc/index.ts'
-import { at, listAt, type ResourceInfo, textAt } from '../../../shared/kube/index.ts'
+import { at, listAt, pluralOf, type ResourceInfo, textAt } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { budgetsOf, judge } from '../drain/budgets.ts'
 import { podsReading } from '../keys.ts'
 import { kindKey } from '../kinds.ts'
 import { type Listing, listIfReadable, listKind } from '../listing.ts'
-import { concerning, consequence, pluralOf } from '../requests.ts'
+import { concerning, consequence } from '../requests.ts'
 import type { Setup, Target } from '../targets.ts'
 
 export interface Effects {
@@ -154,7 +154,7 @@ function contentText(
 ): Consequence {
   const there = counts.filter(({ total }) => total > 0).sort((a, b) => b.total - a.total)
   const unread = counts.filter(({ unreadable }) => unreadable !== null).map(({ info }) => info.resource)
-  const words = there.map(({ info, total }) => counted(total, info.kind, pluralOf(info.kind))).join(', ')
+  const words = there.map(({ info, total }) => counted(total, info.kind, pluralOf(info))).join(', ')
   const text =
     words === '' && unread.length === 0
       ? `Namespace ${namespace} is empty.`
@@ -370,7 +370,7 @@ async function customObjects(setup: Setup, targets: readonly Target[]): Promise<
       ? consequence('info', `No ${kind} objects exist.`, [target])
       : consequence(
           'danger',
-          `${counted(total, kind, pluralOf(kind))} will be deleted across all namespaces.${total > found.length ? ` Dependents were checked for only the first ${found.length}.` : ''}`,
+          `${counted(total, kind, pluralOf({ kind }))} will be deleted across all namespaces.${total > found.length ? ` Dependents were checked for only the first ${found.length}.` : ''}`,
           found,
           total,
         )

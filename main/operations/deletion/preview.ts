@@ -1,8 +1,9 @@
 import type { Consequence, DeletionPreview } from '../../../shared/ipc/index.ts'
 import { finalizersOf, mainOwner } from '../../../shared/kinds/index.ts'
+import { pluralOf } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { noGrace } from '../pods.ts'
-import { consequence, pluralOf } from '../requests.ts'
+import { consequence } from '../requests.ts'
 import type { Setup, Target } from '../targets.ts'
 import { type Dependent, type Dependents, findDependents } from './dependents.ts'
 import { effectsOf, effectsOfDependents } from './effects.ts'
@@ -80,7 +81,7 @@ export function kindsIn(objects: readonly { readonly kind: string }[]): string {
   for (const { kind } of objects) counts.set(kind, (counts.get(kind) ?? 0) + 1)
   const parts = [...counts]
     .sort((a, b) => b[1] - a[1])
-    .map(([kind, count]) => counted(count, kind, pluralOf(kind)))
+    .map(([kind, count]) => counted(count, kind, pluralOf({ kind })))
   const last = parts.pop() ?? ''
   return parts.length === 0 ? last : `${parts.join(', ')} and ${last}`
 }

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import { definedKind } from './definitions.ts'
-import { guessedPlural } from './kinds.ts'
 import { pathHint } from './pathHint.ts'
 import { configMap, folderForEachTest } from './underTest.ts'
 
@@ -350,20 +349,6 @@ it('reads what kubectl cluster-info dump writes, in folders and in one stream', 
       dump.endsWith('tree') ? '1 container log can be viewed from its Pod.' : '1 log was skipped.',
     )
   }
-})
-
-it.each([
-  ['Pod', 'pods'],
-  ['Ingress', 'ingresses'],
-  ['NetworkPolicy', 'networkpolicies'],
-  ['Gateway', 'gateways'],
-  ['Endpoints', 'endpoints'],
-  ['K8sRequiredLabels', 'k8srequiredlabels'],
-  ['Switch', 'switches'],
-  ['Proxy', 'proxies'],
-  ['ComponentStatus', 'componentstatuses'],
-])('the plural of %s is taken to be %s', (kind, plural) => {
-  expect(guessedPlural(kind)).toBe(plural)
 })
 
 it.each([

@@ -80,13 +80,3 @@ const furtherKinds: ReadonlyMap<string, Pick<KnownKind, 'resource' | 'namespaced
   ['StorageVersion', cluster('storageversions')],
   ['StorageVersionMigration', cluster('storageversionmigrations')],
 ])
-
-/** The plural that a kind most likely has, as English forms it. */
-export function guessedPlural(kind: string): string {
-  const singular = kind.toLowerCase()
-  // Ingress, Status; but Endpoints, Settings and the constraints of Gatekeeper are plurals already.
-  if (/s$/.test(singular) && !/(?:ss|us|is|as)$/.test(singular)) return singular
-  if (/(?:s|x|z|ch|sh)$/.test(singular)) return `${singular}es`
-  if (/[^aeiou]y$/.test(singular)) return `${singular.slice(0, -1)}ies`
-  return `${singular}s`
-}

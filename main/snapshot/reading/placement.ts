@@ -1,8 +1,9 @@
+import { resourceOfKind } from '../../../shared/kube/index.ts'
 import type { FurtherKinds, InferredKind } from '../../simulator/catalog/index.ts'
 import type { StoredResource } from '../../simulator/store/index.ts'
 import type { DefinedKind } from './definitions.ts'
 import type { TakenKind } from './intake.ts'
-import { type BuiltInKinds, guessedPlural } from './kinds.ts'
+import type { BuiltInKinds } from './kinds.ts'
 
 /** Where the objects of one kind and version go. */
 export interface Placement {
@@ -35,7 +36,7 @@ export function placementOf(
   const known = builtIn.elsewhere(group, kind)
   if (known !== null) return inferredAs(taken, known.resource, known.namespaced, '')
   const isNamespaced = [...taken.objects.values()].some(({ namespace }) => namespace !== '')
-  return inferredAs(taken, taken.plural || guessedPlural(kind), isNamespaced, '')
+  return inferredAs(taken, taken.plural || resourceOfKind(kind), isNamespaced, '')
 }
 
 function inferredAs(

@@ -44,7 +44,7 @@ export function ListNotices({
           actions={<RetryButton contexts={snapshot.sources.map(({ context }) => context)} />}
         >
           <strong>Not live.</strong> This data is <Age since={liveness.since} /> old.{' '}
-          {ended(liveness.reason.message)}⏎
+          {ended(liveness.reason.message)}
           {liveness.retryAt !== null && <RetryCountdown at={liveness.retryAt} />}
         </Banner>
       )}

@@ -173,7 +173,7 @@ function ColumnChooser({ snapshot, resource, query, columns: choice, usage, chan
       onChange={choose}
       note={
         <>
-          To resize a column, drag the edge of its header, or focus the edge and press the arrow keys. ⏎
+          To resize a column, drag the edge of its header, or focus the edge and press the arrow keys.{' '}
           {hasWidths && (
             <Button look="quiet" onPress={() => keepColumns(kindKey(resource), { widths: {} })}>
               Reset widths

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { Row } from '../../../shared/ipc/index.ts'
 import type { ContextId, Resource, ResourceInfo } from '../../../shared/kube/index.ts'
+import { pluralOf } from '../../../shared/kube/index.ts'
 import { commandOf, shortcutKey } from '../../keys/index.ts'
 import { useSettings } from '../../live/index.ts'
 import { addressOf, type ListQuery, navigate } from '../../routing/index.ts'
@@ -16,7 +17,7 @@ import {
   type VirtualTableProps,
 } from '../../table/index.ts'
 import { SplitPane, useIsWider } from '../../ui/index.ts'
-import { kindKey, pluralTitle } from '../kinds.ts'
+import { kindKey } from '../kinds.ts'
 import { operationsOfList } from './deletionOfAll.ts'
 import { Inspector } from './Inspector.tsx'
 import { ListNotices, ListPlace } from './ListState.tsx'
@@ -71,7 +72,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
     },
     [context, resource, query],
   )
-  const plural = kind === null ? resource.resource : pluralTitle(kind)
+  const plural = kind === null ? resource.resource : pluralOf(kind)
   const usage = useUsageFigures(
     params.sources.map(source => source.context),
     resource,

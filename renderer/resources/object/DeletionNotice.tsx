@@ -41,15 +41,14 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
           </>
         }
       >
-        <strong>Terminating</strong> for <Age since={since} />
-        .⏎
+        <strong>Terminating</strong> for <Age since={since} />.
         {error !== null && (
           <>
             {finalizers.length > 0 && ` Waiting for finalizers: ${visibleText(finalizers.join(', '))}.`} Could
             not check what blocks the deletion. {visibleText(error.message)}
           </>
         )}
-        ⏎{error === null && value === null && ' Checking what blocks the deletion…'}⏎
+        {error === null && value === null && ' Checking what blocks the deletion…'}
         {value !== null &&
           (reasons.length === 0
             ? ' Nothing was found that blocks the deletion.'

@@ -6,6 +6,7 @@ import {
   listAt,
   parseApiVersion,
   type ResourceInfo,
+  resourceOfKind,
   textAt,
 } from '../../kube/index.ts'
 import {
@@ -17,7 +18,6 @@ import {
   evaluateEngines,
   policyEngines,
   readEngines,
-  resourceOfKind,
 } from '../engines/index.ts'
 import type { Rule } from '../rules.ts'
 import type { TraceRequest, World } from '../trace/types.ts'

@@ -1,5 +1,4 @@
-import { itemsOf, type ResourceInfo } from '../../kube/index.ts'
-import { resourceOfKind } from '../engines/index.ts'
+import { itemsOf, type ResourceInfo, resourceOfKind } from '../../kube/index.ts'
 import { type Rule, resourceMatches } from '../rules.ts'
 import type { World } from '../trace/types.ts'
 import { readWebhooks } from '../webhooks.ts'

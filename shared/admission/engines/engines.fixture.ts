@@ -1,9 +1,8 @@
-import { type Known, type KubeObject, objectOf, parseApiVersion } from '../../kube/index.ts'
+import { type Known, type KubeObject, objectOf, parseApiVersion, resourceOfKind } from '../../kube/index.ts'
 import type { TraceRequest, World } from '../trace/types.ts'
 import { info, namespaceNamed, requestOf, served, worldOf } from '../trace/world.fixture.ts'
 import { type EvaluateOptions, evaluateEngines, readEngines } from './engine.ts'
 import type { EngineResult } from './model.ts'
-import { resourceOfKind } from './outcomes.ts'
 
 export const objectNamed = (
   apiVersion: string,

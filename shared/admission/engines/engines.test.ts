@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest'
 import type { Known, KubeObject, ResourceInfo } from '../../kube/index.ts'
+import { resourceOfKind } from '../../kube/index.ts'
 import { denied, known, served, webhooks } from '../cluster.fixture.ts'
 import { enginesOf } from './engines.ts'
+import { signatures } from './signatures.ts'
 
 function kind(group: string, name: string): ResourceInfo {
   const [first] = served.resources
   if (first === undefined) throw new Error('no kind')
-  return { ...first, group, kind: name, resource: `${name.toLowerCase()}s`, subresources: [] }
+  return { ...first, group, kind: name, resource: resourceOfKind(name), subresources: [] }
 }
 
 const kyverno = kind('kyverno.io', 'ClusterPolicy')
@@ -53,7 +55,7 @@ it.each([
   [
     named('x', { ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }] }),
     'kyverno',
-    'owns API group kyverno.io',
+    'owner in API group kyverno.io',
   ],
 ])('a configuration is recognised by its most particular sign', (object, id, by) => {
   expect(engines([object]).map(each => [each.id, each.recognisedBy])).toEqual([[id, by]])
@@ -83,4 +85,13 @@ it('what it was made of is linked, and the kinds it is made of are listed', () =
 it('a kind that may not be read has no count, which is not none', () => {
   const [engine] = engines([named('gatekeeper-validating-webhook-configuration')], () => denied)
   expect(engine?.sources).toMatchObject([{ kind: 'K8sRequiredLabels', count: null, objects: [] }])
+})
+
+it('no product is described with the name of another product', () => {
+  const mixedUp = signatures.flatMap(({ name, purpose }) =>
+    signatures
+      .filter(other => other.name !== name && purpose.includes(other.name))
+      .map(other => `${name}: ${other.name}`),
+  )
+  expect(mixedUp).toEqual([])
 })

@@ -7,6 +7,7 @@ import {
   type Known,
   listOf,
   parseApiVersion,
+  resourceOfKind,
   stringOf,
 } from '../../kube/index.ts'
 import type { FindingObject } from '../findings/types.ts'
@@ -34,7 +35,7 @@ export function enginesOf({ objects, served, read }: EngineInput): readonly Engi
     const sign = signOf(object)
     if (sign === null) continue
     const known = found.get(sign.signature) ?? { recognisedBy: sign.by, objects: [] }
-    known.objects.push(referenceTo(object))
+    known.objects.push(referenceTo(object, served))
     found.set(sign.signature, known)
   }
   return [...found]
@@ -62,7 +63,7 @@ function signOf(object: KubeObject): Sign | null {
   const tests: readonly ((signature: Signature) => string)[] = [
     ({ sources = [] }) => {
       const { group } = parseApiVersion(owner)
-      return owner !== '' && sources.some(each => each.group === group) ? `owns API group ${group}` : ''
+      return owner !== '' && sources.some(each => each.group === group) ? `owner in API group ${group}` : ''
     },
     ({ webhook }) => {
       const hit = webhooks.map(each => stringOf(each.name)).find(each => webhook?.test(each))
@@ -90,30 +91,23 @@ function signOf(object: KubeObject): Sign | null {
   return null
 }
 
-const plurals: Readonly<Record<string, string>> = {
-  MutatingWebhookConfiguration: 'mutatingwebhookconfigurations',
-  ValidatingWebhookConfiguration: 'validatingwebhookconfigurations',
-  MutatingAdmissionPolicy: 'mutatingadmissionpolicies',
-  ValidatingAdmissionPolicy: 'validatingadmissionpolicies',
-}
-
-function referenceTo(object: KubeObject): EngineObject {
+function referenceTo(object: KubeObject, served: Served): EngineObject {
   const { group, version } = parseApiVersion(stringOf(object.apiVersion))
-  const resource = { group, version, resource: plurals[object.kind] ?? `${object.kind.toLowerCase()}s` }
+  const resource = { group, version, resource: resourceOfKind(object.kind) }
   const reference = { kind: object.kind, ref: { resource, namespace: '', name: identityOf(object).name } }
   const owner = fieldsOf(listOf(fieldsOf(object.metadata).ownerReferences)[0])
   if (stringOf(owner.kind) === '') return reference
-  return { ...reference, madeOf: ownerObject(owner) }
+  return { ...reference, madeOf: ownerObject(owner, served) }
 }
 
-function ownerObject(owner: Readonly<Record<string, unknown>>): FindingObject {
+function ownerObject(owner: Readonly<Record<string, unknown>>, served: Served): FindingObject {
   const { group, version } = parseApiVersion(stringOf(owner.apiVersion))
   const kind = stringOf(owner.kind)
-  const plural = kind.endsWith('y') ? `${kind.slice(0, -1)}ies` : `${kind}s`
+  const info = served.resources.find(each => each.group === group && each.kind === kind)
   return {
     kind,
     ref: {
-      resource: { group, version, resource: plural.toLowerCase() },
+      resource: { group, version, resource: info?.resource ?? resourceOfKind(kind) },
       namespace: '',
       name: stringOf(owner.name),
     },

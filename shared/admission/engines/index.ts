@@ -17,6 +17,5 @@ export {
 export { enginesOf } from './engines.ts'
 export type * from './model.ts'
 export { generatedOrigin, mayBeGenerated, originOf } from './origins.ts'
-export { resourceOfKind } from './outcomes.ts'
 export { failedExpression } from './ruleMatch.ts'
 export type { Engine, EngineObject, EngineSource } from './types.ts'

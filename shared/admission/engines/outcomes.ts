@@ -1,7 +1,6 @@
 /** Helpers that both engines use to read policies and report outcomes. */
 
 import { LRUCache } from 'lru-cache'
-import { pluralOf } from '../../kinds/index.ts'
 import { type Fields, type KubeObject, listOf, textAt } from '../../kube/index.ts'
 import type { NamespaceCondition } from '../catalog/types.ts'
 import type { LabelSelector } from '../selectors.ts'
@@ -129,12 +128,6 @@ function nativeOutcome({ conditions, refusals, ignored, unknown }: Decided, cont
       messages: [error.message],
     }
   return { outcome: 'pass', field: 'spec.validations', reason: 'All validations pass.' }
-}
-
-/** The conventional resource name of a kind, for policies that name only kinds. */
-export function resourceOfKind(kind: string): string {
-  if (kind === 'Endpoints') return 'endpoints'
-  return (/(x|ch|sh)$/.test(kind) ? `${kind}es` : pluralOf(kind)).toLowerCase()
 }
 
 export const namesCondition = (

@@ -78,7 +78,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'linkerd',
     name: 'Linkerd',
-    purpose: 'Injects the Istio proxy into Pods and validates Istio configuration.',
+    purpose: 'Injects the Linkerd proxy into Pods and validates Linkerd configuration.',
     labels: { 'linkerd.io/control-plane-ns': /./, 'linkerd.io/extension': /./ },
     object: /^linkerd-/,
     webhook: /\.linkerd\.io$/,
@@ -105,7 +105,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'consul',
     name: 'Consul',
-    purpose: 'Injects the Istio proxy into Pods and validates Istio configuration.',
+    purpose: 'Injects the Consul proxy into Pods and validates Consul configuration.',
     labels: partOf(/^consul$/),
     object: /^consul-/,
     webhook: /\.consul\.hashicorp\.com$/,
@@ -186,7 +186,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'cluster-api',
     name: 'Cluster API',
-    purpose: 'Sets defaults for and validates Tekton resources.',
+    purpose: 'Sets defaults for and validates Cluster API resources.',
     labels: { 'cluster.x-k8s.io/provider': /./ },
     object: /^cap[a-z]+-(mutating|validating)-webhook-configuration$/,
     webhook: /\.cluster\.x-k8s\.io$/,
@@ -234,7 +234,7 @@ export const signatures: readonly Signature[] = [
   {
     id: 'longhorn',
     name: 'Longhorn',
-    purpose: 'Sets defaults for and validates Tekton resources.',
+    purpose: 'Sets defaults for and validates Longhorn resources.',
     labels: partOf(/^longhorn/),
     object: /^longhorn-webhook/,
     webhook: /\.longhorn\.io$/,

@@ -6,6 +6,7 @@ import {
   ownValue,
   parseApiVersion,
   parsePointer,
+  resourceOfKind,
 } from '../../kube/index.ts'
 import type { FindingObject, FixDiff, FixOperation } from './types.ts'
 
@@ -38,7 +39,7 @@ export function diffOf(
 /** An object that is to be created. */
 export function creation(object: KubeObject): FixDiff {
   const { group, version } = parseApiVersion(object.apiVersion)
-  const resource = { group, version, resource: `${object.kind.toLowerCase()}s` }
+  const resource = { group, version, resource: resourceOfKind(object.kind) }
   const { name, namespace = '' } = object.metadata
   return {
     object: { kind: object.kind, ref: { resource, namespace, name } },

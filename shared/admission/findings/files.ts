@@ -16,7 +16,7 @@ export interface FindingsGap {
 /** What could not be looked at: of it nothing is found, which says nothing about it. */
 export function gapsOfFindings({ sources, loading, trials }: FindingsView): readonly FindingsGap[] {
   const unread = sources.flatMap(({ kind, state, error }): readonly FindingsGap[] => {
-    if (state === 'unreadable') return [{ kind, message: error?.message ?? `No permission to list ${kind}.` }]
+    if (state === 'unreadable') return [{ kind, message: error?.message ?? `Could not load ${kind}.` }]
     return state === 'loading' ? [{ kind, message: `Timed out loading ${kind}.` }] : []
   })
   const others = [

@@ -1,5 +1,12 @@
 import type { KubeObject } from '../../kube/index.ts'
-import { fieldsOf, identityOf, numberOf, parseApiVersion, stringOf } from '../../kube/index.ts'
+import {
+  fieldsOf,
+  identityOf,
+  numberOf,
+  parseApiVersion,
+  resourceOfKind,
+  stringOf,
+} from '../../kube/index.ts'
 import type { WebhookEntry } from '../webhook-inventory.ts'
 import type { HealthEvent } from './types.ts'
 
@@ -48,7 +55,7 @@ function readEvent(event: KubeObject): HealthEvent {
     about: {
       kind,
       ref: {
-        resource: { group, version, resource: `${kind.toLowerCase()}s` },
+        resource: { group, version, resource: resourceOfKind(kind) },
         namespace: stringOf(about.namespace) || identityOf(event).namespace,
         name: stringOf(about.name),
       },

@@ -1,4 +1,4 @@
-import { labelValueFaults, qualifiedNameFaults } from '../../kube/index.ts'
+import { requirementFaults } from '../../kube/index.ts'
 import { invalid } from '../schema/index.ts'
 import type { LabelRequirement, LabelSelector } from '../selectors.ts'
 import { joined } from '../trace/statuses.ts'
@@ -18,17 +18,8 @@ export function selectorError(selector: LabelSelector): string | null {
 function requirementError({ key, operator, values }: LabelRequirement): string | null {
   if (!['=', 'In', 'NotIn', 'Exists', 'DoesNotExist'].includes(operator))
     return `"${operator}" is not a valid label selector operator`
-  const messages: string[] = []
-  const add = (field: string, value: unknown, faults: readonly string[]): void => {
-    if (faults.length > 0) messages.push(invalid(field, value, faults.join('; ')).message)
-  }
-  add('key', key, qualifiedNameFaults(key))
-  const takesValues = operator !== 'Exists' && operator !== 'DoesNotExist'
-  if (takesValues && values.length === 0)
-    add('values', null, ["for 'in', 'notin' operators, values set can't be empty"])
-  if (!takesValues && values.length > 0)
-    add('values', values, ['values set must be empty for exists and does not exist'])
-  for (const [index, value] of values.entries())
-    add(`values[${index}][${key}]`, value, labelValueFaults(value))
+  const messages = requirementFaults(key, operator, values).map(
+    ({ field, value, message }) => invalid(field, value, message).message,
+  )
   return messages.length === 0 ? null : joined(messages)
 }

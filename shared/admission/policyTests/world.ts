@@ -7,10 +7,10 @@ import {
   objectOf,
   parseApiVersion,
   type ResourceInfo,
+  resourceOfKind,
   textAt,
 } from '../../kube/index.ts'
 import { decideByRbac } from '../../rbac/index.ts'
-import { resourceOfKind } from '../engines/index.ts'
 import type { Operation } from '../rules.ts'
 import {
   bareNamespace,

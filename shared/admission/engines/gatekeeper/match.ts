@@ -6,6 +6,7 @@ import {
   fieldsOf,
   type GroupVersionKind,
   listOf,
+  resourceOfKind,
   stringOf,
   stringsOf,
   textAt,
@@ -14,7 +15,7 @@ import type { NamespaceCondition } from '../../catalog/types.ts'
 import type { Rule } from '../../rules.ts'
 import { readSelector } from '../../selectors.ts'
 import { allOf, always, labelsOf, type Matcher, no, notListed, onObject, testSelector } from '../matcher.ts'
-import { namesCondition, resourceOfKind, selectorCondition } from '../outcomes.ts'
+import { namesCondition, selectorCondition } from '../outcomes.ts'
 
 /** Gatekeeper allows `*` only at the start and the end of a name. */
 export function matchesGlob(pattern: string, name: string): boolean {

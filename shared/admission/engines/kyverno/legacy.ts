@@ -10,6 +10,7 @@ import {
   listOf,
   objectOf,
   parseApiVersion,
+  resourceOfKind,
   stringsOf,
   textAt,
 } from '../../../kube/index.ts'
@@ -23,14 +24,7 @@ import type {
   EngineRule,
   Outcome,
 } from '../model.ts'
-import {
-  compileAsNative,
-  evaluateAsNative,
-  expressionsAt,
-  notEvaluated,
-  outcomeOf,
-  resourceOfKind,
-} from '../outcomes.ts'
+import { compileAsNative, evaluateAsNative, expressionsAt, notEvaluated, outcomeOf } from '../outcomes.ts'
 import { type Controller, legacyAutogen, legacyRuleFor } from './autogen.ts'
 import { withExceptions } from './exceptions.ts'
 import {

@@ -1,5 +1,12 @@
 import type { KubeObject, ResourceInfo } from '../../../kube/index.ts'
-import { apiVersionOf, identityOf, itemsOf, parseApiVersion, stringOf } from '../../../kube/index.ts'
+import {
+  apiVersionOf,
+  identityOf,
+  itemsOf,
+  parseApiVersion,
+  resourceOfKind,
+  stringOf,
+} from '../../../kube/index.ts'
 import { type Rule, resourceMatches } from '../../rules.ts'
 import type { Served } from '../../served.ts'
 import { builtInKinds } from '../builtIn.ts'
@@ -158,7 +165,7 @@ function old(scene: Scene): readonly Draft[] {
       const { group, version } = parseApiVersion(stringOf(content.apiVersion))
       if (version === 'v1' || version === '' || !hasStable(content.kind, sources.served, sources.minor))
         return []
-      const resource = { group, version, resource: pluralOf(content.kind) }
+      const resource = { group, version, resource: resourceOfKind(content.kind) }
       const { name } = identityOf(content)
       const object = { kind: content.kind, ref: { resource, namespace: '', name } }
       const evidence = [`${content.kind} ${name} uses ${content.apiVersion}.`]
@@ -174,8 +181,4 @@ function hasStable(kind: string, served: Served, minor: number): boolean {
   )
   if (kinds.length > 0) return kinds.some(each => apiVersionOf(each).endsWith('/v1'))
   return kind.startsWith('MutatingAdmission') ? minor >= 36 : true
-}
-
-function pluralOf(kind: string): string {
-  return kind.endsWith('Policy') ? `${kind.slice(0, -1).toLowerCase()}ies` : `${kind.toLowerCase()}s`
 }

@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest'
+import { pluralOf, resourceOfKind } from './plural.ts'
+
+it.each([
+  ['Pod', 'Pods'],
+  ['Ingress', 'Ingresses'],
+  ['StorageClass', 'StorageClasses'],
+  ['NetworkPolicy', 'NetworkPolicies'],
+  ['Proxy', 'Proxies'],
+  ['Gateway', 'Gateways'],
+  ['Sandbox', 'Sandboxes'],
+  ['Elasticsearch', 'Elasticsearches'],
+  ['ComponentStatus', 'ComponentStatuses'],
+  ['Prometheus', 'Prometheuses'],
+  ['Redis', 'Redises'],
+  ['DNS', 'DNSes'],
+  ['Endpoints', 'Endpoints'],
+  ['K8sRequiredLabels', 'K8sRequiredLabels'],
+])('pluralizes %s as %s, with and without discovery', (kind, plural) => {
+  const resource = plural.toLowerCase()
+  expect(pluralOf({ kind })).toBe(plural)
+  expect(pluralOf({ kind, resource })).toBe(plural)
+  expect(resourceOfKind(kind)).toBe(resource)
+})
+
+it.each([
+  ['Redis', 'redis', 'Redis'],
+  ['Persona', 'personas', 'Personas'],
+  ['Epoch', 'epochs', 'Epochs'],
+  ['PodMetrics', 'pods', 'PodMetrics'],
+])('prefers discovery for %s (%s)', (kind, resource, plural) => {
+  expect(pluralOf({ kind, resource })).toBe(plural)
+})
