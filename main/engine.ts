@@ -56,7 +56,13 @@ import {
   type SessionTarget,
   SignIns,
 } from './session/index.ts'
-import { createSettings, type SettingsStore, settingsFolder, settingsHandlers } from './settings/index.ts'
+import {
+  createSettings,
+  rememberedChoices,
+  type SettingsStore,
+  settingsFolder,
+  settingsHandlers,
+} from './settings/index.ts'
 import { createDumps, type Dumps, SampleCluster, sampleEntry, snapshotHandlers } from './snapshot/index.ts'
 import {
   createForwards,
@@ -96,6 +102,7 @@ export interface Engine {
   readonly handlers: EngineHandlers
   readonly log: Log
   readonly settings: ReadonlyObservable<Settings>
+  readonly settingsProblem: SettingsStore['problem']
   readonly kubeconfig: Kubeconfig
   readonly contexts: Contexts
   readonly signIns: SignIns
@@ -151,10 +158,12 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const objects = createObjects({ contexts, watches, clock, onBug })
   const streams = streamsOf(parts, contexts)
   const changes = changesOf(parts, contexts, { objects, traces, folder, home })
+  const unwatchSettings = settings.watch()
   const info = infoOf(options, settingsFile, logFile)
   return {
     log,
     settings: settings.value,
+    settingsProblem: settings.problem,
     kubeconfig,
     contexts,
     signIns,
@@ -189,6 +198,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     wake: () => contexts.wake(),
     close: async () => {
       const closing = Promise.all([streams.close(), changes.close(), tokenUpdatesSettled()])
+      unwatchSettings()
       contexts.closeAll()
       traces.close()
       objects.close()
@@ -261,7 +271,13 @@ function contextSources({ settings, env, kubeconfig, diagnostics, dumps, watches
     return { type: 'kubeconfig', resolved }
   }
   const open = (entry: ContextEntry, target: SessionTarget): OpenedSession =>
-    openSession({ ...connecting, entry, target, answered: noteNamespaces(settings, entry.id) })
+    openSession({
+      ...connecting,
+      entry,
+      target,
+      aliases: () => kubeconfig.aliasesOf(entry.id),
+      answered: noteNamespaces(settings, entry.id),
+    })
   return {
     kubeconfig,
     clock,
@@ -269,7 +285,7 @@ function contextSources({ settings, env, kubeconfig, diagnostics, dumps, watches
     openSession: (entry: ContextEntry, target: SessionTarget) => endingDump(open(entry, target), dumps),
     follow: (api: ApiClient) => followKinds(api, watches, clock),
     onBug: (error: unknown) => log.error('contexts', { error: String(error) }),
-    ...rememberedChoices(settings),
+    ...rememberedChoices(settings, clock),
   }
 }
 
@@ -386,7 +402,7 @@ function changesOf(
     (part: string) =>
     (error: unknown): void =>
       log.error(part, { error: String(error) })
-  const contextName = (context: ContextId): string => kubeconfig.find(context)?.name ?? context
+  const contextName = (context: ContextId): string => kubeconfig.nameOf(context)
   const writes: Writes = createWrites({
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, assertDryRunSupported, contextName },
     namespaceOf: context => ownNamespace(kubeconfig, context),
@@ -476,21 +492,4 @@ function bundleContexts(kubeconfig: Kubeconfig, contexts: Contexts): readonly Bu
     discovery: sessions.has(entry.id) ? contexts.get(entry.id).discovery.get() : null,
     figures: figures.get(entry.id) ?? null,
   }))
-}
-
-/** What the user chose and did, kept in the settings. */
-function rememberedChoices(settings: SettingsStore): {
-  opened(context: ContextId): void
-  agreed(context: ContextId): void
-} {
-  return {
-    opened: context => {
-      const { lastOpened } = settings.value.get()
-      settings.change({ lastOpened: { ...lastOpened, [context]: clock.now() } })
-    },
-    agreed: context => {
-      const { consents } = settings.value.get()
-      settings.change({ consents: [...consents.filter(id => id !== context), context] })
-    },
-  }
 }

@@ -47,7 +47,12 @@ async function apply(options: ApplyOptions, version: string): Promise<void> {
     if (isRefused && !isDry) console.error('No changes were applied.')
     if (isRefused) return false
     if (isDry) return !steps.some(step => step.isDryRunRejected)
-    if (plan.isProtected) throw new WrongCommand(`Cannot apply: context ${opened.entry.name} is read-only.`)
+    if (plan.isProtected)
+      throw new WrongCommand(
+        opened.entry.writeBlock === undefined
+          ? `Cannot apply: context ${opened.entry.name} is read-only.`
+          : 'Cannot apply: the read-only settings cannot be read. Repair the settings file and try again.',
+      )
     if (!plan.canSend) return true
     if (asksOnInput) await printImpact(opened, plan)
     const typed = await confirmation(plan, options.yes)

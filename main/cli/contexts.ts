@@ -1,6 +1,6 @@
 import type { ContextEntry } from '../../shared/ipc/index.ts'
-import { createEngine } from '../engine.ts'
 import { alignColumns } from './columns.ts'
+import { startEngine } from './engine.ts'
 
 export interface ContextsOptions {
   readonly kubeconfig?: string
@@ -9,7 +9,7 @@ export interface ContextsOptions {
 
 /** Prints every context of every kubeconfig file, those with a problem too, and the listed dumps. Contacts none. */
 export async function listContexts(options: ContextsOptions, version: string): Promise<void> {
-  const engine = await createEngine({ host: 'serve', version, kubeconfig: options.kubeconfig })
+  const engine = await startEngine({ version, kubeconfig: options.kubeconfig })
   const { contexts, files, missingCurrent } = engine.kubeconfig.list.get()
   const entries = contexts.filter(({ origin }) => origin !== 'sample')
   if (options.output === 'json') console.log(JSON.stringify({ contexts: entries, files }, null, 2))

@@ -2,8 +2,9 @@ import { type Command, Option } from 'commander'
 import { AppError, isAppError } from '../../shared/errors/index.ts'
 import { mapAtOnce } from '../../shared/flow/index.ts'
 import { JsonPathError } from '../../shared/printing/index.ts'
-import { createEngine, type Engine } from '../engine.ts'
+import type { Engine } from '../engine.ts'
 import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
+import { startEngine } from './engine.ts'
 import { collect, repeated } from './flags.ts'
 import { findKinds } from './kinds.ts'
 import { outputFormats, parseOutput, parsePath } from './output.ts'
@@ -58,7 +59,7 @@ async function get(selections: readonly Selection[], options: GetOptions, versio
   validate(selections, options)
   const ended = endedFromOutside()
   const { kubeconfig, impersonate } = options
-  const engine = await createEngine({ host: 'serve', usesTerminal: true, version, kubeconfig, impersonate })
+  const engine = await startEngine({ usesTerminal: true, version, kubeconfig, impersonate })
   try {
     await Promise.race([run(engine, selections, options, ended), rejectWhenEnded(ended)])
   } catch (error) {

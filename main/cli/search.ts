@@ -3,10 +3,11 @@ import { isAppError } from '../../shared/errors/index.ts'
 import type { SearchResults } from '../../shared/ipc/index.ts'
 import { apiVersionOf, type ContextId, labelFaults } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { createEngine, type Engine } from '../engine.ts'
+import type { Engine } from '../engine.ts'
 import { parseQuery } from '../search/index.ts'
 import { alignColumns } from './columns.ts'
 import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
+import { startEngine } from './engine.ts'
 import { collect, type GlobalOptions, repeated } from './flags.ts'
 import { chooseContexts } from './ready.ts'
 import { openSource } from './session.ts'
@@ -47,7 +48,7 @@ async function search(text: string, options: SearchOptions, version: string): Pr
   if (invalid !== undefined) throw new WrongCommand(`"${invalid}" is not a valid namespace name.`)
   const ended = endedFromOutside()
   const { kubeconfig, impersonate } = options
-  const engine = await createEngine({ host: 'serve', usesTerminal: true, version, kubeconfig, impersonate })
+  const engine = await startEngine({ usesTerminal: true, version, kubeconfig, impersonate })
   try {
     const results = await Promise.race([run(engine, text, options, ended), rejectWhenEnded(ended)])
     const nameOf = (context: ContextId): string => engine.kubeconfig.find(context)?.name ?? context

@@ -1,7 +1,6 @@
 import { join } from 'node:path'
 import { AppError } from '../../shared/errors/index.ts'
 import { systemClock } from '../../shared/flow/index.ts'
-import { createEngine } from '../engine.ts'
 import {
   browserHostHandlers,
   paced,
@@ -11,6 +10,7 @@ import {
   wakePace,
 } from '../hosts/serve/index.ts'
 import { onEnding } from './ending.ts'
+import { startEngine } from './engine.ts'
 import type { GlobalOptions } from './flags.ts'
 import { openBrowser } from './open-browser.ts'
 import { addSnapshot } from './snapshot.ts'
@@ -25,8 +25,7 @@ export interface ServeCommandOptions extends GlobalOptions {
 
 /** Runs the serve host until it is interrupted. */
 export async function serveCommand(options: ServeCommandOptions, version: string): Promise<void> {
-  const engine = await createEngine({
-    host: 'serve',
+  const engine = await startEngine({
     version,
     kubeconfig: options.kubeconfig,
     impersonate: options.impersonate,

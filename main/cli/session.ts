@@ -1,8 +1,9 @@
 import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import type { ContextEntry } from '../../shared/ipc/index.ts'
 import type { ApiClient } from '../api/index.ts'
-import { createEngine, type Engine } from '../engine.ts'
+import type { Engine } from '../engine.ts'
 import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './ending.ts'
+import { startEngine } from './engine.ts'
 import type { GlobalOptions } from './flags.ts'
 import { chooseContexts, untilReady } from './ready.ts'
 import { addSnapshot, tellProblems } from './snapshot.ts'
@@ -40,8 +41,7 @@ export async function withSource<T>(
     throw new WrongCommand('--snapshot cannot be used with --context.')
   // Piping into `head` must not interrupt writes or replace the verdict in the exit code.
   const ended = endedFromOutside({ ignoreClosedOutput: true })
-  const engine = await createEngine({
-    host: 'serve',
+  const engine = await startEngine({
     usesTerminal: true,
     version,
     kubeconfig: options.kubeconfig,

@@ -4,6 +4,7 @@ import { systemClock } from '../../shared/flow/index.ts'
 import { Opa } from '../opa/index.ts'
 import { createSettings, settingsFolder } from '../settings/index.ts'
 import { EndWith, endedFromOutside, WrongCommand } from './ending.ts'
+import { warnAboutSettings } from './engine.ts'
 import { oneLine } from './terminal.ts'
 import { testJson, testJunit, testText, totalsOf } from './testReport.ts'
 import { findSuites, runSuites } from './testSuites.ts'
@@ -28,9 +29,9 @@ export function addTest(program: Command): void {
 /** @throws EndWith 2 if a suite is malformed, else 1 if a test fails, else 3 if a test is undetermined */
 async function runTests(paths: readonly string[], { output, all }: TestOptions): Promise<void> {
   const settingsFile = join(settingsFolder(process.env, process.platform), 'settings.json')
-  const configuredPath = (): string =>
-    createSettings(settingsFile, { clock: systemClock }).value.get().opaPath
-  const opa = new Opa({ configuredPath, env: process.env })
+  const settings = createSettings(settingsFile, { clock: systemClock })
+  warnAboutSettings(settings.problem)
+  const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env: process.env })
   const report = await runSuites(findSuites(paths), opa, endedFromOutside({ ignoreClosedOutput: true }))
   if (report.results.length === 0 && report.errors.length === 0)
     throw new WrongCommand('The suites contain no tests.')

@@ -4,9 +4,11 @@ import { AppError } from '../../shared/errors/index.ts'
 import { type Clock, Observable, type ReadonlyObservable, type Unsubscribe } from '../../shared/flow/index.ts'
 import type { ContextEntry, ContextList } from '../../shared/ipc/index.ts'
 import type { SettingsStore } from '../settings/index.ts'
+import { ContextAliases } from './aliases.ts'
 import { NotRegular, PatientDisk } from './disk.ts'
 import { absolutePath, FileReader, findCandidates, maximumBytes, type Places, unreadable } from './files.ts'
 import { foldersOf } from './folders.ts'
+import { parseContextId } from './id.ts'
 import { type Island, type JoinedContext, joining } from './islands.ts'
 import { currentContext, fileOf, foldSettings, listing } from './list.ts'
 import { keepPasted } from './paste.ts'
@@ -50,6 +52,7 @@ class KubeconfigFiles implements Kubeconfig {
   readonly list = new Observable<ContextList>({ contexts: [], files: [] })
   readonly revision = new Observable(0)
   readonly #options: KubeconfigOptions
+  readonly #aliases = new ContextAliases()
   readonly #disk: PatientDisk
   readonly #reader: FileReader
   readonly #watcher: FolderWatcher
@@ -105,6 +108,12 @@ class KubeconfigFiles implements Kubeconfig {
       const parsed = await this.#reader.read(file)
       if (!isOfFolder || parsed.isKubeconfig) islands.push({ path: file, from, parsed })
     }
+    const { protectedIds } = this.#options.settings.value.get()
+    await this.#aliases.load(
+      islands.map(island => island.path),
+      protectedIds,
+      this.#disk,
+    )
     const joined = await inTurns(joining(islands))
     const current = currentContext(islands, joined)
     const entries = await inTurns(listing(joined, current.id))
@@ -125,6 +134,14 @@ class KubeconfigFiles implements Kubeconfig {
 
   find(id: string): ContextEntry | null {
     return this.list.get().contexts.find(entry => entry.id === id) ?? null
+  }
+
+  aliasesOf(id: string): readonly string[] {
+    return this.#aliases.of(id, this.#options.settings.value.get().protectedIds)
+  }
+
+  nameOf(id: string): string {
+    return this.find(id)?.name ?? parseContextId(id)?.name ?? id
   }
 
   resolve(id: string): ResolvedContext {
@@ -204,10 +221,16 @@ class KubeconfigFiles implements Kubeconfig {
 
   /** Tells the list, unless it is as it was: settings change often, contexts seldom. */
   #publish(): void {
-    const settings = this.#options.settings.value.get()
+    const { value, writeBlock } = this.#options.settings
     const extra = this.#options.extra?.get() ?? []
     const { islands, entries, missingCurrent } = this.#reading
-    const contexts = foldSettings([...entries, ...extra], settings)
+    const aliased = entries.map(entry => {
+      const aliases = this.aliasesOf(entry.id)
+      return aliases.length === 0 ? entry : { ...entry, aliases }
+    })
+    const contexts = foldSettings([...aliased, ...extra], value.get()).map(entry =>
+      writeBlock === null ? entry : { ...entry, isProtected: true, writeBlock },
+    )
     const list = {
       contexts,
       files: islands.map(fileOf),

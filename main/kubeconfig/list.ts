@@ -1,5 +1,10 @@
 import { hash } from 'node:crypto'
-import type { ContextEntry, KubeconfigFile, Settings } from '../../shared/ipc/index.ts'
+import {
+  type ContextEntry,
+  idsOfContext,
+  type KubeconfigFile,
+  type Settings,
+} from '../../shared/ipc/index.ts'
 import { matchesName, ownValue } from '../../shared/kube/index.ts'
 import type { Island, JoinedContext } from './islands.ts'
 import type { Steps } from './turns.ts'
@@ -49,11 +54,14 @@ function foldInto(entry: ContextEntry, settings: Settings, twin: number): Contex
   }
 }
 
-/** Whether the settings protect a context, by a pattern of names or this one alone. */
-export function isProtectedBy(settings: Settings, { id, name }: Pick<ContextEntry, 'id' | 'name'>): boolean {
+/** Whether the settings make a context read-only, by a name pattern or by any of its IDs. */
+export function isProtectedBy(
+  settings: Settings,
+  entry: Pick<ContextEntry, 'id' | 'name' | 'aliases'>,
+): boolean {
   return (
-    settings.protectedIds.includes(id) ||
-    settings.protectedContexts.some(pattern => matchesName(pattern, name))
+    idsOfContext(entry).some(id => settings.protectedIds.includes(id)) ||
+    settings.protectedContexts.some(pattern => matchesName(pattern, entry.name))
   )
 }
 

@@ -118,6 +118,10 @@ export interface Kubeconfig {
   paste(text: string): Promise<void>
   /** Reads all files again that changed; the list is current then. */
   reload(): Promise<void>
+  /** The same as `ContextEntry.aliases`, but also for a context that is no longer listed. */
+  aliasesOf(id: string): readonly string[]
+  /** The name of a context, even if it is no longer listed. */
+  nameOf(id: string): string
   close(): void
 }
 

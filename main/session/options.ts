@@ -9,6 +9,8 @@ export interface SessionOptions {
   readonly entry: ContextEntry
   readonly target: SessionTarget
   readonly settings: SettingsStore
+  /** The current value of `entry.aliases`. */
+  readonly aliases?: () => readonly string[]
   readonly log: Log
   readonly clock: Clock
   /** Numbers in [0, 1), for the jitter of retries; `Math.random` by default. */

@@ -9,7 +9,6 @@ import {
 import type { ConnectionFigures, SessionPhase, SessionState, SessionTrouble } from '../../shared/ipc/index.ts'
 import { ownValue } from '../../shared/kube/index.ts'
 import type { RequestRecording } from '../diagnostics/index.ts'
-import { isProtectedBy } from '../kubeconfig/index.ts'
 import { Channels } from './channels.ts'
 import { isConnectionLost, networkFailure } from './failure.ts'
 import { RequestFigures } from './figures.ts'
@@ -19,6 +18,7 @@ import { createPluginPath } from './loginShell.ts'
 import type { SessionOptions } from './options.ts'
 import { orAborted } from './orAborted.ts'
 import { isAnswering, readUserName, readVersion } from './probe.ts'
+import { isReadOnly } from './protection.ts'
 import { refusedCredentials } from './refusal.ts'
 import { flatHeaders, isUnwantedPage, limitedText, toResponse, webPage } from './response.ts'
 import { retryDelay, waitToRetry } from './retry.ts'
@@ -107,7 +107,7 @@ class Session implements OpenedSession {
   }
 
   get isProtected(): boolean {
-    return isProtectedBy(this.#options.settings.value.get(), this.#options.entry)
+    return isReadOnly(this.#options)
   }
 
   namedNamespaces(): readonly string[] {

@@ -1,6 +1,6 @@
 import { assertNever } from '../../shared/errors/index.ts'
 import { observeState } from '../../shared/flow/index.ts'
-import { defaultSettings, type HandlersOf } from '../../shared/ipc/index.ts'
+import type { HandlersOf } from '../../shared/ipc/index.ts'
 import { readLicences } from './licences.ts'
 import type { SettingsStore } from './store.ts'
 import { clearLog, clearPasted, clearWritten, type StoredPlaces, storedItems } from './stored.ts'
@@ -19,7 +19,7 @@ export function settingsHandlers(settings: SettingsStore, places: StoredPlaces):
     'settings.clear': async ({ what }) => {
       switch (what) {
         case 'settings':
-          settings.change(defaultSettings)
+          settings.reset()
           return null
         case 'log':
           clearLog(places)

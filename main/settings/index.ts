@@ -1,8 +1,8 @@
 /**
- * Preferences on disk: one JSON file that only its owner may read, written whole and swapped in
- * atomically. Keys this version does not know are kept, and a file that cannot be used is set
- * aside under another name, never lost.
+ * Preferences on disk: one JSON file that only its owner can read, replaced atomically. Unknown keys and
+ * invalid content are never overwritten. While the read-only settings cannot be read, writes are blocked.
  */
+export { rememberedChoices } from './choices.ts'
 export { writeAtomically } from './file.ts'
 export { settingsFolder } from './folder.ts'
 export { settingsHandlers } from './handlers.ts'

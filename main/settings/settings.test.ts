@@ -28,7 +28,7 @@ test('a change is on disk at once, for the owner alone, and told to listeners', 
   settings.change({ theme: 'dark', density: undefined })
   expect(seen).toEqual(['dark'])
   expect(content().theme).toBe('dark')
-  expect(statSync(file).mode & 0o777).toBe(0o600)
+  if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600)
   expect(open().value.get().theme).toBe('dark')
   expect(readdirSync(path.dirname(file))).toEqual(['settings.json'])
 })
@@ -49,49 +49,16 @@ test('a change of another process survives ours', () => {
   expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable', pinned: ['apps/deployments'] })
 })
 
-test.each([['{"theme": '], ['[1]'], ['null'], ['']])('a file that is no object (%s) is set aside', text => {
-  open().change({ theme: 'dark' })
-  writeFileSync(file, text)
-  const settings = open()
-  expect(settings.problem.get()?.message).toContain(file)
-  expect(settings.value.get().theme).toBe('system')
-  settings.change({ theme: 'light' })
-  const kept = readdirSync(path.dirname(file)).filter(name => name.includes('.broken-'))
-  expect(kept).toHaveLength(1)
-  expect(readFileSync(path.join(path.dirname(file), kept[0]!), 'utf8')).toBe(text)
-  expect(content().theme).toBe('light')
-  expect(settings.problem.get()).toBeNull()
-})
-
-test('a file that broke while it was in use is set aside; what was in use stays, and that is what is said', () => {
-  const settings = open()
-  settings.change({ theme: 'dark' })
-  writeFileSync(file, '{"theme": ')
-  settings.change({ density: 'comfortable' })
-  expect(settings.value.get()).toMatchObject({ theme: 'dark', density: 'comfortable' })
-  expect(settings.problem.get()?.message).toMatch(
-    /not valid JSON\. Keeping the current settings\. .*saved as/,
-  )
-  expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable' })
-  writeFileSync(file, '{"theme": ')
-  expect(open().problem.get()?.message).toMatch(/Using the defaults\. .*saved as/)
-})
-
-test('a wrong value costs only its own key', () => {
-  open().change({ theme: 'dark' })
-  writeFileSync(file, JSON.stringify({ theme: 'dark', density: 7, pinned: ['a'], other: 1 }))
-  const settings = open()
-  expect(settings.value.get()).toMatchObject({ theme: 'dark', density: 'compact', pinned: ['a'] })
-  expect(settings.problem.get()?.message).toContain('density')
-  expect(content()).toEqual({ theme: 'dark', pinned: ['a'], other: 1 })
-})
-
 test('a change that cannot be written is told and holds meanwhile', () => {
   writeFileSync(path.join(folder, 'deep'), 'a file where the folder should be')
   const settings = open()
   settings.change({ theme: 'dark' })
-  expect(settings.problem.get()?.kind).toBe('badConfig')
+  expect(settings.problem.get()).toMatchObject({ kind: 'badConfig', reason: 'NotSaved' })
   expect(settings.value.get().theme).toBe('dark')
+  rmSync(path.join(folder, 'deep'))
+  settings.change({ density: 'comfortable' })
+  expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable' })
+  expect(settings.problem.get()).toBeNull()
 })
 
 test.each([

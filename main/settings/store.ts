@@ -1,126 +1,161 @@
-import { type AppErrorBody, errorMessage } from '../../shared/errors/index.ts'
-import { type Clock, Observable, type ReadonlyObservable } from '../../shared/flow/index.ts'
-import { defaultSettings, type Settings, settingsSchema } from '../../shared/ipc/index.ts'
-import { moveAside, readText, writeAtomically } from './file.ts'
+import { AppError, type AppErrorBody, errorMessage } from '../../shared/errors/index.ts'
+import { type Clock, Observable, type ReadonlyObservable, type Unsubscribe } from '../../shared/flow/index.ts'
+import { defaultSettings, type Settings } from '../../shared/ipc/index.ts'
+import { moveAside, stampOf, writeAtomically } from './file.ts'
+import { protectionKeys, readSettings, type SettingsFile } from './read.ts'
 
 export interface SettingsStore {
+  /** Also notifies when `writeBlock` changes. */
   readonly value: ReadonlyObservable<Settings>
-  /** Set while the file on disk could not be used as it was, or could not be written. */
+  /** Set while the file is invalid or could not be saved. */
   readonly problem: ReadonlyObservable<AppErrorBody | null>
+  /** While the read-only settings cannot be read: why all cluster writes are blocked, and what to do. */
+  readonly writeBlock: string | null
+  /** Rereads the file if it changed on disk. */
+  refresh(): void
+  /** Calls `refresh` periodically. */
+  watch(): Unsubscribe
   /**
-   * Replaces the named keys and writes the file before it returns. The file is read again first,
-   * so that what another process of ours changed meanwhile survives. An unwritable file is told
-   * by `problem`; the change holds until the end of this process.
+   * Replaces the named keys and saves the file, keeping what other processes changed. Invalid content is
+   * never overwritten: a change that cannot be saved lasts until the process exits or the file is repaired.
+   * @throws AppError for a change to the read-only settings while they cannot be read
    */
   change(patch: SettingsPatch): void
+  /** Restores the defaults. An invalid file is kept as a backup. @throws AppError */
+  reset(): void
 }
 
 /** Keys left out, or `undefined`, stay as they are. */
 type SettingsPatch = { readonly [Key in keyof Settings]?: Settings[Key] | undefined }
 
-/** What the file holds: our keys, checked, and those of other versions as they are. */
-interface Content {
-  readonly settings: Settings
-  readonly unknown: ReadonlyMap<string, unknown>
-  readonly problem: AppErrorBody | null
-  /** False while the file holds something that could be neither read nor set aside. */
-  readonly mayWrite: boolean
-}
+const pollMs = 1000
 
-/**
- * @param file path of the settings file; it need not exist, nor its folder.
- */
+/** @param file path of the settings file; neither the file nor its folder needs to exist */
 export function createSettings(file: string, { clock }: { readonly clock: Clock }): SettingsStore {
-  const first = load(file, defaultSettings, clock)
-  const value = new Observable(first.settings)
-  const problem = new Observable<AppErrorBody | null>(first.problem)
+  return new FileSettings(file, clock)
+}
 
-  const change = (patch: SettingsPatch): void => {
-    const present = load(file, value.get(), clock)
-    const settings: Settings = { ...present.settings, ...definedOnly(patch) }
-    const whole = Object.fromEntries([...present.unknown, ...Object.entries(settings)])
-    const failure = present.mayWrite ? (write(file, whole) ?? present.problem) : present.problem
-    if (failure !== null || problem.get() !== null) problem.set(failure)
-    value.set(settings)
+class FileSettings implements SettingsStore {
+  readonly value = new Observable<Settings>(defaultSettings)
+  readonly problem = new Observable<AppErrorBody | null>(null)
+  writeBlock: string | null = null
+  readonly #file: string
+  readonly #clock: Clock
+  #stamp: string | null = null
+  #content: SettingsFile = { raw: null, valid: {}, invalidKeys: [], fault: null }
+  /** The last values read. They stay in use while the file is missing or not parsable. */
+  #saved: Settings = defaultSettings
+  #unsaved: Partial<Settings> = {}
+  #saveError: string | null = null
+
+  constructor(file: string, clock: Clock) {
+    this.#file = file
+    this.#clock = clock
+    this.#load()
+    this.#publish()
   }
-  return { value, problem, change }
-}
 
-/** @param fallback what holds when the file is not there or cannot be used */
-function load(file: string, fallback: Settings, clock: Clock): Content {
-  const nothing = { settings: fallback, unknown: new Map<string, unknown>() }
-  let text: string | null
-  try {
-    text = readText(file)
-  } catch (error) {
-    const problem = badSettings(`Could not read the settings file ${file}: ${errorMessage(error)}.`)
-    return { ...nothing, problem, mayWrite: false }
+  refresh(): void {
+    if (this.#stamp !== null && this.#stamp === stampOf(this.#file)) return
+    const before = this.#summary()
+    this.#load()
+    // Other changes wait for the next `change`, so that two running apps do not react to each other's tabs.
+    if (this.#summary() !== before) this.#publish()
   }
-  if (text === null) return { ...nothing, problem: null, mayWrite: true }
-  const parsed = parseObject(text)
-  if (parsed !== null) return sort(parsed, file, clock)
-  const instead = fallback === defaultSettings ? 'Using the defaults.' : 'Keeping the current settings.'
-  const what = `The settings file ${file} is not valid JSON. ${instead}`
-  return { ...nothing, ...setAside(file, clock, what) }
-}
 
-/** Keeps each key that is right, so that one wrong value does not cost the others. */
-function sort(parsed: ReadonlyMap<string, unknown>, file: string, clock: Clock): Content {
-  const unknown = new Map<string, unknown>()
-  const known = new Map<string, unknown>()
-  const wrong: string[] = []
-  for (const [key, value] of parsed) {
-    if (!Object.hasOwn(settingsSchema.shape, key)) unknown.set(key, value)
-    else if (isValid(key as keyof Settings, value)) known.set(key, value)
-    else wrong.push(key)
+  /** Polls, because fs.watch misses files behind symbolic links, on network drives and in new folders. */
+  watch(): Unsubscribe {
+    const timer = setInterval(() => this.refresh(), pollMs).unref()
+    return () => clearInterval(timer)
   }
-  const settings: Settings = { ...defaultSettings, ...Object.fromEntries(known) }
-  if (wrong.length === 0) return { settings, unknown, problem: null, mayWrite: true }
-  const names = wrong.join(', ')
-  const what = `The settings file ${file} has invalid values for ${names}. Using the defaults for them.`
-  const aside = setAside(file, clock, what)
-  const failure = aside.mayWrite ? write(file, Object.fromEntries([...unknown, ...known])) : null
-  return { settings, unknown, ...aside, problem: failure ?? aside.problem }
-}
 
-function setAside(file: string, clock: Clock, what: string): Pick<Content, 'problem' | 'mayWrite'> {
-  try {
-    const kept = moveAside(file, clock.now())
-    return { problem: badSettings(`${what} The old file was saved as ${kept}.`), mayWrite: true }
-  } catch (error) {
-    const why = `Could not back up the file, so it was left unchanged: ${errorMessage(error)}`
-    return { problem: badSettings(`${what} ${why}.`), mayWrite: false }
+  change(patch: SettingsPatch): void {
+    this.#load()
+    const changed = Object.fromEntries(Object.entries(patch).filter(([, value]) => value !== undefined))
+    const block = this.#blockMessage()
+    if (block !== null && protectionKeys.some(key => key in changed)) {
+      this.#publish()
+      throw new AppError({ kind: 'badConfig', message: block })
+    }
+    this.#unsaved = { ...this.#unsaved, ...changed }
+    if (block === null) this.#save()
+    this.#publish()
+  }
+
+  reset(): void {
+    this.#load()
+    try {
+      if (this.#readProblem() !== null) moveAside(this.#file, this.#clock.now())
+    } catch (error) {
+      const message = `Could not back up ${this.#file}, so the settings were not reset: ${errorMessage(error)}.`
+      throw new AppError({ kind: 'badConfig', message })
+    }
+    this.change(defaultSettings)
+  }
+
+  #load(): void {
+    const previous = this.#content
+    this.#stamp = stampOf(this.#file)
+    const content = readSettings(this.#file)
+    this.#content = content
+    if (content.raw !== null) this.#saved = { ...defaultSettings, ...content.valid }
+    // Read errors can be temporary.
+    else if (content.fault !== null) this.#stamp = null
+    // Changes made during a fault were based on defaults, and would overwrite the repaired values.
+    if (previous.fault !== null && content.fault === null)
+      this.#unsaved = pick(this.#unsaved, key => protectionKeys.some(one => one === key))
+    const repaired = previous.invalidKeys.filter(key => !content.invalidKeys.includes(key))
+    this.#unsaved = pick(this.#unsaved, key => !repaired.includes(key))
+  }
+
+  #save(): void {
+    const { raw, invalidKeys } = this.#content
+    const savable = pick(this.#unsaved, key => !invalidKeys.includes(key))
+    try {
+      writeAtomically(this.#file, `${JSON.stringify({ ...this.#saved, ...raw, ...savable }, null, 2)}\n`)
+      this.#saved = { ...this.#saved, ...savable }
+      this.#unsaved = pick(this.#unsaved, key => invalidKeys.includes(key))
+      this.#saveError = null
+    } catch (error) {
+      this.#saveError = `Could not save the settings to ${this.#file}: ${errorMessage(error)}.`
+    }
+  }
+
+  #publish(): void {
+    this.writeBlock = this.#blockMessage()
+    const message = this.#readProblem() ?? this.#saveError
+    if (message !== (this.problem.get()?.message ?? null)) {
+      const reason =
+        this.writeBlock !== null
+          ? 'WritesBlocked'
+          : message === this.#saveError
+            ? 'NotSaved'
+            : 'InvalidValues'
+      this.problem.set(message === null ? null : { kind: 'badConfig', message, reason })
+    }
+    this.value.set({ ...this.#saved, ...this.#unsaved })
+  }
+
+  /** The state that must take effect as soon as the file changes. */
+  #summary(): string {
+    return JSON.stringify([this.#readProblem(), protectionKeys.map(key => this.#saved[key])])
+  }
+
+  #blockMessage(): string | null {
+    const { fault } = this.#content
+    return fault === null
+      ? null
+      : `All contexts are read-only because ${this.#file} cannot be read. ${fault} Repair the file, or reset it in Settings › Storage.`
+  }
+
+  #readProblem(): string | null {
+    const { fault, invalidKeys } = this.#content
+    return fault !== null || invalidKeys.length === 0
+      ? this.#blockMessage()
+      : `${this.#file} has invalid values for ${invalidKeys.join(', ')}. Gatehouse uses the defaults for these settings and does not save them. Correct or remove the values.`
   }
 }
 
-/** Null when written. */
-function write(file: string, content: object): AppErrorBody | null {
-  try {
-    writeAtomically(file, `${JSON.stringify(content, null, 2)}\n`)
-    return null
-  } catch (error) {
-    return badSettings(`Could not save the settings to ${file}: ${errorMessage(error)}.`)
-  }
-}
-
-function isValid(key: keyof Settings, value: unknown): boolean {
-  return settingsSchema.shape[key].safeParse(value).success
-}
-
-function parseObject(text: string): ReadonlyMap<string, unknown> | null {
-  try {
-    const value: unknown = JSON.parse(text.replace(/^\uFEFF/, ''))
-    if (typeof value !== 'object' || value === null || Array.isArray(value)) return null
-    return new Map(Object.entries(value))
-  } catch {
-    return null
-  }
-}
-
-function definedOnly(patch: SettingsPatch): Partial<Settings> {
-  return Object.fromEntries(Object.entries(patch).filter(([, value]) => value !== undefined))
-}
-
-function badSettings(message: string): AppErrorBody {
-  return { kind: 'badConfig', message }
+function pick(settings: Partial<Settings>, isKept: (key: string) => boolean): Partial<Settings> {
+  return Object.fromEntries(Object.entries(settings).filter(([key]) => isKept(key)))
 }

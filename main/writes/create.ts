@@ -146,16 +146,23 @@ type RunNames =
   | 'writes.forgetRun'
   | 'writes.answer'
 
-function runHandlers({ plans, drafts, runs }: Parts): Pick<HandlersOf<'writes'>, RunNames> {
+function runHandlers({
+  sources: { settings },
+  plans,
+  drafts,
+  runs,
+}: Parts): Pick<HandlersOf<'writes'>, RunNames> {
   return {
     'writes.send': async ({ plan: id, typed, only }) => {
       const { plan, draft, steps, retries } = plans.find(id)
-      if (plan.isProtected)
+      settings.refresh()
+      if (plan.isProtected || settings.writeBlock !== null)
         throw new AppError({
           kind: 'invalid',
           reason: 'ProtectedContext',
           context: plan.context,
-          message: 'This context is read-only. Allow writes in Settings to apply changes.',
+          message:
+            settings.writeBlock ?? 'This context is read-only. Allow writes in Settings to apply changes.',
         })
       if (plan.typed !== null && plan.typed.text !== typed)
         throw new AppError({

@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import type { ContextEntry } from '../../shared/ipc/index.ts'
+import { type ContextEntry, idsOfContext } from '../../shared/ipc/index.ts'
 import { matchesName, ownValue, visibleText } from '../../shared/kube/index.ts'
 import { useSession, useSettings, useStream } from '../live/index.ts'
 import { addressOf, defaultNamespacesOf } from '../routing/index.ts'
@@ -81,17 +81,20 @@ interface ProtectionProps {
 }
 
 function Protection({ entry, pattern }: ProtectionProps) {
-  const isAlone = useSettings()?.protectedIds.includes(entry.id) ?? false
+  const isAlone = useSettings()?.protectedIds.some(id => idsOfContext(entry).includes(id)) ?? false
   return (
     <div className={styles.option}>
       <span className={styles.label}>Writes</span>
       <Checkbox
         isChecked={entry.isProtected}
-        isDisabled={pattern !== undefined}
+        isDisabled={pattern !== undefined || entry.writeBlock !== undefined}
         onChange={isProtected => protect(entry, isProtected)}
       >
         Read-only
       </Checkbox>
+      {entry.writeBlock !== undefined && (
+        <p className={styles.note}>All contexts are read-only until the settings file is repaired.</p>
+      )}
       {pattern !== undefined && (
         <p className={styles.note}>
           The context name matches the read-only pattern <code>{visibleText(pattern)}</code>.{' '}

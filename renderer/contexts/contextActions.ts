@@ -1,5 +1,10 @@
-import type { ContextEntry, SessionState, Settings } from '../../shared/ipc/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
+import {
+  type ContextEntry,
+  type SessionState,
+  type Settings,
+  withProtection,
+} from '../../shared/ipc/index.ts'
+import { type ContextId, matchesName } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { changeSettings, currentSettings, errorBody } from '../live/index.ts'
 import { requestClose } from '../panels/index.ts'
@@ -21,7 +26,7 @@ export function contextActions(sources: ContextActionSources): readonly MenuEntr
   const isOpen = session !== undefined && session.phase !== 'closed'
   const hasConsent = settings?.consents.includes(entry.id) ?? false
   const canProtect = entry.origin === 'kubeconfig'
-  const byName = entry.isProtected && !(settings?.protectedIds.includes(entry.id) ?? false)
+  const byName = settings?.protectedContexts.some(pattern => matchesName(pattern, entry.name)) ?? false
   return [
     { id: 'open', label: isOpen ? 'Switch to context' : 'Open', keys: '↵', run: () => open(entry) },
     { id: 'close', label: 'Close context', isDisabled: !isOpen, run: () => requestClose(entry.id) },
@@ -32,7 +37,7 @@ export function contextActions(sources: ContextActionSources): readonly MenuEntr
             id: 'protect',
             label: entry.isProtected ? 'Allow writes' : 'Make read-only',
             // Protected by a pattern: that is taken back in the settings, as it holds for others too.
-            isDisabled: byName,
+            isDisabled: byName || entry.writeBlock !== undefined,
             run: () => protect(entry, !entry.isProtected),
           },
         ]
@@ -85,8 +90,7 @@ export function assumeComplete(context: ContextId, isComplete: boolean, isOpen: 
 }
 
 export function protect(entry: ContextEntry, isProtected: boolean): void {
-  const others = (currentSettings()?.protectedIds ?? []).filter(id => id !== entry.id)
-  save({ protectedIds: isProtected ? [...others, entry.id] : others })
+  save({ protectedIds: withProtection(currentSettings()?.protectedIds ?? [], entry, isProtected) })
   announce(isProtected ? `${entry.name} is read-only` : `Writes to ${entry.name} are allowed`)
 }
 

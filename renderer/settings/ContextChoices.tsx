@@ -1,4 +1,4 @@
-import type { ContextEntry, Settings } from '../../shared/ipc/index.ts'
+import { type ContextEntry, idsOfContext, type Settings, withProtection } from '../../shared/ipc/index.ts'
 import { type ContextId, ownValue, visibleText } from '../../shared/kube/index.ts'
 import { useContextList, useSettings } from '../live/index.ts'
 import { addressOf } from '../routing/index.ts'
@@ -44,13 +44,14 @@ interface SingleContextsProps {
 }
 
 function SingleContexts({ settings, contexts }: SingleContextsProps) {
+  const entries = new Map(contexts.map(entry => [entry.id, entry]))
+  const listedIds = new Map(contexts.flatMap(({ id, aliases = [] }) => aliases.map(alias => [alias, id])))
   const ids = new Set([
-    ...settings.protectedIds,
+    ...settings.protectedIds.map(id => (entries.has(id) ? id : (listedIds.get(id) ?? id))),
     ...Object.keys(settings.colours),
     ...Object.keys(settings.defaultNamespaces),
     ...settings.consents,
   ])
-  const entries = new Map(contexts.map(entry => [entry.id, entry]))
   const nameOf = (id: ContextId) => entries.get(id)?.name ?? id
   const order = new Intl.Collator(undefined, { numeric: true })
   const sorted = [...ids].sort((a, b) => order.compare(nameOf(a), nameOf(b)))
@@ -84,7 +85,7 @@ function ContextLine({ id, entry, settings }: ContextLineProps) {
     save({
       colours: without(colours, id),
       defaultNamespaces: without(defaultNamespaces, id),
-      protectedIds: protectedIds.filter(other => other !== id),
+      protectedIds: withProtection(protectedIds, entry ?? { id }, false),
       consents: consents.filter(other => other !== id),
     })
   return (
@@ -111,7 +112,7 @@ function ContextLine({ id, entry, settings }: ContextLineProps) {
       </span>
       {entry === undefined && <span className={styles.note}>context not found</span>}
       {colour !== undefined && <Chip>{`color ${colour + 1}`}</Chip>}
-      {protectedIds.includes(id) && <Chip>read-only</Chip>}
+      {idsOfContext(entry ?? { id }).some(one => protectedIds.includes(one)) && <Chip>read-only</Chip>}
       {namespaces !== undefined && <Chip title={namespaces}>{`Namespaces: ${namespaces || 'all'}`}</Chip>}
       {consents.includes(id) && <Chip>confirmed</Chip>}
     </Line>

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { StoredItem, StoredWhat } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
-import { useCall, useContextList, useStream } from '../live/index.ts'
+import { useCall, useContextList, useSettingsProblem, useStream } from '../live/index.ts'
 import { Button, copyText, Dialog, Icon, Section } from '../ui/index.ts'
 import { Line, Lines } from './parts.tsx'
 import styles from './SettingsView.module.css'
@@ -23,7 +23,7 @@ const words: Readonly<Record<StoredWhat, Words>> = {
     clear: 'Reset…',
     ask: 'Reset all settings?',
     consequence:
-      'This resets the theme, colors, read-only contexts, confirmations, added kubeconfig paths, snapshot list, shortcuts and pinned kinds. Kubeconfig and snapshot files are not deleted.',
+      'This resets the theme, colors, read-only contexts, confirmations, added kubeconfig paths, snapshot list, shortcuts and pinned kinds. Kubeconfig and snapshot files are not deleted. An invalid settings file is kept as a backup in the same folder.',
   },
   log: { title: 'Log', clear: 'Clear', ask: null, consequence: '' },
   pasted: {
@@ -85,14 +85,19 @@ interface StoredLineProps {
 
 function StoredLine({ item, counts, onCleared }: StoredLineProps) {
   const [isAsking, setIsAsking] = useState(false)
-  const { what, path, bytes } = item
+  const problem = useSettingsProblem()
+  const { what, path, files, bytes } = item
   const { title, clear: verb, ask, consequence } = words[what]
   const run = async () => {
     setIsAsking(false)
     await clear(what, `${title}: cleared`)
     onCleared()
   }
-  const isEmpty = bytes === 0 && (what !== 'drafts' || counts.draftsInMemory === 0)
+  // An empty or unreachable settings file is invalid, and must be resettable.
+  const isEmpty =
+    what === 'settings'
+      ? files === 0 && problem === null
+      : bytes === 0 && (what !== 'drafts' || counts.draftsInMemory === 0)
   return (
     <Line
       action={

@@ -1,5 +1,6 @@
 import { useSettingsProblem } from '../live/index.ts'
-import { Age, Banner, EmptyState } from '../ui/index.ts'
+import { addressOf, navigate } from '../routing/index.ts'
+import { Age, Banner, Button, EmptyState } from '../ui/index.ts'
 
 /** In place of everything, when the engine does not admit this page. */
 export function EngineRefused() {
@@ -28,9 +29,17 @@ export function EngineLost({ since }: { readonly since: number }) {
   )
 }
 
-/** Above the views while the settings on disk are not those in use. */
+/** Above the views while the settings file is invalid or cannot be saved. */
 export function SettingsProblem() {
   const problem = useSettingsProblem()
   if (problem === null) return null
-  return <Banner meaning="warning">{problem.message}</Banner>
+  if (problem.reason !== 'WritesBlocked') return <Banner meaning="warning">{problem.message}</Banner>
+  return (
+    <Banner
+      meaning="bad"
+      actions={<Button onPress={() => navigate(addressOf.settings('storage'))}>Open Storage</Button>}
+    >
+      {problem.message} Until then, changes to settings and tabs are not saved.
+    </Banner>
+  )
 }

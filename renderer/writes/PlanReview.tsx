@@ -67,7 +67,10 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
     >
       <div ref={content} className={styles.review} tabIndex={-1}>
         {plan.isProtected && (
-          <Banner meaning="bad">{`${name} is read-only. To apply changes, turn off read-only mode in the context settings.`}</Banner>
+          <Banner meaning="bad">
+            {entry?.writeBlock ??
+              `${name} is read-only. To apply changes, turn off read-only mode in the context settings.`}
+          </Banner>
         )}
         {error !== null && <Banner meaning="bad">{error}</Banner>}
         <ImpactSection plan={plan} steps={chosen} onLeave={onClose} />

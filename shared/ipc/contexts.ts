@@ -28,6 +28,10 @@ export interface ContextEntry {
   readonly namespace: string
   readonly isCurrent: boolean
   readonly isProtected: boolean
+  /** Set if the context is read-only because the settings cannot be read: the reason and the remedy. */
+  readonly writeBlock?: string
+  /** IDs of this context under other paths to its kubeconfig: the real path, and those marked read-only. */
+  readonly aliases?: readonly ContextId[]
   /** Index into the palette of context colours, 0–11, chosen or derived from the name; equal names get different ones. */
   readonly colour: number
   /** Milliseconds since the epoch; absent when never opened. */

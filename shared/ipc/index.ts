@@ -9,6 +9,7 @@ export type * from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
 export { encode, FrameDecoder, framesOf } from './codec.ts'
 export type { Drift, DriftRow, KindComparison, KindDifference } from './compare.ts'
+export { idsOfContext, withProtection } from './contextIds.ts'
 export type {
   ContextEntry,
   ContextList,

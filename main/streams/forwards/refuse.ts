@@ -16,10 +16,11 @@ export function refuseForwards(entry: ContextEntry | null, context: ContextId): 
   })
 }
 
-function whyNot({ origin, isProtected, name }: ContextEntry): string | null {
+function whyNot({ origin, isProtected, writeBlock, name }: ContextEntry): string | null {
   if (origin === 'snapshot') return `Port forwarding is unavailable because ${name} is an offline snapshot.`
   if (origin === 'sample')
     return 'Port forwarding is unavailable in the sample cluster, because its Pods are simulated.'
+  if (writeBlock !== undefined) return writeBlock
   return isProtected
     ? `Port forwarding is blocked because ${name} is read-only. Allow writes in Settings.`
     : null

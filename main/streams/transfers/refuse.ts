@@ -11,10 +11,11 @@ export function refuseTransfers(entry: ContextEntry | null, context: ContextId):
   throw new AppError({ kind: 'invalid', reason, context, resource: 'copy files', message: why })
 }
 
-function whyNot({ origin, isProtected, name }: ContextEntry): string | null {
+function whyNot({ origin, isProtected, writeBlock, name }: ContextEntry): string | null {
   if (origin === 'snapshot') return `Container files are unavailable because ${name} is an offline snapshot.`
   if (origin === 'sample')
     return 'Container files are unavailable in the sample cluster, because its Pods are simulated.'
+  if (writeBlock !== undefined) return writeBlock
   return isProtected
     ? `Listing and copying files runs commands in the container, which is blocked because ${name} is read-only. Allow writes in Settings.`
     : null

@@ -71,7 +71,7 @@ export class Plans {
         ...consequences,
         ...(consequencesOf?.(steps) ?? []),
         ...groupEffects(steps, step => toolWarnings(step).map(text => ({ severity: 'warning', text }))),
-        ...(isProtected ? [protection] : []),
+        ...(isProtected ? [protection(this.#sources.settings.writeBlock)] : []),
       ],
       typed: this.#typedFor(context, confirmationOf(steps, typed ?? null)),
       canSend:
@@ -175,11 +175,12 @@ function deferred(planned: PlannedStep, steps: readonly PlannedStep[]): PlannedS
   return { ...planned, step: { ...step, isPreviewed: false, warnings: [...step.warnings, warning] } }
 }
 
-const protection: Consequence = {
-  severity: 'info',
-  text: 'This context is read-only. Allow writes in Settings to apply changes.',
-  refs: [],
-  total: 0,
+function protection(writeBlock: string | null): Consequence {
+  const text =
+    writeBlock === null
+      ? 'This context is read-only. Allow writes in Settings to apply changes.'
+      : 'This context is read-only until the settings file is repaired.'
+  return { severity: 'info', text, refs: [], total: 0 }
 }
 
 /** All steps, with whole objects as long as they are not too much for one message. */

@@ -1,6 +1,6 @@
-import { nearestName } from '../../../shared/admission/authoring/index.ts'
 import type { EvaluatedExpression, KindSchema } from '../../../shared/ipc/index.ts'
 import { isMapping } from '../../../shared/kube/index.ts'
+import { nearestName } from '../../../shared/words/index.ts'
 
 /** What went wrong, without the expression in which it did. */
 export function faultOf(message: string): string {

@@ -1,4 +1,4 @@
-import { issueInWords, nearestName } from '../../../shared/admission/authoring/index.ts'
+import { issueInWords } from '../../../shared/admission/authoring/index.ts'
 import {
   checkExpressions,
   type ExpressionIssue,
@@ -7,6 +7,7 @@ import {
 import type { SchemaSet } from '../../../shared/diff/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import { type ManifestProblem, problemsIn } from '../../../shared/manifest/index.ts'
+import { nearestName } from '../../../shared/words/index.ts'
 import { type CompletionSources, suggestionsFor } from './completion.ts'
 import { documentPlaces, type ExpressionPlace, issueRange } from './places.ts'
 import { type CelScope, type CelSetup, type KindName, matchedKinds } from './targets.ts'

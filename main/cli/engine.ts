@@ -1,0 +1,21 @@
+import { createEngine, type Engine, type EngineOptions } from '../engine.ts'
+import type { SettingsStore } from '../settings/index.ts'
+import { oneLine } from './terminal.ts'
+
+/** Creates the engine for a command. */
+export async function startEngine(options: Omit<EngineOptions, 'host'>): Promise<Engine> {
+  const engine = await createEngine({ host: 'serve', ...options })
+  warnAboutSettings(engine.settingsProblem)
+  return engine
+}
+
+/** Prints the current problem with the settings file, and each later one. */
+export function warnAboutSettings(problem: SettingsStore['problem']): void {
+  const warn = (): void => {
+    const { reason, message = '' } = problem.get() ?? {}
+    // A read-only home folder is normal in CI, and commands save only the time of last use.
+    if (message !== '' && reason !== 'NotSaved') console.error(`warning: ${oneLine(message)}`)
+  }
+  warn()
+  problem.subscribe(warn)
+}
