@@ -1,10 +1,9 @@
 // Runs the CLI in a checkout: installs dependencies and rebuilds a stale bundle first.
 import { join } from 'node:path'
 import { passSignalsOn, run } from './child.mjs'
-import { ensureDependencies, ensureNode, root } from './prepare.mjs'
+import { prepare, root } from './prepare.mjs'
 
-ensureDependencies()
-const { node, env } = ensureNode()
+const { node, env } = prepare()
 passSignalsOn()
 const quiet = ['--disable-warning=ExperimentalWarning']
 const built = await run(node, [...quiet, join(root, 'build', 'tasks', 'build.ts'), '--if-stale'], {

@@ -1,7 +1,6 @@
-// What a fresh clone needs before anything of ours can run: the packages of package-lock.json
-// and a current Node. Runs on Node 20, without packages.
+// Installs what a fresh clone needs: a current Node, then the packages of package-lock.json.
+// Runs on Node 20, without packages.
 import { spawnSync } from 'node:child_process'
-import { createHash } from 'node:crypto'
 import {
   closeSync,
   existsSync,
@@ -9,12 +8,14 @@ import {
   mkdirSync,
   openSync,
   readFileSync,
+  realpathSync,
   rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { missingPackages } from './installed.mjs'
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 
@@ -24,119 +25,123 @@ const oldestNode = [24, 5]
 /** npm packages that hold a Node binary and nothing else: no install script is needed. */
 const nodePackages = JSON.parse(readFileSync(join(root, 'build', 'nodePackages.json'), 'utf8'))
 
-function npm(args) {
-  // An outer `npm install -g` or `npm pack --dry-run` passes its flags down through the environment.
-  const local = ['--global=false', '--location=project', '--no-dry-run', '--include=dev']
-  // npm is a batch file on Windows and needs a shell. All arguments are constants without spaces.
-  const result = spawnSync(['npm', ...args, ...local].join(' '), {
-    cwd: root,
-    env: { ...process.env, GATEHOUSE_SKIP_PREPARE: '1' },
-    stdio: ['ignore', 2, 2],
-    shell: true,
-  })
-  if (result.status !== 0) {
-    console.error(`“npm ${args.join(' ')}” failed; its own lines above say why.`)
-    process.exit(1)
-  }
+const ownNode = { node: process.execPath, env: process.env, arch: process.arch }
+const lockFile = join(root, '.node', 'installing')
+/** An older lock file is left over from an installation that was killed. */
+const maxInstallMs = 15 * 60_000
+
+/** Returns the path of a current Node, and an environment in which `node` is that Node. */
+export function prepare() {
+  // The order matters: npm chooses native packages for the Node that runs it.
+  const runtime = ensureNode()
+  ensureDependencies(runtime)
+  return runtime
 }
 
-const modules = join(root, 'node_modules')
-const mark = join(modules, '.gatehouse-lock')
-const installing = join(root, '.node', 'installing')
-/** An installation that takes longer than this has died, in milliseconds. */
-const longestInstallation = 15 * 60_000
-
-/** Installs the locked packages when node_modules is missing or of another lock file. */
-export function ensureDependencies() {
-  if (isInstalled()) return
-  if (lstatSync(modules, { throwIfNoEntry: false })?.isSymbolicLink()) {
-    console.error(
-      'node_modules is a link to a folder without the packages of package-lock.json, and installing would empty that folder. Remove the link and try again.',
-    )
-    process.exit(1)
-  }
-  oneAtATime(() => {
-    if (isInstalled()) return
-    console.error('Installing the packages of package-lock.json …')
-    npm(['ci', '--prefix', '.', '--no-audit', '--no-fund', '--loglevel=error'])
-    writeFileSync(mark, lockHash())
-  })
+function ensureNode() {
+  const [major, minor] = process.versions.node.split('.').map(Number)
+  if (major > oldestNode[0] || (major === oldestNode[0] && minor >= oldestNode[1])) return ownNode
+  const platform = `${process.platform}-${process.arch}`
+  const wanted = nodePackages[platform]
+  if (wanted === undefined)
+    fail(`Cannot download Node for ${platform}. Install Node ${oldestNode.join('.')} or newer and try again.`)
+  const name = wanted.slice(0, wanted.lastIndexOf('@'))
+  const arch = name.slice(name.lastIndexOf('-') + 1)
+  const folder = join(root, '.node')
+  const mark = join(folder, 'installed')
+  installUnless(
+    () => existsSync(mark) && readFileSync(mark, 'utf8') === wanted,
+    () => {
+      console.error(
+        `Node ${process.versions.node} is too old to build Gatehouse. Downloading ${wanted} into .node …`,
+      )
+      writeFileSync(join(folder, 'package.json'), '{"private":true}')
+      // Windows on Arm emulates the x64 build, which npm installs only with --force.
+      const force = arch === process.arch ? [] : ['--force']
+      npm(ownNode, ['install', '--prefix', '.node', '--no-save', ...force, wanted])
+      writeFileSync(mark, wanted)
+    },
+  )
+  const bin = join(folder, 'node_modules', name, 'bin')
+  const node = join(bin, process.platform === 'win32' ? 'node.exe' : 'node')
+  return { node, env: { ...process.env, PATH: `${bin}${delimiter}${process.env.PATH ?? ''}` }, arch }
 }
 
-function lockHash() {
-  return createHash('sha256')
-    .update(readFileSync(join(root, 'package-lock.json')))
-    .digest('hex')
-}
-
-/** By our own mark, or by what npm says it installed: whoever ran `npm ci` by hand has no mark. */
-function isInstalled() {
-  if (existsSync(mark) && readFileSync(mark, 'utf8') === lockHash()) return true
-  const npmsOwn = join(modules, '.package-lock.json')
-  if (!existsSync(npmsOwn)) return false
-  const { packages: installed } = JSON.parse(readFileSync(npmsOwn, 'utf8'))
-  const { packages: locked } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8'))
-  return Object.entries(locked).every(
-    ([path, { version, optional }]) =>
-      path === '' ||
-      installed[path]?.version === version ||
-      (optional === true && installed[path] === undefined),
+function ensureDependencies(runtime) {
+  const missing = () => missingPackages(root, process.platform, runtime.arch)
+  installUnless(
+    () => missing().length === 0,
+    () => {
+      if (lstatSync(join(root, 'node_modules'), { throwIfNoEntry: false })?.isSymbolicLink())
+        fail(
+          'Cannot install the missing packages, because node_modules is a link and npm would empty its target. Remove the link and try again.',
+        )
+      console.error('Installing the packages of package-lock.json …')
+      npm(runtime, ['ci', '--prefix', '.', '--include=optional'])
+      const skipped = missing()
+      if (skipped.length > 0)
+        fail(
+          `npm did not install ${skipped.join(', ')}. Check your network and npm registry, then try again.`,
+        )
+    },
   )
 }
 
-/** Two installations at once would empty the folder below each other. */
-function oneAtATime(install) {
-  mkdirSync(dirname(installing), { recursive: true })
-  for (let told = false; ; told = true) {
+function npm({ node, env }, args) {
+  // An outer `npm install -g` or `npm pack --dry-run` passes its flags down through the environment.
+  const local = ['--global=false', '--location=project', '--no-dry-run', '--include=dev']
+  const all = [...args, ...local, '--no-audit', '--no-fund', '--loglevel=error']
+  const options = { cwd: root, env: { ...env, GATEHOUSE_SKIP_PREPARE: '1' }, stdio: ['ignore', 2, 2] }
+  const script = npmScript()
+  // npm is a batch file on Windows and needs a shell. All arguments are constants without spaces.
+  const { status, error } =
+    script === undefined
+      ? spawnSync(['npm', ...all].join(' '), { ...options, shell: true })
+      : spawnSync(node, [script, ...all], options)
+  if (status !== 0) fail(`npm ${args.join(' ')} failed. ${error?.message ?? 'See the output above.'}`)
+}
+
+/** npm's entry point. The `npm` command can ignore PATH and start the Node that it was installed with. */
+function npmScript() {
+  const folders = [dirname(process.execPath), ...(process.env.PATH ?? '').split(delimiter)]
+  return [
+    process.env.npm_execpath ?? '',
+    ...folders.flatMap(folder => [join(folder, 'npm'), join(folder, 'node_modules/npm/bin/npm-cli.js')]),
+  ]
+    .filter(path => existsSync(path))
+    .map(path => realpathSync(path))
+    .find(path => path.endsWith('npm-cli.js'))
+}
+
+/** Installs under a lock, because two installations at once would delete each other's files. */
+function installUnless(isInstalled, install) {
+  if (isInstalled()) return
+  mkdirSync(dirname(lockFile), { recursive: true })
+  for (let hasWaited = false; ; hasWaited = true) {
     try {
-      closeSync(openSync(installing, 'wx'))
+      closeSync(openSync(lockFile, 'wx'))
       break
     } catch (error) {
       if (error.code !== 'EEXIST') throw error
-      const since = statSync(installing, { throwIfNoEntry: false })?.mtimeMs ?? 0
-      if (Date.now() - since > longestInstallation) rmSync(installing, { force: true })
-      else if (!told) console.error('Another start is installing the packages; waiting for it …')
+      const since = statSync(lockFile, { throwIfNoEntry: false })?.mtimeMs ?? 0
+      if (Date.now() - since > maxInstallMs) release()
+      else if (!hasWaited)
+        console.error(`Waiting for another installation. If none is running, delete ${lockFile}.`)
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500)
     }
   }
-  // npm’s failure ends the process.
+  // `fail` ends the process.
   process.once('exit', release)
-  install()
+  if (!isInstalled()) install()
   process.off('exit', release)
   release()
 }
 
 function release() {
-  rmSync(installing, { force: true })
+  rmSync(lockFile, { force: true })
 }
 
-/** Path of a current Node and an environment in which `node` means that one. */
-export function ensureNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number)
-  if (major > oldestNode[0] || (major === oldestNode[0] && minor >= oldestNode[1])) {
-    return { node: process.execPath, env: process.env }
-  }
-  const platform = `${process.platform}-${process.arch}`
-  const wanted = nodePackages[platform]
-  if (wanted === undefined) {
-    console.error(
-      `Node ${oldestNode.join('.')} or newer is needed; npm has none for ${platform}. Install it and try again.`,
-    )
-    process.exit(1)
-  }
-  const name = wanted.slice(0, wanted.lastIndexOf('@'))
-  const folder = join(root, '.node')
-  const mark = join(folder, 'installed')
-  const bin = join(folder, 'node_modules', name, 'bin')
-  if (!existsSync(mark) || readFileSync(mark, 'utf8') !== wanted) {
-    console.error(
-      `Node ${process.versions.node} is too old to build Gatehouse; fetching ${wanted} into .node …`,
-    )
-    mkdirSync(folder, { recursive: true })
-    writeFileSync(join(folder, 'package.json'), '{"private":true}')
-    npm(['install', '--prefix', '.node', '--no-save', '--no-audit', '--no-fund', '--loglevel=error', wanted])
-    writeFileSync(mark, wanted)
-  }
-  const node = join(bin, process.platform === 'win32' ? 'node.exe' : 'node')
-  return { node, env: { ...process.env, PATH: `${bin}${delimiter}${process.env.PATH ?? ''}` } }
+function fail(message) {
+  console.error(message)
+  process.exit(1)
 }

@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { ensureDependencies, ensureNode, root } from './prepare.mjs'
+import { prepare, root } from './prepare.mjs'
 
 const [task = '', ...args] = process.argv.slice(2)
 const file = join(root, 'build', 'tasks', `${task}.ts`)
@@ -12,8 +12,7 @@ if (!existsSync(file)) {
   console.error(`There is no task “${task}”. See the scripts in package.json.`)
   process.exit(2)
 }
-ensureDependencies()
-const { node, env } = ensureNode()
+const { node, env } = prepare()
 const result = spawnSync(node, ['--disable-warning=ExperimentalWarning', file, ...args], {
   stdio: 'inherit',
   env,

@@ -39,6 +39,24 @@ async function checkInstall(node: string, source: string, isGlobal: boolean): Pr
   }
 }
 
+/** Builds in a fresh clone. On these Node versions, npm skips the native packages of the bundler. */
+async function checkCheckout(node: string, setup: readonly string[]): Promise<void> {
+  const checkout = await mkdtemp(join(folder, 'checkout-'))
+  const name = `Node ${node}, checkout${setup.length > 0 ? ` after npm ${setup.join(' ')}` : ''}`
+  try {
+    await run(node, folder, 'git', 'clone', repository, checkout)
+    if (setup.length > 0) await run(node, checkout, 'npm', ...setup)
+    await run(node, checkout, 'npm', 'run', 'build')
+    await exerciseCli(join(checkout, 'build/gatehouse.mjs'), pathWithNode(node), cluster)
+    console.log(`ok     ${name}`)
+  } catch (error) {
+    console.log(`FAILED ${name}: ${String(error).slice(0, 3000)}`)
+    process.exitCode = 1
+  } finally {
+    await rm(checkout, { recursive: true, force: true })
+  }
+}
+
 try {
   const versions = ['20.20.2', '22.24.0', '24.22.3'] as const
   const [oldest] = versions
@@ -46,6 +64,9 @@ try {
   await run(oldest, folder, 'git', 'clone', repository, clone)
   await run(oldest, clone, 'npm', 'pack')
   assert.equal((await run(oldest, clone, 'npx', 'gatehouse', '--version')).trim(), packageFile.version)
+  await checkCheckout('20.12.0', [])
+  await checkCheckout('22.0.0', ['ci'])
+  await checkCheckout('20.12.0', ['install', '--ignore-scripts'])
   for (const node of ['20.12.0', '22.0.0', '24.0.0']) await checkInstall(node, tarball, false)
   for (const node of versions)
     for (const source of [tarball, `git+${pathToFileURL(repository)}`])

@@ -1,0 +1,26 @@
+// Compares node_modules with package-lock.json. Runs on Node 20, without packages.
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+const packagesOf = file => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).packages : {})
+
+/**
+ * The locked packages that a Node for this platform and architecture needs, and that are not installed.
+ * npm silently skips an optional native package if its `engines` or `cpu` excludes the Node that runs npm.
+ */
+export function missingPackages(root, platform, arch) {
+  const locked = packagesOf(join(root, 'package-lock.json'))
+  const installed = packagesOf(join(root, 'node_modules', '.package-lock.json'))
+  const has = path => path in locked && installed[path]?.version === locked[path].version
+  const hasNative = path => has(path) && existsSync(join(root, path))
+  return Object.entries(locked)
+    .filter(([path, { optional, os, cpu }]) => {
+      if (path === '') return false
+      if (!optional) return !has(path)
+      if (!os?.includes(platform) || cpu?.includes(arch) === false) return false
+      // npm installs either the glibc or the musl build.
+      const base = path.replace(/-(gnu|musl)$/, '')
+      return ![base, `${base}-gnu`, `${base}-musl`].some(hasNative)
+    })
+    .map(([path]) => path.slice('node_modules/'.length))
+}

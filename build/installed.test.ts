@@ -1,0 +1,45 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { missingPackages } from './installed.mjs'
+
+const native = (os: string, cpu: string) => ({ version: '1', optional: true, os: [os], cpu: [cpu] })
+const locked: Readonly<Record<string, object>> = {
+  tool: { version: '1' },
+  extra: { version: '1', optional: true },
+  'linux-x64-gnu': native('linux', 'x64'),
+  'linux-x64-musl': native('linux', 'x64'),
+  'win32-x64': native('win32', 'x64'),
+  'win32-arm64': native('win32', 'arm64'),
+}
+
+function checkout(names: readonly string[], changed: Readonly<Record<string, object>> = {}): string {
+  const root = mkdtempSync(join(tmpdir(), 'installed-'))
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+  const lock = (listed: readonly string[], entries: typeof locked): string =>
+    JSON.stringify({
+      packages: Object.fromEntries(listed.map(name => [`node_modules/${name}`, entries[name]])),
+    })
+  writeFileSync(join(root, 'package-lock.json'), lock(Object.keys(locked), locked))
+  for (const name of names) mkdirSync(join(root, 'node_modules', name), { recursive: true })
+  if (names.length > 0)
+    writeFileSync(join(root, 'node_modules/.package-lock.json'), lock(names, { ...locked, ...changed }))
+  return root
+}
+
+it.each([
+  ['a glibc installation', ['tool', 'linux-x64-gnu'], 'linux', []],
+  ['a musl installation', ['tool', 'linux-x64-musl'], 'linux', []],
+  ['a fresh clone', [], 'win32', ['tool', 'win32-x64']],
+  ['an installation by an old Node', ['tool'], 'linux', ['linux-x64-gnu', 'linux-x64-musl']],
+  ['an installation for another architecture', ['tool', 'win32-arm64'], 'win32', ['win32-x64']],
+])('lists what is missing from %s', (_name, installed, platform, missing) => {
+  expect(missingPackages(checkout(installed), platform, 'x64')).toEqual(missing)
+})
+
+it('lists outdated and deleted packages', () => {
+  const root = checkout(['tool', 'win32-x64'], { tool: { version: '0' } })
+  rmSync(join(root, 'node_modules/win32-x64'), { recursive: true })
+  expect(missingPackages(root, 'win32', 'x64')).toEqual(['tool', 'win32-x64'])
+})
