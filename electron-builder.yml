@@ -110,8 +110,11 @@ linux:
       Keywords: kubernetes;cluster;admission;kubectl;
       StartupWMClass: gatehouse
       StartupNotify: "true"
+# The default AppImage runtime needs FUSE 2, which Ubuntu 22.04 and later do not install.
+toolsets:
+  appimage: "1.0.3"
 appImage:
-  # The default is --no-sandbox.
+  # Never start with --no-sandbox by default.
   executableArgs: []
 deb:
   packageCategory: utils

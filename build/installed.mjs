@@ -17,7 +17,7 @@ export function missingPackages(root, platform, arch) {
     .filter(([path, { optional, os, cpu }]) => {
       if (path === '') return false
       if (!optional) return !has(path)
-      if (!os?.includes(platform) || cpu?.includes(arch) === false) return false
+      if (!os?.includes(platform) || !cpu?.includes(arch)) return false
       // npm installs either the glibc or the musl build.
       const base = path.replace(/-(gnu|musl)$/, '')
       return ![base, `${base}-gnu`, `${base}-musl`].some(hasNative)

@@ -39,3 +39,10 @@ test('an engine whose sample cluster could not start closes in order', async () 
   await opening
   await expect(engine.close()).resolves.toBeUndefined()
 })
+
+test('reports a failed login shell with the context list', async () => {
+  const other = await createEngine({ host: 'electron', version: '0', env: { HOME: folder }, shellEnv: null })
+  expect(other.kubeconfig.list.get().hasShellFailed).toBe(true)
+  expect(engine.kubeconfig.list.get().hasShellFailed).toBeUndefined()
+  await Promise.all([other.close(), engine.close()])
+})

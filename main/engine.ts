@@ -1,4 +1,3 @@
-import { homedir } from 'node:os'
 import { join } from 'node:path'
 import type { PlannedChanges } from '../shared/admission/audit/index.ts'
 import { Observable, type ReadonlyObservable, systemClock } from '../shared/flow/index.ts'
@@ -38,6 +37,7 @@ import { createGraph } from './graph/index.ts'
 import { createHelm } from './helm/index.ts'
 import {
   createKubeconfig,
+  homeFolder,
   type ImpersonationOverride,
   type Kubeconfig,
   tokenUpdatesSettled,
@@ -133,7 +133,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   if (options.shellEnv === null) log.warn('The login shell failed or timed out. Its variables are not used.')
   const settingsFile = join(folder, 'settings.json')
   const settings = createSettings(settingsFile, { clock })
-  const home = env.HOME ?? homedir()
+  const home = homeFolder(env)
   const dumps = dumpsOf(settings, home, log, context => contexts.close(context))
   const extra = new Observable<readonly ContextEntry[]>([sampleEntry, ...dumps.entries.get()])
   dumps.entries.subscribe(entries => extra.set([sampleEntry, ...entries]))
@@ -145,6 +145,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     dataFolder: folder,
     extra,
     impersonate: options.impersonate,
+    hasShellFailed: options.shellEnv === null,
   })
   const watches = watchesOf(log)
   const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
@@ -354,7 +355,7 @@ function streamsOf(
   { diagnostics: { log }, watches, settings, kubeconfig, env, dumps, folder }: Parts,
   contexts: Contexts,
 ) {
-  const home = env.HOME ?? homedir()
+  const home = homeFolder(env)
   const onBug = (error: unknown): void => log.error('streams', { error: String(error) })
   const sources = { contexts, clock, onBug }
   const logs = createLogs({ ...sources, watches, home, isDump: context => dumps.has(context) })

@@ -2,14 +2,18 @@ import { join } from 'node:path'
 import { systemClock } from '../shared/flow/index.ts'
 import { createEngine } from './engine.ts'
 import { runDesktop } from './hosts/electron/index.ts'
-import { launcherEnvironment } from './session/index.ts'
+import { launcherEnvironment, trustExtraCas } from './session/index.ts'
 import { settingsFolder } from './settings/index.ts'
 
 runDesktop({
   // dist/main/index.js, in the project as in the packaged app.
   dist: join(import.meta.dirname, '..'),
   folder: settingsFolder(process.env, process.platform),
-  engine: async version => createEngine({ host: 'electron', version, shellEnv: await shellEnv }),
+  engine: async version => {
+    const env = await shellEnv
+    trustExtraCas(env?.NODE_EXTRA_CA_CERTS)
+    return createEngine({ host: 'electron', version, shellEnv: env })
+  },
 })
 
 // The login shell runs while Electron initializes. A second instance has already exited by now.

@@ -37,16 +37,29 @@ export async function addCli(resources: string, platform: string, arch: string):
   await writeFile(join(folder, 'bin', command), launcher, { mode: 0o755 })
 }
 
+interface LinuxScripts {
+  readonly afterInstall: string
+  readonly afterRemove: string
+}
+
 /** Writes electron-builder's deb and rpm scripts, changed to link /usr/bin/gatehouse to the launcher. */
-export async function writeLinuxScripts(
-  folder: string,
-): Promise<{ afterInstall: string; afterRemove: string }> {
-  const write = async (name: string): Promise<string> => {
+export async function writeLinuxScripts(folder: string): Promise<Record<'deb' | 'rpm', LinuxScripts>> {
+  const write = async (format: string, name: string, firstLine = ''): Promise<string> => {
     const template = await readFile(join(root, 'node_modules/app-builder-lib/templates/linux', name), 'utf8')
     const script = template.replace(/('\/opt\/[^/']+)\/\$\{executable\}'/g, "$1/resources/cli/bin/gatehouse'")
     if (script === template) throw new Error(`Cannot find the link target in electron-builder's ${name}.`)
-    await writeFile(join(folder, name), script)
-    return join(folder, name)
+    const file = join(folder, `${format}-${name}`)
+    await writeFile(
+      file,
+      script.replace(/^#!.*\n/, shebang => `${shebang}${firstLine}`),
+    )
+    return file
   }
-  return { afterInstall: await write('after-install.tpl'), afterRemove: await write('after-remove.tpl') }
+  const afterInstall = await write('linux', 'after-install.tpl')
+  // On upgrade, rpm runs the old removal script after the new install script. $1 counts the remaining versions.
+  const skipOnUpgrade = '[ "$1" -ge 1 ] && exit 0\n'
+  return {
+    deb: { afterInstall, afterRemove: await write('deb', 'after-remove.tpl') },
+    rpm: { afterInstall, afterRemove: await write('rpm', 'after-remove.tpl', skipOnUpgrade) },
+  }
 }

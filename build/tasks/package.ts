@@ -33,11 +33,9 @@ const changes = releaseConfiguration(process.platform, process.env, console.erro
 async function packOn(runtime: string): Promise<number> {
   await stage(join(release, 'app'))
   const config = join(release, 'builder.json')
-  const scripts = await writeLinuxScripts(release)
   await writeConfiguration(config, {
     ...changes,
-    deb: scripts,
-    rpm: scripts,
+    ...(await writeLinuxScripts(release)),
     ...(wantsInstallers ? {} : { electronDist: runtime }),
   })
   const kind = wantsInstallers ? [] : ['--dir']

@@ -3,6 +3,7 @@
  * Only refreshed OIDC tokens are written back. Credentials go to the session only.
  */
 
+export { homeFolder } from './home.ts'
 export { idTokenClaims } from './idToken.ts'
 export { createKubeconfig } from './kubeconfig.ts'
 export { isProtectedBy } from './list.ts'

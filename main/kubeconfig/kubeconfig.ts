@@ -28,6 +28,8 @@ interface KubeconfigOptions {
   /** Contexts that come from no kubeconfig: the sample cluster and opened snapshots. */
   readonly extra?: ReadonlyObservable<readonly ContextEntry[]>
   readonly impersonate?: ImpersonationOverride | undefined
+  /** The login shell failed, so `env` may lack KUBECONFIG. */
+  readonly hasShellFailed?: boolean
 }
 
 /**
@@ -232,6 +234,7 @@ class KubeconfigFiles implements Kubeconfig {
       writeBlock === null ? entry : { ...entry, isProtected: true, writeBlock },
     )
     const list = {
+      ...(this.#options.hasShellFailed && { hasShellFailed: true }),
       contexts,
       files: islands.map(fileOf),
       ...(missingCurrent === '' ? {} : { missingCurrent }),

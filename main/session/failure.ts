@@ -12,18 +12,28 @@ export interface Destination {
   readonly tlsServerName: string
 }
 
+/** Since macOS 15, an app without this permission gets EHOSTUNREACH for local addresses. */
+const localNetworkAdvice =
+  'For a local address, allow Gatehouse or your terminal in System Settings › Privacy & Security › Local Network.'
+
 /**
  * Says in words why no answer came: name resolution, connection, TLS, time, proxy.
  * @param purpose what was asked for, e.g. `list pods`
  */
-export function networkFailure(error: unknown, destination: Destination, purpose: string): AppError {
+export function networkFailure(
+  error: unknown,
+  destination: Destination,
+  purpose: string,
+  platform: NodeJS.Platform = process.platform,
+): AppError {
   if (error instanceof AppError) return error
   const { code, text } = rootOf(error)
+  const message = sentence(code, text, destination)
   const body: AppErrorBody = {
     kind: 'unreachable',
     context: destination.context,
     resource: purpose,
-    message: sentence(code, text, destination),
+    message: platform === 'darwin' && code === 'EHOSTUNREACH' ? `${message} ${localNetworkAdvice}` : message,
     reason: code || 'Network',
     ...(text === '' ? {} : { causes: [text] }),
   }

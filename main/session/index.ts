@@ -8,7 +8,7 @@ export { orAborted } from './orAborted.ts'
 export { parseJson } from './response.ts'
 export { openSession } from './session.ts'
 export { SignIns } from './signIns.ts'
-export { signatureOptions } from './trust.ts'
+export { signatureOptions, trustExtraCas } from './trust.ts'
 export {
   accessReviewRequest,
   selfAccessReviewRequest,

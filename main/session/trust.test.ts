@@ -8,7 +8,7 @@ import tls from 'node:tls'
 import { promisify } from 'node:util'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { Authority, json, type Pair, singleContext, TestServer } from './fixture/index.ts'
-import { trustOptions } from './trust.ts'
+import { trustExtraCas, trustOptions } from './trust.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'trust-'))
 /** Known to the system, as those of companies are. */
@@ -145,4 +145,26 @@ test.each([
     `import tls from 'node:tls'; ${patch}`,
   )
   expect(state).toMatchObject({ phase: 'ready' })
+})
+
+test('trusts the CAs of an extra file, and keeps the system CAs if the file is invalid', () => {
+  vi.spyOn(tls, 'getCACertificates').mockReturnValue(['system'])
+  const setDefault = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
+  const file = path.join(folder, 'extra.pem')
+  const warnings: string[] = []
+  const load = (text: string): unknown => {
+    writeFileSync(file, text)
+    trustExtraCas(file)
+    trustOptions(undefined, message => warnings.push(message))
+    return setDefault.mock.lastCall?.[0]
+  }
+  const certificates = [company.pair.cert, cluster.pair.cert].map(pem => pem.replaceAll('\r', ''))
+  expect(load(`# Company CAs\n${certificates.join('')}`)).toEqual(['system', ...certificates])
+  expect(warnings).toEqual([])
+  expect(load('not PEM')).toEqual(['system'])
+  expect(warnings).toEqual([
+    `Cannot load NODE_EXTRA_CA_CERTS (${file}): the file contains no PEM certificate`,
+  ])
+  trustExtraCas(undefined)
+  vi.restoreAllMocks()
 })

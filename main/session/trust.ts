@@ -1,7 +1,10 @@
+import { X509Certificate } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import tls from 'node:tls'
 import { errorMessage } from '../../shared/errors/index.ts'
 
 let systemTrust: tls.SecureContextOptions | undefined
+let extraCaFile: string | undefined
 let signatures: tls.SecureContextOptions | undefined
 
 /** What Go accepts. Electron's BoringSSL leaves out Ed25519 and P-521 by default. */
@@ -42,6 +45,26 @@ export function trustOptions(
   return { ...anchors, ...signatureOptions(), minVersion: 'TLSv1.2' }
 }
 
+/** Also trusts the CAs in a PEM file. The installed app needs this, because a fuse removes NODE_EXTRA_CA_CERTS. */
+export function trustExtraCas(file: string | undefined): void {
+  extraCaFile = file
+  systemTrust = undefined
+}
+
+function extraCas(warn: (message: string) => void): readonly string[] {
+  if (!extraCaFile) return []
+  try {
+    const blocks = readFileSync(extraCaFile, 'utf8').match(
+      /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g,
+    )
+    if (blocks === null) throw new Error('the file contains no PEM certificate')
+    return blocks.map(block => new X509Certificate(block).toString())
+  } catch (error) {
+    warn(`Cannot load NODE_EXTRA_CA_CERTS (${extraCaFile}): ${errorMessage(error)}`)
+    return []
+  }
+}
+
 /**
  * Adds the system's CAs to Node's. Setting the process default saves 20 to 50 ms per TLS context.
  * Node 24.0 to 24.4 cannot do that, so the certificates are returned as an option there.
@@ -49,7 +72,13 @@ export function trustOptions(
 function trustSystem(warn: (message: string) => void): tls.SecureContextOptions {
   if (systemTrust !== undefined) return systemTrust
   try {
-    const ca = [...new Set([...tls.getCACertificates('default'), ...tls.getCACertificates('system')])]
+    const ca = [
+      ...new Set([
+        ...tls.getCACertificates('default'),
+        ...tls.getCACertificates('system'),
+        ...extraCas(warn),
+      ]),
+    ]
     const canSetDefault = typeof tls.setDefaultCACertificates === 'function'
     if (canSetDefault) tls.setDefaultCACertificates(ca)
     systemTrust = canSetDefault ? {} : { ca }

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import { counted } from '../../shared/words/index.ts'
 import { useContextList } from '../live/index.ts'
 import { focusRows } from '../table/index.ts'
-import { Button, FilterField, Icon, useIsWider } from '../ui/index.ts'
+import { Banner, Button, FilterField, Icon, useIsWider } from '../ui/index.ts'
 import styles from './Contexts.module.css'
 import { ContextTable } from './ContextTable.tsx'
 import { showDoor } from './doors.ts'
@@ -37,6 +37,13 @@ export function ContextsView() {
     <FileDrop>
       <div className={styles.view}>
         <Head {...parts} />
+        {list.hasShellFailed && (
+          <Banner meaning="warning">
+            <strong>Contexts may be missing.</strong> Your login shell failed or timed out, so Gatehouse could
+            not read variables such as <code>KUBECONFIG</code> and <code>HTTPS_PROXY</code>. Start Gatehouse
+            from a terminal, or add your kubeconfig files here.
+          </Banner>
+        )}
         <FileProblems files={list.files} />
         <ContextTable {...parts} onRow={onRow} />
         <OpenDialog opening={opening} />

@@ -61,6 +61,8 @@ export interface ContextList {
   readonly files: readonly KubeconfigFile[]
   /** The current-context that kubectl would use, where no file has a context of that name. */
   readonly missingCurrent?: string
+  /** The login shell failed or timed out, so the contexts in its KUBECONFIG may be missing. */
+  readonly hasShellFailed?: boolean
 }
 
 export type SessionPhase = 'closed' | 'connecting' | 'ready' | 'loginNeeded' | 'unreachable'

@@ -9,7 +9,7 @@ it.each([
     "ln -s '/Users/o'\\''neil/My Apps/cli/bin/gatehouse' /usr/local/bin",
   ],
   ['linux', '/tmp/.mount_1', { APPIMAGE: '/opt/g.AppImage' }, "ln -s '/opt/g.AppImage' /usr/local/bin"],
-  ['win32', "C:\\Users\\O'Neil\\resources", {}, "+ ';C:\\Users\\O''Neil\\resources\\cli\\bin', 'User')"],
+  ['win32', "C:\\Users\\O'Neil\\resources", {}, "$dir = 'C:\\Users\\O''Neil\\resources\\cli\\bin';"],
 ] as const)('quotes the CLI path on %s', (platform, resourcesPath, env, expected) => {
   expect(cliSetupCommand({ platform, resourcesPath, env })).toContain(expected)
 })
@@ -20,4 +20,12 @@ it.each([
   ['win32', ['get']],
 ] as const)('on %s leaves %j to the desktop app', (platform, args) => {
   expect(forwardToCli(args, { platform, resourcesPath: '/missing', env: {} })).toBeNull()
+})
+
+it('adds to the unexpanded Windows PATH, and only once', () => {
+  const command = cliSetupCommand({ platform: 'win32', resourcesPath: 'C:\\app', env: {} })
+  expect(command).toMatch(
+    /DoNotExpandEnvironmentNames.*-notcontains \$dir\) \{ Set-ItemProperty .* -Type ExpandString \}/,
+  )
+  expect(command).not.toContain("EnvironmentVariable('Path'")
 })

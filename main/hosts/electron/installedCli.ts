@@ -34,7 +34,14 @@ export function cliSetupCommand(app: InstalledApp): string {
   if (app.platform === 'win32') {
     // PowerShell also ends a string at a typographic quote.
     const folder = win32.join(app.resourcesPath, 'cli/bin').replace(/['‘’‚‛]/g, '$&$&')
-    return `[Environment]::SetEnvironmentVariable('Path', [Environment]::GetEnvironmentVariable('Path', 'User') + ';${folder}', 'User')`
+    return [
+      `$dir = '${folder}'`,
+      // The .NET accessors would permanently expand entries such as %JAVA_HOME%\bin.
+      "$old = (Get-Item HKCU:\\Environment).GetValue('Path', '', 'DoNotExpandEnvironmentNames')",
+      `if ($old.Split(';') -notcontains $dir) { Set-ItemProperty HKCU:\\Environment Path ("$old;$dir".TrimStart(';')) -Type ExpandString }`,
+      // Deleting an unused variable notifies Explorer, which passes the new PATH to new terminals.
+      "[Environment]::SetEnvironmentVariable('GATEHOUSE_UNUSED', [NullString]::Value, 'User')",
+    ].join('; ')
   }
   const target = (app.env.APPIMAGE ?? launcherPath(app)).replaceAll("'", "'\\''")
   return `sudo mkdir -p /usr/local/bin && sudo ln -s '${target}' /usr/local/bin/gatehouse`

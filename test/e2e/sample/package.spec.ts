@@ -1,8 +1,7 @@
-import { mkdtemp, readFile, rm, symlink } from 'node:fs/promises'
+import { mkdtemp, rm, symlink } from 'node:fs/promises'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { extract, type Packed, readAsar } from '../../../build/package/asar.ts'
-import { writeLinuxScripts } from '../../../build/package/cli.ts'
 import { archiveBudget, contentFaults } from '../../../build/package/contents.ts'
 import { isDummy, packedPrograms, wrongFuses } from '../../../build/package/fuses.ts'
 import { packOnDummy } from '../../../build/package/unpacked.ts'
@@ -82,7 +81,4 @@ test('the installed command runs the CLI for subcommands and the app otherwise',
     { env },
   )
   expect(forwarded).toMatchObject({ code: 2, stderr: expect.stringContaining("'--wrong'") })
-
-  for (const script of Object.values(await writeLinuxScripts(folder)))
-    expect(await readFile(script, 'utf8')).toMatch(/update-alternatives --.*resources\/cli\/bin\/gatehouse'/)
 })

@@ -1,0 +1,29 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { writeLinuxScripts } from './cli.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'scripts-'))
+const scripts = await writeLinuxScripts(folder)
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+it('links the gatehouse command to the CLI launcher', () => {
+  for (const script of Object.values(scripts).flatMap(each => [each.afterInstall, each.afterRemove]))
+    expect(readFileSync(script, 'utf8')).toMatch(/update-alternatives --.*resources\/cli\/bin\/gatehouse'/)
+})
+
+it.skipIf(process.platform === 'win32').each([
+  ['rpm', '1', false],
+  ['rpm', '0', true],
+  ['deb', 'remove', true],
+] as const)(
+  'the %s removal script with the argument %s removes the link: %s',
+  (format, argument, removes) => {
+    // The function stands in for the system's tool, and ends the script before it changes anything.
+    const script = `update-alternatives() { echo "$1"; exit; }\n${readFileSync(scripts[format].afterRemove, 'utf8')}`
+    const { stdout, stderr } = spawnSync('bash', ['-c', script, 'postun', argument], { encoding: 'utf8' })
+    expect({ stdout, stderr }).toEqual({ stdout: removes ? '--remove\n' : '', stderr: '' })
+  },
+)

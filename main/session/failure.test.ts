@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest'
+import { networkFailure } from './failure.ts'
+
+const destination = {
+  context: 'lab',
+  server: 'https://lab.example',
+  proxyUrl: '',
+  clusterLabel: '',
+  tlsServerName: '',
+}
+
+it.each([
+  ['darwin', 'EHOSTUNREACH', true],
+  ['darwin', 'ECONNREFUSED', false],
+  ['linux', 'EHOSTUNREACH', false],
+] as const)('on %s, %s names the Local Network permission: %s', (platform, code, isNamed) => {
+  const { message } = networkFailure(
+    Object.assign(new Error(code), { code }),
+    destination,
+    'list pods',
+    platform,
+  )
+  expect(message).toContain('https://lab.example')
+  expect(message.includes('Privacy & Security › Local Network')).toBe(isNamed)
+})
