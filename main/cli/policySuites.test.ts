@@ -11,13 +11,19 @@ import { findSuites, runSuites, type TestResult } from './testSuites.ts'
 
 const archiveOf = (name: string): string => join(sharedFolder, `suites/${name}.tar.gz`)
 
-async function runArchive(name: string, env = process.env): Promise<readonly TestResult[]> {
+async function runArchive(
+  name: string,
+  env = process.env,
+  malformed: readonly string[] = [],
+): Promise<readonly TestResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'policy-suite-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   execFileSync('tar', ['-xzf', archiveOf(name), '-C', folder])
   const root = join(folder, name)
   const { results, errors } = await runSuites(findSuites([root]), new Opa({ configuredPath: () => '', env }))
-  expect(errors).toEqual([])
+  expect(errors.map(({ file, message }) => `${relative(root, file).split(sep)[1]}: ${message}`)).toEqual(
+    malformed,
+  )
   return results.map(result => ({
     ...result,
     file: relative(root, result.file).split(sep).slice(0, 2).join('/'),
@@ -28,7 +34,9 @@ test.runIf(existsSync(archiveOf('kyverno-policies')))(
   'agrees with the Kyverno policy library',
   { timeout: 120_000 },
   async () => {
-    const results = await runArchive('kyverno-policies')
+    const results = await runArchive('kyverno-policies', process.env, [
+      'ensure-production-matches-staging: results must have at least one entry.',
+    ])
     const isCel = ({ file }: TestResult): boolean => /-(cel|vpol|mpol)\//.test(file)
     expect(totalsOf(results.filter(isCel))).toEqual({ passed: 2308, failed: 4, undetermined: 0 })
     // `kyverno test` accepts these expectations without checking them.

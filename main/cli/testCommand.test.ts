@@ -187,6 +187,20 @@ test.each([
 
 test.each([
   ['kind: Test\npolicies:\n- missing.yaml\n', 3, 'Cannot read missing.yaml: it does not exist.'],
+  [
+    'kind: Test\npolicies: [policy.yaml]\nresult: [{}]\n',
+    3,
+    'result is not a known field. Change it to results.',
+  ],
+  ['kind: Test\npolicies: [policy.yaml]\nnewField: 1\n', 1, 'results must have at least one entry.'],
+  [
+    'kind: Test\npolicies: [policy.yaml]\nresults:\n- patchResources: a\n',
+    4,
+    'Change it to patchedResources.',
+  ],
+  ['kind: Suite\ntests: []\n', 2, 'tests must have at least one entry.'],
+  ['kind: Suite\ntests:\n- name: a\n  case: []\n', 4, 'Change it to cases.'],
+  ['apiVersion: gatehouse/v1\nkind: PolicyTest\ntests: []\n', 3, 'tests must have at least one entry.'],
   ['kind: Suite\n\ntests: none\n', 3, 'tests must be a list.'],
   [
     'apiVersion: gatehouse/v1\nkind: PolicyTest\ntests:\n- name: a\n  expects: {}\n',

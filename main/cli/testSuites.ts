@@ -39,7 +39,7 @@ export interface TestReport {
 const manifestName = /\.(ya?ml|json)$/i
 const suiteName = /^(kyverno-test|suite|gatehouse-test)\.ya?ml$/i
 const suiteApiVersion = /^\W*apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
-const suiteKind = /^["']?kind\W+(Test|Suite|PolicyTest)\b/m
+const suiteKind = /^["']?kind\W+(Test|Suite|PolicyTest)\b/im
 
 /** @throws Error */
 function readText(file: string): string {

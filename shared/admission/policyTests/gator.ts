@@ -22,7 +22,7 @@ import {
 import { type TestWorld, testRequest, testWorld } from './world.ts'
 
 export function readGatorSuite(root: Node, source: SuiteSource): Suite {
-  const tests = root.get('tests').required().items()
+  const tests = root.rejectTypos('tests', 'skip').get('tests').requiredItems()
   const suites =
     root.get('skip').value === true
       ? []
@@ -41,6 +41,7 @@ function loadOne(file: Node, source: SuiteSource): KubeObject {
 }
 
 function readTest(test: Node, source: SuiteSource): Suite {
+  test.rejectTypos('template', 'constraint', 'expansion', 'cases', 'invalid', 'skip')
   const name = test.get('name').text()
   if (test.get('invalid').value === true) {
     const run = (): CaseResult =>
@@ -59,7 +60,7 @@ function readTest(test: Node, source: SuiteSource): Suite {
     throw test.get('constraint').error('must name a constraint of the template’s kind')
   const cases = test
     .get('cases')
-    .items()
+    .requiredItems()
     .filter(each => each.get('skip').value !== true)
   const parsed = cases.map(each => readCase(each, policies, source))
   const matchesAny = once(() =>
@@ -117,13 +118,13 @@ function readAssertion(node: Node): Assertion {
 }
 
 function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSource): Case {
+  node.rejectTypos('object', 'inventory', 'assertions', 'skip')
   const object = loadOne(node.get('object'), source)
   const inventory = node
     .get('inventory')
     .items()
     .flatMap(file => file.load(source))
-  const assertions = node.get('assertions').items().map(readAssertion)
-  if (assertions.length === 0) throw node.get('assertions').error('must have at least one entry')
+  const assertions = node.get('assertions').requiredItems().map(readAssertion)
   const review =
     object.kind === 'AdmissionReview' && object.apiVersion.startsWith('admission.k8s.io/')
       ? (object.request ?? {})

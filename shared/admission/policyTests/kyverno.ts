@@ -33,6 +33,33 @@ import {
 } from './suite.ts'
 import { inNamespace, testRequest, testWorld } from './world.ts'
 
+/** The fields that Gatehouse reads. */
+const testKeys = [
+  'policies',
+  'resources',
+  'results',
+  'checks',
+  'values',
+  'variables',
+  'context',
+  'userinfo',
+  'exceptions',
+  'paramResources',
+  'crds',
+]
+const resultKeys = [
+  'policy',
+  'rule',
+  'result',
+  'status',
+  'operation',
+  'kind',
+  'resources',
+  'resource',
+  'patchedResources',
+  'patchedResource',
+]
+
 interface Setup {
   readonly source: SuiteSource
   readonly state: EngineState
@@ -109,11 +136,10 @@ function readSetup(root: Node, source: SuiteSource): Setup {
 const imageData = (image: unknown): Fields => ({ manifest: {}, config: {}, ...fieldsOf(image) })
 
 export function readKyvernoTest(root: Node, source: SuiteSource): Suite {
-  const setup = readSetup(root, source)
-  const cases = root
-    .get('results')
-    .items()
-    .flatMap(entry => readResult(entry, setup))
+  const setup = readSetup(root.rejectTypos(...testKeys), source)
+  const results = root.get('results')
+  const entries = root.get('checks').items().length > 0 ? results.items() : results.requiredItems()
+  const cases = entries.flatMap(entry => readResult(entry.rejectTypos(...resultKeys), setup))
   const checks = root
     .get('checks')
     .items()

@@ -77,8 +77,7 @@ export function readNativeSuite(root: Node, source: SuiteSource): Suite {
   return {
     cases: root
       .get('tests')
-      .required()
-      .items()
+      .requiredItems()
       .map(test => readCase(test, setup)),
     validations,
   }

@@ -1,4 +1,5 @@
 import { at, type Fields, isMapping, type KubeObject, type ResourceInfo, textAt } from '../../kube/index.ts'
+import { nearestName } from '../../words/index.ts'
 import type { EngineOptions, EngineResult, EngineState, RegoQuery } from '../engines/index.ts'
 import type { ExpressionTrace, SchemaKnown, TraceRequest } from '../trace/types.ts'
 
@@ -101,6 +102,22 @@ export class Node {
     if (other !== undefined)
       throw this.get(other).error(`is not a known field. Use one of: ${keys.join(', ')}`)
     return this
+  }
+
+  /** For formats of other projects, which gain fields: rejects only keys that resemble one of `keys`. */
+  rejectTypos(...keys: readonly string[]): Node {
+    for (const key of Object.keys(isMapping(this.value) ? this.value : {})) {
+      const near = keys.includes(key) ? null : nearestName(key, keys)
+      if (near !== null) throw this.get(key).error(`is not a known field. Change it to ${near}`)
+    }
+    return this
+  }
+
+  /** A list without entries would check nothing and pass. */
+  requiredItems(): readonly Node[] {
+    const items = this.items()
+    if (items.length === 0) throw this.error('must have at least one entry')
+    return items
   }
 
   items(): readonly Node[] {
