@@ -268,6 +268,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
       this.#openedAt ??= this.#now()
       const page = decoder.page(decoder.parseJson(await response.text()))
       if (page === null) return this.#malformed('not a list')
+      if (page.unnamed > 0) return this.#malformed('the list has items without metadata')
       if (page.columns !== null) this.#store.setColumns(page.columns)
       for (const item of page.items) {
         this.#store.put(item)
@@ -453,12 +454,12 @@ export class CollectionReader implements Pulsing, ProbeSource {
   }
 
   #decoder(): Decoder {
-    return new Decoder(
-      this.#kind.form,
-      this.#target,
-      this.#api.find(this.#target.resource)?.kind ?? '',
-      this.#kind.needsRowObjects?.(this.#target.resource) ? { keepsRowObjects: true } : this.#kind,
-    )
+    const { resource, namespace } = this.#target
+    return new Decoder(this.#kind.form, this.#target, this.#api.find(resource)?.kind ?? '', {
+      ...(this.#kind.needsRowObjects?.(resource) ? { keepsRowObjects: true } : this.#kind),
+      // Across namespaces, a name alone does not identify an object.
+      allowsBareRows: namespace !== '' || !this.#isNamespaced(),
+    })
   }
 
   #isNamespaced(): boolean {

@@ -24,6 +24,8 @@ export type WatchEvent =
 export interface ListPage {
   readonly columns: readonly ReceivedColumn[] | null
   readonly items: readonly Received[]
+  /** Entries that are missing from `items` because they cannot be identified. */
+  readonly unnamed: number
   readonly version: string
   /** Token of the next page; empty after the last. */
   readonly continue: string
@@ -39,6 +41,9 @@ export class Decoder {
   readonly #apiVersion: string
   readonly #kind: string
   readonly #keepsRowObjects: boolean
+  /** The namespace of Table rows without an object. Null if such rows are not accepted. */
+  readonly #bareNamespace: string | null
+  #nameColumn = -1
   readonly parseJson: (text: string) => unknown
   /** True after a MODIFIED or DELETED event. Initial events are all ADDED. */
   hasSeenChange = false
@@ -50,6 +55,7 @@ export class Decoder {
     this.#keepsRowObjects = options.keepsRowObjects === true
     this.parseJson = options.isExact ? parseExact : JSON.parse
     this.#form = form
+    this.#bareNamespace = form === 'table' && options.allowsBareRows ? target.namespace : null
     this.#apiVersion = apiVersionOf(target.resource)
     this.#kind = kind
   }
@@ -71,7 +77,7 @@ export class Decoder {
         return
       case 'BOOKMARK':
         // Columns come with the first event of a connection: of an empty list that is the bookmark.
-        yield* tableColumns(object)
+        yield* this.#tableColumns(object)
         yield bookmarkOf(object)
         return
       case 'ERROR':
@@ -90,15 +96,16 @@ export class Decoder {
     // An empty list is `null` in the JSON of some servers.
     if (!Array.isArray(entries) && entries !== null && !(hasRows && entries === undefined)) return null
     const metadata = isFields(answer.metadata) ? answer.metadata : {}
-    const columns = hasRows ? columnsOf(answer.columnDefinitions) : this.#printedColumns()
+    const columns = hasRows ? this.#columnsOf(answer) : this.#printedColumns()
     const items: Received[] = []
     for (const entry of entries ?? []) {
-      const item = hasRows ? rowOf(entry, this.#keepsRowObjects) : this.#objectItem(entry)
+      const item = hasRows ? this.#rowOf(entry) : this.#objectItem(entry)
       if (item !== null) items.push(item)
     }
     return {
       columns,
       items,
+      unnamed: (entries?.length ?? 0) - items.length,
       version: stringOf(metadata.resourceVersion),
       continue: stringOf(metadata.continue),
       remaining: typeof metadata.remainingItemCount === 'number' ? metadata.remainingItemCount : null,
@@ -116,9 +123,8 @@ export class Decoder {
 
   *#changes(type: 'put' | 'remove', object: Fields): Generator<WatchEvent> {
     if (isTable(object)) {
-      yield* tableColumns(object)
-      for (const row of Array.isArray(object.rows) ? object.rows : [])
-        yield changeOf(type, rowOf(row, this.#keepsRowObjects))
+      yield* this.#tableColumns(object)
+      for (const row of Array.isArray(object.rows) ? object.rows : []) yield changeOf(type, this.#rowOf(row))
       return
     }
     if (this.#form === 'table' && this.#printer === null) {
@@ -126,6 +132,28 @@ export class Decoder {
       if (columns !== null) yield { type: 'columns', columns }
     }
     yield changeOf(type, this.#objectItem(object))
+  }
+
+  *#tableColumns(object: Fields): Generator<WatchEvent> {
+    const columns = isTable(object) ? this.#columnsOf(object) : null
+    if (columns !== null) yield { type: 'columns', columns }
+  }
+
+  #columnsOf({ columnDefinitions }: Fields): readonly ReceivedColumn[] | null {
+    const columns = columnsOf(columnDefinitions)
+    if (columns !== null) this.#nameColumn = columns.findIndex(({ name }) => name.toLowerCase() === 'name')
+    return columns
+  }
+
+  /** Some aggregated API servers and proxies ignore `includeObject`. */
+  #rowOf(row: unknown): Received | null {
+    if (!isFields(row)) return null
+    const { object } = row
+    const cells: readonly unknown[] = Array.isArray(row.cells) ? row.cells : []
+    if (isFields(object) && isFields(object.metadata))
+      return itemOf(object.metadata, cells, this.#keepsRowObjects ? (object as KubeObject) : null)
+    const namespace = this.#bareNamespace
+    return namespace === null ? null : itemOf({ namespace, name: cells[this.#nameColumn] }, cells, null)
   }
 
   #printedColumns(): readonly ReceivedColumn[] | null {
@@ -172,11 +200,6 @@ export function isTable({ kind, apiVersion = 'meta.k8s.io/v1' }: Fields): boolea
   return kind === 'Table' && stringOf(apiVersion).startsWith('meta.k8s.io/')
 }
 
-function* tableColumns(object: Fields): Generator<WatchEvent> {
-  const columns = isTable(object) ? columnsOf(object.columnDefinitions) : null
-  if (columns !== null) yield { type: 'columns', columns }
-}
-
 function changeOf(type: 'put' | 'remove', item: Received | null): WatchEvent {
   return item === null
     ? { type: 'malformed', why: 'the watch sent an object without a name' }
@@ -194,15 +217,6 @@ function bookmarkOf(object: Fields): WatchEvent {
     version: stringOf(metadata.resourceVersion),
     endsInitialEvents: annotations['k8s.io/initial-events-end'] === 'true',
   }
-}
-
-function rowOf(row: unknown, keepsObject: boolean): Received | null {
-  if (!isFields(row) || !isFields(row.object) || !isFields(row.object.metadata)) return null
-  return itemOf(
-    row.object.metadata,
-    Array.isArray(row.cells) ? row.cells : [],
-    keepsObject ? (row.object as KubeObject) : null,
-  )
 }
 
 function itemOf(metadata: Fields, cells: readonly unknown[], object: KubeObject | null): Received | null {

@@ -95,6 +95,8 @@ export interface DecodeOptions {
   readonly isExact?: boolean
   /** Keeps the object or metadata that comes with each Table row. */
   readonly keepsRowObjects?: boolean
+  /** Accepts Table rows without an object. Their name comes from a cell, and their namespace from the target. */
+  readonly allowsBareRows?: boolean
 }
 
 /** A kind of store. Its identity is part of the key by which streams are shared. */
