@@ -1,5 +1,7 @@
-import { guardTerminal, runCommandLine } from './cli/index.ts'
+import { escapeWrites, reportOutputErrors, runCommandLine } from './cli/index.ts'
 
-guardTerminal(process.stdout)
-guardTerminal(process.stderr)
+reportOutputErrors(process.stdout)
+reportOutputErrors(process.stderr)
+if (process.stdout.isTTY) escapeWrites(process.stdout)
+escapeWrites(process.stderr)
 process.exitCode = await runCommandLine(process.argv.slice(2))

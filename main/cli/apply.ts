@@ -8,6 +8,7 @@ import { EndWith, WrongCommand } from './ending.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import type { OpenedSource } from './session.ts'
+import { hanging, oneLine, printError } from './terminal.ts'
 
 interface ApplyOptions extends ManifestOptions {
   readonly dryRun: 'server' | 'none'
@@ -41,7 +42,7 @@ async function apply(options: ApplyOptions, version: string): Promise<void> {
   const isDone = await withPlan(options, version, async (steps, plan, opened) => {
     if (asksOnInput) for (const line of steps.flatMap(diffOf)) console.log(line)
     plan.consequences.forEach(printConsequence)
-    for (const step of steps) if (step.problem === undefined) console.log(forecastOf(step))
+    for (const step of steps) if (step.problem === undefined) console.log(oneLine(forecastOf(step)))
     if (isDry) await printImpact(opened, plan)
     const isRefused = steps.some(({ problem }) => problem !== undefined)
     if (isRefused && !isDry) console.error('No changes were applied.')
@@ -63,8 +64,8 @@ async function apply(options: ApplyOptions, version: string): Promise<void> {
 }
 
 function printConsequence({ severity, text, refs, total }: Consequence): void {
-  console.error(`${severity === 'info' ? 'note' : severity}: ${text}`)
-  for (const { kind, ref } of refs) console.error(`  ${nameOf(kind, ref)}`)
+  console.error(`${severity === 'info' ? 'note' : severity}: ${hanging(text)}`)
+  for (const { kind, ref } of refs) console.error(`  ${oneLine(nameOf(kind, ref))}`)
   if (total > refs.length) console.error(`  and ${total - refs.length} more`)
 }
 
@@ -83,7 +84,7 @@ async function confirmation({ typed, title }: Plan, isAgreed: boolean): Promise<
   if (isAgreed) return typed?.text ?? ''
   const wanted = typed?.text ?? 'yes'
   if (typed !== null) console.error(typed.why)
-  // The terminal edits the line itself: codes that move its cursor would be shown as marks (`guardTerminal`).
+  // The terminal edits the line itself: codes that move its cursor would be shown as marks (`escapeWrites`).
   process.stderr.write(`${title}? Type ${wanted} to continue: `)
   const lines = createInterface({ input: process.stdin })
   const { value: answer = '' } = await lines[Symbol.asyncIterator]().next()
@@ -102,14 +103,13 @@ async function carryOut({ engine, ended }: OpenedSource, plan: Plan, typed: stri
     for (const { index, title, phase, note } of run?.steps ?? []) {
       if (phase !== 'done' || told.has(index)) continue
       told.add(index)
-      console.log(`${title}: done${note === undefined ? '' : `. ${note}`}`)
+      console.log(oneLine(`${title}: done${note === undefined ? '' : `. ${note}`}`))
     }
     if (run !== undefined && run.phase !== 'running') resolve(run)
   })
   const run = await promise
   state.close()
   for (const { title, phase, error } of run.steps)
-    if (phase !== 'done' && phase !== 'unchanged')
-      console.error(`error: ${title}: ${error?.message ?? phase}`)
+    if (phase !== 'done' && phase !== 'unchanged') printError(`${title}: ${error?.message ?? phase}`)
   return run.phase === 'done'
 }

@@ -18,6 +18,7 @@ import {
 } from './input.ts'
 import { declaredNamespace, defaultNamespace } from './namespace.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { indented, oneLine } from './terminal.ts'
 
 interface AuditOptions extends SourceOptions, InputOptions {
   readonly policy: readonly string[]
@@ -75,13 +76,14 @@ async function audit(options: AuditOptions, version: string): Promise<void> {
   const draft = hasInput(options) ? await readInputObjects(options) : undefined
   const { view, engines, text } = await withSource(options, version, opened => run(opened, options, draft))
   console.log(text.trimEnd())
-  for (const { message } of view.gaps) console.error(`incomplete: ${message}`)
+  for (const { message } of view.gaps) console.error(`incomplete: ${oneLine(message)}`)
   const gaps = engineGaps(engines?.report)
-  for (const gap of gaps) console.error(`incomplete (engines): ${gap}`)
+  for (const gap of gaps) console.error(`incomplete (engines): ${oneLine(gap)}`)
   const omitted = options.output === 'text' ? [] : omittedWords(view.totals)
   for (const words of omitted) console.error(words)
   // The other formats have them in themselves.
-  if (options.output === 'csv') for (const each of view.assumptions) console.error(`assumption: ${each}`)
+  if (options.output === 'csv')
+    for (const each of view.assumptions) console.error(`assumption: ${oneLine(each)}`)
   const countsEngines = options.failOnEngines === true && engines !== null
   const totals = countsEngines ? sumTotals(view.totals, engines.report.totals) : view.totals
   if (reachesSeverity(totals, options.failOn)) throw new EndWith(1)
@@ -203,7 +205,9 @@ function auditText(view: AuditView, engines: EngineResults | null, countsEngines
     ...(engines === null ? [] : engineLines(engines, countsEngines)),
     '',
     ...assumptions,
-  ].join('\n')
+  ]
+    .map(oneLine)
+    .join('\n')
 }
 
 function engineLines(
@@ -252,7 +256,7 @@ function groupLines(group: AuditGroup): readonly string[] {
   return [
     '',
     `${change === undefined ? '' : changes[change]}${policy}${by === undefined ? '' : `, ${by}`}: ${counted(group.count, 'object')} ${effects[effect]}${source}`,
-    `  ${message.replaceAll('\n', '\n  ')}`,
+    ...indented(message),
     `  ${where.join(', ')}${more > 0 ? ` and ${more} more namespaces` : ''}`,
     ...(first === undefined
       ? []

@@ -7,6 +7,9 @@ import { spawnProgram } from './program.fixture.ts'
 const folder = mkdtempSync(join(tmpdir(), 'commands-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
+/** Windows has no signals that a process can handle. */
+const posixIt = it.skipIf(process.platform === 'win32')
+
 interface Ended {
   readonly code: number | null
   readonly stdout: string
@@ -55,16 +58,16 @@ it('without a kubeconfig, get reads the sample cluster and says so', async () =>
   expect(stderr).toContain('sample cluster')
 })
 
-it('a reader that goes away early ends the command without a word, and nothing is left behind', async () => {
+it('ends a watch silently when its pipe is closed, and leaves nothing behind', async () => {
   const { child, ended } = start(['get', 'po', '-A', '--watch'])
-  child.stdout.once('data', () => child.stdout.destroy())
-  await interruptAfter(child, 3000)
-  const { stderr } = await ended
-  expect(stderr).not.toMatch(/EPIPE|at .*\.(ts|js):/)
+  child.stdout.destroy()
+  const { code, stderr } = await ended
+  expect(code).toBe(0)
+  expect(stderr).not.toMatch(/error|EPIPE|at .*\.(ts|js):/)
   expect(readdirSync(folder).filter(name => name.startsWith('gatehouse-'))).toEqual([])
 })
 
-it.each([
+posixIt.each([
   ['SIGTERM', 143],
   ['SIGHUP', 129],
 ] as const)('%s ends a watch, and nothing is left behind', async (signal, code) => {
@@ -75,7 +78,7 @@ it.each([
   expect(readdirSync(folder).filter(name => name.startsWith('gatehouse-'))).toEqual([])
 })
 
-it.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('%s ends serve in order', async signal => {
+posixIt.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('%s ends serve in order', async signal => {
   const { child, ended } = start(['serve', '--no-open'])
   await new Promise<void>(resolve => {
     child.stdout.on('data', chunk => {
@@ -86,14 +89,14 @@ it.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('%s ends serve in order', asyn
   expect((await ended).code).toBe(0)
 })
 
-it.each([
+posixIt.each([
   ['SIGINT', 130],
   ['SIGHUP', 129],
 ] as const)('%s ends a credential plugin that hangs', async (signal, code) => {
   const mark = join(folder, `plugin-${signal}.pid`)
   const plugin = join(folder, 'plugin.sh')
   writeFileSync(plugin, `#!/bin/sh\necho $$ > ${mark}\nexec sleep 1000\n`, { mode: 0o755 })
-  const config = join(folder, 'config')
+  const config = join(folder, 'kubeconfig')
   writeFileSync(
     config,
     JSON.stringify({
@@ -131,13 +134,4 @@ function isAlive(pid: number): boolean {
   } catch {
     return false
   }
-}
-
-function interruptAfter(child: ReturnType<typeof spawnProgram>, milliseconds: number): Promise<void> {
-  return new Promise(resolve =>
-    setTimeout(() => {
-      child.kill('SIGINT')
-      resolve()
-    }, milliseconds),
-  )
 }

@@ -5,6 +5,7 @@ import type { FileStep } from '../writes/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
+import { oneLine } from './terminal.ts'
 
 /** Exit codes, as `kubectl diff` has them. */
 const codes = { same: 0, different: 1, failed: 2 } as const
@@ -48,7 +49,7 @@ export function diffOf({
   if (problem !== undefined || isDryRunRejected) return []
   // Its namespace or its kind comes with the same manifests.
   const [after, how] = isPreviewed ? [textOf(result), 'applied'] : [body, 'manifest']
-  return unifiedDiff(textOf(live), after, [`${subject} (live)`, `${subject} (${how})`])
+  return unifiedDiff(textOf(live), after, [`${oneLine(subject)} (live)`, `${oneLine(subject)} (${how})`])
 }
 
 function textOf(object: KubeObject | null): string {

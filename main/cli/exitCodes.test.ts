@@ -68,10 +68,10 @@ describe('what is wrong with the command or its input ends with 2, and says wher
     ['the same of findings', ['findings', '--context', 'nope'], 'Context “nope” not found'],
     [
       'a kubeconfig that is not there',
-      ['audit', '--kubeconfig', '/nowhere/config'],
-      '/nowhere/config: File not found',
+      ['audit', '--kubeconfig', join(inner, 'config')],
+      `${join(inner, 'config')}: File not found`,
     ],
-    ['a file that is not there', ['trace', '-f', '/nowhere.yaml'], '/nowhere.yaml: No such file'],
+    ['a file that is not there', ['trace', '-f', 'nowhere.yaml'], 'nowhere.yaml: No such file'],
     ['an empty folder', ['trace', '-f', inner], `${inner}: The folder has no`],
     ['a key that stands twice', ['trace', '-f', broken], `${broken}:4:3: Duplicate key`],
     ['a binary file', ['trace', '-f', binary], `${binary}:2:12: YAML does not allow this control character`],
@@ -130,7 +130,7 @@ it('an object that no server reads is denied', async () => {
   expect([code, stdout.split('\n')[1]]).toEqual([1, '  Denied with 413 RequestEntityTooLarge.'])
 }, 60_000)
 
-it.each([
+it.skipIf(process.platform === 'win32').each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
 ] as const)(

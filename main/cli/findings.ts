@@ -15,7 +15,7 @@ import { EndWith } from './ending.ts'
 import { includedChecks } from './includedFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { settledValue } from './settled.ts'
-import { oneLine } from './terminal.ts'
+import { indented, oneLine } from './terminal.ts'
 
 interface FindingsOptions extends SourceOptions {
   readonly failOn?: FindingSeverity
@@ -120,8 +120,10 @@ function findingsText(view: FindingsView): string {
     ...(engines.length === 0 ? [] : [`Engines: ${engines.map(({ name }) => name).join(', ')}`]),
     ...findings.flatMap(linesOf),
     ...(omitted > 0 ? ['', `… and ${omitted} more ${omitted === 1 ? 'finding' : 'findings'}.`] : []),
-    ...(notes.length === 0 ? [] : ['', ...notes.map(note => `note: ${oneLine(note)}`)]),
-  ].join('\n')
+    ...(notes.length === 0 ? [] : ['', ...notes.map(note => `note: ${note}`)]),
+  ]
+    .map(oneLine)
+    .join('\n')
 }
 
 function linesOf(finding: Finding): readonly string[] {
@@ -131,17 +133,13 @@ function linesOf(finding: Finding): readonly string[] {
     `${severity.toUpperCase()}  ${title}  [${id}]`,
     ...objects.slice(0, 5).map(object => `  ${named(object)}`),
     // Some of it is said in the same words below.
-    ...evidence.filter(each => !why.includes(each.replace(/\.$/, ''))).map(each => `  ${visible(each)}`),
-    `  Why: ${why}`,
-    `  Fix: ${fix.words}`,
+    ...evidence.filter(each => !why.includes(each.replace(/\.$/, ''))).flatMap(each => indented(each)),
+    ...indented(`Why: ${why}`),
+    ...indented(`Fix: ${fix.words}`),
   ]
 }
 
 function named({ kind, ref, field }: FindingObject): string {
   const name = ref.namespace === '' ? ref.name : `${ref.namespace}/${ref.name}`
-  return oneLine(`${kind} ${name}${field === undefined ? '' : ` ${field}`}`)
-}
-
-function visible(text: string): string {
-  return text.split('\n').map(oneLine).join('\n  ')
+  return `${kind} ${name}${field === undefined ? '' : ` ${field}`}`
 }

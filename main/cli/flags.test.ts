@@ -1,6 +1,7 @@
 import { Command } from 'commander'
 import { expect, it } from 'vitest'
-import { addGlobalFlags, normalizeArgs } from './flags.ts'
+import { normalizeArgs } from './args.ts'
+import { addGlobalFlags } from './flags.ts'
 
 function parse(line: string): Record<string, unknown> {
   const program = new Command().exitOverride()
@@ -25,7 +26,6 @@ it.each([
   ['get -n=shop', { namespace: 'shop' }],
   ['get -n=', { namespace: '' }],
   ['-n trace get po', { namespace: 'trace', args: ['po'] }],
-  ['--context a get --context b', { context: 'b' }],
   ['get -Al=a=b', { all: true, selector: 'a=b' }],
   ['-An shop get', { all: true, namespace: 'shop' }],
   ['get -A=false', {}],

@@ -71,44 +71,6 @@ function impersonationOf(command: Command): ImpersonationOverride | undefined {
   return { user: as, groups: asGroup, uid: asUid }
 }
 
-/**
- * Rewrites the spellings that kubectl accepts and Commander does not: flags before the command,
- * `-n=shop`, and `--watch=true`. Flag values and everything after `--` stay unchanged.
- */
-export function normalizeArgs(program: Command, args: readonly string[]): readonly string[] {
-  const allOptions = program.commands.flatMap(({ options }) => options)
-  const rest = [...args]
-  while (rest[0]?.startsWith('-')) takeFlag(allOptions, rest)
-  const command = program.commands.find(one => one.name() === rest[0])
-  const leading = args.slice(0, args.length - rest.length)
-  if (command === undefined) return rest[0] === 'help' ? rest : args
-  rest.shift()
-  const result = [command.name()]
-  while (leading.length > 0) {
-    // Joined, so that a flag that takes several values does not swallow the command's arguments.
-    const flag = takeFlag(command.options, leading)
-    if (flag.length > 0) result.push(flag.join('='))
-  }
-  while (rest.length > 0 && rest[0] !== '--') result.push(...takeFlag(command.options, rest))
-  return [...result, ...rest]
-}
-
-/** Removes one argument from `args`, with its value if it is a flag that takes one. */
-function takeFlag(options: readonly Option[], args: string[]): readonly string[] {
-  const arg = args.shift() ?? ''
-  const [, name, suffix = ''] = /^(--[^=]+|-[^-])(.*)$/s.exec(arg) ?? []
-  const option = findOption(options, name)
-  if (option?.long === undefined) return [arg]
-  if (suffix === '') return option.required ? [option.long, ...args.splice(0, 1)] : [option.long]
-  if (option.required || option.optional) return [`${option.long}=${suffix.replace(/^=/, '')}`]
-  if (/^=(false|f|0)$/i.test(suffix)) return []
-  if (/^=(true|t|1)$/i.test(suffix)) return [option.long]
-  if (suffix.startsWith('=')) return [arg]
-  // Combined short flags, as in -Ao=wide.
-  args.unshift(`-${suffix}`)
-  return [option.long]
-}
-
-function findOption(options: readonly Option[], name: string | undefined): Option | undefined {
+export function findOption(options: readonly Option[], name: string | undefined): Option | undefined {
   return name === undefined ? undefined : options.find(({ long, short }) => long === name || short === name)
 }

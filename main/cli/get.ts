@@ -13,6 +13,7 @@ import { chooseContexts } from './ready.ts'
 import { readRows, sortRows } from './rows.ts'
 import { type OpenedSource, openSource } from './session.ts'
 import { type GetOptions, type GetTarget, parseSelections, type Selection } from './target.ts'
+import { printError } from './terminal.ts'
 import { watchRows } from './watch.ts'
 
 const maxParallelReads = 8
@@ -142,8 +143,7 @@ async function printOnce(
     process.stdout.write(new RowPrinter(targets, options).format(sortRows(rows, options.sortBy), !isSingle))
     if (rows.length === 0 && isTableOutput(options)) console.error(emptyMessage(targets))
   }
-  for (const { body } of errors)
-    console.error([`error: ${body.message}`, ...(body.causes ?? [])].join('\n  '))
+  for (const { body } of errors) printError(body.message, body.causes)
   if (errors.length > 0) throw new EndWith(1)
 }
 

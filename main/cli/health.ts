@@ -3,6 +3,7 @@ import { AppError, isAppError, isNotInDump } from '../../shared/errors/index.ts'
 import { mapAtOnce } from '../../shared/flow/index.ts'
 import { canHaveHealth, healthOf } from '../../shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '../../shared/kube/index.ts'
+import { builtInResources } from '../snapshot/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import { collect } from './flags.ts'
 import {
@@ -16,6 +17,7 @@ import {
 import { hasInput, type InputOptions, inputError, readInputObjects, withInputOptions } from './input.ts'
 import { findKinds } from './kinds.ts'
 import { defaultNamespace } from './namespace.ts'
+import { typeFault } from './objectType.ts'
 import { readPages } from './rows.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { type GetTarget, parseSelections, type Selection } from './target.ts'
@@ -77,9 +79,10 @@ function itemOf(object: KubeObject): HealthItem {
 async function checkInput(selections: readonly Selection[], options: HealthOptions): Promise<HealthReport> {
   if (selections.length > 0 || options.snapshot.length > 0 || options.selector)
     throw new WrongCommand('-f and -k cannot be combined with a resource type, -l or --snapshot.')
+  const builtIn = builtInResources()
   const items = (await readInputObjects(options)).map(input => {
-    const missing = ['apiVersion', 'kind'].find(field => textAt(input.object, field) === '')
-    if (missing !== undefined) throw inputError(input, `The object has no ${missing}.`, missing)
+    const fault = typeFault(textAt(input.object, 'apiVersion'), textAt(input.object, 'kind'), builtIn)
+    if (fault !== null) throw inputError(input, fault.message, fault.field)
     return itemOf(input.object as KubeObject)
   })
   return { items, skipped: [] }
@@ -160,7 +163,8 @@ async function checkTarget(target: GetTarget, ended: AbortSignal): Promise<Healt
   try {
     const form = canHaveHealth(resource) ? 'objects' : 'table'
     for await (const page of readPages(target, { form, showsWarnings: false }, ended))
-      for (const { object } of page) if (object !== null) items.push(itemOf({ ...object, ...type }))
+      for (const row of page)
+        items.push(itemOf({ metadata: { namespace: row.namespace, name: row.name }, ...row.object, ...type }))
     return { items, skipped: [] }
   } catch (error) {
     if (!isAppError(error) || ended.aborted) throw error

@@ -13,6 +13,7 @@ import {
 } from '../../shared/manifest/index.ts'
 import { faultText, type ManifestFile, readManifests } from '../writes/index.ts'
 import { WrongCommand } from './ending.ts'
+import { repeated } from './flags.ts'
 import { buildKustomization } from './kustomize.ts'
 
 export interface InputOptions {
@@ -34,16 +35,12 @@ export function withInputOptions(command: Command): Command {
     .option(
       '-f, --filename <path>',
       'YAML or JSON file, folder, or - for standard input (repeatable)',
-      (path: string, previous: readonly string[] = []) => [...previous, path],
+      repeated,
     )
     .option('-R, --recursive', 'read folders given with -f recursively', false)
     .option(
       '-k, --kustomize <folder>',
       'build a kustomization folder with the installed kustomize or kubectl',
-      (folder: string, previous?: string) => {
-        if (previous !== undefined) command.error('error: -k can be used only once.')
-        return folder
-      },
     )
 }
 

@@ -6,6 +6,7 @@ import { WrongCommand } from './ending.ts'
 import { type InputOptions, noObjects, readInputFiles, withInputOptions } from './input.ts'
 import { defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { hanging, oneLine } from './terminal.ts'
 
 export interface ManifestOptions extends SourceOptions, InputOptions {
   readonly namespace: string
@@ -69,7 +70,7 @@ export async function withPlan<T>(
 
 function printProblems(step: FilesPlan['steps'][number]): void {
   const { title, warnings, problem, conflicts, pods } = step
-  const placed = (message: string): string => faultText({ ...step, message: `${title}: ${message}` })
+  const placed = (message: string): string => hanging(faultText({ ...step, message: `${title}: ${message}` }))
   for (const warning of warnings) console.error(`warning: ${placed(warning)}`)
   if (pods !== undefined && pods.outlook !== 'allowed') {
     const level = pods.outlook === 'unknown' ? 'note' : 'warning'
@@ -81,5 +82,5 @@ function printProblems(step: FilesPlan['steps'][number]): void {
     `error: ${placed(isContested ? 'Other field managers own these fields. Remove them from the manifest, or add --force-conflicts.' : problem.message)}`,
   )
   if (isContested)
-    for (const { field, managers } of conflicts) console.error(`  ${field}: ${managers.join(', ')}`)
+    for (const { field, managers } of conflicts) console.error(oneLine(`  ${field}: ${managers.join(', ')}`))
 }

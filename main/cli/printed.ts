@@ -6,6 +6,7 @@ import { alignColumns } from './columns.ts'
 import type { CustomColumn } from './output.ts'
 import type { Row } from './rows.ts'
 import type { GetOptions, GetTarget } from './target.ts'
+import { oneLine } from './terminal.ts'
 
 /** The header and the text of one cell. */
 type Cell = readonly [string, string]
@@ -30,7 +31,7 @@ export class RowPrinter {
     const { output } = this.#options
     switch (output.format) {
       case 'name':
-        return rows.map(row => `${typeName(row.target)}/${row.name}\n`).join('')
+        return rows.map(row => `${typeName(row.target)}/${oneLine(row.name)}\n`).join('')
       case 'table':
       case 'wide':
         return this.#serverTables(rows)

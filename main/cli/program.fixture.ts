@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { builtCli, isolatedEnv } from '../../test/support/cli.ts'
 
 /** Starts the built CLI, with a home of its own. */
 export function spawnProgram(
@@ -6,8 +7,7 @@ export function spawnProgram(
   home: string,
   env: Readonly<Record<string, string>> = {},
 ) {
-  const { PATH, NODE_COMPILE_CACHE } = process.env
-  return spawn(process.execPath, ['--disable-warning=ExperimentalWarning', 'dist/main/cli.js', ...args], {
-    env: { PATH, NODE_COMPILE_CACHE, HOME: home, XDG_CONFIG_HOME: home, TMPDIR: home, ...env },
+  return spawn(process.execPath, ['--disable-warning=ExperimentalWarning', builtCli, ...args], {
+    env: { ...isolatedEnv(home), TMPDIR: home, TEMP: home, ...env },
   })
 }

@@ -1,18 +1,20 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { isAppError } from '../../shared/errors/index.ts'
 import { addApply } from './apply.ts'
+import { normalizeArgs } from './args.ts'
 import { addAudit } from './audit.ts'
 import { listContexts } from './contexts.ts'
 import { addDiff } from './diff.ts'
 import { codeOfSignal, type Ending, EndWith, endingSignals, WrongCommand } from './ending.ts'
 import { addExplain } from './explain.ts'
 import { addFindings } from './findings.ts'
-import { addGlobalFlags, collect, normalizeArgs } from './flags.ts'
+import { addGlobalFlags, collect } from './flags.ts'
 import { addGet } from './get.ts'
 import { addHealth } from './health.ts'
 import { addNetwork } from './network.ts'
 import { addSearch } from './search.ts'
 import { type ServeCommandOptions, serveCommand } from './serve.ts'
+import { escapeWrites, printError } from './terminal.ts'
 import { addTest } from './testCommand.ts'
 import { addTrace } from './trace.ts'
 import { addTree } from './tree.ts'
@@ -22,16 +24,17 @@ const assumeCompleteHelp = 'with --snapshot, treat the files as the whole cluste
 
 const version = process.env.GATEHOUSE_VERSION ?? 'development'
 
-/** Runs one command and returns its exit code. The codes are listed in docs/cli.md. */
-export async function runCommandLine(args: readonly string[]): Promise<number> {
+export function createProgram(): Command {
   const program = new Command('gatehouse')
     .description('A Kubernetes client that explains admission control and previews every change.')
     .version(version)
     .showHelpAfterError('Run with --help for usage.')
     .exitOverride()
-  // A closed pipe (`| head`) must not cause a stack trace.
-  process.stdout.on('error', () => undefined)
-  process.stderr.on('error', () => undefined)
+    .hook('preAction', (_program, command) => {
+      // CI logs interpret escape sequences too. Piped data formats, such as JSON, stay unchanged.
+      const { output = 'text' } = command.opts()
+      if (output === 'text' && !process.stdout.isTTY) escapeWrites(process.stdout)
+    })
   addServe(program)
   addContexts(program)
   addGet(program, version)
@@ -48,6 +51,12 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
   addTest(program)
   addExplain(program, version, withSourceOptions)
   addGlobalFlags(program)
+  return program
+}
+
+/** Runs one command and returns its exit code. The codes are listed in docs/cli.md. */
+export async function runCommandLine(args: readonly string[]): Promise<number> {
+  const program = createProgram()
   try {
     await program.parseAsync(normalizeArgs(program, args), { from: 'user' })
     return 0
@@ -55,17 +64,15 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2
     if (error instanceof EndWith) return error.code
     if (error instanceof WrongCommand) {
-      console.error(`error: ${error.message}`)
-      for (const cause of error.causes) console.error(`  ${cause}`)
+      printError(error.message, error.causes)
       return 2
     }
-    // A closed pipe is not a failure.
+    // A closed pipe is not a failure. For other write errors, `reportOutputErrors` sets the exit code.
     if (error === ('reader gone' satisfies Ending)) return 0
     const signal = endingSignals.find(each => each === error)
     if (signal !== undefined) return codeOfSignal(signal)
     if (!isAppError(error)) throw error
-    console.error(`error: ${error.body.message}`)
-    for (const cause of error.body.causes ?? []) console.error(`  ${cause}`)
+    printError(error.body.message, error.body.causes)
     return 1
   }
 }

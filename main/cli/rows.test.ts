@@ -28,3 +28,29 @@ it('does not mistake a custom resource for a Table or a list', async () => {
   server.script = (_, response) => response.end(JSON.stringify(object)) !== undefined
   expect(JSON.parse(await print(server, 'json', 'orders'))).toEqual(object)
 })
+
+const bareTable = (column: string): string =>
+  JSON.stringify({
+    kind: 'Table',
+    columnDefinitions: [{ name: column }, { name: 'Status' }],
+    rows: [{ cells: ['web', 'Running'] }, { cells: ['db', 'Pending'], object: null }],
+  })
+
+it.each([
+  ['table', 'NAME   STATUS\nweb    Running\ndb     Pending\n'],
+  ['name', 'pod/web\npod/db\n'],
+])('prints Table rows that have no object as %s', async (format, expected) => {
+  const server = new ScriptedServer()
+  server.script = (_, response) => response.end(bareTable('Name')) !== undefined
+  expect(await print(server, format)).toBe(expected)
+})
+
+it.each([
+  ['table', bareTable('Other')],
+  ['yaml', bareTable('Name')],
+  ['json', '{"items": [{"metadata": {"name": "a"}}, {}]}'],
+])('fails instead of omitting items that have no name in %s', async (format, body) => {
+  const server = new ScriptedServer()
+  server.script = (_, response) => response.end(body) !== undefined
+  await expect(print(server, format)).rejects.toThrow('invalid response')
+})

@@ -1,10 +1,12 @@
 import { AppError } from '../../shared/errors/index.ts'
 import { isMapping, quantityNumber } from '../../shared/kube/index.ts'
 import { findAll, type JsonPath, JsonPathError } from '../../shared/printing/index.ts'
+import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
 import { Decoder, isTable, listRequest, type Received, type ReceivedColumn } from '../watch/index.ts'
 import { formOf } from './output.ts'
 import type { GetOptions, GetTarget } from './target.ts'
+import { hanging } from './terminal.ts'
 
 /** One object that `get` prints. */
 export interface Row extends Received {
@@ -45,7 +47,11 @@ export async function* readPages(
   signal: AbortSignal,
 ): AsyncGenerator<readonly Row[]> {
   const { api, resource, namespace, name } = target
-  const decoder = new Decoder(form, target, resource.kind, { isExact: true, keepsRowObjects: true })
+  const decoder = new Decoder(form, target, resource.kind, {
+    isExact: true,
+    keepsRowObjects: true,
+    allowsBareRows: true,
+  })
   const fullObjects = form === 'table' && needsObjects ? { includeObject: 'Object' } : {}
   let columns: readonly ReceivedColumn[] = []
   let token = ''
@@ -63,14 +69,15 @@ export async function* readPages(
           }),
     })
     if (token === '' && showsWarnings)
-      for (const warning of response.warnings) console.error(`Warning: ${warning}`)
+      for (const warning of response.warnings) console.error(`Warning: ${hanging(warning)}`)
     const body = await response.json(decoder.parseJson)
     const isList = name === undefined || (isMapping(body) && isTable(body))
     const page = decoder.page(isList ? body : { items: [body] })
-    if (page === null || (!isList && page.items.length === 0))
+    if (page === null || page.unnamed > 0)
       throw new AppError({
         kind: 'serverFault',
         message: `The API server sent an invalid response for ${resource.resource}.`,
+        causes: page === null ? [] : [`No name was found for ${counted(page.unnamed, 'item')}.`],
       })
     columns = page.columns ?? columns
     yield page.items.map(item => ({ ...item, target, columns }))

@@ -13,6 +13,7 @@ import { onEnding } from './ending.ts'
 import { startEngine } from './engine.ts'
 import type { GlobalOptions } from './flags.ts'
 import { openBrowser } from './open-browser.ts'
+import { isClosedOutput } from './outputErrors.ts'
 import { addSnapshot } from './snapshot.ts'
 
 export interface ServeCommandOptions extends GlobalOptions {
@@ -69,5 +70,9 @@ export async function serveCommand(options: ServeCommandOptions, version: string
 }
 
 function interrupted(): Promise<void> {
-  return new Promise(resolve => onEnding(() => resolve()))
+  return new Promise(resolve => {
+    onEnding(() => resolve())
+    // Without the URL, nobody can use the server.
+    process.stdout.on('error', error => isClosedOutput(process.stdout, error) || resolve())
+  })
 }

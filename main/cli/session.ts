@@ -7,6 +7,7 @@ import { startEngine } from './engine.ts'
 import type { GlobalOptions } from './flags.ts'
 import { chooseContexts, untilReady } from './ready.ts'
 import { addSnapshot, tellProblems } from './snapshot.ts'
+import { printError } from './terminal.ts'
 
 /** Options by which a command that asks one cluster, or one dump, names it. */
 export interface SourceOptions extends GlobalOptions {
@@ -62,8 +63,7 @@ export async function withSource<T>(
 /** What was given is wrong, or the cluster could not tell: neither is an answer. */
 function endingOf({ kind, message, causes = [] }: AppErrorBody): WrongCommand | EndWith {
   if (kind === 'badConfig') return new WrongCommand(message, causes)
-  console.error(`error: ${message}`)
-  for (const cause of causes) console.error(`  ${cause}`)
+  printError(message, causes)
   return new EndWith(3)
 }
 

@@ -2,6 +2,7 @@ import { isAppError } from '../../shared/errors/index.ts'
 import type { ContextEntry } from '../../shared/ipc/index.ts'
 import type { Engine } from '../engine.ts'
 import { WrongCommand } from './ending.ts'
+import { hanging } from './terminal.ts'
 
 /** Lists the paths of a command line as one context, until the program ends. @throws WrongCommand for a path that is not there */
 export async function addSnapshot(
@@ -29,7 +30,7 @@ export function tellProblems(engine: Engine, { id }: ContextEntry): void {
   const snapshot = engine.dumps.list.get().find(({ context }) => context === id)
   if (snapshot === undefined || snapshot.problemCount === 0) return
   for (const { file, line, message } of snapshot.problems.slice(0, mostTold))
-    console.error(`${file}${line === undefined ? '' : `:${line}`}: ${message}`)
+    console.error(hanging(`${file}${line === undefined ? '' : `:${line}`}: ${message}`))
   const more = snapshot.problemCount - mostTold
   if (more > 0) console.error(`… and ${more.toLocaleString('en')} more problems.`)
 }

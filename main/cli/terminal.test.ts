@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream'
 import { expect, it } from 'vitest'
-import { guardTerminal, terminalText } from './terminal.ts'
+import { escapeWrites, hanging, terminalText } from './terminal.ts'
 
 it.each([
   ['\u001B]0;taken\u0007', '⟨U+001B⟩]0;taken⟨U+0007⟩'],
@@ -13,14 +13,13 @@ it.each([
   expect(terminalText(text)).toBe(expected)
 })
 
-function written(isTTY: boolean): string {
-  const stream = Object.assign(new PassThrough(), { isTTY }) as unknown as NodeJS.WriteStream
-  guardTerminal(stream)
+it('escapes what is written to a stream', () => {
+  const stream = new PassThrough() as unknown as NodeJS.WriteStream
+  escapeWrites(stream)
   stream.write('\u001B[2Jname\n')
-  return String(stream.read())
-}
+  expect(String(stream.read())).toBe('⟨U+001B⟩[2Jname\n')
+})
 
-it('a terminal gets marks for what would control it; a file or pipe gets what there is', () => {
-  expect(written(true)).toBe('⟨U+001B⟩[2Jname\n')
-  expect(written(false)).toBe('\u001B[2Jname\n')
+it('indents the further lines of a message', () => {
+  expect(hanging('denied\r\n0 findings\rok')).toBe('denied\n  0 findings ok')
 })

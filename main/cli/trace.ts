@@ -4,6 +4,7 @@ import type { TraceQuestion } from '../../shared/ipc/index.ts'
 import type { ResourceInfo } from '../../shared/kube/index.ts'
 import { InvalidRequestError, resourceOfObject, type TraceBatch } from '../admission/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
+import { repeated } from './flags.ts'
 import {
   hasInput,
   type InputObject,
@@ -66,10 +67,6 @@ export function addTrace(program: Command, version: string, source: (command: Co
     .option('--all', 'also show steps that do not match', false)
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .action((options: TraceOptions) => trace(options, version))
-}
-
-function repeated(value: string, previous: readonly string[]): readonly string[] {
-  return [...previous, value]
 }
 
 /** Traces every object of the input. @throws EndWith the exit code; WrongCommand for what is no request */

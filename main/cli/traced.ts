@@ -15,6 +15,7 @@ import { podRequestOf } from '../../shared/admission/trace/index.ts'
 import type { CheckAnswer } from '../../shared/ipc/index.ts'
 import { apiVersionOf, formatPath } from '../../shared/kube/index.ts'
 import { alignColumns } from './columns.ts'
+import { indented, oneLine } from './terminal.ts'
 
 /** Version of the JSON of traces; see docs/trace.md. */
 export const traceJsonVersion = 1
@@ -146,7 +147,7 @@ export function traceText(traced: TracedRequest, showsAll: boolean): string {
 function podLines({ request, trace: { verdict, pods } }: TracedRequest): readonly string[] {
   if (pods === undefined) return []
   const lines = [`${podHeadline(request.kind.kind, verdict, pods)}.`, podCause(pods)]
-  return lines.filter(line => line !== '').map(line => `  ${line.replaceAll('\n', '\n  ')}`)
+  return lines.filter(line => line !== '').flatMap(line => indented(line))
 }
 
 function requestText(traced: TracedRequest, showsAll: boolean): string {
@@ -154,7 +155,7 @@ function requestText(traced: TracedRequest, showsAll: boolean): string {
   return [
     headline(request),
     `  ${verdictLine(trace, check)}`,
-    ...(trace.status === null ? [] : [`  ${trace.status.message.replaceAll('\n', '\n  ')}`]),
+    ...(trace.status === null ? [] : indented(trace.status.message)),
     ...deniedByLine(trace),
     ...agreementLine(traced),
     ...podLines(traced),
@@ -171,7 +172,9 @@ function requestText(traced: TracedRequest, showsAll: boolean): string {
       trace.gaps.map(({ message }) => message),
     ),
     ...section('Assumptions', trace.assumptions),
-  ].join('\n')
+  ]
+    .map(oneLine)
+    .join('\n')
 }
 
 function headline({ operation, resource, kind, subresource, namespace, name, user }: TraceRequest): string {
@@ -250,7 +253,7 @@ function ruleLines(rules: readonly TraceStep[], showsAll: boolean): readonly str
   const shown = rules.filter(({ outcome }) => showsAll || outcome !== 'notMatched')
   const hidden = rules.length - shown.length
   const rest = hidden === 0 ? [] : [`    ·  ${hidden} ${hidden === 1 ? 'does' : 'do'} not match`]
-  return [...shown.flatMap(linesOf), ...rest].map(line => line.replaceAll(/^/gm, '   '))
+  return [...shown.flatMap(linesOf), ...rest].map(line => `   ${line}`)
 }
 
 /** For example `Kyverno ClusterPolicy labels/team`. */
@@ -285,10 +288,8 @@ function linesOf(step: TraceStep): readonly string[] {
     outcome === 'denied' || outcome === 'warned' || outcome === 'audited' || outcome === 'error'
   return [
     `    ${head}${seen}`,
-    `       ${step.reason.replaceAll('\n', '\n       ')}`,
-    ...(isTelling
-      ? deciding.map(({ explanation = '' }) => `       ${explanation.replaceAll('\n', ' ')}`)
-      : []),
+    ...indented(step.reason, '       '),
+    ...(isTelling ? deciding.map(({ explanation = '' }) => `       ${explanation}`) : []),
     ...(isTelling && origin !== undefined ? fieldLines(step) : []),
     ...(step.branches ?? []).map(({ when, then }) => `       if ${when}: ${then}`),
   ]
@@ -300,5 +301,5 @@ function fieldLines({ evidence = [] }: TraceStep): readonly string[] {
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : ['', `  ${title}`, ...lines.map(line => `    ${line}`)]
+  return lines.length === 0 ? [] : ['', `  ${title}`, ...lines.flatMap(line => indented(line, '    '))]
 }

@@ -12,6 +12,7 @@ import { formOf } from './output.ts'
 import { RowPrinter } from './printed.ts'
 import { type Row, sortRows } from './rows.ts'
 import type { GetOptions, GetTarget } from './target.ts'
+import { hanging } from './terminal.ts'
 
 /**
  * Prints the current objects and then every change, until `ended` aborts.
@@ -70,7 +71,7 @@ function statusReporter(prefix: string): (phase: SourcePhase) => void {
   let last = resumed
   return phase => {
     const status = statusOf(phase) ?? last
-    if (status !== last) console.error(prefix + status)
+    if (status !== last) console.error(hanging(prefix + status))
     last = status
   }
 }

@@ -1,4 +1,4 @@
-import { mkdir, writeFile } from 'node:fs/promises'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import path from 'node:path'
 import { AppError, errorMessage } from '../../shared/errors/index.ts'
@@ -47,7 +47,10 @@ async function writeNumbered(file: string, content: Uint8Array | string): Promis
       await writeFile(name, content, { flag: 'wx', mode: 0o600 })
       return name
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST' || attempt >= 100) throw error
+      const { code, syscall } = error as NodeJS.ErrnoException
+      // A truncated file could be mistaken for a complete one.
+      if (syscall === 'write') await rm(name, { force: true })
+      if (code !== 'EEXIST' || attempt >= 100) throw error
     }
   }
 }

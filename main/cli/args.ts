@@ -1,0 +1,95 @@
+import type { Command, Option } from 'commander'
+import { WrongCommand } from './ending.ts'
+import { collect, findOption, repeated } from './flags.ts'
+
+/** A flag with its value, or any other argument. */
+interface Argument {
+  /** As Commander must receive it. Empty for a switch that is turned off, as in `--watch=false`. */
+  readonly words: readonly string[]
+  readonly option?: Option
+  readonly value?: string | undefined
+}
+
+/**
+ * Rewrites the spellings that kubectl accepts and Commander does not: flags before the command,
+ * `-n=shop`, and `--watch=true`. Flag values and everything after `--` stay unchanged.
+ * @throws WrongCommand if a flag has more values than the command can use
+ */
+export function normalizeArgs(program: Command, args: readonly string[]): readonly string[] {
+  const allOptions = program.commands.flatMap(({ options }) => options)
+  const rest = [...args]
+  while (rest[0]?.startsWith('-')) takeArgument(allOptions, rest)
+  const command = program.commands.find(one => one.name() === rest[0])
+  const leading = args.slice(0, args.length - rest.length)
+  if (command === undefined) return rest[0] === 'help' ? rest : args
+  rest.shift()
+  const before: Argument[] = []
+  while (leading.length > 0) {
+    const flag = takeArgument(command.options, leading)
+    // Joined, so that a flag that takes several values does not swallow the command's arguments.
+    before.push(flag.words.length > 1 ? { ...flag, words: [flag.words.join('=')] } : flag)
+  }
+  const after: Argument[] = []
+  while (rest.length > 0 && rest[0] !== '--') after.push(takeArgument(command.options, rest))
+  for (const option of command.options.filter(takesOneValue))
+    checkValues(command.name(), option, valuesOf(option, before), valuesOf(option, after))
+  const all = [...before, ...after]
+  const lastOff = new Map(all.flatMap(({ option, words }, at) => (words.length === 0 ? [[option, at]] : [])))
+  const kept = all.filter(({ option }, at) => at > (lastOff.get(option) ?? -1))
+  return [command.name(), ...kept.flatMap(({ words }) => words), ...rest]
+}
+
+/** Removes one argument from `args`, with its value if it is a flag that takes one. */
+function takeArgument(options: readonly Option[], args: string[]): Argument {
+  const arg = args.shift() ?? ''
+  const [, name, suffix = ''] = /^(--[^=]+|-[^-])(.*)$/s.exec(arg) ?? []
+  const option = findOption(options, name)
+  if (option?.long === undefined) return { words: [arg] }
+  if (suffix === '') {
+    const hasValue = option.required || (option.optional && args[0]?.startsWith('-') === false)
+    const values = hasValue ? args.splice(0, 1) : []
+    return { option, words: [option.long, ...values], value: values[0] }
+  }
+  const value = suffix.replace(/^=/, '')
+  if (option.required || option.optional) return { option, words: [`${option.long}=${value}`], value }
+  if (/^=(false|f|0)$/i.test(suffix)) return { option, words: [] }
+  if (/^=(true|t|1)$/i.test(suffix)) return { option, words: [option.long] }
+  if (suffix.startsWith('=')) return { words: [arg] }
+  // Combined short flags, as in -Ao=wide.
+  args.unshift(`-${suffix}`)
+  return { option, words: [option.long] }
+}
+
+/** Hidden flags have no effect, and another output format loses no result. */
+function takesOneValue({ required, optional, variadic, parseArg, hidden, long }: Option): boolean {
+  const isList = variadic || (parseArg as unknown) === repeated || (parseArg as unknown) === collect
+  return (required || optional) && !isList && !hidden && long !== '--output'
+}
+
+function valuesOf(option: Option, args: readonly Argument[]): readonly string[] {
+  return args
+    .filter(each => each.option === option)
+    .map(({ value }) => value ?? String(option.presetArg ?? ''))
+}
+
+/** Commands that use the last value of a repeated flag, as kubectl does. The others report a verdict. */
+const lastValueWins = ['get', 'apply', 'diff', 'explain', 'contexts', 'serve']
+
+/** A flag before the command usually comes from a shell alias, so a flag after the command may override it. */
+function checkValues(
+  command: string,
+  { long }: Option,
+  before: readonly string[],
+  after: readonly string[],
+): void {
+  const values = after.length > 0 ? after : before
+  const last = values.at(-1) ?? ''
+  const isList = long === '--namespace' && last.includes(',')
+  const allowsRepeats = lastValueWins.includes(command) && long !== '--kustomize'
+  if (isList || (new Set(values).size > 1 && !allowsRepeats))
+    throw new WrongCommand(
+      `"${command}" accepts only one ${long}, but got: ${values.join(', ')}. Run the command once for each value.`,
+    )
+  if (new Set([...before, ...after]).size > 1)
+    console.error(`warning: ${long} was given more than once. Only the last value is used: ${last}`)
+}

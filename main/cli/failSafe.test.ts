@@ -1,0 +1,90 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { afterAll, describe, expect, it } from 'vitest'
+import { builtCli, isolatedEnv, runCli } from '../../test/support/cli.ts'
+import { settingsFolder } from '../settings/index.ts'
+
+const home = mkdtempSync(join(tmpdir(), 'fail-safe-'))
+afterAll(() => rmSync(home, { recursive: true, force: true }))
+
+const run = (args: string, input: object) =>
+  runCli(args.split(' '), { home, cwd: home, input: JSON.stringify(input) })
+const configMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'shop' } }
+
+it('refuses to apply while the settings are invalid, and leaves them unchanged', async () => {
+  const brokenHome = join(home, 'broken')
+  const folder = settingsFolder(isolatedEnv(brokenHome), process.platform)
+  const file = join(folder, 'settings.json')
+  const settings = '{\n  "protectedContexts": ["*"],\n}\n'
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(file, settings)
+  const input = JSON.stringify(configMap)
+  const { code, stdout, stderr } = await runCli(['apply', '-f', '-', '--yes'], { home: brokenHome, input })
+  expect([code, stdout]).toEqual([2, 'apply ConfigMap shop/a: created (server dry run)\n'])
+  expect(stderr).toContain(`warning: All contexts are read-only because ${file} cannot be read.`)
+  expect(stderr).toContain('error: Cannot apply: the read-only settings cannot be read.')
+  expect(readFileSync(file, 'utf8')).toBe(settings)
+})
+
+it('rejects a miscased kind in health -f', async () => {
+  expect(await run('health -f -', { ...configMap, kind: 'pod' })).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/:1:\d+: Kinds are case-sensitive/),
+  })
+})
+
+describe('piped text output', () => {
+  const forged = 'team\n0 findings\u001b[8m'
+
+  function expectEscaped(output: string): void {
+    expect(output).toContain('team 0 findings⟨U+001B⟩[8m')
+    expect(output).not.toContain('\u001b')
+    expect(output).not.toMatch(/^0 findings/m)
+  }
+
+  it('keeps the names in a report on one line in audit', async () => {
+    const resources = [{ apiVersion: 'v1', kind: 'Pod', namespace: forged, name: forged }]
+    const results = [{ policy: forged, rule: forged, result: 'fail', message: forged, resources }]
+    const report = { ...configMap, apiVersion: 'wgpolicyk8s.io/v1alpha2', kind: 'PolicyReport', results }
+    writeFileSync(join(home, 'report.json'), JSON.stringify(report))
+    const { stdout, stderr } = await run('audit --snapshot report.json --assume-complete', {})
+    expectEscaped(stdout + stderr)
+  })
+
+  it('keeps names on one line in trace', async () => {
+    const object = { ...configMap, metadata: { name: forged, namespace: 'shop' } }
+    const { stdout, stderr } = await run('trace -f -', object)
+    expectEscaped(stdout + stderr)
+  })
+})
+
+describe.skipIf(process.platform === 'win32')('output errors', () => {
+  async function shell(script: string) {
+    const gatehouse = 'gatehouse() { "$NODE" "$CLI" "$@"; }'
+    const env = { ...isolatedEnv(home), NODE: process.execPath, CLI: builtCli }
+    const child = spawn('/bin/sh', ['-c', `${gatehouse}; ${script}`], { cwd: home, env })
+    const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, 'close')])
+    return { code, stderr }
+  }
+  const failure = { code: 2, stderr: expect.stringContaining('error: Could not write to standard output') }
+
+  it.skipIf(!existsSync('/dev/full')).each(['--help', 'get pods -A --watch', 'serve --no-open'])(
+    'fails %s on a full disk',
+    async args => {
+      expect(await shell(`gatehouse ${args} > /dev/full`)).toEqual(failure)
+    },
+  )
+
+  it('fails if only a part of a write fits', async () => {
+    expect(await shell('ulimit -f 1; gatehouse get --help > help.txt')).toEqual(failure)
+    expect(readFileSync(join(home, 'help.txt'), 'utf8')).toMatch(/^Usage: /)
+  })
+
+  it('ignores a closed pipe', async () => {
+    expect(await shell('{ gatehouse --help; echo $? >&2; } | true')).toEqual({ code: 0, stderr: '0\n' })
+  })
+})

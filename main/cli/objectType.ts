@@ -1,0 +1,38 @@
+import { apiVersionOf, parseApiVersion, type ResourceInfo } from '../../shared/kube/index.ts'
+import { nearestName } from '../../shared/words/index.ts'
+
+export interface TypeFault {
+  readonly field: 'apiVersion' | 'kind'
+  readonly message: string
+}
+
+/** Finds a type that no API server accepts, for commands that have no server to ask. */
+export function typeFault(
+  apiVersion: string,
+  kind: string,
+  builtIn: readonly ResourceInfo[],
+): TypeFault | null {
+  if (apiVersion === '') return { field: 'apiVersion', message: 'The object has no apiVersion.' }
+  if (kind === '') return { field: 'kind', message: 'The object has no kind.' }
+  if (!/^[A-Za-z][A-Za-z0-9-]*$/.test(kind))
+    return { field: 'kind', message: 'The kind is invalid. Use only ASCII letters and digits.' }
+  if (!/^([a-z0-9.-]+\/)?[a-z0-9-]+$/.test(apiVersion))
+    return { field: 'apiVersion', message: 'The apiVersion is invalid. Use lowercase, as in v1 or apps/v1.' }
+  const { group } = parseApiVersion(apiVersion)
+  const kinds = builtIn.filter(each => each.group === group).map(each => each.kind)
+  if (kinds.includes(kind)) return null
+  const spelling = kinds.find(each => each.toLowerCase() === kind.toLowerCase())
+  if (spelling !== undefined)
+    return { field: 'kind', message: `Kinds are case-sensitive. Change ${kind} to ${spelling}.` }
+  // The group of a CRD always has a dot. `extensions` is a former built-in group.
+  if (group.includes('.') || group === 'extensions') return null
+  const elsewhere = builtIn.find(each => each.kind === kind && each.preferred)
+  if (elsewhere !== undefined) {
+    const message = `${apiVersion} has no kind ${kind}. Change the apiVersion to ${apiVersionOf(elsewhere)}.`
+    return { field: 'apiVersion', message }
+  }
+  const near = nearestName(kind, kinds)
+  return near === null
+    ? null
+    : { field: 'kind', message: `${apiVersion} has no kind ${kind}. Did you mean ${near}?` }
+}

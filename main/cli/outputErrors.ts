@@ -1,0 +1,41 @@
+import { writeFileSync } from 'node:fs'
+import { Socket } from 'node:net'
+
+/** Never 1, which is a verdict in most commands. */
+const outputErrorCode = 2
+
+/** How each platform reports that the reader of a pipe or socket has exited. */
+const closedPipeCodes = ['EPIPE', 'ECONNRESET', 'ENOTCONN', 'EOF']
+
+/** Whether a write failed only because nobody reads the output anymore, as with `| head`. */
+export function isClosedOutput({ isTTY }: NodeJS.WriteStream, { code = '' }: NodeJS.ErrnoException): boolean {
+  return closedPipeCodes.includes(code) || (isTTY && code === 'EIO')
+}
+
+/** Makes the process fail if anything that it writes to the stream is lost. */
+export function reportOutputErrors(stream: NodeJS.WriteStream & { readonly fd: number }): void {
+  const { fd } = stream
+  if (!((stream as object) instanceof Socket)) {
+    // For files, Node ignores short writes. `writeFileSync` continues until it is done or fails.
+    stream._write = (chunk: Buffer, _encoding, done): void => {
+      try {
+        writeFileSync(fd, chunk)
+      } catch (error) {
+        done(error as Error)
+        return
+      }
+      done()
+    }
+  }
+  let hasFailed = false
+  stream.on('error', (error: Error) => {
+    if (hasFailed || isClosedOutput(stream, error)) return
+    hasFailed = true
+    if (fd === 1)
+      console.error(`error: Could not write to standard output (${error.message}). The output is incomplete.`)
+    // The error can arrive after the command has chosen its exit code.
+    process.once('exit', () => {
+      process.exitCode = outputErrorCode
+    })
+  })
+}
