@@ -1,4 +1,7 @@
-import { expect, test } from 'vitest'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import type { RegoAnswer, RegoProgram } from '../../shared/admission/index.ts'
 import { Opa, type OpaOptions } from './opa.ts'
 import { findOpa } from './program.ts'
@@ -80,6 +83,41 @@ withOpa('stops a template at the timeout', async () => {
   expect(await run(body, [{}], { timeoutMs: 300 })).toEqual([
     { type: 'unavailable', why: 'opa did not finish within 0.3 s.' },
   ])
+})
+
+const hugeString = `a := concat("", ["xxxxxxxxxx" | numbers.range(1, 2000)[_]]); count(replace(a, "x", a)) < 0`
+const outOfMemory = [{ type: 'unavailable', why: expect.stringContaining('memory limit of 100 MB') }]
+
+withOpa('stops a template at the memory limit', async () => {
+  expect(await run(`violation[{"msg": "m"}] { ${hugeString} }`)).toEqual(outOfMemory)
+})
+
+describe.skipIf(process.platform === 'win32')('behind a shim', () => {
+  async function shim(script: string): Promise<Partial<OpaOptions>> {
+    const folder = await mkdtemp(join(tmpdir(), 'gatehouse-shim-'))
+    onTestFinished(() => rm(folder, { recursive: true }))
+    await writeFile(join(folder, 'opa'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    const env = { ...process.env, ASDF_OPA_VERSION: '1', AWS_SECRET_ACCESS_KEY: 'secret' }
+    return { configuredPath: () => join(folder, 'opa'), env }
+  }
+
+  withOpa('passes PATH and the version manager’s variables, but no credentials', async () => {
+    const options = await shim('[ "$ASDF_OPA_VERSION$AWS_SECRET_ACCESS_KEY" = 1 ] && exec opa "$@"')
+    expect(await run('violation[{"msg": "m"}] { true }', [{}], options)).toEqual([
+      { type: 'violations', messages: ['m'] },
+    ])
+  })
+
+  withOpa('limits the memory of an opa that the shim runs as its child', async () => {
+    const options = await shim('opa "$@"; exit $?')
+    expect(await run(`violation[{"msg": "m"}] { ${hugeString} }`, [{}], options)).toEqual(outOfMemory)
+  })
+
+  test('reports the shim’s exit code and error output', async () => {
+    expect(await run('', [{}], await shim('echo "No version is set" >&2; exit 126'))).toMatchObject([
+      { why: expect.stringContaining('exited with code 126 (No version is set)'), isOpaMissing: true },
+    ])
+  })
 })
 
 test.each([{ env: { PATH: '.' } }, { configuredPath: () => 'opa' }])(

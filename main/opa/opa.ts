@@ -39,6 +39,11 @@ function parseJson(text: string): unknown {
   }
 }
 
+/** On standard error, the output of a shim or of the Go runtime can surround opa's JSON. */
+function jsonPart(text: string): string {
+  return text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
+}
+
 /** Runs Rego queries in batches, one process for each template, and caches the answers. */
 export class Opa {
   readonly #options: OpaOptions
@@ -102,10 +107,19 @@ export class Opa {
     let capabilities = this.#capabilities.get(program)
     if (capabilities === undefined) {
       const result = await runOpa(program, ['capabilities', '--current', '--v0-compatible'], {
+        // A version manager picks the version by folder, and queries run in a temporary folder.
+        cwd: tmpdir(),
+        env: this.#options.env,
         timeoutMs: 10_000,
         signal,
       })
       if (result.type === 'failed') return { type: 'unavailable', why: result.why }
+      if (result.code !== 0) {
+        const output = result.stderr.trim().replace(/\s+/g, ' ').slice(0, 300) || 'no output'
+        return missing(
+          `Rego needs opa 1.0 or later, and ${program} exited with code ${result.code} (${output}).`,
+        )
+      }
       const all = fieldsOf(parseJson(result.stdout))
       const builtins = listAt(all, 'builtins').filter(each => !disabledBuiltIns.test(textAt(each, 'name')))
       if (builtins.length === 0) return missing(`${program} is not opa 1.0 or later.`)
@@ -144,12 +158,13 @@ export class Opa {
     const input = `{"inventory":${batch[0]?.inventory},"cases":[${batch.map(query => query.input).join(',')}]}`
     const result = await runOpa(job.program, args, {
       cwd,
+      env: this.#options.env,
       input,
       timeoutMs: this.#timeoutMs,
       signal: job.signal,
     })
     if (result.type === 'failed') return batch.map(() => ({ type: 'unavailable', why: result.why }))
-    const output = parseJson(result.stdout) ?? parseJson(result.stderr)
+    const output = parseJson(result.stdout) ?? parseJson(jsonPart(result.stderr))
     const values = listAt(listAt(listAt(output, 'result')[0], 'expressions')[0], 'value')
     if (values.length === batch.length)
       return values.map(value =>

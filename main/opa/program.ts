@@ -1,19 +1,24 @@
-import { execFile } from 'node:child_process'
+import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, isAbsolute, join } from 'node:path'
+import { exceedsMemory, memoryEnv, memoryLimitMb, withoutMemoryReports } from './memory.ts'
 
 export interface RunOptions {
-  readonly cwd?: string
+  readonly cwd: string
+  /** Only the variables that a version manager's shim needs are passed on. */
+  readonly env: Readonly<Record<string, string | undefined>>
   readonly input?: string
   readonly timeoutMs: number
   readonly signal: AbortSignal | undefined
 }
 
 export type RunResult =
-  | { readonly type: 'exited'; readonly stdout: string; readonly stderr: string }
+  | { readonly type: 'exited'; readonly code: number; readonly stdout: string; readonly stderr: string }
   | { readonly type: 'failed'; readonly why: string }
 
 const maxOutputBytes = 16_000_000
+const shimVariable =
+  /^(?:PATH|PATHEXT|HOME|USERPROFILE|SYSTEMROOT|(?:LOCAL)?APPDATA|(?:XDG|ASDF|MISE|AQUA|PROTO)_\w+)$/i
 
 function isProgram(path: string): boolean {
   try {
@@ -36,29 +41,74 @@ export function findOpa(configured: string, path: string): string | null {
 export function runOpa(
   program: string,
   args: readonly string[],
-  { cwd, input = '', timeoutMs, signal }: RunOptions,
+  { cwd, env, input = '', timeoutMs, signal }: RunOptions,
 ): Promise<RunResult> {
   return new Promise((resolve, reject) => {
-    const options = {
+    signal?.throwIfAborted()
+    const limitMb = memoryLimitMb(input.length)
+    const passed = Object.entries(env).filter(([name]) => shimVariable.test(name))
+    const child = spawn(program, args, {
       cwd,
-      signal,
-      env: {},
-      timeout: timeoutMs,
-      killSignal: 'SIGKILL',
-      maxBuffer: maxOutputBytes,
+      env: { ...Object.fromEntries(passed), ...memoryEnv(limitMb) },
       windowsHide: true,
-    } as const
-    const child = execFile(program, args, options, (error, stdout, stderr) => {
+    })
+    const output = { stdout: '', stderr: '' }
+    let outputBytes = 0
+    let failure: string | undefined
+    const stop = (why: string): void => {
+      if (failure === undefined) killTree(child)
+      failure ??= why
+    }
+    const cancel = (): void => stop('opa was canceled.')
+    const timer = setTimeout(() => stop(`opa did not finish within ${timeoutMs / 1000} s.`), timeoutMs)
+    signal?.addEventListener('abort', cancel)
+    child.on('error', (error: NodeJS.ErrnoException) => {
+      failure ??= `opa failed (${error.code}).`
+    })
+    child.on('close', (code, killedBy) => {
+      clearTimeout(timer)
+      signal?.removeEventListener('abort', cancel)
       if (signal?.aborted) reject(signal.reason)
-      else if (error?.code === 'ERR_CHILD_PROCESS_STDIO_MAXBUFFER')
-        resolve({ type: 'failed', why: `opa wrote more than ${maxOutputBytes / 1e6} MB.` })
-      else if (error?.killed)
-        resolve({ type: 'failed', why: `opa did not finish within ${timeoutMs / 1000} s.` })
-      else if (error !== null && typeof error.code !== 'number')
-        resolve({ type: 'failed', why: `opa failed (${error.code ?? error.signal}).` })
-      else resolve({ type: 'exited', stdout, stderr })
+      else if (failure !== undefined || code === null)
+        resolve({ type: 'failed', why: failure ?? `opa failed (${killedBy}).` })
+      else
+        resolve({ type: 'exited', code, stdout: output.stdout, stderr: withoutMemoryReports(output.stderr) })
+    })
+    for (const name of ['stdout', 'stderr'] as const)
+      child[name].setEncoding('utf8').on('data', (text: string) => {
+        outputBytes += Buffer.byteLength(text)
+        if (outputBytes > maxOutputBytes) stop(`opa wrote more than ${maxOutputBytes / 1e6} MB.`)
+        else output[name] += text
+      })
+    let recent = ''
+    child.stderr.on('data', (text: string) => {
+      // A report can arrive in several pieces.
+      recent = recent.slice(-200) + text
+      if (exceedsMemory(recent, limitMb))
+        stop(
+          `opa exceeded its memory limit of ${limitMb} MB. Check the template’s Rego for very large values.`,
+        )
     })
     // opa exits without reading its input if the template does not compile.
-    child.stdin?.on('error', () => undefined).end(input)
+    child.stdin.on('error', () => undefined).end(input)
   })
+}
+
+/** Also kills the child's own children, because some shims run opa as a separate process. */
+function killTree(child: ChildProcess): void {
+  const finish = (): void => {
+    child.kill('SIGKILL')
+    child.stdout?.destroy()
+    child.stderr?.destroy()
+  }
+  if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) finish()
+  else if (process.platform === 'win32') {
+    const taskkill = join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe')
+    execFile(taskkill, ['/pid', String(child.pid), '/t', '/f'], { windowsHide: true }, finish)
+  } else {
+    // Pausing stops the growth at once, and keeps the parent ID of the children valid.
+    child.kill('SIGSTOP')
+    // One command, so that opa is not left paused if Gatehouse exits now.
+    execFile('/bin/sh', ['-c', 'pkill -KILL -P "$0"; kill -KILL "$0"', String(child.pid)], finish)
+  }
 }

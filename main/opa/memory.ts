@@ -1,0 +1,31 @@
+/**
+ * Bounds opa's memory in the same way on every platform. No operating system limit does that: macOS ignores
+ * rlimits, Windows needs native code, and behind a shim the child process may not be opa. Instead, the Go
+ * runtime reports its heap after each garbage collection, and a large allocation starts a collection.
+ */
+
+/** In opa, typical objects take about 15 times the size of their JSON. The rest is room for the template. */
+export function memoryLimitMb(inputLength: number): number {
+  return Math.min(2000, 100 + Math.floor((40 * inputLength) / 1e6))
+}
+
+/** GOMEMLIMIT makes Go collect just above the limit. Otherwise, it waits until the heap has doubled. */
+export function memoryEnv(limitMb: number): Readonly<Record<string, string>> {
+  return { GODEBUG: 'gctrace=1', GOMEMLIMIT: `${Math.ceil(limitMb * 1.2)}MiB` }
+}
+
+/** The heap at the start and end of a collection, then the live heap. See `gctrace` in pkg.go.dev/runtime. */
+const collection = /\d->\d+->(\d+) MB(?:, \d+ MB goal, (\d+) MB stacks)?/g
+/** The system refused an allocation before a collection could report it. */
+const refused = /^fatal error: (?:runtime: )?out of memory/m
+
+export function exceedsMemory(stderr: string, limitMb: number): boolean {
+  return (
+    refused.test(stderr) ||
+    stderr.matchAll(collection).some(([, heap, stacks = 0]) => Number(heap) + Number(stacks) > limitMb)
+  )
+}
+
+export function withoutMemoryReports(stderr: string): string {
+  return stderr.replace(/^gc \d+ @[^{\n]*\n?/gm, '')
+}
