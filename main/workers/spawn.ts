@@ -13,8 +13,15 @@ interface SpawnOptions extends WorkerLimits {
   readonly onExit: (error: unknown) => void
 }
 
+/** Electron's V8 has 4 GB for all heaps of the process, and aborts the app when they are used up. */
+const maxElectronMemoryMb = 1024
+
 export function spawnWorker({ url, memoryMb, youngMemoryMb, data, onExit }: SpawnOptions): Worker {
-  const resourceLimits = { maxOldGenerationSizeMb: memoryMb, maxYoungGenerationSizeMb: youngMemoryMb }
+  const maxMemoryMb = process.versions.electron === undefined ? memoryMb : maxElectronMemoryMb
+  const resourceLimits = {
+    maxOldGenerationSizeMb: Math.min(memoryMb, maxMemoryMb),
+    maxYoungGenerationSizeMb: youngMemoryMb,
+  }
   const worker = new Worker(url, { workerData: data, resourceLimits })
   let failure: unknown
   worker.on('error', error => {
