@@ -1,7 +1,6 @@
 /** Finds network policies that probably do not do what their author meant. */
 import { at, listAt, textAt } from '../kube/index.ts'
 import { portsOf } from './decide.ts'
-import { matchPeer, no } from './matching.ts'
 import type { NetworkModel } from './model.ts'
 import type { NetworkPolicy } from './policies.ts'
 import { formatPorts, portRange, toPorts } from './ports.ts'
@@ -40,11 +39,9 @@ export function networkProblems(
     problems.set(key, problem)
     if (workload && !problem.workloads.includes(workload)) problem.workloads.push(workload)
   }
-  const endpoints = model.workloads.flatMap(workload => workload.endpoints)
   for (const { ref, subject, tier, problems: faults } of model.policies) {
     for (const fault of faults) add('malformed', ref, fault)
-    if (endpoints.every(endpoint => matchPeer(subject, tier, endpoint) === no))
-      add('selectsNothing', ref, 'The policy selects no Pods.')
+    if (model.select(subject, tier).length === 0) add('selectsNothing', ref, 'The policy selects no Pods.')
   }
   const dns = dnsTargets(model)
   // A resolver outside the cluster, such as a cache on the node, also counts.

@@ -1,5 +1,6 @@
 /** Lists and summarizes connections, in forms that can be sent as JSON. */
 import { toCidrs } from './addresses.ts'
+import { ascending, candidateTargets } from './candidates.ts'
 import type { Outcome } from './decide.ts'
 import { cached, type NetworkModel, type Peer, type Workload } from './model.ts'
 import { allPorts, type Ports, toPorts } from './ports.ts'
@@ -44,7 +45,9 @@ export function* connections(model: NetworkModel, filter: ConnectionFilter = {})
         allowed.length + uncertain.length > 0 && { ports: toPorts(allowed), uncertain: toPorts(uncertain) }
       )
     })
-  for (const { source, target, result } of pairs(from, to, (a, b) => portsOf(model.connection(a, b))))
+  for (const { source, target, result } of pairs(from, to, candidateTargets(model, to), (a, b) =>
+    portsOf(model.connection(a, b)),
+  ))
     yield { from: source, to: target, ...result }
 }
 
@@ -52,6 +55,7 @@ export function* connections(model: NetworkModel, filter: ConnectionFilter = {})
 function* pairs<Result>(
   from: readonly Peer[],
   to: readonly Peer[],
+  candidates: (source: Peer) => readonly number[],
   resultOf: (source: Peer, target: Peer) => Result | false,
 ): Generator<{ readonly source: PeerRef; readonly target: PeerRef; readonly result: Result }> {
   function* blocks(peers: readonly Peer[], of: (peer: Peer) => Result | false): Generator<[PeerRef, Result]> {
@@ -69,8 +73,9 @@ function* pairs<Result>(
   ]
   for (const source of from) {
     if (source.ref === null) continue
-    for (const target of to) {
-      if (target.ref === null || target === source) continue
+    for (const position of candidates(source)) {
+      const target = to[position]
+      if (target === undefined || target.ref === null || target === source) continue
       const result = resultOf(source, target)
       if (result !== false) yield { source: source.ref, target: target.ref, result }
     }
@@ -105,17 +110,27 @@ export function namespaceMatrix(model: NetworkModel): NamespaceMatrix {
   const namespaces = [...[...groups.keys()].sort(), '']
   const peers = namespaces.map(namespace => groups.get(namespace) ?? externalPeers(model))
   const reaches = new Map<Outcome, Reach>()
-  const cell = (sources: readonly Peer[], targets: readonly Peer[]): Record<Reach, number> => {
-    const counts = { all: 0, some: 0, none: 0, unknown: 0 }
+  const targets = peers.flatMap((group, column) => group.map(peer => ({ peer, column })))
+  const candidates = candidateTargets(model, peers.flat())
+  const row = (sources: readonly Peer[]): readonly Record<Reach, number>[] => {
+    const isExternal = sources[0]?.ref === null
+    // Every pair starts as denied. Policies do not apply between external addresses.
+    const cells = peers.map(group => {
+      const none = isExternal && group[0]?.ref === null ? 0 : sources.length * group.length
+      return { all: 0, some: 0, none, unknown: 0 }
+    })
     for (const source of sources)
-      for (const target of targets) {
-        if (source.ref === null && target.ref === null) continue
-        const outcome = model.connection(source, target)
+      for (const position of candidates(source)) {
+        const target = targets[position]
+        const counts = target && cells[target.column]
+        if (target === undefined || counts === undefined || (isExternal && target.peer.ref === null)) continue
+        const outcome = model.connection(source, target.peer)
+        counts.none--
         counts[reaches.get(outcome) ?? cached(reaches, outcome, () => reachOf(outcome))]++
       }
-    return counts
+    return cells
   }
-  return { namespaces, cells: peers.map(sources => peers.map(targets => cell(sources, targets))) }
+  return { namespaces, cells: peers.map(row) }
 }
 
 export interface ConnectionChange {
@@ -152,9 +167,19 @@ export function* changedConnections(before: NetworkModel, after: NetworkModel): 
     )
   }
   const everyone = [...after.workloads, ...external]
+  const oldCandidates = candidateTargets(
+    before,
+    everyone.map(peer => counterpart.get(peer) ?? peer),
+  )
+  const newCandidates = candidateTargets(after, everyone)
+  const candidates = (source: Peer): readonly number[] => {
+    const both = [oldCandidates(counterpart.get(source) ?? source), newCandidates(source)]
+    return both.find(({ length }) => length === everyone.length) ?? ascending(both.flat())
+  }
   for (const { source, target, result } of pairs<Omit<ConnectionChange, 'from' | 'to'>>(
     everyone,
     everyone,
+    candidates,
     changeOf,
   ))
     yield { from: source, to: target, ...result }

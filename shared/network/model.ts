@@ -1,11 +1,13 @@
 import { at, type KubeObject, type Labels, parseApiVersion, textsAt } from '../kube/index.ts'
 import { allIpv4, allIpv6 } from './addresses.ts'
 import { type AppliedPolicy, decide, type Outcome, possibleSteps, type Step } from './decide.ts'
-import { type Endpoint, type Match, matchPeer, matchRule, no } from './matching.ts'
+import { EndpointIndex } from './endpointIndex.ts'
+import { type Endpoint, type Match, matchPeer, matchRule, no, yes } from './matching.ts'
 import {
   type Direction,
   type NetworkPolicy,
   type NetworkRule,
+  type PeerSelector,
   readNetworkPolicy,
   type Tier,
 } from './policies.ts'
@@ -64,6 +66,7 @@ interface Subject {
   }[]
   readonly hasNamedPorts: boolean
   readonly tree: OutcomeTree
+  possiblePeers?: readonly Endpoint[] | null
 }
 
 const open: Outcome = { allowed: allPorts, uncertain: [] }
@@ -88,6 +91,11 @@ export class NetworkModel {
   /** IPv4, and IPv6 if a policy or Pod uses it. */
   readonly addressSpace: Ranges
   readonly #bounds: readonly bigint[]
+  readonly #index: EndpointIndex
+  readonly #workloadOf: ReadonlyMap<Endpoint, Workload>
+  readonly #onHostNetwork: readonly Endpoint[]
+  /** The policies whose subject may match, for either direction, by priority. */
+  readonly #policiesOf = new Map<Endpoint, NetworkPolicy[]>()
   readonly #subjects = { ingress: new Map<Endpoint, Subject>(), egress: new Map<Endpoint, Subject>() }
   readonly #sharedSubjects = new Map<string, Subject>()
   readonly #indexes = new Map<Endpoint, number>()
@@ -137,6 +145,55 @@ export class NetworkModel {
     ]
     this.addressSpace = used.some(each => overlaps(each, allIpv6)) ? union(allIpv4, allIpv6) : allIpv4
     this.#bounds = [...new Set(blocks.flat())].sort((a, b) => (a < b ? -1 : 1))
+    this.#workloadOf = new Map(
+      this.workloads.flatMap(each => each.endpoints.map(endpoint => [endpoint, each])),
+    )
+    const endpoints = [...this.#workloadOf.keys()]
+    this.#index = new EndpointIndex(endpoints)
+    this.#onHostNetwork = endpoints.filter(({ pod }) => pod?.isHostNetwork)
+    for (const policy of this.policies)
+      for (const endpoint of this.#index.matching(policy.subject, policy.tier))
+        if (policy.ref.namespace === '' || policy.ref.namespace === endpoint.namespace)
+          cached(this.#policiesOf, endpoint, () => []).push(policy)
+  }
+
+  /** The endpoints of workloads that a selector matches or may match. */
+  select(
+    selector: PeerSelector,
+    tier: Tier,
+  ): readonly { readonly peer: Workload; readonly endpoint: Endpoint }[] {
+    return this.#index.matching(selector, tier).flatMap(endpoint => {
+      const peer = this.#workloadOf.get(endpoint)
+      return peer === undefined ? [] : { peer, endpoint }
+    })
+  }
+
+  /** The only Pods with which one direction of `endpoint`'s traffic may be allowed. Null if it may be most Pods. */
+  possiblePeers(direction: Direction, endpoint: Endpoint): readonly Endpoint[] | null {
+    const subject = this.#subject(direction, endpoint)
+    if (subject.possiblePeers === undefined) subject.possiblePeers = this.#possiblePeers(direction, subject)
+    return subject.possiblePeers
+  }
+
+  /** If a Pod that only the catch-all rules match is denied, only Pods that another rule matches can be allowed. */
+  #possiblePeers(direction: Direction, { policies, rules }: Subject): readonly Endpoint[] | null {
+    const catchAll = rules.map(({ rule }) => rule).filter(({ peers }) => peers.some(matchesEveryPod))
+    if (catchAll.some(({ namedPorts }) => namedPorts.length > 0)) return null
+    const applied = policies.map(each => ({
+      ...each,
+      rules: (each.policy.rules[direction] ?? []).map(rule => ({
+        rule,
+        match: catchAll.includes(rule) ? yes : no,
+      })),
+    }))
+    const { allowed, uncertain } = decide(applied, null)
+    if (allowed.length + uncertain.length > 0) return null
+    const found = rules
+      .filter(({ rule }) => !catchAll.includes(rule))
+      .flatMap(({ rule, tier }) => rule.peers.map(peer => this.#index.matching(peer, tier)))
+    if (found.some(({ length }) => length > this.#workloadOf.size / 2)) return null
+    // A selector for every Pod does not certainly match those on the host network.
+    return [...new Set([...found.flat(), ...(catchAll.length > 0 ? this.#onHostNetwork : [])])]
   }
 
   /** External addresses, split so that every rule treats all addresses of a part alike. */
@@ -225,15 +282,9 @@ export class NetworkModel {
   #subject(direction: Direction, endpoint: Endpoint): Subject {
     const known = this.#subjects[direction].get(endpoint)
     if (known !== undefined) return known
-    const policies = this.policies
-      .filter(
-        ({ ref, rules }) =>
-          endpoint.pod !== null &&
-          rules[direction] !== null &&
-          (ref.namespace === '' || ref.namespace === endpoint.namespace),
-      )
+    const policies = (this.#policiesOf.get(endpoint) ?? [])
+      .filter(({ rules }) => rules[direction] !== null)
       .map(policy => ({ policy, selects: matchPeer(policy.subject, policy.tier, endpoint) }))
-      .filter(({ selects }) => selects !== no)
     const rules = policies.flatMap(({ policy }) =>
       (policy.rules[direction] ?? []).map(rule => ({
         rule,
@@ -257,6 +308,10 @@ export class NetworkModel {
   #intern(outcome: Outcome): Outcome {
     return cached(this.#outcomes, `${outcome.allowed} ${outcome.uncertain}`, () => outcome)
   }
+}
+
+function matchesEveryPod(peer: PeerSelector): boolean {
+  return peer.type === 'any' || (peer.type === 'pods' && peer.namespaces.length + peer.pods.length === 0)
 }
 
 const newTree = (): OutcomeTree => ({ next: new Map() })

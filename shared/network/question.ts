@@ -1,5 +1,5 @@
 /** Answers "can A reach B on this port?", with the deciding rules. */
-import { at, type KubeObject, listAt, stringOf, textAt, textsAt } from '../kube/index.ts'
+import { at, type KubeObject, type LabelSelector, listAt, stringOf, textAt, textsAt } from '../kube/index.ts'
 import { parseBlock, toCidrs } from './addresses.ts'
 import type { PeerRef } from './connections.ts'
 import type { Step } from './decide.ts'
@@ -106,29 +106,24 @@ export function serviceTargets(
     overlaps(asked, numbered(entry, at(entry, 'port'))),
   )
   if (entries.length === 0) return `Service ${namespace}/${name} does not expose that port.`
-  const targets = model.workloads.flatMap(peer =>
-    peer.endpoints.flatMap(endpoint => {
-      const { pod } = endpoint
-      if (
-        pod === null ||
-        endpoint.namespace !== namespace ||
-        selector.some(([key, value]) => pod.labels[key] !== value)
-      )
-        return []
-      const ports = unionAll(
-        entries.map(entry => {
-          const target = at(entry, 'targetPort') || at(entry, 'port')
-          if (typeof target !== 'string') return numbered(entry, target)
-          return (
-            pod.ports.find(
-              port => port.name === target && port.protocol === (textAt(entry, 'protocol') || 'TCP'),
-            )?.port ?? []
-          )
-        }),
-      )
-      return ports.length === 0 ? [] : { peer, endpoint, ports }
-    }),
-  )
+  const equalTo = (labels: readonly (readonly [string, string])[]): LabelSelector =>
+    labels.map(([key, value]) => ({ key, operator: 'in', values: [value] }))
+  const namespaces = equalTo([['kubernetes.io/metadata.name', namespace]])
+  const selected = model.select({ type: 'pods', namespaces, pods: equalTo(selector) }, 'namespace')
+  const targets = selected.flatMap(({ peer, endpoint }) => {
+    const ports = unionAll(
+      entries.map(entry => {
+        const target = at(entry, 'targetPort') || at(entry, 'port')
+        if (typeof target !== 'string') return numbered(entry, target)
+        return (
+          endpoint.pod?.ports.find(
+            port => port.name === target && port.protocol === (textAt(entry, 'protocol') || 'TCP'),
+          )?.port ?? []
+        )
+      }),
+    )
+    return ports.length === 0 ? [] : { peer, endpoint, ports }
+  })
   return targets.length > 0
     ? targets
     : `Service ${namespace}/${name} selects no Pods that have its target port.`

@@ -1,0 +1,112 @@
+import { expect, it } from 'vitest'
+import type { KubeObject } from '../kube/index.ts'
+import { candidateTargets } from './candidates.ts'
+import { externalPeers, NetworkModel, namespaceMatrix, reachOf, workloadFacts } from './index.ts'
+
+const range = (length: number): readonly number[] => Array.from({ length }, (_, index) => index)
+const app = (index: number) => ({ matchLabels: { app: `app${index}` } })
+
+function pod(index: number, spec: object = {}, podIP = `10.0.0.${index}`): KubeObject {
+  const metadata = { name: `app${index}`, namespace: `ns${index % 4}`, labels: { app: `app${index}` } }
+  const containers = [{ ports: [{ name: 'http', containerPort: 8000 + (index % 2) }] }]
+  return { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers, ...spec }, status: { podIP } }
+}
+
+function policy(index: number, spec: object): KubeObject {
+  const metadata = { name: `policy${index}`, namespace: `ns${index % 4}` }
+  return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec }
+}
+
+function clusterPolicy(index: number, spec: object): KubeObject {
+  return {
+    apiVersion: 'policy.networking.k8s.io/v1beta1',
+    kind: 'ClusterNetworkPolicy',
+    metadata: { name: `cluster${index}` },
+    spec: { priority: index % 3, subject: { namespaces: {} }, ...spec },
+  }
+}
+
+const neighbor = (index: number) => [{ namespaceSelector: {}, podSelector: app(index + 1) }]
+
+it.each([
+  ['ingress', range(100).map(n => policy(n, { podSelector: app(n), ingress: [{ from: neighbor(n) }] }))],
+  [
+    'egress',
+    range(100).map(n =>
+      policy(n, { podSelector: app(n), policyTypes: ['Egress'], egress: [{ to: neighbor(n) }] }),
+    ),
+  ],
+  [
+    'a baseline',
+    [clusterPolicy(0, { tier: 'Baseline', ingress: [{ action: 'Deny', from: [{ namespaces: {} }] }] })],
+  ],
+])('evaluates at most one target per workload if %s isolates them', (_how, objects) => {
+  const model = new NetworkModel({ objects, workloads: range(100).map(n => workloadFacts(pod(n))) })
+  expect(model.workloads.flatMap(candidateTargets(model, model.workloads)).length).toBeLessThan(100)
+})
+
+function randomModel(seed: number): NetworkModel {
+  let state = seed
+  const below = (limit: number): number => {
+    state = (state * 48_271) % 2_147_483_647
+    return state % limit
+  }
+  const pick = <Item>(...items: Item[]): Item | undefined => items[below(items.length)]
+  const inNamespace = () => ({ matchLabels: { 'kubernetes.io/metadata.name': `ns${below(4)}` } })
+  const expression = (operator: string) => ({
+    matchExpressions: [{ key: 'app', operator, values: [`app${below(12)}`, `app${below(12)}`] }],
+  })
+  const pods = () => pick<object>({}, app(below(12)), expression('In'), expression('NotIn'))
+  const rule = (end: string) => ({
+    [end]: pick<unknown>(
+      undefined,
+      [{ podSelector: pods() }],
+      [{ namespaceSelector: pick({}, inNamespace()), podSelector: pods() }],
+      [{ ipBlock: { cidr: pick('10.0.0.0/30', '198.18.0.0/24', 'malformed') } }],
+    ),
+    ports: pick<unknown>(undefined, [{ port: 'http' }], [{ port: 8000 }]),
+  })
+  const clusterRule = (end: string) => ({
+    action: pick('Accept', 'Deny', 'Deny', 'Pass'),
+    [end]: [
+      pick<object>({ namespaces: {} }, { namespaces: inNamespace() }, { pods: { podSelector: pods() } }),
+    ],
+    protocols: pick<unknown>(undefined, undefined, [{ destinationNamedPort: 'http' }]),
+  })
+  const rules = (make: (end: string) => object) => ({
+    ingress: range(below(3)).map(() => make('from')),
+    egress: range(below(3)).map(() => make('to')),
+  })
+  const objects = [
+    ...range(below(8)).map(n => policy(n, { podSelector: pods(), ...rules(rule) })),
+    ...range(below(4)).map(n => clusterPolicy(n, { tier: pick('Admin', 'Baseline'), ...rules(clusterRule) })),
+  ]
+  const workloads = range(12).map(n =>
+    pod(n, { hostNetwork: below(12) === 0 }, pick(undefined, undefined, '')),
+  )
+  return new NetworkModel({ objects, workloads: workloads.map(workloadFacts) })
+}
+
+it('counts the same pairs as evaluating every pair, for random policies', () => {
+  let skipped = 0
+  for (const seed of range(150)) {
+    const model = randomModel(seed + 1)
+    const { namespaces, cells } = namespaceMatrix(model)
+    const groups = namespaces.map(name =>
+      name === '' ? externalPeers(model) : model.workloads.filter(({ ref }) => ref.namespace === name),
+    )
+    const expected = groups.map(sources =>
+      groups.map(targets => {
+        const counts = { all: 0, some: 0, none: 0, unknown: 0 }
+        for (const source of sources)
+          for (const target of targets)
+            if (source.ref !== null || target.ref !== null)
+              counts[reachOf(model.connection(source, target))]++
+        return counts
+      }),
+    )
+    expect(cells, `seed ${seed + 1}`).toEqual(expected)
+    skipped += 12 * 12 - model.workloads.flatMap(candidateTargets(model, model.workloads)).length
+  }
+  expect(skipped).toBeGreaterThan(1000)
+})

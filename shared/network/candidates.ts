@@ -1,0 +1,41 @@
+/** Rules out pairs that are certainly denied, so that the work follows the number of allowed connections. */
+import type { Endpoint } from './matching.ts'
+import { cached, type NetworkModel, type Peer } from './model.ts'
+
+/**
+ * Returns a function that gives, in ascending order, the positions in `to` that a source may reach.
+ * Every other pair has no allowed or uncertain port.
+ */
+export function candidateTargets(
+  model: NetworkModel,
+  to: readonly Peer[],
+): (source: Peer) => readonly number[] {
+  const all = to.map((_, position) => position)
+  const positions = new Map(to.flatMap((peer, position) => peer.endpoints.map(each => [each, position])))
+  const external = all.filter(position => to[position]?.ref === null)
+  const unrestricted: number[] = []
+  const bySource = new Map<Endpoint, number[]>()
+  for (const [position, { endpoints }] of to.entries()) {
+    const sources = endpoints.map(endpoint => model.possiblePeers('ingress', endpoint))
+    if (sources.includes(null)) unrestricted.push(position)
+    else
+      for (const each of sources)
+        for (const source of each ?? []) cached(bySource, source, () => []).push(position)
+  }
+  const targetsOf = (source: Endpoint): readonly number[] => {
+    const byEgress = model.possiblePeers('egress', source)
+    const byIngress = bySource.get(source) ?? []
+    return byEgress !== null && byEgress.length < byIngress.length + unrestricted.length
+      ? external.concat(byEgress.flatMap(target => positions.get(target) ?? []))
+      : unrestricted.concat(byIngress)
+  }
+  return ({ ref, endpoints }) => {
+    if (ref === null) return all
+    const found = endpoints.map(targetsOf)
+    return found.some(({ length }) => length > all.length / 2) ? all : ascending(found.flat())
+  }
+}
+
+export function ascending(positions: readonly number[]): readonly number[] {
+  return [...new Set(positions)].sort((a, b) => a - b)
+}

@@ -1,0 +1,57 @@
+import type { LabelSelector, Labels } from '../kube/index.ts'
+import { type Endpoint, matchPeer, no } from './matching.ts'
+import type { PeerSelector, Tier } from './policies.ts'
+
+type ByLabel = Map<string, Endpoint[]>
+
+/** Finds the Pods that a selector matches without testing every Pod. */
+export class EndpointIndex {
+  readonly #all: readonly Endpoint[]
+  readonly #byPodLabel: ByLabel = new Map()
+  readonly #byNamespaceLabel: ByLabel = new Map()
+  readonly #matching = new Map<string, readonly Endpoint[]>()
+
+  constructor(endpoints: readonly Endpoint[]) {
+    this.#all = endpoints
+    for (const endpoint of endpoints) {
+      add(this.#byPodLabel, endpoint.pod?.labels ?? {}, endpoint)
+      add(this.#byNamespaceLabel, endpoint.namespaceLabels, endpoint)
+    }
+  }
+
+  /** The endpoints that match or may match. They keep their order unless a requirement has several values. */
+  matching(selector: PeerSelector, tier: Tier): readonly Endpoint[] {
+    const key = JSON.stringify([selector, tier])
+    const found =
+      this.#matching.get(key) ?? this.#narrow(selector).filter(each => matchPeer(selector, tier, each) !== no)
+    this.#matching.set(key, found)
+    return found
+  }
+
+  /** The endpoints that satisfy the most selective `in` requirement. */
+  #narrow(selector: PeerSelector): readonly Endpoint[] {
+    if (selector.type !== 'pods') return this.#all
+    const lookUp = (index: ByLabel, requirements: LabelSelector): readonly (readonly Endpoint[])[][] =>
+      requirements
+        .filter(({ operator }) => operator === 'in')
+        .map(({ key, values }) => [...new Set(values)].map(value => index.get(labelId(key, value)) ?? []))
+    const size = (lists: readonly (readonly Endpoint[])[]): number =>
+      lists.reduce((sum, { length }) => sum + length, 0)
+    return [
+      ...lookUp(this.#byPodLabel, selector.pods),
+      ...lookUp(this.#byNamespaceLabel, selector.namespaces),
+    ]
+      .reduce((best, lists) => (size(lists) < size(best) ? lists : best), [this.#all])
+      .flat()
+  }
+}
+
+const labelId = (key: string, value: string): string => `${key}\n${value}`
+
+function add(index: ByLabel, labels: Labels, endpoint: Endpoint): void {
+  for (const [key, value] of Object.entries(labels)) {
+    const endpoints = index.get(labelId(key, value)) ?? []
+    endpoints.push(endpoint)
+    index.set(labelId(key, value), endpoints)
+  }
+}
