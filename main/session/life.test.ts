@@ -182,6 +182,17 @@ test('a server that was found silent is connected to anew, and what hung on the 
   expect(session.state.get()).not.toHaveProperty('reason')
 })
 
+test('keeps the time of the lost connection across retries', async () => {
+  const server = await serve()
+  const session = open(contextTo(urlOf(server)), new TestClock(10))
+  await stateWhen(session)
+  await server.close()
+  await failure(session.request(reading('/version')))
+  const { lostAt, since } = await stateWhen(session, ({ phase }) => phase === 'unreachable')
+  expect(lostAt).toBeLessThanOrEqual(since)
+  expect((await stateWhen(session, state => state.since > since)).lostAt).toBe(lostAt)
+})
+
 test('the word of the system and the jump of the clock are one wake', async () => {
   const server = await serve()
   const session = open(contextTo(urlOf(server)))

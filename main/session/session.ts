@@ -461,10 +461,12 @@ class Session implements OpenedSession {
 
   #setPhase(phase: SessionPhase, reason?: AppErrorBody): void {
     const present = this.state.get()
+    const lostAt = present.phase === 'ready' ? this.#options.clock.now() : present.lostAt
     this.#trouble.clear()
     this.state.set({
       context: this.context,
       phase,
+      ...(lostAt === undefined ? {} : { lostAt }),
       since: present.phase === phase ? present.since : this.#options.clock.now(),
       ...(reason === undefined ? {} : { reason }),
       ...(present.serverVersion === undefined ? {} : { serverVersion: present.serverVersion }),

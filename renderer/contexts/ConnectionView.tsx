@@ -130,8 +130,8 @@ function PhaseBanner({ entry, session }: ConnectionViewProps) {
         <Button onPress={() => void engine.call('contexts.retry', { context: entry.id })}>Retry now</Button>
       }
     >
-      <strong>{text[session.phase]}</strong> {ended(session.reason?.message ?? '')} Data has not been updated
-      for <Age since={session.since} />.
+      <strong>{text[session.phase]}</strong> {ended(session.reason?.message ?? '')} Live updates stopped{' '}
+      <Age since={session.lostAt ?? session.since} /> ago.
     </Banner>
   )
 }
