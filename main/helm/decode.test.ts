@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { decodeRelease, releaseLimits } from './decode.ts'
+import { decodeRelease } from './decode.ts'
+import { releaseLimits } from './limits.ts'
 
 const release = { name: 'web', info: { status: 'deployed' }, config: { password: 'hunter2-é' } }
 const json = JSON.stringify(release)
@@ -34,4 +35,21 @@ it('refuses a gzip bomb and oversized data', () => {
   expect(() => decode('A'.repeat(releaseLimits.stored + 4))).toThrow(
     'the stored release exceeds the limit of 4',
   )
+})
+
+const withConfig = (config: string): string => twice(gzipSync(`{"name":"web","info":{},"config":${config}}`))
+
+it.each([
+  ['600,000 keys and values', `[${'{},'.repeat(releaseLimits.nodes)}{}]`],
+  ['100 levels of nesting', `${'['.repeat(100)}${']'.repeat(100)}`],
+  ['1,000,000 lines', JSON.stringify('\n'.repeat(releaseLimits.lines + 1))],
+])('refuses a small release that expands to more than %s', (limit, config) => {
+  expect(() => decode(withConfig(config))).toThrow(
+    `Cannot read Secret web.v1: the release exceeds the limit of ${limit}.`,
+  )
+})
+
+it('does not count brackets inside strings as structure', () => {
+  const text = `\\"${'['.repeat(200)}\\`
+  expect(decode(withConfig(JSON.stringify([text, text]))).config).toEqual([text, text])
 })

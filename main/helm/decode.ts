@@ -3,9 +3,7 @@ import { gunzipSync } from 'node:zlib'
 import { AppError } from '../../shared/errors/index.ts'
 import { at, type Fields, isMapping, parseExact, textAt } from '../../shared/kube/index.ts'
 import { bytesText } from '../../shared/words/index.ts'
-
-/** In bytes. The API server limits a Secret to 1 MiB, so only a snapshot can exceed `stored`. */
-export const releaseLimits = { stored: 4_000_000, decompressed: 32_000_000 } as const
+import { exceededLimit, releaseLimits } from './limits.ts'
 
 export interface StoredRelease {
   readonly kind: 'Secret' | 'ConfigMap'
@@ -39,6 +37,9 @@ export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
       ? tooLarge(releaseLimits.decompressed, 'decompressed')
       : corrupt('is not valid gzip data')
   }
+  const limit = exceededLimit(bytes)
+  if (limit !== null)
+    throw invalid('TooMuch', `the release exceeds the limit of ${limit}. Use helm get instead.`)
   let release: unknown
   try {
     release = parseExact(bytes.toString('utf8'))

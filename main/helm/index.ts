@@ -22,7 +22,8 @@ interface HelmSetup {
 export function createHelm({ contexts, watches, clock, isSnapshot }: HelmSetup): HandlersOf<'helm'> {
   const worker = new JobWorker<Job>({
     url: workerUrl(import.meta.url, 'helm-worker'),
-    memoryMb: 1024,
+    memoryMb: 256,
+    youngMemoryMb: 12,
     timeoutMs: 30_000,
   })
   const run = ((signal, name, ...args) => worker.run(() => ({ name, args }), { signal })) as RunJob

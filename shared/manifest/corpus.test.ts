@@ -19,7 +19,10 @@ const files = !isThere
       .filter(entry => entry.isFile() && entry.name.endsWith('.yaml'))
       .map(entry => path.join(entry.parentPath, entry.name))
       .sort()
-      .map(file => ({ name: path.relative(folder, file), text: readFileSync(file, 'utf8') }))
+      .map(file => ({
+        name: path.relative(folder, file).replaceAll(path.sep, '/'),
+        text: readFileSync(file, 'utf8'),
+      }))
 const usual = files.filter(({ text }) => text.length < mostCharacters)
 
 /** The same numbers for the same seed (mulberry32), from 0 to 1. */

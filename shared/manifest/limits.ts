@@ -31,6 +31,11 @@ export class Budget {
   #characters = 0
   #lines = 0
 
+  get isExceeded(): boolean {
+    const { nodes, characters, lines } = manifestLimits
+    return this.nodes > nodes || this.#characters > characters || this.#lines > lines
+  }
+
   /** @throws LimitError */
   addLines(lines: number): void {
     this.#lines += lines

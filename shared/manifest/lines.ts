@@ -4,13 +4,21 @@ export function countLineFeeds(text: string): number {
   return count
 }
 
+/** Lines of the file that were cut out of a text. Later lines keep their numbers. */
+export interface LineGap {
+  readonly afterLine: number
+  readonly lines: number
+}
+
 /** Lines of a text: `\n` and `\r\n` end one. Made once for a text, it answers in logarithmic time. */
 export class LineIndex {
   readonly #text: string
   readonly #firstLine: number
+  readonly #gap: LineGap
   #cachedStarts: Uint32Array | undefined
 
-  constructor(text: string, firstLine = 1) {
+  constructor(text: string, firstLine = 1, gap: LineGap = { afterLine: 0, lines: 0 }) {
+    this.#gap = gap
     this.#firstLine = firstLine
     this.#text = text
   }
@@ -28,7 +36,11 @@ export class LineIndex {
   /** Line and column, both from 1; the column counts UTF-16 units. */
   at(offset: number): { readonly line: number; readonly column: number } {
     const index = this.#indexOf(offset)
-    return { line: index + this.#firstLine, column: offset - (this.#starts[index] ?? 0) + 1 }
+    const line = index + this.#firstLine
+    return {
+      line: line > this.#gap.afterLine ? line + this.#gap.lines : line,
+      column: offset - (this.#starts[index] ?? 0) + 1,
+    }
   }
 
   /** Where the line of an offset begins. */

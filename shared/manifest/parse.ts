@@ -2,7 +2,7 @@ import { formatPath, type KubeObject } from '../kube/index.ts'
 import { checkObject, checkTree } from './checks.ts'
 import { fillEmptyLabels } from './emptyLabels.ts'
 import { Budget, LimitError } from './limits.ts'
-import { LineIndex } from './lines.ts'
+import { type LineGap, LineIndex } from './lines.ts'
 import { listItems, objectOf } from './lists.ts'
 import { type ManifestProblem, ProblemList } from './problems.ts'
 import type { Anchors } from './syntax/nodes.ts'
@@ -57,23 +57,31 @@ export function parseManifest(text: string): ParsedManifest {
   return readText(text).manifest
 }
 
-/** Like `parseManifest`, but any value is allowed, and a null label stays null so that a patch can remove it. */
-export function parsePatch(text: string): ParsedManifest {
-  return parseText(text, 'values').manifest
+/**
+ * Like `parseManifest`, but any value is allowed, and a null label stays null so that a patch can remove it.
+ * @param budget shared to apply the size limits to several texts together
+ */
+export function parsePatch(text: string, budget?: Budget): ParsedManifest {
+  return parseText(text, 'values', undefined, budget).manifest
 }
 
 /** For a text that was split from a larger file. */
 export interface Fragment {
   readonly firstLine: number
+  readonly gap?: LineGap | undefined
   /** Shared between the items of one List. */
   readonly anchors: Anchors
 }
 
 /** Uncached. With `objects`, also checks that every document is a Kubernetes object. */
-export function parseText(text: string, expected: 'objects' | 'values', fragment?: Fragment): ReadText {
-  const lines = new LineIndex(text, fragment?.firstLine)
+export function parseText(
+  text: string,
+  expected: 'objects' | 'values',
+  fragment?: Fragment,
+  budget: Budget = new Budget(),
+): ReadText {
+  const lines = new LineIndex(text, fragment?.firstLine, fragment?.gap)
   const problems = new ProblemList(lines)
-  const budget = new Budget()
   const readValue = (root: TreeNode | null): unknown => {
     if (root === null) return null
     const value = new ValueReader(budget).read(root, problems)
