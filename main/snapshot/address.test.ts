@@ -33,7 +33,8 @@ async function leaveBehind(name: string): Promise<void> {
   await ended
 }
 
-it('what killed runs left is removed when an address is made, and nothing else', async () => {
+// Windows uses named pipes, which leave nothing behind.
+it.skipIf(process.platform === 'win32')('removes only the socket folders of killed runs', async () => {
   await leaveBehind('gatehouse-aB3dE6')
   await mkdir(join(folder, 'gatehouse-served'))
   await new Promise<void>(resolve => server.listen(join(folder, 'gatehouse-served', 'api.sock'), resolve))

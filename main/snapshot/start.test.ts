@@ -13,6 +13,8 @@ import { startBench } from './bench.ts'
 import { startSample } from './start.ts'
 
 const here = dirname(fileURLToPath(import.meta.url))
+/** Windows uses named pipes, which have no folder. */
+const hasSocketFolder = process.platform !== 'win32'
 let folder: string
 
 beforeEach(async () => {
@@ -23,7 +25,7 @@ afterEach(() => rm(folder, { recursive: true }))
 it('serves the sample from a thread at a socket in a private folder, which goes when it stops', async () => {
   const sample = await startSample({ folder })
   const made = dirname(sample.socketPath)
-  expect(statSync(made).mode & 0o777).toBe(0o700)
+  if (hasSocketFolder) expect(statSync(made).mode & 0o777).toBe(0o700)
   expect(await askJson(sample.socketPath, '/version')).toMatchObject({
     gitVersion: expect.stringMatching(/-sample$/),
   })
@@ -35,7 +37,7 @@ it('serves the sample from a thread at a socket in a private folder, which goes 
   await watch.until(20)
   await Promise.all([sample.stop(), sample.stop()])
   await watch.ended
-  expect(existsSync(made)).toBe(false)
+  if (hasSocketFolder) expect(existsSync(made)).toBe(false)
   expect(await readdir(folder)).toEqual([])
 })
 
@@ -93,8 +95,8 @@ it('runs bundled, its worker and its schemas beside the bundle', async () => {
   await cp(join(here, '../simulator/schemas'), join(folder, 'out/schemas'), { recursive: true })
   for (const how of ['stop', 'just end']) {
     const { stdout } = await promisify(execFile)(process.execPath, [join(folder, 'out/entry.js'), how])
-    expect(stdout.trim()).toMatch(/api\.sock$/)
-    expect(existsSync(dirname(stdout.trim())), how).toBe(false)
+    expect(stdout.trim()).toMatch(hasSocketFolder ? /api\.sock$/ : /\\pipe\\gatehouse-/)
+    if (hasSocketFolder) expect(existsSync(dirname(stdout.trim())), how).toBe(false)
   }
 })
 
@@ -116,7 +118,7 @@ it('the bench serves changing pods from a process of its own and ends with its i
   expect(lines.filter(({ type }) => type === 'MODIFIED').length).toBeGreaterThan(100)
   child.stdin.end()
   await exited
-  expect(existsSync(dirname(socketPath))).toBe(false)
+  if (hasSocketFolder) expect(existsSync(dirname(socketPath))).toBe(false)
 })
 
 it('the bench can forget its history, so that watches from before get a 410', async () => {

@@ -14,9 +14,9 @@ it.each([
   ['/nothing/x', []],
 ])('completes %s', async (typed, expected) => {
   for (const name of ['dump.yaml', 'dumps/a.tar', 'dumps/b.zip', 'x', '.hidden']) await folder.write(name, '')
-  const complete = await completePath(folder.path + typed, '/home/nobody')
-  expect(complete).toEqual(expected.map(end => folder.path + end))
-  expect(await completePath(`~${typed}`, folder.path)).toEqual(expected.map(end => `~${end}`))
+  const [start, ends] = [path.normalize(typed), expected.map(path.normalize)]
+  expect(await completePath(folder.path + start, '/home/nobody')).toEqual(ends.map(end => folder.path + end))
+  expect(await completePath(`~${start}`, folder.path)).toEqual(ends.map(end => `~${end}`))
 })
 
 it.each([

@@ -12,6 +12,8 @@ import { createDumps, type Dumps, type RememberedDump } from './dumps.ts'
 import { OpenDump } from './openDump.ts'
 
 const folder = folderForEachTest()
+/** Windows uses named pipes, which have no folder. */
+const hasSocketFolder = process.platform !== 'win32'
 let made: Dumps[] = []
 afterEach(async () => {
   await Promise.all(made.map(dumps => dumps.closeAll()))
@@ -69,8 +71,9 @@ it('paths are listed as one context with a name of its own, read only when it is
 })
 
 it('a path that is not there is refused with the path', async () => {
-  await expect(dumpsHere().add([`${folder.path}/nothing`], { isRemembered: true })).rejects.toMatchObject({
-    body: { kind: 'invalid', message: `${folder.path}/nothing does not exist. Check the path.` },
+  const missing = path.join(folder.path, 'nothing')
+  await expect(dumpsHere().add([missing], { isRemembered: true })).rejects.toMatchObject({
+    body: { kind: 'invalid', message: `${missing} does not exist. Check the path.` },
   })
 })
 
@@ -131,7 +134,7 @@ it('an opened dump is an API server that changes nothing and says whose it is', 
   expect(JSON.parse(review.text)).toMatchObject({ status: { allowed: true } })
   dumps.close(id)
   await dumps.closeAll()
-  expect(existsSync(path.dirname(socket))).toBe(false)
+  if (hasSocketFolder) expect(existsSync(path.dirname(socket))).toBe(false)
   expect(phaseOf(dumps, id)).toEqual({ phase: 'closed' })
 })
 
@@ -208,7 +211,7 @@ it('a dump that needs more memory than there is fails with a sentence, and the p
   await dump.end()
 })
 
-it('nothing is left in the folder of the sockets', async () => {
+it.runIf(hasSocketFolder)('leaves no socket folder behind', async () => {
   const dumps = createDumps({
     home: folder.path,
     remembered: new Observable<readonly RememberedDump[]>([]),

@@ -1,11 +1,12 @@
 import { rm } from 'node:fs/promises'
-import { freemem, tmpdir, totalmem } from 'node:os'
+import { tmpdir } from 'node:os'
 import type { Worker } from 'node:worker_threads'
 import { AppError, type AppErrorBody, errorMessage } from '../../../shared/errors/index.ts'
 import type { Snapshot } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { isOutOfMemory, spawnWorker } from '../../workers/index.ts'
 import { type Address, privateAddress } from '../address.ts'
+import { memoryShare } from '../memory.ts'
 import { defaultWorkerUrl, type FromWorker, type WorkerStart } from '../threads.ts'
 
 export interface OpenDumpOptions {
@@ -153,12 +154,9 @@ export class OpenDump {
 
 const nothingFound = { problems: [], problemCount: 0 } as const
 
-/** Half of the memory there is, at most four gigabytes: objects are kept packed outside of the heap. */
+/** In megabytes. The objects themselves are kept outside of the heap. */
 function heapBound(): number {
-  const megabyte = 1024 * 1024
-  return Math.round(
-    Math.min(4096, Math.max(512, totalmem() / megabyte / 2), Math.max(512, freemem() / megabyte)),
-  )
+  return Math.round(Math.min(4096, Math.max(512, memoryShare() / 2 ** 20)))
 }
 
 function tooLarge(name: string): AppErrorBody {

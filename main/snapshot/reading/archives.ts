@@ -9,6 +9,7 @@ import type { Limits } from './limits.ts'
 /** A file within an archive. Its name is a label: nothing is ever written under it. */
 export interface ArchiveEntry {
   readonly name: string
+  readonly size: number
   readonly bytes: AsyncIterable<Uint8Array>
 }
 
@@ -16,19 +17,28 @@ export interface ArchiveEntry {
 export class Expansion {
   readonly #limits: Limits
   #bytes = 0
+  #bytesOverRatio = 0
 
   constructor(limits: Limits) {
     this.#limits = limits
   }
 
-  /** @throws Refused for what grows beyond every honest measure */
-  async *of(source: AsyncIterable<Uint8Array>, compressed: () => number): AsyncGenerator<Buffer> {
+  /**
+   * @param ratioAt how many times the data has grown when this many bytes are expanded
+   * @throws Refused beyond the limits
+   */
+  async *of(
+    source: AsyncIterable<Uint8Array>,
+    ratioAt: (expanded: number) => number,
+  ): AsyncGenerator<Buffer> {
     const { ratio, ratioFrom, expandedBytes } = this.#limits
     let expanded = 0
     for await (const chunk of source) {
       expanded += chunk.length
       this.#bytes += chunk.length
-      if (expanded > ratioFrom && expanded > compressed() * ratio)
+      const isOverRatio = ratioAt(expanded) > ratio
+      if (isOverRatio) this.#bytesOverRatio += chunk.length
+      if (isOverRatio && this.#bytesOverRatio > ratioFrom)
         throw new Refused(`The archive expands to more than ${ratio} times its size. The rest was skipped.`)
       if (this.#bytes > expandedBytes)
         throw new Refused(
@@ -44,19 +54,12 @@ export async function* gunzipped(
   source: AsyncIterable<Uint8Array>,
   expansion: Expansion,
 ): AsyncGenerator<Buffer> {
-  let compressed = 0
-  async function* counted(): AsyncGenerator<Uint8Array> {
-    for await (const chunk of source) {
-      compressed += chunk.length
-      yield chunk
-    }
-  }
-  const input = Readable.from(counted(), { objectMode: false })
+  const input = Readable.from(source, { objectMode: false })
   const gunzip = createGunzip({ chunkSize: 256 * 1024 })
   input.on('error', error => gunzip.destroy(error))
   input.pipe(gunzip)
   try {
-    yield* expansion.of(gunzip as AsyncIterable<Uint8Array>, () => compressed)
+    yield* expansion.of(gunzip as AsyncIterable<Uint8Array>, expanded => expanded / gunzip.bytesWritten)
   } finally {
     input.destroy()
     gunzip.destroy()
@@ -71,9 +74,9 @@ export async function* tarEntries(source: AsyncIterable<Uint8Array>): AsyncGener
   input.pipe(unpacking)
   try {
     for await (const entry of unpacking) {
-      const { name, type } = entry.header
+      const { name, type, size = 0 } = entry.header
       if (type === 'file' || type === 'contiguous-file')
-        yield { name, bytes: entry as AsyncIterable<Uint8Array> }
+        yield { name, size, bytes: entry as AsyncIterable<Uint8Array> }
       // What was not read of it has to pass.
       entry.resume()
     }
@@ -104,6 +107,7 @@ export function openZip(from: string | Buffer): Promise<ZipFile> {
 
 export interface ZipEntry {
   readonly name: string
+  readonly size: number
   readonly compressedBytes: number
   readonly isEncrypted: boolean
   open(): AsyncGenerator<Buffer>
@@ -120,9 +124,10 @@ export async function* zipEntries(zip: ZipFile, expansion: Expansion): AsyncGene
       if (name.endsWith('/')) continue
       yield {
         name,
+        size: entry.uncompressedSize,
         compressedBytes: entry.compressedSize,
         isEncrypted: (entry.generalPurposeBitFlag & 1) !== 0,
-        open: () => expansion.of(contentOf(zip, entry), () => entry.compressedSize),
+        open: () => expansion.of(contentOf(zip, entry), () => entry.uncompressedSize / entry.compressedSize),
       }
     }
   } finally {

@@ -32,7 +32,7 @@ it.skipIf(files.length === 0)(
   async () => {
     for (const name of files) {
       const { objects, problems } = await folder.read([path.join(corpus, name)])
-      const expected = justified[name] ?? []
+      const expected = justified[name.replaceAll(path.sep, '/')] ?? []
       expect(problems, name).toEqual(expected.map(words => expect.stringMatching(words)))
       if (expected.length === 0) expect(objects, name).toBeGreaterThan(0)
     }

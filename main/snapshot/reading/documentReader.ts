@@ -2,13 +2,16 @@ import { isUtf8 } from 'node:buffer'
 import { fieldsOf, isMapping, parseExact, stringOf } from '../../../shared/kube/index.ts'
 import {
   type Anchors,
+  type LineGap,
   manifestLimits,
   readObjects,
   readValues,
   syntaxMessages,
   tooDeep,
 } from '../../../shared/manifest/index.ts'
+import { Refused } from './files.ts'
 import type { Intake } from './intake.ts'
+import type { Limits } from './limits.ts'
 import type { PathHint } from './pathHint.ts'
 import type { Problems } from './problems.ts'
 import { Slabs } from './slabs.ts'
@@ -25,6 +28,7 @@ export interface DocumentReaderOptions {
   readonly format: 'json' | 'yaml'
   readonly intake: Intake
   readonly problems: Problems
+  readonly limits: Limits
   /** Called for each part of a log among the objects. */
   readonly log: () => void
   /** Called now and then, for the progress. */
@@ -39,6 +43,7 @@ export class DocumentReader implements SplitSink {
   #slabs = new Slabs()
   /** An item of a List may refer to an anchor in an earlier item. */
   readonly #anchors: Anchors = new Map()
+  readonly #withoutObject = { bytes: 0, documents: 0 }
 
   constructor(options: DocumentReaderOptions) {
     this.#options = options
@@ -57,6 +62,13 @@ export class DocumentReader implements SplitSink {
     return true
   }
 
+  /** Counts bytes that the splitter is about to read. @throws Refused after too many without an object */
+  countBytes(bytes: number): void {
+    const limit = this.#options.limits.bytesWithoutObject
+    if (this.#withoutObject.bytes > limit) throw noObjectIn(`${Math.round(limit / 2 ** 20)} MB`)
+    this.#withoutObject.bytes += bytes
+  }
+
   value(text: Buffer, line: number): void {
     this.#withinStack(line, () => {
       for (const value of this.#parse(text, line))
@@ -70,8 +82,8 @@ export class DocumentReader implements SplitSink {
     this.#withinStack(line, () => this.#item(text, line))
   }
 
-  head(text: Buffer, line: number): void {
-    this.#withinStack(line, () => this.#head(text, line))
+  head(text: Buffer, line: number, gap?: LineGap): void {
+    this.#withinStack(line, () => this.#head(text, line, gap))
     this.#anchors.clear()
   }
 
@@ -103,11 +115,14 @@ export class DocumentReader implements SplitSink {
     else this.#options.intake.document(value, this.#place(line))
   }
 
-  #head(text: Buffer, line: number): void {
+  #head(text: Buffer, line: number, gap: LineGap | undefined): void {
     const unnamed = this.#unnamed
     this.#unnamed = []
     this.#slabs = new Slabs()
-    const head = fieldsOf(this.#parse(text, line)[0])
+    const [parsed] = this.#parse(text, line, gap)
+    // The error is reported, and without the list's kind these items cannot be read.
+    if (parsed === undefined) return
+    const head = fieldsOf(parsed)
     const kind = stringOf(head.kind)
     // kubectl writes it behind the items.
     if (kind === '' && this.#options.format === 'yaml')
@@ -138,8 +153,18 @@ export class DocumentReader implements SplitSink {
     return line + Math.max(0, index)
   }
 
-  /** The values in a text. Reports an error and returns none if it is invalid. */
-  #parse(bytes: Buffer, line: number): readonly unknown[] {
+  /** The values in a text. Reports an error and returns none if it is invalid. @throws Refused */
+  #parse(bytes: Buffer, line: number, gap?: LineGap): readonly unknown[] {
+    const limit = this.#options.limits.documentsWithoutObject
+    if (++this.#withoutObject.documents > limit) throw noObjectIn(`${limit.toLocaleString('en')} documents`)
+    const values = this.#values(bytes, line, gap)
+    // A YAML item is parsed as a list of one.
+    if (values.flat().some(value => isMapping(value) && ('kind' in value || 'metadata' in value)))
+      Object.assign(this.#withoutObject, { bytes: 0, documents: 0 })
+    return values
+  }
+
+  #values(bytes: Buffer, line: number, gap: LineGap | undefined): readonly unknown[] {
     if (!isUtf8(bytes)) {
       this.problem(line, syntaxMessages.encoding)
       return []
@@ -153,11 +178,17 @@ export class DocumentReader implements SplitSink {
         if (!(error instanceof SyntaxError)) throw error
       }
     }
-    const read = readValues(text, { firstLine: line, anchors: this.#anchors })
+    const read = readValues(text, { firstLine: line, gap, anchors: this.#anchors })
     if (read.ok) return read.values
     this.problem(read.line, read.message)
     return []
   }
+}
+
+function noObjectIn(amount: string): Refused {
+  return new Refused(
+    `Skipped the rest of the file after more than ${amount} without a readable object. Remove that part, or split the file.`,
+  )
 }
 
 /** JSON.parse is faster but has no node limit. A node takes at least two characters. */

@@ -6,6 +6,7 @@ import { DocumentReader } from './documentReader.ts'
 import { type DiskFile, Refused } from './files.ts'
 import { fileUse, foreignCompression, isHiddenEntry, looksLikeObjects } from './fileUse.ts'
 import { DumpTooLarge, type Intake } from './intake.ts'
+import { isKustomizationFile } from './kustomization.ts'
 import type { Limits } from './limits.ts'
 import type { LogFiles } from './logFiles.ts'
 import { pathHint } from './pathHint.ts'
@@ -42,6 +43,8 @@ interface Source {
   readonly isNamed: boolean
   readonly depth: number
   readonly diskPath: string | null
+  /** In bytes, if an archive declares it. */
+  readonly size?: number
 }
 
 const headBytes = 4096
@@ -119,22 +122,23 @@ export class FileReader {
 
   async #readZip({ bytes }: Peeked, from: Source): Promise<void> {
     const { figures, limits, problems } = this.#options
-    const zip = await openZip(from.diskPath ?? (await whole(bytes, limits.innerZipBytes)))
+    const zip = await openZip(from.diskPath ?? (await whole(bytes, from.size, limits.innerZipBytes)))
     await bytes.return(undefined)
+    if (zip.entryCount > limits.files) {
+      zip.close()
+      throw tooManyFiles(limits)
+    }
     for await (const entry of zipEntries(zip, this.#expansion)) {
       if (from.diskPath !== null) figures.bytes += entry.compressedBytes
       const label = `${from.label} » ${entry.name}`
       if (entry.isEncrypted) problems.add(label, 0, 'The file is encrypted. Extract the archive first.')
-      else await this.#readEntry({ name: entry.name, bytes: entry.open() }, from)
+      else await this.#readEntry({ name: entry.name, size: entry.size, bytes: entry.open() }, from)
     }
   }
 
-  async #readEntry({ name, bytes }: ArchiveEntry, from: Source): Promise<void> {
+  async #readEntry({ name, size, bytes }: ArchiveEntry, from: Source): Promise<void> {
     const { figures, limits } = this.#options
-    if (++figures.inner.count > limits.files)
-      throw new Refused(
-        `The archives contain more than ${limits.files.toLocaleString('en')} files. The rest were skipped.`,
-      )
+    if (++figures.inner.count > limits.files) throw tooManyFiles(limits)
     if (isHiddenEntry(name)) return
     if (fileUse(`/${name}`) === 'log') {
       await this.#guarded(`${from.label} » ${name}`, async () => {
@@ -143,7 +147,7 @@ export class FileReader {
       return
     }
     const label = `${from.label} » ${name}`
-    await this.#guarded(label, () => this.#readBytes(bytes, this.#deeper(from, label)))
+    await this.#guarded(label, () => this.#readBytes(bytes, { ...this.#deeper(from, label), size }))
   }
 
   async #readText({ head, bytes }: Peeked, from: Source): Promise<void> {
@@ -170,6 +174,7 @@ export class FileReader {
       format,
       intake,
       problems,
+      limits,
       log: () => figures.logs++,
       tick,
     })
@@ -180,14 +185,21 @@ export class FileReader {
         ? new JsonSplitter(reader, limits.objectBytes)
         : new YamlSplitter(reader, limits.objectBytes)
     try {
-      for await (const chunk of asUtf8(start.bytes, encoding, markLength)) splitter.push(chunk)
-    } finally {
-      splitter.end()
+      for await (const chunk of asUtf8(start.bytes, encoding, markLength)) {
+        if (!splitter.isInLog) reader.countBytes(chunk.length)
+        splitter.push(chunk)
+      }
+    } catch (error) {
+      // After a limit, the last object is incomplete although the file is not truncated.
+      if (!(error instanceof Refused || error instanceof DumpTooLarge)) splitter.end()
+      throw error
     }
+    splitter.end()
   }
 
   #empty({ label, isNamed }: Source, isObjects: boolean): void {
-    if (isNamed || isObjects) this.#options.problems.add(label, 0, 'The file is empty.')
+    if (isNamed || (isObjects && !isKustomizationFile(label)))
+      this.#options.problems.add(label, 0, 'The file is empty.')
     else this.#options.figures.others++
   }
 }
@@ -210,12 +222,24 @@ function isTar(head: Buffer, name: string): boolean {
   )
 }
 
-async function whole(source: AsyncIterable<Buffer>, limit: number): Promise<Buffer> {
+function tooManyFiles({ files }: Limits): Refused {
+  return new Refused(
+    `The archives contain more than ${files.toLocaleString('en')} files. The rest were skipped.`,
+  )
+}
+
+/** Without a declared size, the limit is halved, because it shows only after that much is in memory. */
+async function whole(
+  source: AsyncIterable<Buffer>,
+  declared: number | undefined,
+  maxBytes: number,
+): Promise<Buffer> {
+  const limit = declared === undefined ? maxBytes / 2 : maxBytes
   const chunks: Buffer[] = []
   let size = 0
   for await (const chunk of source) {
     size += chunk.length
-    if (size > limit)
+    if (Math.max(size, declared ?? 0) > limit)
       throw new Refused(
         `A zip file inside another archive is limited to ${Math.round(limit / 2 ** 20)} MB. Extract it first.`,
       )

@@ -1,4 +1,4 @@
-import type { Stats } from 'node:fs'
+import type { Dirent, Stats } from 'node:fs'
 import { lstat, readdir, realpath, stat } from 'node:fs/promises'
 import path from 'node:path'
 import type { Limits } from './limits.ts'
@@ -25,32 +25,41 @@ export async function listFiles(
   problems: Problems,
   limits: Limits,
 ): Promise<readonly DiskFile[]> {
-  const found: DiskFile[] = []
+  const found: Omit<DiskFile, 'bytes'>[] = []
   const seen = new Set<string>()
   const roots = (await Promise.all(paths.map(realPathOf))).filter(root => root !== null)
+  const addFile = (file: string, real: string, isNamed: boolean): void => {
+    if (seen.has(real)) return
+    seen.add(real)
+    if (found.push({ path: file, isNamed }) > limits.files)
+      throw new Refused(
+        `The folder has more than ${limits.files.toLocaleString('en')} files. Open a subfolder.`,
+      )
+  }
   const visit = async (file: string, isNamed: boolean): Promise<void> => {
     const status = await statusOf(file, isNamed, problems)
     if (status === null) return
     // Links lead in circles, and two paths may name one file.
     const real = await realPathOf(file)
-    if (real === null || !roots.some(root => isWithin(real, root))) {
+    if (real === null || !roots.some(root => isWithin(real, root)))
       problems.add(file, 0, 'Skipped a symlink that points outside the opened folder.')
-      return
-    }
-    if (seen.has(real)) return
-    seen.add(real)
-    if (status.isFile()) {
-      found.push({ path: file, bytes: status.size, isNamed })
-      if (found.length > limits.files)
-        throw new Refused(
-          `The folder has more than ${limits.files.toLocaleString('en')} files. Open a subfolder.`,
-        )
-    } else if (status.isDirectory()) {
-      for (const name of await entriesOf(file, problems)) await visit(path.join(file, name), false)
-    } else if (isNamed) problems.add(file, 0, 'Not a file or folder.')
+    else if (status.isFile()) addFile(file, real, isNamed)
+    else if (status.isDirectory() && !seen.has(real)) {
+      seen.add(real)
+      // Regular files need no system call yet, so that too many of them are refused quickly.
+      const [prefix, realPrefix] = [path.join(file, '_').slice(0, -1), path.join(real, path.sep)]
+      for (const entry of await entriesOf(file, problems))
+        if (entry.isFile()) addFile(prefix + entry.name, realPrefix + entry.name, false)
+        else await visit(prefix + entry.name, false)
+    } else if (isNamed && !status.isDirectory()) problems.add(file, 0, 'Not a file or folder.')
   }
   for (const one of paths) await visit(one, true)
-  return found
+  const files: DiskFile[] = []
+  for (const file of found) {
+    const status = await statusOf(file.path, file.isNamed, problems)
+    if (status !== null) files.push({ ...file, bytes: status.size })
+  }
+  return files
 }
 
 /** Null where there is none: a link of the system may lead to what has no path. */
@@ -83,10 +92,10 @@ async function statusOf(file: string, isNamed: boolean, problems: Problems): Pro
   }
 }
 
-async function entriesOf(folder: string, problems: Problems): Promise<readonly string[]> {
+async function entriesOf(folder: string, problems: Problems): Promise<readonly Dirent[]> {
   try {
-    const names = await readdir(folder)
-    return names.filter(name => !name.startsWith('.')).sort()
+    const entries = await readdir(folder, { withFileTypes: true })
+    return entries.filter(({ name }) => !name.startsWith('.')).sort((a, b) => (a.name < b.name ? -1 : 1))
   } catch (error) {
     problems.add(folder, 0, `Cannot read the file: ${failureWords(error)}.`)
     return []

@@ -8,6 +8,8 @@ import { defaultLimits } from './limits.ts'
 import { configMap, configMapYaml, folderForEachTest, tarOf, tgzOf, zipOf } from './underTest.ts'
 
 const folder = folderForEachTest()
+/** On Windows, creating a symlink needs a privilege, and file modes have no effect. */
+const isWindows = process.platform === 'win32'
 const one = configMap('one')
 const two = configMap('two')
 const bare = ({ apiVersion: _apiVersion, kind: _kind, ...rest }: typeof one) => rest
@@ -83,9 +85,11 @@ it('reads folders with all that is in them, archives too, each file once', async
       'b.zip': zipOf({ 'six.yaml': configMapYaml('six') }),
     }),
   )
-  await symlink('..', path.join(folder.path, 'in/deep/loop'))
-  await symlink('/nowhere', path.join(folder.path, 'in/dead'))
-  await symlink('one.yaml', path.join(folder.path, 'in/again.yaml'))
+  if (!isWindows) {
+    await symlink('..', path.join(folder.path, 'in/deep/loop'))
+    await symlink('/nowhere', path.join(folder.path, 'in/dead'))
+    await symlink('one.yaml', path.join(folder.path, 'in/again.yaml'))
+  }
   const { all, problems, notes, files } = await folder.read([path.join(folder.path, 'in')])
   expect(problems).toEqual([])
   expect(all.map(text => text.split('/').at(-1))).toEqual(['five', 'one', 'six', 'three', 'two', 'a'])
@@ -96,12 +100,12 @@ it('reads folders with all that is in them, archives too, each file once', async
   ])
 })
 
-it('links are followed within what was opened, and told where they lead out of it', async () => {
+it.skipIf(isWindows)('follows symlinks only inside the opened folder', async () => {
   await folder.write('in/one.yaml', configMapYaml('one'))
   await folder.write('in-beside/three.yaml', configMapYaml('three'))
   await folder.write('secret/two.yaml', configMapYaml('two'))
   for (const [name, target] of [
-    ['system', '/proc/self'],
+    ['system', path.dirname(process.execPath)],
     ['home', '../secret'],
     ['beside', '../in-beside'],
     ['file.yaml', '../secret/two.yaml'],
@@ -289,7 +293,7 @@ it('a tar that is cut off gives what came before the cut', async () => {
   expect(problems.length).toBeGreaterThan(0)
 })
 
-it.skipIf(process.getuid?.() === 0)(
+it.skipIf(isWindows || process.getuid?.() === 0)(
   'tells of files and folders that may not be read (not as root)',
   async () => {
     await chmod(await folder.write('in/a.yaml', configMapYaml('one')), 0)

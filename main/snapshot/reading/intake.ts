@@ -9,6 +9,7 @@ import {
 } from '../../../shared/kube/index.ts'
 import { fillEmptyLabels, listItems, notAnObject } from '../../../shared/manifest/index.ts'
 import type { BuiltInKinds } from './kinds.ts'
+import { isKustomizeConfig } from './kustomization.ts'
 import type { PathHint } from './pathHint.ts'
 import type { Problems } from './problems.ts'
 import { shaped } from './shape.ts'
@@ -54,6 +55,8 @@ export class DumpTooLarge extends Error {}
 /** Takes in the objects of all files, the newest of those that are the same. */
 export class Intake {
   readonly kinds = new Map<string, TakenKind>()
+  /** The files that hold Kustomize's configuration instead of objects. */
+  readonly kustomizations = new Set<string>()
   readonly #problems: Problems
   readonly #builtIn: BuiltInKinds
   readonly #keptLimit: number
@@ -102,6 +105,10 @@ export class Intake {
 
   #object(value: Fields, place: Place): void {
     const { file, line } = place
+    if (isKustomizeConfig(value, file)) {
+      this.kustomizations.add(file)
+      return
+    }
     const apiVersion = stringOf(value.apiVersion)
     const kind = stringOf(value.kind)
     const typeError = this.#typeError(apiVersion, kind)

@@ -1,3 +1,4 @@
+import path from 'node:path'
 import { expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import type { KubeObject } from '../../../shared/kube/index.ts'
@@ -246,7 +247,7 @@ it('the newer of two is shown, and told of when they differ', async () => {
   ])
   expect(read.object('one')).toMatchObject({ data: { a: '2' } })
   expect(read.problems).toEqual([
-    `b.yaml:1 ConfigMap a/one appears twice with different content. This copy was skipped because it is older. The copy at ${folder.path}/a.yaml is used.`,
+    `b.yaml:1 ConfigMap a/one appears twice with different content. This copy was skipped because it is older. The copy at ${path.join(folder.path, 'a.yaml')} is used.`,
   ])
   const same = await folder.read([
     await folder.write('c.json', JSON.stringify(old)),

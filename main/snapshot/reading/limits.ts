@@ -4,13 +4,16 @@ export interface Limits {
   readonly files: number
   /** Bytes that archives expand to, all together. */
   readonly expandedBytes: number
-  /** Times that an archive may grow when it is expanded, beyond `ratioFrom` bytes. */
+  /** Times that a compressed file may grow. All files that grow more share an allowance of `ratioFrom` bytes. */
   readonly ratio: number
   readonly ratioFrom: number
   /** Archives within archives. */
   readonly nesting: number
   /** Bytes of one object's text: etcd refuses objects of more than 1.5 MB. */
   readonly objectBytes: number
+  /** Reading a file stops after this many bytes or documents in a row without an object. Logs do not count. */
+  readonly bytesWithoutObject: number
+  readonly documentsWithoutObject: number
   /** Bytes of a zip within another archive, which has to be in memory. */
   readonly innerZipBytes: number
   /** Bytes of all objects that are kept. */
@@ -23,9 +26,11 @@ export const defaultLimits: Limits = {
   files: 500_000,
   expandedBytes: 16 * 1024 * megabyte,
   ratio: 400,
-  ratioFrom: 256 * megabyte,
+  ratioFrom: 64 * megabyte,
   nesting: 4,
   objectBytes: 15 * megabyte,
+  bytesWithoutObject: 32 * megabyte,
+  documentsWithoutObject: 50_000,
   innerZipBytes: 256 * megabyte,
   keptBytes: 3 * 1024 * megabyte,
 }

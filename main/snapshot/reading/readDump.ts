@@ -61,7 +61,7 @@ export async function readDump(
     kubeletVersion,
     newest,
     logs,
-    notes: notesOf(figures, finished, logs),
+    notes: notesOf(figures, finished, logs, intake.kustomizations.size),
   }
 }
 
@@ -69,6 +69,7 @@ function notesOf(
   { logs, others }: ReadFigures,
   { addedNamespaces }: FinishedDump,
   kept: LogFiles,
+  kustomizations: number,
 ): readonly string[] {
   const count = (number: number, one: string, many: string): string =>
     `${number.toLocaleString('en')} ${number === 1 ? one : many}`
@@ -90,6 +91,11 @@ function notesOf(
         ]),
     ...(logs === 0 ? [] : [`${count(logs, 'log was', 'logs were')} skipped.`]),
     ...(others === 0 ? [] : [`${count(others, 'other file contains', 'other files contain')} no objects.`]),
+    ...(kustomizations === 0
+      ? []
+      : [
+          `${count(kustomizations, 'kustomization file was', 'kustomization files were')} not applied. To include patches and generated objects, open the output of \`kubectl kustomize\`.`,
+        ]),
     ...(addedNamespaces === 0
       ? []
       : [

@@ -1,6 +1,6 @@
-import { freemem } from 'node:os'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import { createSnapshotServer } from '../../simulator/server/index.ts'
+import { memoryShare } from '../memory.ts'
 import type { DumpProgress, DumpReport, FromWorker, WorkerStart } from '../threads.ts'
 import { dumpPodLogs } from './dumpLogs.ts'
 import { Refused } from './files.ts'
@@ -21,7 +21,7 @@ export async function serveDump(
     notes,
   })
   try {
-    const limits = { ...defaultLimits, keptBytes: Math.min(defaultLimits.keptBytes, freemem() * 0.6) }
+    const limits = { ...defaultLimits, keptBytes: Math.min(defaultLimits.keptBytes, memoryShare()) }
     const tellProgress = (progress: DumpProgress): void => tell({ kind: 'progress', progress })
     const dump = await readDump({ paths, limits, progress: tellProgress }, problems)
     const { files, objects, kindCount, notes, held, newest } = dump

@@ -1,4 +1,4 @@
-import { type SplitSink, type Splitter, tooLargeWords } from './splitSink.ts'
+import { type SplitSink, type Splitter, tooLargeMessage } from './splitSink.ts'
 import { StrayText } from './strayText.ts'
 
 const quote = 0x22
@@ -47,6 +47,7 @@ export class JsonSplitter implements Splitter {
   /** Depth within the array whose elements are split off; 0 while there is none. */
   #itemDepth = 0
   #hadItems = false
+  #gap = { afterLine: 0, lines: 0 }
   /** Bytes of the last string at the first depth: a key, as far as it matters. */
   #key: number[] = []
   #isKeyItems = false
@@ -55,6 +56,10 @@ export class JsonSplitter implements Splitter {
     this.#sink = sink
     this.#limit = limit
     this.#stray = new StrayText(sink)
+  }
+
+  get isInLog(): boolean {
+    return this.#stray.isInLog
   }
 
   push(chunk: Buffer): void {
@@ -136,7 +141,8 @@ export class JsonSplitter implements Splitter {
     }
     if (this.#depth === 2 && byte === openBracket && this.#isKeyItems && !this.#hadItems) {
       this.#endCapture(chunk, index)
-      this.#head = this.#isTooLarge ? [] : this.#captured
+      this.#head = this.#captured
+      this.#gap = { afterLine: this.#line, lines: 0 }
       this.#itemDepth = 2
     }
   }
@@ -148,13 +154,14 @@ export class JsonSplitter implements Splitter {
       this.#endCapture(chunk, index)
       const line = this.#headLine
       this.#emit(
-        line,
-        this.#hadItems ? text => this.#sink.head(text, line) : text => this.#sink.value(text, line),
+        this.#hadItems
+          ? text => this.#sink.head(text, line, this.#gap)
+          : text => this.#sink.value(text, line),
       )
     } else if (this.#depth === this.#itemDepth) {
       this.#endCapture(chunk, index)
       const line = this.#captureLine
-      this.#emit(line, text => this.#sink.item(text, line))
+      this.#emit(text => this.#sink.item(text, line))
     } else if (this.#depth < this.#itemDepth) this.#endItems(index)
   }
 
@@ -166,6 +173,7 @@ export class JsonSplitter implements Splitter {
       this.#sink.head(emptyHead, this.#headLine)
       return
     }
+    this.#gap.lines = this.#line - this.#gap.afterLine
     const head = this.#head
     this.#startCapture(index)
     this.#captured = head
@@ -187,20 +195,20 @@ export class JsonSplitter implements Splitter {
 
   #keep(piece: Buffer): void {
     this.#capturedBytes += piece.length
-    if (this.#capturedBytes > this.#limit) {
+    if (this.#capturedBytes <= this.#limit) this.#captured.push(piece)
+    else if (!this.#isTooLarge) {
       this.#isTooLarge = true
       this.#captured = []
-    } else this.#captured.push(piece)
+      this.#sink.problem(
+        this.#itemDepth > 0 ? this.#captureLine : this.#headLine,
+        tooLargeMessage(this.#limit),
+      )
+    }
   }
 
-  #emit(line: number, take: (text: Buffer) => void): void {
+  #emit(take: (text: Buffer) => void): void {
     const [first, second] = this.#captured
-    if (this.#isTooLarge)
-      this.#sink.problem(
-        line,
-        `Skipped the document that starts on this line because it is ${tooLargeWords(this.#limit)}.`,
-      )
-    else if (first !== undefined) take(second === undefined ? first : Buffer.concat(this.#captured))
+    if (first !== undefined) take(second === undefined ? first : Buffer.concat(this.#captured))
     this.#captured = []
   }
 }

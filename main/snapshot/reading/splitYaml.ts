@@ -1,31 +1,41 @@
 import { syntaxMessages } from '../../../shared/manifest/index.ts'
-import { type SplitSink, type Splitter, tooLargeWords } from './splitSink.ts'
+import { type SplitSink, type Splitter, tooLargeMessage } from './splitSink.ts'
 import { logEnd, logStart } from './strayText.ts'
+import { YamlPart } from './yamlPart.ts'
 
 const newline = 0x0a
 const space = 0x20
 const dash = 0x2d
 const hash = 0x23
+const dot = 0x2e
 
 /**
  * Splits a YAML stream into its documents, and the `items` of a list into texts of their own, by
  * lines alone: a document begins with `---` in the first column, an item with a dash at the
- * column of the first item. Neither can stand in the middle of a value. Logs that `kubectl
- * cluster-info dump` writes among its documents are passed over.
+ * column of the first item. Neither can occur inside a value. Logs that `kubectl cluster-info dump`
+ * writes among its documents are skipped. A line is a range of a chunk, because a Buffer for each
+ * line would take ten times as long.
  */
 export class YamlSplitter implements Splitter {
   readonly #sink: SplitSink
   readonly #limit: number
-  /** Begin of a line that goes on in the next chunk. */
+  readonly #document = new YamlPart()
+  readonly #item = new YamlPart()
+  /** Start of a line that continues in the next chunk. */
   #rest: Buffer[] = []
   #restBytes = 0
-  /** Lines that are over. */
-  #lines = 0
-  #document = new Part()
-  #item: Part | null = null
+  #line = 0
   #itemColumn = -1
   #place: 'document' | 'items' | 'log' = 'document'
+  /** The document's first top-level key with its colon. Null before the first content. */
+  #firstKey: string | null = null
+  #hasItemsKey = false
+  /** The lines of the items, which the document's own text lacks. */
+  #gap = { afterLine: 0, lines: 0 }
   #hadItems = false
+  #isInItem = false
+  /** The part that exceeded the limit. Its remaining lines are dropped. */
+  readonly #tooLarge = { document: false, item: false }
   #isAfterEndMarker = false
 
   constructor(sink: SplitSink, limit: number) {
@@ -33,177 +43,165 @@ export class YamlSplitter implements Splitter {
     this.#limit = limit
   }
 
+  get isInLog(): boolean {
+    return this.#place === 'log'
+  }
+
   push(chunk: Buffer): void {
     let from = 0
-    for (let at = chunk.indexOf(newline); at >= 0; at = chunk.indexOf(newline, from)) {
-      const piece = chunk.subarray(from, at + 1)
+    for (let at = lineEnd(chunk, 0); at >= 0; at = lineEnd(chunk, from)) {
+      if (this.#rest.length === 0) this.#take(chunk, from, at + 1)
+      else this.#takeRest(chunk.subarray(from, at + 1))
       from = at + 1
-      this.#take(this.#rest.length === 0 ? piece : this.#withRest(piece))
     }
-    if (from < chunk.length) this.#keepRest(chunk.subarray(from))
+    // Of a line that is too long, the start is enough.
+    if (from === chunk.length || this.#restBytes > this.#limit) return
+    this.#rest.push(chunk.subarray(from))
+    this.#restBytes += chunk.length - from
   }
 
   end(): void {
-    if (this.#rest.length > 0) this.#take(this.#withRest(Buffer.alloc(0)))
+    if (this.#rest.length > 0) this.#takeRest(Buffer.alloc(0))
     this.#endDocument()
   }
 
-  /** A line without end must not be held whole: of one that is too long, its begin is enough. */
-  #keepRest(piece: Buffer): void {
-    this.#restBytes += piece.length
-    if (this.#restBytes <= this.#limit + piece.length) this.#rest.push(piece)
-  }
-
-  #withRest(piece: Buffer): Buffer {
-    const whole = Buffer.concat([...this.#rest, piece])
+  #takeRest(piece: Buffer): void {
+    const line = Buffer.concat([...this.#rest, piece])
     this.#rest = []
     this.#restBytes = 0
-    return whole
+    this.#take(line, 0, line.length)
   }
 
-  #take(line: Buffer): void {
-    this.#lines++
+  #take(chunk: Buffer, from: number, to: number): void {
+    this.#line++
     if (this.#place === 'log') {
-      if (startsWith(line, logEnd)) this.#place = 'document'
+      if (startsWith(chunk, from, logEnd)) this.#place = 'document'
       return
     }
-    if (this.#isMark(line)) return
-    if (this.#isAfterEndMarker && columnOf(line) >= 0 && !startsWith(line, '%')) {
+    const column = columnOf(chunk, from)
+    if (column === 0 && this.#takeMarker(chunk, from, to)) return
+    if (this.#isAfterEndMarker && column >= 0 && !startsWith(chunk, from, '%')) {
       this.#isAfterEndMarker = false
-      this.#sink.problem(this.#lines, syntaxMessages.afterEnd)
+      this.#sink.problem(this.#line, syntaxMessages.afterEnd)
     }
-    if (this.#place === 'items' && this.#takeInItems(line)) return
-    if (!this.#hadItems && isItemsKey(line)) {
-      this.#place = 'items'
-      this.#itemColumn = -1
+    if (this.#place === 'items' && this.#takeInItems(chunk, from, to, column)) {
+      this.#gap.lines++
+      return
     }
-    this.#document.add(line, this.#lines, this.#limit)
+    if (column === 0) this.#noteKey(chunk, from, to)
+    this.#add('document', chunk, from, to)
   }
 
-  /** Between two documents, or before a log. */
-  #isMark(line: Buffer): boolean {
-    const [first, second, third, fourth = newline] = line
-    const isOver = fourth === newline || fourth === 0x0d || fourth === space || fourth === 0x09
-    if (first === dash && second === dash && third === dash && (isOver || fourth === hash)) {
+  #noteKey(chunk: Buffer, from: number, to: number): void {
+    // `kubectl get -o yaml >> file` appends a List without a separator.
+    if (this.#hasItemsKey && this.#firstKey && startsWith(chunk, from, this.#firstKey)) this.#endDocument()
+    const isItems = startsWith(chunk, from, 'items:') || startsWith(chunk, from, '"items":')
+    if (this.#firstKey !== null && !isItems) return
+    const text = chunk.toString('latin1', from, Math.min(to, from + 200))
+    this.#firstKey ??= /^(?:apiVersion|kind|items):/.exec(text)?.[0] ?? ''
+    this.#hasItemsKey ||= isItems
+    if (this.#hadItems || to - from >= 200 || !/^("items"|items):\s*(#.*)?$/.test(text.trimEnd())) return
+    this.#place = 'items'
+    this.#itemColumn = -1
+    this.#gap = { afterLine: this.#line, lines: 0 }
+  }
+
+  /** Returns true for a line between two documents, or before a log. */
+  #takeMarker(chunk: Buffer, from: number, to: number): boolean {
+    const first = chunk[from]
+    const isTriple = chunk[from + 1] === first && chunk[from + 2] === first
+    if (!isTriple) return false
+    const fourth = chunk[from + 3]
+    if (first === dash && (isEndOrSpace(fourth) || fourth === hash)) {
       this.#endDocument()
       // `--- {a: 1}`: the document may begin on this line.
-      const after = line.subarray(3)
-      if (!/^\s*(#.*)?$/.test(after.subarray(0, 200).toString('latin1').trimEnd()))
-        this.#document.add(after, this.#lines, this.#limit)
+      let start = from + 3
+      while (chunk[start] === space || chunk[start] === 0x09) start++
+      if (columnOf(chunk, start) >= 0) this.#add('document', chunk, from + 3, to)
       return true
     }
-    if (first === 0x2e && second === 0x2e && third === 0x2e && isOver) {
+    if (first === dot && isEndOrSpace(fourth)) {
       this.#endDocument()
       this.#isAfterEndMarker = true
       return true
     }
-    if (first !== 0x3d || !startsWith(line, logStart)) return false
+    if (!startsWith(chunk, from, logStart)) return false
     this.#endDocument()
     this.#place = 'log'
     this.#sink.log()
     return true
   }
 
-  /** False when the items are over and the line is the document's. */
-  #takeInItems(line: Buffer): boolean {
-    const column = columnOf(line)
-    if (column < 0) {
-      this.#item?.add(line, this.#lines, this.#limit)
-      return true
+  /** Returns false if the items are over and the line belongs to the document. */
+  #takeInItems(chunk: Buffer, from: number, to: number, column: number): boolean {
+    if (column >= 0) {
+      const isDash = chunk[from + column] === dash && isEndOrSpace(chunk[from + column + 1])
+      if (this.#itemColumn < 0 && isDash) this.#itemColumn = column
+      if (isDash && column === this.#itemColumn) {
+        this.#endItem()
+        this.#isInItem = true
+      } else if (!this.#isInItem || column <= this.#itemColumn) {
+        this.#endItem()
+        this.#place = 'document'
+        return false
+      }
     }
-    const isDash = line[column] === dash && isEndOrSpace(line[column + 1])
-    if (this.#itemColumn < 0 && isDash) this.#itemColumn = column
-    if (isDash && column === this.#itemColumn) {
-      this.#endItem()
-      this.#item = new Part()
-    } else if (this.#item === null || column <= this.#itemColumn) {
-      this.#endItem()
-      this.#place = 'document'
-      return false
-    }
-    this.#item.add(line, this.#lines, this.#limit)
+    if (this.#isInItem) this.#add('item', chunk, from, to)
     return true
   }
 
+  #add(name: 'document' | 'item', chunk: Buffer, from: number, to: number): void {
+    if (this.#tooLarge[name]) return
+    const part = name === 'item' ? this.#item : this.#document
+    part.add(chunk, from, to, this.#line)
+    if (part.bytes <= this.#limit) return
+    this.#tooLarge[name] = true
+    part.clear()
+    this.#sink.problem(part.line, tooLargeMessage(this.#limit))
+  }
+
   #endItem(): void {
-    if (this.#item === null) return
+    if (!this.#isInItem) return
+    if (!this.#tooLarge.item) this.#sink.item(this.#item.take(), this.#item.line)
     this.#hadItems = true
-    this.#tell(this.#item, (text, line) => this.#sink.item(text, line))
-    this.#item = null
+    this.#isInItem = false
+    this.#tooLarge.item = false
   }
 
   #endDocument(): void {
     this.#endItem()
-    const hadItems = this.#hadItems
     const document = this.#document
-    this.#document = new Part()
+    if (document.bytes > 0 && this.#hadItems) this.#sink.head(document.take(), document.line, this.#gap)
+    else if (document.bytes > 0) this.#sink.value(document.take(), document.line)
+    this.#tooLarge.document = false
+    this.#firstKey = null
+    this.#hasItemsKey = false
     this.#hadItems = false
     this.#isAfterEndMarker = false
     this.#place = 'document'
-    if (!document.isEmpty || hadItems)
-      this.#tell(document, (text, line) =>
-        hadItems ? this.#sink.head(text, line) : this.#sink.value(text, line),
-      )
-  }
-
-  #tell(part: Part, take: (text: Buffer, line: number) => void): void {
-    if (part.isTooLarge)
-      this.#sink.problem(
-        part.line,
-        `Skipped the document that starts on this line because it is ${tooLargeWords(this.#limit)}.`,
-      )
-    else take(part.text(), part.line)
   }
 }
 
-/** Lines of one text. */
-class Part {
-  line = 0
-  isTooLarge = false
-  #pieces: Buffer[] = []
-  /** Leading pieces that are already batches of lines. A Buffer per line takes about 100 bytes. */
-  #batches = 0
-  #bytes = 0
-
-  get isEmpty(): boolean {
-    return this.#bytes === 0
-  }
-
-  add(line: Buffer, number: number, limit: number): void {
-    if (this.#bytes === 0) this.line = number
-    this.#bytes += line.length
-    if (this.#bytes <= limit) this.#pieces.push(line)
-    else {
-      this.isTooLarge = true
-      this.#pieces = []
-    }
-    if (this.#pieces.length - this.#batches >= 4096)
-      this.#pieces.push(Buffer.concat(this.#pieces.splice(this.#batches++)))
-  }
-
-  text(): Buffer {
-    return Buffer.concat(this.#pieces)
-  }
+/** Position of the next line feed, or -1. For a short line, a loop is much faster than `indexOf`. */
+function lineEnd(chunk: Buffer, from: number): number {
+  const near = Math.min(from + 16, chunk.length)
+  for (let at = from; at < near; at++) if (chunk[at] === newline) return at
+  return chunk.indexOf(newline, near)
 }
 
 /** Column of the first character; -1 for a line that is empty or a comment. */
-function columnOf(line: Buffer): number {
-  let column = 0
-  while (line[column] === space) column++
-  const first = line[column]
-  return first === undefined || first === newline || first === 0x0d || first === hash ? -1 : column
+function columnOf(chunk: Buffer, from: number): number {
+  let at = from
+  while (chunk[at] === space) at++
+  const first = chunk[at]
+  return first === undefined || first === newline || first === 0x0d || first === hash ? -1 : at - from
 }
 
 function isEndOrSpace(byte: number | undefined): boolean {
   return byte === undefined || byte === space || byte === newline || byte === 0x0d || byte === 0x09
 }
 
-function startsWith(line: Buffer, text: string): boolean {
-  return line.subarray(0, text.length).toString('latin1') === text
-}
-
-function isItemsKey(line: Buffer): boolean {
-  const [first, second] = line
-  if (first !== 0x69 && !(first === 0x22 && second === 0x69)) return false
-  return line.length < 200 && /^("items"|items):\s*(#.*)?$/.test(line.toString('latin1').trimEnd())
+function startsWith(chunk: Buffer, from: number, text: string): boolean {
+  for (let at = 0; at < text.length; at++) if (chunk[from + at] !== text.charCodeAt(at)) return false
+  return true
 }

@@ -24,6 +24,10 @@ export class StrayText {
     this.#sink = sink
   }
 
+  get isInLog(): boolean {
+    return this.#inLog
+  }
+
   /** Whether a byte between the values begins one; else it is taken in. */
   isStart(byte: number, line: number): boolean {
     if (byte === newline) {
@@ -46,11 +50,12 @@ export class StrayText {
   end(): void {
     const text = this.#text
     this.#text = ''
+    if (text === '') return
     if (this.#inLog) {
       this.#inLog = !text.startsWith(logEnd)
       return
     }
-    if (text === '' || /^(---|\.\.\.|#)/.test(text) || text.startsWith(logEnd)) return
+    if (/^(---|\.\.\.|#)/.test(text) || text.startsWith(logEnd)) return
     if (text.startsWith(logStart)) {
       this.#inLog = true
       this.#sink.log()

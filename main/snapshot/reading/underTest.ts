@@ -45,7 +45,7 @@ export function folderForEachTest() {
         ...dump,
         problems: problems.kept.map(
           ({ file, line, message }) =>
-            `${path.relative(current.path, file)}${line === undefined ? '' : `:${line}`} ${message}`,
+            `${path.relative(current.path, file).replaceAll(path.sep, '/')}${line === undefined ? '' : `:${line}`} ${message}`,
         ),
         all: stored.map(
           ({ resource, object }) => `${resource} ${object.metadata.namespace ?? ''}/${object.metadata.name}`,

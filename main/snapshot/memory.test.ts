@@ -1,0 +1,14 @@
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { memoryShare } from './memory.ts'
+
+vi.mock('node:os', () => ({ totalmem: () => 16e9, freemem: () => 100e6 }))
+
+it.each([
+  [0, 8e9],
+  [2 ** 64, 8e9],
+  [2e9, 1e9],
+])('ignores free memory, and respects a container limit of %d bytes', (limit, expected) => {
+  const spy = vi.spyOn(process, 'constrainedMemory').mockReturnValue(limit)
+  onTestFinished(() => spy.mockRestore())
+  expect(memoryShare()).toBe(expected)
+})
