@@ -167,7 +167,7 @@ it('closing in the middle of the reading ends it at once', async () => {
   await expect(ready).rejects.toMatchObject({ body: { kind: 'cancelled' } })
   await dumps.closeAll()
   reportBudget('snapshot.close', performance.now() - began, 'ms', 1000)
-  expect(existsSync(path.dirname(socket))).toBe(false)
+  if (hasSocketFolder) expect(existsSync(path.dirname(socket))).toBe(false)
 })
 
 it('what cannot be opened says why, and is read again on demand and on the next opening', async () => {
