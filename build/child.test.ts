@@ -28,7 +28,7 @@ it('the exit code is that of what was run', async () => {
   expect(await launched('process.exit(3)').ended).toBe(3)
 })
 
-it.each([
+it.skipIf(process.platform === 'win32').each([
   ['SIGINT', "process.on('SIGINT', () => process.exit(7))", 7],
   ['SIGTERM', "process.on('SIGTERM', () => process.exit(8))", 8],
   ['SIGINT', '', 130],

@@ -24,8 +24,6 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await engine.close()
-  authority.remove()
-  other.remove()
   await rm(home, { recursive: true, force: true })
 })
 

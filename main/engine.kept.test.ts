@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { createEngine, type Engine } from './engine.ts'
+import { settingsFolder } from './settings/index.ts'
 import { sampleEntry } from './snapshot/index.ts'
 
 /** What is typed and written stays in the files of drafts and journal: no support bundle has it, and clearing ends it. */
@@ -24,8 +25,7 @@ const configMap = (value: string, kind = 'ConfigMap') =>
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'kept-'))
-  const env = { HOME: folder, XDG_CONFIG_HOME: join(folder, 'config') }
-  engine = await createEngine({ host: 'serve', version: '0', env })
+  engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
   const api = await engine.contexts.open(context)
   await vi.waitFor(() => expect(api.discovery.get().readAt).toBeGreaterThan(0), patience)
   await write(configMap(planted.first))
@@ -39,7 +39,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const kept = () => join(folder, 'config', 'gatehouse')
+const kept = () => settingsFolder({ HOME: folder }, process.platform)
 
 /** Text of every file below the folder of what is kept. */
 const onDisk = () =>

@@ -109,7 +109,7 @@ describe('the sample cluster', () => {
       { session, isFiltered: false, hasTimes: true, hasSources: true, path: path.join(home, 'web.log') },
       new AbortController().signal,
     )
-    expect((await stat(saved.path)).mode & 0o777).toBe(0o600)
+    if (process.platform !== 'win32') expect((await stat(saved.path)).mode & 0o777).toBe(0o600)
     expect((await readFile(saved.path, 'utf8')).split('\n')[0]).toMatch(/^\d{4}-\S+Z web-\S+ web \S/)
   })
 
@@ -279,7 +279,8 @@ describe('a dump', () => {
     })
     const { until } = follow(context, selected('shop', ''), { tail: 2 })
     const frame = await until(
-      ({ sources }) => sources.length === 2 && sources.every(({ phase }) => phase === 'ended'),
+      ({ sources, entries }) =>
+        entries.length >= 3 && sources.length === 2 && sources.every(({ phase }) => phase === 'ended'),
     )
     expect(frame.entries.map(entry => [entry.source, entry.text]).sort()).toEqual([
       [0, 'a2'],

@@ -4,7 +4,7 @@ import http from 'node:http'
 import net from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { createEngine } from './engine.ts'
 import {
   Authority,
@@ -35,7 +35,6 @@ afterEach(async () => {
   await Promise.all([issuer.close(), server.close()])
   fs.rmSync(home, { recursive: true })
 })
-afterAll(() => ca.remove())
 
 function write(overrides: Record<string, string> = {}): void {
   const cluster = {

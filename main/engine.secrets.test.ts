@@ -1,14 +1,15 @@
 import { randomBytes } from 'node:crypto'
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createEngine, type Engine } from './engine.ts'
 import { Authority } from './session/fixture/index.ts'
+import { settingsFolder } from './settings/index.ts'
 
 /**
  * A credential is planted in every place where one can live, the engine is used until each of them
@@ -176,21 +177,18 @@ interface User {
   readonly cluster?: object
 }
 
-function plugin(name: string, script: string): string {
-  const file = join(folder, name)
-  writeFileSync(file, `#!/bin/sh\n${script}\n`)
-  chmodSync(file, 0o755)
-  return file
-}
-
-function execUser(command: string, more: object = {}): object {
+/** A user whose exec plugin runs a Node script. */
+function execUser(
+  name: string,
+  script: string,
+  args: readonly string[] = [],
+  env: readonly object[] = [],
+): object {
+  const file = join(folder, `${name}.cjs`)
+  writeFileSync(file, script)
+  const apiVersion = 'client.authentication.k8s.io/v1'
   return {
-    exec: {
-      apiVersion: 'client.authentication.k8s.io/v1',
-      interactiveMode: 'Never',
-      command,
-      ...more,
-    },
+    exec: { apiVersion, interactiveMode: 'Never', command: process.execPath, args: [file, ...args], env },
   }
 }
 
@@ -227,30 +225,28 @@ function users(): readonly User[] {
     {
       name: 'execFails',
       user: execUser(
-        plugin(
-          'fails',
-          `printf %s '${stderr.slice(0, half)}' >&2; sleep 0.05; printf %s '${stderr.slice(half)}' >&2; exit 1`,
-        ),
-        {
-          args: [
-            'login',
-            '--client-secret',
-            plant('exec argument'),
-            `--token=${plant('exec flag')}`,
-            plant('exec bare argument'),
-          ],
-          env: [
-            { name: 'SOME_TOKEN', value: plant('exec environment') },
-            { name: 'PLAIN', value: plant('exec environment of a plain name') },
-          ],
-        },
+        'fails',
+        `process.stderr.write('${stderr.slice(0, half)}')
+        setTimeout(() => process.stderr.write('${stderr.slice(half)}'), 50)
+        process.exitCode = 1`,
+        [
+          'login',
+          '--client-secret',
+          plant('exec argument'),
+          `--token=${plant('exec flag')}`,
+          plant('exec bare argument'),
+        ],
+        [
+          { name: 'SOME_TOKEN', value: plant('exec environment') },
+          { name: 'PLAIN', value: plant('exec environment of a plain name') },
+        ],
       ),
     },
     {
       name: 'execBabbles',
-      user: execUser(plugin('babbles', `echo '${garbage}'; echo "token: ${garbage}" >&2`)),
+      user: execUser('babbles', `console.log('${garbage}'); console.error('token: ${garbage}')`),
     },
-    { name: 'execWorks', user: execUser(plugin('works', `echo '${credential}'`)) },
+    { name: 'execWorks', user: execUser('works', `console.log('${credential}')`) },
     {
       name: 'oidcFails',
       user: oidc({
@@ -320,14 +316,13 @@ beforeAll(async () => {
     env: {
       HOME: folder,
       PATH: process.env.PATH,
-      KUBECONFIG: `${file}:${broken}`,
+      KUBECONFIG: [file, broken].join(delimiter),
       SOME_API_TOKEN: plant('environment variable'),
     },
   })
 })
 
 afterAll(async () => {
-  ca.remove()
   await engine?.close()
   await new Promise(resolve => server.close(resolve))
   rmSync(folder, { recursive: true, force: true })
@@ -347,9 +342,7 @@ async function exercise(): Promise<void> {
     await contexts.open(id).catch(() => null)
   }
   await expect
-    .poll(() => contexts.sessions.get().filter(({ phase }) => phase === 'connecting').length, {
-      timeout: 8000,
-    })
+    .poll(() => contexts.sessions.get().filter(({ phase }) => phase === 'connecting').length)
     .toBe(0)
   const open = entries.find(({ name }) => name === 'open')!.id
   await readSecrets(open)
@@ -424,7 +417,7 @@ async function everythingThatLeaves(): Promise<ReadonlyMap<string, string>> {
         await handlers['diagnostics.bundleFile']({ id: preview.id, name }, quiet),
       )
   }
-  const logs = join(folder, '.config', 'gatehouse')
+  const logs = settingsFolder({ HOME: folder }, process.platform)
   for (const name of readdirSync(logs).filter(each => each.includes('.log')))
     found.set(name, readFileSync(join(logs, name), 'utf8'))
   const log = handlers['diagnostics.log']({}, () => undefined)

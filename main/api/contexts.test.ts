@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -12,7 +12,6 @@ import { type Contexts, type ContextsSources, contextHandlers, createContexts } 
 
 const ca = new Authority()
 const pair = ca.issue('IP:127.0.0.1')
-ca.remove()
 
 let folder: string
 let settings: SettingsStore
@@ -33,14 +32,13 @@ const config = (token: string) => {
     )
     .join(
       '',
-    )}users:\n- {name: c0, user: {token: ${token}}}\n- {name: c1, user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: ${at('plugin')}, interactiveMode: Never}}}\n- {name: c2, user: {tokenFile: missing}}\n`
+    )}users:\n- {name: c0, user: {token: ${token}}}\n- {name: c1, user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: ${JSON.stringify(process.execPath)}, args: ${JSON.stringify([at('plugin.cjs')])}, interactiveMode: Never}}}\n- {name: c2, user: {tokenFile: missing}}\n`
 }
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'contexts-'))
   servers = await Promise.all([0, 1, 2].map(() => new TestServer(pair).listen()))
-  writeFileSync(at('plugin'), `#!/bin/sh\necho run >> ${at('runs')}\n`)
-  chmodSync(at('plugin'), 0o755)
+  writeFileSync(at('plugin.cjs'), "require('fs').writeFileSync(__dirname + '/runs', '')")
   writeFileSync(at('config'), config('one'))
   settings = createSettings(at('settings.json'), { clock: systemClock })
   kubeconfig = await createKubeconfig({

@@ -146,7 +146,7 @@ test('the file is for its owner alone and rotates by size, keeping two older one
     'gatehouse.log.1',
     'gatehouse.log.2',
   ])
-  expect(statSync(file).mode & 0o777).toBe(0o600)
+  if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600)
   expect(readFileSync(file, 'utf8')).toContain('line 59')
   rmSync(folder, { recursive: true })
 })
@@ -203,11 +203,14 @@ test('a log that is reopened goes on where it was', () => {
   rmSync(folder, { recursive: true })
 })
 
+/** No system can create a file below a regular file. */
+const unwritable = path.join(import.meta.filename, 'gatehouse.log')
+
 test('a log that cannot be written hurts nobody', () => {
-  const log = createLog('/dev/null/gatehouse.log')
+  const log = createLog(unwritable)
   log.info('x')
   log.close()
-  expect(existsSync('/dev/null/gatehouse.log')).toBe(false)
+  expect(existsSync(unwritable)).toBe(false)
 })
 
 test('figures are sent when they change and stop with the stream', async () => {
@@ -215,7 +218,7 @@ test('figures are sent when they change and stop with the stream', async () => {
   let notified = 0
   const info = { version: '0', host: 'serve', node: '', platform: '', settingsFile: '', logFile: '' } as const
   const figures = () => [{ context: 'a', watches, requestsUnderWay: 0, medianMillis: null }]
-  const diagnostics = createDiagnostics({ logFile: '/dev/null/x', clock: systemClock, env: {} })
+  const diagnostics = createDiagnostics({ logFile: unwritable, clock: systemClock, env: {} })
   const handlers = diagnostics.handlers({
     info,
     figures,

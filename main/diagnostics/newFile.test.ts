@@ -21,7 +21,7 @@ it.each([
   await writeNewFile({ ...file, content: 'two' })
   expect((await readdir(path.join(folder, 'new'))).sort()).toEqual([name, second].sort())
   expect(await readFile(first, 'utf8')).toBe('one')
-  expect((await stat(first)).mode & 0o777).toBe(0o600)
+  if (process.platform !== 'win32') expect((await stat(first)).mode & 0o777).toBe(0o600)
 })
 
 it('a name leads to no other folder, and a folder has to be told from the root', async () => {

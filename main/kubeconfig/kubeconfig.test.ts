@@ -328,7 +328,7 @@ test('a folder lists its kubeconfigs and passes over the rest', async () => {
   expect(contexts(kubeconfig)).toEqual([])
 })
 
-test.each([
+test.skipIf(process.platform === 'win32').each([
   ['what is not there', () => '/no/such/file', /does not exist/],
   ['a device', () => '/dev/null', /not a regular file/],
   ['a pipe that nobody writes to', () => pipe('pipe'), /not a regular file/],
@@ -340,12 +340,15 @@ test.each([
   expect(settings.value.get().kubeconfigPaths).toEqual([])
 })
 
-test('remembered paths that would block their reader keep nobody from the others', async () => {
-  settings.change({ kubeconfigPaths: ['/proc/kmsg', pipe('pipe'), '/dev/zero', '/dev/tty'] })
-  const kubeconfig = await open([write('good', config({}))])
-  expect(contexts(kubeconfig)).toHaveLength(1)
-  expect(kubeconfig.list.get().files.filter(({ problem }) => problem !== undefined)).toHaveLength(4)
-})
+test.skipIf(process.platform === 'win32')(
+  'remembered paths that would block their reader keep nobody from the others',
+  async () => {
+    settings.change({ kubeconfigPaths: ['/proc/kmsg', pipe('pipe'), '/dev/zero', '/dev/tty'] })
+    const kubeconfig = await open([write('good', config({}))])
+    expect(contexts(kubeconfig)).toHaveLength(1)
+    expect(kubeconfig.list.get().files.filter(({ problem }) => problem !== undefined)).toHaveLength(4)
+  },
+)
 
 test('a path is listed by the time it is added', async () => {
   const kubeconfig = await open()
@@ -353,7 +356,7 @@ test('a path is listed by the time it is added', async () => {
   expect(contexts(kubeconfig)).toHaveLength(1)
 })
 
-test('a file reached by two ways is listed once', async () => {
+test.skipIf(process.platform === 'win32')('a file reached by two ways is listed once', async () => {
   const file = write('f', config({}))
   symlinkSync(file, at('link'))
   settings.change({ kubeconfigPaths: [at('link')] })
@@ -366,8 +369,8 @@ test('pasted text is kept for its owner alone and can be removed', async () => {
   await kubeconfig.paste(config({}))
   const [entry] = contexts(kubeconfig)
   expect(contexts(kubeconfig)).toHaveLength(1)
-  expect(statSync(entry!.source).mode & 0o777).toBe(0o600)
-  expect(statSync(path.dirname(entry!.source)).mode & 0o777).toBe(0o700)
+  if (process.platform !== 'win32') expect(statSync(entry!.source).mode & 0o777).toBe(0o600)
+  if (process.platform !== 'win32') expect(statSync(path.dirname(entry!.source)).mode & 0o777).toBe(0o700)
   await expect(kubeconfig.paste('a: [')).rejects.toThrow(/pasted kubeconfig.*Line 1, column \d+/)
   await expect(kubeconfig.paste('hello')).rejects.toThrow(/Not a kubeconfig/)
   await kubeconfig.removePath(entry!.source)
@@ -444,7 +447,7 @@ test('a file that is missing at first, folder and all, is seen when it appears',
   await expect.poll(() => contexts(kubeconfig).length, soon).toBe(1)
 })
 
-test('the target of a link is watched too', async () => {
+test.skipIf(process.platform === 'win32')('the target of a link is watched too', async () => {
   const target = write('real/target', config({ name: 'one' }))
   symlinkSync(target, at('link'))
   const kubeconfig = await open([at('link')])

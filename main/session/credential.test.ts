@@ -1,4 +1,4 @@
-import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -54,21 +54,21 @@ function acceptOnly(...tokens: readonly string[]): void {
     json(response, 401, { kind: 'Status' })
 }
 
-/** A plugin that notes each run and then does as the script says. */
+/** A plugin that records each run in the file `runs`, then runs a Node script. */
 function plugin(script: string, more: Partial<ExecPlugin> = {}): Partial<ResolvedContext> {
-  const command = at('plugin')
-  writeFileSync(command, `#!/bin/sh\necho run >> ${at('runs')}\n${script}\n`)
-  chmodSync(command, 0o755)
+  const prelude =
+    "const fs = require('fs'), at = name => __dirname + '/' + name; fs.appendFileSync(at('runs'), 'run\\n')"
+  writeFileSync(at('plugin.cjs'), `${prelude};\n${script}`)
   const exec: ExecPlugin = {
     apiVersion: 'client.authentication.k8s.io/v1',
-    command,
-    args: [],
+    command: process.execPath,
     env: [],
     installHint: '',
     provideClusterInfo: false,
     interactiveMode: 'IfAvailable',
     clusterInfo: {},
     ...more,
+    args: [at('plugin.cjs'), ...(more.args ?? [])],
   }
   return { authentication: { type: 'exec', plugin: exec } }
 }
@@ -79,8 +79,13 @@ const runs = () => {
     return 0
   }
 }
+/** @param status a JavaScript expression */
 const credential = (status: string) =>
-  `echo '{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential","status":${status}}'`
+  `console.log(JSON.stringify({ apiVersion: 'client.authentication.k8s.io/v1', kind: 'ExecCredential', status: ${status} }))`
+/** Runs the script with the first line of input in `line`. Exits with 7 if there is no input. */
+const onInput = (script: string) =>
+  `process.exitCode = 7; process.stdin.once('data', data => { const line = String(data).trim(); ${script}; process.exitCode = 0; process.stdin.destroy() })`
+const keepRunning = 'setInterval(() => {}, 1000)'
 
 test('basic credentials are sent as UTF-8', async () => {
   await stateWhen(open({ authentication: { type: 'basic', username: 'jürgen', password: 'a:b' } }))
@@ -149,7 +154,7 @@ test('a plugin runs again when its credential is about to expire', async () => {
 })
 
 test('a plugin runs again once when its token is refused, for all who were refused', async () => {
-  const script = `n=$(wc -l < ${at('runs')} | tr -d ' ')\n${credential('{"token":"t\'$n\'"}')}`
+  const script = credential("{ token: 't' + fs.readFileSync(at('runs'), 'utf8').match(/run/g).length }")
   const session = open(plugin(script))
   await stateWhen(session, ({ userName }) => userName !== undefined)
   acceptOnly('t2')
@@ -167,7 +172,9 @@ test('a plugin runs again once when its token is refused, for all who were refus
 test('a plugin is told of the cluster when it wants to be, and of its own environment', async () => {
   writeFileSync(at('ca'), 'PEM')
   const more = plugin(
-    `printf '%s' "$KUBERNETES_EXEC_INFO" > ${at('info')}\necho "$A-$1" > ${at('env')}\n${credential('{"token":"t"}')}`,
+    `fs.writeFileSync(at('info'), process.env.KUBERNETES_EXEC_INFO)
+    fs.writeFileSync(at('env'), process.env.A + '-' + process.argv[2])
+    ${credential('{"token":"t"}')}`,
     {
       args: ['x y'],
       env: [{ name: 'A', value: 'b c' }],
@@ -176,7 +183,7 @@ test('a plugin is told of the cluster when it wants to be, and of its own enviro
     },
   )
   await stateWhen(open({ ...more, tls: { serverName: '', insecure: false } }))
-  expect(readFileSync(at('env'), 'utf8')).toBe('b c-x y\n')
+  expect(readFileSync(at('env'), 'utf8')).toBe('b c-x y')
   expect(JSON.parse(readFileSync(at('info'), 'utf8'))).toEqual({
     apiVersion: 'client.authentication.k8s.io/v1',
     kind: 'ExecCredential',
@@ -185,10 +192,16 @@ test('a plugin is told of the cluster when it wants to be, and of its own enviro
 })
 
 test.each([
-  ['fails', 'echo "no access for you" >&2; exit 3', {}, /plugin exited with code 3/, /no access for you/],
-  ['prints nothing', 'true', {}, /output is empty/, null],
-  ['prints no JSON', 'echo hello', {}, /not a JSON/, null],
-  ['prints another kind', 'echo "{\\"kind\\":\\"Pod\\"}"', {}, /kind is Pod/, null],
+  [
+    'fails',
+    'console.error("no access for you"); process.exitCode = 3',
+    {},
+    /plugin\.cjs exited with code 3/,
+    /no access for you/,
+  ],
+  ['prints nothing', '', {}, /output is empty/, null],
+  ['prints no JSON', 'console.log("hello")', {}, /not a JSON/, null],
+  ['prints another kind', `console.log('{"kind":"Pod"}')`, {}, /kind is Pod/, null],
   [
     'prints another version',
     credential('{"token":"t"}').replace('/v1', '/v1beta1'),
@@ -200,12 +213,18 @@ test.each([
   ['prints half a pair', credential('{"clientCertificateData":"x"}'), {}, /must both be set/, null],
   [
     'is not there',
-    'true',
+    '',
     { command: 'no-such-plugin', installHint: 'Get it at example.com' },
     /no-such-plugin.*was not found/,
     /Get it at example\.com/,
   ],
-  ['is killed', 'kill -9 $$', {}, /terminated by SIGKILL/, null],
+  [
+    'is killed',
+    'process.kill(process.pid, 9)',
+    {},
+    process.platform === 'win32' ? /exited with code 1/ : /terminated by SIGKILL/,
+    null,
+  ],
 ] as const)('a plugin that %s is told so', async (_what, script, more, message, cause) => {
   const { phase, reason } = await stateWhen(open(plugin(script, more)))
   expect(phase).toBe('loginNeeded')
@@ -216,7 +235,7 @@ test.each([
 
 test('tokens that a failing plugin prints are not passed on', async () => {
   const jwt = `eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJ4In0.c2lnbmF0dXJl`
-  const { reason } = await stateWhen(open(plugin(`echo "token: ${jwt}" >&2; exit 1`)))
+  const { reason } = await stateWhen(open(plugin(`console.error('token: ${jwt}'); process.exitCode = 1`)))
   expect(JSON.stringify(reason)).not.toContain(jwt)
 })
 
@@ -235,7 +254,7 @@ function openWithPrompt(context: Partial<ResolvedContext>) {
 test.each(['IfAvailable', 'Always'])(
   'interactiveMode %s gets input from the window',
   async interactiveMode => {
-    const script = `echo https://login.test/a >&2; read code; ${credential(`{"token":"'$code'"}`)}`
+    const script = `console.error('https://login.test/a'); ${onInput(credential('{ token: line }'))}`
     const { signIns, session, prompt } = openWithPrompt(plugin(script, { interactiveMode }))
     const id = await prompt()
     expect(['a', 'b'].map(page => signIns.hasLink(`https://login.test/${page}`))).toEqual([true, false])
@@ -247,14 +266,14 @@ test.each(['IfAvailable', 'Always'])(
 )
 
 test('interactiveMode Never gets no input', async () => {
-  const { reason } = await stateWhen(open(plugin('read code || exit 7', { interactiveMode: 'Never' })))
+  const { reason } = await stateWhen(open(plugin(onInput(''), { interactiveMode: 'Never' })))
   expect(reason?.message).toContain('exited with code 7')
 })
 
 test('a canceled renewal does not restart, even if no request was waiting for it', async () => {
   const { signIns, session, prompt } = openWithPrompt(plugin(credential('{"token":"t"}')))
   await stateWhen(session, ({ userName }) => userName !== undefined)
-  plugin('echo Code: >&2; read code')
+  plugin(`console.error('Code:'); ${onInput('')}`)
   acceptOnly('other')
   const abandoned = new AbortController()
   const request = session.request(reading('/version', { signal: abandoned.signal }))
@@ -268,7 +287,9 @@ test('a canceled renewal does not restart, even if no request was waiting for it
 })
 
 test('Cancel stops a plugin and its children', async () => {
-  const script = `sleep 300 & echo $! > ${at('child')}; echo waiting >&2; wait`
+  const script = `const { pid } = require('child_process').spawn(process.execPath, ['-e', '${keepRunning}'])
+    fs.writeFileSync(at('child'), String(pid))
+    console.error('waiting')`
   const { signIns, session, prompt } = openWithPrompt(plugin(script))
   await signIns.handlers['signIns.cancel']({ id: await prompt() }, signal)
   expect((await stateWhen(session)).reason?.message).toBe('Sign-in was canceled.')
@@ -277,7 +298,7 @@ test('Cancel stops a plugin and its children', async () => {
 })
 
 test('closing a session stops the plugin it waits for', async () => {
-  const session = open(plugin(`echo $$ > ${at('pid')}; sleep 300`))
+  const session = open(plugin(`fs.writeFileSync(at('pid'), String(process.pid)); ${keepRunning}`))
   await expect.poll(runs).toBe(1)
   await expect.poll(() => readFileSync(at('pid'), 'utf8')).not.toBe('')
   const pid = Number(readFileSync(at('pid'), 'utf8'))
@@ -288,7 +309,8 @@ test('closing a session stops the plugin it waits for', async () => {
 /** A process that ended but was not waited for yet counts as ended. */
 function isRunning(pid: number): boolean {
   try {
-    return !/^\d+ \(.*\) [ZX]/.test(readFileSync(`/proc/${pid}/stat`, 'utf8'))
+    process.kill(pid, 0)
+    return process.platform !== 'linux' || !/^\d+ \(.*\) [ZX]/.test(readFileSync(`/proc/${pid}/stat`, 'utf8'))
   } catch {
     return false
   }
@@ -309,7 +331,7 @@ test('a client certificate that a plugin gives is used for the connection', asyn
     }),
   )
   const session = open({
-    ...plugin(`cat ${at('out')}`),
+    ...plugin("process.stdout.write(fs.readFileSync(at('out')))"),
     server: `https://127.0.0.1:${secure.port}`,
     tls: {
       authority: { type: 'data', base64: Buffer.from(authority.pair.cert).toString('base64') },
@@ -320,26 +342,32 @@ test('a client certificate that a plugin gives is used for the connection', asyn
   expect((await stateWhen(session)).phase).toBe('ready')
   expect(secure.seen[0]).toMatchObject({ client: 'jane' })
   expect(secure.seen[0]?.headers.authorization).toBeUndefined()
-  authority.remove()
 })
 
-test("finds a plugin that is only on the login shell's PATH", async () => {
-  writeFileSync(at('.profile'), `PATH=${folder}:/bin`)
-  const pluginPath = await createPluginPath({ PATH: '/bin', SHELL: '/bin/sh', HOME: folder }, systemClock)()
-  expect(pluginPath).toBe(`/bin:${folder}`)
-  const session = open(plugin(credential('{"token":"t"}'), { command: 'plugin' }), { pluginPath })
-  expect((await stateWhen(session)).phase).toBe('ready')
-})
+test.skipIf(process.platform === 'win32')(
+  "finds a plugin that is only on the login shell's PATH",
+  async () => {
+    writeFileSync(at('.profile'), `PATH=${folder}:/bin`)
+    const pluginPath = await createPluginPath({ PATH: '/bin', SHELL: '/bin/sh', HOME: folder }, systemClock)()
+    expect(pluginPath).toBe(`/bin:${folder}`)
+    symlinkSync(process.execPath, at('plugin'))
+    const session = open(plugin(credential('{"token":"t"}'), { command: 'plugin' }), { pluginPath })
+    expect((await stateWhen(session)).phase).toBe('ready')
+  },
+)
 
-test('reads the login environment only when started from a launcher', async () => {
-  const env = { PATH: '/usr/bin:/bin', SHELL: '/bin/sh', HOME: folder }
-  writeFileSync(at('.profile'), 'echo Welcome; export KUBECONFIG=/a:/b NOTE="x\nKUBECONFIG=y"')
-  expect(await launcherEnvironment(env, 'darwin', systemClock)).toMatchObject({
-    KUBECONFIG: '/a:/b',
-    NOTE: 'x\nKUBECONFIG=y',
-  })
-  expect(await launcherEnvironment({ ...env, TERM: 'xterm' }, 'darwin', systemClock)).toEqual({})
-  expect(await launcherEnvironment(env, 'win32', systemClock)).toEqual({})
-  writeFileSync(at('.profile'), 'sleep 100')
-  expect(await launcherEnvironment(env, 'linux', new TestClock(20))).toBeNull()
-})
+test.skipIf(process.platform === 'win32')(
+  'reads the login environment only when started from a launcher',
+  async () => {
+    const env = { PATH: '/usr/bin:/bin', SHELL: '/bin/sh', HOME: folder }
+    writeFileSync(at('.profile'), 'echo Welcome; export KUBECONFIG=/a:/b NOTE="x\nKUBECONFIG=y"')
+    expect(await launcherEnvironment(env, 'darwin', systemClock)).toMatchObject({
+      KUBECONFIG: '/a:/b',
+      NOTE: 'x\nKUBECONFIG=y',
+    })
+    expect(await launcherEnvironment({ ...env, TERM: 'xterm' }, 'darwin', systemClock)).toEqual({})
+    expect(await launcherEnvironment(env, 'win32', systemClock)).toEqual({})
+    writeFileSync(at('.profile'), 'sleep 100')
+    expect(await launcherEnvironment(env, 'linux', new TestClock(20))).toBeNull()
+  },
+)

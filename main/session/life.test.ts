@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
 import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import { systemClock } from '../../shared/flow/index.ts'
 import { createSettings, type SettingsStore } from '../settings/index.ts'
@@ -28,7 +28,6 @@ const sessions: OpenedSession[] = []
 beforeAll(() => {
   authority = new Authority()
 })
-afterAll(() => authority.remove())
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'life-'))
   settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })

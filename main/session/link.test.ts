@@ -42,6 +42,5 @@ test('certificates that change around the end of a link leave no error behind', 
   link.close()
   process.off('unhandledRejection', note)
   expect(unhandled).toEqual([])
-  for (const authority of authorities) authority.remove()
   rmSync(folder, { recursive: true })
 })

@@ -45,8 +45,6 @@ afterEach(async () => {
   for (const server of servers.splice(0)) await server.close()
 })
 afterAll(() => {
-  authority.remove()
-  other.remove()
   rmSync(folder, { recursive: true, force: true })
 })
 

@@ -27,8 +27,6 @@ afterEach(async () => {
   for (const close of closing.splice(0)) await close()
 })
 afterAll(() => {
-  company.remove()
-  cluster.remove()
   rmSync(folder, { recursive: true, force: true })
 })
 

@@ -10,7 +10,7 @@ type Environment = Readonly<Record<string, string | undefined>>
 export function settingsFolder(env: Environment, platform: NodeJS.Platform): string {
   if (platform === 'win32') {
     const { win32 } = path
-    const home = env.USERPROFILE || homedir()
+    const home = env.USERPROFILE || env.HOME || homedir()
     return win32.join(env.APPDATA || win32.join(home, 'AppData', 'Roaming'), 'Gatehouse')
   }
   const { posix } = path

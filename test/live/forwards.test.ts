@@ -371,7 +371,6 @@ describe('the certificate that a webhook’s server presents', () => {
     const { stdout } = await runCommand(process.execPath, [...cli, ...args], { env })
     expect(stdout).toContain('serving-certificate-untrusted')
     server.close()
-    authority.remove()
   })
 })
 

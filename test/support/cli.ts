@@ -32,6 +32,17 @@ export function isolatedEnv(home: string): Record<string, string> {
     XDG_CONFIG_HOME: join(home, 'config'),
     APPDATA: join(home, 'config'),
     TMPDIR: tmpdir(),
+    ...(process.platform === 'win32' && {
+      // Node copies these two from the parent unless they are set. They lead to the developer's kubeconfig.
+      HOMEDRIVE: '',
+      HOMEPATH: '',
+      LOCALAPPDATA: join(home, 'local'),
+      TEMP: tmpdir(),
+      TMP: tmpdir(),
+      SystemRoot: process.env.SystemRoot ?? '',
+      ComSpec: process.env.ComSpec ?? '',
+      PATHEXT: process.env.PATHEXT ?? '',
+    }),
   }
 }
 

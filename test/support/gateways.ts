@@ -50,7 +50,6 @@ export const dropBookmarks: Relay = (upstream, response, url) => {
 export async function startGateway(cluster: Cluster, relay: Relay | 'nginx'): Promise<Gateway> {
   const authority = new Authority()
   const tls = authority.issue('IP:127.0.0.1')
-  authority.remove()
   const { url, stop } = await (relay === 'nginx'
     ? startNginx({ upstream: cluster.server, tls })
     : startRelay(cluster, tls, relay))

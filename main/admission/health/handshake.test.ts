@@ -31,7 +31,6 @@ afterEach(() => {
 })
 afterAll(() => {
   server.close()
-  authority.remove()
 })
 
 function streamTo(target: Server): Socket {

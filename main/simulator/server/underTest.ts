@@ -1,6 +1,6 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { afterEach, beforeEach, expect } from 'vitest'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import { SnapshotStore } from '../store/index.ts'
@@ -45,6 +45,11 @@ interface UnderTest {
   server: SnapshotServer
 }
 
+/** A Unix socket in a new folder, or on Windows a pipe that is named after the folder. */
+export function socketIn(folder: string): string {
+  return process.platform === 'win32' ? `\\\\.\\pipe\\${basename(folder)}` : join(folder, 's')
+}
+
 /**
  * A server for each test of a file, with three pods at versions 101 to 103 and room for twenty
  * changes. After each test nothing of it may be left: no watch, no listener, no fault logged.
@@ -55,7 +60,7 @@ export function serverForEachTest(): UnderTest {
   let folder = ''
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'gatehouse-server-'))
-    current.socket = join(folder, 's')
+    current.socket = socketIn(folder)
     current.store = new SnapshotStore({ firstVersion: 100, historyLimit: 20 })
     for (const [name, namespace] of [
       ['one', 'a'],

@@ -7,6 +7,7 @@ import { sampleStore, sampleWebhooks } from '../../sample/index.ts'
 import type { SnapshotStore } from '../store/index.ts'
 import { createSnapshotServer, type SnapshotServer } from './server.ts'
 import { type AskOptions, ask } from './testClient.ts'
+import { socketIn } from './underTest.ts'
 
 export const shop = '/api/v1/namespaces/shop'
 export const apps = '/apis/apps/v1/namespaces'
@@ -34,7 +35,7 @@ export function writableCluster(): WritableCluster {
   const current = { send } as WritableCluster
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'gatehouse-writes-'))
-    current.socket = join(folder, 's')
+    current.socket = socketIn(folder)
     current.store = sampleStore(Date.now())
     server = createSnapshotServer(current.store, {
       dryRuns: { webhooks: sampleWebhooks },

@@ -8,7 +8,7 @@ import { isNotFoundCode, readMark, shellAttempts } from './shell.ts'
 const folder = mkdtempSync(join(tmpdir(), 'shells-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-describe('the best shell is found by one command', () => {
+describe.skipIf(process.platform === 'win32')('the best shell is found by one command', () => {
   it.each([
     { there: ['bash', 'ash'], best: 'bash' },
     { there: ['bash'], best: 'bash' },

@@ -53,7 +53,7 @@ it('a line that was cut off is passed over, and only the owner may read the file
   expect((await later.search(asked)).total).toBe(1)
   later.add(entry('b'))
   expect((await new Journal(folder, fail).search(asked)).total).toBe(2)
-  expect(statSync(file).mode & 0o077).toBe(0)
+  if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)
   expect(readFileSync(file, 'utf8')).toContain('"title":"a"')
 })
 
@@ -74,5 +74,5 @@ it('a cleared journal has forgotten all, in memory and in both files, and goes o
     await expect(journal.find(gone)).rejects.toThrow('no longer in the change history')
   journal.add(entry('after'))
   for (const each of [journal, new Journal(folder, fail)]) expect((await each.search(asked)).total).toBe(1)
-  expect(statSync(file).mode & 0o077).toBe(0)
+  if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)
 })

@@ -24,9 +24,11 @@ it.each([
 
 it('searches only the start of a long text', () => {
   const before = performance.now()
-  namedObject(`metadata:\n${'  a: b\n'.repeat(400_000)}`)
-  namedObject('{'.repeat(1_000_000))
+  const long = namedObject(`kind: Pod\nmetadata:\n${'  a: b\n'.repeat(400_000)}  name: late\n`)
+  const braces = namedObject('{'.repeat(1_000_000))
   reportBudget('trace.object-name', performance.now() - before, 'ms', 500)
+  expect(long).toEqual({ apiVersion: '', kind: 'Pod', namespace: '', name: '' })
+  expect(braces).toEqual({ apiVersion: '', kind: '', namespace: '', name: '' })
 })
 
 it('finds no resource for a kind that is not served', () => {

@@ -55,17 +55,10 @@ it('amounts are added and compared across their forms', () => {
   expect(compareAmounts(of('1Ki'), of('1k'))).toBe(1)
 })
 
-it('an endless number takes no time', () => {
+it('rejects a million digits, and keeps a large exponent', () => {
+  const digits = [`1${'0'.repeat(1_000_000)}`, '9'.repeat(1_000_000), `0.${'1'.repeat(1_000_000)}`]
   const began = performance.now()
-  for (const text of [
-    `1${'0'.repeat(1_000_000)}`,
-    '9'.repeat(1_000_000),
-    `0.${'1'.repeat(1_000_000)}`,
-    '1e999',
-    '1e9999',
-  ]) {
-    parseQuantity(text)
-  }
-  printed('1e999')
+  const results = [...digits, '1e999', '1e9999'].map(printed)
   reportBudget('defaults.long-quantity', performance.now() - began, 'ms', 100)
+  expect(results).toEqual([null, null, null, '1e999', '1e9999'])
 })

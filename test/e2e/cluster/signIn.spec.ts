@@ -125,10 +125,6 @@ test('the installed tarball works through nginx with an intermediate CA and a pr
   test.skip(findTool('nginx') === undefined, 'nginx is not installed')
   const root = new Authority('root')
   const intermediate = new Authority('intermediate', root)
-  cleanups.push(
-    () => root.remove(),
-    () => intermediate.remove(),
-  )
   const nginx = await startNginx({ upstream: cluster.server, tls: intermediate.issue('IP:127.0.0.1') })
   cleanups.push(nginx.stop)
   const { cli, remove } = await installTarball()

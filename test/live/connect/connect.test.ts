@@ -36,7 +36,6 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const cleanup of cleanups) await cleanup()
   await cluster?.stop()
-  for (const ca of [root, intermediate]) ca.remove()
   fs.rmSync(folder, { recursive: true, force: true })
 })
 

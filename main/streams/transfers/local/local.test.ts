@@ -1,5 +1,15 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -7,7 +17,7 @@ import { localPath, localTarget, sizeOfTree, tarOfTree } from './index.ts'
 
 let home: string
 beforeEach(() => {
-  home = realpathSync(mkdtempSync(path.join(tmpdir(), 'home-')))
+  home = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'home-')))
   for (const folder of ['.kube', '.config/gatehouse', 'copies'])
     mkdirSync(path.join(home, folder), { recursive: true })
   writeFileSync(path.join(home, '.kube/config'), 'kubeconfig')
@@ -62,15 +72,15 @@ describe('where a copy goes', () => {
     '~/kube-link',
     '~/.config',
   ])('%s: over no settings and no kubeconfig, whatever is allowed', async written => {
-    symlinkSync(path.join(home, '.kube'), path.join(home, 'kube-link'))
-    if (written === '~/.KUBE/new' && process.platform === 'linux') mkdirSync(path.join(home, '.KUBE'))
+    symlinkSync(path.join(home, '.kube'), path.join(home, 'kube-link'), 'junction')
+    mkdirSync(path.join(home, '.KUBE'), { recursive: true })
     await expect(target(written, written === '~/.config' ? 'gatehouse' : 'config', true)).rejects.toThrow(
       'contains Gatehouse settings or a kubeconfig',
     )
   })
 })
 
-describe('a tree as a tar', () => {
+describe.skipIf(process.platform === 'win32')('a tree as a tar', () => {
   it('has files, folders and links, and tells of what it leaves out', async () => {
     const top = path.join(home, 'copies')
     mkdirSync(path.join(top, 'inner'))
@@ -90,11 +100,17 @@ describe('a tree as a tar', () => {
     for await (const chunk of tarOfTree(path.join(home, 'copies-link'), options)) chunks.push(chunk)
     execFileSync('tar', ['xf', '-', '-C', home], { input: Buffer.concat(chunks) })
     rmSync(path.join(top, 'pipe'))
-    const differences = execFileSync('diff', ['-r', '--no-dereference', top, path.join(home, 'copy')])
-    expect([differences.toString(), refused]).toEqual([
-      '',
-      ['pipe: Devices, pipes and sockets are not copied.'],
+    const copy = path.join(home, 'copy')
+    expect(readdirSync(copy, { recursive: true }).sort()).toEqual([
+      'inner',
+      'inner/file',
+      'link',
+      'other.kubeconfig',
     ])
+    for (const name of ['inner/file', 'other.kubeconfig'])
+      expect(readFileSync(path.join(copy, name), 'utf8')).toBe(readFileSync(path.join(top, name), 'utf8'))
+    expect(readlinkSync(path.join(copy, 'link'))).toBe('/etc/passwd')
+    expect(refused).toEqual(['pipe: Devices, pipes and sockets are not copied.'])
     expect(await sizeOfTree(top, options.signal)).toBe(100_000 + 'kubeconfig'.length)
   })
 })

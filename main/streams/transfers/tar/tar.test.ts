@@ -20,6 +20,14 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
+/** bsdtar needs a UTF-8 locale for these names. On macOS it would also add `._` files for extended attributes. */
+const env = {
+  ...process.env,
+  LC_ALL: process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8',
+  COPYFILE_DISABLE: '1',
+}
+
+// Windows does not allow some of these names. macOS may normalize the accents.
 const names = [
   'plain',
   'two words',
@@ -36,29 +44,34 @@ async function* inPieces(bytes: Uint8Array, size: number): AsyncGenerator<Uint8A
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size)
 }
 
-it.each(['gnu', 'posix', 'ustar'])('reads what GNU tar writes in the format %s', async format => {
-  const written = names.filter(name => format !== 'ustar' || Buffer.byteLength(path.basename(name)) < 100)
-  for (const name of written) {
-    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
-    writeFileSync(path.join(folder, name), `content of ${name}`)
-  }
-  symlinkSync('somewhere/else', path.join(folder, 'link'))
-  const bytes = execFileSync('tar', ['cf', '-', `--format=${format}`, '-C', folder, '.'])
-  for (const size of [1000, 7, bytes.length]) {
-    const reader = new TarReader(inPieces(bytes, size))
-    const found = new Map<string, string>()
-    for await (const item of reader.items()) {
-      if (item.type === 'damage') throw new Error('damage')
-      expect(item.problem).toBe('')
-      const chunks: Uint8Array[] = []
-      for await (const chunk of item.content) chunks.push(chunk)
-      if (item.type === 'file') found.set(item.path.slice(2), Buffer.concat(chunks).toString())
-      if (item.type === 'symlink') expect(item.target).toBe('somewhere/else')
+it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
+  'reads what the system’s tar writes in the format %s',
+  async format => {
+    const written = names.filter(name => format !== 'ustar' || Buffer.byteLength(path.basename(name)) < 100)
+    for (const name of written) {
+      mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
+      writeFileSync(path.join(folder, name), `content of ${name}`)
     }
-    expect(reader.hasEnd).toBe(true)
-    expect([...found].sort()).toEqual(written.map(name => [name, `content of ${name}`]).sort())
-  }
-})
+    symlinkSync('somewhere/else', path.join(folder, 'link'))
+    const isBsd = execFileSync('tar', ['--version']).includes('bsdtar')
+    const name = isBsd && format === 'gnu' ? 'gnutar' : format
+    const bytes = execFileSync('tar', ['cf', '-', `--format=${name}`, '-C', folder, '.'], { env })
+    for (const size of [1000, 7, bytes.length]) {
+      const reader = new TarReader(inPieces(bytes, size))
+      const found = new Map<string, string>()
+      for await (const item of reader.items()) {
+        if (item.type === 'damage') throw new Error('damage')
+        expect(item.problem).toBe('')
+        const chunks: Uint8Array[] = []
+        for await (const chunk of item.content) chunks.push(chunk)
+        if (item.type === 'file') found.set(item.path.slice(2).normalize(), Buffer.concat(chunks).toString())
+        if (item.type === 'symlink') expect(item.target).toBe('somewhere/else')
+      }
+      expect(reader.hasEnd).toBe(true)
+      expect([...found].sort()).toEqual(written.map(name => [name.normalize(), `content of ${name}`]).sort())
+    }
+  },
+)
 
 it('an entry that is not read passes, and so does the rest of one that was begun', async () => {
   const file = (name: string, size: number) =>
@@ -77,23 +90,26 @@ it('an entry that is not read passes, and so does the rest of one that was begun
   expect(seen).toEqual(['a 5000', 'b 0', 'c 1024', 'd 1'])
 })
 
-it('GNU tar unpacks what is written here, whatever the names', () => {
-  const content = Buffer.from('content')
-  const parts: Uint8Array[] = []
-  const add = (entry: Partial<Parameters<typeof tarHeader>[0]>, bytes = Buffer.alloc(0)) => {
-    const plain = { type: 'file', path: '', target: '', mode: 0o640, modified: 1_700_000_000_000 } as const
-    parts.push(tarHeader({ ...plain, ...entry, size: bytes.length }), bytes, tarPadding(bytes.length))
-  }
-  add({ type: 'folder', path: 'c', mode: 0o750 })
-  for (const name of names) add({ path: `c/${name}` }, content)
-  const target = '../'.repeat(60)
-  add({ type: 'symlink', path: 'c/link', target })
-  execFileSync('tar', ['xf', '-', '-C', folder], { input: Buffer.concat([...parts, tarEnd]) })
-  for (const name of names) expect(readFileSync(path.join(folder, 'c', name))).toEqual(content)
-  expect(readlinkSync(path.join(folder, 'c/link'))).toBe(target)
-  const { mode, mtimeMs } = statSync(path.join(folder, 'c/plain'))
-  expect([mode & 0o777, mtimeMs]).toEqual([0o640, 1_700_000_000_000])
-})
+it.skipIf(process.platform === 'win32')(
+  'writes archives that the system’s tar unpacks, with any names',
+  () => {
+    const content = Buffer.from('content')
+    const parts: Uint8Array[] = []
+    const add = (entry: Partial<Parameters<typeof tarHeader>[0]>, bytes = Buffer.alloc(0)) => {
+      const plain = { type: 'file', path: '', target: '', mode: 0o640, modified: 1_700_000_000_000 } as const
+      parts.push(tarHeader({ ...plain, ...entry, size: bytes.length }), bytes, tarPadding(bytes.length))
+    }
+    add({ type: 'folder', path: 'c', mode: 0o750 })
+    for (const name of names) add({ path: `c/${name}` }, content)
+    const target = '../'.repeat(60)
+    add({ type: 'symlink', path: 'c/link', target })
+    execFileSync('tar', ['xf', '-', '-C', folder], { env, input: Buffer.concat([...parts, tarEnd]) })
+    for (const name of names) expect(readFileSync(path.join(folder, 'c', name))).toEqual(content)
+    expect(readlinkSync(path.join(folder, 'c/link'))).toBe(target)
+    const { mode, mtimeMs } = statSync(path.join(folder, 'c/plain'))
+    expect([mode & 0o777, mtimeMs]).toEqual([0o640, 1_700_000_000_000])
+  },
+)
 
 it('sizes beyond what octal digits hold are written and read', async () => {
   const size = 12_345_678_901

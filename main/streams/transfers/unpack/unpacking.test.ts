@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process'
 import {
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -20,7 +20,7 @@ let copy: string
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'unpack-'))
   copy = path.join(folder, 'in', 'copy')
-  execFileSync('mkdir', [path.join(folder, 'in')])
+  mkdirSync(path.join(folder, 'in'))
   writeFileSync(path.join(folder, 'outside'), 'untouched')
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
@@ -309,34 +309,37 @@ describe('what leads out, or is no file, is refused by name, and the rest goes o
   })
 })
 
-it('files, folders, links and hard links come with their rights, time and content', async () => {
-  const refused = await unpack(
-    [
-      { path: 'c/', type: '5', mode: 0o7777 },
-      { path: 'c/tool', content: '#!', mode: 0o6755 },
-      { path: 'c/open', content: 'x', mode: 0o666 },
-      { path: 'c/closed/', type: '5', mode: 0 },
-      { path: 'c/closed/file', content: 'in', mode: 0 },
-      { path: 'c/deep/er/file', content: 'deep' },
-      { path: 'c/deep/link', type: '2', target: '../tool' },
-      { path: 'c/loop', type: '2', target: 'loop' },
-      { path: 'c/hard', type: '1', target: 'c/tool' },
-      { path: 'c/empty' },
-    ],
-    await rulesOf(path.join(folder, 'in')),
-  )
-  expect([...refused]).toEqual([])
-  const mode = (name: string) => (statSync(path.join(copy, name)).mode & 0o7777).toString(8)
-  const umask = process.umask()
-  expect(mode('tool')).toBe((0o755 & ~umask).toString(8))
-  expect(mode('open')).toBe((0o666 & ~umask).toString(8))
-  expect([mode(''), mode('closed')]).toEqual([(0o777 & ~umask).toString(8), '700'])
-  expect(readFileSync(path.join(copy, 'closed/file'), 'utf8')).toBe('in')
-  expect(readFileSync(path.join(copy, 'deep/link'), 'utf8')).toBe('#!')
-  expect(readlinkSync(path.join(copy, 'loop'))).toBe('loop')
-  expect(statSync(path.join(copy, 'hard')).ino).toBe(statSync(path.join(copy, 'tool')).ino)
-  expect(statSync(path.join(copy, 'empty'))).toMatchObject({ size: 0, mtimeMs: 0 })
-})
+it.skipIf(process.platform === 'win32')(
+  'files, folders, links and hard links come with their rights, time and content',
+  async () => {
+    const refused = await unpack(
+      [
+        { path: 'c/', type: '5', mode: 0o7777 },
+        { path: 'c/tool', content: '#!', mode: 0o6755 },
+        { path: 'c/open', content: 'x', mode: 0o666 },
+        { path: 'c/closed/', type: '5', mode: 0 },
+        { path: 'c/closed/file', content: 'in', mode: 0 },
+        { path: 'c/deep/er/file', content: 'deep' },
+        { path: 'c/deep/link', type: '2', target: '../tool' },
+        { path: 'c/loop', type: '2', target: 'loop' },
+        { path: 'c/hard', type: '1', target: 'c/tool' },
+        { path: 'c/empty' },
+      ],
+      await rulesOf(path.join(folder, 'in')),
+    )
+    expect([...refused]).toEqual([])
+    const mode = (name: string) => (statSync(path.join(copy, name)).mode & 0o7777).toString(8)
+    const umask = process.umask()
+    expect(mode('tool')).toBe((0o755 & ~umask).toString(8))
+    expect(mode('open')).toBe((0o666 & ~umask).toString(8))
+    expect([mode(''), mode('closed')]).toEqual([(0o777 & ~umask).toString(8), '700'])
+    expect(readFileSync(path.join(copy, 'closed/file'), 'utf8')).toBe('in')
+    expect(readFileSync(path.join(copy, 'deep/link'), 'utf8')).toBe('#!')
+    expect(readlinkSync(path.join(copy, 'loop'))).toBe('loop')
+    expect(statSync(path.join(copy, 'hard')).ino).toBe(statSync(path.join(copy, 'tool')).ino)
+    expect(statSync(path.join(copy, 'empty'))).toMatchObject({ size: 0, mtimeMs: 0 })
+  },
+)
 
 it('an archive that is cut off is an error, and the file it was in is gone', async () => {
   const unpacking = new Unpacking({
@@ -366,7 +369,8 @@ it('long runs of zeros take no room on the disk', async () => {
   await unpack([top, { path: 'c/sparse', content: `start${'\0'.repeat(size)}` }], linux, 64 * 1024)
   const found = statSync(path.join(copy, 'sparse'))
   expect(found.size).toBe(size + 5)
-  expect(found.blocks * 512).toBeLessThan(1_000_000)
+  // NTFS allocates the zeros, and APFS may.
+  if (process.platform === 'linux') expect(found.blocks * 512).toBeLessThan(1_000_000)
   expect(
     readFileSync(path.join(copy, 'sparse'))
       .subarray(5)
