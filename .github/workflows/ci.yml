@@ -24,25 +24,35 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - name: Packages and bundles
-        run: npm run build
-      # With its binary here, test/e2e/electron/real.spec.ts drives the real Electron.
-      - name: Electron
-        run: node node_modules/electron/install.js
-      - run: npm run check
-      - name: All unit and browser tests
-        if: runner.os == 'Linux'
-        run: |
-          npm run test:unit
-          xvfb-run --auto-servernum npm run test:e2e
-      # The other tests of the engine use /proc, FIFOs and shell scripts as fixtures.
-      - name: Portable unit tests and desktop tests
-        if: runner.os != 'Linux'
+      - uses: open-policy-agent/setup-opa@v2
+        with:
+          version: 1.17.0
+      - name: Install packages and Chromium
+        id: install
         shell: bash
         run: |
-          npm run test:unit -- shared/ renderer/ main/hosts/files main/hosts/electron/installedCli build/package/ build/launch
-          npm run test:e2e -- e2e/electron
-      - name: The real Electron was driven
+          npm run build
+          npx playwright install --with-deps chromium
+      - run: npm test
+      # Electron is not downloaded yet, so this step uses the mock.
+      - name: Other browser tests
+        if: ${{ !cancelled() && steps.install.outcome == 'success' && runner.os == 'Linux' }}
+        run: npm run test:e2e -- --skip-journeys
+      # Playwright empties its output folder on each run.
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-results-${{ matrix.os }}
+          path: test-results
+      - name: Real Electron tests
+        id: electron
+        if: ${{ !cancelled() && steps.install.outcome == 'success' }}
+        shell: bash
+        run: |
+          node node_modules/electron/install.js
+          ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum --server-args="-screen 0 1920x1080x24"' || '' }} npm run test:e2e -- electron/real.spec
+      - name: Check that no Electron test was skipped
+        if: ${{ !cancelled() && steps.electron.outcome == 'success' }}
         shell: bash
         run: |
           node -e '
@@ -57,9 +67,9 @@ jobs:
             process.exit(ran.length > 0 && ran.length === real.length ? 0 : 1)
           '
       - uses: actions/upload-artifact@v4
-        if: failure()
+        if: ${{ failure() && steps.electron.outcome == 'failure' }}
         with:
-          name: test-results-${{ matrix.os }}
+          name: electron-results-${{ matrix.os }}
           path: test-results
   cluster:
     runs-on: ubuntu-latest
@@ -68,17 +78,13 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 24
-          cache: npm
-      - uses: actions/setup-go@v5
-        with:
-          go-version: "1.26"
-          cache-dependency-path: |
-            test/cluster/go.sum
-            test/cluster/old/go.sum
+      - uses: ./.github/actions/cluster-tools
       - run: npm run test:cluster
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-results-cluster
+          path: test-results
   package:
     strategy:
       fail-fast: false
