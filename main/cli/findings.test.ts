@@ -111,7 +111,7 @@ describe('gatehouse findings', () => {
   })
 
   it('a context that does not answer is unknown, not without findings', async () => {
-    const config = join(folder, 'config')
+    const config = join(folder, 'kubeconfig')
     writeFileSync(
       config,
       JSON.stringify({

@@ -124,6 +124,13 @@ test('does not overwrite repaired values with changes that were based on default
   expect(content()).toMatchObject({ kubeconfigPaths: ['/mine'], theme: 'dark' })
 })
 
+test('does not overwrite a read-only list that was repaired a moment ago', () => {
+  const settings = open('{')
+  writeFileSync(file, valid)
+  expect(() => settings.change({ protectedContexts: ['new'] })).toThrow('Try again')
+  expect(settings.value.get().protectedContexts).toEqual(['prod-é*'])
+})
+
 test('keeps the read-only list while an editor replaces the file', () => {
   const settings = open(valid)
   rmSync(file)

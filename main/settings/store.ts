@@ -73,9 +73,11 @@ class FileSettings implements SettingsStore {
     this.#load()
     const changed = Object.fromEntries(Object.entries(patch).filter(([, value]) => value !== undefined))
     const block = this.#blockMessage()
-    if (block !== null && protectionKeys.some(key => key in changed)) {
+    // Just after a repair, the caller has still built its lists on the defaults.
+    const refusal = block ?? (this.writeBlock === null ? null : 'The settings file has changed. Try again.')
+    if (refusal !== null && protectionKeys.some(key => key in changed)) {
       this.#publish()
-      throw new AppError({ kind: 'badConfig', message: block })
+      throw new AppError({ kind: 'badConfig', message: refusal })
     }
     this.#unsaved = { ...this.#unsaved, ...changed }
     if (block === null) this.#save()
@@ -90,7 +92,10 @@ class FileSettings implements SettingsStore {
       const message = `Could not back up ${this.#file}, so the settings were not reset: ${errorMessage(error)}.`
       throw new AppError({ kind: 'badConfig', message })
     }
-    this.change(defaultSettings)
+    this.#load()
+    this.#unsaved = defaultSettings
+    this.#save()
+    this.#publish()
   }
 
   #load(): void {

@@ -1,0 +1,30 @@
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { settingsFolder } from '../../../main/settings/folder.ts'
+import { isolatedEnv } from '../../support/cli.ts'
+import { expect, test } from '../fixtures.ts'
+import { openPods } from '../navigation.ts'
+
+test('is read-only until invalid settings are repaired or reset', async ({ page, open }) => {
+  const dataFolder = test.info().outputPath('home')
+  const folder = settingsFolder(isolatedEnv(dataFolder), process.platform)
+  const file = join(folder, 'settings.json')
+  const broken = '{\n  "protectedContexts": ["prod-*"],\n}\n'
+  await mkdir(folder, { recursive: true })
+  await writeFile(file, broken)
+  await open({ dataFolder })
+  const banner = page.getByRole('status').filter({ hasText: 'All contexts are read-only' })
+  await expect(banner).toContainText('line 3')
+  await openPods(page)
+  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
+  expect(await readFile(file, 'utf8')).toBe(broken)
+
+  await writeFile(file, broken.replace('],', ']'))
+  await expect(banner).toBeHidden()
+
+  await writeFile(file, '')
+  await banner.getByRole('button', { name: 'Open Storage' }).click()
+  await page.getByRole('button', { name: 'Reset Settings' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Reset' }).click()
+  await expect(banner).toBeHidden()
+})
