@@ -1,6 +1,6 @@
 import { assertNever } from '../../shared/errors/index.ts'
 import { observeState } from '../../shared/flow/index.ts'
-import type { HandlersOf } from '../../shared/ipc/index.ts'
+import { type HandlersOf, layoutPatch } from '../../shared/ipc/index.ts'
 import { readLicences } from './licences.ts'
 import type { SettingsStore } from './store.ts'
 import { clearLog, clearPasted, clearWritten, type StoredPlaces, storedItems } from './stored.ts'
@@ -12,6 +12,10 @@ export function settingsHandlers(settings: SettingsStore, places: StoredPlaces):
     'settings.problem': (_params, notify) => observeState(settings.problem, notify),
     'settings.change': async patch => {
       settings.change(patch)
+      return null
+    },
+    'settings.saveLayout': async ({ window, ...layout }) => {
+      settings.change(layoutPatch(settings.value.get(), window, layout))
       return null
     },
     'settings.stored': async () => storedItems(places),

@@ -1,3 +1,5 @@
+import { isMac } from './keyEvents.ts'
+
 /** A key or chord as written on screen, e.g. `Mod K`, `Alt W`, `?`, `G`. `Mod` is ⌘ on a Mac and Ctrl elsewhere. */
 export type Chord = string
 
@@ -27,6 +29,7 @@ const groups = [
       { id: 'closeTab', keys: ['Alt W'], what: 'Close tab' },
       { id: 'reopenTab', keys: ['Alt Shift T'], what: 'Reopen closed tab' },
       { id: null, keys: ['Alt Shift ←', 'Alt Shift →'], what: 'Move the focused tab left or right' },
+      { id: null, keys: ['Mod Shift N'], what: 'Open a new window (desktop app)' },
       { id: 'keys', keys: ['?'], what: 'Show keyboard shortcuts' },
       { id: null, keys: ['Mod 1 … 9'], what: 'Switch to an open context' },
       { id: null, keys: ['Alt ←', 'Alt →'], what: 'Go back or forward' },
@@ -47,7 +50,11 @@ const groups = [
       { id: null, keys: ['F6'], what: 'Switch focus between the view and the dock, except in terminals' },
       { id: null, keys: ['Mod Shift K'], what: 'Open the command palette from a terminal' },
       { id: null, keys: ['Mod F'], what: 'Search terminal output' },
-      { id: null, keys: ['Mod Shift C', 'Mod Shift V'], what: 'Copy and paste in a terminal' },
+      {
+        id: null,
+        keys: isMac() ? ['Mod C', 'Mod V'] : ['Mod Shift C', 'Mod Shift V'],
+        what: 'Copy and paste in a terminal',
+      },
     ],
   },
   {

@@ -20,6 +20,7 @@ export const natures: Readonly<Record<keyof Settings, Nature>> = {
   consents: 'agreement',
   lastOpened: 'local',
   tabs: 'local',
+  windows: 'local',
   rail: 'local',
   lists: 'preference',
   pinned: 'preference',

@@ -1,4 +1,5 @@
 import { useLayoutEffect } from 'react'
+import { activeWork } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { useContextEntry, useForwards, useRuns, useTerminals, useTransfers } from '../live/index.ts'
@@ -53,11 +54,12 @@ function useRunning(context: ContextId): readonly string[] | null {
   const transfers = useTransfers()
   const runs = useRuns()
   if (terminals === null || forwards === null || transfers === null || runs === null) return null
+  const active = activeWork({ terminals, forwards, transfers, runs })
   const kinds = [
-    ['terminal', terminals.filter(each => each.phase === 'open' || each.phase === 'connecting')],
-    ['port forward', forwards.filter(each => each.phase !== 'stopped' && each.phase !== 'failed')],
-    ['file transfer', transfers.filter(each => each.phase === 'running')],
-    ['running change', runs.filter(each => each.phase === 'running')],
+    ['terminal', active.terminals],
+    ['port forward', active.forwards],
+    ['file transfer', active.transfers],
+    ['running change', active.runs],
   ] as const
   return kinds.flatMap(([word, all]) => {
     const here = all.filter(each => each.context === context).length

@@ -28,6 +28,7 @@ import { useTabKeeping } from './tabStore.ts'
 import { useShortcuts } from './useShortcuts.ts'
 import { ViewHost } from './ViewHost.tsx'
 import { viewOf } from './viewRegistry.ts'
+import { useWindowIndex } from './windowLayout.ts'
 import './views.tsx'
 
 /** The frame: contexts on the left, the navigation of one, its tabs and views, the status line. */
@@ -37,6 +38,7 @@ export function Shell() {
   const [overlay, setOverlay] = useState<'palette' | 'keys' | null>(null)
   const opening = useOpenContext()
   const openingHere = useOpenContext({ stays: true })
+  useWindowIndex()
   const isRestored = useTabKeeping(address, viewOf(address)?.keepsTab ?? false)
   useRailKeeping()
   useAppearance()

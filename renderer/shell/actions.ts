@@ -1,7 +1,7 @@
 import { policyTemplates } from '../../shared/admission/authoring/index.ts'
 import type { Settings } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { engine } from '../bridge/index.ts'
+import { engine, isDesktop } from '../bridge/index.ts'
 import { showDoor } from '../contexts/index.ts'
 import { changeSettings, currentSettings, errorBody } from '../live/index.ts'
 import { createPolicy, openEditor, requestClose } from '../panels/index.ts'
@@ -31,6 +31,7 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
     ),
     action('Add kubeconfig…', ['kubeconfig'], () => showDoor('path')),
     action('Paste kubeconfig…', ['kubeconfig'], () => showDoor('paste')),
+    action('New window', ['side by side'], openWindow),
     action('Settings', ['preferences'], () => navigate(addressOf.settings())),
     action('Diagnostics', ['log', 'requests', 'timings'], () => navigate(addressOf.diagnostics())),
     action('Create support bundle…', ['support', 'report', 'problem'], () =>
@@ -132,6 +133,14 @@ export function togglePin(key: string): void {
 function togglePinOfView(): void {
   const address = currentAddress()
   if (address.view === 'list') togglePin(kindKey(address.resource))
+}
+
+function openWindow(): void {
+  if (isDesktop())
+    engine.call('host.newWindow', {}).catch((error: unknown) => announce(errorBody(error).message))
+  // Without `noopener`, the new tab gets a copy of sessionStorage, which holds the session key.
+  else if (window.open(`${location.pathname}${addressOf.contexts()}`) === null)
+    announce('The browser blocked the new tab. Allow pop-ups for this page.')
 }
 
 export function copyAddress(): void {

@@ -2,7 +2,6 @@ import { useEffect } from 'react'
 import { create } from 'zustand'
 import type { Settings } from '../../shared/ipc/index.ts'
 import { type ContextId, ownValue } from '../../shared/kube/index.ts'
-import { changeSettings, errorBody, useSettings } from '../live/index.ts'
 import { withoutLinkedFilters } from '../resources/index.ts'
 import { type Address, addressOf, formatAddress, navigate, withoutSecrets } from '../routing/index.ts'
 import { announce } from '../ui/index.ts'
@@ -18,6 +17,7 @@ import {
   visit,
 } from './tabs.ts'
 import { callForView } from './useFocusAsLeft.ts'
+import { saveLayout, useSavedLayout } from './windowLayout.ts'
 
 interface TabState {
   readonly contexts: Readonly<Record<ContextId, ContextTabs>>
@@ -166,14 +166,14 @@ export function stepTab(context: ContextId, step: 1 | -1): void {
 
 /** Restores the tabs of the last run, keeps them in step with where the app is, and writes them down. */
 export function useTabKeeping(address: Address, keep: boolean): boolean {
-  const settings = useSettings()
+  const saved = useSavedLayout()
   const isRestored = store(state => state.isRestored)
   useEffect(() => {
-    if (isRestored || settings === null) return
-    const contexts = scrubbed(settings.tabs)
+    if (isRestored || saved === null) return
+    const contexts = scrubbed(saved.tabs)
     store.setState({ contexts, isRestored: true })
-    if (JSON.stringify(contexts) !== JSON.stringify(settings.tabs)) write(contexts)
-  }, [isRestored, settings])
+    if (JSON.stringify(contexts) !== JSON.stringify(saved.tabs)) write(contexts)
+  }, [isRestored, saved])
   useEffect(() => {
     if (!isRestored || !('context' in address)) return
     if (address.view === 'start') navigate(addressOfContext(address.context), { replace: true })
@@ -204,7 +204,7 @@ export function useTabKeeping(address: Address, keep: boolean): boolean {
 }
 
 function write(contexts: TabState['contexts']): void {
-  changeSettings({ tabs: writable(contexts) }).catch((error: unknown) => announce(errorBody(error).message))
+  saveLayout({ tabs: writable(contexts) })
 }
 
 /**

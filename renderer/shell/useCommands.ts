@@ -3,7 +3,7 @@ import type { HostCommand, Settings } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine, isDesktop } from '../bridge/index.ts'
 import { showDoor } from '../contexts/index.ts'
-import { changeSettings, errorBody } from '../live/index.ts'
+import { changeSettings, errorBody, useContextEntry } from '../live/index.ts'
 import { addressOf, goBack, historyReach, navigate, useAddress } from '../routing/index.ts'
 import { announce } from '../ui/index.ts'
 import { copyAddress } from './actions.ts'
@@ -80,18 +80,22 @@ const always: readonly HostCommand[] = [
 function useOffer(context: ContextId | null): void {
   const address = useAddress()
   const tabs = useTabs(context).addresses.length
+  const name = useContextEntry(context ?? '')?.name ?? ''
   // biome-ignore lint/correctness/useExhaustiveDependencies: where one can go changes with the address
   useEffect(() => {
     if (!isDesktop()) return
     const tell = () => {
       engine
-        .call('host.offer', { commands: offered(tabs) })
+        .call('host.offer', {
+          commands: offered(tabs),
+          context: context === null ? null : { id: context, name },
+        })
         .catch((error: unknown) => announce(errorBody(error).message))
     }
     tell()
     window.addEventListener('popstate', tell)
     return () => window.removeEventListener('popstate', tell)
-  }, [address, tabs])
+  }, [address, tabs, context, name])
 }
 
 function offered(tabs: number): HostCommand[] {

@@ -113,7 +113,8 @@ function fixedChord(event: KeyboardEvent, { context, sessions, showPalette }: La
     if (isSideways && (!takesText(event.target) || isInTerminal(event.target)))
       return () => stepDockTab(key === 'ArrowLeft' ? -1 : 1)
   }
-  if (key === 'w' && context !== null) return () => closeActiveTab(context)
+  // Mod Shift W belongs to the menu's Close Window.
+  if (key === 'w' && !event.shiftKey && context !== null) return () => closeActiveTab(context)
   const wanted = /^[1-9]$/.test(key) ? sessions[Number(key) - 1] : undefined
   return wanted === undefined ? null : () => navigate(addressOfContext(wanted))
 }

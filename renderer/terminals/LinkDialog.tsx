@@ -1,4 +1,3 @@
-import { isDesktop } from '../bridge/index.ts'
 import { Button, CodeBlock, copyText, Dialog } from '../ui/index.ts'
 import styles from './Terminal.module.css'
 
@@ -7,7 +6,7 @@ export interface LinkDialogProps {
   readonly onClose: () => void
 }
 
-/** A link that a process wrote: shows where it really leads before anything is opened. */
+/** Confirms a terminal link in a browser. The desktop app uses a native dialog instead. */
 export function LinkDialog({ address, onClose }: LinkDialogProps) {
   const copy = () => {
     void copyText(address, 'the address')
@@ -27,14 +26,10 @@ export function LinkDialog({ address, onClose }: LinkDialogProps) {
           <Button autoFocus onPress={onClose}>
             Cancel
           </Button>
-          <Button look={isDesktop() ? 'primary' : 'plain'} onPress={copy}>
-            Copy link
+          <Button onPress={copy}>Copy link</Button>
+          <Button look="primary" onPress={open}>
+            Open link
           </Button>
-          {!isDesktop() && (
-            <Button look="primary" onPress={open}>
-              Open link
-            </Button>
-          )}
         </>
       }
     >

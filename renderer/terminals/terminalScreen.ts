@@ -198,7 +198,8 @@ export class TerminalScreen {
       this.#listener.find()
       return false
     }
-    if (event.ctrlKey && event.shiftKey && key === 'c') {
+    // On macOS, an unhandled ⌘⇧C would reach the menu and leave the view. ⌘C is the system's own Copy.
+    if ((event.ctrlKey || isCommand) && event.shiftKey && key === 'c') {
       event.preventDefault()
       if (this.selection !== '') this.#listener.copy(this.selection)
       return false

@@ -1,9 +1,10 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { defaultSettings, type Terminal } from '../../shared/ipc/index.ts'
-import { engine } from '../bridge/index.ts'
+import { engine, isDesktop } from '../bridge/index.ts'
 import { errorBody, useSettings } from '../live/index.ts'
 import { dockKey, noteNews } from '../panels/index.ts'
 import { announce, copyText } from '../ui/index.ts'
+import { TerminalControl } from './control.ts'
 import { canConnectAgain } from './endWords.ts'
 import { type InputProgress, InputQueue } from './inputQueue.ts'
 import { LineInput } from './lineInput.ts'
@@ -116,13 +117,19 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
     onProgress: progress => change({ progress }),
   })
   const line = isTty ? null : new LineInput()
-  // Questions in old output were answered when it was new.
-  let mayAnswer = openedHere(id)
+  const sendSize = () => {
+    // A hidden screen has no real size, and another window may be showing the terminal.
+    if (isOpen() && place.clientHeight > 0) {
+      engine.call('terminals.resize', { id, ...screen.size }).catch(tell)
+      control.resized()
+    }
+  }
+  const control = new TerminalControl(id, openedHere(id), sendSize)
   let isActive = true
   // While it connects, main keeps what is typed.
   const isOpen = () => terminal().phase === 'open' || terminal().phase === 'connecting'
   const send = (input: string | Uint8Array) => {
-    mayAnswer = true
+    control.take()
     if (!isOpen()) return
     if (line === null || typeof input !== 'string') queue.push(input)
     else {
@@ -140,7 +147,7 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
     {
       input: send,
       answer: text => {
-        if (mayAnswer && isOpen()) queue.push(text)
+        if (control.isHeld && isOpen()) queue.push(text)
       },
       paste: text => {
         if (!isOpen()) return
@@ -152,9 +159,9 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
       resized: (columns, rows) => {
         change({ size: { columns, rows } })
         rememberSize({ columns, rows })
-        if (isOpen()) engine.call('terminals.resize', { id, columns, rows }).catch(tell)
+        sendSize()
       },
-      link: address => change({ link: address }),
+      link: url => (isDesktop() ? engine.call('host.openLink', { url }).catch(tell) : change({ link: url })),
       find: () => change({ isFinding: true }),
       isOver: () => !isOpen(),
       again: () => {
@@ -196,11 +203,9 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
       if (active && document.activeElement === place.closest('[data-dock-front]')) screen.focus()
     },
     over: () => queue.clear(),
-    began: () => {
-      const { columns, rows } = screen.size
-      engine.call('terminals.resize', { id, columns, rows }).catch(tell)
-    },
+    began: sendSize,
     close: () => {
+      control.close()
       stream.close()
       screen.dispose()
     },

@@ -16,6 +16,7 @@ export const defaultSettings: Settings = {
   consents: [],
   lastOpened: {},
   tabs: {},
+  windows: {},
   rail: [],
   lists: {},
   pinned: ['/pods', 'apps/deployments'],

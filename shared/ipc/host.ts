@@ -36,12 +36,26 @@ export type HostRequest =
   | { readonly id: number; readonly type: 'command'; readonly command: HostCommand }
 
 export const host = {
+  /**
+   * The index under which this window saves its layout. No two open windows have the same index.
+   * `page` identifies a browser tab across reloads and lost connections.
+   */
+  'host.window': stateStream<number>()(z.strictObject({ page: z.string().max(100) }), nothing),
+  /** Desktop app only. */
+  'host.newWindow': method<null>()(nothing),
+  /** Opens an HTTP or HTTPS link in the web browser, if the user confirms in a native dialog. Desktop app only. */
+  'host.openLink': method<null>()(z.strictObject({ url: z.string() })),
   /** Requests not yet answered, oldest first. */
   'host.requests': stateStream<readonly HostRequest[]>()(nothing, nothing),
   /** The page has dealt with a request. */
   'host.answered': method<null>()(z.strictObject({ id: z.int() })),
-  /** The commands that the page can carry out where it is now; the menu shows the others as disabled. */
-  'host.offer': method<null>()(z.strictObject({ commands: z.array(z.enum(hostCommands)).max(50) })),
+  /** The menu commands that the window can run now, and the context that it shows. */
+  'host.offer': method<null>()(
+    z.strictObject({
+      commands: z.array(z.enum(hostCommands)).max(50),
+      context: z.strictObject({ id: z.string(), name: z.string() }).nullable(),
+    }),
+  ),
   /** The page's browser says that there is a network again. */
   'host.online': method<null>()(nothing),
   /** The system's own open dialog; null when cancelled. Only where `AppInfo.host` is `electron`. */

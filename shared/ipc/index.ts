@@ -4,6 +4,7 @@
  */
 
 export type * from './access.ts'
+export { activeWork, type Work } from './activeWork.ts'
 export type * from './admission.ts'
 export type * from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
@@ -163,6 +164,7 @@ export type {
   RowUsage,
 } from './usage.ts'
 export type * from './violations.ts'
+export { layoutOf, layoutPatch, type WindowLayout } from './windowLayout.ts'
 export type {
   AttributedChange,
   ChangeCause,

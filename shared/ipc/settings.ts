@@ -12,6 +12,21 @@ const editorSchema = z.strictObject({
 })
 export type EditorSettings = import('zod').infer<typeof editorSchema>
 
+/** Open tabs as addresses, by context ID. */
+const tabsSchema = z.record(
+  z.string(),
+  z.strictObject({ addresses: z.array(z.string()), active: z.int(), preview: z.int().optional() }),
+)
+
+/** The height is in pixels. */
+const dockSchema = z.strictObject({
+  isOpen: z.boolean(),
+  height: z.int().min(80).max(4000),
+  logs: z.array(z.strictObject({ address: z.string(), title: z.string() })),
+})
+
+const layoutSchema = z.strictObject({ tabs: tabsSchema, dock: dockSchema })
+
 /** Preferences on disk. All have defaults; unknown keys of the file are kept. */
 export const settingsSchema = z.strictObject({
   theme: z.enum(['system', 'light', 'dark']),
@@ -39,11 +54,10 @@ export const settingsSchema = z.strictObject({
   consents: z.array(z.string()),
   /** Milliseconds since the epoch of the last opening, by context id. */
   lastOpened: z.record(z.string(), z.number()),
-  /** Open tabs by context id, as addresses, restored after a restart. */
-  tabs: z.record(
-    z.string(),
-    z.strictObject({ addresses: z.array(z.string()), active: z.int(), preview: z.int().optional() }),
-  ),
+  /** The tabs of window 0. */
+  tabs: tabsSchema,
+  /** The tabs and dock of the other windows, by window index. */
+  windows: z.record(z.string(), layoutSchema),
   /** Contexts of the rail in their order, open or left open when Gatehouse ended. */
   rail: z.array(z.string()),
   /** How lists of a kind stand, by `apps/deployments`: columns that are shown, and widths in pixels. */
@@ -95,12 +109,8 @@ export const settingsSchema = z.strictObject({
     defaults: z.boolean(),
     paths: z.record(z.string(), z.array(z.string().max(1000)).max(200)),
   }),
-  /** The dock below the views: its height in pixels, and the logs in it as addresses, restored after a restart. */
-  dock: z.strictObject({
-    isOpen: z.boolean(),
-    height: z.int().min(80).max(4000),
-    logs: z.array(z.strictObject({ address: z.string(), title: z.string() })),
-  }),
+  /** The dock of window 0. */
+  dock: dockSchema,
   /** What debug containers were last made with. */
   debug: z.strictObject({
     image: z.string(),
@@ -131,6 +141,8 @@ export const settings = {
   /** Why the file could not be used or written as it is; null when all is well. */
   'settings.problem': stateStream<AppErrorBody | null>()(nothing, nothing),
   'settings.change': method<null>()(settingsSchema.partial()),
+  /** Saves the tabs or dock of one window without touching those of the others. */
+  'settings.saveLayout': method<null>()(layoutSchema.partial().extend({ window: z.int().min(0) })),
   /** What is kept on this machine, as the disk has it now. */
   'settings.stored': method<readonly StoredItem[]>()(nothing),
   /** Licences of what the program is made of; null where it runs from its sources. */

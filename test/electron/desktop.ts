@@ -13,6 +13,8 @@ export interface Desktop {
     run: (electron: Electron, argument: Argument) => Result | Promise<Result>,
     argument: Argument,
   ): Promise<Result>
+  /** Runs `open` and returns the page of the window that it opens. */
+  nextWindow(open: () => Promise<unknown>): Promise<Page>
   /** Starts the program once more with arguments; resolves when that second one has ended. */
   startAgain(args: readonly string[]): Promise<void>
   /** Quits as the menu does. */

@@ -40,6 +40,7 @@ export async function startOnElectron(options: DesktopOptions = {}): Promise<Des
     page,
     home,
     evaluate: (run, argument) => app.evaluate(run as never, argument) as never,
+    nextWindow: async open => watch((await Promise.all([app.waitForEvent('window'), open()]))[0]),
     startAgain: args =>
       new Promise((resolve, reject) => {
         const second = spawn(executablePath, [...fixed, ...args], { env, cwd: home, stdio: 'ignore' })

@@ -40,6 +40,11 @@ export async function startOnStandIn(options: DesktopOptions = {}): Promise<Desk
     page: connection.page,
     home,
     evaluate: (run, argument) => running.evaluate(run.toString(), argument) as never,
+    nextWindow: async open => {
+      const known = appPages(connection.browser)
+      await open()
+      return newAppPage(connection.browser, known)
+    },
     startAgain: args =>
       new Promise((resolve, reject) => {
         const second = start(home, args, options.env ?? {})
@@ -120,12 +125,21 @@ class Running {
 
 async function connect(endpoint: string): Promise<{ readonly browser: Browser; readonly page: Page }> {
   const browser = await chromium.connectOverCDP(endpoint)
-  for (;;) {
-    const page = browser
-      .contexts()
-      .flatMap(context => context.pages())
-      .find(one => one.url().startsWith('https://gatehouse.app'))
-    if (page !== undefined) return { browser, page }
+  return { browser, page: await newAppPage(browser, []) }
+}
+
+function appPages(browser: Browser): readonly Page[] {
+  return browser
+    .contexts()
+    .flatMap(context => context.pages())
+    .filter(page => page.url().startsWith('https://gatehouse.app'))
+}
+
+async function newAppPage(browser: Browser, known: readonly Page[]): Promise<Page> {
+  while (browser.isConnected()) {
+    const page = appPages(browser).find(one => !known.includes(one))
+    if (page !== undefined) return page
     await new Promise(resolve => setTimeout(resolve, 30))
   }
+  throw new Error('The app quit before it opened a window.')
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { leastSize, parseWindowState, placeOf } from './bounds.ts'
+import { cascade, parseWindowState, placeOf } from './bounds.ts'
 
 const laptop = { x: 0, y: 0, width: 1920, height: 1040 }
 const left = { x: -2560, y: -200, width: 2560, height: 1400 }
@@ -44,17 +44,36 @@ describe('the window opens', () => {
       'no smaller than its views allow',
       { bounds: { x: 5, y: 5, width: 300, height: 200 }, isMaximised: false },
       [laptop],
-      { x: 5, y: 5, width: 1024, height: 700, isMaximised: false },
+      { x: 5, y: 5, width: 640, height: 480, isMaximised: false },
     ],
     [
-      'of the least size on a display that is smaller',
-      { bounds: was, isMaximised: false },
-      [{ x: 0, y: 0, width: 800, height: 600 }],
-      { ...was, ...leastSize, isMaximised: false },
+      'with a minimum size that fits a tiny display',
+      null,
+      [{ x: 0, y: 0, width: 600, height: 400 }],
+      { width: 600, height: 400, minWidth: 600, minHeight: 400, isMaximised: false },
+    ],
+    [
+      'above the taskbar of a 1920×1080 screen at 150%',
+      null,
+      [{ x: 0, y: 0, width: 1280, height: 672 }],
+      { width: 1280, height: 672, isMaximised: false },
     ],
     ['even when no display is told', null, [], { width: 1400, height: 900, isMaximised: false }],
-  ] as const)('%s', (_rule, state, displays, place) => expect(placeOf(state, displays)).toEqual(place))
+  ] as const)('%s', (_rule, state, displays, place) =>
+    expect(placeOf(state, displays)).toEqual({ minWidth: 640, minHeight: 480, ...place }),
+  )
 })
+
+it.each([
+  ['offsets a new window', was, { ...was, x: 132, y: 112 }],
+  ['keeps a new window within the work area', laptop, { x: 32, y: 32, width: 1888, height: 1008 }],
+  ['keeps a new window on the same display', left, { x: -2528, y: -168, width: 2528, height: 1368 }],
+  [
+    'stops at the corner',
+    { x: 1280, y: 560, width: 640, height: 480 },
+    { x: 1280, y: 560, width: 640, height: 480 },
+  ],
+])('cascade %s', (_name, from, bounds) => expect(cascade(from, [laptop, left]).bounds).toEqual(bounds))
 
 describe('a file that holds no state counts as none', () => {
   it.each([

@@ -19,11 +19,14 @@ export interface WindowPlace {
   readonly y?: number
   readonly width: number
   readonly height: number
+  readonly minWidth: number
+  readonly minHeight: number
   readonly isMaximised: boolean
 }
 
-/** The least that every view is laid out for. */
-export const leastSize = { width: 1024, height: 700 } as const
+/** Half the width of a 1280-pixel screen, so that two windows fit side by side. */
+const minSize = { width: 640, height: 480 } as const
+const cascadeOffset = 32
 const firstSize = { width: 1400, height: 900 } as const
 
 /** So much of the window's top edge must be on a display, for a hand to get hold of it. */
@@ -31,7 +34,7 @@ const grip = { width: 120, height: 32 } as const
 
 /**
  * Where to open the window: as it was left when its display is still there, else of that size
- * where the system puts it. Never larger than the display, unless that is smaller than `leastSize`.
+ * where the system puts it. Never larger than the work area.
  * @param displays work areas, the primary one first
  */
 export function placeOf(state: WindowState | null, displays: readonly Rectangle[]): WindowPlace {
@@ -43,10 +46,24 @@ export function placeOf(state: WindowState | null, displays: readonly Rectangle[
   return { x: state.bounds.x, y: state.bounds.y, ...size, isMaximised: state.isMaximised }
 }
 
+/** The initial state of a new window: below and to the right of another window, but within its work area. */
+export function cascade(from: Rectangle, displays: readonly Rectangle[]): WindowState {
+  const area = displays.find(display => isInReach(from, display)) ?? from
+  const x = Math.min(from.x + cascadeOffset, area.x + area.width - minSize.width)
+  const y = Math.min(from.y + cascadeOffset, area.y + area.height - minSize.height)
+  const width = Math.min(from.width, area.x + area.width - x)
+  const height = Math.min(from.height, area.y + area.height - y)
+  return { bounds: { x, y, width, height }, isMaximised: false }
+}
+
 function fitted(size: { readonly width: number; readonly height: number }, area: Rectangle) {
+  const minWidth = Math.min(minSize.width, area.width)
+  const minHeight = Math.min(minSize.height, area.height)
   return {
-    width: Math.max(leastSize.width, Math.min(size.width, area.width)),
-    height: Math.max(leastSize.height, Math.min(size.height, area.height)),
+    width: Math.max(minWidth, Math.min(size.width, area.width)),
+    height: Math.max(minHeight, Math.min(size.height, area.height)),
+    minWidth,
+    minHeight,
   }
 }
 

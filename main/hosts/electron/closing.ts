@@ -1,8 +1,39 @@
-import { app } from 'electron'
+import { app, powerMonitor } from 'electron'
 import type { RouterLog } from '../../ipc/index.ts'
+import { showMessage } from './dialogs.ts'
+import { QuitGuard } from './quitGuard.ts'
 
 /** The engine gets this long to let go of its connections, in milliseconds. */
 const closingLimit = 3000
+
+/**
+ * Asks before quitting while work is active. A downloaded update is installed only after the app quits.
+ * @param reveal brings a window forward for the question
+ */
+export function guardQuit(activeWork: () => readonly string[], reveal: () => void): QuitGuard {
+  const confirm = async (work: readonly string[]): Promise<boolean> => {
+    reveal()
+    const button = await showMessage({
+      type: 'warning',
+      message: 'Quit Gatehouse?',
+      detail: `Quitting stops the following:\n\n${work.map(line => `• ${line}`).join('\n')}`,
+      buttons: ['Cancel', 'Quit'],
+      cancelId: 0,
+    })
+    return button === 1
+  }
+  const guard = new QuitGuard({ platform: process.platform, activeWork, confirm, quit: () => app.quit() })
+  app.on('before-quit', event => {
+    if (!guard.mayQuit()) event.preventDefault()
+  })
+  app.on('window-all-closed', () => guard.allWindowsClosed())
+  // A question must not hold up a shutdown or a signal. Windows emits no `before-quit` at shutdown.
+  powerMonitor.on('shutdown', () => guard.quitWithoutAsking())
+  if (process.platform !== 'win32')
+    for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM'])
+      process.once(signal, () => guard.quitWithoutAsking())
+  return guard
+}
 
 /** Ends the program only when `close` is done, or has had its time. */
 export function closeBeforeQuit(close: () => Promise<void>, log: RouterLog): void {

@@ -1,28 +1,27 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { app, type BrowserWindow } from 'electron'
+import { app } from 'electron'
 import { type ReadonlyObservable, systemClock } from '../../../shared/flow/index.ts'
-import type { EngineHandlers, Handlers, Settings } from '../../../shared/ipc/index.ts'
+import type { EngineHandlers, RunningSignIn, Settings } from '../../../shared/ipc/index.ts'
+import type { ContextId } from '../../../shared/kube/index.ts'
 import type { RouterLog } from '../../ipc/index.ts'
 import { paced, wakePace } from '../pace.ts'
+import { currentWork, describeActiveWork } from './activeWork.ts'
 import { cliMenuEntry } from './cliMenu.ts'
-import { closeBeforeQuit } from './closing.ts'
-import { addContextMenu } from './contextMenu.ts'
-import { showMessage } from './dialogs.ts'
+import { closeBeforeQuit, guardQuit } from './closing.ts'
+import { setDefaultDialogParent, showMessage } from './dialogs.ts'
 import { Handover } from './handover.ts'
 import { forwardToCli } from './installedCli.ts'
 import { becomeOnlyInstance } from './instance.ts'
 import { lockDown } from './lock.ts'
 import { showMenuBar } from './menuBar.ts'
-import { pickPaths } from './pick.ts'
 import { followPower } from './power.ts'
 import { registerScheme, servePage } from './protocol.ts'
-import { hostHandlers, RequestQueue } from './requests.ts'
+import { WindowFiles } from './stateFile.ts'
 import { followTheme } from './theme.ts'
-import { connectWindow } from './transport.ts'
-import { fail, reportUncaught, watchPage } from './trouble.ts'
+import { fail, reportUncaught } from './trouble.ts'
 import { Updates } from './updates.ts'
-import { bringForward, openWindow } from './window.ts'
+import { Windows } from './windows.ts'
 
 /** The part of the engine that the desktop host needs. */
 export interface DesktopEngine {
@@ -31,7 +30,11 @@ export interface DesktopEngine {
   readonly settings: ReadonlyObservable<Settings>
   /** Whether a forward of ours listens on a port of this machine. */
   isForwarded(port: number): boolean
-  readonly signIns: { hasLink(url: string): boolean }
+  readonly signIns: {
+    readonly running: ReadonlyObservable<readonly RunningSignIn[]>
+    hasLink(url: string): boolean
+  }
+  readonly kubeconfig: { find(context: ContextId): { readonly name: string } | null }
   wake(): void
   close(): Promise<void>
 }
@@ -53,27 +56,24 @@ export function runDesktop(options: DesktopOptions): void {
     return
   }
   let engine: DesktopEngine | null = null
-  let window: BrowserWindow | null = null
   reportUncaught(() => engine?.log ?? null)
   prepare(options.folder)
-  const requests = new RequestQueue()
-  const shown = Promise.withResolvers<void>()
+  // Links and files can arrive before the app is ready.
+  const started = Promise.withResolvers<Windows>()
+  const show = (): void => void started.promise.then(windows => windows.reveal())
   const handover = new Handover({
     clock: systemClock,
-    ask: request => requests.add(request),
+    ask: request => void started.promise.then(windows => windows.send(request)),
     refuse: detail =>
-      void shown.promise.then(() =>
-        showMessage({ type: 'warning', message: 'Cannot open the file or link', detail }),
-      ),
+      void started.promise.then(windows => {
+        windows.reveal()
+        return showMessage({ type: 'warning', message: 'Cannot open the file or link', detail })
+      }),
   })
-  const show = (): void => {
-    if (window !== null) bringForward(window)
-  }
   if (!becomeOnlyInstance(handed => handover.take(handed), show)) {
     app.exit(0)
     return
   }
-  app.on('window-all-closed', () => app.quit())
   void app
     .whenReady()
     .then(async () => {
@@ -84,11 +84,7 @@ export function runDesktop(options: DesktopOptions): void {
         url => engine?.signIns.hasLink(url) === true,
       )
       engine = await options.engine(app.getVersion())
-      window = start(options, engine, requests)
-      window.once('closed', () => {
-        window = null
-      })
-      window.once('ready-to-show', () => shown.resolve())
+      started.resolve(start(options, engine))
       app.on('activate', show)
     })
     .catch(fail)
@@ -112,46 +108,40 @@ function prepare(folder: string): void {
   registerScheme()
 }
 
-function start(options: DesktopOptions, engine: DesktopEngine, requests: RequestQueue): BrowserWindow {
-  const { log, settings } = engine
-  let window: BrowserWindow | null = null
+function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows {
+  const { log, settings, handlers } = engine
   const wake = paced(() => engine.wake(), wakePace, systemClock)
-  const updates = new Updates(options.folder, log)
-  const menuBar = showMenuBar({
+  const updates = new Updates(folder, log)
+  const contextName = (context: ContextId): string => engine.kubeconfig.find(context)?.name ?? context
+  const guard = guardQuit(
+    () => describeActiveWork(currentWork(handlers), contextName),
+    () => windows.reveal(),
+  )
+  const windows: Windows = new Windows({
+    preload: join(dist, 'preload', 'index.cjs'),
+    files: new WindowFiles(folder, log),
+    handlers,
+    signIns: engine.signIns.running,
+    log,
+    isQuitting: () => guard.isQuitting,
+    mayCloseLast: () => guard.mayCloseLastWindow(),
+    online: wake.ask,
+  })
+  setDefaultDialogParent(() => windows.dialogParent())
+  showMenuBar({
     extraHelp: app.isPackaged ? [cliMenuEntry, ...updates.menuEntries()] : [],
     settings,
-    logFile: join(options.folder, 'gatehouse.log'),
-    run: command => requests.add({ type: 'command', command }),
+    commands: windows.commands,
+    logFile: join(folder, 'gatehouse.log'),
+    run: command => windows.send({ type: 'command', command }),
+    newWindow: () => windows.openNew(),
   })
-  const handlers: Handlers = {
-    ...engine.handlers,
-    ...hostHandlers(requests, {
-      pickPaths: (title, what) => pickPaths(window, title, what),
-      offered: commands => menuBar.offer(commands),
-      online: wake.ask,
-    }),
-  }
   followPower(wake.ask)
-  followTheme(settings, () => window)
+  followTheme(settings)
   closeBeforeQuit(() => {
     wake.stop()
     return engine.close()
   }, log)
-  const opened = openWindow({
-    preload: join(options.dist, 'preload', 'index.cjs'),
-    stateFile: join(options.folder, 'window.json'),
-    log,
-  })
-  window = opened
-  opened.once('closed', () => {
-    window = null
-  })
-  opened.once('ready-to-show', () => updates.checkAtStartup())
-  addContextMenu(opened)
-  watchPage(opened, log)
-  connectWindow(opened, handlers, log, () => {
-    menuBar.offer([])
-    requests.dropCommands()
-  })
-  return opened
+  void windows.restore().then(() => updates.checkAtStartup())
+  return windows
 }

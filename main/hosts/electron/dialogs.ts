@@ -1,11 +1,18 @@
-import { BrowserWindow, dialog, type MessageBoxOptions } from 'electron'
+import { type BrowserWindow, dialog, type MessageBoxOptions } from 'electron'
+
+let defaultParent = async (): Promise<BrowserWindow | null> => null
+
+/** Sets how to find the window for a dialog that concerns the whole app. */
+export function setDefaultDialogParent(find: () => Promise<BrowserWindow | null>): void {
+  defaultParent = find
+}
 
 /**
- * Shows a message box on the app's window and returns the index of the chosen button. On macOS a box
+ * Shows a message box on a window and returns the index of the chosen button. On macOS a box
  * without a parent window blocks the main process, and with it all watches and port forwards.
  */
-export async function showMessage(options: MessageBoxOptions): Promise<number> {
-  const [window] = BrowserWindow.getAllWindows()
+export async function showMessage(options: MessageBoxOptions, parent?: BrowserWindow): Promise<number> {
+  const window = parent ?? (await defaultParent())
   const box = { title: 'Gatehouse', buttons: ['Close'], defaultId: 0, noLink: true, ...options }
   const { response } = await (window ? dialog.showMessageBox(window, box) : dialog.showMessageBox(box))
   return response

@@ -1,7 +1,6 @@
 /**
- * The Electron host: one window that is remembered, the menu, a single instance that takes links
- * and files, the `app://` protocol that serves the page with its policy, the lock on navigation,
- * permissions and remote content, power events, and the transport over Electron IPC. What can be
- * decided without Electron stands in files of its own that do not import it.
+ * The Electron host: windows, the menu, a single instance that receives links and files, the `app://` protocol,
+ * restrictions on navigation and permissions, and the transport over Electron IPC. Decisions that need no
+ * Electron API are in files that do not import it, so that unit tests can run them.
  */
 export { runDesktop } from './desktop.ts'

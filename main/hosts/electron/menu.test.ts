@@ -29,7 +29,7 @@ const systemKeys = new Map([
 ])
 
 function keysOf(entry: MenuEntry): readonly string[] {
-  if (entry.type !== 'command' && entry.type !== 'role') return []
+  if (entry.type !== 'command' && entry.type !== 'role' && entry.type !== 'newWindow') return []
   const keys = entry.accelerator ?? (entry.type === 'role' ? systemKeys.get(entry.role) : undefined)
   return keys === undefined
     ? []

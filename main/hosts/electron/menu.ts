@@ -29,7 +29,12 @@ export type MenuRole =
 export type MenuEntry =
   | { readonly type: 'separator' }
   /** With the keys of the system unless `accelerator` names others. */
-  | { readonly type: 'role'; readonly role: MenuRole; readonly accelerator?: string }
+  | {
+      readonly type: 'role'
+      readonly role: MenuRole
+      readonly accelerator?: string
+      readonly isHidden?: boolean
+    }
   /** Carried out by the page; its id is the command. */
   | {
       readonly type: 'command'
@@ -50,7 +55,14 @@ export type MenuEntry =
       readonly run: (checked: boolean) => void
     }
   | { readonly type: 'logFolder'; readonly label: string }
-  | { readonly type: 'submenu'; readonly label: string; readonly entries: readonly MenuEntry[] }
+  | { readonly type: 'newWindow'; readonly label: string; readonly accelerator: string }
+  /** With the role `window`, macOS adds the open windows to the submenu. */
+  | {
+      readonly type: 'submenu'
+      readonly label: string
+      readonly role?: 'window'
+      readonly entries: readonly MenuEntry[]
+    }
 
 export interface MenuSituation {
   readonly platform: NodeJS.Platform
@@ -61,6 +73,12 @@ export interface MenuSituation {
 
 const separator: MenuEntry = { type: 'separator' }
 const role = (name: MenuRole): MenuEntry => ({ type: 'role', role: name })
+const hiddenShortcut = (name: MenuRole, accelerator: string): MenuEntry => ({
+  type: 'role',
+  role: name,
+  accelerator,
+  isHidden: true,
+})
 const command = (
   name: HostCommand,
   label: string,
@@ -72,7 +90,9 @@ const submenu = (label: string, entries: readonly MenuEntry[]): MenuEntry => ({
   entries,
 })
 
-const closeWindow: MenuEntry = { type: 'role', role: 'close', accelerator: 'Shift+Cmd+W' }
+// Ctrl+N belongs to terminals, and Ctrl+W closes a tab.
+const newWindow: MenuEntry = { type: 'newWindow', label: 'New Window', accelerator: 'CmdOrCtrl+Shift+N' }
+const closeWindow: MenuEntry = { type: 'role', role: 'close', accelerator: 'CmdOrCtrl+Shift+W' }
 const settings = command('settings', 'Settings…', { accelerator: 'CmdOrCtrl+,' })
 
 /** The application menu as each system has it. Every item does something or is shown as disabled. */
@@ -87,10 +107,7 @@ export function applicationMenu(
     submenu('Edit', editEntries),
     submenu('View', viewEntries(situation.isPackaged)),
     submenu('Go', goEntries(isMac)),
-    submenu(
-      'Window',
-      isMac ? [role('minimize'), role('zoom'), separator, role('front')] : [role('minimize')],
-    ),
+    isMac ? macWindowMenu : submenu('Window', [role('minimize')]),
     submenu('Help', helpEntries(isMac, extraHelp)),
   ]
 }
@@ -109,8 +126,17 @@ const macApplication: readonly MenuEntry[] = [
   role('quit'),
 ]
 
+const macWindowMenu: MenuEntry = {
+  type: 'submenu',
+  label: 'Window',
+  role: 'window',
+  entries: [role('minimize'), role('zoom'), separator, role('front')],
+}
+
 function fileEntries(isMac: boolean): readonly MenuEntry[] {
   return [
+    newWindow,
+    separator,
     command('openKubeconfig', 'Open Kubeconfig…', { accelerator: 'CmdOrCtrl+Shift+O' }),
     command('openDump', 'Open YAML or Snapshot…', { accelerator: 'CmdOrCtrl+O' }),
     separator,
@@ -118,8 +144,8 @@ function fileEntries(isMac: boolean): readonly MenuEntry[] {
     command('copyLink', 'Copy Link'),
     separator,
     command('closeTab', 'Close Tab', { accelerator: 'CmdOrCtrl+W', isKeyOfPage: true }),
-    // Its own keys would be those of closing a tab.
-    ...(isMac ? [closeWindow] : [separator, settings, separator, role('quit')]),
+    closeWindow,
+    ...(isMac ? [] : [separator, settings, separator, role('quit')]),
   ]
 }
 
@@ -148,6 +174,11 @@ function viewEntries(isPackaged: boolean): readonly MenuEntry[] {
     role('resetZoom'),
     role('zoomIn'),
     role('zoomOut'),
+    // The roles' own accelerators cover neither + without Shift nor the numeric keypad.
+    hiddenShortcut('zoomIn', 'CmdOrCtrl+='),
+    hiddenShortcut('zoomIn', 'CmdOrCtrl+numadd'),
+    hiddenShortcut('zoomOut', 'CmdOrCtrl+numsub'),
+    hiddenShortcut('resetZoom', 'CmdOrCtrl+num0'),
     separator,
     role('togglefullscreen'),
     ...(isPackaged ? [] : [separator, role('reload'), role('toggleDevTools')]),

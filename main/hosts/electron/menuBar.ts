@@ -6,23 +6,22 @@ import { applicationMenu, type MenuEntry } from './menu.ts'
 
 export interface MenuBarOptions {
   readonly settings: ReadonlyObservable<Settings>
+  /** The commands to enable. */
+  readonly commands: ReadonlyObservable<readonly HostCommand[]>
   readonly run: (command: HostCommand) => void
+  readonly newWindow: () => void
   readonly logFile: string
   /** Additional entries of the Help menu. */
   readonly extraHelp: readonly MenuEntry[]
 }
 
-export interface MenuBar {
-  /** Enables the commands that the page can carry out now, and no other. */
-  offer(commands: readonly HostCommand[]): void
-}
-
 const themeCommands = { system: 'themeSystem', light: 'themeLight', dark: 'themeDark' } as const
 
 /** Puts the menu in its place and keeps it in step with the page and the settings. */
-export function showMenuBar({ settings, run, logFile, extraHelp }: MenuBarOptions): MenuBar {
+export function showMenuBar(options: MenuBarOptions): void {
+  const { settings, commands, extraHelp } = options
   const situation = { platform: process.platform, productName: app.name, isPackaged: app.isPackaged }
-  const template = applicationMenu(situation, extraHelp).map(entry => itemOf(entry, run, logFile))
+  const template = applicationMenu(situation, extraHelp).map(entry => itemOf(entry, options))
   const menu = Menu.buildFromTemplate(template)
   Menu.setApplicationMenu(menu)
   const markTheme = (): void => {
@@ -32,31 +31,32 @@ export function showMenuBar({ settings, run, logFile, extraHelp }: MenuBarOption
   }
   markTheme()
   settings.subscribe(markTheme)
-  return {
-    offer: commands => {
-      for (const command of hostCommands) {
-        const item = menu.getMenuItemById(command)
-        if (item !== null) item.enabled = commands.includes(command)
-      }
-    },
+  const enableCommands = (): void => {
+    for (const command of hostCommands) {
+      const item = menu.getMenuItemById(command)
+      if (item !== null) item.enabled = commands.get().includes(command)
+    }
   }
+  enableCommands()
+  commands.subscribe(enableCommands)
 }
 
-function itemOf(
-  entry: MenuEntry,
-  run: (command: HostCommand) => void,
-  logFile: string,
-): MenuItemConstructorOptions {
+function itemOf(entry: MenuEntry, options: MenuBarOptions): MenuItemConstructorOptions {
   switch (entry.type) {
     case 'separator':
       return { type: 'separator' }
     case 'role':
       return {
         role: entry.role,
+        visible: entry.isHidden !== true,
         ...(entry.accelerator === undefined ? {} : { accelerator: entry.accelerator }),
       }
     case 'submenu':
-      return { label: entry.label, submenu: entry.entries.map(inner => itemOf(inner, run, logFile)) }
+      return {
+        label: entry.label,
+        ...(entry.role === undefined ? {} : { role: entry.role }),
+        submenu: entry.entries.map(inner => itemOf(inner, options)),
+      }
     case 'action':
       return {
         id: entry.id,
@@ -64,8 +64,15 @@ function itemOf(
         ...(entry.checked === undefined ? {} : { type: 'checkbox', checked: entry.checked }),
         click: item => entry.run(item.checked),
       }
+    case 'newWindow':
+      return {
+        id: entry.type,
+        label: entry.label,
+        accelerator: entry.accelerator,
+        click: () => options.newWindow(),
+      }
     case 'logFolder':
-      return { label: entry.label, click: () => shell.showItemInFolder(logFile) }
+      return { label: entry.label, click: () => shell.showItemInFolder(options.logFile) }
     case 'command':
       return {
         id: entry.command,
@@ -74,7 +81,7 @@ function itemOf(
         enabled: false,
         ...(entry.accelerator === undefined ? {} : { accelerator: entry.accelerator }),
         registerAccelerator: entry.isKeyOfPage !== true,
-        click: () => run(entry.command),
+        click: () => options.run(entry.command),
       }
     default:
       return assertNever(entry)

@@ -17,16 +17,16 @@ function initialFolder(): string {
 
 /** The system's own open dialog. Null when it was cancelled. */
 export async function pickPaths(
-  window: BrowserWindow | null,
+  window: BrowserWindow,
   title: string,
   what: What,
 ): Promise<readonly string[] | null> {
-  const chosen = what === 'filesOrFolders' && process.platform !== 'darwin' ? await askWhat(title) : what
+  const chosen =
+    what === 'filesOrFolders' && process.platform !== 'darwin' ? await askWhat(window, title) : what
   if (chosen === null) return null
   const defaultPath = lastFolders.get(title) ?? initialFolder()
   const options: OpenDialogOptions = { title, message: title, defaultPath, properties: properties[chosen] }
-  const { canceled, filePaths } =
-    window === null ? await dialog.showOpenDialog(options) : await dialog.showOpenDialog(window, options)
+  const { canceled, filePaths } = await dialog.showOpenDialog(window, options)
   if (canceled || filePaths[0] === undefined) return null
   lastFolders.set(title, dirname(filePaths[0]))
   return filePaths
@@ -40,13 +40,16 @@ const properties: Readonly<Record<What, NonNullable<OpenDialogOptions['propertie
 }
 
 /** Only macOS has a dialog for both at once. */
-async function askWhat(title: string): Promise<'files' | 'folder' | null> {
-  const response = await showMessage({
-    type: 'question',
-    message: title,
-    detail: 'Choose whether to open files or a folder.',
-    buttons: ['Files…', 'Folder…', 'Cancel'],
-    cancelId: 2,
-  })
+async function askWhat(window: BrowserWindow, title: string): Promise<'files' | 'folder' | null> {
+  const response = await showMessage(
+    {
+      type: 'question',
+      message: title,
+      detail: 'Choose whether to open files or a folder.',
+      buttons: ['Files…', 'Folder…', 'Cancel'],
+      cancelId: 2,
+    },
+    window,
+  )
   return response === 0 ? 'files' : response === 1 ? 'folder' : null
 }

@@ -1,5 +1,5 @@
-import { Observable, observeState, type ReadonlyObservable } from '../../../shared/flow/index.ts'
-import type { HandlersOf, HostCommand, HostRequest } from '../../../shared/ipc/index.ts'
+import { Observable, type ReadonlyObservable } from '../../../shared/flow/index.ts'
+import type { HostRequest } from '../../../shared/ipc/index.ts'
 
 type Unnumbered<Request> = Request extends { readonly id: number } ? Omit<Request, 'id'> : never
 export type NewRequest = Unnumbered<HostRequest>
@@ -33,31 +33,5 @@ export class RequestQueue {
   dropCommands(): void {
     const others = this.#pending.get().filter(({ type }) => type !== 'command')
     if (others.length < this.#pending.get().length) this.#pending.set(others)
-  }
-}
-
-export interface HostSide {
-  pickPaths(title: string, what: 'files' | 'folder' | 'filesOrFolders'): Promise<readonly string[] | null>
-  offered(commands: readonly HostCommand[]): void
-  online(): void
-}
-
-/** The `host.*` part of the protocol of the desktop host. */
-export function hostHandlers(requests: RequestQueue, side: HostSide): HandlersOf<'host'> {
-  return {
-    'host.requests': (_params, notify) => observeState(requests.pending, notify),
-    'host.answered': async ({ id }) => {
-      requests.answered(id)
-      return null
-    },
-    'host.offer': async ({ commands }) => {
-      side.offered(commands)
-      return null
-    },
-    'host.online': async () => {
-      side.online()
-      return null
-    },
-    'host.pickPaths': ({ title, what }) => side.pickPaths(title, what),
   }
 }

@@ -1,18 +1,66 @@
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { RouterLog } from '../../ipc/index.ts'
 import { writeAtomically } from '../../settings/index.ts'
 import { parseWindowState, type WindowState } from './bounds.ts'
 
-/** How the window was left the last time; null when nobody knows. */
-export function readWindowState(file: string): WindowState | null {
-  try {
-    return parseWindowState(readFileSync(file, 'utf8'))
-  } catch {
-    // The first start, or a file that cannot be read: the window opens as the first time.
-    return null
+const openWindowsFile = 'open-windows.json'
+const maxRestoredWindows = 20
+
+/** The position of each window, and which windows were open. A missing or broken file yields the defaults. */
+export class WindowFiles {
+  readonly #folder: string
+  readonly #log: RouterLog
+
+  constructor(folder: string, log: RouterLog) {
+    this.#folder = folder
+    this.#log = log
+  }
+
+  readState(index: number): WindowState | null {
+    return parseWindowState(this.#read(stateFile(index)))
+  }
+
+  writeState(index: number, state: WindowState): void {
+    this.#write(stateFile(index), state)
+  }
+
+  /** At least one window index, in the order of opening. */
+  readOpen(): readonly number[] {
+    try {
+      const saved: unknown[] = JSON.parse(this.#read(openWindowsFile))
+      const indexes = [...new Set(saved.filter(isIndex))].slice(-maxRestoredWindows)
+      return indexes.length > 0 ? indexes : [0]
+    } catch {
+      return [0]
+    }
+  }
+
+  writeOpen(indexes: readonly number[]): void {
+    this.#write(openWindowsFile, indexes)
+  }
+
+  #read(name: string): string {
+    try {
+      return readFileSync(join(this.#folder, name), 'utf8')
+    } catch {
+      return ''
+    }
+  }
+
+  #write(name: string, value: unknown): void {
+    try {
+      writeAtomically(join(this.#folder, name), `${JSON.stringify(value)}\n`)
+    } catch (error) {
+      this.#log.error('cannot save the window state', { error: String(error) })
+    }
   }
 }
 
-/** @throws when the disk refuses */
-export function writeWindowState(file: string, state: WindowState): void {
-  writeAtomically(file, `${JSON.stringify(state)}\n`)
+function stateFile(index: number): string {
+  return index === 0 ? 'window.json' : `window-${index}.json`
+}
+
+function isIndex(value: unknown): value is number {
+  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0
 }

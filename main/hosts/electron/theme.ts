@@ -1,4 +1,4 @@
-import { type BrowserWindow, nativeTheme } from 'electron'
+import { BrowserWindow, nativeTheme } from 'electron'
 import type { ReadonlyObservable } from '../../../shared/flow/index.ts'
 import type { Settings } from '../../../shared/ipc/index.ts'
 
@@ -10,13 +10,12 @@ export function groundColour(): string {
 }
 
 /** Keeps menus, dialogs and the window's ground in the theme that is chosen in the settings. */
-export function followTheme(
-  settings: ReadonlyObservable<Settings>,
-  window: () => BrowserWindow | null,
-): void {
+export function followTheme(settings: ReadonlyObservable<Settings>): void {
   nativeTheme.themeSource = settings.get().theme
   settings.subscribe(({ theme }) => {
     if (theme !== nativeTheme.themeSource) nativeTheme.themeSource = theme
   })
-  nativeTheme.on('updated', () => window()?.setBackgroundColor(groundColour()))
+  nativeTheme.on('updated', () => {
+    for (const window of BrowserWindow.getAllWindows()) window.setBackgroundColor(groundColour())
+  })
 }

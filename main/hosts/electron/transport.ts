@@ -17,13 +17,14 @@ export function connectWindow(
 ): void {
   const contents = window.webContents
   let connection: Connection | null = null
+  let hasLoaded = false
   const stop = (): void => {
     connection?.close()
     connection = null
     gone()
   }
   const start = (): void => {
-    stop()
+    connection?.close()
     connection = connect(
       handlers,
       frame => {
@@ -40,7 +41,12 @@ export function connectWindow(
   ipcMain.on(channel, heard)
   // Once the new document is there, and before it can say anything. A navigation that only began may
   // yet be refused, and then the page that asked for it stays.
-  contents.on('did-navigate', start)
+  contents.on('did-navigate', () => {
+    // The first page takes the commands that were sent while its window opened.
+    if (hasLoaded) gone()
+    hasLoaded = true
+    start()
+  })
   contents.on('render-process-gone', stop)
   window.once('closed', () => {
     ipcMain.off(channel, heard)

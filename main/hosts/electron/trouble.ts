@@ -14,10 +14,11 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
     if (reason === 'clean-exit' || isReloading || isAsking || window.isDestroyed()) return
     log.error('renderer process exited', { reason, exitCode })
     isAsking = true
-    void askAfterCrash(reason).then(answer => {
+    void askAfterCrash(window, reason).then(answer => {
       isAsking = false
+      // Also after Quit, which the user may still cancel because of active work.
+      if (!window.isDestroyed()) contents.reload()
       if (answer === 'quit') app.quit()
-      else if (!window.isDestroyed()) contents.reload()
     })
   })
   let waiting: AbortController | null = null
@@ -25,7 +26,7 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
     if (waiting !== null) return
     log.error('renderer is not responding', {})
     waiting = new AbortController()
-    void askWhetherToWait(waiting.signal).then(answer => {
+    void askWhetherToWait(window, waiting.signal).then(answer => {
       waiting = null
       if (answer === 'wait' || window.isDestroyed()) return
       isReloading = true
@@ -39,27 +40,33 @@ export function watchPage(window: BrowserWindow, log: RouterLog): void {
   window.on('responsive', () => waiting?.abort())
 }
 
-async function askAfterCrash(reason: string): Promise<'reload' | 'quit'> {
+async function askAfterCrash(window: BrowserWindow, reason: string): Promise<'reload' | 'quit'> {
   const why = reason === 'oom' ? 'The window ran out of memory.' : `Reason: ${reason}.`
-  const response = await showMessage({
-    type: 'error',
-    message: 'The Gatehouse window crashed',
-    detail: `${why} Details are in the log. Reload to restore your tabs.`,
-    buttons: ['Reload', 'Quit'],
-    cancelId: 0,
-  })
+  const response = await showMessage(
+    {
+      type: 'error',
+      message: 'The Gatehouse window crashed',
+      detail: `${why} Details are in the log. Reload to restore your tabs.`,
+      buttons: ['Reload', 'Quit'],
+      cancelId: 0,
+    },
+    window,
+  )
   return response === 1 ? 'quit' : 'reload'
 }
 
-async function askWhetherToWait(signal: AbortSignal): Promise<'wait' | 'reload'> {
-  const response = await showMessage({
-    type: 'warning',
-    message: 'Gatehouse is not responding',
-    detail: 'You can wait, or reload the window. Reloading restores your tabs.',
-    buttons: ['Wait', 'Reload'],
-    cancelId: 0,
-    signal,
-  })
+async function askWhetherToWait(window: BrowserWindow, signal: AbortSignal): Promise<'wait' | 'reload'> {
+  const response = await showMessage(
+    {
+      type: 'warning',
+      message: 'Gatehouse is not responding',
+      detail: 'You can wait, or reload the window. Reloading restores your tabs.',
+      buttons: ['Wait', 'Reload'],
+      cancelId: 0,
+      signal,
+    },
+    window,
+  )
   return response === 1 ? 'reload' : 'wait'
 }
 

@@ -1,33 +1,33 @@
 import { app, BrowserWindow, screen } from 'electron'
 import { systemClock, type Timer } from '../../../shared/flow/index.ts'
-import type { RouterLog } from '../../ipc/index.ts'
-import { leastSize, placeOf } from './bounds.ts'
+import { cascade, placeOf, type Rectangle, type WindowState } from './bounds.ts'
 import { appOrigin } from './origin.ts'
-import { readWindowState, writeWindowState } from './stateFile.ts'
 import { groundColour } from './theme.ts'
 
 export interface WindowOptions {
-  /** File of the preload script. */
+  /** Path of the preload script. */
   readonly preload: string
-  /** File that remembers where the window was. */
-  readonly stateFile: string
-  readonly log: RouterLog
+  readonly savedState: WindowState | null
+  /** The front window's bounds, for a window without a saved state. */
+  readonly near: Rectangle | null
+  readonly saveState: (state: WindowState) => void
 }
 
-/** A window that is being dragged is written down once it rests, after so many milliseconds. */
-const restTime = 400
+export interface OpenedWindow {
+  readonly window: BrowserWindow
+  /** Resolves when the window is first shown, or closed before that. */
+  readonly shown: Promise<void>
+}
 
-/** Opens the window where it was left; it shows itself once the first paint is there. */
-export function openWindow({ preload, stateFile, log }: WindowOptions): BrowserWindow {
-  const displays = [screen.getPrimaryDisplay(), ...screen.getAllDisplays()]
-  const { isMaximised, ...place } = placeOf(
-    readWindowState(stateFile),
-    displays.map(({ workArea }) => workArea),
-  )
+const saveDelayMs = 400
+const showTimeoutMs = 2000
+
+/** Opens a window, which stays hidden until it has content. */
+export function openWindow({ preload, savedState, near, saveState }: WindowOptions): OpenedWindow {
+  const displays = [screen.getPrimaryDisplay(), ...screen.getAllDisplays()].map(({ workArea }) => workArea)
+  const { isMaximised, ...place } = placeOf(savedState ?? (near && cascade(near, displays)), displays)
   const window = new BrowserWindow({
     ...place,
-    minWidth: leastSize.width,
-    minHeight: leastSize.height,
     show: false,
     title: 'Gatehouse',
     backgroundColor: groundColour(),
@@ -41,29 +41,39 @@ export function openWindow({ preload, stateFile, log }: WindowOptions): BrowserW
       devTools: !app.isPackaged,
     },
   })
-  window.once('ready-to-show', () => {
+  const shown = whenShowable(window).then(() => {
+    if (window.isDestroyed()) return
     if (isMaximised) window.maximize()
     window.show()
   })
-  rememberPlace(window, stateFile, log)
-  void window.loadURL(`${appOrigin}/index.html`)
-  return window
+  rememberPlace(window, saveState)
+  window.loadURL(`${appOrigin}/index.html`).catch((error: unknown) => {
+    // Closing a window aborts its load.
+    if (!window.isDestroyed()) throw error
+  })
+  return { window, shown }
 }
 
-function rememberPlace(window: BrowserWindow, file: string, log: RouterLog): void {
+/** On Wayland, a hidden window may never emit `ready-to-show` (electron/electron#48859). */
+function whenShowable(window: BrowserWindow): Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  const timer = systemClock.after(showTimeoutMs, resolve)
+  window.once('ready-to-show', () => resolve())
+  window.webContents.once('did-finish-load', () => resolve())
+  window.once('closed', () => resolve())
+  return promise.finally(() => timer.cancel())
+}
+
+function rememberPlace(window: BrowserWindow, saveState: WindowOptions['saveState']): void {
   let timer: Timer | null = null
   const write = (): void => {
     timer?.cancel()
     timer = null
     if (window.isDestroyed() || window.isFullScreen()) return
-    try {
-      writeWindowState(file, { bounds: window.getNormalBounds(), isMaximised: window.isMaximized() })
-    } catch (error) {
-      log.error('cannot save the window position', { error: String(error) })
-    }
+    saveState({ bounds: window.getNormalBounds(), isMaximised: window.isMaximized() })
   }
   const soon = (): void => {
-    timer ??= systemClock.after(restTime, write)
+    timer ??= systemClock.after(saveDelayMs, write)
   }
   window.on('resize', soon)
   window.on('move', soon)
@@ -72,8 +82,9 @@ function rememberPlace(window: BrowserWindow, file: string, log: RouterLog): voi
   window.on('close', write)
 }
 
-/** Brings the window before the person, wherever it was. */
-export function bringForward(window: BrowserWindow): void {
+export async function bringForward({ window, shown }: OpenedWindow): Promise<void> {
+  await shown
+  if (window.isDestroyed()) return
   if (window.isMinimized()) window.restore()
   window.show()
   window.focus()

@@ -1,6 +1,8 @@
 import { AppError } from '../../../shared/errors/index.ts'
+import { Observable, observeState } from '../../../shared/flow/index.ts'
 import type { HandlersOf } from '../../../shared/ipc/index.ts'
 import type { Paced } from '../pace.ts'
+import { WindowIndexes } from './windowIndexes.ts'
 
 /**
  * The `host.*` part of the protocol where the page is in a browser: nothing is handed over from
@@ -8,20 +10,18 @@ import type { Paced } from '../pace.ts'
  * @param wake told when the page's browser has a network again: it runs on the same machine
  */
 export function browserHostHandlers(wake: Pick<Paced, 'ask'>): HandlersOf<'host'> {
+  const indexes = new WindowIndexes()
+  const desktopOnly = async (): Promise<never> => {
+    throw new AppError({ kind: 'invalid', message: 'This action is available only in the desktop app.' })
+  }
   return {
-    'host.requests': (_params, notify) => {
-      let isTaken = false
-      queueMicrotask(notify)
-      return {
-        take: () => {
-          if (isTaken) return undefined
-          isTaken = true
-          return []
-        },
-        update: () => undefined,
-        close: () => undefined,
-      }
+    'host.window': ({ page }, notify) => {
+      const { index, release } = indexes.claim(page)
+      return { ...observeState(new Observable(index), notify), close: release }
     },
+    'host.newWindow': desktopOnly,
+    'host.openLink': desktopOnly,
+    'host.requests': (_params, notify) => observeState(new Observable([]), notify),
     'host.answered': async () => null,
     'host.offer': async () => null,
     'host.online': async () => {

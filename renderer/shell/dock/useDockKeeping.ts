@@ -1,12 +1,5 @@
 import { useEffect, useRef } from 'react'
-import {
-  changeSettings,
-  errorBody,
-  useForwards,
-  useSettings,
-  useTerminals,
-  useTransfers,
-} from '../../live/index.ts'
+import { useForwards, useTerminals, useTransfers } from '../../live/index.ts'
 import {
   changeDock,
   currentDock,
@@ -20,7 +13,7 @@ import {
   showTerminals,
 } from '../../panels/index.ts'
 import { addressOf, parseAddress } from '../../routing/index.ts'
-import { announce } from '../../ui/index.ts'
+import { saveLayout, useSavedLayout } from '../windowLayout.ts'
 import { type DockStreams, dockNews } from './dockNews.ts'
 
 /** What changes of the dock is written down this long after, in milliseconds. */
@@ -44,7 +37,7 @@ export function useDockKeeping(): void {
 }
 
 function useWrittenDock(): void {
-  const kept = useSettings()?.dock
+  const kept = useSavedLayout()?.dock
   const isKept = useRef(false)
   const isThere = kept !== undefined
   useEffect(() => {
@@ -71,7 +64,7 @@ function useWrittenDock(): void {
       const text = JSON.stringify(dock)
       if (text === written) return
       written = text
-      changeSettings({ dock }).catch((error: unknown) => announce(errorBody(error).message))
+      saveLayout({ dock })
     }
     const saveNow = () => {
       clearTimeout(timer)

@@ -257,13 +257,17 @@ async function takesFilesOfSecondStart(start: StartDesktop): Promise<void> {
 async function remembersItsWindow(start: StartDesktop): Promise<void> {
   const first = await start()
   await sampleIsShown(first.page)
-  const bounds = { x: 60, y: 40, width: 1240, height: 820 }
+  // A CI machine's screen can be as small as 1024×768.
+  const area = await first.evaluate(({ screen }) => screen.getPrimaryDisplay().workArea, null)
+  const bounds = { x: area.x + 60, y: area.y + 40, width: area.width - 120, height: area.height - 80 }
   await first.evaluate(
     ({ BrowserWindow }, place) => BrowserWindow.getAllWindows()[0]?.setBounds(place),
     bounds,
   )
   // The frame of the window takes its part, where there is one.
-  await expect.poll(() => first.page.evaluate(() => innerWidth > 1150 && innerWidth <= 1240)).toBe(true)
+  await expect
+    .poll(() => first.page.evaluate(width => Math.abs(width - innerWidth), bounds.width))
+    .toBeLessThan(50)
   // A bare X server, without a window manager, maximises nothing.
   const isMaximised = await first.evaluate(({ BrowserWindow }) => {
     const [window] = BrowserWindow.getAllWindows()
@@ -279,7 +283,8 @@ async function remembersItsWindow(start: StartDesktop): Promise<void> {
       return { bounds: window?.getNormalBounds(), isMaximised: window?.isMaximized() }
     }, null)
   await expect.poll(place).toEqual({ bounds, isMaximised })
-  await second.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close(), null)
+  const other = await second.nextWindow(() => choose(second, 'newWindow'))
+  await sampleIsShown(other)
   await quitClean(second)
 }
 

@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test'
 import { execUser, singleContext } from '../../../main/session/fixture/kubeconfig.ts'
 import { TestServer } from '../../../main/session/fixture/server.ts'
 import { startOnStandIn } from '../../electron/standIn.ts'
+import { choose } from './journeys.ts'
 
 test("stand-in: uses the login shell's variables and opens only a plugin's own links", async () => {
   test.skip(process.platform === 'win32', 'Windows has no login shell')
@@ -24,6 +25,8 @@ test("stand-in: uses the login shell's variables and opens only a plugin's own l
       Object.assign(shell, { opened, openExternal: async (url: string) => opened.push(url) })
     }, null)
     const { page } = desktop
+    const other = await desktop.nextWindow(() => choose(desktop, 'newWindow'))
+    await expect(other.getByRole('row', { name: /^corp/ })).toBeVisible()
     await page.getByRole('row', { name: /^corp/ }).dblclick()
     const link = page.getByRole('dialog').getByRole('link')
     await link.waitFor()
@@ -32,6 +35,7 @@ test("stand-in: uses the login shell's variables and opens only a plugin's own l
     await expect
       .poll(() => desktop.evaluate(({ shell }) => Reflect.get(shell, 'opened'), null))
       .toEqual([`${login}/staging`])
+    await expect(other.getByRole('dialog')).toHaveCount(0)
   } finally {
     await desktop.quit()
     await server.close()

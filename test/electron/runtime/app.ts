@@ -2,10 +2,11 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Chromium } from './chromium.ts'
 import { SingleInstance } from './instance.ts'
+import { setRoleRunner } from './menu.ts'
 import { closeRegistration } from './network.ts'
 import { record } from './record.ts'
 import { eventWith, KnownEvents, strict } from './strict.ts'
-import { allWindows, setSurroundings } from './window.ts'
+import { allWindows, BrowserWindow, setSurroundings } from './window.ts'
 
 const events = [
   'activate',
@@ -33,6 +34,7 @@ class App extends KnownEvents {
   readonly #ready = Promise.withResolvers<void>()
   #isReady = false
   #isQuitting = false
+  #isExiting = false
   #isSandboxed = false
   #chromium: Chromium | null = null
   #instance: SingleInstance | null = null
@@ -40,6 +42,9 @@ class App extends KnownEvents {
 
   constructor() {
     super('app', events)
+    const platform = process.env.STAND_IN_PLATFORM
+    if (platform !== undefined) Object.defineProperty(process, 'platform', { value: platform })
+    setRoleRunner(role => (role === 'quit' ? this.quit() : runWindowRole(role)))
     if (this.isPackaged) {
       // A packaged app has no script among its arguments.
       process.argv.splice(1, 1)
@@ -47,7 +52,9 @@ class App extends KnownEvents {
     }
     // The program's own module runs first, as it does in Electron.
     setTimeout(() => void this.#start(), 0)
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => this.quit())
+    // Electron quits on these signals, unless the app replaces its handler.
+    for (const signal of ['SIGINT', 'SIGTERM'] as const)
+      process.on(signal, () => process.listenerCount(signal) > 1 || this.quit())
     // A test that failed leaves without a word: nothing of it may stay.
     process.on('disconnect', () => this.exit(1))
   }
@@ -144,11 +151,11 @@ class App extends KnownEvents {
     this.emit('before-quit', before)
     if (before.defaultPrevented) return
     this.#isQuitting = true
-    for (const window of allWindows()) window.close()
-    if (allWindows().length > 0) {
-      this.#isQuitting = false
-      return
-    }
+    if (allWindows().length === 0) this.#willQuit()
+    for (const window of allWindows()) if (!window.close()) this.#isQuitting = false
+  }
+
+  #willQuit(): void {
     const will = eventWith({})
     // Electron runs the handlers' microtasks before it cancels the quit, and ignores quit() until then.
     setImmediate(() => {
@@ -159,6 +166,7 @@ class App extends KnownEvents {
   }
 
   exit(code: number): void {
+    this.#isExiting = true
     this.#isQuitting = true
     for (const window of allWindows()) window.destroy()
     this.emit('quit', eventWith({}), code)
@@ -180,10 +188,22 @@ class App extends KnownEvents {
   }
 
   #windowClosed(): void {
-    if (allWindows().length > 0 || this.#isQuitting) return
-    if (this.listenerCount('window-all-closed') === 0) this.quit()
+    if (allWindows().length > 0 || this.#isExiting) return
+    if (this.#isQuitting) this.#willQuit()
+    else if (this.listenerCount('window-all-closed') === 0) this.quit()
     else this.emit('window-all-closed')
   }
+}
+
+function runWindowRole(role: string): void {
+  const window = BrowserWindow.getFocusedWindow()
+  if (window === null) return
+  if (role === 'close') window.close()
+  else if (role === 'minimize') window.minimize()
+  else if (role === 'zoomIn') window.webContents.zoomLevel += 0.5
+  else if (role === 'zoomOut') window.webContents.zoomLevel -= 0.5
+  else if (role === 'resetZoom') window.webContents.zoomLevel = 0
+  else throw new Error(`The mock does not execute the role ${role}.`)
 }
 
 /** What would keep a program running that ended by itself: sockets, servers, workers, timers, processes. */

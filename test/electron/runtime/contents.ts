@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto'
 import { EventEmitter } from 'node:events'
 import { readFileSync } from 'node:fs'
+import type { KeyPress } from './accelerators.ts'
 import { toBrowser, toMain } from './addresses.ts'
 import type { Chromium, DevToolsEvent } from './chromium.ts'
+import { triggerAccelerator } from './menu.ts'
 import { answerRequest, defaultSession } from './network.ts'
 import { eventWith, KnownEvents, strict } from './strict.ts'
 import { pageWorldSource, preloadWorld, preloadWorldSource, sendBinding } from './worlds.ts'
@@ -54,6 +56,10 @@ export class WebContents extends KnownEvents {
   readonly refusedWindows: string[] = []
   /** Told the title of the page. */
   titled: (title: string) => void = () => undefined
+  /** Called when the user clicks or types in the page. */
+  used: () => void = () => undefined
+  /** Recorded, but not applied to the page. */
+  zoomLevel = 0
   /** Errors of the page since it was made: uncaught ones, policy reports, and those on its console. */
   faults: string[] = []
 
@@ -85,6 +91,8 @@ export class WebContents extends KnownEvents {
       this.command('Runtime.addBinding', { name: sendBinding, executionContextName: preloadWorld }),
       this.command('Emulation.setFocusEmulationEnabled', { enabled: true }),
       script(pageWorldSource(token)),
+      process.env.STAND_IN_PLATFORM === 'darwin' &&
+        script("Object.defineProperty(navigator, 'platform', { value: 'MacIntel' })"),
       script(preloadWorldSource(token, readFileSync(preload, 'utf8')), preloadWorld),
     ])
   }
@@ -204,7 +212,9 @@ export class WebContents extends KnownEvents {
     executionContextId: number
   }) {
     if (name !== sendBinding || executionContextId !== this.#world) return
-    const { title, contextMenu, channel, args = [] } = JSON.parse(payload) as FromPreload
+    const { title, contextMenu, focus, keys, channel, args = [] } = JSON.parse(payload) as FromPreload
+    if (focus) this.used()
+    if (keys !== undefined) triggerAccelerator(keys)
     if (contextMenu !== undefined) this.emit('context-menu', eventWith({}), contextMenu)
     if (title !== undefined) {
       this.titled(title)
@@ -238,7 +248,7 @@ export class WebContents extends KnownEvents {
 
   #windowAsked(url: string): void {
     const answer = this.#openHandler?.({ url: toMain(url) }) ?? { action: 'allow' }
-    if (answer.action !== 'deny') throw new Error('The stand-in for Electron opens no second window.')
+    if (answer.action !== 'deny') throw new Error('The mock does not open windows for window.open.')
     this.refusedWindows.push(toMain(url))
   }
 
@@ -319,6 +329,8 @@ function faultOf({ exceptionDetails, type, args, entry }: ReportParams): string 
 
 interface FromPreload {
   readonly contextMenu?: object
+  readonly focus?: true
+  readonly keys?: KeyPress
   readonly title?: string
   readonly channel?: string
   readonly args?: readonly unknown[]

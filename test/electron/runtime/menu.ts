@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util'
+import { type KeyPress, parseAccelerator, roleAccelerators } from './accelerators.ts'
 import { record } from './record.ts'
 import { strict } from './strict.ts'
 
@@ -9,6 +11,7 @@ interface Template {
   readonly accelerator?: string
   readonly registerAccelerator?: boolean
   readonly enabled?: boolean
+  readonly visible?: boolean
   readonly checked?: boolean
   readonly submenu?: readonly Template[]
   readonly click?: (item: MenuItem) => void
@@ -24,7 +27,7 @@ const roles = new Set(
 )
 
 const known = new Set(
-  'id label type role accelerator registerAccelerator enabled checked submenu click'.split(' '),
+  'id label type role accelerator registerAccelerator enabled visible checked submenu click'.split(' '),
 )
 
 class MenuItem {
@@ -38,6 +41,7 @@ class MenuItem {
   enabled: boolean
   #checked: boolean
   readonly #click: Template['click']
+  readonly #keys: KeyPress | null
 
   constructor(template: Template, menu: Menu) {
     for (const key of Object.keys(template))
@@ -51,6 +55,10 @@ class MenuItem {
     this.type = template.type ?? (template.submenu === undefined ? 'normal' : 'submenu')
     this.role = template.role
     this.accelerator = template.accelerator
+    const accelerator = template.accelerator ?? roleAccelerators[template.role ?? '']
+    // macOS ignores `registerAccelerator`. Hidden items keep their accelerators on every system.
+    const isRegistered = template.registerAccelerator !== false || process.platform === 'darwin'
+    this.#keys = accelerator !== undefined && isRegistered ? parseAccelerator(accelerator) : null
     this.enabled = template.enabled ?? true
     this.#checked = template.checked ?? false
     this.#click = template.click
@@ -70,10 +78,28 @@ class MenuItem {
 
   click(): void {
     if (this.type === 'checkbox' || this.type === 'radio') this.checked = !this.checked
-    if (this.role !== undefined)
-      throw new Error(`The stand-in for Electron does not carry out the role “${this.role}”.`)
-    this.#click?.(this)
+    if (this.role !== undefined) runRole(this.role)
+    else this.#click?.(this)
   }
+
+  /** Clicks this item or an item of its submenu, if it has that accelerator. */
+  trigger(keys: KeyPress): boolean {
+    if (!this.enabled) return false
+    if (this.submenu !== null) return this.submenu.items.some(item => item.trigger(keys))
+    if (!isDeepStrictEqual(this.#keys, keys)) return false
+    this.click()
+    return true
+  }
+}
+
+let runRole: (role: string) => void
+
+export function setRoleRunner(run: (role: string) => void): void {
+  runRole = run
+}
+
+export function triggerAccelerator(keys: KeyPress): void {
+  application?.items.some(item => item.trigger(keys))
 }
 
 let application: Menu | null = null

@@ -63,7 +63,7 @@ export const nativeTheme: NativeTheme = strict('nativeTheme', new NativeTheme())
 
 export const powerMonitor = strict(
   'powerMonitor',
-  new KnownEvents('powerMonitor', ['suspend', 'resume', 'lock-screen', 'unlock-screen']),
+  new KnownEvents('powerMonitor', ['suspend', 'resume', 'lock-screen', 'unlock-screen', 'shutdown']),
 )
 
 const unhandled = (what: string) => (): never => {

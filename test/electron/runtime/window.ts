@@ -24,6 +24,7 @@ export interface WindowOptions extends Partial<Bounds> {
 const events = [
   'close',
   'closed',
+  'focus',
   'maximize',
   'move',
   'ready-to-show',
@@ -57,6 +58,8 @@ export interface Surroundings {
 
 let surroundings: Surroundings | null = null
 const windows = new Set<BrowserWindow>()
+let focused: BrowserWindow | null = null
+let nextId = 1
 
 export function setSurroundings(of: Surroundings): void {
   surroundings = of
@@ -68,6 +71,7 @@ export function allWindows(): readonly BrowserWindow[] {
 
 /** A window is a page of the headless browser with bounds of its own. */
 export class BrowserWindow extends KnownEvents {
+  readonly id = nextId++
   readonly #options: WindowOptions
   #bounds: Bounds
   #isMaximised = false
@@ -77,7 +81,6 @@ export class BrowserWindow extends KnownEvents {
   #isDestroyed = false
   #title: string
   #colour: string
-  #isFocused = false
   #target = ''
   readonly #contents = new WebContents()
   readonly #url = Promise.withResolvers<string>()
@@ -90,7 +93,8 @@ export class BrowserWindow extends KnownEvents {
     }
     this.#options = options
     const area = screen.getPrimaryDisplay().workArea
-    const { width = 800, height = 600 } = options
+    const width = Math.max(options.width ?? 800, options.minWidth ?? 0)
+    const height = Math.max(options.height ?? 600, options.minHeight ?? 0)
     const x = options.x ?? area.x + Math.round((area.width - width) / 2)
     const y = options.y ?? area.y + Math.round((area.height - height) / 2)
     this.#bounds = { x, y, width, height }
@@ -101,9 +105,11 @@ export class BrowserWindow extends KnownEvents {
     const around = surroundings
     if (around === null) throw new Error('Windows are opened after the app is ready.')
     this.#contents.titled = title => this.pageTitled(title)
+    this.#contents.used = () => this.focus()
     around.created(this.#contents.proxy())
     this.#opening = this.#open(around)
     this.#opening.catch(error => {
+      if (this.#isDestroyed) return
       setImmediate(() => {
         throw error
       })
@@ -117,12 +123,17 @@ export class BrowserWindow extends KnownEvents {
     return allWindows()
   }
 
+  static getFocusedWindow(): BrowserWindow | null {
+    return focused
+  }
+
   async #open({ chromium }: Surroundings): Promise<void> {
     const { targetId } = await chromium.send<{ targetId: string }>('Target.createTarget', {
       url: 'about:blank',
       newWindow: true,
     })
     this.#target = targetId
+    if (this.#isDestroyed) return void (await chromium.send('Target.closeTarget', { targetId }))
     const { sessionId } = await chromium.send<{ sessionId: string }>('Target.attachToTarget', {
       targetId,
       flatten: true,
@@ -133,7 +144,9 @@ export class BrowserWindow extends KnownEvents {
     await this.#resizePage()
     await this.#setTheme()
     nativeTheme.on('updated', () => void this.#setTheme())
-    contents.once('did-finish-load', () => this.emit('ready-to-show'))
+    // On Wayland, a hidden window may never paint.
+    if (process.env.STAND_IN_WAYLAND === undefined)
+      contents.once('did-finish-load', () => this.emit('ready-to-show'))
     const url = await this.#url.promise
     await this.#setPermissions(chromium, url)
     await contents.loadURL(url)
@@ -239,18 +252,21 @@ export class BrowserWindow extends KnownEvents {
 
   show(): void {
     this.#isShown = true
+    this.focus()
   }
 
   focus(): void {
-    this.#isFocused = true
+    if (focused === this || this.#isDestroyed) return
+    focused = this
+    this.emit('focus')
   }
 
   blur(): void {
-    this.#isFocused = false
+    if (focused === this) focused = null
   }
 
   isFocused(): boolean {
-    return this.#isFocused
+    return focused === this
   }
 
   isVisible(): boolean {
@@ -280,20 +296,24 @@ export class BrowserWindow extends KnownEvents {
     return this.#isDestroyed
   }
 
-  close(): void {
-    if (this.#isDestroyed) return
+  /** As in Electron, the window is destroyed later. Returns false if a listener canceled. */
+  close(): boolean {
+    if (this.#isDestroyed) return true
     const event = eventWith({})
     this.emit('close', event)
-    if (!event.defaultPrevented) this.destroy()
+    if (!event.defaultPrevented) setImmediate(() => this.destroy())
+    return !event.defaultPrevented
   }
 
   destroy(): void {
     if (this.#isDestroyed) return
     this.#isDestroyed = true
-    for (const window of windows) if (window.#target === this.#target) windows.delete(window)
+    windows.delete(this)
+    this.blur()
     this.#contents.destroy()
     void surroundings?.chromium.send('Target.closeTarget', { targetId: this.#target }).catch(() => undefined)
     this.emit('closed')
+    allWindows().at(-1)?.focus()
     surroundings?.closed()
   }
 }

@@ -16,7 +16,7 @@ export function pageWorldSource(token: string): string {
 
 /** Source for the isolated world, with the preload script in it. */
 export function preloadWorldSource(token: string, preload: string): string {
-  return `(${isolatedWorld})(${JSON.stringify(token)}, ${worldBridge}, ${JSON.stringify(sendBinding)}, function (exports, require, module) {\n${preload}\n})`
+  return `(${isolatedWorld})(${JSON.stringify(token)}, ${worldBridge}, ${JSON.stringify(sendBinding)}, function (exports, require, module) {\n${preload}\n});(${forwardInput})(${JSON.stringify(sendBinding)})`
 }
 
 interface Packed {
@@ -168,4 +168,21 @@ function isolatedWorld(
     throw new Error(`A sandboxed preload script cannot have “${name}”.`)
   }
   preload(module.exports, require, module)
+}
+
+/** Reports clicks and keys, which focus the window and trigger menu accelerators. */
+function forwardInput(binding: string): void {
+  const send = (message: object): void => Reflect.get(globalThis, binding)(JSON.stringify(message))
+  window.addEventListener('pointerdown', () => send({ focus: true }), true)
+  window.addEventListener(
+    'keydown',
+    event => {
+      if (!event.isTrusted) return
+      send({ focus: true })
+      const { code, ctrlKey, metaKey, altKey, shiftKey } = event
+      // The menu gets only the keys that the page did not handle, which is known after the dispatch.
+      setTimeout(() => event.defaultPrevented || send({ keys: { code, ctrlKey, metaKey, altKey, shiftKey } }))
+    },
+    true,
+  )
 }

@@ -1,0 +1,56 @@
+import { activeWork, type EngineHandlers, type OpenState, type Work } from '../../../shared/ipc/index.ts'
+import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
+import { excerpt } from '../../../shared/words/index.ts'
+
+/** A native dialog does not scroll. */
+const maxLines = 8
+
+/** Reads the same lists that the dock shows. */
+export function currentWork(handlers: EngineHandlers): Work {
+  const ignore = (): void => undefined
+  return {
+    runs: firstValue(handlers['writes.runs']({}, ignore)),
+    transfers: firstValue(handlers['transfers.list']({}, ignore)).transfers,
+    terminals: firstValue(handlers['terminals.list']({}, ignore)).terminals,
+    forwards: firstValue(handlers['forwards.list']({}, ignore)).forwards,
+  }
+}
+
+function firstValue<Value>(stream: OpenState<never, Value>): Value {
+  const value = stream.take()
+  stream.close()
+  if (value === undefined) throw new Error('The stream has no initial value.')
+  return value
+}
+
+/** One line for each active item, those that are hardest to repeat first. Empty if nothing is active. */
+export function describeActiveWork(
+  work: Work,
+  contextName: (context: ContextId) => string,
+): readonly string[] {
+  const { runs, transfers, terminals, forwards } = activeWork(work)
+  const line = (text: string, context: ContextId): string =>
+    visibleText(`${excerpt(text, 120)} (${excerpt(contextName(context), 60)})`)
+  const lines = [
+    ...runs.map(({ title, context }) => line(`Change: ${title}`, context)),
+    ...transfers.map(({ direction, source, namespace, pod, context }) =>
+      line(
+        direction === 'fromContainer'
+          ? `Download from ${namespace}/${pod}: ${source}`
+          : `Upload to ${namespace}/${pod}: ${source}`,
+        context,
+      ),
+    ),
+    ...terminals.map(({ kind, node, namespace, pod, context }) =>
+      line(kind === 'node' ? `Terminal on Node ${node}` : `Terminal in ${namespace}/${pod}`, context),
+    ),
+    ...forwards.map(({ ports, kind, ref, context }) =>
+      line(
+        `Port forward ${ports.map(({ local }) => local).join(', ')} to ${kind} ${ref.namespace}/${ref.name}`,
+        context,
+      ),
+    ),
+  ]
+  if (lines.length <= maxLines) return lines
+  return [...lines.slice(0, maxLines - 1), `${lines.length - maxLines + 1} more`]
+}

@@ -1,0 +1,31 @@
+import { type BrowserWindow, clipboard, shell } from 'electron'
+import { AppError, errorMessage } from '../../../shared/errors/index.ts'
+import { excerpt } from '../../../shared/words/index.ts'
+import { showMessage } from './dialogs.ts'
+import { parseExternalLink } from './externalLink.ts'
+
+const asking = new WeakSet<BrowserWindow>()
+
+/** The dialog is native so that the page cannot confirm it. @throws AppError */
+export async function confirmAndOpenLink(window: BrowserWindow, text: string): Promise<null> {
+  const { href, host } = parseExternalLink(text)
+  if (asking.has(window)) return null
+  asking.add(window)
+  const button = await showMessage(
+    {
+      type: 'question',
+      message: `Open ${host} in your browser?`,
+      detail: `This link comes from a process in the cluster. The URL may differ from the link text in the terminal.\n\n${excerpt(href, 600)}`,
+      buttons: ['Cancel', 'Copy Link', 'Open Link'],
+      cancelId: 0,
+    },
+    window,
+  ).finally(() => asking.delete(window))
+  if (button === 1) await clipboard.writeText(href)
+  if (button === 2)
+    await shell.openExternal(href).catch((error: unknown) => {
+      const message = `Cannot open the link: ${errorMessage(error)}. Copy it into your browser instead.`
+      throw new AppError({ kind: 'badConfig', message })
+    })
+  return null
+}

@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest'
+import { type RoutedWindow, SignInRouter, windowFor } from './routing.ts'
+
+const home = { context: null }
+const prod = { context: { id: '/home/ada/config#prod', name: 'prod' } }
+const dev = { context: { id: '/home/ada/config#dev', name: 'dev' } }
+
+it.each([
+  ['#/c/prod/policies', prod],
+  ['#/c/%2Fhome%2Fada%2Fconfig%23dev', dev],
+  ['#/c/staging', home],
+  ['#/settings', home],
+])('routes the link %s', (address, window) => {
+  expect(windowFor({ type: 'link', address }, [home, prod, dev])).toBe(window)
+})
+
+it('routes commands and files to the front window, if there is one', () => {
+  expect(windowFor({ type: 'command', command: 'palette' }, [dev, prod])).toBe(dev)
+  expect(windowFor({ type: 'files', paths: ['/a'], as: 'objects' }, [dev, prod])).toBe(dev)
+  expect(windowFor({ type: 'link', address: '#/c/prod' }, [])).toBeUndefined()
+})
+
+it('shows a sign-in where it started and where its context is shown', () => {
+  const router = new SignInRouter<RoutedWindow>()
+  const signIn = { id: 1, context: prod.context.id, command: 'login', isInteractive: true, output: [] }
+  const prompted = (windows: readonly RoutedWindow[]) =>
+    [...router.route([signIn], windows)].flatMap(([window, prompts]) => (prompts.length > 0 ? [window] : []))
+  expect(prompted([])).toEqual([])
+  expect(prompted([home, dev, prod])).toEqual([home, prod])
+  expect(prompted([dev, home, prod])).toEqual([home, prod])
+  // The window in which the sign-in started was closed.
+  expect(prompted([dev])).toEqual([dev])
+})

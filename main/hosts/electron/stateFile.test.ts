@@ -1,0 +1,28 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { WindowFiles } from './stateFile.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'window-files-'))
+const files = new WindowFiles(folder, { error: message => expect.unreachable(message) })
+afterAll(() => rmSync(folder, { recursive: true }))
+
+it('reads the position of a single-window release as window 0', () => {
+  const released = { bounds: { x: 1, y: 2, width: 1200, height: 800 }, isMaximised: true }
+  const other = { ...released, isMaximised: false }
+  writeFileSync(join(folder, 'window.json'), JSON.stringify(released))
+  files.writeState(1, other)
+  expect([0, 1, 2].map(index => files.readState(index))).toEqual([released, other, null])
+})
+
+it.each([
+  ['[2,1]', [2, 1]],
+  ['[1,1,-1,0.5,"../x",null]', [1]],
+  ['[]', [0]],
+  ['{}', [0]],
+  ['[1', [0]],
+])('restores the windows %s as %j', (text, indexes) => {
+  writeFileSync(join(folder, 'open-windows.json'), text)
+  expect(files.readOpen()).toEqual(indexes)
+})

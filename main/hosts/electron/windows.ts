@@ -1,0 +1,186 @@
+import type { BrowserWindow } from 'electron'
+import { Observable, observeState, type ReadonlyObservable } from '../../../shared/flow/index.ts'
+import type { EngineHandlers, Handlers, HostCommand, RunningSignIn } from '../../../shared/ipc/index.ts'
+import type { RouterLog } from '../../ipc/index.ts'
+import { addContextMenu } from './contextMenu.ts'
+import { confirmAndOpenLink } from './openLink.ts'
+import { pickPaths } from './pick.ts'
+import { type NewRequest, RequestQueue } from './requests.ts'
+import { type RoutedWindow, SignInRouter, windowFor } from './routing.ts'
+import type { WindowFiles } from './stateFile.ts'
+import { connectWindow } from './transport.ts'
+import { watchPage } from './trouble.ts'
+import { bringForward, type OpenedWindow, openWindow } from './window.ts'
+
+interface AppWindow extends OpenedWindow {
+  /** Selects the saved position, tabs and dock. */
+  readonly index: number
+  readonly requests: RequestQueue
+  readonly signIns: Observable<readonly RunningSignIn[]>
+  isClosing: boolean
+  commands: readonly HostCommand[]
+  context: RoutedWindow['context']
+}
+
+export interface WindowsOptions {
+  readonly preload: string
+  readonly files: WindowFiles
+  readonly handlers: EngineHandlers
+  readonly signIns: ReadonlyObservable<readonly RunningSignIn[]>
+  readonly log: RouterLog
+  readonly isQuitting: () => boolean
+  /** Called before the last window closes. Return false to keep it open. */
+  readonly mayCloseLast: () => boolean
+  /** Called when the network is back. */
+  readonly online: () => void
+}
+
+/** These commands open a window if there is none, as on macOS after the last window closed. */
+const windowlessCommands: readonly HostCommand[] = ['settings', 'contexts', 'openKubeconfig', 'openDump']
+
+/** The app's windows. They share one engine, and each has its own connection to it. */
+export class Windows {
+  /** The menu commands that the front window can run. */
+  readonly commands = new Observable(windowlessCommands)
+  readonly #options: WindowsOptions
+  readonly #signInRouter = new SignInRouter<AppWindow>()
+  /** The most recently focused first. */
+  #windows: readonly AppWindow[] = []
+
+  constructor(options: WindowsOptions) {
+    this.#options = options
+    options.signIns.subscribe(() => this.#refresh())
+  }
+
+  /** Opens the windows that were open last. */
+  restore(): Promise<unknown> {
+    const indexes = this.#options.isQuitting() ? [] : this.#options.files.readOpen()
+    return Promise.all(indexes.map(index => this.#open(index).shown))
+  }
+
+  openNew(): void {
+    if (this.#windows.length === 0) void this.restore()
+    else if (!this.#options.isQuitting()) {
+      const used = new Set(this.#windows.map(({ index }) => index))
+      let index = 0
+      while (used.has(index)) index++
+      this.#open(index)
+    }
+  }
+
+  /** A window that can be the parent of a dialog. Opens one if necessary. Null while the app quits. */
+  async dialogParent(): Promise<BrowserWindow | null> {
+    const [front] = this.#ensureOpen()
+    await front?.shown
+    if (front === undefined || front.window.isDestroyed()) return null
+    if (front.window.isMinimized()) front.window.restore()
+    return front.window
+  }
+
+  /** Shows and focuses the front window. Opens one if necessary. */
+  reveal(): void {
+    const [front] = this.#ensureOpen()
+    if (front !== undefined) void bringForward(front)
+  }
+
+  /** Passes a menu command, link or files to the right window. */
+  send(request: NewRequest): void {
+    const target = windowFor(request, this.#ensureOpen())
+    if (target === undefined) return
+    target.requests.add(request)
+    void bringForward(target)
+  }
+
+  #ensureOpen(): readonly AppWindow[] {
+    if (this.#windows.length === 0) void this.restore()
+    return this.#windows
+  }
+
+  #open(index: number): AppWindow {
+    const { preload, files, log, isQuitting, mayCloseLast } = this.#options
+    const opened: AppWindow = {
+      ...openWindow({
+        preload,
+        savedState: files.readState(index),
+        near: this.#windows[0]?.window.getNormalBounds() ?? null,
+        saveState: state => files.writeState(index, state),
+      }),
+      index,
+      requests: new RequestQueue(),
+      signIns: new Observable<readonly RunningSignIn[]>([]),
+      isClosing: false,
+      commands: [],
+      context: null,
+    }
+    const { window } = opened
+    const others = (): readonly AppWindow[] => this.#windows.filter(other => other !== opened)
+    window.on('focus', () => {
+      if (this.#windows.includes(opened)) this.#setWindows([opened, ...others()])
+    })
+    window.on('close', event => {
+      // A taskbar's Close All sends `close` to every window before the first one has closed.
+      if (others().some(other => !other.isClosing) || mayCloseLast()) opened.isClosing = true
+      else event.preventDefault()
+    })
+    window.once('closed', () => {
+      this.#setWindows(others())
+      // The windows that close with the app, or else the last one, open again next time.
+      if (!isQuitting() && this.#windows.length > 0) this.#saveOpen()
+    })
+    addContextMenu(window)
+    watchPage(window, log)
+    connectWindow(window, this.#handlersFor(opened), log, () => {
+      opened.commands = []
+      opened.requests.dropCommands()
+      this.#refresh()
+    })
+    this.#setWindows([opened, ...this.#windows])
+    this.#saveOpen()
+    return opened
+  }
+
+  #handlersFor(opened: AppWindow): Handlers {
+    const { window, index, requests, signIns } = opened
+    return {
+      ...this.#options.handlers,
+      'signIns.running': (_params, notify) => observeState(signIns, notify),
+      'host.window': (_params, notify) => observeState(new Observable(index), notify),
+      'host.requests': (_params, notify) => observeState(requests.pending, notify),
+      'host.answered': async ({ id }) => {
+        requests.answered(id)
+        return null
+      },
+      'host.offer': async ({ commands, context }) => {
+        opened.commands = commands
+        opened.context = context
+        this.#refresh()
+        return null
+      },
+      'host.online': async () => {
+        this.#options.online()
+        return null
+      },
+      'host.newWindow': async () => {
+        this.openNew()
+        return null
+      },
+      'host.openLink': ({ url }) => confirmAndOpenLink(window, url),
+      'host.pickPaths': ({ title, what }) => pickPaths(window, title, what),
+    }
+  }
+
+  #setWindows(windows: readonly AppWindow[]): void {
+    this.#windows = windows
+    this.#refresh()
+  }
+
+  #refresh(): void {
+    this.commands.set(this.#windows[0]?.commands ?? windowlessCommands)
+    for (const [window, prompts] of this.#signInRouter.route(this.#options.signIns.get(), this.#windows))
+      if (prompts.length > 0 || window.signIns.get().length > 0) window.signIns.set(prompts)
+  }
+
+  #saveOpen(): void {
+    this.#options.files.writeOpen(this.#windows.map(({ index }) => index).reverse())
+  }
+}

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest'
+import { defaultSettings } from './defaultSettings.ts'
+import { layoutOf, layoutPatch } from './windowLayout.ts'
+
+const tabsWith = (address: string) => ({ prod: { addresses: [address], active: 0 } })
+const dock = { isOpen: true, height: 300, logs: [] }
+
+it('gives the layout of a single-window release to window 0 only', () => {
+  const released = { ...defaultSettings, tabs: tabsWith('#/c/prod/policies'), dock }
+  expect(layoutOf(released, 0)).toEqual({ tabs: released.tabs, dock })
+  expect(layoutOf(released, 1)).toEqual({ tabs: {}, dock: defaultSettings.dock })
+})
+
+it('keeps the tabs of each window on the same context', () => {
+  let settings = defaultSettings
+  for (const window of [2, 0, 1])
+    settings = { ...settings, ...layoutPatch(settings, window, { tabs: tabsWith(`#${window}`) }) }
+  settings = { ...settings, ...layoutPatch(settings, 1, { dock }) }
+  expect([0, 1, 2].map(window => layoutOf(settings, window))).toEqual([
+    { tabs: tabsWith('#0'), dock: defaultSettings.dock },
+    { tabs: tabsWith('#1'), dock },
+    { tabs: tabsWith('#2'), dock: defaultSettings.dock },
+  ])
+})

@@ -1,0 +1,229 @@
+// Several windows, menu accelerators and the quit question, on the mock.
+
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { test as base, expect, type Page } from '@playwright/test'
+import { settingsFolder } from '../../../main/settings/folder.ts'
+import type { Desktop } from '../../electron/desktop.ts'
+import { recorded, startOnStandIn } from '../../electron/standIn.ts'
+import { isolatedEnv } from '../../support/cli.ts'
+import { goTo, openPods, openTabs } from '../navigation.ts'
+import { answerDialogs, choose, quitClean, saidBy } from './journeys.ts'
+import { type ShellCluster, startShellCluster } from './shellCluster.ts'
+
+const test = base.extend<{ cluster: ShellCluster }>({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructured argument
+  cluster: async ({}, use) => {
+    const cluster = await startShellCluster()
+    await use(cluster)
+    await cluster.close()
+  },
+})
+
+test.skip(process.platform === 'win32', 'the mock can pose as another system only on POSIX')
+
+const terminal = (page: Page) => page.locator('[data-terminal]')
+const tabTitles = (page: Page) => openTabs(page).getByRole('link')
+const openCorp = (page: Page) => page.getByRole('row', { name: /^corp/ }).dblclick()
+
+const windowsOf = (desktop: Desktop) =>
+  desktop.evaluate(
+    ({ BrowserWindow }) =>
+      BrowserWindow.getAllWindows().map(window => ({
+        isVisible: window.isVisible(),
+        zoomLevel: window.webContents.zoomLevel,
+        ...window.getBounds(),
+      })),
+    null,
+  )
+
+const openUrl = (desktop: Desktop, url: string) =>
+  desktop.evaluate(({ app }, link) => app.emit('open-url', { preventDefault: () => undefined }, link), url)
+
+async function openShell(page: Page): Promise<void> {
+  await openPods(page)
+  await page.getByRole('row', { name: /cart-/ }).first().click()
+  await page.keyboard.press('s')
+  await expect(terminal(page)).toContainText('$')
+}
+
+async function expectQuitQuestion(desktop: Desktop): Promise<void> {
+  await expect
+    .poll(() => saidBy(desktop))
+    .toEqual([
+      { message: 'Quit Gatehouse?', detail: expect.stringMatching(/Terminal in shop\/cart-\S+ \(corp\)$/) },
+    ])
+  expect((await recorded(desktop)).blockingDialogs).toEqual([])
+}
+
+test('Linux: two windows on a small Wayland screen', async ({ cluster }) => {
+  const screen = '[{"x":0,"y":0,"width":1280,"height":712}]'
+  const env = { ...cluster.env, STAND_IN_PLATFORM: 'linux', STAND_IN_WAYLAND: '1', STAND_IN_DISPLAYS: screen }
+  const desktop = await startOnStandIn({ home: cluster.home, env })
+  const first = desktop.page
+  await expect.poll(() => windowsOf(desktop)).toMatchObject([{ isVisible: true, width: 1280, height: 672 }])
+  await openCorp(first)
+  await zoomsWithEveryKey(desktop)
+  await openShell(first)
+  await opensTerminalLink(desktop, cluster.link)
+  const second = await desktop.nextWindow(() => first.keyboard.press('Control+Shift+N'))
+  await routesCommandsAndLinks(desktop, second)
+  await sharesTerminal(first, second, cluster)
+
+  await test.step('each window saves its own tabs of one context', async () => {
+    const file = join(settingsFolder(isolatedEnv(cluster.home), 'linux'), 'settings.json')
+    const saved = async () => {
+      const { tabs, windows } = JSON.parse(await readFile(file, 'utf8'))
+      return [tabs, windows[1]?.tabs].map(each => JSON.stringify(each))
+    }
+    await expect
+      .poll(saved)
+      .toEqual([expect.stringContaining('/webhooks'), expect.stringContaining('/policies')])
+    await answerDialogs(desktop, 0)
+    await first.keyboard.press('Control+Shift+ArrowUp')
+    await first.keyboard.press('Control+q')
+    await expectQuitQuestion(desktop)
+    await answerDialogs(desktop, 1)
+    await quitClean(desktop)
+  })
+  await restoresBothWindows(await startOnStandIn({ home: cluster.home, env }))
+})
+
+async function zoomsWithEveryKey(desktop: Desktop): Promise<void> {
+  for (const [keys, zoomLevel] of [
+    ['Equal', 0.5],
+    ['Shift+Equal', 1],
+    ['NumpadAdd', 1.5],
+    ['NumpadSubtract', 1],
+    ['0', 0],
+  ] as const) {
+    await desktop.page.keyboard.press(`Control+${keys}`)
+    await expect.poll(() => windowsOf(desktop)).toMatchObject([{ zoomLevel }])
+  }
+}
+
+async function opensTerminalLink(desktop: Desktop, link: string): Promise<void> {
+  await desktop.evaluate(({ shell }) => {
+    const opened: string[] = []
+    Object.assign(shell, { opened, openExternal: async (url: string) => opened.push(url) })
+  }, null)
+  for (const [button, opened] of [
+    [0, []],
+    [2, [link]],
+  ] as const) {
+    await answerDialogs(desktop, button)
+    const position = { x: 40, y: 8 }
+    const screen = terminal(desktop.page).locator('.xterm-screen')
+    await screen.hover({ position })
+    await expect(terminal(desktop.page).locator('.xterm-cursor-pointer')).toBeAttached()
+    await screen.click({ position, modifiers: ['Control'] })
+    await expect
+      .poll(() => saidBy(desktop))
+      .toEqual([
+        { message: `Open ${new URL(link).host} in your browser?`, detail: expect.stringContaining(link) },
+      ])
+    expect(await desktop.evaluate(({ shell }) => Reflect.get(shell, 'opened'), null)).toEqual(opened)
+  }
+}
+
+async function routesCommandsAndLinks(desktop: Desktop, second: Page): Promise<void> {
+  const first = desktop.page
+  await expect(second.getByRole('grid', { name: 'Contexts' })).toBeVisible()
+  await expect
+    .poll(() => windowsOf(desktop))
+    .toMatchObject([{ x: 0 }, { isVisible: true, x: 32, height: 640 }])
+  await choose(desktop, 'settings')
+  await expect(second).toHaveURL(/#\/settings/)
+  await expect(first).toHaveURL(/v1\/pods/)
+  await openUrl(desktop, 'gatehouse://c/corp/webhooks')
+  await expect(first).toHaveURL(/webhooks/)
+  await expect(second).toHaveURL(/#\/settings/)
+  await second.keyboard.press('Control+1')
+  await goTo(second, 'policies')
+  await expect(tabTitles(second)).toHaveText(['Policies'])
+  await expect(tabTitles(first)).toHaveText(['Webhooks'])
+}
+
+async function sharesTerminal(first: Page, second: Page, { widths }: ShellCluster): Promise<void> {
+  const firstWidth = widths.at(-1) ?? 0
+  await second.keyboard.press('Control+j')
+  await expect(terminal(second)).toContainText('$')
+  await expect.poll(() => widths.at(-1)).toBeLessThan(firstWidth)
+  await terminal(first).click()
+  await first.keyboard.type('x')
+  await expect.poll(() => widths.at(-1)).toBe(firstWidth)
+}
+
+async function restoresBothWindows(desktop: Desktop): Promise<void> {
+  const pages = () =>
+    desktop.page
+      .context()
+      .pages()
+      .filter(page => page.url().includes('index.html'))
+  await expect.poll(() => pages().length).toBe(2)
+  const titles: (string | null)[] = []
+  for (const page of pages()) {
+    await openCorp(page)
+    await expect(tabTitles(page)).toHaveCount(1)
+    titles.push(await tabTitles(page).textContent())
+  }
+  expect(titles.sort()).toEqual(['Policies', 'Webhooks'])
+
+  await test.step('closing all windows at once asks before the last one closes', async () => {
+    await openShell(desktop.page)
+    await answerDialogs(desktop, 0)
+    await desktop.evaluate(({ BrowserWindow }) => {
+      for (const window of BrowserWindow.getAllWindows()) window.close()
+    }, null)
+    await expectQuitQuestion(desktop)
+    await expect.poll(() => windowsOf(desktop)).toHaveLength(1)
+    await answerDialogs(desktop, 1)
+    await quitClean(desktop)
+  })
+}
+
+test('macOS: terminal shortcuts, and running without a window', async ({ cluster }) => {
+  const env = { ...cluster.env, STAND_IN_PLATFORM: 'darwin', SHELL: '/bin/sh' }
+  const desktop = await startOnStandIn({ home: cluster.home, env })
+  const closeWindow = async (page: Page): Promise<void> => {
+    await expect(page.getByRole('navigation', { name: 'Contexts' })).toBeVisible()
+    // The page may close before the keys are released.
+    await page.keyboard.press('Meta+Shift+W').catch(() => undefined)
+    await expect.poll(() => windowsOf(desktop)).toEqual([])
+  }
+  let { page } = desktop
+  await openCorp(page)
+  await openShell(page)
+
+  await test.step('⌘⇧C in a terminal does not leave the view', async () => {
+    await page.keyboard.press('Meta+Shift+C')
+    await page.keyboard.press('Meta+Equal')
+    await expect.poll(() => windowsOf(desktop)).toMatchObject([{ zoomLevel: 0.5 }])
+    await choose(desktop, 'shortcuts')
+    const sheet = page.getByRole('dialog', { name: 'Keyboard shortcuts' })
+    await expect(sheet).toContainText('Mod C or Mod V')
+    await expect(page).toHaveURL(/v1\/pods/)
+    await sheet.getByRole('button', { name: 'Close' }).last().click()
+  })
+
+  await test.step('activating the app opens a window', async () => {
+    await closeWindow(page)
+    page = await desktop.nextWindow(() => desktop.evaluate(({ app }) => app.emit('activate'), null))
+    await expect(page.getByRole('grid', { name: 'Contexts' })).toBeVisible()
+  })
+
+  await test.step('a link, a menu command and the quit question each open a window', async () => {
+    await closeWindow(page)
+    page = await desktop.nextWindow(() => openUrl(desktop, 'gatehouse://c/corp/webhooks'))
+    await expect(page).toHaveURL(/webhooks/)
+    await closeWindow(page)
+    page = await desktop.nextWindow(() => choose(desktop, 'settings'))
+    await expect(page).toHaveURL(/#\/settings/)
+    await closeWindow(page)
+    await answerDialogs(desktop, 0)
+    await desktop.evaluate(({ app }) => app.quit(), null)
+    await expectQuitQuestion(desktop)
+  })
+  await answerDialogs(desktop, 1)
+  await quitClean(desktop)
+})

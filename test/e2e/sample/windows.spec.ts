@@ -1,0 +1,33 @@
+import { test as base, expect } from '@playwright/test'
+import { type App, startApp } from '../app.ts'
+import { watchFaults } from '../faults.ts'
+import { goTo, openPods, openTabs, runCommand } from '../navigation.ts'
+
+// The usual fixture treats every pop-up as a fault.
+const test = base.extend<{ app: App }>({
+  app: async ({ page }, use) => {
+    const faults = await watchFaults(page)
+    const app = await startApp()
+    await use(app)
+    await app.stop()
+    expect(faults).toEqual([expect.stringMatching(/^window: /)])
+  },
+})
+
+test('New window opens a browser tab that keeps its own tabs across a reload', async ({ page, app }) => {
+  await page.goto(app.address)
+  await openPods(page)
+  const [second] = await Promise.all([page.waitForEvent('popup'), runCommand(page, 'new window')])
+  await goTo(second, 'policies')
+  await expect(openTabs(second).getByRole('link')).toHaveText(['Policies'])
+  await openTabs(second).getByRole('link').dblclick()
+  await goTo(second, 'webhooks')
+  await expect(openTabs(second).getByRole('link')).toHaveText(['Policies', 'Webhooks'])
+  await page.reload()
+  await expect(openTabs(page).getByRole('link')).toHaveText(['Pods'])
+  // The first tab's index is free now, and the second tab must not take it.
+  await page.close()
+  await second.reload()
+  await expect(openTabs(second).getByRole('link')).toHaveText(['Policies', 'Webhooks'])
+  await second.close()
+})
