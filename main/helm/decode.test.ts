@@ -42,6 +42,7 @@ const withConfig = (config: string): string => twice(gzipSync(`{"name":"web","in
 it.each([
   ['600,000 keys and values', `[${'{},'.repeat(releaseLimits.nodes)}{}]`],
   ['100 levels of nesting', `${'['.repeat(100)}${']'.repeat(100)}`],
+  ['16,000,000 characters of indentation', `${'['.repeat(90)}${'1,'.repeat(100_000)}1${']'.repeat(90)}`],
   ['1,000,000 lines', JSON.stringify('\n'.repeat(releaseLimits.lines + 1))],
 ])('refuses a small release that expands to more than %s', (limit, config) => {
   expect(() => decode(withConfig(config))).toThrow(

@@ -22,7 +22,7 @@ interface HelmSetup {
 export function createHelm({ contexts, watches, clock, isSnapshot }: HelmSetup): HandlersOf<'helm'> {
   const worker = new JobWorker<Job>({
     url: workerUrl(import.meta.url, 'helm-worker'),
-    memoryMb: 256,
+    memoryMb: 1024,
     youngMemoryMb: 12,
     timeoutMs: 30_000,
   })

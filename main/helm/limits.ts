@@ -10,8 +10,9 @@ export const releaseLimits = {
   lines: manifestLimits.lines,
   documents: manifestLimits.documents,
   characters: manifestLimits.characters,
-  /** Printing indents every line by its depth. */
   depth: 100,
+  /** The spaces that printing the values as YAML would add. */
+  indentation: 16_000_000,
 } as const
 
 const units = {
@@ -20,6 +21,7 @@ const units = {
   characters: 'characters',
   documents: 'documents',
   depth: 'levels of nesting',
+  indentation: 'characters of indentation',
 }
 
 export function formatLimit(limit: keyof typeof units): string {
@@ -28,25 +30,43 @@ export function formatLimit(limit: keyof typeof units): string {
 
 /**
  * The first limit that a JSON text exceeds, or null. The worker's heap limit is not enough, because
- * `JSON.parse` cannot be interrupted and can allocate 40 times the size of the text.
+ * V8 aborts the whole process if a single operation, such as `JSON.parse`, goes far beyond it.
  */
-export function exceededLimit(json: Uint8Array): string | null {
-  let [nodes, depth, lines] = [0, 0, 0]
+export function exceededLimit(json: Buffer): string | null {
+  let [nodes, depth, lines, indentation] = [0, 0, 0, 0]
   let inString = false
   for (let index = 0; index < json.length; index++) {
     const byte = json[index]
     if (byte === quote) inString = !inString
     else if (inString) {
-      if (byte === backslash && json[++index] === letterN && ++lines > releaseLimits.lines)
-        return formatLimit('lines')
+      if (byte !== backslash || !isLineFeed(json, ++index)) continue
+      if (++lines > releaseLimits.lines) return formatLimit('lines')
+      indentation += 2 * depth
     } else if (byte === closeBrace || byte === closeBracket) depth--
     else if (byte === openBrace || byte === openBracket || byte === comma || byte === colon) {
       if (++nodes > releaseLimits.nodes) return formatLimit('nodes')
       if (byte !== comma && byte !== colon && ++depth > releaseLimits.depth) return formatLimit('depth')
+      if (byte !== colon) indentation += 2 * depth
     }
   }
-  return null
+  return indentation > releaseLimits.indentation ? formatLimit('indentation') : null
 }
 
-const [quote, backslash, letterN, comma, colon, openBrace, closeBrace, openBracket, closeBracket] =
-  Buffer.from('"\\n,:{}[]')
+/** After a backslash: `n`, or `u000a` and the other control characters that start like it. */
+function isLineFeed(json: Buffer, at: number): boolean {
+  return json[at] === letterN || (json[at] === letterU && json[at + 3] === zero && json[at + 2] === zero)
+}
+
+const [
+  quote,
+  backslash,
+  letterN,
+  letterU,
+  zero,
+  comma,
+  colon,
+  openBrace,
+  closeBrace,
+  openBracket,
+  closeBracket,
+] = Buffer.from('"\\nu0,:{}[]')
