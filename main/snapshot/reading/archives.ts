@@ -75,10 +75,11 @@ export async function* tarEntries(source: AsyncIterable<Uint8Array>): AsyncGener
   try {
     for await (const entry of unpacking) {
       const { name, type, size = 0 } = entry.header
+      // The reader's iterator has no `return`, because destroying an entry would stall the whole archive.
+      const chunks = (entry as AsyncIterable<Uint8Array>)[Symbol.asyncIterator]()
       if (type === 'file' || type === 'contiguous-file')
-        yield { name, size, bytes: entry as AsyncIterable<Uint8Array> }
-      // What was not read of it has to pass.
-      entry.resume()
+        yield { name, size, bytes: { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) } }
+      while ((await chunks.next()).done !== true);
     }
   } finally {
     input.destroy()

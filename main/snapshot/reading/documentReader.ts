@@ -2,6 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { fieldsOf, isMapping, parseExact, stringOf } from '../../../shared/kube/index.ts'
 import {
   type Anchors,
+  findOversized,
   type LineGap,
   manifestLimits,
   readObjects,
@@ -177,6 +178,12 @@ export class DocumentReader implements SplitSink {
         // The manifest reader accepts flow-style YAML, or else locates the error.
         if (!(error instanceof SyntaxError)) throw error
       }
+    }
+    // Counting first needs no tree, which would take 200 MB before it reaches the limit.
+    const oversized = text.length > maxNativeJsonLength ? findOversized([{ text }]) : undefined
+    if (oversized !== undefined) {
+      this.problem(line, oversized.message)
+      return []
     }
     const read = readValues(text, { firstLine: line, gap, anchors: this.#anchors })
     if (read.ok) return read.values

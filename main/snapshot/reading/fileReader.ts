@@ -86,9 +86,8 @@ export class FileReader {
       await read()
     } catch (error) {
       if (error instanceof DumpTooLarge) throw error
-      const words =
-        error instanceof Refused ? error.message : `Cannot read the whole file: ${failureWords(error)}.`
-      this.#options.problems.add(label, 0, words)
+      if (error instanceof Refused) this.#options.problems.addFirst(label, error.message)
+      else this.#options.problems.add(label, 0, `Cannot read the whole file: ${failureWords(error)}.`)
     }
   }
 

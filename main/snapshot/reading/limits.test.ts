@@ -4,7 +4,7 @@ import { DumpTooLarge } from './intake.ts'
 import { defaultLimits } from './limits.ts'
 import { Problems } from './problems.ts'
 import { readDump } from './readDump.ts'
-import { configMap, configMapYaml, folderForEachTest, zipOf } from './underTest.ts'
+import { configMap, configMapYaml, folderForEachTest, tarOf, zipOf } from './underTest.ts'
 
 const folder = folderForEachTest()
 const limits = {
@@ -28,7 +28,7 @@ it.each([
 ])('stops reading a file after too many %s', async (_what, object, filler) => {
   const { all, problems } = await read(object('a') + filler.repeat(800_000 / filler.length) + object('b'))
   expect(all).toEqual(['/configmaps a/a', '/namespaces /a'])
-  expect(problems.at(-1)).toMatch(/Skipped the rest of the file after more than .* without a readable object/)
+  expect(problems[0]).toMatch(/Skipped the rest of the file after more than .* without a readable object/)
 })
 
 it.each([yaml, json])('reads past a long container log: %#', async object => {
@@ -38,6 +38,17 @@ it.each([yaml, json])('reads past a long container log: %#', async object => {
     problems: [],
     objects: 2,
   })
+})
+
+it.each([
+  ['b.yaml', '\n', /without a readable object/],
+  ['b.zip', 'PK\x03\x04', /zip file inside another archive/],
+])('reads the files of a tar after a refused %s', async (name, filler, message) => {
+  const tar = await tarOf({ [name]: Buffer.alloc(3_000_000, filler), 'c.yaml': configMapYaml('c') })
+  const file = await folder.write('a.tar', tar)
+  const { objects, problems } = await folder.read([file], { ...limits, innerZipBytes: 1000 })
+  expect(problems[0]).toMatch(message)
+  expect(objects).toBe(1)
 })
 
 it('shares the expansion allowance among the files of an archive', async () => {

@@ -26,7 +26,7 @@ export const defaultLimits: Limits = {
   files: 500_000,
   expandedBytes: 16 * 1024 * megabyte,
   ratio: 400,
-  ratioFrom: 64 * megabyte,
+  ratioFrom: 32 * megabyte,
   nesting: 4,
   objectBytes: 15 * megabyte,
   bytesWithoutObject: 32 * megabyte,

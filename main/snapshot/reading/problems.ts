@@ -31,6 +31,13 @@ export class Problems {
       ...(isDuplicate ? { isDuplicate } : {}),
     })
   }
+
+  /** For a limit that stopped the reading, which must not get lost among the problems that led to it. */
+  addFirst(file: string, message: string): void {
+    this.#count++
+    this.#kept.unshift({ file, message })
+    this.#kept.splice(mostKept)
+  }
 }
 
 /** The system's words for a failure to read, without the path, which stands beside it. */
