@@ -28,6 +28,8 @@ import { benchManifests } from './manifests.ts'
 import { benchMap } from './map.ts'
 import { benchMemory } from './memory.ts'
 import { benchNetwork } from './network.ts'
+import { benchNetworkGrowth } from './networkGrowth.ts'
+import { benchOversized } from './oversized.ts'
 import { benchPods } from './pods.ts'
 import { benchPolicies } from './policies.ts'
 import { benchPolicyTests } from './policyTests.ts'
@@ -58,6 +60,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   policies: benchPolicies,
   violations: () => benchViolations(),
   network: benchNetwork,
+  networkGrowth: benchNetworkGrowth,
   search: benchSearch,
   contexts: benchContexts,
   start: benchStart,
@@ -74,6 +77,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   watches: benchWatches,
   dump: benchDump,
   manifests: benchManifests,
+  oversized: benchOversized,
   logs: benchLogs,
   logScaling: benchLogScaling,
   scenarios: benchScenarios,

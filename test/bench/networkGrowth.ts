@@ -1,0 +1,78 @@
+/** The CPU time of `gatehouse network` for 300 and 3,000 workloads, each of which accepts one other. */
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { costOfCommand } from './cost.ts'
+import { percentile, report } from './figures.ts'
+import { withFolder } from './product.ts'
+
+/** Nine objects, in a namespace with nine other applications. */
+function application(index: number): readonly object[] {
+  const [name, namespace] = [`app${index}`, `ns${Math.floor(index / 10)}`]
+  const labels = { app: name }
+  const object = (apiVersion: string, kind: string, fields: object, metadata: object = {}): object => ({
+    apiVersion,
+    kind,
+    metadata: { name, namespace, labels, creationTimestamp: '2026-01-01T00:00:00Z', ...metadata },
+    ...fields,
+  })
+  const ownedBy = (kind: string) => ({
+    ownerReferences: [{ apiVersion: 'apps/v1', kind, name, uid: `${kind}-${name}`, controller: true }],
+  })
+  const spec = {
+    serviceAccountName: name,
+    containers: [{ name: 'c', image: 'app:1', ports: [{ containerPort: 8080 }] }],
+  }
+  const workload = {
+    spec: { replicas: 2, selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
+  }
+  const rbac = 'rbac.authorization.k8s.io'
+  const from = [{ podSelector: { matchLabels: { app: `app${index - 1}` } } }]
+  return [
+    object('apps/v1', 'Deployment', workload),
+    object('apps/v1', 'ReplicaSet', workload, ownedBy('Deployment')),
+    ...[2 * index, 2 * index + 1].map(pod =>
+      object(
+        'v1',
+        'Pod',
+        { spec, status: { phase: 'Running', podIP: `10.0.${pod >> 8}.${pod & 255}` } },
+        { name: `${name}-${pod}`, ...ownedBy('ReplicaSet') },
+      ),
+    ),
+    object('v1', 'Service', { spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] } }),
+    object('v1', 'ServiceAccount', {}),
+    object(`${rbac}/v1`, 'Role', { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }] }),
+    object(`${rbac}/v1`, 'RoleBinding', {
+      roleRef: { apiGroup: rbac, kind: 'Role', name },
+      subjects: [{ kind: 'ServiceAccount', name, namespace }],
+    }),
+    object('networking.k8s.io/v1', 'NetworkPolicy', {
+      spec: { podSelector: { matchLabels: labels }, ingress: [{ from, ports: [{ port: 8080 }] }] },
+    }),
+  ]
+}
+
+async function cpuSecondsFor(workloads: number, home: string): Promise<number> {
+  const file = join(home, 'applications.json')
+  const objects = Array.from({ length: workloads }, (_, index) => application(index)).flat()
+  await writeFile(file, objects.map(object => JSON.stringify(object)).join('\n'))
+  const runs: number[] = []
+  while (runs.length < 3) {
+    const { cpuSeconds, output } = await costOfCommand(
+      ['network', '--snapshot', file, '--assume-complete'],
+      home,
+    )
+    // Each workload reaches external addresses, and nine of ten reach the next workload.
+    const connections = output.match(/ -> /g)?.length
+    if (connections !== (workloads * 19) / 10) throw new Error(`found ${connections} connections`)
+    runs.push(cpuSeconds)
+  }
+  report(`network.${workloads}-workloads.cpu`, percentile(runs, 0.5), 's')
+  return percentile(runs, 0.5)
+}
+
+export function benchNetworkGrowth(): Promise<void> {
+  return withFolder(async ({ path: home }) => {
+    const small = await cpuSecondsFor(300, home)
+    report('network.growth', (await cpuSecondsFor(3000, home)) / small, 'times', '3')
+  })
+}
