@@ -31,8 +31,8 @@ export function createProgram(): Command {
     .showHelpAfterError('Run with --help for usage.')
     .exitOverride()
     .hook('preAction', (_program, command) => {
-      // CI logs interpret escape sequences too. Piped data formats, such as JSON, stay unchanged.
-      const { output = 'text' } = command.opts()
+      // CI logs interpret escape sequences too. Piped data, such as JSON or a diff, stays unchanged.
+      const { output = command.name() === 'diff' ? 'diff' : 'text' } = command.opts()
       if (output === 'text' && !process.stdout.isTTY) escapeWrites(process.stdout)
     })
   addServe(program)
