@@ -7,7 +7,7 @@ import { announce } from '../ui/index.ts'
 
 const windowIndex = create<number | null>()(() => null)
 const pageKey = 'gatehouse.page'
-const page = takePageId()
+let page: string | undefined
 
 /** The ID is in sessionStorage only between two loads, because a duplicated tab gets a copy of that storage. */
 function takePageId(): string {
@@ -20,6 +20,7 @@ function takePageId(): string {
 
 /** Holds the index under which this window saves its layout. */
 export function useWindowIndex(): void {
+  page ??= takePageId()
   const { value } = useStream('host.window', { page })
   useEffect(() => windowIndex.setState(value, true), [value])
 }
