@@ -14,7 +14,7 @@ interface SpawnOptions extends WorkerLimits {
 }
 
 /** Electron's V8 has 4 GB for all heaps of the process, and aborts the app when they are used up. */
-const maxElectronMemoryMb = 1024
+export const maxElectronMemoryMb = 1024
 
 export function spawnWorker({ url, memoryMb, youngMemoryMb, data, onExit }: SpawnOptions): Worker {
   const maxMemoryMb = process.versions.electron === undefined ? memoryMb : maxElectronMemoryMb

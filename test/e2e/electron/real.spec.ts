@@ -1,7 +1,9 @@
-import { test } from '@playwright/test'
+import { expect, test } from '@playwright/test'
 import { electronBinary } from '../../../build/electron.ts'
+import { maxElectronMemoryMb } from '../../../main/workers/spawn.ts'
 import { startOnElectron } from '../../electron/real.ts'
-import { desktopJourneys } from './journeys.ts'
+import { openPods } from '../navigation.ts'
+import { desktopJourneys, quitClean } from './journeys.ts'
 
 test.describe('on the real Electron', () => {
   test.skip(
@@ -9,4 +11,21 @@ test.describe('on the real Electron', () => {
     'Electron’s binary is not here: it is downloaded on first use, which needs the internet',
   )
   desktopJourneys(startOnElectron)
+
+  test('survives a worker that exhausts the largest heap that Gatehouse allows', async () => {
+    const desktop = await startOnElectron()
+    const code = await desktop.evaluate((_electron, maxOldGenerationSizeMb) => {
+      const { Worker } = process.getBuiltinModule('node:worker_threads')
+      // Small allocations, because Node can stop a worker only if the last one fits into its reserve.
+      const script = 'const kept = []; for (;;) kept.push(new Array(10_000).fill(0))'
+      const worker = new Worker(script, { eval: true, resourceLimits: { maxOldGenerationSizeMb } })
+      return new Promise(resolve =>
+        worker.once('error', error => resolve(Reflect.get(Object(error), 'code'))),
+      )
+    }, maxElectronMemoryMb)
+    expect(code).toBe('ERR_WORKER_OUT_OF_MEMORY')
+    await openPods(desktop.page)
+    await expect(desktop.page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
+    await quitClean(desktop)
+  })
 })

@@ -39,6 +39,12 @@ test.describe('on the stand-in', () => {
       await expect(
         desktop.evaluate(({ dialog }) => dialog.showMessageBox({ message: 'unasked' }), null),
       ).rejects.toThrow(/No test answers/)
+      await expect(
+        desktop.evaluate(
+          () => void new (process.getBuiltinModule('node:worker_threads').Worker)('', { eval: true }),
+          null,
+        ),
+      ).rejects.toThrow(/could exhaust the 4 GB/)
     })
     await test.step('the page sees nothing of the preload script but what it exposes', async () => {
       const seen = await desktop.page.evaluate(() => {

@@ -1,5 +1,10 @@
 // Preloaded with `node --import`: whatever asks for `electron` gets the stand-in.
 import { registerHooks } from 'node:module'
+import electronPackage from 'electron/package.json' with { type: 'json' }
+import { emulateHeapCap } from './heap.ts'
+
+Reflect.set(process.versions, 'electron', electronPackage.version)
+emulateHeapCap()
 
 const standIn = new URL('./electron.ts', import.meta.url).href
 
