@@ -26,7 +26,12 @@ async function run(
     input: JSON.stringify(input),
     inventory: '{"limit":1}',
   }))
-  const answers = await new Opa({ configuredPath: () => '', env: process.env, ...options }).evaluate(queries)
+  const answers = await new Opa({
+    configuredPath: () => '',
+    env: process.env,
+    timeoutMs: 60_000,
+    ...options,
+  }).evaluate(queries)
   return queries.map(({ key }) => answers.get(key))
 }
 

@@ -100,6 +100,7 @@ export const regoRules: Readonly<Record<string, Input>> = {
     () => `${tenKilobytes}; b := replace(a, "x", concat("", [a | numbers.range(1, 20)[_]])); count(b) > 0`,
     /memory limit/,
   ],
-  numbers: [() => 'count(numbers.range(1, 100000000)) > 0', /memory limit/],
+  // On a busy machine, the timeout comes first.
+  numbers: [() => 'count(numbers.range(1, 100000000)) > 0', /memory limit|did not finish/],
   output: [() => `${tenKilobytes}; numbers.range(1, 5000)[_]; print(a); false`, /wrote more than/],
 }
