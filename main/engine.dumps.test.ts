@@ -49,8 +49,7 @@ const stateOf = (context: string): SessionState | undefined =>
 const statusOf = (context: string) => engine.dumps.list.get().find(dump => dump.context === context)?.status
 
 async function until(claim: () => boolean): Promise<void> {
-  for (let tries = 0; tries < 1000 && !claim(); tries++) await new Promise(resolve => setTimeout(resolve, 10))
-  expect(claim()).toBe(true)
+  await expect.poll(claim).toBe(true)
 }
 
 const configMap = (name: string): string =>

@@ -26,6 +26,8 @@ let server: TestServer
 
 beforeEach(async () => {
   home = fs.mkdtempSync(join(tmpdir(), 'oidc-'))
+  // Runs after the engines close, because Windows cannot delete a folder with an open log file.
+  onTestFinished(() => fs.rmSync(home, { recursive: true }))
   file = join(home, 'kubeconfig')
   issuer = await new TestIssuer(pair).listen()
   server = await new TestServer(pair).listen()
@@ -33,7 +35,6 @@ beforeEach(async () => {
 })
 afterEach(async () => {
   await Promise.all([issuer.close(), server.close()])
-  fs.rmSync(home, { recursive: true })
 })
 
 function write(overrides: Record<string, string> = {}): void {

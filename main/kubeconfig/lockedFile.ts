@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { constants, rmSync } from 'node:fs'
 import { access, open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import path from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import type { Clock } from '../../shared/flow/index.ts'
 
 export interface LockOptions {
@@ -12,6 +13,8 @@ export interface LockOptions {
 
 const lockRetryMs = 100
 const maxLockRetries = 100
+const renameRetryMs = 50
+const maxRenameRetries = 40
 
 /** Runs `work` while holding kubectl's `<file>.lock`, both for a symlink and for its target. */
 export async function withFileLock<T>(
@@ -71,9 +74,22 @@ export async function replaceFile(file: string, content: Uint8Array, spareBytes 
     if (created.mode !== mode) await handle.chmod(mode)
     await handle.sync()
     await handle.close()
-    await rename(temporary, target)
+    await renameOver(temporary, target)
   } finally {
     await handle.close()
     await rm(temporary, { force: true })
+  }
+}
+
+/** Windows cannot replace a file while any program has it open, even briefly for reading. */
+async function renameOver(source: string, target: string): Promise<void> {
+  for (let retries = 0; ; retries++) {
+    try {
+      return await rename(source, target)
+    } catch (error) {
+      const isInUse = ['EPERM', 'EACCES', 'EBUSY'].includes((error as NodeJS.ErrnoException).code ?? '')
+      if (process.platform !== 'win32' || !isInUse || retries === maxRenameRetries) throw error
+    }
+    await setTimeout(renameRetryMs)
   }
 }

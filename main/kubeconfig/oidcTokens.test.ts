@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { type Clock, systemClock } from '../../shared/flow/index.ts'
 import { updateOidcTokens } from './oidcTokens.ts'
 
@@ -106,4 +106,14 @@ test.each<[string, () => void]>([
   await expect(update(refresh)).rejects.toThrow(reason)
   expect(refresh).not.toHaveBeenCalled()
   expect([read(), fs.readdirSync(folder)]).toEqual(before)
+})
+
+test('saves the tokens when another program is briefly reading the file', async () => {
+  await update(() => {
+    const reader = fs.openSync(file, 'r')
+    // Only on Windows does the update have to wait for this.
+    if (process.platform === 'win32') setTimeout(() => fs.closeSync(reader), 200)
+    else onTestFinished(() => fs.closeSync(reader))
+  })
+  expect(read()).toBe(updated(block()))
 })

@@ -10,6 +10,8 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { Authority, json, type Pair, singleContext, TestServer } from './fixture/index.ts'
 import { trustExtraCas, trustOptions } from './trust.ts'
 
+/** Only Linux takes the system's CAs from SSL_CERT_FILE. */
+const onLinux = test.runIf(process.platform === 'linux')
 const folder = mkdtempSync(path.join(tmpdir(), 'trust-'))
 /** Known to the system, as those of companies are. */
 let company: Authority
@@ -70,31 +72,34 @@ async function firstState(server: TestServer, more: object, prelude = ''): Promi
   return JSON.parse(stdout)
 }
 
-test('an authority of the system is trusted for the issuer of tokens, whatever was opened before', async () => {
-  const server = await serve(pairs.cluster)
-  const issuer = await serve(pairs.company)
-  const url = `https://127.0.0.1:${issuer.port}`
-  issuer.answer = ({ url: asked }, response) =>
-    asked === '/token'
-      ? json(response, 200, { id_token: 'a.b.c' })
-      : json(response, 200, { issuer: url, token_endpoint: `${url}/token` })
-  const provider = {
-    issuer: url,
-    clientId: 'c',
-    clientSecret: '',
-    idToken: 'x',
-    refreshToken: 'r',
-    file: path.join(folder, 'config'),
-    user: 'corp',
-  }
-  const config = { 'idp-issuer-url': url, 'client-id': 'c', 'refresh-token': 'r' }
-  writeFileSync(provider.file, singleContext({}, { 'auth-provider': { name: 'oidc', config } }))
-  expect(await firstState(server, { authentication: { type: 'oidc', provider } })).toMatchObject({
-    phase: 'ready',
-  })
-})
+onLinux(
+  'an authority of the system is trusted for the issuer of tokens, whatever was opened before',
+  async () => {
+    const server = await serve(pairs.cluster)
+    const issuer = await serve(pairs.company)
+    const url = `https://127.0.0.1:${issuer.port}`
+    issuer.answer = ({ url: asked }, response) =>
+      asked === '/token'
+        ? json(response, 200, { id_token: 'a.b.c' })
+        : json(response, 200, { issuer: url, token_endpoint: `${url}/token` })
+    const provider = {
+      issuer: url,
+      clientId: 'c',
+      clientSecret: '',
+      idToken: 'x',
+      refreshToken: 'r',
+      file: path.join(folder, 'config'),
+      user: 'corp',
+    }
+    const config = { 'idp-issuer-url': url, 'client-id': 'c', 'refresh-token': 'r' }
+    writeFileSync(provider.file, singleContext({}, { 'auth-provider': { name: 'oidc', config } }))
+    expect(await firstState(server, { authentication: { type: 'oidc', provider } })).toMatchObject({
+      phase: 'ready',
+    })
+  },
+)
 
-test('an authority of the system is trusted for a proxy, whatever was opened before', async () => {
+onLinux('an authority of the system is trusted for a proxy, whatever was opened before', async () => {
   const server = await serve(pairs.cluster)
   const proxy = https.createServer(pairs.company).on('connect', (request, socket) => {
     const through = net.connect(Number(request.url?.split(':')[1]), '127.0.0.1', () => {
@@ -128,7 +133,7 @@ test('a system whose authorities cannot be had is told, and asked again the next
   vi.restoreAllMocks()
 })
 
-test.each([
+onLinux.each([
   ['lacks setDefaultCACertificates', 'delete tls.setDefaultCACertificates'],
   [
     'rejects sigalgs',
