@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib'
 import { tarOf, tgzOf, zipOf } from '../../main/snapshot/reading/underTest.ts'
 
-export type Input = readonly [make: () => string | Buffer | Promise<Buffer>, message: RegExp]
+type Input = readonly [make: () => string | Buffer | Promise<Buffer>, message: RegExp]
 
 export const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\n'
 const jsonStart = '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"x":'
