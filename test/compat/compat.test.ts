@@ -1,15 +1,24 @@
-/** The contracts of the first release (00fd7aa), recorded by record.ts. Later releases may only add to them. */
-import { mkdtemp, rm } from 'node:fs/promises'
+/** The contracts of releases 1 (00fd7aa) and 2 (434f9b4), recorded by record.ts. Later releases may only add to them. */
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { addressOfLink } from '../../main/hosts/electron/links.ts'
 import { parseAddress } from '../../renderer/routing/address.ts'
 import { findingIds } from '../../shared/admission/findings/ids.ts'
-import addresses from '../cases/release-1/addresses.json' with { type: 'json' }
-import commands from '../cases/release-1/commands.json' with { type: 'json' }
-import releasedIds from '../cases/release-1/findingIds.json' with { type: 'json' }
 import { observe } from './observe.ts'
+
+/** The entries of one recorded file in every release. */
+async function recorded<Entry>(name: string): Promise<Entry[]> {
+  const files = ['release-1', 'release-2'].map(release =>
+    join(import.meta.dirname, '../cases', release, name),
+  )
+  return (await Promise.all(files.map(file => readFile(file, 'utf8')))).flatMap(text => JSON.parse(text))
+}
+
+const addresses = await recorded<{ address: string; route: object }>('addresses.json')
+const commands = await recorded<{ command: string; code: number; contract: string[] }>('commands.json')
+const releasedIds = await recorded<string>('findingIds.json')
 
 /** Recorded output that came from a wrong result. Other recorded commands still cover these fields. */
 const corrected: Record<string, RegExp> = {
@@ -17,16 +26,18 @@ const corrected: Record<string, RegExp> = {
   'trace -f pod.yaml --snapshot policy.yaml configmap.yaml -o json': /^\.steps\[\]\.status\./,
 }
 
-it.for(commands.map(each => [each.command, each] as const))(
+it.for([...Map.groupBy(commands, ({ command }) => command)])(
   'gatehouse %s',
-  async ([command, released], { onTestFinished }) => {
+  async ([command, releases], { onTestFinished }) => {
     const home = await mkdtemp(join(tmpdir(), 'gatehouse-compat-'))
     onTestFinished(() => rm(home, { recursive: true }))
     const { code, contract } = await observe(command, { home })
-    const missing = released.contract.filter(
-      entry => !contract.includes(entry) && !corrected[command]?.test(entry),
-    )
-    expect({ code, missing }).toEqual({ code: released.code, missing: [] })
+    for (const released of releases) {
+      const missing = released.contract.filter(
+        entry => !contract.includes(entry) && !corrected[command]?.test(entry),
+      )
+      expect({ code, missing }).toEqual({ code: released.code, missing: [] })
+    }
   },
 )
 
@@ -34,7 +45,7 @@ it.each(addresses)('opens $address', ({ address, route }) => {
   expect(parseAddress(address)).toMatchObject(route)
 })
 
-// The release rejected links to Diagnostics and links that contain line breaks.
+// Release 1 rejected links to Diagnostics and links that contain line breaks.
 it.each(addresses.filter(({ address }) => !/diagnostics|%0A/.test(address)))(
   'opens $address as a link',
   ({ address, route }) => {

@@ -1,5 +1,5 @@
 // Records the contracts of a release: node test/compat/record.ts BUILT_CHECKOUT OUTPUT_FOLDER
-// Add a folder for each release. Never overwrite an earlier recording.
+// The script follows the newest release. Add a folder for each release. Never overwrite an earlier recording.
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -23,6 +23,7 @@ const commands = [
   ...['serve', 'contexts', 'get', 'diff', 'apply', 'trace', 'audit', 'findings', 'explain'].map(
     name => `${name} --help`,
   ),
+  ...['health', 'tree', 'search', 'test', 'who-can', 'network'].map(name => `${name} --help`),
   '--version',
   'unknown-command',
   'serve --port 70000',
@@ -52,13 +53,27 @@ const commands = [
   'findings --snapshot configmap.yaml --fail-on high',
   'explain deployment.spec.strategy --api-version apps/v1 --recursive',
   'explain deployment.missing',
+  'health -A -o json',
+  'health -f pod.yaml -o json',
+  'tree deploy/web -n shop -o json',
+  'tree deploy/missing -n shop',
+  'search web -o json',
+  'search no-such-name',
+  'test policy-test.yaml -o json',
+  'test missing.yaml',
+  'who-can get secrets -n shop -o json',
+  'network -o json',
+  'network --from shop/deploy/web --to shop/deploy/cart --port 80 -o json',
+  'trace -f configmap.yaml --snapshot policy.yaml --assume-complete --fail-on-pods -o json',
+  'audit --fail-on error --fail-on-engines -o json',
+  'findings --include access network -o json',
 ]
 const observed = []
 for (const command of commands) observed.push({ command, ...(await observe(command, { home, cli })) })
 await save('commands.json', observed)
 await save('findingIds.json', (await load('shared/admission/findings/ids.ts')).findingIds)
 
-const { addressOf, parseAddress } = await load('renderer/live/address.ts')
+const { addressOf, parseAddress } = await load('renderer/routing/address.ts')
 const context = 'sample'
 const refTo = (resource: string, namespace: string, name: string, group = ''): ObjectRef => ({
   resource: { group, version: 'v1', resource },
@@ -122,6 +137,27 @@ const addresses: string[] = [
   }),
   addressOf.object(context, refTo('namespaces', '', 'shop')),
   addressOf.object(context, web, 'yaml'),
+  addressOf.object(context, web, 'map'),
+  addressOf.settings('shortcuts'),
+  addressOf.map(context),
+  addressOf.map(context, 'shop', 'web'),
+  addressOf.helm(context),
+  addressOf.helm(context, 'shop', 'web', 'values'),
+  addressOf.view(context, 'coverage', { namespace: 'shop' }),
+  addressOf.view(context, 'network', { from: 'shop/deploy/web', to: 'shop/deploy/cart', port: '80' }),
+  addressOf.view(context, 'network', { tab: 'policies', cell: 'shop/payments', focus: 'shop/deploy/web' }),
+  addressOf.whoCan(context, web),
+  addressOf.access(context, { tab: 'compare', subject: 'dev', other: 'ops', cluster: 'prod', schema: 'uid' }),
+  addressOf.cause(context, {
+    type: 'policy',
+    selection: { policy: 'no-data', binding: 'all', rules: ['0'] },
+  }),
+  addressOf.cause(context, { type: 'webhook', selection: { webhook: 'a.example.com', configuration: 'a' } }),
+  addressOf.cause(context, {
+    type: 'object',
+    ref: web,
+    violation: { level: 'baseline', checks: ['hostPorts'] },
+  }),
 ]
 await save(
   'addresses.json',
@@ -187,13 +223,19 @@ const tabs = [
 await client.call('settings.change', {
   theme: 'dark',
   rail: [context],
-  tabs: { [context]: { addresses: tabs, active: 2 } },
+  tabs: { [context]: { addresses: tabs, active: 2, preview: 1 } },
   protectedIds: [context],
   protectedContexts: ['prod*'],
   confirmTyping: ['staging'],
   colours: { [context]: 3 },
   pinned: ['apps/deployments'],
   lists: { 'apps/deployments': { isWide: true, hidden: ['Age'], widths: { Name: 240 } } },
+  namespaces: { [real]: ['shop'] },
+  defaultNamespaces: { [context]: [] },
+  snapshots: [
+    { id: 'snapshot-0123456789abcdef0123', paths: ['/home/user/export.yaml'], assumeComplete: true },
+  ],
+  opaPath: '/opt/opa/bin/opa',
   shortcuts: { palette: ['Mod P'] },
 })
 client.close()
