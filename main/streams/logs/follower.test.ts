@@ -148,6 +148,11 @@ function follow(record = running, options: Partial<LogOptions> = {}): Follower {
   return follower
 }
 
+const status =
+  (code: number, message: string, headers = {}) =>
+  (response: ServerResponse) =>
+    void json(response, code, { kind: 'Status', message, code }, headers)
+
 const until = (claim: () => void): Promise<void> => vi.waitFor(claim, { timeout: 20_000, interval: 5 })
 const untilLines = (...expected: readonly string[]) => until(() => expect(lines).toEqual(expected))
 const untilFollowed = () => until(() => expect(log.followers).toBe(1))
@@ -289,6 +294,32 @@ describe('a run that ends', () => {
     expect([marks, phase]).toEqual([[], 'ended'])
   })
 
+  it('ends when a 404 arrives before the watch reports the deleted Pod', async () => {
+    log.write('a')
+    const following = follow()
+    await untilLines('a')
+    log.answers.push(...Array(5).fill(status(404, 'pods "web" not found')))
+    log.cut()
+    await until(() => expect(reason).toContain('not found'))
+    following.update(null, 'uid-1')
+    await done
+    expect(phase).toBe('ended')
+  })
+
+  it('follows a recreated Pod after a 404', async () => {
+    log.write('a')
+    const following = follow()
+    await untilLines('a')
+    log.answers.push(status(404, 'pods "web" not found'))
+    log.cut()
+    await until(() => expect(reason).toContain('not found'))
+    log.lines = []
+    log.write('b')
+    following.update(running, 'uid-2')
+    await untilLines('a', 'b')
+    await until(() => expect(marks).toContain('Pod web was recreated.'))
+  })
+
   it('of a container that ran only seemingly is gone on with: the stream ended, the container did not', async () => {
     log.write('a')
     follow()
@@ -301,11 +332,6 @@ describe('a run that ends', () => {
 })
 
 describe('what a server or a node says in place of a log', () => {
-  const status =
-    (code: number, message: string, headers = {}) =>
-    (response: ServerResponse) =>
-      void json(response, code, { kind: 'Status', message, code }, headers)
-
   it('429 is waited for as long as it says', async () => {
     log.write('a')
     log.answers.push(status(429, 'too many requests', { 'retry-after': '1' }))

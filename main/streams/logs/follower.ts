@@ -65,6 +65,7 @@ export class Follower {
   #hasWaited = false
   /** When the server first answered, by its clock; for logs of which no line came before they were lost. */
   #openedAt = Number.NaN
+  #hasOpened = false
   #isTailOver = false
   #lastMark = ''
   /** Why the last attempt failed; undefined once one succeeds. */
@@ -145,7 +146,7 @@ export class Follower {
       if (end.type === 'ended') {
         if (!wasRunning) return true
         if (this.#isRunning(run)) await this.#change(settleMillis)
-      } else if (!(await this.#mayGoOn(end))) return false
+      } else if (!(await this.#mayGoOn(end, this.#hasOpened))) return false
       if (!this.#isRunning(run)) return this.#finish(run, first)
       if (end.type === 'ended') await this.#change(this.#nextDelay())
     }
@@ -254,6 +255,7 @@ export class Follower {
       takesRest,
       signal: this.#closing.signal,
       opened: date => {
+        this.#hasOpened = true
         this.#openedAt = Number.isNaN(this.#openedAt) ? date : this.#openedAt
         this.#phase('live')
       },
@@ -287,10 +289,16 @@ export class Follower {
     else sink.line(bytes, time, cut)
   }
 
-  /** After a loss or a refusal: waits as long as it takes. @returns false when there is no use in it */
-  async #mayGoOn(end: Extract<ReadingEnd, { readonly error: AppErrorBody }>): Promise<boolean> {
+  /**
+   * Waits before the next attempt. Returns false if the error is final.
+   * @param retryNotFound a 404 can arrive before the watch reports that the Pod was deleted or recreated
+   */
+  async #mayGoOn(
+    end: Extract<ReadingEnd, { readonly error: AppErrorBody }>,
+    retryNotFound = false,
+  ): Promise<boolean> {
     const refusal =
-      end.type === 'lost'
+      end.type === 'lost' || (retryNotFound && end.error.kind === 'gone')
         ? ({ type: 'later', error: end.error } as const)
         : refusalOf(end.error, this.#options.place)
     if (refusal.type === 'never') {
