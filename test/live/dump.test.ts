@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type CommandResult, runCommand } from '../cluster/harness/command.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { withoutProgress } from '../support/cli.ts'
 import { comparedKinds, fill, kindName } from './content.ts'
 import { figure } from './figures.ts'
 import { type Printed, parsePrinted, sameRows } from './printed.ts'
@@ -120,9 +121,7 @@ async function compare(id: string, path: string, at: string, compared: readonly 
       [cli, 'get', kind, '-A', '-o', 'wide', '--snapshot', join(folder, path)],
       { env: { HOME: cluster.dir, XDG_CONFIG_HOME: join(cluster.dir, 'config') } },
     )
-    // A loaded machine may take long enough for a word of patience.
-    const said = ours.stderr.replace(/^Reading .* …\n/, '')
-    expect([ours.code, said], `${path} ${kind}`).toEqual([0, ''])
+    expect([ours.code, withoutProgress(ours.stderr)], `${path} ${kind}`).toEqual([0, ''])
     const theirs = moment.tables.get(kind) ?? nothing
     const [first] = sameRows(parsePrinted(ours.stdout), theirs, Date.now() - moment.at)
     if (first !== undefined) found.push(`${kind}: ${first}`)

@@ -3,7 +3,7 @@
  * the explorer makes them, everything else as a plan that is confirmed. Then the context is protected, and of
  * all that could change something nothing leaves any more.
  */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -14,6 +14,7 @@ import { type ApiRequest, type ClusterSession, consentTo } from '../../main/sess
 import { isAppError } from '../../shared/errors/index.ts'
 import type { ApiCall, ApiCatalog, ApiOperationSummary } from '../../shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { referenceOperations } from './apiReference.ts'
 import { figure } from './figures.ts'
 import { portOf } from './forwarding.ts'
 import { nameFor } from './operationObjects.ts'
@@ -275,23 +276,11 @@ it('every operation of the API reference and of the server succeeds, but for tho
   expect(unexpected).toEqual([])
 }, 300_000)
 
-it('every operation of the table of the API reference is among them', () => {
-  const shared = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../shared')
-  const table = join(shared, 'reference/api-operations.tsv')
-  if (!existsSync(table)) {
-    console.log(
-      'The API reference’s table was not compared: it is neither in ../shared nor in GATEHOUSE_SHARED.',
-    )
-    return
-  }
+it.skipIf(referenceOperations.length === 0)('offers every operation of the API reference', () => {
   const shapeOf = (method: string, path: string): string =>
     `${method} ${path.replace(/\{[^}]+\}/g, '{}').replace(/\/$/, '')}`
   const offered = new Set(catalog.operations.map(({ method, path }) => shapeOf(method, path)))
-  const wanted = readFileSync(table, 'utf8')
-    .trim()
-    .split('\n')
-    .slice(1)
-    .map(line => line.split('\t'))
+  const wanted = referenceOperations
   const missing = wanted.filter(([, , , , method = '', , path = '']) => !offered.has(shapeOf(method, path)))
   figure('operations.reference', `${wanted.length - missing.length}/${wanted.length}`, 'operations', 'all')
   expect(missing).toEqual([])

@@ -1,6 +1,6 @@
 /** The oldest server there is to work with: Kubernetes 1.31, which streams no lists by default. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { ClusterUnavailableError, type OldServer, startOldServer } from '../cluster/harness/index.ts'
+import { type OldServer, startOldServer } from '../cluster/harness/index.ts'
 import { figure } from './figures.ts'
 import { differences, type Followed, follow, parsePrinted } from './printed.ts'
 import { isLive, type Running, startProduct, viewOf } from './running.ts'
@@ -8,18 +8,11 @@ import { isLive, type Running, startProduct, viewOf } from './running.ts'
 let server: OldServer
 let product: Running
 let context: string
-let unavailable = ''
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 
 // The first build of the server takes minutes.
 beforeAll(async () => {
-  try {
-    server = await startOldServer()
-  } catch (error) {
-    if (!(error instanceof ClusterUnavailableError)) throw error
-    unavailable = error.message
-    return
-  }
+  server = await startOldServer()
   await kubectl(['create', 'namespace', 'old'])
   const names = Array.from({ length: 900 }, (_, index) => `made-${String(index).padStart(4, '0')}`)
   await apply(names.map(name => configMap(name, Number(name.slice(5)) % 2 === 0 ? 'even' : 'odd')))
@@ -48,13 +41,6 @@ async function apply(items: readonly object[]): Promise<void> {
   await kubectl(['create', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
 }
 
-/** A test where the server can be had; elsewhere it is skipped with the reason. */
-const onServer = (name: string, run: () => Promise<void>): void =>
-  it(name, async ({ skip }) => {
-    if (unavailable !== '') skip(unavailable)
-    await run()
-  })
-
 /** What differs between a view and kubectl, asked until nothing does, for 10 s. */
 async function unequal(followed: Followed, ...args: readonly string[]): Promise<readonly string[]> {
   const deadline = Date.now() + 10_000
@@ -70,7 +56,7 @@ async function unequal(followed: Followed, ...args: readonly string[]): Promise<
 const open = (resource: Parameters<typeof viewOf>[1], labelSelector = ''): Followed =>
   follow(heard => product.client.open('tables.view', { ...viewOf(context, resource), labelSelector }, heard))
 
-onServer('it is 1.31, and says so', async () => {
+it('it is 1.31, and says so', async () => {
   const sessions = product.client.open('contexts.sessions', {})
   const [state] = await sessions.until(states => states.some(({ phase }) => phase === 'ready'))
   sessions.close()
@@ -78,7 +64,7 @@ onServer('it is 1.31, and says so', async () => {
   expect(server.version).toMatch(/^v1\.31\./)
 })
 
-onServer('900 objects come by pages, equal kubectl’s rows, and are watched from there on', async () => {
+it('900 objects come by pages, equal kubectl’s rows, and are watched from there on', async () => {
   const began = performance.now()
   const view = open(configMaps)
   await view.stream.until(frame => isLive(frame) && frame.total >= 900)
@@ -96,14 +82,14 @@ onServer('900 objects come by pages, equal kubectl’s rows, and are watched fro
   view.close()
 })
 
-onServer('selectors are the server’s', async () => {
+it('selectors are the server’s', async () => {
   const view = open(configMaps, 'parity=odd')
   await view.stream.until(frame => isLive(frame) && frame.total === 450)
   expect(await unequal(view, 'configmaps', '-l', 'parity=odd')).toEqual([])
   view.close()
 })
 
-onServer('discovery names what 1.31 serves, and nothing failed', async () => {
+it('discovery names what 1.31 serves, and nothing failed', async () => {
   const stream = product.client.open('resources.discovery', { context })
   const { resources, failures } = await stream.until(({ readAt }) => readAt > 0)
   stream.close()
@@ -119,7 +105,7 @@ onServer('discovery names what 1.31 serves, and nothing failed', async () => {
   ])
 })
 
-onServer('schemas come by OpenAPI v3', async () => {
+it('schemas come by OpenAPI v3', async () => {
   const schema = await product.client.call('resources.schema', {
     context,
     group: 'apps',
@@ -129,7 +115,7 @@ onServer('schemas come by OpenAPI v3', async () => {
   expect(Object.keys(schema.schemas)).toContain(schema.root)
 })
 
-onServer(
+it(
   'the admission inventory shows what there is, and misses nothing that 1.31 does not have',
   async () => {
     await kubectl(['create', '-f', '-'], policy)

@@ -1,9 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Discovery, SourcePhase } from '../../shared/ipc/index.ts'
 import type { ResourceInfo } from '../../shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
+import { referenceOperations } from './apiReference.ts'
 import { figure } from './figures.ts'
 import { type Running, startBoth, viewOf } from './running.ts'
 
@@ -76,7 +75,7 @@ it('every resource that discovery offers lists, watches and opens as its verbs a
   expect(discovery.failures).toEqual([])
 })
 
-it('discovery has every resource that kubectl and the API reference have', async () => {
+it('discovers every resource that kubectl lists', async () => {
   const served = await cluster.kubectl(['api-resources', '--no-headers', '-o', 'name'])
   const names = served.stdout.trim().split('\n')
   const ours = new Set(
@@ -89,18 +88,11 @@ it('discovery has every resource that kubectl and the API reference have', async
     'all',
   )
   expect(names.filter(name => !ours.has(name))).toEqual([])
+})
 
-  const shared = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../shared')
-  const table = join(shared, 'reference/api-operations.tsv')
-  if (!existsSync(table)) {
-    console.log(
-      'The API reference’s table was not compared: it is neither in ../shared nor in GATEHOUSE_SHARED.',
-    )
-    return
-  }
+it.skipIf(referenceOperations.length === 0)('discovers every resource of the API reference', () => {
   const wanted = new Set<string>()
-  for (const line of readFileSync(table, 'utf8').trim().split('\n').slice(1)) {
-    const [group = '', version = '', resource = '', subresource = ''] = line.split('\t')
+  for (const [group = '', version = '', resource = '', subresource = ''] of referenceOperations) {
     // The path below a proxy belongs to what is behind it.
     wanted.add([group, version, resource, subresource.replace('/{path}', '')].join('/'))
   }

@@ -59,5 +59,10 @@ export async function runCli(args: readonly string[], options: CliOptions): Prom
     text(child.stderr),
     once(child, 'close'),
   ])
-  return { code, stdout, stderr }
+  return { code, stdout, stderr: withoutProgress(stderr) }
+}
+
+/** Removes the line that the CLI prints when opening a context is slow, as it can be on a busy machine. */
+export function withoutProgress(stderr: string): string {
+  return stderr.replace(/^(Loading|Waiting for) .* …\n/gm, '')
 }
