@@ -14,8 +14,10 @@ export default defineConfig({
   workers: 2,
   // On a shared machine a test is tried twice (docs/decisions/0010-second-try.md); the report names each that needed it.
   retries: process.env.CI ? 1 : 0,
+  // A fault in shared code fails every test, each after a full wait.
+  maxFailures: 5,
   forbidOnly: true,
-  reporter: [['list'], ['json', { outputFile: 'test-results/playwright.json' }]],
+  reporter: [['list'], ['./build/durations.ts'], ['json', { outputFile: 'test-results/playwright.json' }]],
   projects: [
     { name: 'journeys', testMatch: journeys },
     { name: 'sample', testMatch: '{sample,electron}/**/*.spec.ts', testIgnore: journeys },

@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
@@ -14,25 +15,35 @@ class LongestFirst extends BaseSequencer {
 /** The default of one second is too short on a busy machine. */
 const expect = { poll: { timeout: 30_000 } }
 
+const unitFiles = '{main,renderer,shared,preload,build,test/compat,test/oracles}/**/*.test.{ts,tsx}'
+
+/** Unit test files share their process and modules, except those that replace a module or a global. */
+const mockingFiles = globSync(unitFiles, { cwd: import.meta.dirname })
+  .map(file => file.replaceAll('\\', '/'))
+  .filter(file =>
+    /\bvi\s*\.(mock|stub|spyOn|useFakeTimers)/.test(readFileSync(new URL(file, import.meta.url), 'utf8')),
+  )
+
+const unit = {
+  expect,
+  setupFiles: ['test/support/bundledWorkers.ts', ...(process.env.CPU_LOG ? ['/tmp/wt/cpu-setup.ts'] : [])], // TEMP
+  // Tests that start workers or the CLI take many times longer on a busy machine.
+  testTimeout: 60_000,
+  hookTimeout: 60_000,
+  // Many wait for sockets and timers: three workers keep two cores busy.
+  maxWorkers: 3,
+}
+
 export default defineConfig({
   test: {
     projects: [
-      {
-        test: {
-          name: 'unit',
-          expect,
-          include: ['{main,renderer,shared,preload,build,test/compat,test/oracles}/**/*.test.{ts,tsx}'],
-          // Tests that start workers or the CLI take many times longer on a busy machine.
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
-          // Many wait for sockets and timers: three workers keep two cores busy.
-          maxWorkers: 3,
-        },
-      },
+      { test: { ...unit, name: 'unit', include: [unitFiles], exclude: mockingFiles, isolate: false } },
+      { test: { ...unit, name: 'unit-isolated', include: mockingFiles } },
       {
         test: {
           name: 'live',
           expect,
+          setupFiles: process.env.CPU_LOG ? ['/tmp/wt/cpu-setup.ts'] : [], // TEMP
           include: ['test/{live,cluster}/**/*.test.ts'],
           testTimeout: 300_000,
           hookTimeout: 300_000,

@@ -1,30 +1,21 @@
-// All that needs the real control plane: its own Go tests, the engine on it, the browser on it.
+// The tests that need the real control plane: its own Go tests, the live tests and the cluster browser tests.
 import { bundleIfStale } from '../bundle.ts'
 import { run } from '../run-tool.ts'
 import { go, none, playwright, vitest } from '../suites.ts'
 import { add, finish, type Totals } from '../tally.ts'
 
-/** Exit code of test/cluster/build.mjs where Go is absent or too old. */
-const withoutGo = 3
+/** The control plane, the Kubernetes code that tests compare with, and the oldest supported API server. */
+const programs = ['build', 'cel', 'defaults', 'manifest', 'patch', 'podsecurity', 'old']
 
-/** Builds the Kubernetes code that tests compare with. A test reports it if its program is missing. */
-async function buildOracles(): Promise<void> {
-  for (const program of ['cel', 'defaults', 'manifest', 'patch', 'podsecurity'])
-    await run(process.execPath, ['test/cluster/build.mjs', program])
-}
-
-const filters = process.argv.slice(2)
-const built = await run(process.execPath, ['test/cluster/build.mjs'])
-let totals: Totals = none
-if (built.code === withoutGo) {
-  console.log('The tests on a real control plane were skipped: Go 1.26 is needed to build it (see above).')
-  totals = { passed: 0, failed: 0, skipped: 1 }
-} else if (built.code !== 0) {
-  totals = { passed: 0, failed: 1, skipped: 0 }
-} else {
-  const [goTotals] = await Promise.all([filters.length === 0 ? go() : none, buildOracles()])
+async function runTests(filters: readonly string[]): Promise<Totals> {
+  for (const program of programs) {
+    const { code, output } = await run(process.execPath, ['test/cluster/build.mjs', program])
+    if (code !== 0)
+      return { ...none, failed: 1, failures: [`No cluster test ran. ${output.trim().split('\n').at(-1)}`] }
+  }
   await bundleIfStale()
-  totals = add(goTotals, await vitest('live', filters))
-  if (filters.length === 0) totals = add(totals, await playwright(['cluster'], []))
+  if (filters.length > 0) return vitest('live', filters)
+  return [await go(), await vitest('live', []), await playwright(['cluster'], [])].reduce(add)
 }
-await finish('cluster', totals)
+
+await finish('cluster', await runTests(process.argv.slice(2)))

@@ -10,10 +10,11 @@
 //   node test/cluster/build.mjs test …   go test ./... …
 //   node test/cluster/build.mjs vet      go vet ./...
 //
-// Exit code 3 means that there is no Go that could build it, so that callers
-// can skip and say why.
+// Exit code 3 means that Go is missing or too old.
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, renameSync, statSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -104,7 +105,7 @@ function findGo() {
   const wanted = `Go ${needed.major}.${needed.minor} or later`
   console.error(
     found.length === 0
-      ? `The test cluster needs ${wanted} to be built, and there is no Go in PATH, GOROOT or /usr/local/go.`
+      ? `The test cluster needs ${wanted} to be built, and there is no Go in PATH, GOROOT or /usr/local/go. Install it from https://go.dev/dl.`
       : `The test cluster needs ${wanted} to be built, and ${found[0].program} is ${found[0].text}.`,
   )
   process.exit(noGo)
@@ -123,28 +124,37 @@ function run(go, args, cwd = folder) {
   return done.status ?? 1
 }
 
-function build(go, { module, source = '.', kubernetes, name, cold }) {
+/** Identifies a program by everything that goes into it. */
+function buildHash(go, { module, kubernetes }) {
+  const hash = createHash('sha256').update([go.text, process.arch, linkFlags(kubernetes)].join())
+  const sources = readdirSync(module, { recursive: true })
+    .filter(file => /(?<!_test)\.go$|go\.(mod|sum)$/.test(file) && !/^old[\\/]/.test(file))
+    .sort()
+  for (const file of sources) hash.update(file).update(readFileSync(join(module, file)))
+  return hash.digest('hex').slice(0, 16)
+}
+
+/** Go caches packages but links every time, so linked programs are cached too, one version of each. */
+function build(go, program) {
+  const { module, source = '.', kubernetes, name, cold } = program
+  const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'gatehouse-test-programs', name)
+  const cached = join(cache, buildHash(go, program))
   const target = join(module, 'bin', process.platform === 'win32' ? `${name}.exe` : name)
-  console.error(
-    `Building ${target} with ${go.text}: ${
-      existsSync(target)
-        ? 'seconds'
-        : `seconds, or about 5 minutes on 2 cores the first time (Kubernetes is compiled; ${cold})`
-    } …`,
-  )
-  const began = Date.now()
-  // Built aside and moved: a running server keeps its file, and nobody starts half a one.
-  const fresh = `${target}.${process.pid}`
+  // Files are written aside and renamed, so that a running server keeps its file.
+  const temporary = `${target}.${process.pid}`
   mkdirSync(dirname(target), { recursive: true })
-  const status = run(go, ['build', '-ldflags', linkFlags(kubernetes), '-o', fresh, source], module)
-  if (status === 0) renameSync(fresh, target)
-  const seconds = ((Date.now() - began) / 1000).toFixed(1)
-  console.error(
-    status === 0
-      ? `Built in ${seconds} s (${Math.round(statSync(target).size / 1e6)} MB, Kubernetes ${kubernetes}).`
-      : `The build failed after ${seconds} s.`,
-  )
-  return status
+  if (existsSync(cached)) copyFileSync(cached, temporary)
+  else {
+    console.error(`Building ${target} with ${go.text}. The first build takes minutes (${cold}) …`)
+    const status = run(go, ['build', '-ldflags', linkFlags(kubernetes), '-o', temporary, source], module)
+    if (status !== 0) return status
+    rmSync(cache, { recursive: true, force: true })
+    mkdirSync(cache, { recursive: true })
+    copyFileSync(temporary, `${cached}.${process.pid}`)
+    renameSync(`${cached}.${process.pid}`, cached)
+  }
+  renameSync(temporary, target)
+  return 0
 }
 
 const [command = 'build', ...rest] = process.argv.slice(2)

@@ -11,7 +11,7 @@ const oldFolder = 'old'
 /** The exit code by which build.mjs says that there is no Go to build with. */
 const noGoCode = 3
 
-/** The cluster cannot be run on this machine; tests skip with this message. */
+/** The cluster cannot be run on this machine. */
 export class ClusterUnavailableError extends Error {
   override readonly name = 'ClusterUnavailableError'
 }

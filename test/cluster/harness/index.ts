@@ -5,7 +5,7 @@
  * is asked; `startProxy` puts a proxy before it that cuts, stalls and garbles
  * on command. Both are processes of their own that end with this one. The
  * binary is built when its sources are newer; where that cannot be done,
- * `ClusterUnavailableError` says why, and tests skip with its message.
+ * `ClusterUnavailableError` says why.
  */
 export { ClusterUnavailableError } from './binary.ts'
 export type {
