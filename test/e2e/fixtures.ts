@@ -1,5 +1,4 @@
-import AxeBuilder from '@axe-core/playwright'
-import { test as base, expect, type Page } from '@playwright/test'
+import { test as base, expect } from '@playwright/test'
 import { type App, type AppOptions, startApp } from './app.ts'
 import { watchFaults } from './faults.ts'
 
@@ -24,17 +23,5 @@ export const test = base.extend<Fixtures>({
   },
 })
 
-/**
- * The accessibility checker finds nothing on the page as it is now. There are no frames, so one pass in the
- * page suffices; and what is sound is not described, which would take four fifths of the time.
- */
-export async function expectAccessible(page: Page): Promise<void> {
-  const checker = new AxeBuilder({ page }).setLegacyMode(true).options({ resultTypes: ['violations'] })
-  const { violations } = await checker.analyze()
-  const found = violations.map(
-    ({ id, nodes }) => `${id}: ${nodes.map(node => node.html.slice(0, 160)).join(' | ')}`,
-  )
-  expect(found).toEqual([])
-}
-
+export { expectAccessible } from './accessibility.ts'
 export { expect }
