@@ -1,5 +1,6 @@
 import { defineConfig } from '@playwright/test'
 import { launchOptions } from './build/chromium.ts'
+import { isSoak } from './test/support/soak.ts'
 
 /** The main journeys, which `npm test` runs. */
 const journeys = 'sample/{compat,stories,writes}.spec.ts'
@@ -16,6 +17,7 @@ export default defineConfig({
   retries: process.env.CI ? 1 : 0,
   // A fault in shared code fails every test, each after a full wait.
   maxFailures: 5,
+  ...(isSoak ? {} : { grepInvert: /@soak/ }),
   forbidOnly: true,
   reporter: [['list'], ['./build/durations.ts'], ['json', { outputFile: 'test-results/playwright.json' }]],
   projects: [

@@ -26,7 +26,7 @@ const mockingFiles = globSync(unitFiles, { cwd: import.meta.dirname })
 
 const unit = {
   expect,
-  setupFiles: ['test/support/bundledWorkers.ts', ...(process.env.CPU_LOG ? ['/tmp/wt/cpu-setup.ts'] : [])], // TEMP
+  setupFiles: ['test/support/bundledWorkers.ts'],
   // Tests that start workers or the CLI take many times longer on a busy machine.
   testTimeout: 60_000,
   hookTimeout: 60_000,
@@ -43,7 +43,6 @@ export default defineConfig({
         test: {
           name: 'live',
           expect,
-          setupFiles: process.env.CPU_LOG ? ['/tmp/wt/cpu-setup.ts'] : [], // TEMP
           include: ['test/{live,cluster}/**/*.test.ts'],
           testTimeout: 300_000,
           hookTimeout: 300_000,

@@ -41,7 +41,12 @@ async function runVitest(
 ): Promise<{ readonly files: readonly VitestFile[]; readonly hasCrashed: boolean }> {
   const report = join(results, `vitest-${project}.json`)
   await rm(report, { force: true })
-  const reporters = ['--reporter=default', '--reporter=./build/durations.ts', '--reporter=json', `--outputFile.json=${report}`]
+  const reporters = [
+    '--reporter=default',
+    '--reporter=./build/durations.ts',
+    '--reporter=json',
+    `--outputFile.json=${report}`,
+  ]
   // Without colors, a figure's line starts with `figure`, which the benchmarks look for.
   const { code, output } = await runPackage(
     'vitest',

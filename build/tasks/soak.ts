@@ -3,6 +3,7 @@
 // With --access, who-can is compared with access reviews.
 // With --engines, traces against the real Kyverno and Gatekeeper controllers.
 // With --install, every way to install the npm package on every supported Node version.
+// With --tests, all test suites at their full size, including the tests that are too long for `.ci/run`.
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { run, runPackage } from '../run-tool.ts'
@@ -11,6 +12,13 @@ const built = await run(process.execPath, ['test/cluster/build.mjs'])
 if (built.code !== 0) {
   console.error('The soak needs the test cluster, which could not be built (see above).')
   process.exit(built.code)
+}
+if (process.argv.includes('--tests')) {
+  const options = { env: { GATEHOUSE_SOAK: '1' } }
+  let code = 0
+  for (const task of ['unit', 'e2e', 'cluster'])
+    code = Math.max(code, (await run(process.execPath, ['build/run.mjs', task], options)).code)
+  process.exit(code)
 }
 if (process.argv.includes('--install'))
   process.exit((await run(process.execPath, ['test/soak/install.ts'])).code)

@@ -16,7 +16,7 @@ export async function benchScenarios(): Promise<void> {
     )
     const { code, output } = await runPackage(tool, [...args, ...files], {
       quiet: true,
-      env: { NO_COLOR: '1' },
+      env: { NO_COLOR: '1', GATEHOUSE_SOAK: '1' },
     })
     for (const [id, lines] of Map.groupBy(output.matchAll(figureLine), ([, id = '']) => id)) {
       const [, , , unit = '', bound] = lines[0] ?? []

@@ -35,7 +35,9 @@ function describeScreen(): { screen: string; hasAxe: boolean } {
     [
       element?.tagName,
       element?.textContent === '',
-      ...[...(element?.attributes ?? [])].map(({ name, value }) => (isState(name, value) ? name + value : name)),
+      ...[...(element?.attributes ?? [])].map(({ name, value }) =>
+        isState(name, value) ? name + value : name,
+      ),
     ].join()
   const elements = [...document.querySelectorAll('body *')].map(
     element => `${describe(element.parentElement)} > ${describe(element)}`,

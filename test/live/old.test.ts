@@ -115,21 +115,18 @@ it('schemas come by OpenAPI v3', async () => {
   expect(Object.keys(schema.schemas)).toContain(schema.root)
 })
 
-it(
-  'the admission inventory shows what there is, and misses nothing that 1.31 does not have',
-  async () => {
-    await kubectl(['create', '-f', '-'], policy)
-    const policies = product.client.open('admission.policies', { context })
-    const found = await policies.until(value => JSON.stringify(value).includes('old-binding'), 15_000)
-    expect(found.policies.map(({ policy }) => policy.name)).toContain('old-policy')
-    expect(JSON.stringify(found)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
-    policies.close()
-    const webhooks = product.client.open('admission.webhooks', { context })
-    const hooks = await webhooks.until(value => value !== null)
-    expect(JSON.stringify(hooks)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
-    webhooks.close()
-  },
-)
+it('the admission inventory shows what there is, and misses nothing that 1.31 does not have', async () => {
+  await kubectl(['create', '-f', '-'], policy)
+  const policies = product.client.open('admission.policies', { context })
+  const found = await policies.until(value => JSON.stringify(value).includes('old-binding'), 15_000)
+  expect(found.policies.map(({ policy }) => policy.name)).toContain('old-policy')
+  expect(JSON.stringify(found)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
+  policies.close()
+  const webhooks = product.client.open('admission.webhooks', { context })
+  const hooks = await webhooks.until(value => value !== null)
+  expect(JSON.stringify(hooks)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
+  webhooks.close()
+})
 
 const policy = `
 apiVersion: admissionregistration.k8s.io/v1
