@@ -2,34 +2,19 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { warmCli } from '../../test/support/warmCli.ts'
 import { spawnProgram } from './program.fixture.ts'
 
+const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'commands-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Windows has no signals that a process can handle. */
 const posixIt = it.skipIf(process.platform === 'win32')
 
-interface Ended {
-  readonly code: number | null
-  readonly stdout: string
-  readonly stderr: string
-}
-
-/** Runs the command line from its sources with a home and a temporary folder of its own. */
-function start(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
-  const child = spawnProgram(args, folder, env)
-  let stdout = ''
-  let stderr = ''
-  child.stdout.on('data', chunk => {
-    stdout += String(chunk)
-  })
-  child.stderr.on('data', chunk => {
-    stderr += String(chunk)
-  })
-  const ended = new Promise<Ended>(resolve => child.once('close', code => resolve({ code, stdout, stderr })))
-  return { child, ended }
-}
+const run = (args: readonly string[]) => runCli(args, { home: folder })
+const start = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
+  spawnProgram(args, folder, env)
 
 it.each([
   ['serve', '--port', '99999'],
@@ -46,7 +31,7 @@ it.each([
   ['get'],
   ['nonsense'],
 ])('a wrong command (%s %s %s) says why and exits with 2', async (...args) => {
-  const { code, stdout, stderr } = await start(args).ended
+  const { code, stdout, stderr } = await run(args)
   expect([code, stdout]).toEqual([2, ''])
   expect(stderr).toMatch(/error/)
 })

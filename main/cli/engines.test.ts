@@ -3,9 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { runCli } from '../../test/support/cli.ts'
+import { warmCli } from '../../test/support/warmCli.ts'
 import { findOpa } from '../opa/program.ts'
 
+const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'cli-engines-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 

@@ -3,8 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { reportBudget } from '../../test/support/budget.ts'
+import { warmCli } from '../../test/support/warmCli.ts'
 import { spawnProgram } from './program.fixture.ts'
 
+const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'exit-codes-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -44,18 +46,7 @@ const dead = file(
   }),
 )
 
-function start(...args: readonly string[]) {
-  const child = spawnProgram(args, folder)
-  const said = { stdout: '', stderr: '' }
-  for (const stream of ['stdout', 'stderr'] as const)
-    child[stream].on('data', chunk => {
-      said[stream] += String(chunk)
-    })
-  const ended = new Promise<{ code: number | null; stdout: string; stderr: string }>(resolve =>
-    child.once('close', code => resolve({ code, ...said })),
-  )
-  return { child, ended }
-}
+const run = (...args: readonly string[]) => runCli(args, { home: folder })
 
 describe('what is wrong with the command or its input ends with 2, and says where', () => {
   it.each<[string, readonly string[], string]>([
@@ -105,7 +96,7 @@ describe('what is wrong with the command or its input ends with 2, and says wher
   ])(
     '%s',
     async (_what, args, message) => {
-      const { code, stdout, stderr } = await start(...args).ended
+      const { code, stdout, stderr } = await run(...args)
       expect([code, stdout]).toEqual([2, ''])
       expect(stderr).toContain('error: ')
       expect(stderr).toContain(message)
@@ -118,7 +109,7 @@ describe('what is wrong with the command or its input ends with 2, and says wher
 it.each([['trace', '-f', deployment], ['audit'], ['findings']])(
   'a cluster that does not answer is unknown: %s ends with 3',
   async (...args) => {
-    const { code, stdout, stderr } = await start(...args, '--kubeconfig', dead).ended
+    const { code, stdout, stderr } = await run(...args, '--kubeconfig', dead)
     expect([code, stdout]).toEqual([3, ''])
     expect(stderr).toContain('error: ')
   },
@@ -126,7 +117,7 @@ it.each([['trace', '-f', deployment], ['audit'], ['findings']])(
 )
 
 it('an object that no server reads is denied', async () => {
-  const { code, stdout } = await start('trace', '-f', huge).ended
+  const { code, stdout } = await run('trace', '-f', huge)
   expect([code, stdout.split('\n')[1]]).toEqual([1, '  Denied with 413 RequestEntityTooLarge.'])
 }, 60_000)
 
@@ -136,7 +127,7 @@ it.skipIf(process.platform === 'win32').each([
 ] as const)(
   '%s ends a run within a second',
   async (signal, code) => {
-    const { child, ended } = start('audit')
+    const { child, ended } = spawnProgram(['audit'], folder)
     await new Promise<void>(resolve => {
       child.stderr.on('data', chunk => {
         if (String(chunk).includes('sample cluster')) resolve()

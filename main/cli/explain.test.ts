@@ -2,26 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { spawnProgram } from './program.fixture.ts'
+import { warmCli } from '../../test/support/warmCli.ts'
 
+const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'explain-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Runs the command from its sources on the sample cluster, with a home of its own. */
-function explain(...args: readonly string[]) {
-  const child = spawnProgram(['explain', ...args], folder)
-  let stdout = ''
-  let stderr = ''
-  child.stdout.on('data', chunk => {
-    stdout += String(chunk)
-  })
-  child.stderr.on('data', chunk => {
-    stderr += String(chunk)
-  })
-  return new Promise<{ code: number | null; stdout: string; stderr: string }>(resolve =>
-    child.once('close', code => resolve({ code, stdout, stderr })),
-  )
-}
+const explain = (...args: readonly string[]) => runCli(['explain', ...args], { home: folder })
 
 it('a field is told with its type, what is required, and the fields inside', async () => {
   const { code, stdout } = await explain('deploy.spec.template.spec.containers')

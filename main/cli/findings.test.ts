@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { spawnProgram } from './program.fixture.ts'
+import { warmCli } from '../../test/support/warmCli.ts'
 
+const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'findings-'))
 const dump = join(folder, 'dump.yaml')
 const healthy = join(folder, 'healthy.yaml')
@@ -30,21 +31,7 @@ beforeAll(() => {
   writeFileSync(healthy, policy('object.data.flag == "on"'))
 })
 
-/** Runs the command from its sources with a home and a temporary folder of its own. */
-function run(...args: readonly string[]) {
-  const child = spawnProgram(['findings', ...args], folder)
-  let stdout = ''
-  let stderr = ''
-  child.stdout.on('data', chunk => {
-    stdout += String(chunk)
-  })
-  child.stderr.on('data', chunk => {
-    stderr += String(chunk)
-  })
-  return new Promise<{ code: number | null; stdout: string; stderr: string }>(resolve =>
-    child.once('close', code => resolve({ code, stdout, stderr })),
-  )
-}
+const run = (...args: readonly string[]) => runCli(['findings', ...args], { home: folder })
 
 describe('gatehouse findings', () => {
   it.each([

@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { runCli } from '../../test/support/cli.ts'
+import { warmCli } from '../../test/support/warmCli.ts'
 
+const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'health-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 

@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { runCli } from '../../test/support/cli.ts'
+import { warmCli } from '../../test/support/warmCli.ts'
 
+const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'network-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
@@ -44,9 +45,9 @@ it('lists the allowed connections as JSON', async () => {
 })
 
 it('explains one connection, and exits with 0, 1 or 2', async () => {
-  const results = await Promise.all(
-    ['5432', '5432/UDP', '70000'].map(port => network(`--assume-complete ${question} ${port}`)),
-  )
+  const results = []
+  for (const port of ['5432', '5432/UDP', '70000'])
+    results.push(await network(`--assume-complete ${question} ${port}`))
   expect(results.map(({ code }) => code)).toEqual([0, 1, 2])
   expect(results[0]?.stdout).toContain('TCP 5432: allowed by shop/NetworkPolicy/db spec.ingress[0]')
   expect(results[1]?.stdout).toContain('no rule allows it in shop/NetworkPolicy/db')
@@ -55,10 +56,8 @@ it('explains one connection, and exits with 0, 1 or 2', async () => {
 it('is incomplete if the snapshot may lack policies, or has policies that are not evaluated', async () => {
   const cilium =
     '\napiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: l7, namespace: shop}\nspec: {}'
-  const [partial, plugin] = await Promise.all([
-    network(`${question} 5432`),
-    network(`--assume-complete ${question} 5432`, [cilium]),
-  ])
+  const partial = await network(`${question} 5432`)
+  const plugin = await network(`--assume-complete ${question} 5432`, [cilium])
   expect(partial).toMatchObject({ code: 3, stderr: expect.stringContaining('every NetworkPolicy') })
   expect(plugin).toMatchObject({
     code: 3,
@@ -79,7 +78,8 @@ subjects: [{kind: User, name: 'system:anonymous'}]`,
   ]
   const findings = (flags: string) =>
     network(`--assume-complete --fail-on low -o json${flags}`, extra, 'findings')
-  const [plain, included] = await Promise.all([findings(''), findings(' --include access network')])
+  const plain = await findings('')
+  const included = await findings(' --include access network')
   expect([plain.code, included.code]).toEqual([0, 1])
   expect(JSON.parse(included.stdout).findings).toMatchObject([
     { id: 'rbac-anonymous' },

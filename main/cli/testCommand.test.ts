@@ -6,10 +6,11 @@ import { creating, objectNamed, pod } from '../../shared/admission/engines/engin
 import { writePolicyTest } from '../../shared/admission/policyTests/index.ts'
 import { binding, policy, rule, webhooks } from '../../shared/admission/trace/world.fixture.ts'
 import { printYaml } from '../../shared/diff/index.ts'
-import { runCli } from '../../test/support/cli.ts'
+import { warmCli } from '../../test/support/warmCli.ts'
 import { Opa } from '../opa/index.ts'
 import { findSuites, runSuites, type TestReport } from './testSuites.ts'
 
+const runCli = warmCli()
 function folderWith(files: Readonly<Record<string, unknown>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'policy-tests-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))

@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { accessRequest, minimalGrant, userSubject } from '../../shared/rbac/index.ts'
-import { runCli } from '../../test/support/cli.ts'
+import { warmCli } from '../../test/support/warmCli.ts'
 
+const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'who-can-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 

@@ -6,7 +6,10 @@ import { expect, it } from 'vitest'
 import { addressOfLink } from '../../main/hosts/electron/links.ts'
 import { parseAddress } from '../../renderer/routing/address.ts'
 import { findingIds } from '../../shared/admission/findings/ids.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { observe } from './observe.ts'
+
+const runCli = warmCli()
 
 /** The entries of one recorded file in every release. */
 async function recorded<Entry>(name: string): Promise<Entry[]> {
@@ -31,7 +34,7 @@ it.for([...Map.groupBy(commands, ({ command }) => command)])(
   async ([command, releases], { onTestFinished }) => {
     const home = await mkdtemp(join(tmpdir(), 'gatehouse-compat-'))
     onTestFinished(() => rm(home, { recursive: true }))
-    const { code, contract } = await observe(command, { home })
+    const { code, contract } = await observe(command, { home }, runCli)
     for (const released of releases) {
       const missing = released.contract.filter(
         entry => !contract.includes(entry) && !corrected[command]?.test(entry),
@@ -45,8 +48,8 @@ it.each(addresses)('opens $address', ({ address, route }) => {
   expect(parseAddress(address)).toMatchObject(route)
 })
 
-// Release 1 rejected links to Diagnostics and links that contain line breaks.
-it.each(addresses.filter(({ address }) => !/diagnostics|%0A/.test(address)))(
+// Both releases rejected links to Diagnostics, to a Settings section, or with line breaks.
+it.each(addresses.filter(({ address }) => !/diagnostics|settings\/|%0A/.test(address)))(
   'opens $address as a link',
   ({ address, route }) => {
     expect(parseAddress(addressOfLink(address.replace('#/', 'gatehouse://')) ?? 'rejected')).toMatchObject(

@@ -5,8 +5,9 @@ import { type CliOptions, runCli } from '../support/cli.ts'
 export async function observe(
   command: string,
   options: CliOptions,
+  run = runCli,
 ): Promise<{ code: number | null; contract: string[] }> {
-  const { code, stdout } = await runCli(command.split(' '), {
+  const { code, stdout } = await run(command.split(' '), {
     ...options,
     cwd: join(import.meta.dirname, 'inputs'),
   })
