@@ -3,13 +3,13 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { type CommandResult, runCommand } from '../cluster/harness/command.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { fill } from './content.ts'
 import { figure } from './figures.ts'
 import { parsePrinted, sameRows } from './printed.ts'
 
-const cli = join(import.meta.dirname, '../../dist/main/cli.js')
+const runCli = warmCli()
 /** Kinds that say something new of the command line: age columns, wide columns, no namespace, a custom kind. */
 const printedKinds = [
   'pods',
@@ -40,10 +40,8 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.stop())
 
-const gatehouse = (...args: readonly string[]): Promise<CommandResult> =>
-  runCommand(process.execPath, [cli, ...args], {
-    env: { KUBECONFIG: both, HOME: cluster.dir, XDG_CONFIG_HOME: join(cluster.dir, 'config') },
-  })
+const gatehouse = (...args: readonly string[]) =>
+  runCli(args, { home: cluster.dir, env: { KUBECONFIG: both } })
 
 /** Both at once, so that ages are told at nearly the same moment. */
 async function askBoth(...args: readonly string[]) {
@@ -109,7 +107,7 @@ it('one object by name, rows by label, and one namespace of several are those of
 const withoutAges = (text: string): string =>
   text.replace(/ (AGE|(\d+[smh])+)\b */g, ' AGE ').replace(/ +$/gm, '')
 
-it.concurrent.for([
+it.each([
   'get sa -n=lists',
   '-n lists --context second get sa --no-headers',
   'get ns/default cm/stays -nlists',
@@ -136,11 +134,11 @@ it.concurrent.for([
   'get ns -o jsonpath-as-json={.items[*].metadata.name}',
   'get svc -A -o custom-columns=N:.metadata.name,X:spec.ports[*].port,L:{.metadata.labels},none:.a,P:.spec.ports',
   'get po -n pages -o custom-columns=A:.metadata.name,B:.kind',
-])('matches kubectl: %s', async (command, test) => {
+])('matches kubectl: %s', async command => {
   const args = ['--kubeconfig', both, ...command.split(' ')]
   const [ours, theirs] = await Promise.all([gatehouse(...args), cluster.kubectl(args)])
-  test.expect(withoutAges(ours.stdout), ours.stderr + theirs.stderr).toBe(withoutAges(theirs.stdout))
-  test.expect(ours.code).toBe(theirs.code)
+  expect(withoutAges(ours.stdout), ours.stderr + theirs.stderr).toBe(withoutAges(theirs.stdout))
+  expect(ours.code).toBe(theirs.code)
 })
 
 it('several contexts stand in one table, each row with its context', async () => {

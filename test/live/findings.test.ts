@@ -2,10 +2,10 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type CommandResult, runCommand } from '../cluster/harness/command.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { warmCli } from '../support/warmCli.ts'
 
-const cli = ['--disable-warning=ExperimentalWarning', join(import.meta.dirname, '../../main/cli.ts')]
+const runCli = warmCli()
 
 let cluster: Cluster
 beforeAll(async () => {
@@ -13,10 +13,8 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.stop())
 
-const findings = (...args: readonly string[]): Promise<CommandResult> =>
-  runCommand(process.execPath, [...cli, 'findings', '--kubeconfig', cluster.kubeconfig, ...args], {
-    env: { HOME: cluster.dir, XDG_CONFIG_HOME: join(cluster.dir, 'config'), PATH: process.env.PATH ?? '' },
-  })
+const findings = (...args: readonly string[]) =>
+  runCli(['findings', '--kubeconfig', cluster.kubeconfig, ...args], { home: cluster.dir })
 
 interface Told {
   readonly id: string

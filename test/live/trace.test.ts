@@ -3,13 +3,13 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { TraceQuestion } from '../../shared/ipc/index.ts'
-import { type CommandResult, runCommand } from '../cluster/harness/command.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { figure } from './figures.ts'
 import { type Running, startBoth } from './running.ts'
 import { group, policies, policy, selector } from './tracedPolicies.ts'
 
-const cli = join(import.meta.dirname, '../../dist/main/cli.js')
+const runCli = warmCli()
 
 let cluster: Cluster
 let product: Running
@@ -49,21 +49,15 @@ interface TraceOutput {
   }
 }
 
-const gatehouse = (args: readonly string[]): Promise<CommandResult> =>
-  runCommand(process.execPath, [cli, ...args], {
-    env: {
-      KUBECONFIG: cluster.kubeconfig,
-      HOME: cluster.dir,
-      XDG_CONFIG_HOME: join(cluster.dir, 'config'),
-    },
-  })
+const gatehouse = (args: readonly string[]) =>
+  runCli(args, { home: cluster.dir, env: { KUBECONFIG: cluster.kubeconfig } })
 
 let files = 0
 
 async function trace(
   object: object,
   ...args: readonly string[]
-): Promise<{ readonly code: number; readonly out: TraceOutput }> {
+): Promise<{ readonly code: number | null; readonly out: TraceOutput }> {
   const file = join(cluster.dir, `traced-${files++}.json`)
   await writeFile(file, JSON.stringify(object))
   const { code, stdout, stderr } = await gatehouse(['trace', '-f', file, '-o', 'json', ...args])
@@ -184,10 +178,8 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
 it('prediction and dry run agree', async () => {
   const found: string[] = []
   for (const [name, object, args, verdict] of requests) {
-    const [predicted, checked] = await Promise.all([
-      trace(object, ...args),
-      trace(object, ...args, '--dry-run'),
-    ])
+    const predicted = await trace(object, ...args)
+    const checked = await trace(object, ...args, '--dry-run')
     const { verdict: seen, check } = checked.out
     if (predicted.out.verdict !== verdict)
       found.push(`${name}: predicted ${predicted.out.verdict}: ${JSON.stringify(predicted.out.status)}`)

@@ -2,9 +2,10 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { at, listAt, objectOf, textAt } from '../../shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { runCli } from '../support/cli.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { plantedRules } from './plantedFailures.ts'
 
+const runCli = warmCli()
 interface TraceJson {
   readonly verdict: string
   readonly status: { readonly code: number; readonly message: string } | null
@@ -199,12 +200,10 @@ describe('a workload whose Pods will be denied', () => {
     ['by-policy', 'pods need a team label'],
     ['by-quota', 'must specify requests.cpu'],
   ])('%s is allowed, and trace, diff and apply name the cause', async (name, cause) => {
-    const [trace, failing, diff, apply] = await Promise.all([
-      cli(['trace', '-f', file(name)]),
-      cli(['trace', '-f', file(name), '--fail-on-pods', '--dry-run']),
-      cli(['diff', '-f', file(name)]),
-      cli(['apply', '-f', file(name), '--dry-run=server']),
-    ])
+    const trace = await cli(['trace', '-f', file(name)])
+    const failing = await cli(['trace', '-f', file(name), '--fail-on-pods', '--dry-run'])
+    const diff = await cli(['diff', '-f', file(name)])
+    const apply = await cli(['apply', '-f', file(name), '--dry-run=server'])
     expect([trace.code, failing.code, diff.code, apply.code]).toEqual([0, 1, 1, 0])
     expect(trace.stdout).toContain('The Deployment is allowed, but its Pods are denied.')
     for (const text of [trace.stdout, failing.stdout, diff.stderr, apply.stderr])
@@ -248,11 +247,9 @@ describe('documents that depend on earlier ones', () => {
     ['policy', ['allowed', 'allowed', 'denied']],
   ])('%s', async (name, expected) => {
     const args = ['-f', join(cases, 'several', `${name}.yaml`)]
-    const [created, applied, checked] = await Promise.all([
-      traces(args),
-      traces([...args, '--operation=patch']),
-      traces([...args, '--dry-run']),
-    ])
+    const created = await traces(args)
+    const applied = await traces([...args, '--operation=patch'])
+    const checked = await traces([...args, '--dry-run'])
     expect([created, applied, checked].map(verdicts)).toEqual([expected, expected, expected])
     expect(checked.at(-1)?.isDryRunSkipped).toBe(true)
   })
@@ -291,10 +288,11 @@ describe('documents that depend on earlier ones', () => {
   })
 
   it('lets diff see the namespace and ServiceAccount in the same manifests', async () => {
-    const [whole, partial] = await Promise.all([
-      cli(['diff', '-f', '-'], [app, core('Namespace', 'new'), core('ServiceAccount', 'robot')]),
-      cli(['diff', '-f', '-'], [app, core('Namespace', 'new')]),
-    ])
+    const whole = await cli(
+      ['diff', '-f', '-'],
+      [app, core('Namespace', 'new'), core('ServiceAccount', 'robot')],
+    )
+    const partial = await cli(['diff', '-f', '-'], [app, core('Namespace', 'new')])
     expect([whole.code, whole.stderr.includes('Pods')], whole.stderr).toEqual([1, false])
     expect(partial.stderr).toContain('serviceaccount "robot" not found')
   })

@@ -1,11 +1,12 @@
 /** `gatehouse diff` and `gatehouse apply` on a real server, with the exit codes that scripts count on. */
-import { spawn } from 'node:child_process'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { warmCli } from '../support/warmCli.ts'
 
+const runCli = warmCli()
 let cluster: Cluster
 let home: string
 
@@ -18,36 +19,8 @@ afterAll(async () => {
   await rm(home, { recursive: true, force: true })
 })
 
-async function gatehouse(args: readonly string[], input: string | Buffer = '') {
-  const child = spawn(
-    process.execPath,
-    [
-      '--no-warnings',
-      join(import.meta.dirname, '../../main/cli.ts'),
-      ...args,
-      '--kubeconfig',
-      cluster.kubeconfig,
-    ],
-    {
-      env: {
-        PATH: process.env.PATH ?? '',
-        NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
-        HOME: home,
-        XDG_CONFIG_HOME: home,
-      },
-    },
-  )
-  const heard = { stdout: '', stderr: '' }
-  child.stdout.on('data', chunk => {
-    heard.stdout += String(chunk)
-  })
-  child.stderr.on('data', chunk => {
-    heard.stderr += String(chunk)
-  })
-  child.stdin.end(input)
-  const code = await new Promise<number | null>(resolve => child.once('close', resolve))
-  return { code, ...heard }
-}
+const gatehouse = (args: readonly string[], input: string | Buffer = '') =>
+  runCli([...args, '--kubeconfig', cluster.kubeconfig], { home, input })
 
 const configMap = (name: string, value: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata: { a: "${value}" }\n`

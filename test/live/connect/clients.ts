@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { ensureBinary } from '../../cluster/harness/binary.ts'
 import { builtCli, isolatedEnv } from '../../support/cli.ts'
-import { oraclePath } from '../needs.ts'
 
 export type Client = 'kubectl' | 'gatehouse'
 
@@ -23,7 +23,7 @@ export async function runClient(
   options: RunOptions,
 ): Promise<{ readonly code: number | null; readonly output: string }> {
   const line = [
-    ...(client === 'kubectl' ? [oraclePath('cluster'), 'kubectl'] : [process.execPath, builtCli]),
+    ...(client === 'kubectl' ? [await ensureBinary(), 'kubectl'] : [process.execPath, builtCli]),
     ...args,
   ]
   const quoted = line.map(word => `'${word.replaceAll("'", "'\\''")}'`).join(' ')

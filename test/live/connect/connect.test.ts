@@ -17,10 +17,12 @@ import {
   TestIssuer,
 } from '../../../main/session/fixture/index.ts'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
+import { warmCli } from '../../support/warmCli.ts'
 import { startWriting } from '../writesEngine.ts'
 import { type Client, type RunOptions, runClient } from './clients.ts'
 import { type Route, startGateway } from './gateway.ts'
 
+const runCli = warmCli()
 const folder = fs.mkdtempSync(join(tmpdir(), 'gatehouse-connect-'))
 const root = new Authority('root')
 const intermediate = new Authority('intermediate', root)
@@ -41,7 +43,7 @@ afterAll(async () => {
 
 function both(name: string, body: (client: Client) => Promise<unknown>, isSkipped = false): void {
   for (const client of ['kubectl', 'gatehouse'] as const)
-    test.skipIf(isSkipped).concurrent(`${name}: ${client}`, () => body(client))
+    test.skipIf(isSkipped)(`${name}: ${client}`, () => body(client))
 }
 
 /** Writes a file into a new folder. */
@@ -69,8 +71,17 @@ async function through(
   )
 }
 
-const get = (client: Client, config: string, options: RunOptions = {}) =>
-  runClient(client, ['get', 'namespaces', '--kubeconfig', config], dirname(config), options)
+/** Starts a new process only for kubectl, and for cases that need control over the process. */
+async function run(client: Client, args: readonly string[], config: string, options?: RunOptions) {
+  const line = [...args, '--kubeconfig', config]
+  if (client === 'kubectl' || options !== undefined)
+    return runClient(client, line, dirname(config), options ?? {})
+  const { code, stdout, stderr } = await runCli(line, { home: dirname(config) })
+  return { code, output: stderr + stdout }
+}
+
+const get = (client: Client, config: string, options?: RunOptions) =>
+  run(client, ['get', 'namespaces'], config, options)
 const result = (code: number, output: RegExp) => ({ code, output: expect.stringMatching(output) })
 
 async function expectRows(client: Client, config: string, options?: RunOptions): Promise<void> {
@@ -82,12 +93,7 @@ function apply(client: Client, config: string, name: string, data: object) {
     JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data }),
     'a.json',
   )
-  return runClient(
-    client,
-    ['apply', '-f', manifest, client === 'kubectl' ? '--server-side' : '--yes', '--kubeconfig', config],
-    dirname(config),
-    {},
-  )
+  return run(client, ['apply', '-f', manifest, client === 'kubectl' ? '--server-side' : '--yes'], config)
 }
 
 async function expectApplied(client: Client, config: string): Promise<void> {
@@ -107,7 +113,7 @@ function retryOnce(status: number, matches: (request: IncomingMessage) => boolea
 
 const isList = ({ url = '' }: IncomingMessage): boolean => url.startsWith('/api/v1/namespaces')
 
-both('waits 35 s for a list', async client =>
+test.concurrent.each(['kubectl', 'gatehouse'] as const)('waits 35 s for a list: %s', async client =>
   expectRows(
     client,
     await through(async (request, _response, forward) => {
@@ -133,7 +139,7 @@ both('shares rotating OIDC tokens with the other client', async client => {
   expect(issuer.refreshes).toBe(2)
 })
 
-test.concurrent('an interrupted OIDC refresh locks kubectl out until the tokens are saved', async () => {
+test('an interrupted OIDC refresh locks kubectl out until the tokens are saved', async () => {
   const { issuer, config } = await oidc()
   let kubectlError = ''
   const { code } = await get('gatehouse', config, {
@@ -328,7 +334,7 @@ both('works when /version is a web page', async client =>
   ),
 )
 
-test.concurrent('explains why a shell needs "get" where kubectl needs only "create"', async () => {
+test('explains why a shell needs "get" where kubectl needs only "create"', async () => {
   for (const command of [
     'run shell --image=shell --command -- sleep 1000',
     'create role exec --verb=create --resource=pods/exec',

@@ -9,12 +9,14 @@ import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
 import { expandLists, manifestLimits, parseManifest } from '../../../shared/manifest/index.ts'
 import { ensureBinary } from '../../cluster/harness/binary.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
-import { type CliOptions, runCli } from '../../support/cli.ts'
+import type { CliOptions } from '../../support/cli.ts'
 import { findTool } from '../../support/tools.ts'
+import { warmCli } from '../../support/warmCli.ts'
 import { Draw } from '../patchRandom.ts'
 import { type Running, startBoth } from '../running.ts'
 import { awkwardString } from './variations.ts'
 
+const runCli = warmCli()
 let cluster: Cluster
 let product: Running
 let folder: string
@@ -87,7 +89,7 @@ afterAll(async () => {
   if (folder !== undefined) await rm(folder, { recursive: true, force: true })
 })
 
-describe.concurrent('manifest input', () => {
+describe('manifest input', () => {
   it('gives trace, diff and snapshots the objects that kubectl creates', async () => {
     const files = [
       'merge-last.yaml',
