@@ -39,7 +39,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
         <>
           <EmptyState
             title={`${entry.name} is not open`}
-            detail={`${entry.origin === 'kubeconfig' ? `No requests have been sent to ${entry.server || 'the API server'}. ` : ''}Open the context to connect.`}
+            detail={`${entry.origin === 'kubeconfig' ? `Gatehouse is not connected to ${entry.server || 'the API server'}. ` : ''}Open the context to connect.`}
             actions={
               <>
                 <Button look="primary" autoFocus onPress={() => opening.open(entry)}>

@@ -37,7 +37,7 @@ it.each([
     [{ phase: 'waiting' }],
     'not open',
     'open',
-    'No requests have been sent to https://eu.example.',
+    'Gatehouse is not connected to https://eu.example.',
   ],
   ['unreachable', session('unreachable', 'Refused.'), [], 'unreachable', 'retry', 'Refused.'],
   [

@@ -87,7 +87,7 @@ function closedWords(entry: ContextEntry | null): Words {
     ...plain,
     meaning: 'unknown',
     state: 'not open',
-    detail: `No requests have been sent to ${entry.server === '' ? 'the API server' : entry.server}.`,
+    detail: `Gatehouse is not connected to ${entry.server === '' ? 'the API server' : entry.server}.`,
     action: 'open',
   }
 }
