@@ -48,8 +48,8 @@ it.each(addresses)('opens $address', ({ address, route }) => {
   expect(parseAddress(address)).toMatchObject(route)
 })
 
-// Both releases rejected links to Diagnostics, to a Settings section, or with line breaks.
-it.each(addresses.filter(({ address }) => !/diagnostics|settings\/|%0A/.test(address)))(
+// Both releases rejected links that contain line breaks.
+it.each(addresses.filter(({ address }) => !address.includes('%0A')))(
   'opens $address as a link',
   ({ address, route }) => {
     expect(parseAddress(addressOfLink(address.replace('#/', 'gatehouse://')) ?? 'rejected')).toMatchObject(

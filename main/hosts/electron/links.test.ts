@@ -7,6 +7,8 @@ describe('links that are addresses of the page', () => {
     ['gatehouse:///', '#/'],
     ['gatehouse://settings', '#/settings'],
     ['GATEHOUSE://settings/', '#/settings'],
+    ['gatehouse://settings/shortcuts', '#/settings/shortcuts'],
+    ['gatehouse://diagnostics/requests', '#/diagnostics/requests'],
     ['gatehouse://c/prod', '#/c/prod'],
     ['gatehouse://c/prod/', '#/c/prod'],
     ['gatehouse://c/prod/policies', '#/c/prod/policies'],

@@ -20,7 +20,7 @@ export function addressOfLink(link: string): string | null {
   const path = (match[1] ?? '').replace(/\/$/, '')
   const parameters = match[2] ?? ''
   if (path === '') return parameters === '' ? '#/' : null
-  if (path === 'settings') return parameters === '' ? '#/settings' : null
+  if (/^(?:settings|diagnostics)(?:\/[\w-]+)?$/.test(path)) return parameters === '' ? `#/${path}` : null
   const [place, context, ...rest] = path.split('/')
   if (place !== 'c' || context === undefined) return null
   if (![context, ...rest].every(isSegment)) return null
