@@ -3,14 +3,14 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type CommandResult, runCommand } from '../cluster/harness/command.ts'
+import type { CommandResult } from '../cluster/harness/command.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { withoutProgress } from '../support/cli.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { comparedKinds, fill, kindName } from './content.ts'
 import { figure } from './figures.ts'
 import { type Printed, parsePrinted, sameRows } from './printed.ts'
 
-const cli = join(import.meta.dirname, '../../dist/main/cli.js')
+const runCli = warmCli()
 /** The server sorts FlowSchemas by precedence. An autoscaler without metrics keeps changing. */
 const apart = new Set(['flowschemas.flowcontrol.apiserver.k8s.io', 'horizontalpodautoscalers.autoscaling'])
 const kinds = comparedKinds.map(kindName).filter(kind => !apart.has(kind))
@@ -23,7 +23,8 @@ let folder: string
 /** What kubectl printed at the moment of a dump. */
 interface Moment {
   readonly at: number
-  readonly tables: ReadonlyMap<string, Printed>
+  readonly kinds: readonly string[]
+  readonly tables: readonly Printed[]
 }
 const moments = new Map<string, Moment>()
 
@@ -57,28 +58,36 @@ async function kubectl(args: readonly string[]): Promise<CommandResult> {
   return result
 }
 
-/** Dumps until nothing changed meanwhile: a cluster has events of its own. */
+const getArgs = (of: readonly string[]): string[] => ['get', of.join(','), '-A', '-o', 'wide']
+const parseTables = (output: string): Printed[] =>
+  output.split('\n\n').map(parsePrinted).map(withoutEmptyNamespace)
+
+/** Among namespaced kinds, kubectl gives a cluster-scoped kind an empty NAMESPACE column. */
+function withoutEmptyNamespace({ header, rows }: Printed): Printed {
+  const start = header[0] === 'NAMESPACE' && rows.every(([namespace]) => namespace === '') ? 1 : 0
+  return { header: header.slice(start), rows: rows.map(row => row.slice(start)) }
+}
+
+/** The first difference of each table that has one. */
+function differences(ours: readonly Printed[], theirs: readonly Printed[], span: number): string[] {
+  return Array.from({ length: Math.max(ours.length, theirs.length) }, (_, index) =>
+    sameRows(ours[index] ?? nothing, theirs[index] ?? nothing, span).slice(0, 1),
+  ).flat()
+}
+
+/** Repeats the dump until the cluster does not change while it runs. */
 async function atOneMoment(name: string, of: readonly string[], dump: () => Promise<void>): Promise<void> {
-  const print = async () => {
-    const tables = new Map<string, Printed>()
-    for (const kind of of)
-      tables.set(kind, parsePrinted((await kubectl(['get', kind, '-A', '-o', 'wide'])).stdout))
-    return tables
-  }
-  let tables = await print()
-  for (let tries = 0; tries < 6; tries++) {
+  const print = async () => parseTables((await kubectl(getArgs(of))).stdout)
+  let before = await print()
+  for (let tries = 0; tries < 10; tries++) {
     const at = Date.now()
     await dump()
-    const after = await print()
-    const span = Date.now() - at + 60_000
-    const isSame = of.every(
-      kind => sameRows(after.get(kind) ?? nothing, tables.get(kind) ?? nothing, span).length === 0,
-    )
-    moments.set(name, { at, tables: after })
-    if (isSame) return
-    tables = after
+    const tables = await print()
+    moments.set(name, { at, kinds: of, tables })
+    if (differences(tables, before, Date.now() - at + 60_000).length === 0) return
+    before = tables
   }
-  throw new Error(`the cluster did not stand still for a dump (${name})`)
+  throw new Error(`the cluster kept changing during the dump (${name})`)
 }
 
 const nothing: Printed = { header: [], rows: [] }
@@ -110,37 +119,20 @@ async function mustGather(list: string): Promise<void> {
   }
 }
 
-async function compare(id: string, path: string, at: string, compared: readonly string[]): Promise<void> {
-  const moment = moments.get(at)
-  if (moment === undefined) throw new Error(`there is no dump ${at}`)
-  const found: string[] = []
-  let rows = 0
-  for (const kind of compared) {
-    const ours = await runCommand(
-      process.execPath,
-      [cli, 'get', kind, '-A', '-o', 'wide', '--snapshot', join(folder, path)],
-      { env: { HOME: cluster.dir, XDG_CONFIG_HOME: join(cluster.dir, 'config') } },
-    )
-    expect([ours.code, withoutProgress(ours.stderr)], `${path} ${kind}`).toEqual([0, ''])
-    const theirs = moment.tables.get(kind) ?? nothing
-    const [first] = sameRows(parsePrinted(ours.stdout), theirs, Date.now() - moment.at)
-    if (first !== undefined) found.push(`${kind}: ${first}`)
-    rows += theirs.rows.length
-  }
-  figure(id, `${compared.length - found.length}/${compared.length}`, 'lists', 'all')
-  figure(`${id}.rows`, rows, 'rows', 'report')
+it.each([
+  ['kubectl get -o yaml', 'yaml', 'list.yaml', 'get'],
+  ['kubectl get -o json, compressed', 'json', 'list.json.gz', 'get'],
+  ['a must-gather', 'must-gather', 'must-gather', 'get'],
+  ['kubectl cluster-info dump in a folder', 'tree', 'tree', 'cluster-info'],
+  ['kubectl cluster-info dump in one stream', 'stream', 'stream.txt', 'cluster-info'],
+])('prints the same tables as kubectl from %s', async (_title, id, path, source) => {
+  const { at, kinds: compared, tables } = moments.get(source) as Moment
+  const args = [...getArgs(compared), '--snapshot', join(folder, path)]
+  const { code, stdout, stderr } = await runCli(args, { home: cluster.dir })
+  expect([code, stderr]).toEqual([0, ''])
+  const found = differences(parseTables(stdout), tables, Date.now() - at)
+  figure(`dump.equal.${id}`, `${tables.length - found.length}/${tables.length}`, 'lists', 'all')
+  figure(`dump.equal.${id}.rows`, tables.flatMap(({ rows }) => rows).length, 'rows', 'report')
   expect(found).toEqual([])
-}
-
-/** Those that say something new after the first dump: a custom kind, several ages, wide columns, cluster scope. */
-const someKinds = kinds.filter(kind =>
-  /^(?:pods|nodes|events|deployments|customresourcedefinitions|lanterns)/.test(kind),
-)
-
-it('kubectl get -o yaml', () => compare('dump.equal.yaml', 'list.yaml', 'get', kinds))
-it('kubectl get -o json, packed', () => compare('dump.equal.json', 'list.json.gz', 'get', someKinds))
-it('a must-gather', () => compare('dump.equal.must-gather', 'must-gather', 'get', someKinds))
-it('kubectl cluster-info dump into a folder', () =>
-  compare('dump.equal.tree', 'tree', 'cluster-info', clusterInfoKinds))
-it('kubectl cluster-info dump in one stream', () =>
-  compare('dump.equal.stream', 'stream.txt', 'cluster-info', clusterInfoKinds))
+  expect(tables).toHaveLength(compared.length)
+})

@@ -5,9 +5,11 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { SearchResults } from '../../shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { type CliResult, runCli } from '../support/cli.ts'
+import type { CliResult } from '../support/cli.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { type Running, startProduct } from './running.ts'
 
+const runCli = warmCli()
 let cluster: Cluster
 let product: Running
 let home: string

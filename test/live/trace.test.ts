@@ -30,7 +30,7 @@ const apply = (items: readonly object[]): Promise<void> =>
   cluster.apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
 
 interface TraceOutput {
-  readonly version: number
+  readonly traces?: readonly TraceOutput[]
   readonly verdict: string
   readonly status: { readonly code: number; readonly message: string } | null
   readonly steps: readonly {
@@ -177,17 +177,23 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
 
 it('prediction and dry run agree', async () => {
   const found: string[] = []
-  for (const [name, object, args, verdict] of requests) {
-    const predicted = await trace(object, ...args)
-    const checked = await trace(object, ...args, '--dry-run')
-    const { verdict: seen, check } = checked.out
-    if (predicted.out.verdict !== verdict)
-      found.push(`${name}: predicted ${predicted.out.verdict}: ${JSON.stringify(predicted.out.status)}`)
-    if (seen !== verdict) found.push(`${name}: the server says ${seen}`)
-    found.push(...(check?.differences ?? []).map(difference => `${name}: ${difference}`))
-    const code = verdict === 'allowed' ? 0 : 1
-    if (predicted.code !== code || checked.code !== code)
-      found.push(`${name}: exit ${predicted.code}, ${checked.code}`)
+  // One command traces all requests with the same flags, except updates, which would see each other.
+  const batches = Map.groupBy(requests, ([name, , args]) => (args.includes('update') ? name : args.join(' ')))
+  for (const batch of batches.values()) {
+    const list = { apiVersion: 'v1', kind: 'List', items: batch.map(([, object]) => object) }
+    const args = batch[0]?.[2] ?? []
+    const predicted = await trace(list, ...args)
+    const checked = await trace(list, ...args, '--dry-run')
+    for (const [index, [name, , , verdict]] of batch.entries()) {
+      const prediction = predicted.out.traces?.[index] ?? predicted.out
+      const { verdict: seen, check } = checked.out.traces?.[index] ?? checked.out
+      if (prediction.verdict !== verdict)
+        found.push(`${name}: predicted ${prediction.verdict}: ${JSON.stringify(prediction.status)}`)
+      if (seen !== verdict) found.push(`${name}: the server says ${seen}`)
+      found.push(...(check?.differences ?? ['no dry run']).map(difference => `${name}: ${difference}`))
+    }
+    const code = batch.some(([, , , verdict]) => verdict === 'denied') ? 1 : 0
+    expect([predicted.code, checked.code], args.join(' ')).toEqual([code, code])
   }
   figure(
     'trace.check',

@@ -121,78 +121,6 @@ beforeAll(async () => {
 }, 180_000)
 afterAll(() => cluster?.stop())
 
-describe('Pod verdicts and the real controllers', () => {
-  let predicted: readonly TraceJson[]
-  let checked: readonly TraceJson[]
-  let events: readonly unknown[] = []
-  let pods: readonly unknown[] = []
-  const failureOf = (name: string): string =>
-    textAt(
-      events.find(event => textAt(event, 'involvedObject', 'name').startsWith(name)),
-      'message',
-    )
-  const podOf = (name: string): unknown =>
-    pods.find(pod => textAt(pod, 'metadata', 'labels', 'workload') === name)
-
-  beforeAll(async () => {
-    predicted = await traces(['-f', '-'], objects)
-    checked = await traces(['-f', '-', '--dry-run'], objects)
-    await kubectl(['create', '-f', '-'], objects)
-    // A CronJob that has missed a schedule starts its Job at once.
-    const missed = { lastScheduleTime: new Date(Date.now() - 120_000).toISOString().replace(/\.\d+/, '') }
-    const cronJobs = objects.filter(({ kind }) => kind === 'CronJob')
-    await kubectl(
-      ['patch', '-f', '-', '--subresource=status', '--type=merge', '-p', JSON.stringify({ status: missed })],
-      cronJobs,
-    )
-    await vi.waitUntil(async () => {
-      events = await itemsOf('events', '-A', '--field-selector=reason=FailedCreate')
-      pods = await itemsOf('pods', '-n', 'broken')
-      return objects.every(({ metadata: { name } }) => failureOf(name) !== '' || podOf(name) !== undefined)
-    }, patience)
-  }, 240_000)
-
-  const withoutPodName = (message: string): string =>
-    message.replace(/pods "[^"]*"/, 'pods').replace(/\s+/g, ' ')
-  const indexed = planted.map((each, index) => ({ ...each, index }))
-
-  it.each(indexed.filter(({ cause }) => cause !== 'fine'))(
-    '$kind against $cause',
-    ({ cause, object, index }) => {
-      const reported = withoutPodName(failureOf(object.metadata.name))
-      // Only a dry run can tell a webhook's response.
-      if (cause === 'webhook') expect(predicted[index]?.pods?.verdict).toBe('unknown')
-      for (const trace of cause === 'webhook' ? [checked[index]] : [predicted[index], checked[index]]) {
-        expect([trace?.verdict, trace?.pods?.verdict]).toEqual(['allowed', 'denied'])
-        expect(reported).toContain(withoutPodName(trace?.pods?.status?.message ?? 'no status'))
-      }
-    },
-  )
-
-  it.each(indexed.filter(({ cause }) => cause === 'fine'))(
-    'builds the Pod of a $kind like its controller',
-    async ({ object, index }) => {
-      const shape = (pod: unknown): object => ({
-        labels: Object.keys(objectOf(at(pod, 'metadata', 'labels')))
-          .filter(key => !key.startsWith('topology.'))
-          .sort(),
-        owner: textAt(listAt(pod, 'metadata', 'ownerReferences')[0], 'kind'),
-        hostname: textAt(pod, 'spec', 'hostname'),
-        subdomain: textAt(pod, 'spec', 'subdomain'),
-        claims: listAt(pod, 'spec', 'volumes').map(volume =>
-          textAt(volume, 'persistentVolumeClaim', 'claimName'),
-        ),
-        tolerations: at(pod, 'spec', 'tolerations'),
-        env: at(listAt(pod, 'spec', 'containers')[0], 'env'),
-      })
-      expect([predicted[index]?.pods?.verdict, checked[index]?.pods?.verdict]).toEqual(['allowed', 'allowed'])
-      expect(shape(predicted[index]?.pods?.object)).toEqual(shape(podOf(object.metadata.name)))
-      const account = predicted[index]?.pods?.request.user.username.split(':').at(-1)
-      await kubectl(['get', 'clusterrolebinding', `system:controller:${account}`])
-    },
-  )
-})
-
 describe('a workload whose Pods will be denied', () => {
   const file = (name: string): string => join(cases, 'workloads', `${name}.yaml`)
 
@@ -296,4 +224,77 @@ describe('documents that depend on earlier ones', () => {
     expect([whole.code, whole.stderr.includes('Pods')], whole.stderr).toEqual([1, false])
     expect(partial.stderr).toContain('serviceaccount "robot" not found')
   })
+})
+
+// Runs last, because the controllers keep retrying these workloads.
+describe('Pod verdicts and the real controllers', () => {
+  let predicted: readonly TraceJson[]
+  let checked: readonly TraceJson[]
+  let events: readonly unknown[] = []
+  let pods: readonly unknown[] = []
+  const failureOf = (name: string): string =>
+    textAt(
+      events.find(event => textAt(event, 'involvedObject', 'name').startsWith(name)),
+      'message',
+    )
+  const podOf = (name: string): unknown =>
+    pods.find(pod => textAt(pod, 'metadata', 'labels', 'workload') === name)
+
+  beforeAll(async () => {
+    predicted = await traces(['-f', '-'], objects)
+    checked = await traces(['-f', '-', '--dry-run'], objects)
+    await kubectl(['create', '-f', '-'], objects)
+    // A CronJob that has missed a schedule starts its Job at once.
+    const missed = { lastScheduleTime: new Date(Date.now() - 120_000).toISOString().replace(/\.\d+/, '') }
+    const cronJobs = objects.filter(({ kind }) => kind === 'CronJob')
+    await kubectl(
+      ['patch', '-f', '-', '--subresource=status', '--type=merge', '-p', JSON.stringify({ status: missed })],
+      cronJobs,
+    )
+    await vi.waitUntil(async () => {
+      events = await itemsOf('events', '-A', '--field-selector=reason=FailedCreate')
+      pods = await itemsOf('pods', '-n', 'broken')
+      return objects.every(({ metadata: { name } }) => failureOf(name) !== '' || podOf(name) !== undefined)
+    }, patience)
+  }, 240_000)
+
+  const withoutPodName = (message: string): string =>
+    message.replace(/pods "[^"]*"/, 'pods').replace(/\s+/g, ' ')
+  const indexed = planted.map((each, index) => ({ ...each, index }))
+
+  it.each(indexed.filter(({ cause }) => cause !== 'fine'))(
+    '$kind against $cause',
+    ({ cause, object, index }) => {
+      const reported = withoutPodName(failureOf(object.metadata.name))
+      // Only a dry run can tell a webhook's response.
+      if (cause === 'webhook') expect(predicted[index]?.pods?.verdict).toBe('unknown')
+      for (const trace of cause === 'webhook' ? [checked[index]] : [predicted[index], checked[index]]) {
+        expect([trace?.verdict, trace?.pods?.verdict]).toEqual(['allowed', 'denied'])
+        expect(reported).toContain(withoutPodName(trace?.pods?.status?.message ?? 'no status'))
+      }
+    },
+  )
+
+  it.each(indexed.filter(({ cause }) => cause === 'fine'))(
+    'builds the Pod of a $kind like its controller',
+    async ({ object, index }) => {
+      const shape = (pod: unknown): object => ({
+        labels: Object.keys(objectOf(at(pod, 'metadata', 'labels')))
+          .filter(key => !key.startsWith('topology.'))
+          .sort(),
+        owner: textAt(listAt(pod, 'metadata', 'ownerReferences')[0], 'kind'),
+        hostname: textAt(pod, 'spec', 'hostname'),
+        subdomain: textAt(pod, 'spec', 'subdomain'),
+        claims: listAt(pod, 'spec', 'volumes').map(volume =>
+          textAt(volume, 'persistentVolumeClaim', 'claimName'),
+        ),
+        tolerations: at(pod, 'spec', 'tolerations'),
+        env: at(listAt(pod, 'spec', 'containers')[0], 'env'),
+      })
+      expect([predicted[index]?.pods?.verdict, checked[index]?.pods?.verdict]).toEqual(['allowed', 'allowed'])
+      expect(shape(predicted[index]?.pods?.object)).toEqual(shape(podOf(object.metadata.name)))
+      const account = predicted[index]?.pods?.request.user.username.split(':').at(-1)
+      await kubectl(['get', 'clusterrolebinding', `system:controller:${account}`])
+    },
+  )
 })

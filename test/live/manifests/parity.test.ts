@@ -18,6 +18,7 @@ import { printYaml } from '../../../shared/diff/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import { applyEdits, editsFor } from '../../../shared/manifest/index.ts'
 import { sharedFolder } from '../../support/sharedFolder.ts'
+import { isSoak, sampled } from '../../support/soak.ts'
 import { needs, needsOracle } from '../needs.ts'
 import { Draw } from '../patchRandom.ts'
 import {
@@ -34,6 +35,8 @@ import { awkwardString, variationOf, withTypos } from './variations.ts'
 needsOracle('manifest')
 
 const seed = Number(process.env.GATEHOUSE_SEED ?? 1)
+/** Number of random files in each test. */
+const fileCount = isSoak ? 2000 : 400
 const folder = mkdtempSync(join(tmpdir(), 'gatehouse-parity-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -90,27 +93,30 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
           .filter(entry => entry.isFile() && /\.(?:k?ya?ml|json)\b/.test(entry.name))
           .map(entry => join(entry.parentPath, entry.name)),
       )
-    const { accepted, different, refused } = await compare(paths, { ...readers, readAsLargeSnapshot })
+    const { accepted, different, refused } = await compare(sampled(paths, 5), {
+      ...readers,
+      readAsLargeSnapshot,
+    })
     const names = new Set(refused.map(({ path, error }) => `${relative(folder, path)}: ${error}`))
     console.log(
       [
-        `${name}: kubectl reads ${accepted.length} of ${paths.length} files; ${names.size} refused here`,
+        `${name}: kubectl reads ${accepted.length} of the compared files; ${names.size} refused here`,
         ...names,
       ].join('\n'),
     )
-    expect(accepted.length).toBeGreaterThan(50)
+    expect(accepted.length).toBeGreaterThan(isSoak ? 50 : 10)
     expect(different).toEqual([])
     expect(refused.filter(({ error }) => !/Duplicate key|kubectl would ignore/.test(error))).toEqual([])
   })
 })
 
-it('reads 2,000 variations in quoting, indentation, anchors and scalars as kubectl does', async () => {
+it('reads variations in quoting, indentation, anchors and scalars as kubectl does', async () => {
   const { accepted, different, refused } = await compare(
-    writeAll('variation', variations(new Draw(seed), 2050)),
+    writeAll('variation', variations(new Draw(seed), fileCount + 50)),
     readers,
   )
   expect({ different, refused }).toEqual({ different: [], refused: [] })
-  expect(accepted.length).toBeGreaterThanOrEqual(2000)
+  expect(accepted.length).toBeGreaterThanOrEqual(fileCount)
 
   const { store } = await readDump({ paths: accepted.map(({ path }) => path) }, new Problems())
   const stored = new Map(store.all().map(({ object }) => [object.metadata.name, object.variation]))
@@ -120,13 +126,13 @@ it('reads 2,000 variations in quoting, indentation, anchors and scalars as kubec
 
 it('reads files with typos as kubectl does, or refuses them for a documented reason', async () => {
   const draw = new Draw(seed)
-  const texts = variations(draw, 2000).map(text => withTypos(draw, text))
+  const texts = variations(draw, fileCount).map(text => withTypos(draw, text))
   const { accepted, different, refused } = await compare(writeAll('typo', texts), { readAsTrace })
   const deliberate =
     /Duplicate key|carriage return|kubectl would ignore|no-break space|not UTF-8 text|directive|byte order mark|template/
   expect(different).toEqual([])
   expect(refused.filter(({ error }) => !deliberate.test(error))).toEqual([])
-  expect(accepted.length).toBeGreaterThan(300)
+  expect(accepted.length).toBeGreaterThan(fileCount * 0.15)
 })
 
 const head = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
