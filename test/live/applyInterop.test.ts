@@ -12,10 +12,12 @@ import { Authority } from '../../main/session/fixture/index.ts'
 import type { Operation, Plan, Run } from '../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { builtCli, isolatedEnv, runCli } from '../support/cli.ts'
+import { builtCli, isolatedEnv } from '../support/cli.ts'
 import { findTool } from '../support/tools.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
 
+const runCli = warmCli()
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 const { signal } = new AbortController()
 let cluster: Cluster

@@ -3,10 +3,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Impact, Operation, Plan } from '../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { runCli } from '../support/cli.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { eventually } from './operationsEngine.ts'
 import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
 
+const runCli = warmCli()
 let cluster: Cluster
 let app: WritingEngine
 const never = new AbortController().signal
