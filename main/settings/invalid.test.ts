@@ -12,7 +12,9 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { systemClock } from '../../shared/flow/index.ts'
+import { settingsSchema } from '../../shared/ipc/index.ts'
 import { createSettings } from './index.ts'
+import { describeSyntaxError } from './syntaxError.ts'
 
 let folder: string
 let file: string
@@ -45,6 +47,9 @@ test.each<[string, string | Buffer, string]>([
   ['null', 'null', 'JSON object'],
   ['one wrong entry', '{"protectedContexts": ["*", 7]}', '"protectedContexts" must be a list of strings'],
   ['a string for a list', '{"protectedIds": "/a#b"}', '"protectedIds" must be'],
+  ['a name as an ID', '{"protectedIds": ["sample", "prod"]}', '"prod" in "protectedIds" is not a context ID'],
+  ['an ID with ~', '{"protectedIds": ["~/.kube/config#prod"]}', 'absolute path of a kubeconfig'],
+  ['an ID without a name', '{"protectedIds": ["/home/me/.kube/config"]}', 'use "protectedContexts"'],
   ['null for a list', '{"confirmTyping": null}', '"confirmTyping" must be'],
   ['a repeated key', '{"protectedContexts": ["*"], "protectedContexts": []}', 'more than once'],
   [
@@ -155,4 +160,36 @@ test.each(['', '{"tabs": 7}'])('reset keeps the invalid file %j as a backup', te
   expect(backups.map(name => readFileSync(path.join(folder, name), 'utf8'))).toEqual([text])
   expect(content()).toMatchObject({ protectedContexts: [], tabs: {} })
   expect([settings.writeBlock, settings.problem.get()]).toEqual([null, null])
+})
+
+test('accepts the context IDs of every platform, even if the kubeconfig is gone', () => {
+  const protectedIds = [
+    'sample',
+    'snapshot-0123456789abcdef0123',
+    '/gone/a%23b%001#arn:aws/x#y\nz',
+    'C:\\Users\\me\\.kube\\config#prod',
+    '\\\\server\\share\\config#prod',
+  ]
+  const settings = open(JSON.stringify({ protectedIds }))
+  expect(settings.writeBlock).toBeNull()
+  expect(settings.value.get().protectedIds).toEqual(protectedIds)
+})
+
+test('rejects an invalid context ID in a settings change or import', () => {
+  expect(settingsSchema.partial().safeParse({ protectedIds: ['prod'] }).success).toBe(false)
+})
+
+test.each([
+  ['{\n"a": 1,\n}\n', 3],
+  ['{\n"a": [\n1,\n],\n"b": 2\n}\n', 4],
+  ['{\n"a": yes,\n"b": 2\n}\n', 2],
+  ['{\n"a":\n', 2],
+])('reports the line of the syntax error in %j', (text, line) => {
+  expect(open(text).writeBlock).toContain(`not valid JSON (line ${line}: `)
+})
+
+test('computes the line from the position that Node 20 reports', () => {
+  expect(describeSyntaxError('{\n"a": 1,\n}', 'Expected a name in JSON at position 10')).toBe(
+    'The file is not valid JSON (line 3: Expected a name).',
+  )
 })

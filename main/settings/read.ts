@@ -3,6 +3,7 @@ import { type Settings, settingsSchema } from '../../shared/ipc/index.ts'
 import { isMapping } from '../../shared/kube/index.ts'
 import { nearestName } from '../../shared/words/index.ts'
 import { readText } from './file.ts'
+import { describeSyntaxError } from './syntaxError.ts'
 
 /** The settings that restrict writes. A default is never a safe replacement for one of them. */
 export const protectionKeys = ['protectedContexts', 'protectedIds', 'confirmTyping'] as const
@@ -31,7 +32,7 @@ export function readSettings(file: string): SettingsFile {
   try {
     raw = JSON.parse(text)
   } catch (error) {
-    return withoutContent(`The file is not valid JSON (${errorMessage(error).replace(/\s+/g, ' ')}).`)
+    return withoutContent(describeSyntaxError(text, errorMessage(error)))
   }
   if (!isMapping(raw)) return withoutContent('The file does not contain a JSON object.')
   const known = Object.keys(raw).filter(isSetting)
@@ -39,7 +40,7 @@ export function readSettings(file: string): SettingsFile {
   const valid = Object.fromEntries(
     known.filter(key => !invalidKeys.includes(key)).map(key => [key, raw[key]]),
   )
-  return { raw, valid, invalidKeys, fault: faultOf(text, invalidKeys) }
+  return { raw, valid, invalidKeys, fault: invalidIdFault(raw.protectedIds) ?? faultOf(text, invalidKeys) }
 }
 
 function withoutContent(fault: string | null): SettingsFile {
@@ -48,6 +49,13 @@ function withoutContent(fault: string | null): SettingsFile {
 
 function isSetting(key: string): key is keyof Settings {
   return Object.hasOwn(settingsSchema.shape, key)
+}
+
+function invalidIdFault(ids: unknown): string | null {
+  if (!Array.isArray(ids)) return null
+  const issue = settingsSchema.shape.protectedIds.safeParse(ids).error?.issues[0]
+  if (issue?.code !== 'invalid_format') return null
+  return `${JSON.stringify(ids[Number(issue.path[0])])} in "protectedIds" is not a context ID. ${issue.message}`
 }
 
 function faultOf(text: string, invalidKeys: readonly string[]): string | null {

@@ -27,6 +27,14 @@ const dockSchema = z.strictObject({
 
 const layoutSchema = z.strictObject({ tabs: tabsSchema, dock: dockSchema })
 
+/** Accepts the paths of every platform, because settings are copied between machines. */
+const protectedId = z
+  .string()
+  .regex(
+    /^(?:sample|snapshot-[0-9a-f]+|(?:\/|\\\\|[A-Za-z]:[\\/])[^#]*#.*)$/s,
+    'A context ID is the absolute path of a kubeconfig, "#" and the context name. To match contexts by name, use "protectedContexts".',
+  )
+
 /** Preferences on disk. All have defaults; unknown keys of the file are kept. */
 export const settingsSchema = z.strictObject({
   theme: z.enum(['system', 'light', 'dark']),
@@ -45,7 +53,7 @@ export const settingsSchema = z.strictObject({
   /** Patterns (`*` and `?`) of context names that are protected. */
   protectedContexts: z.array(z.string()),
   /** Ids of contexts that are protected whatever their name. */
-  protectedIds: z.array(z.string()),
+  protectedIds: z.array(protectedId),
   /** Patterns (`*` and `?`) of names of contexts whose name has to be typed before anything is written to them. */
   confirmTyping: z.array(z.string()),
   /** Colour index 0–11 by context id. */
