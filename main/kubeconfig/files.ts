@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs'
 import path from 'node:path'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { KubeconfigFile } from '../../shared/ipc/index.ts'
@@ -46,9 +47,26 @@ export async function findCandidates(places: Places, disk: PatientDisk): Promise
 function configuredFiles({ env, home }: Places): readonly Candidate[] {
   const files = (env.KUBECONFIG ?? '').split(path.delimiter).filter(item => item !== '')
   if (files.length === 0) {
-    return [{ path: path.join(home, '.kube', 'config'), from: 'default', isOfFolder: false }]
+    return [{ path: path.resolve(home, '.kube', 'config'), from: 'default', isOfFolder: false }]
   }
-  return files.map(file => ({ path: path.resolve(file), from: 'KUBECONFIG', isOfFolder: false }))
+  return files.map(file => ({ path: resolveFile(file), from: 'KUBECONFIG', isOfFolder: false }))
+}
+
+/**
+ * Like `path.resolve`, but `..` after a symbolic link leads to the parent of the link's target, as it does
+ * for kubectl. Other links stay unresolved, because the path is part of stored context IDs.
+ */
+export function resolveFile(file: string): string {
+  const [, parent, rest = ''] = /^(.*\/\.\.)\/(.*)$/s.exec(file) ?? []
+  if (parent === undefined || process.platform === 'win32') return path.resolve(file)
+  let realParent: string | undefined
+  try {
+    realParent = realpathSync.native(parent)
+    if (realParent === realpathSync.native(path.resolve(parent))) return path.resolve(file)
+  } catch {
+    // A missing file is reported when it is read.
+  }
+  return realParent === undefined ? path.resolve(file) : path.join(realParent, rest)
 }
 
 /** `~` is the home folder, as people write it in settings. */

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { PatientDisk } from './disk.ts'
-import { absolutePath, type Places } from './files.ts'
+import { absolutePath, type Places, resolveFile } from './files.ts'
 
 /**
  * Folders to watch for changes of the list, each with the base names that matter in it; an empty
@@ -35,5 +35,5 @@ export async function foldersOf(
 function filesOf({ env, home, added }: Places): readonly string[] {
   const configured = (env.KUBECONFIG ?? '').split(path.delimiter).filter(item => item !== '')
   const own = configured.length > 0 ? configured : [path.join(home, '.kube', 'config')]
-  return [...own.map(item => path.resolve(item)), ...added.map(written => absolutePath(written, home))]
+  return [...own.map(resolveFile), ...added.map(written => absolutePath(written, home))]
 }

@@ -218,7 +218,7 @@ class KubeconfigFiles implements Kubeconfig {
 
   #places(): Places {
     const { env, home, dataFolder } = this.#options
-    return { env, home, added: this.#paths, pastedFolder: path.join(dataFolder, 'kubeconfigs') }
+    return { env, home, added: this.#paths, pastedFolder: path.resolve(dataFolder, 'kubeconfigs') }
   }
 
   /** Tells the list, unless it is as it was: settings change often, contexts seldom. */
