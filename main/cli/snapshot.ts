@@ -25,10 +25,11 @@ export async function addSnapshot(
 
 const mostTold = 10
 
-/** Tells on standard error what of an opened dump could not be read. */
+/** Prints the parts of an open snapshot that were skipped or unreadable to standard error. */
 export function tellProblems(engine: Engine, { id }: ContextEntry): void {
   const snapshot = engine.dumps.list.get().find(({ context }) => context === id)
-  if (snapshot === undefined || snapshot.problemCount === 0) return
+  if (snapshot === undefined) return
+  for (const warning of snapshot.warnings ?? []) console.error(hanging(`Warning: ${warning}`))
   for (const { file, line, message } of snapshot.problems.slice(0, mostTold))
     console.error(hanging(`${file}${line === undefined ? '' : `:${line}`}: ${message}`))
   const more = snapshot.problemCount - mostTold

@@ -40,6 +40,15 @@ const manifestName = /\.(ya?ml|json)$/i
 const suiteName = /^(kyverno-test|suite|gatehouse-test)\.ya?ml$/i
 const suiteApiVersion = /^\W*apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
 const suiteKind = /^["']?kind\W+(Test|Suite|PolicyTest)\b/im
+const topLevelSuiteApiVersion = /^["']?apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
+/** The inputs of Kyverno tests. Kyverno's own tests also use `Value`. */
+const kyvernoInputKind = /^["']?kind\W+(Values?|UserInfo|Context|ClusterResource)\b/m
+
+/** Also true for a misspelled kind, so that it is reported instead of skipped. */
+function hasSuiteApiVersion(document: string): boolean {
+  const group = topLevelSuiteApiVersion.exec(document)?.[1]
+  return group !== undefined && !(group === 'cli.kyverno.io' && kyvernoInputKind.test(document))
+}
 
 /** @throws Error */
 function readText(file: string): string {
@@ -59,7 +68,9 @@ function isSuite(file: string): boolean {
   if (!/\.ya?ml$/i.test(file)) return false
   try {
     const text = readText(file)
-    return suiteApiVersion.test(text) && suiteKind.test(text)
+    return (
+      (suiteApiVersion.test(text) && suiteKind.test(text)) || text.split(/^---/m).some(hasSuiteApiVersion)
+    )
   } catch {
     return false // A suite that needs this file reports the problem.
   }

@@ -31,6 +31,7 @@ export interface DumpReport {
   readonly problems: readonly SnapshotProblem[]
   readonly problemCount: number
   readonly notes: readonly string[]
+  readonly warnings?: readonly string[]
 }
 
 export type FromWorker =

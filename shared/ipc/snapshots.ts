@@ -50,6 +50,8 @@ export interface Snapshot {
   readonly problemCount: number
   /** Sentences on what was left aside as it holds no objects, e.g. `1,204 log files were skipped.` */
   readonly notes?: readonly string[]
+  /** The notes that can change a verdict, which the CLI prints. */
+  readonly warnings?: readonly string[]
 }
 
 export const snapshots = {

@@ -23,7 +23,7 @@ export interface OpenDumpOptions {
   readonly heapMegabytes?: number
 }
 
-type Reading = Pick<Snapshot, 'status' | 'problems' | 'problemCount' | 'notes'>
+type Reading = Pick<Snapshot, 'status' | 'problems' | 'problemCount' | 'notes' | 'warnings'>
 
 /**
  * One opened dump: a thread that reads it and then serves it at a socket of its own. The thread
@@ -141,8 +141,11 @@ export class OpenDump {
     this.#giveUp(new AppError(body))
   }
 
-  #set(status: Reading['status'], { problems, problemCount, notes }: Omit<Reading, 'status'>): void {
-    this.#reading = { status, problems, problemCount, ...(notes === undefined ? {} : { notes }) }
+  #set(
+    status: Reading['status'],
+    { problems, problemCount, notes, warnings }: Omit<Reading, 'status'>,
+  ): void {
+    this.#reading = { status, problems, problemCount, ...(notes && { notes }), ...(warnings && { warnings }) }
     this.#options.changed()
   }
 

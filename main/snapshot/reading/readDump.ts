@@ -22,6 +22,8 @@ export interface ReadDump extends FinishedDump {
   /** The newest time that the dump says anything of, in milliseconds since the epoch; 0 without any. */
   readonly newest: number
   readonly notes: readonly string[]
+  /** The notes that can change a verdict. */
+  readonly warnings: readonly string[]
   /** Logs of containers. */
   readonly logs: LogFiles
 }
@@ -55,24 +57,34 @@ export async function readDump(
   for (const file of files) await reader.read(file)
   const { kubeletVersion, newest } = intake
   const finished = finishDump(intake, builtIn)
+  const warnings = warningsOf(intake.kustomizations.size)
   return {
     ...finished,
     files: figures.files,
     kubeletVersion,
     newest,
     logs,
-    notes: notesOf(figures, finished, logs, intake.kustomizations.size),
+    notes: notesOf(figures, finished, logs, warnings),
+    warnings,
   }
+}
+
+const count = (number: number, one: string, many: string): string =>
+  `${number.toLocaleString('en')} ${number === 1 ? one : many}`
+
+function warningsOf(kustomizations: number): readonly string[] {
+  if (kustomizations === 0) return []
+  return [
+    `${count(kustomizations, 'kustomization file was', 'kustomization files were')} not applied. To include patches and generated objects, open the output of \`kubectl kustomize\`.`,
+  ]
 }
 
 function notesOf(
   { logs, others }: ReadFigures,
   { addedNamespaces }: FinishedDump,
   kept: LogFiles,
-  kustomizations: number,
+  warnings: readonly string[],
 ): readonly string[] {
-  const count = (number: number, one: string, many: string): string =>
-    `${number.toLocaleString('en')} ${number === 1 ? one : many}`
   return [
     ...(kept.size === 0
       ? []
@@ -91,11 +103,7 @@ function notesOf(
         ]),
     ...(logs === 0 ? [] : [`${count(logs, 'log was', 'logs were')} skipped.`]),
     ...(others === 0 ? [] : [`${count(others, 'other file contains', 'other files contain')} no objects.`]),
-    ...(kustomizations === 0
-      ? []
-      : [
-          `${count(kustomizations, 'kustomization file was', 'kustomization files were')} not applied. To include patches and generated objects, open the output of \`kubectl kustomize\`.`,
-        ]),
+    ...warnings,
     ...(addedNamespaces === 0
       ? []
       : [

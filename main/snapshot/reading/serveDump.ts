@@ -15,22 +15,23 @@ export async function serveDump(
   tell: (message: FromWorker) => void,
 ): Promise<void> {
   const problems = new Problems()
-  const report = (notes: readonly string[]): DumpReport => ({
+  const report = (dump?: ReadDump): DumpReport => ({
     problems: problems.kept,
     problemCount: problems.count,
-    notes,
+    notes: dump?.notes ?? [],
+    ...(dump?.warnings.length ? { warnings: dump.warnings } : {}),
   })
   try {
     const limits = { ...defaultLimits, keptBytes: Math.min(defaultLimits.keptBytes, memoryShare()) }
     const tellProgress = (progress: DumpProgress): void => tell({ kind: 'progress', progress })
     const dump = await readDump({ paths, limits, progress: tellProgress }, problems)
-    const { files, objects, kindCount, notes, held, newest } = dump
+    const { files, objects, kindCount, held, newest } = dump
     if (objects === 0) {
-      tell({ kind: 'failed', error: nothingFound(name, problems), report: report(notes) })
+      tell({ kind: 'failed', error: nothingFound(name, problems), report: report(dump) })
       return
     }
     if (assumeComplete && problems.count > 0) {
-      tell({ kind: 'failed', error: notComplete(name, problems), report: report(notes) })
+      tell({ kind: 'failed', error: notComplete(name, problems), report: report(dump) })
       return
     }
     // Loaded on demand, because it needs the admission code.
@@ -54,12 +55,12 @@ export async function serveDump(
       kinds: kindCount,
       held: [...held],
       newest,
-      report: report(notes),
+      report: report(dump),
     })
   } catch (error) {
     const words = wordsFor(error, name)
     if (words === null) throw error
-    tell({ kind: 'failed', error: words, report: report([]) })
+    tell({ kind: 'failed', error: words, report: report() })
   }
 }
 
