@@ -228,7 +228,7 @@ export class ObjectFeed {
       this.#isPolling = phase.fallback === 'polling'
       if (exists) this.#showLive()
       else this.#missing(notFound(this.#context, this.#ref))
-    } else if (phase.phase === 'stale') this.#fail(phase.reason)
+    } else if (phase.phase === 'stale') this.#fail(phase.reason, phase.since)
     else if ('error' in phase && (!isFinal(phase.error) || this.#status.phase === 'loading'))
       this.#fail(phase.error)
   }
@@ -253,10 +253,9 @@ export class ObjectFeed {
     this.#tell()
   }
 
-  #fail(error: AppErrorBody): void {
+  #fail(error: AppErrorBody, since = this.#sources.clock.now()): void {
     if (this.#object === null || error.kind === 'denied') this.#status = { phase: 'failed', error }
-    else if (this.#status.phase !== 'stale')
-      this.#status = { phase: 'stale', since: this.#sources.clock.now(), reason: error }
+    else if (this.#status.phase !== 'stale') this.#status = { phase: 'stale', since, reason: error }
     this.#tell()
   }
 

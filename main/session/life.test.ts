@@ -171,8 +171,8 @@ test('a server that was found silent is connected to anew, and what hung on the 
     message: 'The API server has not responded for 3 seconds.',
   }
   isSilent = true
-  session.suspect(reason)
-  expect(session.state.get()).toMatchObject({ phase: 'connecting', reason })
+  session.suspect(reason, 5)
+  expect(session.state.get()).toMatchObject({ phase: 'connecting', reason, lostAt: 5 })
   isSilent = false
   server.cutConnections()
   await stateWhen(session, ({ phase }) => phase === 'ready')
@@ -190,6 +190,8 @@ test('keeps the time of the lost connection across retries', async () => {
   const { lostAt, since } = await stateWhen(session, ({ phase }) => phase === 'unreachable')
   expect(lostAt).toBeLessThanOrEqual(since)
   expect((await stateWhen(session, state => state.since > since)).lostAt).toBe(lostAt)
+  session.suspect({ kind: 'unreachable', message: 'No response.' }, 5)
+  expect(session.state.get().lostAt).toBe(5)
 })
 
 test('the word of the system and the jump of the clock are one wake', async () => {

@@ -185,14 +185,17 @@ class Session implements OpenedSession {
     void this.#probe()
   }
 
-  suspect(reason: AppErrorBody): void {
+  suspect(reason: AppErrorBody, lostAt?: number): void {
+    const state = this.state.get()
+    // A refused heartbeat has already changed the phase.
+    if (state.lostAt !== undefined && lostAt !== undefined) this.state.set({ ...state, lostAt })
     // During a sign-in, requests wait for the user and not for the server.
     const isSigningIn = this.#options.signIns?.running.get().some(({ context }) => context === this.context)
-    if (this.state.get().phase !== 'ready' || isSigningIn) return
+    if (state.phase !== 'ready' || isSigningIn) return
     this.#replaced.push(this.#link.replaceConnections())
     this.#resetBackoff()
     this.#logOnce(reason)
-    this.#setPhase('connecting', reason)
+    this.#setPhase('connecting', reason, lostAt)
     void this.#connect()
   }
 
@@ -459,9 +462,9 @@ class Session implements OpenedSession {
     this.#delays = this.#newDelays()
   }
 
-  #setPhase(phase: SessionPhase, reason?: AppErrorBody): void {
+  #setPhase(phase: SessionPhase, reason?: AppErrorBody, at = this.#options.clock.now()): void {
     const present = this.state.get()
-    const lostAt = present.phase === 'ready' ? this.#options.clock.now() : present.lostAt
+    const lostAt = present.phase === 'ready' ? at : present.lostAt
     this.#trouble.clear()
     this.state.set({
       context: this.context,

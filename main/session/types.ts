@@ -133,8 +133,9 @@ export interface ClusterSession {
   /**
    * Tells that the server was found silent, in words: the connections are given up and made anew,
    * and the state says so meanwhile.
+   * @param lostAt when the server last responded, in milliseconds since the epoch
    */
-  suspect(reason: AppErrorBody): void
+  suspect(reason: AppErrorBody, lostAt?: number): void
   /** Counts up on every `wake` and on every return to `ready`; watchers retry at once on a change. */
   readonly wakeups: ReadonlyObservable<number>
   /** When a request last succeeded, by `Clock.elapsed`. */

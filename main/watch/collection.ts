@@ -161,8 +161,8 @@ export class CollectionReader implements Pulsing, ProbeSource {
     }
   }
 
-  stalled(error: AppErrorBody): void {
-    if (this.#phases.observable.get().phase === 'live') this.#phases.show({ type: 'stale', error }, null)
+  stalled(error: AppErrorBody, lostAt?: number): void {
+    this.#phases.stalled(error, lostAt)
     this.#connection?.interrupt({ type: 'stalled', error })
   }
 

@@ -73,6 +73,13 @@ export class Phases {
     this.#currentAt = this.#clock.now()
   }
 
+  /** @param lostAt when the server last responded, if all of its watches stalled */
+  stalled(error: AppErrorBody, lostAt = this.#currentAt): void {
+    if (this.#phase.get().phase !== 'live') return
+    this.#currentAt = lostAt
+    this.#stale(error, null)
+  }
+
   /** @param retryAt when the next step begins; null when nobody knows */
   show(show: Show, retryAt: number | null): void {
     switch (show.type) {

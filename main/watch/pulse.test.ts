@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import { budgetOf } from '../api/index.ts'
 import { PlainSession } from './fixture/index.ts'
+import { Phases } from './phases.ts'
 import { Pulse, type Pulsing } from './pulse.ts'
 
 /** A clock that is moved by hand and runs what is due. */
@@ -42,6 +43,7 @@ class FakeStream implements Pulsing {
   isWatching = true
   readonly checks: number[] = []
   answer: 'alive' | 'silent' = 'alive'
+  lostAt: number | undefined
   stalledWith: AppErrorBody | null = null
   readonly #clock: Clock
   constructor(clock: Clock) {
@@ -52,7 +54,8 @@ class FakeStream implements Pulsing {
     this.checks.push(this.#clock.elapsed())
     return this.answer
   }
-  stalled(error: AppErrorBody): void {
+  stalled(error: AppErrorBody, lostAt?: number): void {
+    this.lostAt = lostAt
     this.stalledWith = error
   }
 }
@@ -124,6 +127,22 @@ test('a silent server makes every watch stale and reconnects the session', async
   await clock.advance(9000)
   expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual(Array(3).fill('unreachable'))
   expect(session.suspicions).toBe(1)
+})
+
+test('dates the session and every quiet watch from the last response of the server', async () => {
+  const { clock, session, streams } = scene(2)
+  const suspect = vi.spyOn(session, 'suspect')
+  const phases = new Phases(clock)
+  phases.live(undefined)
+  await clock.advance(60_000)
+  session.lastResponseAt = clock.elapsed()
+  const lostAt = clock.now()
+  for (const stream of streams) stream.answer = 'silent'
+  await clock.advance(9000)
+  expect(streams.map(stream => stream.lostAt)).toEqual([lostAt, lostAt])
+  expect(suspect).toHaveBeenCalledWith(expect.anything(), lostAt)
+  phases.stalled({ kind: 'unreachable', message: '' }, lostAt)
+  expect(phases.observable.get()).toMatchObject({ phase: 'stale', since: lostAt })
 })
 
 test.each([-3_600_000, -5000, 3000])('a clock set by %d ms silences nothing', async jump => {

@@ -12,8 +12,8 @@ export interface Pulsing {
   readonly isBackground: boolean
   /** Sends one request to find out whether the watch has missed an event. `silent`: no response in time. */
   check(timeoutMs: number): Promise<'alive' | 'silent'>
-  /** Called when the server has stopped responding. */
-  stalled(error: AppErrorBody): void
+  /** Called when this watch stops responding, or with `lostAt` when the whole server does. */
+  stalled(error: AppErrorBody, lostAt?: number): void
 }
 
 /** Together, these two keep the detection of a silent server under 12 seconds. */
@@ -123,8 +123,10 @@ export class Pulse {
       stream?.stalled(error)
       return
     }
-    for (const each of this.#streams) each.stalled(error)
-    this.#session.suspect(error)
+    // A quiet watch was up to date until the server's last response, however old its own last event is.
+    const lostAt = Math.round(this.#clock.now() - (this.#clock.elapsed() - this.#lastTrafficAt))
+    for (const each of this.#streams) each.stalled(error, lostAt)
+    this.#session.suspect(error, lostAt)
   }
 
   /** The heartbeat of a context that has no open watch. An error response counts as a response. */

@@ -109,7 +109,7 @@ export interface SessionState {
   readonly reason?: AppErrorBody
   /** Milliseconds since the epoch at which this phase began. */
   readonly since: number
-  /** When the session stopped being `ready`. Unlike `since`, retries do not reset it. Absent while `ready`. */
+  /** When live updates stopped. Unlike `since`, retries do not reset it. Absent while `ready`. */
   readonly lostAt?: number
   /** gitVersion of the server, e.g. `v1.36.3`. */
   readonly serverVersion?: string
