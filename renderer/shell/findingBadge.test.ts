@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { worstOf } from './findingBadge.ts'
+import { watchesFindings, worstOf } from './findingBadge.ts'
 
 it.each([
   [[], null],
@@ -18,4 +18,9 @@ it.each([
 
 it('the badge says that it is of the configuration where no more was looked at', () => {
   expect(worstOf([{ severity: 'high' }], 'configuration')?.text).toBe('1 high-severity configuration finding')
+})
+
+it('stops watching findings when the context is closed', () => {
+  const phases = ['ready', 'unreachable', 'closed', undefined] as const
+  expect(phases.map(phase => watchesFindings(phase, true))).toEqual([true, true, false, false])
 })

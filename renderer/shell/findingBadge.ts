@@ -1,4 +1,4 @@
-import type { FindingsDepth } from '../../shared/ipc/index.ts'
+import type { FindingsDepth, SessionPhase } from '../../shared/ipc/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import type { Meaning } from '../ui/index.ts'
 
@@ -8,6 +8,11 @@ export interface FindingBadge {
   readonly count: number
   /** For example, `3 high-severity findings`. */
   readonly text: string
+}
+
+/** Closing a context ends its findings stream, which would keep showing the last count. */
+export function watchesFindings(phase: SessionPhase | undefined, isWanted: boolean): boolean {
+  return isWanted && phase !== undefined && phase !== 'closed'
 }
 
 const order = ['high', 'medium', 'low', 'info'] as const
