@@ -23,7 +23,7 @@ const words: Readonly<Record<StoredWhat, Words>> = {
     clear: 'Reset…',
     ask: 'Reset all settings?',
     consequence:
-      'This resets the theme, colors, read-only contexts, confirmations, added kubeconfig paths, snapshot list, shortcuts and pinned kinds. Kubeconfig and snapshot files are not deleted. An invalid settings file is kept as a backup in the same folder.',
+      'Every read-only context becomes writable, and saved tabs are removed. This also resets the confirmations, theme, colors, added kubeconfig paths, snapshot list, shortcuts and pinned kinds. Kubeconfig and snapshot files are not deleted. An invalid settings file is kept as a backup in the same folder.',
   },
   log: { title: 'Log', clear: 'Clear', ask: null, consequence: '' },
   pasted: {

@@ -10,8 +10,9 @@ export function EngineRefused() {
       title="This link is not valid"
       detail={
         <>
-          The link has no access token or was already used. For security, each link works only once. Run{' '}
-          <code>gatehouse serve</code> again and open the new link.
+          The link has no access token or was already used. For security, each link works only once. In a
+          browser tab where Gatehouse works, run <strong>New window</strong> from the command palette.
+          Otherwise, run <code>gatehouse serve</code> again and open the new link.
         </>
       }
     />
