@@ -11,13 +11,14 @@ import {
   closeTab,
   keepTab,
   mergeDuplicates,
+  mergeSaved,
   moveTab,
   noTabs,
   tabIdentity,
   visit,
 } from './tabs.ts'
 import { callForView } from './useFocusAsLeft.ts'
-import { saveLayout, useSavedLayout } from './windowLayout.ts'
+import { onLayoutRepaired, saveLayout, useSavedLayout } from './windowLayout.ts'
 
 interface TabState {
   readonly contexts: Readonly<Record<ContextId, ContextTabs>>
@@ -174,6 +175,7 @@ export function useTabKeeping(address: Address, keep: boolean): boolean {
     store.setState({ contexts, isRestored: true })
     if (JSON.stringify(contexts) !== JSON.stringify(saved.tabs)) write(contexts)
   }, [isRestored, saved])
+  useEffect(() => onLayoutRepaired(({ tabs }) => addSavedTabs(tabs)), [])
   useEffect(() => {
     if (!isRestored || !('context' in address)) return
     if (address.view === 'start') navigate(addressOfContext(address.context), { replace: true })
@@ -201,6 +203,15 @@ export function useTabKeeping(address: Address, keep: boolean): boolean {
     }
   }, [isRestored])
   return isRestored
+}
+
+function addSavedTabs(saved: Settings['tabs']): void {
+  store.setState(state => {
+    const merged = Object.entries(scrubbed(saved)).map(
+      ([context, tabs]) => [context, mergeSaved(tabsOf(state, context), tabs)] as const,
+    )
+    return { contexts: { ...state.contexts, ...Object.fromEntries(merged) } }
+  })
 }
 
 function write(contexts: TabState['contexts']): void {

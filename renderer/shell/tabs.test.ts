@@ -4,6 +4,7 @@ import {
   closeTab,
   keepTab,
   mergeDuplicates,
+  mergeSaved,
   moveTab,
   noTabs,
   tabIdentity,
@@ -19,6 +20,17 @@ describe('tabs of a context', () => {
   it('opens a permanent tab next to the active one', () => {
     const tabs = [pods, policies].reduce((all, address) => visit(all, address, true), noTabs)
     expect(visit(visit(tabs, pods), web, true)).toEqual({ addresses: [pods, web, policies], active: 1 })
+  })
+
+  it('merges saved tabs with the open ones', () => {
+    const saved = { addresses: [pods, policies], active: 1 }
+    expect(mergeSaved(noTabs, saved)).toEqual(saved)
+    expect(mergeSaved(visit(noTabs, web), saved)).toEqual({
+      addresses: [pods, policies, web],
+      active: 2,
+      preview: 2,
+    })
+    expect(mergeSaved(visit(noTabs, pods), saved)).toEqual({ addresses: [policies, pods], active: 1 })
   })
 
   it('reuses the preview tab, even when another tab is active', () => {

@@ -45,6 +45,19 @@ export function mergeDuplicates(tabs: ContextTabs): ContextTabs {
   return rearrange(tabs, addresses, newIndex(tabs, addresses, tabs.active) ?? -1)
 }
 
+/** Puts the saved tabs that are not open before the open ones. The active tab stays active. */
+export function mergeSaved(open: ContextTabs, saved: ContextTabs): ContextTabs {
+  if (open.addresses.length === 0) return saved
+  const identities = open.addresses.map(tabIdentity)
+  const missing = saved.addresses.filter(address => !identities.includes(tabIdentity(address)))
+  const previewIdentity = identities[open.preview ?? -1]
+  const isSavedAsPermanent = saved.addresses.some(
+    (address, index) => index !== saved.preview && tabIdentity(address) === previewIdentity,
+  )
+  const tabs = isSavedAsPermanent ? { ...open, preview: undefined } : open
+  return rearrange(tabs, [...missing, ...open.addresses], missing.length + open.active)
+}
+
 /** Makes a tab permanent. */
 export function keepTab(tabs: ContextTabs, index: number): ContextTabs {
   return index === tabs.preview ? { ...tabs, preview: undefined } : tabs

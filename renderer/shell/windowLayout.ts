@@ -2,12 +2,39 @@ import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
 import { layoutOf, type WindowLayout } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody, useSettings, useStream } from '../live/index.ts'
+import { errorBody, useSettings, useSettingsProblem, useStream } from '../live/index.ts'
 import { announce } from '../ui/index.ts'
+import { LayoutGuard } from './layoutGuard.ts'
 
 const windowIndex = create<number | null>()(() => null)
 const pageKey = 'gatehouse.page'
 let page: string | undefined
+
+const repairListeners = new Set<(layout: WindowLayout) => void>()
+
+// A new stream, because the shared one can deliver the repaired settings after the problem has cleared.
+const guard = new LayoutGuard(onRead => {
+  const stream = engine.openStream(
+    'settings.get',
+    {},
+    {
+      value: settings => {
+        stream.close()
+        onRead()
+        const index = windowIndex.getState()
+        if (index !== null) for (const listener of repairListeners) listener(layoutOf(settings, index))
+      },
+      end: () => undefined,
+    },
+  )
+  return () => stream.close()
+})
+
+/** Calls the listener with the saved layout after the settings file is repaired. */
+export function onLayoutRepaired(listener: (layout: WindowLayout) => void): () => void {
+  repairListeners.add(listener)
+  return () => repairListeners.delete(listener)
+}
 
 /** The ID is in sessionStorage only between two loads, because a duplicated tab gets a copy of that storage. */
 function takePageId(): string {
@@ -23,6 +50,8 @@ export function useWindowIndex(): void {
   page ??= takePageId()
   const { value } = useStream('host.window', { page })
   useEffect(() => windowIndex.setState(value, true), [value])
+  const problem = useSettingsProblem()
+  useEffect(() => guard.problemChanged(problem?.reason), [problem])
 }
 
 /** The saved tabs and dock of this window; null while they load. */
@@ -37,7 +66,7 @@ export function useSavedLayout(): WindowLayout | null {
 
 export function saveLayout(layout: Partial<WindowLayout>): void {
   const index = windowIndex.getState()
-  if (index === null) return
+  if (index === null || !guard.canSave) return
   engine
     .call('settings.saveLayout', { window: index, ...layout })
     .catch((error: unknown) => announce(errorBody(error).message))

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import type { WindowLayout } from '../../../shared/ipc/index.ts'
 import { useForwards, useTerminals, useTransfers } from '../../live/index.ts'
 import {
   changeDock,
@@ -13,7 +14,7 @@ import {
   showTerminals,
 } from '../../panels/index.ts'
 import { addressOf, parseAddress } from '../../routing/index.ts'
-import { saveLayout, useSavedLayout } from '../windowLayout.ts'
+import { onLayoutRepaired, saveLayout, useSavedLayout } from '../windowLayout.ts'
 import { type DockStreams, dockNews } from './dockNews.ts'
 
 /** What changes of the dock is written down this long after, in milliseconds. */
@@ -43,8 +44,7 @@ function useWrittenDock(): void {
   useEffect(() => {
     if (kept === undefined || isKept.current) return
     isKept.current = true
-    const items = kept.logs.flatMap(({ address, title }) => logsAt(address, title))
-    restoreDock({ items, isOpen: kept.isOpen && items.length > 0, height: kept.height })
+    addSavedDock(kept, false)
   }, [kept])
   const hasTerminals = (useTerminals()?.length ?? 0) > 0
   const wasOpen = useRef<boolean | null>(null)
@@ -74,13 +74,23 @@ function useWrittenDock(): void {
       clearTimeout(timer)
       timer = setTimeout(save, saveDelay)
     })
+    const unsubscribe = onLayoutRepaired(({ dock }) => {
+      written = JSON.stringify(dock)
+      addSavedDock(dock, currentDock().isOpen)
+    })
     window.addEventListener('pagehide', saveNow)
     return () => {
       clearTimeout(timer)
       unfollow()
+      unsubscribe()
       window.removeEventListener('pagehide', saveNow)
     }
   }, [isThere])
+}
+
+function addSavedDock(saved: WindowLayout['dock'], staysOpen: boolean): void {
+  const items = saved.logs.flatMap(({ address, title }) => logsAt(address, title))
+  restoreDock({ items, isOpen: staysOpen || (saved.isOpen && items.length > 0), height: saved.height })
 }
 
 function writable({ items, isOpen, height }: DockState) {

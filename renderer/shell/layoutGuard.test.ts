@@ -1,0 +1,33 @@
+import { expect, it, vi } from 'vitest'
+import { LayoutGuard } from './layoutGuard.ts'
+
+function guardAfter(...reasons: (string | undefined)[]) {
+  const cancel = vi.fn()
+  const read = vi.fn((_onRead: () => void) => cancel)
+  const guard = new LayoutGuard(read)
+  for (const reason of reasons) guard.problemChanged(reason)
+  return { guard, read, cancel }
+}
+
+it.each([
+  ['WritesBlocked', undefined],
+  ['WritesBlocked', 'InvalidValues'],
+  ['InvalidValues', undefined],
+])('saves only after merging the saved layout when %s becomes %s', (before, after) => {
+  const { guard, read } = guardAfter(before, after)
+  expect(guard.canSave).toBe(false)
+  read.mock.lastCall?.[0]()
+  expect(guard.canSave).toBe(true)
+})
+
+it('keeps saving while the file is readable', () => {
+  const { guard, read } = guardAfter(undefined, 'NotSaved', undefined, 'InvalidValues')
+  expect(guard.canSave).toBe(true)
+  expect(read).not.toHaveBeenCalled()
+})
+
+it('cancels the merge if the file breaks again', () => {
+  const { guard, cancel } = guardAfter('WritesBlocked', undefined, 'WritesBlocked')
+  expect(cancel).toHaveBeenCalledOnce()
+  expect(guard.canSave).toBe(false)
+})

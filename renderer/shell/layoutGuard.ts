@@ -1,0 +1,27 @@
+/**
+ * A window that opens while the settings file is invalid starts without its saved layout. After a repair,
+ * the window must merge that layout before it saves its own.
+ */
+export class LayoutGuard {
+  canSave = true
+  #hadInvalidValues = false
+  #cancelRead: (() => void) | undefined
+  readonly #read: (onRead: () => void) => () => void
+
+  /** @param read reads and merges the saved layout, then calls `onRead`. Returns a function that cancels it. */
+  constructor(read: (onRead: () => void) => () => void) {
+    this.#read = read
+  }
+
+  /** @param reason of the settings problem, if there is one */
+  problemChanged(reason: string | undefined): void {
+    this.#cancelRead?.()
+    this.#cancelRead = undefined
+    if (reason === 'WritesBlocked' || this.#hadInvalidValues) this.canSave = false
+    this.#hadInvalidValues = reason === 'InvalidValues'
+    if (this.canSave || reason === 'WritesBlocked') return
+    this.#cancelRead = this.#read(() => {
+      this.canSave = true
+    })
+  }
+}
