@@ -41,7 +41,7 @@ const suiteName = /^(kyverno-test|suite|gatehouse-test)\.ya?ml$/i
 const suiteApiVersion = /^\W*apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
 const suiteKind = /^["']?kind\W+(Test|Suite|PolicyTest)\b/im
 const topLevelSuiteApiVersion = /^["']?apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
-/** The inputs of Kyverno tests. Kyverno's own tests also use `Value`. */
+/** The inputs of Kyverno tests. `Value` is tolerated as a spelling of `Values`. */
 const kyvernoInputKind = /^["']?kind\W+(Values?|UserInfo|Context|ClusterResource)\b/m
 
 /** Also true for a misspelled kind, so that it is reported instead of skipped. */

@@ -187,7 +187,6 @@ class Session implements OpenedSession {
 
   suspect(reason: AppErrorBody, lostAt?: number): void {
     const state = this.state.get()
-    // A refused heartbeat has already changed the phase.
     if (state.lostAt !== undefined && lostAt !== undefined) this.state.set({ ...state, lostAt })
     // During a sign-in, requests wait for the user and not for the server.
     const isSigningIn = this.#options.signIns?.running.get().some(({ context }) => context === this.context)

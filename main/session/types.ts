@@ -133,7 +133,7 @@ export interface ClusterSession {
   /**
    * Tells that the server was found silent, in words: the connections are given up and made anew,
    * and the state says so meanwhile.
-   * @param lostAt when the server last responded, in milliseconds since the epoch
+   * @param lostAt when the server last responded. Also applies if a refused heartbeat already ended `ready`.
    */
   suspect(reason: AppErrorBody, lostAt?: number): void
   /** Counts up on every `wake` and on every return to `ready`; watchers retry at once on a change. */
