@@ -44,6 +44,7 @@ export default defineConfig({
           name: 'live',
           expect,
           include: ['test/{live,cluster}/**/*.test.ts'],
+          setupFiles: unit.setupFiles,
           testTimeout: 300_000,
           hookTimeout: 300_000,
           // Four control planes at a time: they wait more than they compute.

@@ -39,23 +39,35 @@ if (process.argv.includes('--validation')) {
     'vitest',
     ['run', '--project', 'live', 'live/validation', '-t', 'mistakes'],
     {
-      env: { VALIDATION_SEED: seed, VALIDATION_COUNT: process.env.VALIDATION_COUNT ?? '3000' },
+      env: {
+        GATEHOUSE_SOAK: '1',
+        VALIDATION_SEED: seed,
+        VALIDATION_COUNT: process.env.VALIDATION_COUNT ?? '3000',
+      },
     },
   )
   process.exit(validated.code)
 }
 if (process.argv.includes('--access')) {
   const seed = process.env.ACCESS_SEED ?? String(Date.now() % 1_000_000_000)
-  const compared = await runPackage('vitest', ['run', '--project', 'live', 'accessModel'], {
-    env: { ACCESS_SEED: seed, ACCESS_COUNT: process.env.ACCESS_COUNT ?? '5000' },
-  })
+  const compared = await runPackage(
+    'vitest',
+    ['run', '--project', 'live', 'live/permissions', '-t', '^accessModel '],
+    {
+      env: { ACCESS_SEED: seed, ACCESS_COUNT: process.env.ACCESS_COUNT ?? '5000' },
+    },
+  )
   process.exit(compared.code)
 }
 if (process.argv.includes('--apply')) {
   const seed = process.env.APPLY_SEED ?? String(Date.now() % 1_000_000_000)
-  const applied = await runPackage('vitest', ['run', '--project', 'live', 'applyRandom', 'writesEdits'], {
-    env: { APPLY_SEED: seed, APPLY_COUNT: process.env.APPLY_COUNT ?? '5000' },
-  })
+  const applied = await runPackage(
+    'vitest',
+    ['run', '--project', 'live', 'live/writing', '-t', '^(applyRandom|writesEdits) '],
+    {
+      env: { APPLY_SEED: seed, APPLY_COUNT: process.env.APPLY_COUNT ?? '5000' },
+    },
+  )
   process.exit(applied.code)
 }
 await bundleIfStale()

@@ -3,6 +3,7 @@ import { PolicyCompiler } from '../../shared/cel/kubernetes/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
 import { caseFolder } from '../live/celCases.ts'
 import { readKubernetesCases } from '../live/celKubernetes.ts'
+import { isSoak } from '../support/soak.ts'
 
 export interface PolicyExpression {
   readonly expression: string
@@ -10,7 +11,7 @@ export interface PolicyExpression {
 }
 
 /** Of the lines of all files together, one in so many is taken; 1 takes about a minute. */
-const every = Number(process.env.CEL_EVERY ?? 2)
+const every = Number(process.env.CEL_EVERY ?? (isSoak ? 2 : 8))
 /** Warnings of one answer are cut short when they are longer than 4,096 characters together. */
 const inPolicy = 12
 

@@ -1,8 +1,16 @@
 import { globSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { runPackage } from '../../build/run-tool.ts'
 import { report } from './figures.ts'
 
 const figureLine = /figure (scenario\.\S+) (\S+) (\S+) must (\S+)/g
+
+/** True if the file, or a suite that it loads, calls `reportBudget`. */
+function reportsBudget(file: string): boolean {
+  const text = readFileSync(file, 'utf8')
+  const suites = text.match(/\w+\.suite\.ts(?='\))/g) ?? []
+  return text.includes('reportBudget(') || suites.some(suite => reportsBudget(join(dirname(file), suite)))
+}
 
 /** Runs the tests that call `reportBudget`, one at a time, and reports the worst value of each figure. */
 export async function benchScenarios(): Promise<void> {
@@ -11,9 +19,7 @@ export async function benchScenarios(): Promise<void> {
     ['playwright', ['test', '--workers=1'], 'spec'],
   ] as const
   for (const [tool, args, suffix] of runners) {
-    const files = globSync(`{main,renderer,shared,build,test}/**/*.${suffix}.ts`).filter(file =>
-      readFileSync(file, 'utf8').includes('reportBudget('),
-    )
+    const files = globSync(`{main,renderer,shared,build,test}/**/*.${suffix}.ts`).filter(reportsBudget)
     const { code, output } = await runPackage(tool, [...args, ...files], {
       quiet: true,
       env: { NO_COLOR: '1', GATEHOUSE_SOAK: '1' },

@@ -5,10 +5,11 @@ import { Fuzz } from '../admission/fuzz/fuzz.ts'
 import { keepRecording, type Recording } from '../admission/recording.ts'
 import { ApiServer } from '../admission/server.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { isSoak } from '../support/soak.ts'
 import { figure } from './figures.ts'
 
 const seed = Number(process.env.ADMISSION_SEED ?? 20_260)
-const cells = Number(process.env.ADMISSION_CELLS ?? 50)
+const cells = Number(process.env.ADMISSION_CELLS ?? (isSoak ? 50 : 12))
 const requestsPerCell = 12
 
 let cluster: Cluster

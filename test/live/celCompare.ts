@@ -1,5 +1,4 @@
 import { Buffer } from 'node:buffer'
-import { spawnSync } from 'node:child_process'
 import { typeText } from '../../shared/cel/check/types.ts'
 import type { Compiled, Evaluation } from '../../shared/cel/environment.ts'
 import { printDouble } from '../../shared/cel/values/numbers.ts'
@@ -15,6 +14,7 @@ import {
   UintValue,
   type Value,
 } from '../../shared/cel/values/value.ts'
+import { runOracle } from './oracleCache.ts'
 
 /** What becomes of an expression, as the oracle writes it (test/cluster/cel). */
 export interface Answer {
@@ -44,9 +44,7 @@ export function askOracle(binary: string, object: string, questions: readonly Qu
       return `${head.slice(0, -1)},"object":${flat}}`
     })
     .join('\n')
-  const { stdout, stderr, status } = spawnSync(binary, { input, maxBuffer: 1 << 30, encoding: 'utf8' })
-  if (status !== 0) throw new Error(`the oracle ended with ${status}: ${stderr.slice(0, 2000)}`)
-  return stdout
+  return runOracle(binary, input)
     .trim()
     .split('\n')
     .map(line => JSON.parse(line) as Answer)

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Compiled, Evaluation } from '../../shared/cel/environment.ts'
@@ -14,6 +13,7 @@ import type { AuthorizationAnswer, AuthorizationQuestion } from '../../shared/ce
 import { CelError } from '../../shared/cel/values/value.ts'
 import { caseFolder } from './celCases.ts'
 import { type Answer, differences, ownAnswer } from './celCompare.ts'
+import { runOracle } from './oracleCache.ts'
 
 /** One thing that the oracle’s authorizer allows; what is absent allows only the empty value. */
 interface Allowed {
@@ -107,9 +107,7 @@ export function askKubernetes(binary: string, cases: readonly KubernetesCase[]):
   const input = cases
     .map(one => JSON.stringify(one.schema === undefined ? policyQuestion(one) : one))
     .join('\n')
-  const { stdout, stderr, status } = spawnSync(binary, { input, maxBuffer: 1 << 30, encoding: 'utf8' })
-  if (status !== 0) throw new Error(`the oracle ended with ${status}: ${stderr.slice(0, 2000)}`)
-  return stdout
+  return runOracle(binary, input)
     .trim()
     .split('\n')
     .map(line => JSON.parse(line) as Answer)

@@ -1,15 +1,16 @@
-import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { builtInKinds, convertBuiltIn, withDefaults } from '../../shared/admission/defaults/index.ts'
 import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
 import { reportBudget } from '../support/budget.ts'
+import { isSoak } from '../support/soak.ts'
 import { corpusQuestions, hasCorpus, sampleQuestions } from './defaultsCorpus.ts'
 import { askDefaults, type DefaultsQuestion, differencesOf, kindOf } from './defaultsOracle.ts'
 import { ObjectWriter } from './defaultsRandom.ts'
 import { figure } from './figures.ts'
 import { needsOracle, oraclePath } from './needs.ts'
+import { runOracle } from './oracleCache.ts'
 
 /**
  * The server’s own types, built by `node test/cluster/build.mjs defaults`. Without them there is nothing
@@ -20,7 +21,7 @@ const generated = join(import.meta.dirname, '../../shared/admission/defaults/bui
 
 const patience = 300_000
 const seed = Number(process.env.DEFAULTS_SEED ?? 20_260_101)
-const count = Number(process.env.DEFAULTS_COUNT ?? 4000)
+const count = Number(process.env.DEFAULTS_COUNT ?? (isSoak ? 4000 : 1000))
 
 const random = (of: number, oddShare = 0): readonly DefaultsQuestion[] => {
   const writer = new ObjectWriter(seed, oddShare)
@@ -134,7 +135,7 @@ describe('built-in objects beside the server’s own types', () => {
   })
 
   it('are refused alike where they do not decode', { timeout: patience }, () => {
-    const questions = random(2000, 0.01)
+    const questions = random(count / 2, 0.01)
     const found = compared(questions)
     figure(
       'admission.defaults.refused',
@@ -164,14 +165,13 @@ describe('built-in objects beside the server’s own types', () => {
       kind: `${question.kind} to ${question.to.apiVersion}`,
     }))
     expect(unexpected(shown, found).slice(0, 20)).toEqual([])
-    expect(found.length).toBeGreaterThan(1000)
+    expect(found.length).toBeGreaterThan(count / 4)
   })
 
   it('come from the types and defaults of this release, as they are written down', {
     timeout: patience,
   }, () => {
-    const { stdout, status } = spawnSync(binary, ['types'], { maxBuffer: 1 << 26, encoding: 'utf8' })
-    expect(status).toBe(0)
+    const stdout = runOracle(binary, '', ['types'])
     // Written anew by: node test/cluster/build.mjs defaults && test/cluster/bin/defaults types > FILE
     expect(stdout === readFileSync(generated, 'utf8')).toBe(true)
   })

@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process'
 import type { JsonObject } from '../../shared/cel/kubernetes/index.ts'
 import type { GroupVersionKind } from '../../shared/kube/index.ts'
+import { runOracle } from './oracleCache.ts'
 
 /** An object to decode, and the version to convert it to where one is given. */
 export interface DefaultsQuestion {
@@ -21,9 +21,7 @@ export function askDefaults(
   questions: readonly DefaultsQuestion[],
 ): readonly DefaultsAnswer[] {
   const input = questions.map(question => JSON.stringify(question)).join('\n')
-  const { stdout, stderr, status } = spawnSync(binary, { input, maxBuffer: 1 << 30, encoding: 'utf8' })
-  if (status !== 0) throw new Error(`the oracle ended with ${status}: ${stderr.slice(0, 2000)}`)
-  return stdout
+  return runOracle(binary, input)
     .trim()
     .split('\n')
     .map(line => JSON.parse(line) as DefaultsAnswer)

@@ -1,6 +1,7 @@
 /** Lists against kubectl's, cell by cell, before and after all that may come between. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../cluster/harness/index.ts'
+import { isSoak } from '../support/soak.ts'
 import { comparedKinds, contentOf, definitions, fill, goneAfter, kindName } from './content.ts'
 import { figure } from './figures.ts'
 import { type Followed, follow, untilEqual } from './printed.ts'
@@ -59,13 +60,14 @@ it('lists equal what kubectl prints: columns, names, counts and cells', async ()
   expect(rowsShown()).toBeGreaterThanOrEqual(100)
 })
 
-it('lists are still equal after a thousand random changes', async () => {
+it('lists are still equal after many random changes', async () => {
+  const minChanges = isSoak ? 1000 : 150
   let changes = 0
   // A busy machine does fewer in the time; each round has its own namespace, seeds and objects.
-  for (let round = 1; changes < 1000; round++) {
+  for (let round = 1; changes < minChanges; round++) {
     const [kinds, options] = [
       ['pods', 'configmaps'] as const,
-      { rate: 250, seconds: 2, namespace: `churn-${round}` },
+      { rate: isSoak ? 250 : 50, seconds: 2, namespace: `churn-${round}` },
     ]
     for (const counts of await Promise.all(
       kinds.map((kind, index) => cluster.churn({ ...options, kind, seed: 2 * round + index })),
@@ -76,8 +78,8 @@ it('lists are still equal after a thousand random changes', async () => {
   }
   await cluster.apply(contentOf('after'))
   await cluster.kubectl(['delete', '-n', 'lists', '--wait=false', ...goneAfter])
-  figure('lists.changes', changes, 'changes', '>= 1000')
-  expect(changes).toBeGreaterThanOrEqual(1000)
+  figure('lists.changes', changes, 'changes', `>= ${minChanges}`)
+  expect(changes).toBeGreaterThanOrEqual(minChanges)
   await compareAll('lists.equal.churn')
 })
 
@@ -93,9 +95,7 @@ it('lists are still equal after their versions expired in the stream', async () 
   await proxy.addFault({ action: 'gone-event', open: true, count: views.size, match: { watch: true } })
   await cluster.apply(contentOf('before'))
   // Each watch that gets an event is told that its version expired.
-  await expect
-    .poll(async () => (await proxy.stats()).faults[0]?.hits ?? 0, { timeout: 20_000 })
-    .toBeGreaterThan(10)
+  await expect.poll(async () => (await proxy.stats()).faults[0]?.hits ?? 0).toBeGreaterThan(10)
   await proxy.clearFaults()
   await compareAll('lists.equal.gone')
 })
@@ -109,7 +109,7 @@ it('lists are still equal after a restart of the server', async () => {
   await cluster.bringUp()
   // The server answers some time before it is said to be up, so that views may be live already.
   const back = performance.now()
-  await Promise.all([...views.values()].map(({ stream }) => stream.until(isLive, 40_000)))
+  await Promise.all([...views.values()].map(({ stream }) => stream.until(isLive)))
   figure('recovery.restart', Math.round(performance.now() - back), 'ms', '<= 20000')
   await cluster.churn({ kind: 'configmaps', rate: 50, seconds: 1, seed: 11, namespace: 'churn-restart' })
   await compareAll('lists.equal.restart')
@@ -117,9 +117,7 @@ it('lists are still equal after a restart of the server', async () => {
 
 it('a definition that changes its columns changes those of an open list', async () => {
   await cluster.apply(definitions.replace('{name: Oil, type: string', '{name: Fuel, type: string'))
-  expect(
-    await untilEqual(cluster, 'lanterns.example.com', views.get('lanterns.example.com')!, 20_000),
-  ).toEqual([])
+  expect(await untilEqual(cluster, 'lanterns.example.com', views.get('lanterns.example.com')!)).toEqual([])
 })
 
 it('a list that was empty when it was opened shows what comes as kubectl does', async () => {

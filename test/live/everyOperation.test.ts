@@ -1,7 +1,8 @@
 /**
  * Every operation of the API reference, and every one that a real server offers, made from Gatehouse: reads as
  * the explorer makes them, everything else as a plan that is confirmed. Then the context is protected, and of
- * all that could change something nothing leaves any more.
+ * all that could change something nothing leaves any more. Outside the soak, only the core group and a sixth
+ * of the other resources run.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
@@ -14,6 +15,7 @@ import { type ApiRequest, type ClusterSession, consentTo } from '../../main/sess
 import { isAppError } from '../../shared/errors/index.ts'
 import type { ApiCall, ApiCatalog, ApiOperationSummary } from '../../shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { isSoak, sampled } from '../support/soak.ts'
 import { referenceOperations } from './apiReference.ts'
 import { figure } from './figures.ts'
 import { portOf } from './forwarding.ts'
@@ -260,7 +262,13 @@ const cannot: readonly { readonly id: RegExp; readonly reason: RegExp }[] = [
 ]
 
 it('every operation of the API reference and of the server succeeds, but for those that are named', async () => {
-  const groups = [...byResource()]
+  // The core group has all the special cases: proxies, streams, tokens and evictions.
+  const isCore = ([first]: readonly ApiOperationSummary[]): boolean => first?.group === ''
+  const all = byResource()
+  const others = all.filter(group => !isCore(group))
+  const chosen = new Set([...all.filter(isCore), ...sampled(others, 6)])
+  const groups = all.filter(group => chosen.has(group))
+  const total = groups.flat().length
   const failures: Failure[] = []
   const work = async (): Promise<void> => {
     for (let group = groups.shift(); group !== undefined; group = groups.shift())
@@ -271,7 +279,6 @@ it('every operation of the API reference and of the server succeeds, but for tho
     cannot.some(one => one.id.test(id) && one.reason.test(reason))
   for (const { id, reason } of failures) console.log(`cannot succeed here: ${id}: ${reason}`)
   const unexpected = failures.filter(failure => !isNamed(failure))
-  const total = catalog.operations.length
   figure('operations', `${total - unexpected.length}/${total}`, 'operations', 'all')
   expect(unexpected).toEqual([])
 }, 300_000)
@@ -303,7 +310,7 @@ it('in a protected context none of those that could change something leaves, agr
     'all',
   )
   expect(passed).toEqual([])
-  expect(changing.length).toBeGreaterThan(500)
+  expect(changing.length).toBeGreaterThan(isSoak ? 500 : 150)
 }, 240_000)
 
 /** Refused as the page would make it, and by the session itself though the user had agreed. */

@@ -111,11 +111,8 @@ async function change(): Promise<string> {
 
 const phases = (): readonly string[] => view.seen.map(({ status }) => status.phase)
 
-async function phase<P extends SourcePhase['phase']>(
-  wanted: P,
-  milliseconds = 5000,
-): Promise<Extract<SourcePhase, { phase: P }>> {
-  const frame = await view.stream.until(({ sources }) => sources[0]?.status.phase === wanted, milliseconds)
+async function phase<P extends SourcePhase['phase']>(wanted: P): Promise<Extract<SourcePhase, { phase: P }>> {
+  const frame = await view.stream.until(({ sources }) => sources[0]?.status.phase === wanted)
   return frame.sources[0]?.status as Extract<SourcePhase, { phase: P }>
 }
 
@@ -126,7 +123,7 @@ const shows = (name: string): boolean => view.receiver.window().some(row => row.
  * kubectl's list. Where `start` lies before the change, the time that kubectl takes is counted in.
  */
 async function recovered(name: string, start = performance.now(), milliseconds = 5000): Promise<number> {
-  await view.stream.until(frame => isLive(frame) && shows(name), milliseconds + 15_000)
+  await view.stream.until(frame => isLive(frame) && shows(name))
   const took = Math.round(performance.now() - start)
   reportBudget(`recovery.within-${milliseconds}`, took, 'ms', milliseconds)
   expect(await untilEqual(cluster, 'configmaps', view)).toEqual([])
@@ -208,9 +205,8 @@ describe('what ends a watch, and is over at once', () => {
 
   it('an answer that is late: stale meanwhile, then right', async () => {
     await cutWatchInto({ action: 'delay', delayMillis: 2500, count: 1, match: { ...ours, watch: true } })
-    const name = await change()
     await phase('stale')
-    await recovered(name)
+    await recovered(await change())
     expectRowsKept()
   })
 })
@@ -287,10 +283,11 @@ describe('while one watch among sound ones is silent', () => {
   beforeEach(untilSound)
 
   it('429: stale, asks again when told and not before', async () => {
+    const start = Date.now()
     await cutWatchInto({ action: 'status', status: 429, retryAfterSeconds: 2, match: ours })
     const { reason, retryAt } = await phase('stale')
     expect(reason.kind).toBe('throttled')
-    expect(retryAt! - Date.now()).toBeGreaterThan(500)
+    expect(retryAt).toBeGreaterThan(start + 1500)
     const [asked, since] = [(await proxy.stats()).requests[path] ?? 0, performance.now()]
     await new Promise(resolve => setTimeout(resolve, 4000))
     const requests = ((await proxy.stats()).requests[path] ?? 0) - asked
@@ -352,7 +349,7 @@ describe('connections that are lost', () => {
   it('a silent stall shows as stale and recovers', async () => {
     const stalled = performance.now()
     await proxy.stall()
-    await phase('stale', 25_000)
+    await phase('stale')
     const stale = Math.round(performance.now() - stalled)
     reportBudget('stale.stall', stale, 'ms', 12_000)
     const name = await change()

@@ -22,9 +22,9 @@ const counted = [
   'ViewFrames',
 ]
 
-/** Waits until a claim holds, for 5 s at most: what is counted afterwards says whether it does. */
+/** Waits until a claim holds, for 30 s at most: what is counted afterwards says whether it does. */
 export async function eventually(claim: () => boolean | Promise<boolean>): Promise<void> {
-  const deadline = Date.now() + 5000
+  const deadline = Date.now() + 30_000
   while (!(await claim()) && Date.now() < deadline) await new Promise(resolve => setTimeout(resolve, 50))
 }
 

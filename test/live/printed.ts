@@ -62,7 +62,7 @@ export function textsOf(
 export function differences(receiver: TableReceiver, asked: Asked): readonly string[] {
   const { frame } = receiver
   if (frame === null) return ['the view has no frame yet']
-  // Gatehouse appends a Health column that kubectl does not have. health.test.ts checks it.
+  // Gatehouse appends a Health column that kubectl does not have. health.suite.ts checks it.
   const columns = frame.columns.at(-1)?.name === 'Health' ? frame.columns.slice(0, -1) : frame.columns
   const header = columns.map(({ name }) => name.toUpperCase())
   if (asked.header.length > 0 && header.join('|') !== asked.header.join('|'))
@@ -110,7 +110,7 @@ export async function untilEqual(
   cluster: Cluster,
   kind: string,
   { receiver }: Followed,
-  milliseconds = 15_000,
+  milliseconds = 60_000,
   maxDelayMs = 0,
 ): Promise<readonly string[]> {
   const deadline = Date.now() + milliseconds

@@ -6,13 +6,14 @@ import { type JsonObject, objectOf, textAt } from '../../shared/kube/index.ts'
 import { ApiServer } from '../admission/server.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { runCli } from '../support/cli.ts'
+import { isSoak, sampled } from '../support/soak.ts'
 import { corpusQuestions, hasCorpus, sampleQuestions } from './defaultsCorpus.ts'
 import { figure } from './figures.ts'
 import { Mistakes } from './validationMistakes.ts'
 import { Comparer, type Comparison } from './validationServer.ts'
 
 const seed = Number(process.env.VALIDATION_SEED ?? 1)
-const count = Number(process.env.VALIDATION_COUNT ?? 300)
+const count = Number(process.env.VALIDATION_COUNT ?? (isSoak ? 300 : 100))
 
 const folder = join(import.meta.dirname, '../cases/validation')
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8')
@@ -227,7 +228,7 @@ it(
 async function expectNoFalseDenial(id: string, questions: readonly { readonly object: unknown }[]) {
   const accepted: JsonObject[] = []
   const denied: string[] = []
-  for (const manifest of questions.map(({ object }) => objectOf(object))) {
+  for (const manifest of sampled(questions, 5).map(({ object }) => objectOf(object))) {
     if (comparer.resourceOf(manifest)?.verbs.includes('list') !== true) continue
     const metadata = { ...objectOf(manifest.metadata), resourceVersion: '' }
     const result = await comparer.compare({ ...manifest, metadata }, 'empty', null)
@@ -237,7 +238,7 @@ async function expectNoFalseDenial(id: string, questions: readonly { readonly ob
   }
   figure(id, denied.length, `of-${accepted.length}-valid-objects`, '0')
   expect(denied).toEqual([])
-  expect(accepted.length).toBeGreaterThan(100)
+  expect(accepted.length).toBeGreaterThan(isSoak ? 100 : 20)
   return accepted
 }
 

@@ -10,7 +10,7 @@ import { runPackage } from '../../build/run-tool.ts'
 
 interface Scenario {
   readonly name: string
-  /** Test file that reads the environment. */
+  /** The test file that loads the suite of that name, which reads the environment. */
   readonly file: string
   readonly env: Readonly<Record<string, string>>
 }
@@ -18,12 +18,12 @@ interface Scenario {
 const scenarios: readonly Scenario[] = [
   {
     name: 'terminals',
-    file: 'test/live/terminals.test.ts',
+    file: 'test/live/podOutput.test.ts',
     env: { GATEHOUSE_STREAM_MEGABYTES: '100', GATEHOUSE_STREAM_CUTS: '200' },
   },
   {
     name: 'forwards',
-    file: 'test/live/forwards.test.ts',
+    file: 'test/live/podTraffic.test.ts',
     env: {
       GATEHOUSE_FORWARD_CONNECTIONS: '100',
       GATEHOUSE_FORWARD_MEGABYTES: '1000',
@@ -32,12 +32,12 @@ const scenarios: readonly Scenario[] = [
   },
   {
     name: 'transfers',
-    file: 'test/live/transfers.test.ts',
+    file: 'test/live/podTraffic.test.ts',
     env: { GATEHOUSE_COPY_MEGABYTES: '100' },
   },
   {
     name: 'logs',
-    file: 'test/live/logs.test.ts',
+    file: 'test/live/podOutput.test.ts',
     env: { GATEHOUSE_LOG_SECONDS: '60', GATEHOUSE_LOG_NUMBERS: '60000' },
   },
 ]
@@ -60,7 +60,7 @@ let failed = 0
 for (const { name, file, env } of chosen) {
   console.log(`streams: ${name}, seed ${values.seed}`)
   // One at a time: each begins a control plane of its own.
-  const { code } = await runPackage('vitest', ['run', '--project', 'live', file], {
+  const { code } = await runPackage('vitest', ['run', '--project', 'live', file, '-t', `^${name} `], {
     env: { GATEHOUSE_STREAM_SEED: values.seed, ...env },
   })
   if (code !== 0) failed++

@@ -53,12 +53,16 @@ export async function upgradeRelease(
   await runHelm(cluster, ['upgrade', '--install', name, folder, '-n', namespace, ...flags], driver)
 }
 
-/** Installs the fixture on a new cluster, and waits until everything is healthy. */
-export async function installRealistic(cluster: Cluster): Promise<void> {
+/**
+ * Installs the fixture on a new cluster, and waits until everything is healthy.
+ * The small size has only the first 16 namespaces and the first 8 policies.
+ */
+export async function installRealistic(cluster: Cluster, size: 'full' | 'small' = 'full'): Promise<void> {
+  const limit = size === 'small' ? 16 : undefined
   await mkdir(homeOf(cluster), { recursive: true })
   const tls = await createKeyPair(homeOf(cluster))
   const conversion = await startConversionWebhook(cluster, tls)
-  await create(cluster, [...namespaces, ...infrastructure, ...conversion.objects])
+  await create(cluster, [...namespaces.slice(0, limit), ...infrastructure, ...conversion.objects])
   await create(cluster, definitions(conversion.clientConfig))
   await serveMetrics(cluster)
   await Promise.all([
@@ -69,7 +73,8 @@ export async function installRealistic(cluster: Cluster): Promise<void> {
     installCustomResources(cluster, tls),
     kubectl(cluster, `config set-context --current --namespace=${realistic.teamNamespace}`, { user: 'team' }),
   ])
-  await Promise.all([create(cluster, policies.slice(0, 300)), create(cluster, policies.slice(300))])
+  if (size === 'small') await create(cluster, policies.slice(0, limit))
+  else await Promise.all([create(cluster, policies.slice(0, 300)), create(cluster, policies.slice(300))])
   await Promise.all([
     ...['shop', 'data', 'search', 'blog', 'monitoring'].map(namespace =>
       kubectl(cluster, `rollout status deployments,statefulsets -n ${namespace} ${timeout}`),

@@ -1,0 +1,145 @@
+/** The Access view and the impact of RBAC changes, on a real API server. */
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { AccessQuery, OpenState } from '../../shared/ipc/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
+import { sharedCluster } from './sharedCluster.ts'
+import { apply, startWriting, type WritingEngine } from './writesEngine.ts'
+
+let cluster: Cluster
+let admin: WritingEngine
+let team: WritingEngine
+const kubectl = (args: string) => cluster.kubectl(args.split(' '))
+const role = (resources: readonly string[]) =>
+  JSON.stringify({
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'Role',
+    metadata: { name: 'team', namespace: 'default' },
+    rules: [
+      { apiGroups: ['', 'rbac.authorization.k8s.io'], resources, verbs: ['get', 'list', 'watch', 'patch'] },
+    ],
+  })
+
+beforeAll(async () => {
+  cluster = sharedCluster()
+  await cluster.apply(role(['secrets', 'roles', 'rolebindings']))
+  await kubectl('create rolebinding team --role=team --user=team')
+  admin = await startWriting(cluster.kubeconfig)
+  team = await startWriting(cluster.userKubeconfig('team'))
+})
+afterAll(async () => {
+  await Promise.all([admin?.stop(), team?.stop()])
+})
+
+function follow<Value>(stream: Pick<OpenState<never, Value>, 'take' | 'close'>) {
+  let latest: Value | undefined
+  const take = () => {
+    latest = stream.take() ?? latest
+    return latest
+  }
+  return {
+    reaches: (value: object) => expect.poll(take).toMatchObject(value),
+    close: () => stream.close(),
+  }
+}
+
+function ask({ engine, context }: WritingEngine, part: Partial<AccessQuery>) {
+  const query = {
+    type: 'whoCan',
+    verb: 'get',
+    resource: 'secrets',
+    name: '',
+    namespace: 'default',
+    subject: '',
+    ...part,
+  } as const
+  return follow(engine.handlers['access.view']({ context, query }, () => undefined))
+}
+
+const including = (value: object) => expect.arrayContaining([expect.objectContaining(value)])
+
+it('confirms subjects with access reviews, and follows new bindings', async () => {
+  const view = ask(admin, {})
+  const confirmed = (name: string) =>
+    including({ name, review: expect.objectContaining({ state: 'allowed' }) })
+  await view.reaches({
+    answer: { subjects: confirmed('team'), disagreements: [], warnings: [], isReviewing: false },
+  })
+  await kubectl('create rolebinding late --role=team --group=late')
+  await view.reaches({ answer: { subjects: confirmed('late') } })
+  view.close()
+})
+
+it('lists a subject that can read only its own Namespace', async () => {
+  await kubectl('create role own --verb=get,list --resource=namespaces')
+  await kubectl('create rolebinding own --role=own --user=tenant')
+  const view = ask(admin, { verb: 'list,get', resource: 'namespaces', namespace: '' })
+  await view.reaches({
+    answer: {
+      subjects: including({
+        name: 'tenant',
+        verbs: ['get'],
+        review: expect.objectContaining({ state: 'allowed' }),
+      }),
+    },
+  })
+  view.close()
+  const codeOf = async (args: string) => (await kubectl(`get ${args} --as=tenant`)).code
+  expect(await codeOf('--raw /api/v1/namespaces/default')).toBe(0)
+  expect(await codeOf('namespaces --field-selector=metadata.name=default')).toBe(1)
+})
+
+it('answers a user who cannot read cluster roles or create reviews', async () => {
+  const views = [
+    ask(team, { type: 'permissions' }),
+    ask(team, {}),
+    ask(team, { type: 'check', resource: 'pods' }),
+  ] as const
+  const rule = expect.objectContaining({ resources: expect.arrayContaining(['secrets']) })
+  await views[0].reaches({
+    answer: { isFromReview: true, isComplete: true, rules: including({ namespace: 'default', rule }) },
+  })
+  await views[1].reaches({
+    sources: including({ kind: 'ClusterRoleBinding', state: 'unreadable' }),
+    answer: {
+      subjects: including({ name: 'team' }),
+      warnings: [expect.stringContaining('Could not confirm')],
+    },
+  })
+  await views[2].reaches({
+    answer: { review: { state: 'denied' }, draft: expect.stringContaining('name: team-get-pods') },
+  })
+  for (const view of views) view.close()
+})
+
+it('predicts a lockout that the API server then enforces', async () => {
+  const smaller = role(['roles', 'rolebindings'])
+  const plan = await team.plan(smaller, { method: apply(true) })
+  const impact = follow(team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined))
+  await impact.reaches({ effects: including({ id: 'lockout', severity: 'danger' }) })
+  impact.close()
+  await cluster.apply(smaller)
+  const undo = async () =>
+    JSON.stringify(
+      (await team.plan(role(['secrets', 'roles', 'rolebindings']), { method: apply(true) })).steps,
+    )
+  await expect.poll(undo).toContain('not currently held')
+})
+
+it('warns a namespace administrator who removes their own binding to an unreadable ClusterRole', async () => {
+  await kubectl('create rolebinding team-admin --clusterrole=admin --user=team')
+  const binding = JSON.stringify({
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'RoleBinding',
+    metadata: { name: 'team-admin', namespace: 'default' },
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'admin' },
+    subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'successor' }],
+  })
+  await expect.poll(async () => (await kubectl('auth can-i create rolebindings --as=team')).code).toBe(0)
+  const plan = await team.plan(binding, { method: apply(true) })
+  const impact = follow(team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined))
+  await impact.reaches({
+    effects: [{ id: 'possibleLockout' }, { id: 'rolesLost' }, { id: 'rolesGained' }],
+    gaps: ['You cannot read all roles and bindings, so some effects may be missing.'],
+  })
+  impact.close()
+})

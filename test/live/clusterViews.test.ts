@@ -1,0 +1,7 @@
+/** Resource usage and the admission configuration. `admission` is last because it adds an unavailable APIService. */
+import { describeOnOneCluster } from './sharedCluster.ts'
+
+describeOnOneCluster({
+  usage: () => import('./usage.suite.ts'),
+  admission: () => import('./admission.suite.ts'),
+})

@@ -1,0 +1,242 @@
+/** The Helm view against the real helm, on the realistic fixture. */
+import { cp, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { HelmResources, HelmRevision, HelmRevisions } from '../../shared/ipc/index.ts'
+import { readValues } from '../../shared/manifest/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
+import { realistic, runHelm, upgradeRelease } from '../support/realistic/index.ts'
+import { isSoak } from '../support/soak.ts'
+import { type Running, startProduct } from './running.ts'
+import { sharedCluster } from './sharedCluster.ts'
+
+type Release = { readonly namespace: string; readonly name: string }
+
+const { checkout, dashboards } = realistic.releases
+let cluster: Cluster
+let admin: Running
+let context: string
+
+const isComplete = ({ isLoading, revisions }: HelmRevisions): boolean =>
+  !isLoading && revisions.every(({ isLoaded }) => isLoaded)
+const driftStates = ({ resources }: HelmResources): Record<string, string> =>
+  Object.fromEntries(resources.map(({ kind, drift }) => [kind, drift.state]))
+const isChecked = ({ isLoading, resources }: HelmResources): boolean =>
+  !isLoading && resources.every(({ drift }) => drift.state !== 'loading')
+
+async function historyOf(release: Release, product = admin, id = context): Promise<readonly HelmRevision[]> {
+  const stream = product.client.open('helm.history', { context: id, ...release })
+  const { revisions } = await stream.until(isComplete)
+  stream.close()
+  return revisions
+}
+
+async function latestOf(release: Release, product = admin, id = context): Promise<HelmRevision> {
+  const [latest] = await historyOf(release, product, id)
+  if (latest === undefined) throw new Error(`release ${release.name} has no revisions`)
+  return latest
+}
+
+async function kubectl(command: string): Promise<string> {
+  const { code, stdout, stderr } = await cluster.kubectl(command.split(' '))
+  expect(code, stderr).toBe(0)
+  return stdout
+}
+
+function parseValues(text: string): unknown {
+  const result = readValues(text)
+  return result.ok ? (result.values[0] ?? null) : result
+}
+
+async function expectEqualToHelm(release: Release): Promise<void> {
+  const helm = (...args: readonly string[]): Promise<string> =>
+    runHelm(
+      cluster,
+      [...args, release.name, '-n', release.namespace],
+      release === dashboards ? 'configmap' : 'secret',
+    )
+  const revisions = await historyOf(release)
+  const history: readonly { readonly updated: string }[] = JSON.parse(await helm('history', '-o=json'))
+  expect(
+    revisions.toReversed().map(({ revision, updated, status, chart, appVersion, description }) => ({
+      ...{ revision, updated, status, chart, description },
+      app_version: appVersion,
+    })),
+  ).toEqual(history.map(entry => ({ ...entry, updated: Date.parse(entry.updated) })))
+  for (const { revision, storage } of revisions) {
+    const get = (...args: readonly string[]): Promise<string> =>
+      helm('get', ...args, `--revision=${revision}`)
+    const content = await admin.client.call('helm.content', { context, storage, reveal: true })
+    expect(parseValues(content.values)).toEqual(JSON.parse(await get('values', '-o=json')))
+    expect(parseValues(content.computedValues)).toEqual(JSON.parse(await get('values', '--all', '-o=json')))
+    expect(`${content.manifest}\n`).toBe(await get('manifest'))
+    expect(content.hooks).toBe(await get('hooks'))
+    expect(content.notes?.trim()).toBe((await get('notes')).replace(/^NOTES:\n/, '').trim())
+  }
+}
+
+beforeAll(async () => {
+  cluster = sharedCluster()
+  admin = await startProduct({ kubeconfig: cluster.kubeconfig })
+  context = (await admin.ready()).id
+}, 300_000)
+afterAll(async () => {
+  await admin?.stop()
+})
+
+describe('releases installed by helm', () => {
+  it.each(Object.values(realistic.releases))('$name equals helm history and helm get', expectEqualToHelm)
+
+  it.each(Object.values(realistic.releases))('$name is healthy and has no drift', async release => {
+    const { storage } = await latestOf(release)
+    const stream = admin.client.open('helm.resources', { context, storage, reveal: true })
+    const { resources } = await stream.until(isChecked)
+    stream.close()
+    expect(resources.filter(({ drift }) => drift.state !== 'inSync')).toEqual([])
+    expect(new Set(resources.flatMap(({ health }) => health?.state ?? []))).toEqual(new Set(['healthy']))
+  })
+
+  it('merges null, lists and changed types like helm get values --all', async () => {
+    const release = { namespace: 'blog', name: 'merge' }
+    await upgradeRelease(cluster, release, 'webapp', {
+      replicas: 0,
+      migrations: null,
+      unknown: null,
+      extra: { nested: null, list: [1, null] },
+      resources: { limits: null, requests: { cpu: null, 'ephemeral-storage': null } },
+      logLevel: ['a'],
+      autoscaling: { enabled: {} },
+    }).catch(() => 'the ConfigMap is invalid, so the release is stored as failed')
+    expect((await latestOf(release)).status).toBe('failed')
+    await expectEqualToHelm(release)
+  })
+
+  it('equals helm for a chart with a subchart and global values, after a rollback', async () => {
+    const chart = join(cluster.dir, 'umbrella')
+    await cp(join(import.meta.dirname, '../support/realistic/charts/webapp'), join(chart, 'charts/webapp'), {
+      recursive: true,
+    })
+    const dependencies = [{ name: 'webapp', version: '1.4.0' }]
+    await writeFile(
+      join(chart, 'Chart.yaml'),
+      JSON.stringify({ apiVersion: 'v2', name: 'umbrella', version: '1.0.0', dependencies }),
+    )
+    await writeFile(
+      join(chart, 'values.yaml'),
+      'global: {region: eu}\nunset: null\nwebapp: {replicas: 0, unset: null}',
+    )
+    const helm = (...args: readonly string[]): Promise<string> => runHelm(cluster, [...args, '-n', 'blog'])
+    await helm('install', 'umbrella', chart)
+    await helm(
+      'upgrade',
+      'umbrella',
+      chart,
+      '--set=global.zone=a,webapp.logLevel=warn,webapp.resources=null,unset=null,webapp.unset=null',
+    )
+    await helm('rollback', 'umbrella', '1')
+    await expectEqualToHelm({ namespace: 'blog', name: 'umbrella' })
+  })
+
+  it('sends no values, notes or Secret data before they are revealed', async () => {
+    const [after, before] = (await historyOf(checkout)).map(({ storage }) => storage)
+    if (after === undefined || before === undefined) throw new Error('checkout has too few revisions')
+    const read = async (reveal: boolean): Promise<string> =>
+      JSON.stringify([
+        await admin.client.call('helm.content', { context, storage: after, reveal }),
+        await admin.client.call('helm.diff', { context, before, after, reveal }),
+      ])
+    const [hidden, revealed] = [await read(false), await read(true)]
+    const keys = Object.values(realistic.lastUpgrade).flatMap(({ apiKey }) => [apiKey, btoa(apiKey)])
+    for (const secret of [...keys, 'unchanged-database-password']) {
+      expect(hidden).not.toContain(secret)
+      expect(revealed).toContain(secret)
+    }
+    expect(hidden).toContain('API_KEY: (hidden, changed)')
+  })
+})
+
+describe('changed and unreadable releases', () => {
+  it('follows drift and deleted objects live', async () => {
+    const { storage } = await latestOf(checkout)
+    const stream = admin.client.open('helm.resources', { context, storage, reveal: false })
+    await stream.until(isChecked)
+    await kubectl('scale deployment checkout -n shop --replicas=1')
+    await kubectl('delete ingress checkout -n shop')
+    await kubectl('annotate configmap checkout -n shop note=added')
+    await kubectl('patch secret checkout -n shop -p {"stringData":{"API_KEY":"rotated"}}')
+    const value = await stream.until(
+      value => driftStates(value).Secret === 'drifted' && driftStates(value).Deployment === 'drifted',
+    )
+    stream.close()
+    expect(driftStates(value)).toMatchObject({ Ingress: 'missing', ConfigMap: 'inSync', Service: 'inSync' })
+    expect(JSON.stringify(value)).not.toContain(btoa('rotated'))
+  })
+
+  it('reports unreadable objects as unknown for a user with rights in one namespace', async () => {
+    const rules = [{ apiGroups: [''], resources: ['secrets', 'services'], verbs: ['get', 'list', 'watch'] }]
+    await kubectl(`patch role team -n shop -p ${JSON.stringify({ rules })}`)
+    const team = await startProduct({ kubeconfig: cluster.userKubeconfig('team') })
+    try {
+      const { id } = await team.ready()
+      const list = await team.client
+        .open('helm.releases', { context: id })
+        .until(value => isComplete(value) && value.revisions.length > 0)
+      expect(list.revisions.map(({ name }) => name).sort()).toEqual(['checkout', 'redis', 'storefront'])
+      expect(list.gap?.kind).toBe('denied')
+      const { storage } = await latestOf(realistic.releases.redis, team, id)
+      const value = await team.client
+        .open('helm.resources', { context: id, storage, reveal: false })
+        .until(isChecked)
+      expect(driftStates(value)).toEqual({ Service: 'inSync', StatefulSet: 'unknown' })
+    } finally {
+      await team.stop()
+    }
+  })
+
+  it('reports a corrupt revision and still reads the others', async () => {
+    await kubectl(
+      'patch secret sh.helm.release.v1.checkout.v2 -n shop -p {"stringData":{"release":"H4sIAAAA"}}',
+    )
+    const revisions = await historyOf(checkout)
+    expect(revisions.map(({ chart }) => chart)).toEqual(['webapp-1.4.0', '', 'webapp-1.4.0'])
+    expect(revisions[1]?.error?.message).toMatch(/Secret sh.helm.release.v1.checkout.v2: .* not valid gzip/)
+  })
+
+  it('reads releases from a snapshot, and reports Secret data that is absent', async () => {
+    const list = JSON.parse(await kubectl('get secrets,services -n shop -o json'))
+    for (const item of list.items) if (item.metadata.labels?.name === 'storefront') item.data = undefined
+    const file = join(cluster.dir, 'snapshot.json')
+    await writeFile(file, JSON.stringify(list))
+    const { context: id } = await admin.client.call('snapshots.add', { paths: [file] })
+    await admin.client.call('contexts.open', { context: id })
+    const { revisions } = await admin.client.open('helm.releases', { context: id }).until(isComplete)
+    expect(
+      Object.fromEntries(revisions.map(({ name, chart, error }) => [name, error?.reason ?? chart])),
+    ).toEqual({
+      checkout: 'webapp-1.4.0',
+      redis: 'cache-0.9.2',
+      storefront: 'NoReleaseData',
+    })
+    const { storage } = await latestOf(realistic.releases.redis, admin, id)
+    const value = await admin.client
+      .open('helm.resources', { context: id, storage, reveal: false })
+      .until(isChecked)
+    expect(driftStates(value)).toEqual({ Service: 'inSync', StatefulSet: 'unknown' })
+  })
+
+  it('lists the releases of many namespaces', async () => {
+    const { data, type } = JSON.parse(await kubectl('get secret sh.helm.release.v1.redis.v1 -n shop -o json'))
+    const copies = realistic.namespaces.slice(0, isSoak ? undefined : 16).flatMap(namespace =>
+      ['one', 'two'].map(name => {
+        const labels = { owner: 'helm', name, status: 'deployed', version: '1' }
+        const metadata = { namespace, name: `sh.helm.release.v1.${name}.v1`, labels }
+        return JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata, type, data })
+      }),
+    )
+    await cluster.kubectl(['create', '-f', '-'], { input: copies.join('\n') })
+    const { revisions } = await admin.client
+      .open('helm.releases', { context })
+      .until(value => isComplete(value) && value.revisions.length > copies.length)
+    expect(revisions.filter(({ chart }) => chart === 'cache-0.9.2')).toHaveLength(copies.length + 1)
+  })
+})

@@ -1,0 +1,7 @@
+/** Operations on objects, such as scale, restart and delete. */
+import { describeOnOneCluster } from './sharedCluster.ts'
+
+describeOnOneCluster({
+  operationsDeletion: () => import('./operationsDeletion.suite.ts'),
+  operations: () => import('./operations.suite.ts'),
+})

@@ -1,0 +1,148 @@
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import type { ClusterProblem } from '../../shared/ipc/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
+import { runCli } from '../support/cli.ts'
+import { namespace, plantedFailures, plantedRules } from './plantedFailures.ts'
+import { mapOptions, type Running, startProduct } from './running.ts'
+import { sharedCluster } from './sharedCluster.ts'
+
+const timeout = 120_000
+let cluster: Cluster
+let product: Running
+let context: string
+
+async function kubectl(args: readonly string[], objects: readonly object[] = []): Promise<void> {
+  const { code, stderr } = await cluster.kubectl(args, {
+    input: objects.map(each => JSON.stringify(each)).join('\n'),
+  })
+  expect(code, stderr).toBe(0)
+}
+
+const responsibleOf = ({ responsible }: ClusterProblem) => `${responsible.kind}/${responsible.name}`
+
+describe('problems and maps on a realistic cluster', () => {
+  beforeAll(async () => {
+    cluster = sharedCluster()
+    product = await startProduct({ kubeconfig: cluster.kubeconfig })
+    context = (await product.ready()).id
+  }, 300_000)
+  afterAll(async () => {
+    await product?.stop()
+  })
+
+  it('reports nothing while the cluster is healthy', async () => {
+    const stream = product.client.open('graph.problems', { context, isBackground: true })
+    expect(await stream.until(({ complete }) => complete, timeout)).toMatchObject({
+      problems: [],
+      unreadable: [],
+    })
+    stream.close()
+  })
+
+  it('groups the applications, also for a user with one namespace', async () => {
+    const team = await startProduct({ kubeconfig: cluster.userKubeconfig('team') })
+    const groupsOf = async ({ client }: Running, id: string) => {
+      const scope = { type: 'namespace', namespace: '' } as const
+      const map = await client
+        .open('graph.map', { context: id, scope, options: mapOptions })
+        .until(({ complete }) => complete, timeout)
+      return map.groups.map(({ application, title, state }) => `${application?.source} ${title} ${state}`)
+    }
+    try {
+      const releases = ['checkout', 'redis', 'storefront'].map(name => `Helm release ${name} healthy`)
+      expect(await groupsOf(product, context)).toEqual(
+        expect.arrayContaining([...releases, 'Argo CD search healthy', 'Flux Kustomization blog healthy']),
+      )
+      const { id } = await team.ready()
+      expect((await groupsOf(team, id)).filter(group => !group.startsWith('undefined'))).toEqual(releases)
+      const { problems, unreadable } = await team.client
+        .open('graph.problems', { context: id, isBackground: false })
+        .until(({ complete }) => complete, timeout)
+      expect(problems).toEqual([])
+      expect(unreadable.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['Pod', 'Node']))
+    } finally {
+      await team.stop()
+    }
+  })
+
+  describe('with planted failures', () => {
+    let found: readonly ClusterProblem[] = []
+
+    beforeAll(async () => {
+      const stream = product.client.open('graph.problems', { context, isBackground: false })
+      await kubectl(['create', '-f', '-'], plantedRules(cluster.webhook.clientConfig('/deny')))
+      const dryRun = `run probe -n ${namespace} --image=app:latest --dry-run=server`.split(' ')
+      await vi.waitUntil(async () => (await cluster.kubectl(dryRun)).stderr.includes('no-latest'), {
+        timeout,
+        interval: 250,
+      })
+      await kubectl(
+        ['create', '-f', '-'],
+        plantedFailures.flatMap(({ objects }) => objects),
+      )
+      for (const args of plantedFailures.flatMap(({ commands = [] }) => commands)) await kubectl(args)
+      const isSettled = (problems: readonly ClusterProblem[]) =>
+        problems.length === plantedFailures.length &&
+        problems[0]?.podCount === 40 &&
+        plantedFailures.every(({ code, responsible }) =>
+          problems.some(each => each.code === code && responsibleOf(each) === responsible),
+        )
+      // After a timeout, the tests below show what differs.
+      await stream.until(({ problems }) => isSettled(problems), 90_000).catch(() => undefined)
+      found = stream.value?.problems ?? []
+    }, 300_000)
+
+    it.each(plantedFailures)('names the cause: $name', ({ code, title, responsible }) => {
+      expect(found.filter(each => responsibleOf(each) === responsible)).toMatchObject([
+        { code, title: typeof title === 'string' ? title : expect.stringMatching(title) },
+      ])
+    })
+
+    it('lists nothing else, and forty Pods with one cause as the first row', () => {
+      expect(found.map(responsibleOf).sort()).toEqual(
+        plantedFailures.map(({ responsible }) => responsible).sort(),
+      )
+      expect(found[0]).toMatchObject({ podCount: 40, affected: [{ name: 'invoices' }, { name: 'orders' }] })
+    })
+
+    it('links a blocked rollout to the policy in `gatehouse tree`', async () => {
+      const tree = (...args: string[]) =>
+        runCli(['tree', ...args, '-n', namespace, '--kubeconfig', cluster.kubeconfig], { home: cluster.dir })
+      const { nodes, edges } = JSON.parse((await tree('deploy/latest', '-o', 'json')).stdout)
+      const nodeOf = (id: string) => nodes.find((node: { id: string }) => node.id === id)
+      const blocked = edges.find(({ type }: { type: string }) => type === 'blockedBy')
+      expect(nodeOf(blocked.from)).toMatchObject({
+        object: { apiVersion: 'apps/v1', kind: 'ReplicaSet' },
+        health: 'degraded',
+      })
+      expect(nodeOf(blocked.to).object).toMatchObject({
+        kind: 'ValidatingAdmissionPolicy',
+        name: 'no-latest',
+      })
+
+      const { stdout, code } = await tree('deployment', 'orders')
+      expect([code, stdout.split('\n')[0], stdout.match(/Pod\/orders-/g)?.length]).toEqual([
+        0,
+        'Secret db-password not found',
+        20,
+      ])
+      expect(await tree('deploy/absent')).toMatchObject({
+        code: 1,
+        stdout: '',
+        stderr: expect.stringContaining('not found'),
+      })
+      expect(await tree('nonsense/a')).toMatchObject({ code: 2 })
+    })
+
+    it('drops a problem when it is fixed, and lists it again when it returns', async () => {
+      const stream = product.client.open('graph.problems', { context, isBackground: false })
+      await kubectl(['create', 'service', 'clusterip', 'frontend', '--clusterip=None', '-n', namespace])
+      const { problems } = await stream.until(value => value.complete && value.total < found.length, timeout)
+      expect(problems.map(responsibleOf)).not.toContain('Service/frontend')
+      await kubectl(['delete', 'service', 'frontend', '-n', namespace])
+      await stream.until(value => value.problems.map(responsibleOf).includes('Service/frontend'), timeout)
+      await kubectl(['delete', 'deployment', 'blog', '-n', 'blog'])
+      await stream.until(value => value.problems.map(responsibleOf).includes('Service/blog'), timeout)
+    })
+  })
+})

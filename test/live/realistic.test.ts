@@ -1,0 +1,14 @@
+/** The realistic fixture. `health` and `problems` start from a healthy cluster; `helm` is last because it damages releases. */
+import { beforeAll, describe } from 'vitest'
+import { canInstallRealistic, installRealistic } from '../support/realistic/index.ts'
+import { isSoak } from '../support/soak.ts'
+import { describeOnOneCluster, sharedCluster } from './sharedCluster.ts'
+
+describe.skipIf(!canInstallRealistic)('realistic cluster', () => {
+  describeOnOneCluster({
+    health: () => import('./health.suite.ts'),
+    problems: () => import('./problems.suite.ts'),
+    helm: () => import('./helm.suite.ts'),
+  })
+  beforeAll(() => installRealistic(sharedCluster(), isSoak ? 'full' : 'small'))
+})
