@@ -7,7 +7,7 @@ class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files)
     const isLongest = ({ moduleId }: TestSpecification): boolean =>
-      /live\/(cel|life|faults|dump|problems)\.test\.ts$/.test(moduleId)
+      /live\/(life|faults|writing|podOutput|realistic|podTraffic)\.test\.ts$/.test(moduleId)
     return [...sorted.filter(isLongest), ...sorted.filter(file => !isLongest(file))]
   }
 }

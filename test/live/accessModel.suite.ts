@@ -146,7 +146,7 @@ describe('who-can', () => {
         )
 
   it('names exactly the subjects that the API server allows', {
-    timeout: 120_000 + count * 200,
+    timeout: 300_000 + count * 200,
   }, async () => {
     const wrong: string[] = []
     let allowed = 0

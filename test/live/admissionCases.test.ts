@@ -41,7 +41,7 @@ beforeAll(async () => {
     server: byCase(({ request, seen }) => differences(request.expect, seen)),
     library: byCase(inLibrary),
   }
-}, 180_000)
+})
 afterAll(() => cluster?.stop())
 
 type Recorded = Recording['requests'][number]

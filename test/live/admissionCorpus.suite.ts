@@ -51,7 +51,7 @@ beforeAll(async () => {
   recording = { base, requests }
   keepRecording('corpus', recording)
   server.close()
-}, 180_000)
+})
 
 /** What the server did with dry runs that create the objects, of those that it offers. */
 async function recorded(

@@ -22,7 +22,7 @@ beforeAll(async () => {
   recording = await fuzz.run({ seed, cells, requestsPerCell })
   keepRecording('fuzz', recording)
   server.close()
-}, 180_000)
+})
 afterAll(() => cluster?.stop())
 
 it('the library says of random requests what the server did with them', () => {

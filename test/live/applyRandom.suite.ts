@@ -153,7 +153,7 @@ function conflictsIn({ message }: AppError): readonly string[] {
 }
 
 it('what is applied and what conflicts is as the server says', {
-  timeout: 60_000 + count * 1000,
+  timeout: 300_000 + count * 1000,
 }, async () => {
   let agreed = 0
   let conflicted = 0

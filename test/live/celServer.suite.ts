@@ -30,7 +30,7 @@ beforeAll(async () => {
   objects = policiesOf(accepted)
   await inParallel(objects, 8, object => writer.put(object))
   await awaitEffect(server, writer, 'cel')
-}, 180_000)
+})
 afterAll(async () => {
   server?.close()
 })

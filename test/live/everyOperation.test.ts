@@ -51,7 +51,7 @@ beforeAll(async () => {
   await until(() => api.discovery.get().readAt > 0)
   world = await prepare()
   catalog = await readCatalog()
-}, 240_000)
+})
 afterAll(async () => {
   await engine?.close()
   await cluster?.stop()
@@ -311,7 +311,7 @@ it('in a protected context none of those that could change something leaves, agr
   )
   expect(passed).toEqual([])
   expect(changing.length).toBeGreaterThan(isSoak ? 500 : 150)
-}, 240_000)
+})
 
 /** Refused as the page would make it, and by the session itself though the user had agreed. */
 async function isRefused(call: ApiCall): Promise<boolean> {

@@ -11,8 +11,8 @@ import { Authority } from '../../main/session/fixture/index.ts'
 import type { Forward, ForwardList } from '../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../shared/kube/index.ts'
 import type { OpenStream } from '../client/index.ts'
-import { runCommand } from '../cluster/harness/command.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'
+import { runCli } from '../support/cli.ts'
 import { isSoak } from '../support/soak.ts'
 import { figure } from './figures.ts'
 import { echoed, echoServer, portOf, randomBytes, requested, socketsAt } from './forwarding.ts'
@@ -362,14 +362,8 @@ describe('the certificate that a webhook’s server presents', () => {
     ])
     findings.close()
     expect(bytes).toBe(0)
-    const cli = ['--disable-warning=ExperimentalWarning', join(import.meta.dirname, '../../main/cli.ts')]
     const args = ['findings', '--kubeconfig', cluster.kubeconfig, '--handshake', '-o', 'json']
-    const env = {
-      HOME: cluster.dir,
-      XDG_CONFIG_HOME: join(cluster.dir, 'config'),
-      PATH: process.env.PATH ?? '',
-    }
-    const { stdout } = await runCommand(process.execPath, [...cli, ...args], { env })
+    const { stdout } = await runCli(args, { home: cluster.dir })
     expect(stdout).toContain('serving-certificate-untrusted')
     server.close()
   })

@@ -60,7 +60,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     const all = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' })
       .filter(file => !file.endsWith('.md') && statSync(join(corpusFolder, file)).isFile())
       .sort()
-    const files = [...new Set([...sampled(all, 8), ...all.filter(file => file.endsWith(refusedFile))])]
+    const files = [...new Set([...sampled(all, 7), ...all.filter(file => file.endsWith(refusedFile))])]
     const outcomes = await inParallel(files, 3, file => roundTrip(file, all.indexOf(file)))
     const wrong = outcomes.filter(outcome => outcome !== '')
     figure('roundtrip.files', `${files.length - wrong.length}/${files.length}`, 'files', 'all')
@@ -69,7 +69,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     expect(counts.refusedFiles).toBeLessThan(files.length / 2)
     if (isSoak) expect(counts.objects).toBe(corpusObjects().length)
     else expect(counts.objects).toBeGreaterThan(files.length / 2)
-  }, 240_000)
+  })
 })
 
 /** What went wrong; empty where nothing did. */

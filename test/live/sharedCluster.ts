@@ -13,11 +13,12 @@ export function describeOnOneCluster(
     cluster = await startCluster(options)
   })
   afterAll(() => cluster?.stop())
-  // biome-ignore lint/correctness/usePlaywrightValidDescribeCallback: Vitest collects the tests that the import declares.
-  for (const [name, load] of Object.entries(suites))
+  for (const [name, load] of Object.entries(suites)) {
+    // biome-ignore lint/correctness/usePlaywrightValidDescribeCallback: Vitest collects the tests that the import declares.
     describe(name, async () => {
       await load()
     })
+  }
 }
 
 /** For the hooks and tests of a suite, which must not stop or restart the cluster. */

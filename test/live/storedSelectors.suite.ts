@@ -51,4 +51,4 @@ it('predicts the errors of invalid selectors that are already stored', async () 
     return { status: { code: 500, message: `Internal error occurred: ${message}`, causes: [{ message }] } }
   })
   expect(traces).toMatchObject(statuses)
-}, 180_000)
+})

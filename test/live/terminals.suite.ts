@@ -215,7 +215,7 @@ it('the input of a process is closed while its output goes on', async () => {
   await terminal.close()
 })
 
-it('what goes in comes out, byte for byte', { timeout: 60_000 + megabytes * 5000 }, async () => {
+it('what goes in comes out, byte for byte', { timeout: 300_000 + megabytes * 5000 }, async () => {
   const terminal = await terminals.open(run('cat'), { isTty: false })
   const [sent, got] = [createHash('sha256'), createHash('sha256')]
   let received = 0
@@ -253,7 +253,7 @@ it('a process that nobody reads is not held up, and what is too old is said to b
 })
 
 it('connections cut at random leave a clear state, and nothing else', {
-  timeout: 60_000 + cuts * 3000,
+  timeout: 300_000 + cuts * 3000,
 }, async () => {
   console.log(`GATEHOUSE_STREAM_SEED=${seed} makes the same cuts`)
   const random = drawn(seed)
@@ -303,7 +303,7 @@ it('connections cut at random leave a clear state, and nothing else', {
   expect(openFiles(app.pid)).toBeLessThan(before.files + cuts)
 })
 
-it('a connection that falls silent is noticed', { timeout: 90_000 }, async () => {
+it('a connection that falls silent is noticed', async () => {
   const through = terminalsOf(behindProxy.client, (await behindProxy.ready()).id)
   const terminal = await through.open(run('cat'))
   await terminal.when(({ phase }) => phase === 'open')

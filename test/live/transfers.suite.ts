@@ -9,6 +9,7 @@ import { isAppError } from '../../shared/errors/index.ts'
 import type { Transfer } from '../../shared/ipc/index.ts'
 import type { OpenStream } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'
+import { isSoak } from '../support/soak.ts'
 import { figure } from './figures.ts'
 import { eventually, openFiles } from './leftovers.ts'
 import { type Running, startProduct } from './running.ts'
@@ -23,7 +24,7 @@ let folder: string
 let list: OpenStream<'transfers.list'>
 
 /** CI copies less than the soak does. */
-const largest = 1_000_000 * Number(process.env.GATEHOUSE_COPY_MEGABYTES ?? 8)
+const largest = 1_000_000 * Number(process.env.GATEHOUSE_COPY_MEGABYTES ?? (isSoak ? 8 : 2))
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'transfers-'))

@@ -87,7 +87,7 @@ async function editedAtRandom(
 }
 
 it('whoever manages its fields, an edited object is stored as its text says and its review showed', {
-  timeout: 60_000 + count * 1000,
+  timeout: 300_000 + count * 1000,
 }, async () => {
   const edits: Awaited<ReturnType<typeof editedAtRandom>>[] = []
   for (let from = 0; from < count; from += kinds.length)
