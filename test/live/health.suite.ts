@@ -1,9 +1,11 @@
 /** Health on a real API server, in lists and in the CLI. */
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Cluster, ClusterUser } from '../cluster/harness/index.ts'
-import { runCli } from '../support/cli.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { isLive, startProduct, viewOf } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
+
+const runCli = warmCli()
 
 interface Report {
   readonly items: readonly {

@@ -1,10 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { ClusterProblem } from '../../shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { runCli } from '../support/cli.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { namespace, plantedFailures, plantedRules } from './plantedFailures.ts'
 import { mapOptions, type Running, startProduct } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
+
+const runCli = warmCli()
 
 const timeout = 120_000
 let cluster: Cluster

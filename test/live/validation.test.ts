@@ -5,12 +5,14 @@ import { parse } from 'yaml'
 import { type JsonObject, objectOf, textAt } from '../../shared/kube/index.ts'
 import { ApiServer } from '../admission/server.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { runCli } from '../support/cli.ts'
 import { isSoak, sampled } from '../support/soak.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { corpusQuestions, hasCorpus, sampleQuestions } from './defaultsCorpus.ts'
 import { figure } from './figures.ts'
 import { Mistakes } from './validationMistakes.ts'
 import { Comparer, type Comparison } from './validationServer.ts'
+
+const runCli = warmCli()
 
 const seed = Number(process.env.VALIDATION_SEED ?? 1)
 const count = Number(process.env.VALIDATION_COUNT ?? (isSoak ? 300 : 100))
