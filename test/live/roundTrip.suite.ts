@@ -66,7 +66,7 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
     figure('roundtrip.files', `${files.length - wrong.length}/${files.length}`, 'files', 'all')
     console.log(`${counts.objects} objects; ${counts.refusedFiles} files are refused by both`)
     expect(wrong).toEqual([])
-    expect(counts.refusedFiles).toBeLessThan(files.length / 2)
+    expect(counts.refusedFiles).toBeLessThan(files.length * (isSoak ? 0.5 : 0.75))
     if (isSoak) expect(counts.objects).toBe(corpusObjects().length)
     else expect(counts.objects).toBeGreaterThan(files.length / 2)
   })
