@@ -10,6 +10,8 @@ import { isLive, phasesOf, type Running, startProduct, viewOf } from './running.
 let cluster: Cluster
 let proxy: FaultProxy
 let product: Running
+/** Events have their age as text, which lags by the time that a busy machine takes to deliver the list. */
+const maxDelayMs = 30_000
 const views = new Map<string, Followed>()
 const groups = new Set(comparedKinds.map(({ group }) => group)).size
 
@@ -39,7 +41,7 @@ async function compareAll(id: string): Promise<void> {
   const compare = async (): Promise<void> => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
       const [kind, view] = next
-      const differences = await untilEqual(cluster, kind, view)
+      const differences = await untilEqual(cluster, kind, view, undefined, maxDelayMs)
       if (differences.length === 0) equal++
       else found.push(`${kind}: ${differences.slice(0, 3).join('; ')}`)
     }
