@@ -4,6 +4,7 @@ import { isSoak } from './test/support/soak.ts'
 
 /** The main journeys, which `npm test` runs. */
 const journeys = 'sample/{compat,stories,writes}.spec.ts'
+const realistic = 'cluster/{access,authoring,helm,map,network,pasteError,policies,search,summaries,trace}.spec.ts'
 
 export default defineConfig({
   testDir: 'test/e2e',
@@ -11,7 +12,6 @@ export default defineConfig({
   // Generous, because a shared machine can be four times slower for minutes. Only a failing test waits this long.
   timeout: 300_000,
   expect: { timeout: 60_000 },
-  // Most of a journey is waiting: two at a time take two cores no longer than one.
   workers: 2,
   // On a shared machine a test is tried twice (docs/decisions/0010-second-try.md); the report names each that needed it.
   retries: process.env.CI ? 1 : 0,
@@ -23,7 +23,9 @@ export default defineConfig({
   projects: [
     { name: 'journeys', testMatch: journeys },
     { name: 'sample', testMatch: '{sample,electron}/**/*.spec.ts', testIgnore: journeys },
-    { name: 'cluster', testMatch: 'cluster/**/*.spec.ts' },
+    // One worker, so that the realistic fixture is installed once.
+    { name: 'realistic', testMatch: realistic, workers: 1 },
+    { name: 'cluster', testMatch: 'cluster/**/*.spec.ts', testIgnore: realistic },
   ],
   use: {
     viewport: { width: 1600, height: 1000 },

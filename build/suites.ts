@@ -64,7 +64,7 @@ async function runVitest(
 
 /** Runs Playwright projects. Without a browser that is a failure with the reason, not a skip. */
 export async function playwright(
-  projects: readonly ('journeys' | 'sample' | 'cluster')[],
+  projects: readonly ('journeys' | 'sample' | 'realistic' | 'cluster')[],
   filters: readonly string[],
 ): Promise<Totals> {
   const missing = await ensureBrowser()

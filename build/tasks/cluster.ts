@@ -15,7 +15,7 @@ async function runTests(filters: readonly string[]): Promise<Totals> {
   }
   await bundleIfStale()
   if (filters.length > 0) return vitest('live', filters)
-  return [await go(), await vitest('live', []), await playwright(['cluster'], [])].reduce(add)
+  return [await go(), await vitest('live', []), await playwright(['realistic', 'cluster'], [])].reduce(add)
 }
 
 await finish('cluster', await runTests(process.argv.slice(2)))

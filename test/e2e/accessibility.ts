@@ -1,50 +1,69 @@
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
+import type * as Axe from 'axe-core'
 
-const axePackage = createRequire(import.meta.url).resolve('@axe-core/playwright')
-const axeSource = readFileSync(createRequire(axePackage).resolve('axe-core/axe.min.js'), 'utf8')
+const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
-/** The screens that this worker has scanned without finding a violation. */
-const passed = new Set<string>()
+/** Hashes of the parts of screens in which this worker found no violation. */
+const passed = new Set<number>()
 
-/** Expects no accessibility violations. A screen that differs from an earlier one only in its text is skipped. */
+/** Expects no accessibility violations. Parts that differ from a scanned one only in their text are skipped. */
 export async function expectAccessible(page: Page): Promise<void> {
-  const { screen, hasAxe } = await page.evaluate(describeScreen)
-  if (passed.has(screen)) return
-  // AxeBuilder would compile axe twice for every scan.
-  if (!hasAxe) await page.evaluate(`${axeSource};undefined`)
-  // There are no frames, so one pass suffices. Describing the passed checks would take most of the time.
-  const { violations } = await new AxeBuilder({ page, axeSource: 'undefined' })
-    .setLegacyMode(true)
-    .options({ resultTypes: ['violations'] })
-    .analyze()
-  const found = violations.map(
-    ({ id, nodes }) => `${id}: ${nodes.map(node => node.html.slice(0, 160)).join(' | ')}`,
-  )
-  expect(found).toEqual([])
-  passed.add(screen)
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${axeSource};undefined`)
+  const { violations, scanned } = await page.evaluate(scanNewParts, [...passed].join())
+  expect(violations).toEqual([])
+  for (const hash of scanned) passed.add(hash)
 }
 
-/** Runs in the page. A screen is its size, colors, and each distinct element with its parent and state. */
-function describeScreen(): { screen: string; hasAxe: boolean } {
-  const isState = (name: string, value: string): boolean =>
-    /^(class|role|tabindex|type)$/.test(name) || (/^(aria|data)-/.test(name) && /^[a-z]{0,12}$/.test(value))
-  const describe = (element: Element | null): string =>
-    [
-      element?.tagName,
-      element?.textContent === '',
-      ...[...(element?.attributes ?? [])].map(({ name, value }) =>
-        isState(name, value) ? name + value : name,
-      ),
-    ].join()
-  const elements = [...document.querySelectorAll('body *')].map(
-    element => `${describe(element.parentElement)} > ${describe(element)}`,
-  )
-  const { color } = getComputedStyle(document.body)
+/** Runs in the page. A part's hash covers its elements, attributes and colors, and those of its ancestors. */
+async function scanNewParts(passedHashes: string): Promise<{ violations: string[]; scanned: number[] }> {
+  const known = new Set(passedHashes.split(',').map(Number))
+  const scanned: number[] = []
+  const exclude: Element[] = []
+  const hashOf = (text: string): number => {
+    let hash = 0
+    for (let index = 0; index < text.length; index++)
+      hash = (hash * 8191 + text.charCodeAt(index)) % 1_000_000_000_039
+    return hash
+  }
+  const summaryOf = (element: Element): string => {
+    const { color, backgroundColor, opacity, visibility } = getComputedStyle(element)
+    // Names, IDs and numbers vary with the content. States such as `true` or `page` do not.
+    const attributes = [...element.attributes].map(({ name, value }) =>
+      name === 'class' || name === 'tabindex' || /^(role|type|aria-(?!label))/.test(name)
+        ? name + value.replace(/.*[\d:_].*/, name.startsWith('aria') ? '' : '$&')
+        : name + (value === ''),
+    )
+    const state = [
+      element.textContent === '',
+      element.checkVisibility(),
+      element.scrollHeight > element.clientHeight,
+    ]
+    return [element.tagName, color, backgroundColor, opacity, visibility, ...state, ...attributes].join()
+  }
+  // Some rules compare landmarks, headings and live regions across the page, so those are always scanned.
+  const pageWide =
+    'h1,h2,h3,h4,main,nav,aside,header,footer,section,[role=region],[role=dialog],[role=alertdialog]'
+  const visit = (element: Element, ancestors: number): { hash: number; isRequired: boolean } => {
+    const own = hashOf(ancestors + summaryOf(element))
+    const start = exclude.length
+    const children = [...element.children].map(child => visit(child, own))
+    const hash = hashOf([own, ...new Set(children.map(child => child.hash))].join())
+    const isRequired = element.matches(pageWide) || children.some(child => child.isRequired)
+    if (known.has(hash) && !isRequired) exclude.splice(start, exclude.length, element)
+    else scanned.push(hash)
+    known.add(hash)
+    return { hash, isRequired }
+  }
+  visit(document.body, innerWidth)
+  const { axe } = window as unknown as { axe: typeof Axe }
+  // Describing the passed checks would take most of the time.
+  const { violations } = await axe.run({ exclude }, { resultTypes: ['violations'] })
   return {
-    screen: [innerWidth, innerHeight, color, ...[...new Set(elements)].sort()].join('\n'),
-    hasAxe: 'axe' in window,
+    scanned,
+    violations: violations.map(
+      ({ id, nodes }) => `${id}: ${nodes.map(node => node.html.slice(0, 160)).join(' | ')}`,
+    ),
   }
 }

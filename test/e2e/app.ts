@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { settingsFolder } from '../../main/settings/folder.ts'
 import { isolatedEnv } from '../support/cli.ts'
 
 const cli = join(import.meta.dirname, '../../dist/main/cli.js')
@@ -56,4 +57,20 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
       if (options.dataFolder === undefined) await rm(home, { recursive: true, force: true })
     },
   }
+}
+
+/**
+ * Starts the product on one of this process's two ports, because the browser caches scripts by URL.
+ * The ports are below the range that systems assign. If the port is taken, any other one is used.
+ */
+export function startAppOnStablePort(slot: 0 | 1, options: AppOptions = {}): Promise<App> {
+  const port = 20_000 + (process.pid % 5000) * 2 + slot
+  const args = ['--port', String(port), ...(options.args ?? [])]
+  return startApp({ ...options, args }).catch(() => startApp(options))
+}
+
+/** The content of the app's settings file, or an empty string before the first save. */
+export function savedSettings({ dataFolder }: App): Promise<string> {
+  const folder = settingsFolder(isolatedEnv(dataFolder), process.platform)
+  return readFile(join(folder, 'settings.json'), 'utf8').catch(() => '')
 }

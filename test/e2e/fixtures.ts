@@ -1,24 +1,73 @@
-import { test as base, expect } from '@playwright/test'
-import { type App, type AppOptions, startApp } from './app.ts'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { type BrowserContext, test as base, expect } from '@playwright/test'
+import { type App, type AppOptions, startApp, startAppOnStablePort } from './app.ts'
 import { watchFaults } from './faults.ts'
+import { SharedApp } from './sharedApp.ts'
 
 interface Fixtures {
-  /** Opens the product in the page of this test; fails the test on any fault the page reports. */
+  /**
+   * Opens the product in this test's page, and fails the test on any fault that the page reports.
+   * Without an argument, the engine is shared with other tests. `open({})` starts a private one.
+   */
   readonly open: (options?: AppOptions) => Promise<App>
 }
 
-export const test = base.extend<Fixtures>({
-  open: async ({ page }, use) => {
+interface WorkerFixtures {
+  readonly sharedApp: SharedApp
+  /** A browser profile on disk, because only such a profile caches compiled scripts. */
+  readonly profile: BrowserContext
+}
+
+export const test = base.extend<Fixtures, WorkerFixtures>({
+  sharedApp: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
+    async ({}, use) => {
+      const app = new SharedApp()
+      await use(app)
+      await app.stop()
+    },
+    { scope: 'worker' },
+  ],
+  profile: [
+    async ({ playwright, launchOptions, headless }, use, { project }) => {
+      const folder = await mkdtemp(join(tmpdir(), 'gatehouse-profile-'))
+      const { viewport = null, actionTimeout = 0 } = project.use
+      const context = await playwright.chromium.launchPersistentContext(folder, {
+        ...launchOptions,
+        headless,
+        viewport,
+      })
+      context.setDefaultTimeout(actionTimeout)
+      await use(context)
+      await context.close()
+      await rm(folder, { recursive: true, force: true, maxRetries: 5 })
+    },
+    { scope: 'worker' },
+  ],
+  context: async ({ profile, permissions }, use) => {
+    const before = profile.pages()
+    if (permissions !== undefined) await profile.grantPermissions(permissions)
+    await use(profile)
+    for (const page of profile.pages()) if (!before.includes(page)) await page.close()
+    await profile.clearPermissions()
+  },
+  open: async ({ page, sharedApp }, use) => {
     const faults = await watchFaults(page)
     const apps: App[] = []
     await use(async options => {
-      const app = await startApp(options)
+      if (options === undefined) return sharedApp.open(page)
+      const app = await (page.url() === 'about:blank' && apps.length === 0
+        ? startAppOnStablePort(1, options)
+        : startApp(options))
       apps.push(app)
       await page.goto(app.address)
       return app
     })
     await page.close()
     for (const app of apps) await app.stop()
+    await sharedApp.reset()
     expect(faults).toEqual([])
   },
 })

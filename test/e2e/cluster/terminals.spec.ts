@@ -210,7 +210,7 @@ test.describe('what a process puts out', () => {
     expect(await colour.evaluate(element => getComputedStyle(element).color)).toMatch(/^rgb\(\d+, \d+, 0\)$/)
   })
 
-  test('a line of 10 MB and a flood are drawn, and the page goes on', async () => {
+  test('a line of 10 MB and a flood are drawn, and the page goes on', { tag: '@soak' }, async () => {
     await line(page, `clear; head -c 10000000 /dev/zero | tr '\\0' x; echo; echo "long $((40+2))"`)
     await expect(screen(page)).toContainText('long 42')
     await line(page, 'yes')

@@ -263,7 +263,7 @@ test('by keyboard: an object that changes every 100 ms is edited, its conflicts 
   }
 })
 
-test('500 documents are cancelled on their way and resumed; undoing them with their namespace takes its name', async ({
+test('500 documents are cancelled on their way and resumed; undoing them with their namespace takes its name', { tag: '@soak' }, async ({
   page,
   open,
 }) => {

@@ -3,7 +3,7 @@ import { createServer as createHttpServer } from 'node:http'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { startApp } from '../app.ts'
+import { savedSettings, startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, keepTab, openInSidebar, openPods, openTabs } from '../navigation.ts'
 
@@ -206,7 +206,7 @@ test('tabs come back after a restart', async ({ page, open }) => {
   await keepTab(page)
   await openInSidebar(page, 'Webhooks')
   await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
-  await page.waitForTimeout(800)
+  await expect.poll(() => savedSettings(first)).toContain('/webhooks')
   await page.goto('about:blank')
   await first.stop()
   await open({ dataFolder })
@@ -215,7 +215,7 @@ test('tabs come back after a restart', async ({ page, open }) => {
 })
 
 test('the address works once; a second window is told what to do', async ({ page, open, context }) => {
-  const app = await open()
+  const app = await open({})
   await openPods(page)
   const second = await context.newPage()
   await second.goto(app.address)

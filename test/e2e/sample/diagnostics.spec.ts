@@ -13,7 +13,7 @@ async function go(page: Page, tab: string): Promise<void> {
 }
 
 test('the log is shown as it is written, filtered, paused and copied', async ({ page, open }) => {
-  await open()
+  await open({})
   await go(page, 'Log')
   const log = page.getByRole('region', { name: 'Log lines' })
   await expect(log).toContainText('context ready')
@@ -37,7 +37,7 @@ test('the log is shown as it is written, filtered, paused and copied', async ({ 
 })
 
 test('requests are summed up by kind, with open streams and the process', async ({ page, open }) => {
-  await open()
+  await open({})
   await go(page, 'Requests')
   await page
     .getByRole('button', { name: /^Show all/ })
@@ -60,7 +60,7 @@ test('a support bundle is shown in full before it is written, and is written as 
   page,
   open,
 }) => {
-  const app = await open()
+  const app = await open({})
   await go(page, 'Support bundle')
   const files = page.getByRole('list', { name: 'Bundle files' })
   await expect(files.getByRole('button')).toHaveCount(7)

@@ -1,3 +1,4 @@
+import { savedSettings } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openPods } from '../navigation.ts'
 
@@ -76,7 +77,7 @@ test('a filter that names no column is hinted at', async ({ page, open }) => {
 })
 
 test('columns chosen and made wider are kept for the kind', async ({ page, open }) => {
-  await open()
+  const app = await open()
   await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row').nth(5)).toBeVisible()
@@ -90,7 +91,7 @@ test('columns chosen and made wider are kept for the kind', async ({ page, open 
   await page.keyboard.press('Enter')
   await page.keyboard.press('Escape')
   await expect(pods.getByRole('columnheader', { name: 'Restarts' })).toHaveCount(0)
-  await page.waitForTimeout(300)
+  await expect.poll(() => savedSettings(app)).toContain('Restarts')
   await page.reload()
   await expect(pods.getByRole('row').nth(5)).toBeVisible()
   await expect(pods.getByRole('columnheader', { name: 'Restarts' })).toHaveCount(0)

@@ -25,7 +25,7 @@ async function openLogs(page: Page, address: string): Promise<void> {
 }
 
 test('from a list by a key: followed, searched, filtered, paused, saved', async ({ page, open }) => {
-  const { dataFolder } = await open()
+  const { dataFolder } = await open({})
   await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row').nth(5)).toBeVisible()

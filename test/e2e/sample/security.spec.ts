@@ -203,14 +203,14 @@ test('no permission is given, and none was asked for', async ({ page, open, cont
 })
 
 test('the page cannot be framed by another', async ({ page, open }) => {
-  const app = await open()
+  const app = await open({})
   const headers = await page.request.get(new URL('/', app.address).href).then(answer => answer.headers())
   expect(headers['content-security-policy']).toContain("frame-ancestors 'none'")
   expect(headers['content-security-policy']).not.toMatch(/unsafe|data:|\*/)
 })
 
 test('a page of elsewhere gets nothing: no file to read, no connection', async ({ page, open, browser }) => {
-  const app = await open()
+  const app = await open({})
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
   const other = await browser.newPage()

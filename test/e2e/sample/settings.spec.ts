@@ -211,7 +211,7 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   page,
   open,
 }) => {
-  const app = await open()
+  const app = await open({})
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
   await goTo(page, 'contexts')

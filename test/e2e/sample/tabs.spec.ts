@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { startApp } from '../app.ts'
+import { savedSettings, startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { type Fleet, startFleet } from '../fleet.ts'
 import { keepTab, openPods } from '../navigation.ts'
@@ -152,7 +152,7 @@ test('after a restart tabs, order and scroll are back, and nothing is contacted 
     await go(page, 'svc')
     await page.keyboard.press('{')
     await expect(pods(page)).toBeVisible()
-    await page.waitForTimeout(1500)
+    await expect.poll(() => savedSettings(first)).toMatch(/row=\d+",\s+"[^"]+\/services[^"]*"\s+\],\s+"active": 0/)
     await first.stop()
     const second = await startApp({ kubeconfig: fleet.kubeconfig, dataFolder })
     try {

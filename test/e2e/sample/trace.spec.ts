@@ -259,7 +259,7 @@ async function timeOfKind(page: Page, kind: string, resource: string): Promise<n
   )
 }
 
-test('reports the time to switch kinds', async ({ page, open }) => {
+test('reports the time to switch kinds', { tag: '@soak' }, async ({ page, open }) => {
   await open()
   await goTo(page, 'whatif?kind=apps%2Fv1%2Fdeployments&ns=shop')
   await expect(steps(page)).toBeVisible()

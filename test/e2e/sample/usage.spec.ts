@@ -1,4 +1,3 @@
-import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
@@ -10,13 +9,11 @@ async function go(page: Page, hash: string): Promise<void> {
   }, hash)
 }
 
-/** Nothing is against accessibility in the light theme, and no colours are in the dark one: all else is the same. */
 async function expectAccessibleInBothThemes(page: Page): Promise<void> {
   await page.emulateMedia({ colorScheme: 'light' })
   await expectAccessible(page)
   await page.emulateMedia({ colorScheme: 'dark' })
-  const { violations } = await new AxeBuilder({ page }).withRules(['color-contrast']).analyze()
-  expect(violations.flatMap(({ nodes }) => nodes.map(node => node.html))).toEqual([])
+  await expectAccessible(page)
 }
 
 const amount = /^\d+(\.\d+)?(m|Ki|Mi|Gi)?$/

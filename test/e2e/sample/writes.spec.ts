@@ -168,7 +168,7 @@ test('by keyboard: a file is opened to be applied, and saved with no other byte 
   page,
   open,
 }) => {
-  const { dataFolder } = await open()
+  const { dataFolder } = await open({})
   const file = join(dataFolder, 'settings.yaml')
   const text =
     '\ufeffapiVersion: v1 # as PowerShell writes\r\nkind: "ConfigMap"\r\nmetadata:\r\n    name: from-file\r\n'
