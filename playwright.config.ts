@@ -4,7 +4,8 @@ import { isSoak } from './test/support/soak.ts'
 
 /** The main journeys, which `npm test` runs. */
 const journeys = 'sample/{compat,stories,writes}.spec.ts'
-const realistic = 'cluster/{access,authoring,helm,map,network,pasteError,policies,search,summaries,trace}.spec.ts'
+const realistic =
+  'cluster/{access,authoring,helm,map,network,pasteError,policies,search,summaries,trace}.spec.ts'
 
 export default defineConfig({
   testDir: 'test/e2e',

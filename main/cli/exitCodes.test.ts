@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { reportBudget } from '../../test/support/budget.ts'
+import { spawnProgram } from '../../test/support/spawnProgram.ts'
 import { warmCli } from '../../test/support/warmCli.ts'
-import { spawnProgram } from './program.fixture.ts'
 
 const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'exit-codes-'))

@@ -263,10 +263,9 @@ test('by keyboard: an object that changes every 100 ms is edited, its conflicts 
   }
 })
 
-test('500 documents are cancelled on their way and resumed; undoing them with their namespace takes its name', { tag: '@soak' }, async ({
-  page,
-  open,
-}) => {
+test('500 documents are cancelled on their way and resumed; undoing them with their namespace takes its name', {
+  tag: '@soak',
+}, async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await connect(page)
   const maps = Array.from({ length: 499 }, (_, index) => configMap(`many-${index}`, 'a: b', 'many'))

@@ -18,7 +18,10 @@ for (const release of ['release-1', 'release-2']) {
 
   test(`restores the tabs of ${release}`, async ({ open, page }) => {
     await open({ dataFolder: await releasedHome(recorded) })
-    await page.getByRole('navigation', { name: 'Contexts' }).getByRole('button', { name: /^Sample cluster/ }).click()
+    await page
+      .getByRole('navigation', { name: 'Contexts' })
+      .getByRole('button', { name: /^Sample cluster/ })
+      .click()
     for (const name of [/Policies/, /Deployments/, /web/])
       await expect(page.getByRole('navigation', { name: 'Tabs' }).getByRole('link', { name })).toBeVisible()
     await expect(page).toHaveURL(/deployments\/shop\/web\/yaml$/)

@@ -112,7 +112,10 @@ test('every part of a hostile object is text', async ({ page, open }) => {
   await reportLongestTask(page, 'objects')
 })
 
-test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', { tag: '@soak' }, async ({ page, open }) => {
+test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', { tag: '@soak' }, async ({
+  page,
+  open,
+}) => {
   const base = await enter(page, open)
   for (const object of [
     'configmaps/hostile/crowded',

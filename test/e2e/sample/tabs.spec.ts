@@ -152,7 +152,9 @@ test('after a restart tabs, order and scroll are back, and nothing is contacted 
     await go(page, 'svc')
     await page.keyboard.press('{')
     await expect(pods(page)).toBeVisible()
-    await expect.poll(() => savedSettings(first)).toMatch(/row=\d+",\s+"[^"]+\/services[^"]*"\s+\],\s+"active": 0/)
+    await expect
+      .poll(() => savedSettings(first))
+      .toMatch(/row=\d+",\s+"[^"]+\/services[^"]*"\s+\],\s+"active": 0/)
     await first.stop()
     const second = await startApp({ kubeconfig: fleet.kubeconfig, dataFolder })
     try {

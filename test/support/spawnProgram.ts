@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { builtCli, type CliResult, isolatedEnv, withoutProgress } from '../../test/support/cli.ts'
+import { builtCli, type CliResult, isolatedEnv, withoutProgress } from './cli.ts'
 
 /** Starts the built CLI in a new process, for tests that send signals or close pipes. */
 export function spawnProgram(
