@@ -3,13 +3,14 @@ import { join } from 'node:path'
 import { settingsFolder } from '../../../main/settings/folder.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, test } from '../fixtures.ts'
-import { openPods } from '../navigation.ts'
+import { openPods, openTabs } from '../navigation.ts'
 
 test('is read-only until invalid settings are repaired or reset', async ({ page, open }) => {
   const dataFolder = test.info().outputPath('home')
   const folder = settingsFolder(isolatedEnv(dataFolder), process.platform)
   const file = join(folder, 'settings.json')
-  const broken = '{\n  "protectedContexts": ["prod-*"],\n}\n'
+  const tabs = JSON.stringify({ sample: { active: 0, addresses: ['#/c/sample/webhooks'] } })
+  const broken = `{\n  "tabs": ${tabs}, "protectedContexts": ["prod-*"],\n}\n`
   await mkdir(folder, { recursive: true })
   await writeFile(file, broken)
   await open({ dataFolder })
@@ -21,6 +22,8 @@ test('is read-only until invalid settings are repaired or reset', async ({ page,
 
   await writeFile(file, broken.replace('],', ']'))
   await expect(banner).toBeHidden()
+  await expect(openTabs(page).getByRole('link')).toContainText(['Webhooks', 'Pods'])
+  await expect.poll(() => readFile(file, 'utf8')).toMatch(/webhooks.*pods/s)
 
   await writeFile(file, '')
   await banner.getByRole('button', { name: 'Open Storage' }).click()
