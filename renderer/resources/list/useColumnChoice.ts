@@ -14,12 +14,18 @@ export interface ColumnChoice {
 
 const asServed: ColumnChoice = { isWide: false, hidden: [], widths: {} }
 
+/** Choices that the settings do not show yet, by kind. The next change builds on them. */
+const pending = new Map<string, ColumnChoice>()
+
 /**
  * The columns of a list: as its address says, for one that was handed over with its columns,
  * else as they were chosen last for this kind.
  */
 export function useColumnChoice(kind: string, query: ListQuery): ColumnChoice {
   const kept = chosen(useSettings(), kind)
+  useEffect(() => {
+    if (JSON.stringify(pending.get(kind)) === JSON.stringify(kept)) pending.delete(kind)
+  }, [kind, kept])
   return query.isWide || query.hidden.length > 0
     ? { ...kept, isWide: query.isWide, hidden: query.hidden }
     : kept
@@ -29,9 +35,13 @@ export function useColumnChoice(kind: string, query: ListQuery): ColumnChoice {
 export function keepColumns(kind: string, part: Partial<ColumnChoice>): void {
   const settings = currentSettings()
   if (settings === null) return
-  const { isWide, hidden, widths } = { ...chosen(settings, kind), ...part }
-  const lists = { ...settings.lists, [kind]: { isWide, hidden: [...hidden], widths: { ...widths } } }
-  changeSettings({ lists }).catch((error: unknown) => announce(errorBody(error).message))
+  const { isWide, hidden, widths } = { ...(pending.get(kind) ?? chosen(settings, kind)), ...part }
+  const choice = { isWide, hidden: [...hidden], widths: { ...widths } }
+  pending.set(kind, choice)
+  changeSettings({ lists: { ...settings.lists, [kind]: choice } }).catch((error: unknown) => {
+    pending.delete(kind)
+    announce(errorBody(error).message)
+  })
 }
 
 function chosen(settings: Settings | null, kind: string): ColumnChoice {
