@@ -3,17 +3,25 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { Opa } from '../../main/opa/index.ts'
+import { findOpa } from '../../main/opa/program.ts'
 import { compare } from './compare.ts'
 
-test.each([
+const lacksOpa = findOpa('', process.env.PATH ?? '') === null && process.env.CI === undefined
+
+test.for([
   ['kyverno', { allowed: 135, denied: 54, unknown: 11 }, 113],
   ['gatekeeper', { allowed: 164, denied: 29, unknown: 7 }, 122],
-])('agrees with %s on 200 requests', { timeout: 60_000 }, async (engine, verdicts, attributed) => {
-  const file = join(import.meta.dirname, `../cases/engines/${engine}.json`)
-  const opa = new Opa({ configuredPath: () => '', env: process.env })
-  expect(await compare(JSON.parse(readFileSync(file, 'utf8')), opa)).toEqual({
-    verdicts,
-    attributed,
-    differences: [],
-  })
-})
+] as const)(
+  'agrees with %s on 200 requests',
+  { timeout: 60_000 },
+  async ([engine, verdicts, attributed], { skip }) => {
+    skip(engine === 'gatekeeper' && lacksOpa, 'opa is not installed')
+    const file = join(import.meta.dirname, `../cases/engines/${engine}.json`)
+    const opa = new Opa({ configuredPath: () => '', env: process.env })
+    expect(await compare(JSON.parse(readFileSync(file, 'utf8')), opa)).toEqual({
+      verdicts,
+      attributed,
+      differences: [],
+    })
+  },
+)
