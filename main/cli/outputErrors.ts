@@ -7,7 +7,7 @@ const outputErrorCode = 2
 /** How each platform reports that the reader of a pipe or socket has exited. */
 const closedPipeCodes = ['EPIPE', 'ECONNRESET', 'ENOTCONN', 'EOF']
 
-/** Whether a write failed only because nobody reads the output anymore, as with `| head`. */
+/** Whether a write failed only because the reader closed the output, as with `| head`. */
 export function isClosedOutput({ isTTY }: NodeJS.WriteStream, { code = '' }: NodeJS.ErrnoException): boolean {
   return closedPipeCodes.includes(code) || (isTTY && code === 'EIO')
 }

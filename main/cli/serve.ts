@@ -72,7 +72,7 @@ export async function serveCommand(options: ServeCommandOptions, version: string
 function interrupted(): Promise<void> {
   return new Promise(resolve => {
     onEnding(() => resolve())
-    // Without the URL, nobody can use the server.
+    // Stop if the URL cannot be printed, because the server is unusable without it.
     process.stdout.on('error', error => isClosedOutput(process.stdout, error) || resolve())
   })
 }

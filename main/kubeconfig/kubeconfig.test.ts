@@ -341,7 +341,7 @@ test.skipIf(process.platform === 'win32').each([
 })
 
 test.skipIf(process.platform === 'win32')(
-  'remembered paths that would block their reader keep nobody from the others',
+  'loads the other kubeconfigs when a saved path would block on read',
   async () => {
     settings.change({ kubeconfigPaths: ['/proc/kmsg', pipe('pipe'), '/dev/zero', '/dev/tty'] })
     const kubeconfig = await open([write('good', config({}))])

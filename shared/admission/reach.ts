@@ -98,7 +98,7 @@ export function reachOf(matchers: readonly Matcher[], cluster: Surroundings): Re
   return {
     ...reach,
     today: isServed
-      ? todayInWords(
+      ? describeCurrentReach(
           reach,
           isValid ? cluster.namespacesAway : 'unknown namespaces (invalid namespaceSelector)',
         )
@@ -119,7 +119,7 @@ function whereInWords(matchers: readonly Matcher[], namespacedKinds: boolean): s
   return [namespaces, ...new Set(objects.map(objectsInWords))].join('; ')
 }
 
-function todayInWords(reach: Omit<Reach, 'today'>, namespacesAway: string): string {
+function describeCurrentReach(reach: Omit<Reach, 'today'>, namespacesAway: string): string {
   if (!reach.namespacedKinds) return 'cluster-scoped objects'
   const also = reach.clusterScopedKinds ? ' and cluster-scoped objects' : ''
   if (reach.namespaces === null) return `${namespacesAway}${also}`

@@ -2,7 +2,7 @@ import { errorMessage } from '../../../shared/errors/index.ts'
 import type { SnapshotProblem } from '../../../shared/ipc/index.ts'
 
 /** More are counted, not kept. */
-const mostKept = 1000
+const maxProblems = 1000
 
 /** What could not be read: the first thousand, and how many there are. */
 export class Problems {
@@ -23,7 +23,7 @@ export class Problems {
    */
   add(file: string, line: number, message: string, isDuplicate = false): void {
     this.#count++
-    if (this.#kept.length >= mostKept) return
+    if (this.#kept.length >= maxProblems) return
     this.#kept.push({
       file,
       message,
@@ -36,7 +36,7 @@ export class Problems {
   addFirst(file: string, message: string): void {
     this.#count++
     this.#kept.unshift({ file, message })
-    this.#kept.splice(mostKept)
+    this.#kept.splice(maxProblems)
   }
 }
 

@@ -1,4 +1,4 @@
-import { issueInWords } from '../../../shared/admission/authoring/index.ts'
+import { describeIssue } from '../../../shared/admission/authoring/index.ts'
 import type { EvaluatedExpression, KindSchema, ScratchAnswer } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { Chip, EmptyState, type Meaning, MeaningMark } from '../../ui/index.ts'
@@ -113,7 +113,7 @@ function Expression({ expression, schema }: ExpressionProps) {
         <p key={`${offset} ${message}`} className={styles.problem}>
           <MeaningMark meaning="bad" />
           <span>
-            {visibleText(issueInWords(message, source))}
+            {visibleText(describeIssue(message, source))}
             {offset >= 0 && <span className={styles.quiet}>{` · line ${line}, column ${column}`}</span>}
           </span>
         </p>

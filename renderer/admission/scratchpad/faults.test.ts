@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { issueInWords } from '../../../shared/admission/authoring/index.ts'
+import { describeIssue } from '../../../shared/admission/authoring/index.ts'
 import { failureInWords } from './faults.ts'
 
 const eof = "Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', NUM_FLOAT}"
@@ -11,7 +11,7 @@ describe('what does not compile', () => {
     ['a +', eof, 'Unexpected end of expression.'],
     ['a b', "Syntax error: extraneous input 'b'", "Syntax error: extraneous input 'b'"],
   ])('%j says in few words what is missing', (source, message, words) => {
-    expect(issueInWords(message, source)).toBe(words)
+    expect(describeIssue(message, source)).toBe(words)
   })
 })
 

@@ -1,4 +1,4 @@
-import { issueInWords } from '../../../shared/admission/authoring/index.ts'
+import { describeIssue } from '../../../shared/admission/authoring/index.ts'
 import type { EvaluatedExpression } from '../../../shared/ipc/index.ts'
 import { excerpt } from '../../../shared/words/index.ts'
 import { type ExpressionPlace, issueRange } from '../../yaml/cel/index.ts'
@@ -106,6 +106,6 @@ export function issueMarks(expression: EvaluatedExpression, place: ExpressionPla
   if (place.source !== expression.source) return []
   return expression.issues.flatMap(({ offset, message }) => {
     if (offset < 0) return []
-    return [{ ...issueRange(place, offset), message: issueInWords(message, expression.source) }]
+    return [{ ...issueRange(place, offset), message: describeIssue(message, expression.source) }]
   })
 }

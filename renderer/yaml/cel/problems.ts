@@ -1,4 +1,4 @@
-import { issueInWords } from '../../../shared/admission/authoring/index.ts'
+import { describeIssue } from '../../../shared/admission/authoring/index.ts'
 import {
   checkExpressions,
   type ExpressionIssue,
@@ -74,7 +74,7 @@ function explainIssue(
   // An expression that is written as an alias has no place of its own.
   if (field !== place.field)
     return { message: `${field}: ${original}`, range: { from: place.start, to: place.end } }
-  const message = issueInWords(original, place.source)
+  const message = describeIssue(original, place.source)
   const name = /^(?:undefined field|undeclared reference to) '(\w+)'/.exec(original)?.[1]
   const offset = name === undefined ? -1 : nameOffset(place.source, name, at)
   if (name === undefined || offset < 0) {

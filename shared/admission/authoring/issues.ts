@@ -1,5 +1,5 @@
 /** Shortens compile errors that list every token the parser expected, or an empty container. */
-export function issueInWords(message: string, source: string): string {
+export function describeIssue(message: string, source: string): string {
   if (!/mismatched input '<EOF>'/.test(message)) return message.replace(" (in container '')", '')
   const missing = closingOf(source)
   return missing === ''
