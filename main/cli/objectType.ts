@@ -1,4 +1,4 @@
-import { apiVersionOf, parseApiVersion, type ResourceInfo } from '../../shared/kube/index.ts'
+import { apiVersionOf, kindError, parseApiVersion, type ResourceInfo } from '../../shared/kube/index.ts'
 import { nearestName } from '../../shared/words/index.ts'
 
 export interface TypeFault {
@@ -14,16 +14,14 @@ export function typeFault(
 ): TypeFault | null {
   if (apiVersion === '') return { field: 'apiVersion', message: 'The object has no apiVersion.' }
   if (kind === '') return { field: 'kind', message: 'The object has no kind.' }
-  if (!/^[A-Za-z][A-Za-z0-9-]*$/.test(kind))
-    return { field: 'kind', message: 'The kind is invalid. Use only ASCII letters and digits.' }
   if (!/^([a-z0-9.-]+\/)?[a-z0-9-]+$/.test(apiVersion))
     return { field: 'apiVersion', message: 'The apiVersion is invalid. Use lowercase, as in v1 or apps/v1.' }
   const { group } = parseApiVersion(apiVersion)
   const kinds = builtIn.filter(each => each.group === group).map(each => each.kind)
   if (kinds.includes(kind)) return null
   const spelling = kinds.find(each => each.toLowerCase() === kind.toLowerCase())
-  if (spelling !== undefined)
-    return { field: 'kind', message: `Kinds are case-sensitive. Change ${kind} to ${spelling}.` }
+  const error = kindError(kind, spelling)
+  if (error !== undefined) return { field: 'kind', message: error }
   // The group of a CRD always has a dot. `extensions` is a former built-in group.
   if (group.includes('.') || group === 'extensions') return null
   const elsewhere = builtIn.find(each => each.kind === kind && each.preferred)

@@ -35,6 +35,7 @@ export {
   apiVersionOf,
   type GroupVersion,
   type GroupVersionKind,
+  kindError,
   parseApiVersion,
   parseResource,
   type Resource,

@@ -41,6 +41,13 @@ export function parseApiVersion(apiVersion: string): GroupVersion {
   return { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) }
 }
 
+/** Why no API server accepts a kind. `spelling` is the built-in kind that matches it when case is ignored. */
+export function kindError(kind: string, spelling: string = kind): string | undefined {
+  // The kind of a CRD may contain hyphens.
+  if (!/^[A-Za-z][A-Za-z0-9-]*$/.test(kind)) return 'The kind is invalid. Use only ASCII letters and digits.'
+  return spelling === kind ? undefined : `Kinds are case-sensitive. Change ${kind} to ${spelling}.`
+}
+
 /** Stable key of a resource, e.g. `apps/v1/deployments` or `/v1/pods`. */
 export function resourceKey({ group, version, resource }: Resource): string {
   return `${group}/${version}/${resource}`

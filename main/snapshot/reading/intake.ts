@@ -3,6 +3,7 @@ import {
   fieldsOf,
   isMapping,
   type KubeObject,
+  kindError,
   longest,
   parseApiVersion,
   stringOf,
@@ -142,9 +143,7 @@ export class Intake {
   #typeError(apiVersion: string, kind: string): string | undefined {
     if (apiVersion === '' || kind === '')
       return 'This is not a Kubernetes object: it has no apiVersion or no kind.'
-    if (!/^[A-Za-z][A-Za-z0-9]*$/.test(kind)) return 'The kind is invalid. Use only ASCII letters and digits.'
-    const spelling = this.#builtIn.spelling(parseApiVersion(apiVersion).group, kind)
-    return spelling === kind ? undefined : `Kinds are case-sensitive. Change ${kind} to ${spelling}.`
+    return kindError(kind, this.#builtIn.spelling(parseApiVersion(apiVersion).group, kind))
   }
 
   #take(object: KubeObject, of: Pick<TakenKind, 'group' | 'version' | 'kind'>, place: Place): void {

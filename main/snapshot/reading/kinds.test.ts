@@ -401,3 +401,8 @@ it.each([
   const file = await folder.write('a.yaml', `apiVersion: v1\nkind: ${kind}\nmetadata: {name: a}\n`)
   expect((await folder.read([file])).problems).toEqual([expect.stringContaining(message)])
 })
+
+it('accepts a hyphen in a custom kind, as the API server does', async () => {
+  const file = await folder.write('a.yaml', 'apiVersion: a.io/v1\nkind: My-Thing\nmetadata: {name: a}\n')
+  expect(await folder.read([file])).toMatchObject({ problems: [], objects: 1 })
+})
