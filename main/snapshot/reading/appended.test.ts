@@ -12,6 +12,8 @@ it.each([
   ['an empty List in between', list('a') + list() + list('b')],
   ['an empty List first', list() + list('a', 'b')],
   ['an object after a List', list('a') + configMapYaml('b')],
+  ['two objects', configMapYaml('a') + configMapYaml('b')],
+  ['a List after an object', configMapYaml('a') + list('b')],
   ['Windows line ends', (list('a') + list('b')).replaceAll('\n', '\r\n')],
   [
     'Lists that start with kind',
@@ -22,6 +24,16 @@ it.each([
     problems: [],
     all: ['/configmaps a/a', '/configmaps a/b', '/namespaces /a'],
   })
+})
+
+it.each([
+  ['an object', configMapYaml('a')],
+  ['a List', list('a')],
+])('does not assign the first field of an appended StorageClass to %s', async (_what, first) => {
+  const storageClass = `allowedTopologies:\n- {}\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: b}\n`
+  expect((await read(first + storageClass)).problems).toEqual([
+    expect.stringMatching(/Duplicate key "apiVersion".*separate the objects with ---/),
+  ])
 })
 
 it('reports a truncated List before an appended one', async () => {

@@ -29,7 +29,10 @@ export class YamlSplitter implements Splitter {
   #place: 'document' | 'items' | 'log' = 'document'
   /** The document's first top-level key with its colon. Null before the first content. */
   #firstKey: string | null = null
-  #hasItemsKey = false
+  /** The document has `items` or `metadata`, so a repeated first key starts the next document. */
+  #isComplete = false
+  /** The last key sorts before `apiVersion`, as `addressType` does, so it may belong to the next object. */
+  #isAfterEarlyKey = false
   /** The lines of the items, which the document's own text lacks. */
   #gap = { afterLine: 0, lines: 0 }
   #hadItems = false
@@ -93,13 +96,20 @@ export class YamlSplitter implements Splitter {
   }
 
   #noteKey(chunk: Buffer, from: number, to: number): void {
-    // `kubectl get -o yaml >> file` appends a List without a separator.
-    if (this.#hasItemsKey && this.#firstKey && startsWith(chunk, from, this.#firstKey)) this.#endDocument()
+    // `kubectl get -o yaml >> file` appends an object or a List without a separator.
+    if (
+      this.#isComplete &&
+      !this.#isAfterEarlyKey &&
+      this.#firstKey &&
+      startsWith(chunk, from, this.#firstKey)
+    )
+      this.#endDocument()
+    if (chunk[from] !== dash) this.#isAfterEarlyKey = chunk[from] === 0x61 && (chunk[from + 1] ?? 0) < 0x70
     const isItems = startsWith(chunk, from, 'items:') || startsWith(chunk, from, '"items":')
+    this.#isComplete ||= isItems || startsWith(chunk, from, 'metadata:')
     if (this.#firstKey !== null && !isItems) return
     const text = chunk.toString('latin1', from, Math.min(to, from + 200))
     this.#firstKey ??= /^(?:apiVersion|kind|items):/.exec(text)?.[0] ?? ''
-    this.#hasItemsKey ||= isItems
     if (this.#hadItems || to - from >= 200 || !/^("items"|items):\s*(#.*)?$/.test(text.trimEnd())) return
     this.#place = 'items'
     this.#itemColumn = -1
@@ -175,7 +185,7 @@ export class YamlSplitter implements Splitter {
     else if (document.bytes > 0) this.#sink.value(document.take(), document.line)
     this.#tooLarge.document = false
     this.#firstKey = null
-    this.#hasItemsKey = false
+    this.#isComplete = false
     this.#hadItems = false
     this.#isAfterEndMarker = false
     this.#place = 'document'
