@@ -7,6 +7,7 @@ import { connectClient } from '../client/index.ts'
 import { startApp } from '../e2e/app.ts'
 import { type Cost, costOfCommand, costSoFar } from './cost.ts'
 import { report } from './figures.ts'
+import { archives } from './oversizedArchives.ts'
 import { configMap, manifests, regoRules, releases, snapshots } from './oversizedInputs.ts'
 import { withFolder } from './product.ts'
 
@@ -29,6 +30,10 @@ async function benchFiles(home: string): Promise<void> {
     await writeFile(file, await make())
     reportRefusal(`snapshot.${name}`, await costOfCommand([...getSnapshot, file], home), message)
   }
+  for (const [name, [write, message]] of Object.entries(archives)) {
+    await write(file)
+    reportRefusal(`snapshot.${name}`, await costOfCommand([...getSnapshot, file], home), message)
+  }
   await writeFile(file, Buffer.alloc(100e6, '#\n'))
   reportRefusal(
     'kubeconfig',
@@ -37,16 +42,26 @@ async function benchFiles(home: string): Promise<void> {
   )
 }
 
+/** Writes 502,000 hard links. */
+function writeFolders(root: string, filesPerFolder: number): void {
+  const source = (index: number): string => join(root, `${Math.floor(index / 2000)}.yaml`)
+  mkdirSync(root)
+  for (let index = 0; index < 502_000; index++) {
+    const folder = join(root, String(Math.floor(index / filesPerFolder)))
+    if (index % 2000 === 0) writeFileSync(source(index), configMap)
+    if (index % filesPerFolder === 0) mkdirSync(folder)
+    linkSync(source(index), join(folder, `${index}.yaml`))
+  }
+}
+
 async function benchFolders(home: string): Promise<void> {
   const root = join(home, 'many')
-  for (let index = 0; index < 251; index++) {
-    const folder = join(root, String(index))
-    mkdirSync(folder, { recursive: true })
-    writeFileSync(join(folder, 'first.yaml'), configMap)
-    for (let file = 0; file < 2000; file++) linkSync(join(folder, 'first.yaml'), join(folder, `${file}.yaml`))
-  }
+  writeFolders(root, 2000)
   reportRefusal('manifest.files', await costOfCommand(['trace', '-R', '-f', root], home), /2,?000 files/)
   reportRefusal('snapshot.files', await costOfCommand([...getSnapshot, root], home), /500,000 files/)
+  await rm(root, { recursive: true })
+  writeFolders(root, 10)
+  reportRefusal('snapshot.folders', await costOfCommand([...getSnapshot, root], home), /500,000 files/)
   await rm(root, { recursive: true })
 }
 

@@ -49,6 +49,13 @@ export class Expansion {
   }
 }
 
+export function archiveType(head: Buffer, name: string): 'gzip' | 'zip' | 'tar' | null {
+  if (head[0] === 0x1f && head[1] === 0x8b) return 'gzip'
+  if (['PK\x03\x04', 'PK\x05\x06'].includes(head.toString('latin1', 0, 4))) return 'zip'
+  const isTar = head.toString('latin1', 257, 262) === 'ustar' || (/\.tar$/i.test(name) && head.length >= 512)
+  return isTar ? 'tar' : null
+}
+
 /** The content of gzipped bytes. Fails where they are cut off or damaged; what came before is given. */
 export async function* gunzipped(
   source: AsyncIterable<Uint8Array>,
@@ -104,6 +111,28 @@ export function openZip(from: string | Buffer): Promise<ZipFile> {
     if (typeof from === 'string') yauzl.open(from, zipOptions, opened)
     else yauzl.fromBuffer(from, zipOptions, opened)
   })
+}
+
+/** Without a declared size, the limit is halved, because it shows only after that much is in memory. */
+export async function readInnerZip(
+  source: AsyncIterable<Buffer>,
+  declared: number | undefined,
+  maxBytes: number,
+): Promise<Buffer> {
+  const limit = declared === undefined ? maxBytes / 2 : maxBytes
+  const tooLarge = (): Refused =>
+    new Refused(
+      `A zip file inside another archive is limited to ${Math.round(limit / 2 ** 20)} MB. Extract it first.`,
+    )
+  if ((declared ?? 0) > limit) throw tooLarge()
+  // Pages that are never written use no memory.
+  const zip = Buffer.allocUnsafeSlow(declared ?? Math.floor(limit))
+  let size = 0
+  for await (const chunk of source) {
+    if (size + chunk.length > zip.length) throw tooLarge()
+    size += chunk.copy(zip, size)
+  }
+  return zip.subarray(0, size)
 }
 
 export interface ZipEntry {

@@ -1,7 +1,16 @@
 import { createReadStream } from 'node:fs'
 import { decodeText } from '../../../shared/manifest/index.ts'
-import { type ArchiveEntry, Expansion, gunzipped, openZip, tarEntries, zipEntries } from './archives.ts'
-import { asBuffer, asUtf8, encodingOf, isBinary, type Peeked, peek } from './bytes.ts'
+import {
+  type ArchiveEntry,
+  archiveType,
+  Expansion,
+  gunzipped,
+  openZip,
+  readInnerZip,
+  tarEntries,
+  zipEntries,
+} from './archives.ts'
+import { asUtf8, encodingOf, isBinary, type Peeked, peek } from './bytes.ts'
 import { DocumentReader } from './documentReader.ts'
 import { type DiskFile, Refused } from './files.ts'
 import { fileUse, foreignCompression, isHiddenEntry, looksLikeObjects } from './fileUse.ts'
@@ -28,6 +37,8 @@ interface FileReaderOptions {
   readonly problems: Problems
   readonly limits: Limits
   readonly figures: ReadFigures
+  /** Set if the headers of the archives already exceed a limit. */
+  readonly archiveRefusal?: Refused | undefined
   /** Takes the logs of containers. */
   readonly logs: LogFiles
   /** Called often, for the progress. */
@@ -93,12 +104,14 @@ export class FileReader {
 
   async #readBytes(source: AsyncIterable<Uint8Array>, from: Source): Promise<void> {
     const peeked = await peek(source, headBytes)
-    const { head } = peeked
-    const isZip =
-      head.length >= 4 && head.readUInt16BE(0) === 0x504b && [0x0304, 0x0506].includes(head.readUInt16BE(2))
-    if (head[0] === 0x1f && head[1] === 0x8b) await this.#readGzip(peeked, from)
-    else if (isZip) await this.#readZip(peeked, from)
-    else if (isTar(head, from.name)) await this.#readTar(peeked, from)
+    const type = archiveType(peeked.head, from.name)
+    const { archiveRefusal } = this.#options
+    if (type === 'gzip') await this.#readGzip(peeked, from)
+    else if (type !== null && archiveRefusal !== undefined) {
+      await source[Symbol.asyncIterator]().return?.()
+      throw archiveRefusal
+    } else if (type === 'zip') await this.#readZip(peeked, from)
+    else if (type === 'tar') await this.#readTar(peeked, from)
     else await this.#readText(peeked, from)
   }
 
@@ -121,7 +134,7 @@ export class FileReader {
 
   async #readZip({ bytes }: Peeked, from: Source): Promise<void> {
     const { figures, limits, problems } = this.#options
-    const zip = await openZip(from.diskPath ?? (await whole(bytes, from.size, limits.innerZipBytes)))
+    const zip = await openZip(from.diskPath ?? (await readInnerZip(bytes, from.size, limits.innerZipBytes)))
     await bytes.return(undefined)
     if (zip.entryCount > limits.files) {
       zip.close()
@@ -215,34 +228,8 @@ function formatOf(head: Buffer): 'json' | 'yaml' {
   return /^\s*(?:\[|\{(?!\{))/.test(head.toString('latin1').replaceAll('\0', '')) ? 'json' : 'yaml'
 }
 
-function isTar(head: Buffer, name: string): boolean {
-  return (
-    head.subarray(257, 262).toString('latin1') === 'ustar' || (/\.tar$/i.test(name) && head.length >= 512)
-  )
-}
-
 function tooManyFiles({ files }: Limits): Refused {
   return new Refused(
     `The archives contain more than ${files.toLocaleString('en')} files. The rest were skipped.`,
   )
-}
-
-/** Without a declared size, the limit is halved, because it shows only after that much is in memory. */
-async function whole(
-  source: AsyncIterable<Buffer>,
-  declared: number | undefined,
-  maxBytes: number,
-): Promise<Buffer> {
-  const limit = declared === undefined ? maxBytes / 2 : maxBytes
-  const chunks: Buffer[] = []
-  let size = 0
-  for await (const chunk of source) {
-    size += chunk.length
-    if (Math.max(size, declared ?? 0) > limit)
-      throw new Refused(
-        `A zip file inside another archive is limited to ${Math.round(limit / 2 ** 20)} MB. Extract it first.`,
-      )
-    chunks.push(asBuffer(chunk))
-  }
-  return Buffer.concat(chunks)
 }

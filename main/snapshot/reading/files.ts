@@ -1,5 +1,5 @@
-import type { Dirent, Stats } from 'node:fs'
-import { lstat, readdir, realpath, stat } from 'node:fs/promises'
+import { type Dirent, readdirSync, type Stats } from 'node:fs'
+import { lstat, realpath, stat } from 'node:fs/promises'
 import path from 'node:path'
 import type { Limits } from './limits.ts'
 import { failureWords, type Problems } from './problems.ts'
@@ -25,13 +25,12 @@ export async function listFiles(
   problems: Problems,
   limits: Limits,
 ): Promise<readonly DiskFile[]> {
-  const found: Omit<DiskFile, 'bytes'>[] = []
+  const found: { readonly path: string; readonly real: string; readonly isNamed: boolean }[] = []
   const seen = new Set<string>()
   const roots = (await Promise.all(paths.map(realPathOf))).filter(root => root !== null)
-  const addFile = (file: string, real: string, isNamed: boolean): void => {
-    if (seen.has(real)) return
-    seen.add(real)
-    if (found.push({ path: file, isNamed }) > limits.files)
+  let regularFiles = 0
+  const checkCount = (count: number): void => {
+    if (count > limits.files)
       throw new Refused(
         `The folder has more than ${limits.files.toLocaleString('en')} files. Open a subfolder.`,
       )
@@ -43,21 +42,31 @@ export async function listFiles(
     const real = await realPathOf(file)
     if (real === null || !roots.some(root => isWithin(real, root)))
       problems.add(file, 0, 'Skipped a symlink that points outside the opened folder.')
-    else if (status.isFile()) addFile(file, real, isNamed)
-    else if (status.isDirectory() && !seen.has(real)) {
-      seen.add(real)
-      // Regular files need no system call yet, so that too many of them are refused quickly.
-      const [prefix, realPrefix] = [path.join(file, '_').slice(0, -1), path.join(real, path.sep)]
-      for (const entry of await entriesOf(file, problems))
-        if (entry.isFile()) addFile(prefix + entry.name, realPrefix + entry.name, false)
-        else await visit(prefix + entry.name, false)
-    } else if (isNamed && !status.isDirectory()) problems.add(file, 0, 'Not a file or folder.')
+    else if (status.isFile()) found.push({ path: file, real, isNamed })
+    else if (status.isDirectory())
+      await addFolder(path.join(file, '_').slice(0, -1), path.join(real, path.sep))
+    else if (isNamed) problems.add(file, 0, 'Not a file or folder.')
+  }
+  // Both paths end with a separator. Only links need `stat` here, so that too many files are refused quickly.
+  const addFolder = async (folder: string, real: string): Promise<void> => {
+    if (seen.has(real)) return
+    seen.add(real)
+    for (const entry of entriesOf(folder, problems)) {
+      const { name } = entry
+      if (entry.isFile()) {
+        checkCount(++regularFiles)
+        found.push({ path: folder + name, real: real + name, isNamed: false })
+      } else if (entry.isDirectory()) await addFolder(folder + name + path.sep, real + name + path.sep)
+      else await visit(folder + name, false)
+    }
   }
   for (const one of paths) await visit(one, true)
+  const unique = found.filter(({ real }) => !seen.has(real) && seen.add(real))
+  checkCount(unique.length)
   const files: DiskFile[] = []
-  for (const file of found) {
-    const status = await statusOf(file.path, file.isNamed, problems)
-    if (status !== null) files.push({ ...file, bytes: status.size })
+  for (const { path: file, isNamed } of unique) {
+    const status = await statusOf(file, isNamed, problems)
+    if (status !== null) files.push({ path: file, isNamed, bytes: status.size })
   }
   return files
 }
@@ -92,12 +101,13 @@ async function statusOf(file: string, isNamed: boolean, problems: Problems): Pro
   }
 }
 
-async function entriesOf(folder: string, problems: Problems): Promise<readonly Dirent[]> {
+/** Synchronous, because that takes a fraction of the CPU time, and snapshots are read in a worker. */
+function entriesOf(folder: string, problems: Problems): readonly Dirent[] {
   try {
-    const entries = await readdir(folder, { withFileTypes: true })
+    const entries = readdirSync(folder, { withFileTypes: true })
     return entries.filter(({ name }) => !name.startsWith('.')).sort((a, b) => (a.name < b.name ? -1 : 1))
   } catch (error) {
-    problems.add(folder, 0, `Cannot read the file: ${failureWords(error)}.`)
+    problems.add(path.join(folder, '.'), 0, `Cannot read the file: ${failureWords(error)}.`)
     return []
   }
 }

@@ -376,3 +376,13 @@ it('a folder with too many files is refused as a whole', async () => {
   for (const [name, content] of Object.entries(many)) await folder.write(name, content)
   await expect(folder.read([folder.path], bounded)).rejects.toThrow('more than 5 files')
 })
+
+it('counts files across subfolders and named paths, each file once', async () => {
+  const files = await Promise.all(
+    [...'abcde'].map(name => folder.write(`in/${name}/a.yaml`, configMapYaml(name))),
+  )
+  const paths = [...files, path.join(folder.path, 'in')]
+  expect(await folder.read(paths, bounded)).toMatchObject({ files: 5, problems: [] })
+  paths.push(await folder.write('f.yaml', configMapYaml('f')))
+  await expect(folder.read(paths, bounded)).rejects.toThrow('more than 5 files')
+})

@@ -25,6 +25,8 @@ export interface LogFile extends LogPlace {
 /** Bytes that are kept of one packed log, and of all of them. */
 const mostOfOne = 1024 * 1024
 const mostOfAll = 96 * 1024 * 1024
+/** At least this many packed logs are read. */
+export const minPackedLogs = mostOfAll / mostOfOne
 
 /** The logs of containers that a dump has. Files on disk are looked into when somebody asks. */
 export class LogFiles {

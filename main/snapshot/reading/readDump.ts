@@ -1,4 +1,5 @@
 import type { DumpProgress } from '../threads.ts'
+import { findArchiveRefusal } from './archiveTotals.ts'
 import { FileReader, type ReadFigures } from './fileReader.ts'
 import { listFiles } from './files.ts'
 import { type FinishedDump, finishDump } from './finish.ts'
@@ -53,7 +54,8 @@ export async function readDump(
   const files = await listFiles(paths, problems, limits)
   bytesTotal = files.reduce((sum, { bytes }) => sum + bytes, 0)
   const logs = new LogFiles()
-  const reader = new FileReader({ intake, problems, limits, figures, logs, tick })
+  const archiveRefusal = await findArchiveRefusal(files, limits)
+  const reader = new FileReader({ intake, problems, limits, figures, logs, tick, archiveRefusal })
   for (const file of files) await reader.read(file)
   const { kubeletVersion, newest } = intake
   const finished = finishDump(intake, builtIn)

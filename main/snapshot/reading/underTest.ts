@@ -74,7 +74,8 @@ export type ArchiveFiles = Readonly<Record<string, string | Uint8Array>>
 
 export async function tarOf(files: ArchiveFiles): Promise<Buffer> {
   const packing = pack()
-  for (const [name, content] of Object.entries(files)) packing.entry({ name }, Buffer.from(content))
+  for (const [name, content] of Object.entries(files))
+    packing.entry({ name, type: name.endsWith('/') ? 'directory' : 'file' }, Buffer.from(content))
   packing.finalize()
   const chunks: Uint8Array[] = []
   for await (const chunk of packing) chunks.push(chunk as Uint8Array)

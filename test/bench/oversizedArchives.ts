@@ -1,0 +1,71 @@
+/** Archives with too many files or too much content, built from repeated blocks or headers alone. */
+import { truncate, writeFile } from 'node:fs/promises'
+import { gzipSync } from 'node:zlib'
+import { pack } from 'tar-stream'
+import { tarOf, zipOf } from '../../main/snapshot/reading/underTest.ts'
+import { configMap } from './oversizedInputs.ts'
+
+const gigabyte = 2 ** 30
+const repeat = (block: Buffer, times: number): Buffer => Buffer.concat(Array<Buffer>(times).fill(block))
+const numbered = <T>(count: number, entry: (index: number) => [string, T]): Record<string, T> =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => entry(index)))
+
+/** 1,000 ConfigMaps, without the end marker of a tar. */
+async function tarBlock(): Promise<Buffer> {
+  const files = numbered(1000, index => [`${index}.yaml`, configMap.replace('name: a', `name: a${index}`)])
+  return (await tarOf(files)).subarray(0, -1024)
+}
+
+/** A zip64 file whose entries all point to one ConfigMap, and declare `size` bytes if that is given. */
+function repeatedZip(count: number, size = configMap.length): Buffer {
+  const single = zipOf({ 'a.yaml': configMap })
+  const start = single.indexOf('PK\x01\x02')
+  const entry = Buffer.concat([single.subarray(start, -22), Buffer.from([1, 0, 8, 0]), Buffer.alloc(8)])
+  entry.writeUInt32LE(0xffffffff, 24)
+  entry.writeUInt16LE(12, 30)
+  entry.writeBigUInt64LE(BigInt(size), entry.length - 8)
+  const end = Buffer.alloc(98)
+  end.write('PK\x06\x06')
+  end.writeUInt32LE(count, 32)
+  end.writeUInt32LE(start, 48)
+  end.write('PK\x06\x07', 56)
+  end.writeUInt32LE(start + count * entry.length, 64)
+  end.write('PK\x05\x06', 76)
+  end.writeUInt16LE(0xffff, 86)
+  return Buffer.concat([single.subarray(0, start), repeat(entry, count), end])
+}
+
+async function tarHeader(size: number): Promise<Buffer> {
+  const packing = pack()
+  packing.entry({ name: 'a.log', size })
+  for await (const chunk of packing) return chunk as Buffer
+  throw new Error('tar-stream wrote no header.')
+}
+
+const written = (make: () => Buffer | Promise<Buffer>) => async (file: string) =>
+  writeFile(file, await make())
+const sparse = (make: () => Buffer | Promise<Buffer>) => async (file: string) => {
+  await writeFile(file, await make())
+  await truncate(file, 20 * gigabyte)
+}
+const tgz = async (thousands: number): Promise<Buffer> => repeat(gzipSync(await tarBlock()), thousands)
+const copies = (count: number, type: string, content: Buffer): Record<string, Buffer> =>
+  numbered(count, index => [`${index}.${type}`, content])
+
+const files = /more than 500,000 files/
+const bytes = /more than 16 GB/
+
+export const archives: Readonly<
+  Record<string, readonly [write: (file: string) => Promise<void>, message: RegExp]>
+> = {
+  'tar-files': [written(async () => repeat(await tarBlock(), 501)), files],
+  'tgz-files': [written(() => tgz(501)), files],
+  'zip-files': [written(() => repeatedZip(500_001)), files],
+  'tgz-in-zip-files': [written(async () => zipOf(copies(101, 'tgz', await tgz(5)))), files],
+  'zip-in-tar-files': [written(() => tarOf(copies(11, 'zip', repeatedZip(50_000)))), files],
+  'tgz-declared-bytes': [written(async () => gzipSync(await tarHeader(17 * gigabyte))), bytes],
+  'tgz-stored-bytes': [sparse(() => tgz(1)), bytes],
+  'zip-declared-bytes': [written(() => repeatedZip(17, gigabyte)), bytes],
+  'zip64-declared-bytes': [written(() => repeatedZip(1, 17 * gigabyte)), bytes],
+  'sparse-file': [sparse(() => Buffer.from(configMap.padEnd(5000, '\n'))), /without a readable object/],
+}
