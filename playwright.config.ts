@@ -23,7 +23,7 @@ export default defineConfig({
   reporter: [['list'], ['./build/durations.ts'], ['json', { outputFile: 'test-results/playwright.json' }]],
   projects: [
     { name: 'journeys', testMatch: journeys },
-    { name: 'sample', testMatch: '{sample,electron}/**/*.spec.ts', testIgnore: journeys },
+    { name: 'sample', testMatch: '{components,sample,electron}/**/*.spec.ts', testIgnore: journeys },
     // One worker, so that the realistic fixture is installed once.
     { name: 'realistic', testMatch: realistic, workers: 1 },
     { name: 'cluster', testMatch: 'cluster/**/*.spec.ts', testIgnore: realistic },

@@ -1,0 +1,101 @@
+/** The script of the component test page. To test another component, add it to `components`. */
+import '../../../renderer/ui/base.css'
+import { Box } from 'lucide-react'
+import { type ComponentProps, type ComponentType, type ReactNode, StrictMode, useMemo, useState } from 'react'
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import { comparedSteps } from '../../../renderer/admission/trace/comparison.ts'
+import { StepDetail } from '../../../renderer/admission/trace/StepDetail.tsx'
+import { StepList } from '../../../renderer/admission/trace/StepList.tsx'
+import { groupSteps } from '../../../renderer/admission/trace/stepGroups.ts'
+import { DiffView } from '../../../renderer/diff/index.ts'
+import { type GraphEdge, type GraphNode, GraphView } from '../../../renderer/graph/index.ts'
+import { type Subject, SubjectProvider } from '../../../renderer/resources/object/subject.ts'
+import { SummaryTab } from '../../../renderer/resources/object/summary/SummaryTab.tsx'
+import { CheatSheet } from '../../../renderer/shell/CheatSheet.tsx'
+import type { TraceStep } from '../../../shared/admission/index.ts'
+
+// Props arrive as JSON, so these wrappers supply the callbacks, state and context.
+
+function Shortcuts(): ReactNode {
+  const [isOpen, setIsOpen] = useState(true)
+  return isOpen && <CheatSheet onClose={() => setIsOpen(false)} />
+}
+
+function Summary(subject: Subject): ReactNode {
+  return (
+    <SubjectProvider value={subject}>
+      <SummaryTab />
+    </SubjectProvider>
+  )
+}
+
+function Steps({ steps }: { readonly steps: readonly TraceStep[] }): ReactNode {
+  const [selected, onSelect] = useState<number | null>(null)
+  const groups = useMemo(() => groupSteps(comparedSteps(steps, null), false), [steps])
+  const links = useMemo(() => ({ context: 'test', discovery: null, namespace: '' }), [])
+  return (
+    <StepList
+      {...{ groups, links, selected, onSelect }}
+      renderDetail={compared => <StepDetail {...{ compared, links }}>{null}</StepDetail>}
+    >
+      {null}
+    </StepList>
+  )
+}
+
+interface GraphProps {
+  readonly nodes: readonly Omit<GraphNode, 'icon'>[]
+  readonly edges: readonly GraphEdge[]
+}
+
+/** The first node starts selected. An `output` element shows the ID of the node that was opened. */
+function Graph({ nodes, edges }: GraphProps): ReactNode {
+  const [selected, onSelect] = useState(nodes[0]?.id ?? null)
+  const [opened, onOpen] = useState('')
+  const groups = useMemo(
+    () => [
+      { id: '', header: null, isExpanded: true, nodes: nodes.map(node => ({ ...node, icon: Box })), edges },
+    ],
+    [nodes, edges],
+  )
+  return (
+    <GraphView
+      {...{ label: 'Resource map', resetKey: '', fileName: 'map', isLoading: false }}
+      {...{ groups, selected, onSelect, onOpen, onToggle: () => undefined, onMenu: () => undefined }}
+      {...{ toolbar: null, banners: null, placeholder: null, details: <output>{opened}</output> }}
+    />
+  )
+}
+
+const components = { DiffView, Graph, Shortcuts, Steps, Summary }
+
+/** The name of a component and its props. */
+export type Rendered = {
+  [Name in keyof typeof components]: [Name, ComponentProps<(typeof components)[Name]>]
+}[keyof typeof components]
+
+declare global {
+  interface Window {
+    /** Replaces the rendered component. Without arguments, removes it. */
+    render(...args: Rendered | []): void
+  }
+}
+
+const root = createRoot(document.getElementById('root') as HTMLElement)
+
+window.render = (...[name, props]) => {
+  flushSync(() => root.render(null))
+  if (name === undefined) return
+  const Component = components[name] as ComponentType<object>
+  flushSync(() =>
+    root.render(
+      <StrictMode>
+        <main className="pane" style={{ height: '100%', background: 'var(--surface)' }}>
+          <h1 className="visually-hidden">{name}</h1>
+          <Component {...(props as object)} />
+        </main>
+      </StrictMode>,
+    ),
+  )
+}

@@ -1,0 +1,47 @@
+import { traceRequest } from '../../../shared/admission/trace/traceRequest.ts'
+import {
+  binding,
+  namespaceNamed,
+  policy,
+  requestOf,
+  rule,
+  webhooks,
+  worldOf,
+} from '../../../shared/admission/trace/world.fixture.ts'
+import { expect } from '../fixtures.ts'
+import { openFolds } from '../trace.ts'
+import { test } from './harness.ts'
+
+/** Every tenth webhook and policy matches the request. */
+const rulesAt = (index: number) => [rule({ resources: [index % 10 === 0 ? 'configmaps' : 'pods'] })]
+const hooks = Array.from({ length: 100 }, (_, index) => ({ rules: rulesAt(index) }))
+const objects = [
+  namespaceNamed('shop'),
+  webhooks('Mutating', 'mutating', ...hooks),
+  webhooks('Validating', 'validating', ...hooks),
+  ...Array.from({ length: 50 }, (_, index) => [
+    policy(`policy-${index}`, {
+      matchConstraints: { resourceRules: rulesAt(index) },
+      validations: [{ expression: 'true' }],
+    }),
+    binding(`policy-${index}`),
+  ]).flat(),
+]
+
+test('folds 200 webhooks and 50 policies, and moves through them by keyboard', async ({ page, render }) => {
+  const { steps } = traceRequest(requestOf(), {
+    ...worldOf({ objects }),
+    webhookAnswer: () => ({ type: 'answered', allowed: true }),
+  })
+  await render('Steps', { steps })
+  const list = page.getByRole('region', { name: 'Steps' })
+  await expect(list.getByRole('button', { name: /^\d{3} did not match/ })).toBeVisible()
+  const rows = list.getByRole('listitem')
+  expect(await rows.count()).toBeLessThan(20)
+  await openFolds(page)
+  expect(await rows.count()).toBeGreaterThan(250)
+  await list.press('Home')
+  for (let step = 0; step < 50; step++) await page.keyboard.press('j')
+  await expect(list.locator('[data-row]').nth(50)).toBeFocused()
+  await expect(list.locator(':focus')).toBeInViewport()
+})
