@@ -4,9 +4,21 @@ import { expect, test } from '../fixtures.ts'
 import { type HostileCluster, startHostile } from '../hostile/cluster.ts'
 import { expectInert } from '../hostile/inert.ts'
 import { allAttacks, attacks } from '../hostile/strings.ts'
+import { goTo } from '../navigation.ts'
+import { paletteStatus } from '../pasteError.ts'
+import { openFolds, steps, tracePath, view } from '../trace.ts'
 
 /** Longest turn of the page in milliseconds, on a quiet machine. */
 const longestTurn = 2000
+
+/** What each tab contains once its code and data have loaded. */
+const tabContent: Readonly<Record<string, string>> = {
+  Summary: 'section:has(> * > h2:text-is("Events")) :is(table, p, [role=status])',
+  YAML: '.cm-line',
+  Map: '[data-map-complete=true]',
+  History: '[aria-label=Differences], h2',
+  Events: 'td, p:has-text("No events"), :text("Could not list events")',
+}
 
 let cluster: HostileCluster
 test.beforeAll(async () => {
@@ -49,33 +61,88 @@ test.beforeEach(async ({ page }) => {
   })
 })
 
+/** Reports the longest task since the previous report. */
 async function reportLongestTask(page: Page, id: string): Promise<void> {
-  const longest = await page.evaluate(() => (window as { longest?: number }).longest ?? 0)
+  const longest = await page.evaluate(() => {
+    const state = window as { longest?: number }
+    const { longest = 0 } = state
+    state.longest = 0
+    return longest
+  })
   reportBudget(`page.longest-task.${id}`, longest, 'ms', longestTurn)
 }
 
-test('lists of hostile names, statuses and messages are text', async ({ page, open }) => {
+/** Opens a tab of the current object, and waits for the parts of it that load separately. */
+async function openTab(page: Page, name: string): Promise<void> {
+  await page.getByRole('tab', { name, exact: true }).click()
+  const panel = page.getByRole('tabpanel', { name })
+  await expect(panel).toBeVisible()
+  await expect(panel.locator(tabContent[name] ?? '*').first()).toBeAttached()
+  // Events never load for an object without a UID.
+  await expect(panel.locator('p', { hasText: /^Loading(?! events)/ })).toHaveCount(0)
+}
+
+test('hostile names in lists and in the shell', async ({ page, open }) => {
   const base = await enter(page, open)
-  for (const [path, title] of [
-    ['core/v1/pods', 'Pods'],
-    ['core/v1/configmaps', 'ConfigMaps'],
-    ['core/v1/events', 'Events'],
-    ['core/v1/namespaces', 'Namespaces'],
-    ['apps/v1/deployments', 'Deployments'],
-    ['core/v1/secrets', 'Secrets'],
-    ['admissionregistration.k8s.io/v1/validatingadmissionpolicies', 'ValidatingAdmissionPolicies'],
-  ] as const) {
-    await go(page, `${base}/l/${path}?filter=${encoded('<')}`)
-    const grid = page.getByRole('grid', { name: title })
-    await expect(grid).toBeVisible()
-    await go(page, `${base}/l/${path}`)
-    await expect(grid.getByRole('row').nth(1)).toBeVisible()
-    await page.keyboard.press('g')
-    await expectInert(page, title)
-    await page.keyboard.press('G')
-    await expectInert(page, `${title}, end`)
-  }
-  await reportLongestTask(page, 'lists')
+
+  await test.step('lists show hostile names, statuses and messages as text', async () => {
+    for (const [path, title] of [
+      ['core/v1/pods', 'Pods'],
+      ['core/v1/configmaps', 'ConfigMaps'],
+      ['core/v1/events', 'Events'],
+      ['core/v1/namespaces', 'Namespaces'],
+      ['apps/v1/deployments', 'Deployments'],
+      ['core/v1/secrets', 'Secrets'],
+      ['admissionregistration.k8s.io/v1/validatingadmissionpolicies', 'ValidatingAdmissionPolicies'],
+    ] as const) {
+      await go(page, `${base}/l/${path}?filter=${encoded('<')}`)
+      const grid = page.getByRole('grid', { name: title })
+      await expect(grid).toBeVisible()
+      await go(page, `${base}/l/${path}`)
+      await expect(grid.getByRole('row').nth(1)).toBeVisible()
+      await page.keyboard.press('g')
+      await expectInert(page, title)
+      await page.keyboard.press('G')
+      await expectInert(page, `${title}, end`)
+    }
+    await reportLongestTask(page, 'lists')
+  })
+
+  await test.step('the palette, menus, filters and tabs show hostile names as text', async () => {
+    for (const name of [attacks.image, attacks.reversed, attacks.nul])
+      await go(page, `${base}/o/core/v1/configmaps/hostile/${encoded(name)}/summary`)
+    await go(page, `${base}/l/core/v1/configmaps`)
+    await expect(page.getByRole('grid', { name: 'ConfigMaps' }).getByRole('row').nth(1)).toBeVisible()
+    await expectInert(page, 'tabs')
+    await page.getByRole('button', { name: /^Namespaces/ }).click()
+    await expect(page.getByRole('dialog')).toBeVisible()
+    await expectInert(page, 'namespaces')
+    await page.keyboard.press('Escape')
+    await page.keyboard.press('ControlOrMeta+k')
+    for (const text of ['invoice', '<img', 'pay', 'hostile', '__proto__']) {
+      await page.getByRole('combobox').fill(text)
+      await expect(page.getByRole('listbox', { name: 'Results' }).getByRole('option').first()).toBeVisible()
+      await expect(paletteStatus(page)).toHaveText(/^(?!Searching)./)
+      await expectInert(page, `palette ${text}`)
+    }
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+  })
+
+  await test.step('a context named after an Object.prototype property is not found', async () => {
+    for (const name of ['constructor', '__proto__', 'toString', 'hasOwnProperty']) {
+      for (const rest of [
+        '',
+        '/overview',
+        '/l/core/v1/pods',
+        '/o/core/v1/pods/constructor/__proto__/summary',
+      ]) {
+        await go(page, `#/c/${name}${rest}`)
+        await expect(page.getByRole('heading', { name: 'Context not found' })).toBeVisible()
+        await expect(page.getByRole('navigation', { name: 'Contexts' })).toBeVisible()
+      }
+    }
+  })
 })
 
 test('every part of a hostile object is text', async ({ page, open }) => {
@@ -99,9 +166,7 @@ test('every part of a hostile object is text', async ({ page, open }) => {
   for (const [object, tabs] of objects) {
     await go(page, `${base}/o/${object}/summary`)
     for (const tab of tabs) {
-      await page.getByRole('tab', { name: tab, exact: true }).click()
-      await expect(page.getByRole('tabpanel', { name: tab })).toBeVisible()
-      await page.waitForTimeout(60)
+      await openTab(page, tab)
       await expectInert(page, `${decodeURIComponent(object).slice(0, 60)}, ${tab}`)
     }
   }
@@ -127,9 +192,7 @@ test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', { tag:
     const name = object.replace(/.*\//, '')
     await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()
     for (const tab of ['Summary', 'YAML', 'Fields']) {
-      await page.getByRole('tab', { name: tab, exact: true }).click()
-      await expect(page.getByRole('tabpanel', { name: tab })).toBeVisible()
-      await page.waitForTimeout(300)
+      await openTab(page, tab)
       await expectInert(page, `${object}, ${tab}`)
     }
   }
@@ -144,76 +207,56 @@ test('a megabyte, 5,500 keys and 2,000 levels leave the page responsive', { tag:
   await reportLongestTask(page, 'large')
 })
 
-test('hostile webhooks and policies are text, in lists, details and diagrams', async ({ page, open }) => {
+test('hostile text in the admission views', async ({ page, open }) => {
   const base = await enter(page, open)
-  await go(page, `${base}/webhooks`)
-  const rows = page
-    .getByRole('grid', { name: 'Webhooks in call order' })
-    .getByRole('row', { name: /U\+202E/ })
-  const count = 6
-  await expect(rows).toHaveCount(count)
-  for (let index = 0; index < count; index++) {
-    await rows.nth(index).click()
-    await expectInert(page, `webhook ${index}`)
-  }
-  await go(page, `${base}/policies`)
-  for (const text of ['gnp', 'svg']) {
-    await page.getByLabel('Filter policies').fill(text)
-    await expect(page.getByRole('region', { name: 'Policy details' })).toContainText(text)
-    await expectInert(page, `policy ${text}`)
-  }
-  await go(page, `${base}/coverage`)
-  await expect(page.getByRole('region', { name: 'Selected cell' })).toBeVisible()
-  await expectInert(page, 'coverage')
-  await go(page, `${base}/findings`)
-  await expect(page.getByRole('listbox', { name: 'Findings' }).getByRole('option').first()).toBeVisible()
-  await expectInert(page, 'findings')
-  await go(page, `${base}/fleet`)
-  const cells = page.getByRole('grid', { name: 'Policies and webhooks by context' }).getByRole('gridcell')
-  await cells.first().click()
-  await expectInert(page, 'fleet')
-  await go(page, `${base}/audit`)
-  await page.getByRole('button', { name: 'Run audit' }).click()
-  await expect(page.getByRole('region', { name: 'Result' }).getByText('Done')).toBeVisible()
-  await expectInert(page, 'audit')
-  await reportLongestTask(page, 'admission')
-})
 
-test('the palette, menus, filters and tabs show hostile names as text', async ({ page, open }) => {
-  const base = await enter(page, open)
-  for (const name of [attacks.image, attacks.reversed, attacks.nul])
-    await go(page, `${base}/o/core/v1/configmaps/hostile/${encoded(name)}/summary`)
-  await go(page, `${base}/l/core/v1/configmaps`)
-  await expect(page.getByRole('grid', { name: 'ConfigMaps' }).getByRole('row').nth(1)).toBeVisible()
-  await expectInert(page, 'tabs')
-  await page.getByRole('button', { name: /^Namespaces/ }).click()
-  await expect(page.getByRole('dialog')).toBeVisible()
-  await expectInert(page, 'namespaces')
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('ControlOrMeta+k')
-  for (const text of ['invoice', '<img', 'pay', 'hostile', '__proto__']) {
-    await page.getByRole('combobox').fill(text)
-    await expect(page.getByRole('listbox', { name: 'Results' }).getByRole('option').first()).toBeVisible()
-    await page.waitForTimeout(200)
-    await expectInert(page, `palette ${text}`)
-  }
-})
-
-test('an address that names what every object inherits is a context that is not there', async ({
-  page,
-  open,
-}) => {
-  await open({})
-  for (const name of ['constructor', '__proto__', 'toString', 'hasOwnProperty']) {
-    for (const rest of [
-      '',
-      '/overview',
-      '/l/core/v1/pods',
-      '/o/core/v1/pods/constructor/__proto__/summary',
-    ]) {
-      await go(page, `#/c/${name}${rest}`)
-      await expect(page.getByRole('heading', { name: 'Context not found' })).toBeVisible()
-      await expect(page.getByRole('navigation', { name: 'Contexts' })).toBeVisible()
+  await test.step('lists, details and diagrams show hostile webhooks and policies as text', async () => {
+    await go(page, `${base}/webhooks`)
+    const rows = page
+      .getByRole('grid', { name: 'Webhooks in call order' })
+      .getByRole('row', { name: /U\+202E/ })
+    const count = 6
+    await expect(rows).toHaveCount(count)
+    for (let index = 0; index < count; index++) {
+      await rows.nth(index).click()
+      await expectInert(page, `webhook ${index}`)
     }
-  }
+    await go(page, `${base}/policies`)
+    for (const text of ['gnp', 'svg']) {
+      await page.getByLabel('Filter policies').fill(text)
+      await expect(page.getByRole('region', { name: 'Policy details' })).toContainText(text)
+      await expectInert(page, `policy ${text}`)
+    }
+    await go(page, `${base}/coverage`)
+    await expect(page.getByRole('region', { name: 'Selected cell' })).toBeVisible()
+    await expectInert(page, 'coverage')
+    await go(page, `${base}/findings`)
+    await expect(page.getByRole('listbox', { name: 'Findings' }).getByRole('option').first()).toBeVisible()
+    await expectInert(page, 'findings')
+    await go(page, `${base}/fleet`)
+    const cells = page.getByRole('grid', { name: 'Policies and webhooks by context' }).getByRole('gridcell')
+    await cells.first().click()
+    await expectInert(page, 'fleet')
+    await go(page, `${base}/audit`)
+    await page.getByRole('button', { name: 'Run audit' }).click()
+    await expect(page.getByRole('region', { name: 'Result' }).getByText('Done')).toBeVisible()
+    await expectInert(page, 'audit')
+    await reportLongestTask(page, 'admission')
+  })
+
+  await test.step('Trace shows hostile names, reasons and YAML as text', async () => {
+    await goTo(page, 'pipeline?kind=%2Fv1%2Fpods&ns=shop')
+    await expect(steps(page)).toBeVisible()
+    await openFolds(page)
+    await expectInert(page, 'trace of a kind')
+    for (const attack of [attacks.image, attacks.reversed, attacks.stacked, attacks.template]) {
+      const yaml = `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${JSON.stringify(attack)}\n  annotations: {a: ${JSON.stringify(attack)}}\nspec: {containers: [{name: a, image: ${JSON.stringify(attack)}}]}\n`
+      await goTo(page, tracePath(yaml, { as: attack, ns: attack }))
+      // A namespace of 601 characters is refused. The next request must still be traced.
+      if (attack === attacks.stacked) await expect(view(page)).toContainText('Could not trace the request')
+      else await expect(view(page).getByRole('table', { name: 'Object changes' })).toBeVisible()
+      await expect(view(page).locator('[aria-busy=true]')).toHaveCount(0)
+      await expectInert(page, 'trace of an object')
+    }
+  })
 })

@@ -1,124 +1,146 @@
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { openInSidebar, openPods } from '../navigation.ts'
+import { goTo, openInSidebar, openPods } from '../navigation.ts'
+import { expectAccessibleInBothThemes } from '../themes.ts'
 
-test('without a kubeconfig the sample cluster opens at once and lists its pods', async ({ page, open }) => {
+test('lists, the palette and shortcuts', async ({ page, open }) => {
   await open()
-  await openPods(page)
-  const pods = page.getByRole('grid', { name: 'Pods' })
-  await expect(pods.getByRole('row').nth(10)).toBeVisible()
-  await expect(page.getByText('connected · v1.36.3-sample')).toBeVisible()
-  await expect(page.getByRole('contentinfo')).toContainText('simulated')
-  await expectAccessible(page)
-})
 
-test('a list filters, sorts, selects and opens an object by keyboard alone', async ({ page, open }) => {
-  await open()
-  await openPods(page)
-  const pods = page.getByRole('grid', { name: 'Pods' })
-  await expect(pods.getByRole('row').nth(5)).toBeVisible()
-  await page.keyboard.press('/')
-  await page.keyboard.type('status!=Running namespace=payments')
-  await expect(pods.getByRole('row', { name: /Running/ })).toHaveCount(0)
-  await expect(pods.getByRole('row', { name: /CrashLoopBackOff/ })).toHaveCount(1)
-  await page.keyboard.press('Enter')
-  await page.keyboard.press('g')
-  const selected = pods.getByRole('row').nth(1)
-  await expect(selected).toBeVisible()
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
-  await page.keyboard.press('[')
-  await expect(pods).toBeVisible()
+  await test.step('opens the sample cluster without a kubeconfig and lists its Pods', async () => {
+    await openPods(page)
+    const pods = page.getByRole('grid', { name: 'Pods' })
+    await expect(pods.getByRole('row').nth(10)).toBeVisible()
+    await expect(page.getByText('connected · v1.36.3-sample')).toBeVisible()
+    await expect(page.getByRole('contentinfo')).toContainText('simulated')
+    await expectAccessible(page)
+  })
+
+  await test.step('? opens the cheat sheet', async () => {
+    await page.keyboard.press('?')
+    await expect(page.getByRole('dialog')).toContainText('Filter the view')
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+  })
+
+  await test.step('find works as soon as the YAML opens, and the palette offers no unrelated action', async () => {
+    await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
+    await page.keyboard.press('j')
+    await page.keyboard.press('y')
+    await expect(page.locator('.cm-content')).toBeVisible()
+    await page.keyboard.press('ControlOrMeta+f')
+    await page.keyboard.type('restartPolicy')
+    await expect(page.locator('.cm-search [name=search]')).toHaveValue('restartPolicy')
+    await expect(page.locator('.cm-searchMatch').first()).toBeVisible()
+    await expectAccessible(page)
+    await page.keyboard.press('Escape')
+    await page.keyboard.press('ControlOrMeta+k')
+    await page.keyboard.type('team')
+    await expect(page.getByRole('option', { name: /theme/ })).toHaveCount(0)
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+  })
+
+  await test.step('filters a list and opens an object by keyboard', async () => {
+    await openPods(page)
+    const pods = page.getByRole('grid', { name: 'Pods' })
+    await expect(pods.getByRole('row').nth(5)).toBeVisible()
+    await page.keyboard.press('/')
+    await page.keyboard.type('status!=Running namespace=payments')
+    await expect(pods.getByRole('row', { name: /Running/ })).toHaveCount(0)
+    await expect(pods.getByRole('row', { name: /CrashLoopBackOff/ })).toHaveCount(1)
+    await page.keyboard.press('Enter')
+    await page.keyboard.press('g')
+    const selected = pods.getByRole('row').nth(1)
+    await expect(selected).toBeVisible()
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
+    await page.keyboard.press('[')
+    await expect(pods).toBeVisible()
+  })
+
+  await test.step('the palette finds a kind by its short name and an object by its name', async () => {
+    await page.keyboard.press('ControlOrMeta+k')
+    await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
+    await expectAccessible(page)
+    await page.keyboard.type('vap')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('grid', { name: 'ValidatingAdmissionPolicies' })).toBeVisible()
+    await page.keyboard.press(':')
+    await page.keyboard.type('ledger-0')
+    await expect(page.getByRole('option', { name: /ledger-0/ }).first()).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+  })
+
+  await test.step('a Secret hides its values until they are revealed', async () => {
+    await goTo(page, 'l/core/v1/secrets')
+    const secrets = page.getByRole('grid', { name: 'Secrets' })
+    await secrets.getByRole('row').nth(1).click()
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
+    const reveal = page.getByRole('button', { name: /^Show|^Reveal/ }).first()
+    await expect(reveal).toBeVisible()
+  })
 })
 
 const tabs = ['Summary', 'YAML', 'Map', 'History', 'Fields', 'Events'] as const
 
-test('an object has six tabs, each reachable, filled and accessible', async ({ page, open }) => {
+test('object tabs and admission views', async ({ page, open }) => {
   await open()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
-  await page.evaluate(() => {
-    location.hash = '#/c/sample/o/apps/v1/deployments/shop/web/summary'
+
+  await test.step('each of the six object tabs has content and is accessible', async () => {
+    await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
+    await expect(page.getByRole('heading', { name: 'web', level: 1 })).toBeVisible()
+    for (const name of tabs) {
+      await page.getByRole('tab', { name }).click()
+      await expect(page.getByRole('tabpanel', { name })).toBeVisible()
+      await expectAccessible(page)
+    }
+    await page.getByRole('tab', { name: 'Map' }).click()
+    await expect(page.getByRole('tabpanel', { name: 'Map' })).toContainText('ReplicaSet')
+    await page.getByRole('tab', { name: 'History' }).click()
+    await expect(page.getByRole('table', { name: 'Differences' })).toContainText('image: registry')
+    await page.getByRole('tab', { name: 'YAML' }).click()
+    await expect(page.getByRole('textbox', { name: 'YAML of web' })).toContainText('kind: Deployment')
   })
-  await expect(page.getByRole('heading', { name: 'web', level: 1 })).toBeVisible()
-  for (const name of tabs) {
-    await page.getByRole('tab', { name }).click()
-    await expect(page.getByRole('tabpanel', { name })).toBeVisible()
+
+  await test.step('lists webhooks in call order with certificates, endpoints and problems', async () => {
+    await openInSidebar(page, 'Webhooks')
+    const grid = page.getByRole('grid', { name: 'Webhooks in call order' })
+    await expect(grid.getByRole('row', { name: /tenant-quota .*expired/ })).toBeVisible()
+    await page.setViewportSize({ width: 1024, height: 700 })
+    const missing = grid.getByRole('row', { name: /ledger-guard .*no Service/ })
+    await expect(missing.getByText('no Service').filter({ visible: true })).toHaveCount(1)
+    const deadlock = grid.getByRole('row', { name: /image-signatures .*deadlock/ })
+    await deadlock.click()
+    await expect(page.getByRole('region', { name: /Problems/ })).toContainText(
+      /image-verifier|own pods|deadlock|blocks/i,
+    )
     await expectAccessible(page)
-  }
-  await page.getByRole('tab', { name: 'Map' }).click()
-  await expect(page.getByRole('tabpanel', { name: 'Map' })).toContainText('ReplicaSet')
-  await page.getByRole('tab', { name: 'History' }).click()
-  await expect(page.getByRole('table', { name: 'Differences' })).toContainText('image: registry')
-  await page.getByRole('tab', { name: 'YAML' }).click()
-  await expect(page.getByRole('textbox', { name: 'YAML of web' })).toContainText('kind: Deployment')
-})
-
-test('a Secret shows no value until one is asked for', async ({ page, open }) => {
-  await open()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
-  await page.evaluate(() => {
-    location.hash = '#/c/sample/l/core/v1/secrets'
+    await page.keyboard.press('/')
+    await page.keyboard.type('deploy')
+    await expect(grid.getByRole('row', { name: /compliance-audit/ })).toBeVisible()
+    await expect(page.getByText('1 matched by a wildcard rule')).toBeVisible()
+    await expect(page.getByText('5 of 13 webhooks')).toBeVisible()
+    await page.getByRole('button', { name: 'Clear filter' }).click()
+    await grid.getByRole('row', { name: /image-signatures/ }).dblclick()
+    await expect(page.getByRole('region', { name: 'Health' })).toContainText('Webhook blocks its own Pods')
+    await expectAccessible(page)
   })
-  const secrets = page.getByRole('grid', { name: 'Secrets' })
-  await secrets.getByRole('row').nth(1).click()
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
-  const reveal = page.getByRole('button', { name: /^Show|^Reveal/ }).first()
-  await expect(reveal).toBeVisible()
-})
 
-test('webhooks stand in calling order with certificate, endpoint and problems', async ({ page, open }) => {
-  await open()
-  await openInSidebar(page, 'Webhooks')
-  const grid = page.getByRole('grid', { name: 'Webhooks in call order' })
-  await expect(grid.getByRole('row', { name: /tenant-quota .*expired/ })).toBeVisible()
-  await page.setViewportSize({ width: 1024, height: 700 })
-  const missing = grid.getByRole('row', { name: /ledger-guard .*no Service/ })
-  await expect(missing.getByText('no Service').filter({ visible: true })).toHaveCount(1)
-  const deadlock = grid.getByRole('row', { name: /image-signatures .*deadlock/ })
-  await deadlock.click()
-  await expect(page.getByRole('region', { name: /Problems/ })).toContainText(
-    /image-verifier|own pods|deadlock|blocks/i,
-  )
-  await expectAccessible(page)
-  await page.keyboard.press('/')
-  await page.keyboard.type('deploy')
-  await expect(grid.getByRole('row', { name: /compliance-audit/ })).toBeVisible()
-  await expect(page.getByText('1 matched by a wildcard rule')).toBeVisible()
-  await expect(page.getByText('5 of 13 webhooks')).toBeVisible()
-  await page.getByRole('button', { name: 'Clear filter' }).click()
-  await grid.getByRole('row', { name: /image-signatures/ }).dblclick()
-  await expect(page.getByRole('region', { name: 'Health' })).toContainText('Webhook blocks its own Pods')
-  await expectAccessible(page)
-})
-
-test('the palette goes to a kind by a short name and to an object by its name', async ({ page, open }) => {
-  await open()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
-  await page.keyboard.press('ControlOrMeta+k')
-  await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
-  await expectAccessible(page)
-  await page.keyboard.type('vap')
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('grid', { name: 'ValidatingAdmissionPolicies' })).toBeVisible()
-  await page.keyboard.press(':')
-  await page.keyboard.type('ledger-0')
-  await expect(page.getByRole('option', { name: /ledger-0/ }).first()).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-})
-
-test('the cheat sheet lists the keys and leaves with Escape', async ({ page, open }) => {
-  await open()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
-  await page.keyboard.press('?')
-  await expect(page.getByRole('dialog')).toContainText('Filter the view')
-  await expectAccessible(page)
-  await page.keyboard.press('Escape')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
+  await test.step('views fit 1024 × 700 and are accessible in both themes', async () => {
+    const view = page.locator('[data-view-active]')
+    for (const [path, content] of [
+      ['l/core/v1/pods', page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)],
+      ['policies', page.getByRole('region', { name: 'Policy details' }).getByRole('heading').first()],
+      ['webhooks', page.getByRole('row', { name: /tenant-quota .*expired/ })],
+      ['o/apps/v1/deployments/shop/web/yaml', view.getByRole('textbox', { name: 'YAML of web' })],
+    ] as const) {
+      await goTo(page, path)
+      await expect(content).toBeVisible()
+      await expectAccessibleInBothThemes(page)
+      expect(await page.evaluate(beyondTheWindow)).toEqual([])
+    }
+  })
 })
 
 test('every kind of the sample opens as a list without a fault', async ({ page, open }) => {
@@ -144,28 +166,6 @@ test('every kind of the sample opens as a list without a fault', async ({ page, 
   }
 })
 
-for (const scheme of ['light', 'dark'] as const) {
-  test(`lists and admission views are accessible in the ${scheme} theme at 1024 × 700`, async ({
-    page,
-    open,
-  }) => {
-    await page.setViewportSize({ width: 1024, height: 700 })
-    await page.emulateMedia({ colorScheme: scheme })
-    await open()
-    await openPods(page)
-    await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
-    await expectAccessible(page)
-    for (const view of ['policies', 'webhooks', 'o/apps/v1/deployments/shop/web/yaml']) {
-      await page.evaluate(hash => {
-        location.hash = hash
-      }, `#/c/sample/${view}`)
-      await page.waitForTimeout(500)
-      await expectAccessible(page)
-      expect(await page.evaluate(beyondTheWindow)).toEqual([])
-    }
-  })
-}
-
 /** Elements that reach beyond the window without standing in a scroll area of their own. */
 function beyondTheWindow(): string[] {
   const isInScrollArea = (element: Element): boolean => {
@@ -178,24 +178,3 @@ function beyondTheWindow(): string[] {
     .filter(element => element.getBoundingClientRect().right > innerWidth + 1 && !isInScrollArea(element))
     .map(element => element.outerHTML.slice(0, 120))
 }
-
-test('finding in the YAML begins on arrival, and the palette does nothing that was not typed', async ({
-  page,
-  open,
-}) => {
-  await open()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
-  await page.keyboard.press('j')
-  await page.keyboard.press('y')
-  await expect(page.locator('.cm-content')).toBeVisible()
-  await page.keyboard.press('ControlOrMeta+f')
-  await page.keyboard.type('restartPolicy')
-  await expect(page.locator('.cm-search [name=search]')).toHaveValue('restartPolicy')
-  await expect(page.locator('.cm-searchMatch').first()).toBeVisible()
-  await expectAccessible(page)
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('team')
-  await expect(page.getByRole('option', { name: /theme/ })).toHaveCount(0)
-})

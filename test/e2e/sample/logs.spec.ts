@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { hiddenTexts } from '../hostile/inert.ts'
-import { openPods } from '../navigation.ts'
+import { goTo, openPods } from '../navigation.ts'
+import { expectAccessibleInBothThemes } from '../themes.ts'
 
 const log = (page: Page): Locator => page.getByRole('grid', { name: /^Log of/ })
 const lines = (page: Page): Locator => log(page).getByRole('row')
@@ -18,14 +19,15 @@ async function held(page: Page): Promise<number> {
 }
 
 async function openLogs(page: Page, address: string): Promise<void> {
-  await page.evaluate(hash => {
-    location.hash = hash
-  }, `#/c/sample/logs?${address}`)
+  await goTo(page, `logs?${address}`)
   await expect(lines(page).nth(5)).toBeVisible()
 }
 
-test('from a list by a key: followed, searched, filtered, paused, saved', async ({ page, open }) => {
-  const { dataFolder } = await open({})
+test('opens logs from a list by keyboard, then follows, searches, filters, pauses and saves them', async ({
+  page,
+  open,
+}) => {
+  const { dataFolder } = await open()
   await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row').nth(5)).toBeVisible()
@@ -85,86 +87,72 @@ test('from a list by a key: followed, searched, filtered, paused, saved', async 
   await page.keyboard.press('Escape')
 })
 
-test('levels, columns, a line in full and times, by pointer and by key, at 1024 × 700', async ({
-  page,
-  open,
-}) => {
-  await page.setViewportSize({ width: 1024, height: 700 })
+test('log filters and display options', async ({ page, open }) => {
   await open()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
-  await openLogs(page, 'kind=apps/v1/deployments&ns=shop&name=cart&tail=100')
-  const errors = page.getByRole('button', { name: /^error \d/ })
-  await errors.click()
-  const shownLevels = () =>
-    lines(page)
-      .locator('[aria-label]')
-      .evaluateAll(all => all.map(one => one.ariaLabel))
-  await expect.poll(async () => [...new Set(await shownLevels())]).toEqual(['error'])
-  await errors.click()
 
-  await page.getByRole('button', { name: 'View', exact: true }).click()
-  await page.getByRole('checkbox', { name: 'level', exact: true }).check()
-  await page.getByRole('checkbox', { name: 'msg', exact: true }).check()
-  await expectAccessible(page)
-  await page.keyboard.press('Escape')
-  await expect(log(page).getByRole('columnheader')).toHaveText(['time', 'source', 'level', 'level', 'msg'])
-  const cell = log(page).getByRole('gridcell', { name: 'request completed' }).first()
-  // A new line can move the log under the pointer, which opens the menu of another line.
-  await expect(async () => {
-    if (await page.getByRole('menu').isVisible()) await page.keyboard.press('Escape')
-    await cell.click({ button: 'right', timeout: 3000 })
-    await page.getByRole('menuitem', { name: 'Exclude msg = request completed' }).click({ timeout: 3000 })
-  }).toPass()
-  await expect(log(page).getByRole('gridcell', { name: 'request completed' })).toHaveCount(0)
-  await page.getByRole('button', { name: 'Remove condition msg is not request completed' }).click()
-  await cell.click()
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('region', { name: 'Line details' })).toContainText('responseTime')
-  await page.keyboard.press('Escape')
-  await expect(log(page)).toBeFocused()
-  await page.keyboard.press('T')
-  await page.keyboard.press('T')
-  await expect(page).toHaveURL(/time=full/)
-  await expect(lines(page).nth(3)).toContainText(/\d{4}-\d\d-\d\dT/)
-})
+  await test.step('explains a filter without matches and an invalid regular expression', async () => {
+    await openLogs(page, 'kind=apps/v1/deployments&ns=shop&name=cart')
+    await field(page, 'Filter lines').fill('no line says this')
+    await expect(page.getByRole('heading', { name: 'No matching lines' })).toBeVisible()
+    await page.getByRole('button', { name: /^Show all [\d,]+ lines$/ }).click()
+    await expect(lines(page).nth(5)).toBeVisible()
+    await page.getByRole('button', { name: 'Regex filter' }).click()
+    await field(page, 'Filter lines').fill('(a')
+    await expect(page.getByRole('alert')).toContainText('Invalid regular expression')
+    await expect(lines(page).nth(5)).toBeVisible()
+  })
 
-for (const scheme of ['light', 'dark'] as const) {
-  test(`lines of every level and a line in full are accessible in the ${scheme} theme`, async ({
-    page,
-    open,
-  }) => {
-    await page.emulateMedia({ colorScheme: scheme })
-    await open()
-    await openPods(page)
-    await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
+  await test.step('lines of every level and the line details are accessible in both themes', async () => {
     await openLogs(
       page,
       'kind=apps/v1/deployments&ns=shop&name=cart&tail=100&find=re&level=error&level=warn&level=debug',
     )
+    await expect(lines(page).getByLabel('info', { exact: true })).toHaveCount(0)
     await lines(page).nth(3).click()
     await page.keyboard.press('Enter')
     await expect(page.getByRole('region', { name: 'Line details' })).toContainText('hostname')
-    await expectAccessible(page)
+    await expectAccessibleInBothThemes(page)
+    await goTo(page, 'journal')
+    await expect(log(page)).toHaveCount(0)
   })
-}
 
-test('a filter that nothing meets, a pod that is not there and a pattern that is none say so', async ({
-  page,
-  open,
-}) => {
-  await open()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
-  await openLogs(page, 'kind=apps/v1/deployments&ns=shop&name=cart')
-  await field(page, 'Filter lines').fill('no line says this')
-  await expect(page.getByRole('heading', { name: 'No matching lines' })).toBeVisible()
-  await page.getByRole('button', { name: /^Show all [\d,]+ lines$/ }).click()
-  await expect(lines(page).nth(5)).toBeVisible()
-  await page.getByRole('button', { name: 'Regex filter' }).click()
-  await field(page, 'Filter lines').fill('(a')
-  await expect(page.getByRole('alert')).toContainText('Invalid regular expression')
-  await expect(lines(page).nth(5)).toBeVisible()
+  await test.step('levels, columns, line details and timestamps work by mouse and keyboard at 1024 × 700', async () => {
+    await page.setViewportSize({ width: 1024, height: 700 })
+    await openLogs(page, 'kind=apps/v1/deployments&ns=shop&name=cart&tail=100')
+    const errors = page.getByRole('button', { name: /^error \d/ })
+    await errors.click()
+    const shownLevels = () =>
+      lines(page)
+        .locator('[aria-label]')
+        .evaluateAll(all => all.map(one => one.ariaLabel))
+    await expect.poll(async () => [...new Set(await shownLevels())]).toEqual(['error'])
+    await errors.click()
+
+    await page.getByRole('button', { name: 'View', exact: true }).click()
+    await page.getByRole('checkbox', { name: 'level', exact: true }).check()
+    await page.getByRole('checkbox', { name: 'msg', exact: true }).check()
+    await expectAccessible(page)
+    await page.keyboard.press('Escape')
+    await expect(log(page).getByRole('columnheader')).toHaveText(['time', 'source', 'level', 'level', 'msg'])
+    const cell = log(page).getByRole('gridcell', { name: 'request completed' }).first()
+    // A new line can move the log under the pointer, which opens the menu of another line.
+    await expect(async () => {
+      if (await page.getByRole('menu').isVisible()) await page.keyboard.press('Escape')
+      await cell.click({ button: 'right', timeout: 3000 })
+      await page.getByRole('menuitem', { name: 'Exclude msg = request completed' }).click({ timeout: 3000 })
+    }).toPass()
+    await expect(log(page).getByRole('gridcell', { name: 'request completed' })).toHaveCount(0)
+    await page.getByRole('button', { name: 'Remove condition msg is not request completed' }).click()
+    await cell.click()
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('region', { name: 'Line details' })).toContainText('responseTime')
+    await page.keyboard.press('Escape')
+    await expect(log(page)).toBeFocused()
+    await page.keyboard.press('T')
+    await page.keyboard.press('T')
+    await expect(page).toHaveURL(/time=full/)
+    await expect(lines(page).nth(3)).toContainText(/\d{4}-\d\d-\d\dT/)
+  })
 })
 
 const hostileLog = [

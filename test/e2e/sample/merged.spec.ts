@@ -2,7 +2,8 @@ import type { Page } from '@playwright/test'
 import type { AppOptions } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { type Fleet, startFleet } from '../fleet.ts'
-import { openPods } from '../navigation.ts'
+import { goTo, openPods } from '../navigation.ts'
+import { expectAccessibleInBothThemes } from '../themes.ts'
 
 let fleet: Fleet
 
@@ -42,148 +43,144 @@ async function openFleet(page: Page, open: Open, ...names: readonly string[]): P
 const strip = (page: Page) => page.getByRole('region', { name: 'Context status' })
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 
-test('one list over several contexts, each told in words while the others are live', async ({
-  page,
-  open,
-}) => {
+/** Removes the other contexts and the filter from the list. */
+async function showHomeOnly(page: Page): Promise<void> {
+  await goTo(page, 'l/core/v1/pods')
+  await expect(strip(page)).toHaveCount(0)
+}
+
+test('a merged list with failing contexts', async ({ page, open }) => {
   await openFleet(page, open, 'east', 'west', 'dead', 'login', 'denied', 'lacking', 'silent')
-  await page.keyboard.press('ControlOrMeta+1')
-  await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
-  await page.getByRole('button', { name: /^Contexts: east/ }).focus()
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('dialog', { name: 'Contexts in this list' })).toBeVisible()
-  await expectAccessible(page)
-  await page.getByRole('button', { name: 'Select open contexts' }).focus()
-  await page.keyboard.press('Enter')
-  await page.keyboard.press('Escape')
-  await expect(page.getByRole('contentinfo')).toContainText('70 rows')
-  await expect(page.getByRole('contentinfo')).toContainText('some data not live')
-  await expect(strip(page)).toContainText('Live updates from 2 of 7 contexts')
-  await strip(page).getByRole('button').first().focus()
-  await page.keyboard.press('Enter')
-  const line = (name: string) => strip(page).getByRole('listitem').filter({ hasText: name })
-  await expect(line('dead')).toContainText('unreachable')
-  await expect(line('dead')).toContainText('refused')
-  await expect(line('login')).toContainText('login required')
-  await expect(line('denied')).toContainText('forbidden')
-  await expect(line('lacking')).toContainText('kind not served')
-  await expect(line('silent')).toContainText(/connecting|unreachable/)
-  await expect(line('east')).toContainText('live')
-  await expectAccessible(page)
-  await strip(page).getByRole('button', { name: 'Remove dead' }).press('Enter')
-  await expect(line('dead')).toHaveCount(0)
-  expect(page.url()).not.toContain('with=dead')
-})
 
-test('a merged list has an address, filters by context, and opens an object in its own context', async ({
-  page,
-  open,
-}) => {
-  await openFleet(page, open, 'east', 'west')
-  await expect(page).toHaveURL(/#\/c\/.*\/l\/core\/v1\/pods/)
-  const west = new URL(page.url()).hash
-  const idOf = (hash: string) => decodeURIComponent(hash.split('/')[2] ?? '')
-  await page.keyboard.press('ControlOrMeta+1')
-  await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
-  const east = new URL(page.url()).hash
-  await page.evaluate(
-    ([hash, id]) => {
-      location.hash = `${hash}?with=${encodeURIComponent(id ?? '')}`
-    },
-    [east.split('?')[0], idOf(west)],
-  )
-  await expect(page.getByRole('contentinfo')).toContainText('70 rows')
-  await expect(pods(page).getByRole('columnheader', { name: 'Context' })).toBeVisible()
-  await page.keyboard.press('/')
-  await page.keyboard.type('context=west')
-  await expect(page.getByRole('contentinfo')).toContainText('30 match')
-  await page.keyboard.press('Enter')
-  await page.keyboard.press('j')
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
-  expect(idOf(new URL(page.url()).hash)).toBe(idOf(west))
-  await page.keyboard.press('[')
-  await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('context=west')
-  await expect(page.getByRole('contentinfo')).toContainText('30 match')
-})
-
-test('a context that is not open joins only when asked, and is contacted only then', async ({
-  page,
-  open,
-}) => {
-  await openFleet(page, open, 'east')
-  await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
-  const rail = page.getByRole('navigation', { name: 'Contexts' })
-  await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
-  await page.keyboard.type('aslee')
-  await expect(rail.getByRole('button', { name: /asleep/ })).toHaveCount(0)
-  await page.getByRole('button', { name: 'Open asleep and add it to this list' }).press('Enter')
-  await page.keyboard.press('Escape')
-  await expect(rail.getByRole('button', { name: /asleep/ })).toBeVisible()
-  await expect(page.getByRole('contentinfo')).toContainText('50 rows')
-  await expect(strip(page)).toContainText('Live updates from all 2 contexts')
-})
-
-test('the home of a merged list may be closed: the others go on, and it can be opened again', async ({
-  page,
-  open,
-}) => {
-  await openFleet(page, open, 'east', 'west')
-  await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
-  await page.getByRole('button', { name: 'Select open contexts' }).press('Enter')
-  await page.keyboard.press('Escape')
-  await expect(strip(page)).toContainText('Live updates from all 2 contexts')
-  const merged = new URL(page.url()).hash
-  await page
-    .getByRole('navigation', { name: 'Contexts' })
-    .getByRole('button', { name: 'west' })
-    .press('Delete')
-  await page.evaluate(hash => {
-    location.hash = hash
-  }, merged)
-  await expect(strip(page)).toContainText('Live updates from 1 of 2 contexts')
-  await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
-  await expect(strip(page)).toContainText('not open')
-  await strip(page).getByRole('button', { name: 'Open west' }).press('Enter')
-  await expect(strip(page)).toContainText('Live updates from all 2 contexts')
-  await expect(page.getByRole('contentinfo')).toContainText('70 rows')
-})
-
-for (const scheme of ['light', 'dark'] as const)
-  test(`a merged list is accessible in the ${scheme} theme at 1024 × 700`, async ({ page, open }) => {
-    await page.setViewportSize({ width: 1024, height: 700 })
-    await page.emulateMedia({ colorScheme: scheme })
-    await openFleet(page, open, 'east', 'dead', 'denied')
+  await test.step('shows the status of each context while the others stay live', async () => {
     await page.keyboard.press('ControlOrMeta+1')
+    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    await page.getByRole('button', { name: /^Contexts: east/ }).focus()
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('dialog', { name: 'Contexts in this list' })).toBeVisible()
+    await expectAccessible(page)
+    await page.getByRole('button', { name: 'Select open contexts' }).focus()
+    await page.keyboard.press('Enter')
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('contentinfo')).toContainText('70 rows')
+    await expect(page.getByRole('contentinfo')).toContainText('some data not live')
+    await expect(strip(page)).toContainText('Live updates from 2 of 7 contexts')
+    await strip(page).getByRole('button').first().focus()
+    await page.keyboard.press('Enter')
+    const line = (name: string) => strip(page).getByRole('listitem').filter({ hasText: name })
+    await expect(line('dead')).toContainText('unreachable')
+    await expect(line('dead')).toContainText('refused')
+    await expect(line('login')).toContainText('login required')
+    await expect(line('denied')).toContainText('forbidden')
+    await expect(line('lacking')).toContainText('kind not served')
+    await expect(line('silent')).toContainText(/connecting|unreachable/)
+    await expect(line('east')).toContainText('live')
+    await expectAccessible(page)
+    await strip(page).getByRole('button', { name: 'Remove dead' }).press('Enter')
+    await expect(line('dead')).toHaveCount(0)
+    expect(page.url()).not.toContain('with=dead')
+  })
+
+  await test.step('is accessible in both themes at 1024 × 700', async () => {
+    await page.setViewportSize({ width: 1024, height: 700 })
+    await showHomeOnly(page)
     await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
-    await page.getByRole('button', { name: 'Select open contexts' }).press('Enter')
+    for (const name of ['dead', 'denied']) await page.getByRole('option', { name }).click()
     await page.keyboard.press('Escape')
     await expect(strip(page)).toContainText('Live updates from 1 of 3 contexts')
     await expect(strip(page).getByRole('listitem')).toHaveCount(2)
     const toolbar = await page.getByRole('toolbar', { name: 'Pods toolbar' }).boundingBox()
     expect(toolbar?.height, 'the toolbar fits on one line').toBeLessThan(50)
-    await expectAccessible(page)
+    await expectAccessibleInBothThemes(page)
+  })
+})
+
+test('choosing the contexts of a merged list', async ({ page, open }) => {
+  await openFleet(page, open, 'east', 'west')
+
+  await test.step('has a URL, filters by context, and opens an object in its own context', async () => {
+    await expect(page).toHaveURL(/#\/c\/.*\/l\/core\/v1\/pods/)
+    const west = new URL(page.url()).hash
+    const idOf = (hash: string) => decodeURIComponent(hash.split('/')[2] ?? '')
+    await page.keyboard.press('ControlOrMeta+1')
+    await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
+    const east = new URL(page.url()).hash
+    await page.evaluate(
+      ([hash, id]) => {
+        location.hash = `${hash}?with=${encodeURIComponent(id ?? '')}`
+      },
+      [east.split('?')[0], idOf(west)],
+    )
+    await expect(page.getByRole('contentinfo')).toContainText('70 rows')
+    await expect(pods(page).getByRole('columnheader', { name: 'Context' })).toBeVisible()
+    await page.keyboard.press('/')
+    await page.keyboard.type('context=west')
+    await expect(page.getByRole('contentinfo')).toContainText('30 match')
+    await page.keyboard.press('Enter')
+    await page.keyboard.press('j')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
+    expect(idOf(new URL(page.url()).hash)).toBe(idOf(west))
+    await page.keyboard.press('[')
+    await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('context=west')
+    await expect(page.getByRole('contentinfo')).toContainText('30 match')
+    await showHomeOnly(page)
   })
 
-test('contexts are ticked from the field by Enter and the arrow, and the focus stays', async ({
-  page,
-  open,
-}) => {
-  await openFleet(page, open, 'west', 'east')
-  await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
-  const button = page.getByRole('button', { name: /^Contexts: east/ })
-  await button.press('Enter')
-  await page.keyboard.type('west')
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('option', { name: 'west' })).toHaveAttribute('aria-selected', 'true')
-  await expect(page.getByRole('textbox', { name: 'Find a context' })).toBeFocused()
-  await page.keyboard.press('ArrowDown')
-  await expect(page.getByRole('option', { name: 'west' })).toBeFocused()
-  await page.keyboard.press('Space')
-  await expect(page.getByRole('option', { name: 'west' })).toHaveAttribute('aria-selected', 'false')
-  await page.getByRole('textbox', { name: 'Find a context' }).fill('asle')
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('button', { name: 'Open asleep and add it to this list' })).toBeFocused()
-  await page.keyboard.press('Escape')
-  await expect(button).toBeFocused()
+  await test.step('Enter and the arrow keys select contexts from the search field, which keeps the focus', async () => {
+    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    const button = page.getByRole('button', { name: /^Contexts: east/ })
+    await button.press('Enter')
+    await page.keyboard.type('west')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('option', { name: 'west' })).toHaveAttribute('aria-selected', 'true')
+    await expect(page.getByRole('textbox', { name: 'Find a context' })).toBeFocused()
+    await page.keyboard.press('ArrowDown')
+    await expect(page.getByRole('option', { name: 'west' })).toBeFocused()
+    await page.keyboard.press('Space')
+    await expect(page.getByRole('option', { name: 'west' })).toHaveAttribute('aria-selected', 'false')
+    await page.getByRole('textbox', { name: 'Find a context' }).fill('asle')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('button', { name: 'Open asleep and add it to this list' })).toBeFocused()
+    await page.keyboard.press('Escape')
+    await expect(button).toBeFocused()
+  })
+
+  await test.step('stays live when its home context is closed, and can reopen that context', async () => {
+    await page.keyboard.press('ControlOrMeta+2')
+    await openPods(page)
+    await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
+    await page.getByRole('button', { name: 'Select open contexts' }).press('Enter')
+    await page.keyboard.press('Escape')
+    await expect(strip(page)).toContainText('Live updates from all 2 contexts')
+    const merged = new URL(page.url()).hash
+    await page
+      .getByRole('navigation', { name: 'Contexts' })
+      .getByRole('button', { name: 'west' })
+      .press('Delete')
+    await page.evaluate(hash => {
+      location.hash = hash
+    }, merged)
+    await expect(strip(page)).toContainText('Live updates from 1 of 2 contexts')
+    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    await expect(strip(page)).toContainText('not open')
+    await strip(page).getByRole('button', { name: 'Open west' }).press('Enter')
+    await expect(strip(page)).toContainText('Live updates from all 2 contexts')
+    await expect(page.getByRole('contentinfo')).toContainText('70 rows')
+    await page.keyboard.press('ControlOrMeta+1')
+    await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
+  })
+
+  await test.step('opens and adds a closed context only on request', async () => {
+    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    const rail = page.getByRole('navigation', { name: 'Contexts' })
+    await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
+    await page.keyboard.type('aslee')
+    await expect(rail.getByRole('button', { name: /asleep/ })).toHaveCount(0)
+    await page.getByRole('button', { name: 'Open asleep and add it to this list' }).press('Enter')
+    await page.keyboard.press('Escape')
+    await expect(rail.getByRole('button', { name: /asleep/ })).toBeVisible()
+    await expect(page.getByRole('contentinfo')).toContainText('50 rows')
+    await expect(strip(page)).toContainText('Live updates from all 2 contexts')
+  })
 })

@@ -24,91 +24,115 @@ async function runInPalette(page: Page, text: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('lands on Overview with a sidebar that fits 1440×900', async ({ page, open }) => {
+test('the sidebar and preview tabs', async ({ page, open }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await open()
-  await expect(page).toHaveURL(/#\/c\/sample\/overview$/)
-  await expect(sidebar(page).getByRole('link')).toHaveText([
-    /^Overview/,
-    'Map',
-    'Policies',
-    'Webhooks',
-    'Trace',
-    /^Findings/,
-    'Access',
-    'Network',
-    'Pods',
-    'Deployments',
-    'Helm releases',
-  ])
-  await expect(sidebar(page).getByRole('button', { expanded: true })).toHaveCount(0)
-  expect(await sidebar(page).evaluate(nav => nav.scrollHeight - nav.clientHeight)).toBe(0)
-  await expectAccessible(page)
-})
 
-test('views are grouped under their sidebar entry and keep their old addresses', async ({ page, open }) => {
-  await open()
-  for (const [entry, paths] of Object.entries({
-    Overview: { Overview: 'overview', Events: 'events', Usage: 'usage' },
-    Policies: {
-      Policies: 'policies',
-      Coverage: 'coverage',
-      Violations: 'audit',
-      Playground: 'scratchpad',
-      Clusters: 'fleet',
-    },
-    Changes: { Drafts: 'drafts', History: 'journal' },
-  })) {
-    await openInSidebar(page, ...(entry === 'Changes' ? ['Tools', entry] : [entry]))
-    await expect(sectionTabs(page).getByRole('link')).toHaveText(Object.keys(paths))
-    for (const [title, path] of Object.entries(paths)) {
-      await openSection(page, title)
-      await expect(page).toHaveURL(new RegExp(`/${path}($|\\?)`))
-      await expect(sidebar(page).locator('[aria-current]')).toHaveAttribute('title', entry)
-      await expect(tabs(page)).toHaveText([new RegExp(`^${title}`)])
+  await test.step('lands on Overview with a sidebar that fits 1440×900', async () => {
+    await expect(page).toHaveURL(/#\/c\/sample\/overview$/)
+    await expect(sidebar(page).getByRole('link')).toHaveText([
+      /^Overview/,
+      'Map',
+      'Policies',
+      'Webhooks',
+      'Trace',
+      /^Findings/,
+      'Access',
+      'Network',
+      'Pods',
+      'Deployments',
+      'Helm releases',
+    ])
+    await expect(sidebar(page).getByRole('button', { expanded: true })).toHaveCount(0)
+    expect(await sidebar(page).evaluate(nav => nav.scrollHeight - nav.clientHeight)).toBe(0)
+    await expectAccessible(page)
+  })
+
+  await test.step('views are grouped under their sidebar entry and keep their old addresses', async () => {
+    for (const [entry, paths] of Object.entries({
+      Overview: { Overview: 'overview', Events: 'events', Usage: 'usage' },
+      Policies: {
+        Policies: 'policies',
+        Coverage: 'coverage',
+        Violations: 'audit',
+        Playground: 'scratchpad',
+        Clusters: 'fleet',
+      },
+      Changes: { Drafts: 'drafts', History: 'journal' },
+    })) {
+      await openInSidebar(page, ...(entry === 'Changes' ? ['Tools', entry] : [entry]))
+      await expect(sectionTabs(page).getByRole('link')).toHaveText(Object.keys(paths))
+      for (const [title, path] of Object.entries(paths)) {
+        await openSection(page, title)
+        await expect(page).toHaveURL(new RegExp(`/${path}($|\\?)`))
+        await expect(sidebar(page).locator('[aria-current]')).toHaveAttribute('title', entry)
+        await expect(tabs(page)).toHaveText([new RegExp(`^${title}`)])
+      }
     }
-  }
+  })
+
+  await test.step('the sidebar does not restore a filter that came from a link', async () => {
+    await goTo(page, 'l/apps/v1/deployments?q=is%3Adegraded')
+    const filter = page.getByRole('textbox', { name: 'Filter Deployments' })
+    await expect(filter).toHaveValue('is:degraded')
+    await openInSidebar(page, 'Pods')
+    await openInSidebar(page, 'Deployments')
+    await expect(filter).toHaveValue('')
+  })
+
+  await test.step('reuses the preview tab until it is kept', async () => {
+    await openInSidebar(page, 'Pods')
+    await page.getByRole('textbox', { name: 'Filter Pods' }).fill('ledger')
+    await expect(page).toHaveURL(/q=ledger/)
+    await openInSidebar(page, 'Networking', 'Services')
+    await expect(tabs(page)).toHaveText(['Services'])
+    await openInSidebar(page, 'Pods')
+    await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('ledger')
+
+    await keepTab(page)
+    await sidebar(page).getByRole('link', { name: 'Webhooks' }).dblclick()
+    await openInSidebar(page, 'Findings')
+    await runInPalette(page, 'pin tab')
+    await openInSidebar(page, 'Overview')
+    await expect(tabs(page)).toHaveText(['Pods', 'Webhooks', 'Findings', 'Overview'])
+    await expect(openTabs(page).locator('[data-preview]')).toHaveText(['Overview'])
+  })
 })
 
-test('reuses the preview tab until it is kept', async ({ page, open }) => {
+test('tabs and the dock', async ({ page, open }) => {
   await open()
-  await openInSidebar(page, 'Pods')
-  await page.getByRole('textbox', { name: 'Filter Pods' }).fill('ledger')
-  await expect(page).toHaveURL(/q=ledger/)
-  await openInSidebar(page, 'Networking', 'Services')
-  await expect(tabs(page)).toHaveText(['Services'])
-  await openInSidebar(page, 'Pods')
-  await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('ledger')
 
-  await keepTab(page)
-  await sidebar(page).getByRole('link', { name: 'Webhooks' }).dblclick()
-  await openInSidebar(page, 'Findings')
-  await runInPalette(page, 'pin tab')
-  await openInSidebar(page, 'Overview')
-  await expect(tabs(page)).toHaveText(['Pods', 'Webhooks', 'Findings', 'Overview'])
-  await expect(openTabs(page).locator('[data-preview]')).toHaveText(['Overview'])
-})
+  await test.step('editing keeps a tab', async () => {
+    await goTo(page, 'scratchpad')
+    await page.locator('[data-view-active] .cm-content[contenteditable=true]').first().click()
+    await page.keyboard.type('1 + 1')
+    await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
+    await expect(page.getByRole('heading', { name: 'web', level: 1 })).toBeVisible()
+    await page.keyboard.press('e')
+    await expect(tabs(page)).toHaveText(['Playground', /^web.*Deployment$/, /edit$/])
+    await expect(openTabs(page).locator('[data-preview]')).toHaveCount(0)
+  })
 
-test('the sidebar does not restore a filter that came from a link', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'l/apps/v1/deployments?q=is%3Adegraded')
-  const filter = page.getByRole('textbox', { name: 'Filter Deployments' })
-  await expect(filter).toHaveValue('is:degraded')
-  await openInSidebar(page, 'Pods')
-  await openInSidebar(page, 'Deployments')
-  await expect(filter).toHaveValue('')
-})
-
-test('editing keeps a tab', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'scratchpad')
-  await page.locator('[data-view-active] .cm-content[contenteditable=true]').first().click()
-  await page.keyboard.type('1 + 1')
-  await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
-  await expect(page.getByRole('heading', { name: 'web', level: 1 })).toBeVisible()
-  await page.keyboard.press('e')
-  await expect(tabs(page)).toHaveText(['Playground', /^web.*Deployment$/, /edit$/])
-  await expect(openTabs(page).locator('[data-preview]')).toHaveCount(0)
+  await test.step('the view and the dock both show log lines at 1024×700', async () => {
+    await page.setViewportSize({ width: 1024, height: 700 })
+    await openPods(page)
+    await page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1).click()
+    await page.keyboard.press('l')
+    const dock = page.getByRole('region', { name: 'Dock' })
+    await goTo(page, 'o/apps/v1/deployments/shop/web/logs')
+    for (const part of [page.locator('[data-view-active]'), dock]) {
+      const lines = part.getByRole('grid')
+      await expect(lines).toBeInViewport({ ratio: 1 })
+      // Six lines of 20 pixels.
+      await expect.poll(() => lines.evaluate(grid => grid.clientHeight)).toBeGreaterThanOrEqual(120)
+    }
+    await runInPalette(page, 'port forwards')
+    const hasMarker = () =>
+      dock
+        .getByRole('tab')
+        .evaluateAll(all => all.map(tab => getComputedStyle(tab.parentElement ?? tab).boxShadow !== 'none'))
+    await expect.poll(hasMarker).toEqual([false, true])
+  })
 })
 
 test("lists start in the kubeconfig's namespace unless the user chose otherwise", async ({ page, open }) => {
@@ -145,11 +169,7 @@ test('kinds with the same name show their API group', async ({ page, open }) => 
   const groups = ['cluster.x-k8s.io', 'postgresql.cnpg.io']
   const objects = groups.map(group => `apiVersion: ${group}/v1\nkind: Cluster\nmetadata: { name: main }\n`)
   await writeFile(file, objects.join('---\n'))
-  await open()
-  await expect(page).toHaveURL(/overview$/)
-  await runInPalette(page, 'open snapshot')
-  await page.getByRole('dialog').getByRole('combobox').fill(file)
-  await page.keyboard.press('ControlOrMeta+Enter')
+  await open({ args: ['--snapshot', file] })
   await expect(page.getByRole('heading', { name: 'clusters.yaml', level: 1 })).toBeAttached()
   for (const group of groups) {
     await openInSidebar(page, 'Custom resources', group, `Clusters · ${group}`)
@@ -181,26 +201,4 @@ test('stored key overrides replace the default keys', async ({ page, open }) => 
   await expect(page).toHaveURL(/summary$/)
   await page.keyboard.press('ControlOrMeta+p')
   await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
-})
-
-test('the view and the dock both show log lines at 1024×700', async ({ page, open }) => {
-  await page.setViewportSize({ width: 1024, height: 700 })
-  await open()
-  await openPods(page)
-  await page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1).click()
-  await page.keyboard.press('l')
-  const dock = page.getByRole('region', { name: 'Dock' })
-  await goTo(page, 'o/apps/v1/deployments/shop/web/logs')
-  for (const part of [page.locator('[data-view-active]'), dock]) {
-    const lines = part.getByRole('grid')
-    await expect(lines).toBeInViewport({ ratio: 1 })
-    // Six lines of 20 pixels.
-    await expect.poll(() => lines.evaluate(grid => grid.clientHeight)).toBeGreaterThanOrEqual(120)
-  }
-  await runInPalette(page, 'port forwards')
-  const hasMarker = () =>
-    dock
-      .getByRole('tab')
-      .evaluateAll(all => all.map(tab => getComputedStyle(tab.parentElement ?? tab).boxShadow !== 'none'))
-  await expect.poll(hasMarker).toEqual([false, true])
 })

@@ -31,148 +31,144 @@ async function openYaml(page: Page, key = 'y'): Promise<void> {
   await pods.getByRole('row').nth(2).waitFor()
   await pods.focus()
   await page.keyboard.press(key)
-  await page.locator('.cm-content').waitFor()
+  await page.locator('[data-view-active] .cm-content').waitFor()
 }
 
-test('every section is reached by keyboard, has an address and nothing that axe finds', async ({
-  page,
-  open,
-}) => {
-  // Ten runs of the accessibility checker.
-  await open({ kubeconfig: await kubeconfigWith(['a-prod', 'b-dev']) })
-  await page.getByRole('button', { name: 'Settings' }).press('Enter')
-  const nav = page.getByRole('navigation', { name: 'Settings' })
-  for (const title of [
-    'Appearance',
-    'Kubeconfig files',
-    'Contexts',
-    'Editor',
-    'Compare',
-    'Policy engines',
-    'Shortcuts',
-    'Storage',
-    'About',
-  ]) {
-    await nav.getByRole('link', { name: title, exact: true }).press('Enter')
-    await expect(page.getByRole('heading', { level: 2, name: title, exact: true })).toBeVisible()
-    await expectAccessible(page)
-    if (title !== 'Policy engines') continue
-    await page.getByRole('textbox', { name: 'Path to opa' }).fill('/opt/opa')
-    await page.getByRole('button', { name: 'Save' }).press('Enter')
-    await expect(page.getByText('Saved', { exact: true })).toBeVisible()
-  }
-  await page.getByRole('button', { name: 'Third-party licenses' }).press('Enter')
-  await expect(page.getByRole('region', { name: 'Licenses' })).toContainText('react')
-  await expectAccessible(page)
-  await page.getByRole('button', { name: 'Back', exact: true }).click()
-  await expect(page.getByRole('heading', { level: 2, name: 'Storage' })).toBeVisible()
-})
-
-test('at 200 % zoom and at 1024 × 700 nothing is cut off', async ({ page, open }) => {
-  await open({ kubeconfig: await kubeconfigWith(['a-prod']) })
-  for (const size of [
-    { width: 512, height: 350 },
-    { width: 1024, height: 700 },
-  ]) {
-    await page.setViewportSize(size)
-    for (const section of ['kubeconfig', 'contexts', 'compare', 'shortcuts', 'storage']) {
-      await goTo(page, section)
-      await page.getByRole('heading', { level: 2 }).first().waitFor()
-      const wide = await page.evaluate(() =>
-        [...document.querySelectorAll('main *')]
-          .filter(
-            element =>
-              element.scrollWidth > element.clientWidth + 1 && getComputedStyle(element).overflowX === 'auto',
-          )
-          .map(element => element.className),
-      )
-      expect(wide).toEqual([])
-    }
-  }
-})
-
-test('a pattern shows whom it would protect before it is added, and then protects them', async ({
-  page,
-  open,
-}) => {
+test('the Settings sections', async ({ page, open }) => {
   await open({ kubeconfig: await kubeconfigWith(['eu-prod', 'us-prod', 'dev']) })
-  await goTo(page, 'contexts')
-  await page.getByRole('textbox', { name: 'Read-only pattern' }).fill('*prod')
-  await expect(page.getByText('2 contexts: eu-prod, us-prod')).toBeVisible()
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('list', { name: 'Read-only patterns' })).toContainText('*prod')
-  await page.getByRole('button', { name: 'All contexts' }).click()
-  const grid = page.getByRole('grid', { name: 'Contexts' })
-  await expect(grid.getByRole('row', { name: /^eu-prod read-only/ })).toBeVisible()
-  await expect(grid.getByRole('row', { name: /^dev read-only/ })).toHaveCount(0)
+
+  await test.step('every section is reachable by keyboard, has a URL and is accessible', async () => {
+    await page.getByRole('button', { name: 'Settings' }).press('Enter')
+    const nav = page.getByRole('navigation', { name: 'Settings' })
+    for (const title of [
+      'Appearance',
+      'Kubeconfig files',
+      'Contexts',
+      'Editor',
+      'Compare',
+      'Policy engines',
+      'Shortcuts',
+      'Storage',
+      'About',
+    ]) {
+      await nav.getByRole('link', { name: title, exact: true }).press('Enter')
+      await expect(page.getByRole('heading', { level: 2, name: title, exact: true })).toBeVisible()
+      await expectAccessible(page)
+      if (title !== 'Policy engines') continue
+      await page.getByRole('textbox', { name: 'Path to opa' }).fill('/opt/opa')
+      await page.getByRole('button', { name: 'Save' }).press('Enter')
+      await expect(page.getByText('Saved', { exact: true })).toBeVisible()
+    }
+    await page.getByRole('button', { name: 'Third-party licenses' }).press('Enter')
+    await expect(page.getByRole('region', { name: 'Licenses' })).toContainText('react')
+    await expectAccessible(page)
+    await page.getByRole('button', { name: 'Back', exact: true }).click()
+    await expect(page.getByRole('heading', { level: 2, name: 'Storage' })).toBeVisible()
+  })
+
+  await test.step('a read-only pattern previews its matches, and applies after it is added', async () => {
+    await goTo(page, 'contexts')
+    await page.getByRole('textbox', { name: 'Read-only pattern' }).fill('*prod')
+    await expect(page.getByText('2 contexts: eu-prod, us-prod')).toBeVisible()
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('list', { name: 'Read-only patterns' })).toContainText('*prod')
+    await page.getByRole('button', { name: 'All contexts' }).click()
+    const grid = page.getByRole('grid', { name: 'Contexts' })
+    await expect(grid.getByRole('row', { name: /^eu-prod read-only/ })).toBeVisible()
+    await expect(grid.getByRole('row', { name: /^dev read-only/ })).toHaveCount(0)
+  })
+
+  await test.step('nothing is cut off at 200% zoom or at 1024 × 700', async () => {
+    for (const size of [
+      { width: 512, height: 350 },
+      { width: 1024, height: 700 },
+    ]) {
+      await page.setViewportSize(size)
+      for (const section of ['kubeconfig', 'contexts', 'compare', 'shortcuts', 'storage']) {
+        await goTo(page, section)
+        await page.getByRole('heading', { level: 2 }).first().waitFor()
+        const wide = await page.evaluate(() =>
+          [...document.querySelectorAll('main *')]
+            .filter(
+              element =>
+                element.scrollWidth > element.clientWidth + 1 &&
+                getComputedStyle(element).overflowX === 'auto',
+            )
+            .map(element => element.className),
+        )
+        expect(wide).toEqual([])
+      }
+    }
+  })
 })
 
-test('what is chosen for the editor acts on the YAML', async ({ page, open }) => {
+test('editor and shortcut settings', async ({ page, open }) => {
   await open()
-  await openPods(page)
-  await openYaml(page)
-  const content = page.locator('.cm-content')
-  await expect(content).not.toContainText('managedFields')
-  await expect(page.locator('.cm-line.guides').first()).toBeVisible()
-  const sizeOf = () => page.locator('.cm-editor').evaluate(element => getComputedStyle(element).fontSize)
-  expect(await sizeOf()).toBe('12px')
-  await goTo(page, 'editor')
-  await page.getByRole('checkbox', { name: 'Wrap long lines' }).press('Space')
-  await page.getByRole('checkbox', { name: 'Show indentation guides' }).press('Space')
-  await page.getByRole('checkbox', { name: /^Show managedFields/ }).press('Space')
-  await page.getByRole('button', { name: /Font size/ }).click()
-  await page.getByRole('option', { name: '16 px' }).click()
-  await page.goBack()
-  await expect(page.locator('.cm-lineWrapping')).toBeVisible()
-  await expect(page.locator('.cm-line.guides')).toHaveCount(0)
-  expect(await sizeOf()).toBe('16px')
-  await page.goBack()
-  const pods = page.getByRole('grid', { name: 'Pods' })
-  await pods.focus()
-  await page.keyboard.press('j')
-  await page.keyboard.press('j')
-  await page.keyboard.press('y')
-  await expect(page.locator('.cm-content').last()).toContainText('managedFields')
-})
 
-test('a shortcut that is moved acts, its old key does not, and a taken key is refused', async ({
-  page,
-  open,
-}) => {
-  await open()
-  await openPods(page)
-  await page.getByRole('grid', { name: 'Pods' }).waitFor()
-  await goTo(page, 'shortcuts')
-  await page.getByRole('button', { name: 'Change shortcut: YAML' }).press('Enter')
-  await page.keyboard.press('t')
-  await expect(page.getByRole('alert')).toContainText('already assigned to “Map”')
-  await expectAccessible(page)
-  // Esc leaves from the offer too, and Change asks anew.
-  await page.keyboard.press('Tab')
-  await page.keyboard.press('Tab')
-  await expect(page.getByRole('button', { name: 'Reassign' })).toBeFocused()
-  await page.keyboard.press('Escape')
-  const change = page.getByRole('button', { name: 'Change shortcut: YAML' })
-  await expect(change).toBeFocused()
-  await page.keyboard.press('Enter')
-  await change.press('Enter')
-  await expect(page.getByRole('button', { name: 'New shortcut: YAML' })).toBeFocused()
-  await page.keyboard.press('b')
-  await expect(change).toBeFocused()
-  await expect(page.getByRole('button', { name: 'Reset shortcut: YAML' })).toBeVisible()
-  await page.goBack()
-  const pods = page.getByRole('grid', { name: 'Pods' })
-  await pods.focus()
-  await page.keyboard.press('y')
-  await page.waitForTimeout(200)
-  await expect(page.locator('.cm-content')).toHaveCount(0)
-  await openYaml(page, 'b')
-  await page.keyboard.press('?')
-  await expect(page.getByRole('dialog').getByText('b', { exact: true }).first()).toBeAttached()
-  await page.keyboard.press('Escape')
-  await goTo(page, 'shortcuts')
-  await page.getByRole('button', { name: 'Reset all' }).click()
-  await expect(page.getByRole('button', { name: 'Reset shortcut: YAML' })).toHaveCount(0)
+  await test.step('editor settings apply to the YAML view', async () => {
+    await openPods(page)
+    await openYaml(page)
+    const content = page.locator('.cm-content')
+    await expect(content).not.toContainText('managedFields')
+    await expect(page.locator('.cm-line.guides').first()).toBeVisible()
+    const sizeOf = () => page.locator('.cm-editor').evaluate(element => getComputedStyle(element).fontSize)
+    expect(await sizeOf()).toBe('12px')
+    await goTo(page, 'editor')
+    await page.getByRole('checkbox', { name: 'Wrap long lines' }).press('Space')
+    await page.getByRole('checkbox', { name: 'Show indentation guides' }).press('Space')
+    await page.getByRole('checkbox', { name: /^Show managedFields/ }).press('Space')
+    await page.getByRole('button', { name: /Font size/ }).click()
+    await page.getByRole('option', { name: '16 px' }).click()
+    await page.goBack()
+    await expect(page.locator('.cm-lineWrapping')).toBeVisible()
+    await expect(page.locator('.cm-line.guides')).toHaveCount(0)
+    expect(await sizeOf()).toBe('16px')
+    await page.goBack()
+    const pods = page.getByRole('grid', { name: 'Pods' })
+    await pods.focus()
+    await page.keyboard.press('j')
+    await page.keyboard.press('j')
+    await page.keyboard.press('y')
+    await expect(page.locator('.cm-content').last()).toContainText('managedFields')
+  })
+
+  await test.step('a changed shortcut replaces the old key, and a key that is in use is rejected', async () => {
+    await openPods(page)
+    await page.getByRole('grid', { name: 'Pods' }).waitFor()
+    await goTo(page, 'shortcuts')
+    await page.getByRole('button', { name: 'Change shortcut: YAML' }).press('Enter')
+    await page.keyboard.press('t')
+    await expect(page.getByRole('alert')).toContainText('already assigned to “Map”')
+    await expectAccessible(page)
+    // Esc leaves from the offer too, and Change asks anew.
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Tab')
+    await expect(page.getByRole('button', { name: 'Reassign' })).toBeFocused()
+    await page.keyboard.press('Escape')
+    const change = page.getByRole('button', { name: 'Change shortcut: YAML' })
+    await expect(change).toBeFocused()
+    await page.keyboard.press('Enter')
+    await change.press('Enter')
+    await expect(page.getByRole('button', { name: 'New shortcut: YAML' })).toBeFocused()
+    await page.keyboard.press('b')
+    await expect(change).toBeFocused()
+    await expect(page.getByRole('button', { name: 'Reset shortcut: YAML' })).toBeVisible()
+    await page.goBack()
+    const pods = page.getByRole('grid', { name: 'Pods' })
+    await pods.focus()
+    await page.keyboard.press('y')
+    // Keys are handled in order, so the cheat sheet opens only after y has been ignored.
+    await page.keyboard.press('?')
+    await expect(page.getByRole('dialog').getByText('b', { exact: true }).first()).toBeAttached()
+    await expect(page).toHaveURL(/\/l\/core\/v1\/pods/)
+    await expect(page.locator('[data-view-active] .cm-content')).toHaveCount(0)
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await openYaml(page, 'b')
+    await goTo(page, 'shortcuts')
+    await page.getByRole('button', { name: 'Reset all' }).click()
+    await expect(page.getByRole('button', { name: 'Reset shortcut: YAML' })).toHaveCount(0)
+  })
 })
 
 test('what is stored is measured, cleared, and taken elsewhere', async ({ page, open }) => {
@@ -211,9 +207,8 @@ test('names to be typed, what comparisons leave out and drafts are seen and take
   page,
   open,
 }) => {
-  const app = await open({})
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
+  const app = await open()
+  await expect(page).toHaveURL(/overview$/)
   await goTo(page, 'contexts')
   await page.getByRole('textbox', { name: 'Pattern that requires confirmation' }).fill('*')
   await expect(page.getByRole('region', { name: 'Contexts that require typed confirmation' })).toContainText(

@@ -16,6 +16,7 @@ test.beforeAll(async () => {
     { name: 'north', pods: 20 },
   ])
 })
+test.afterEach(() => fleet.keep(['east', 'west', 'north']))
 test.afterAll(() => fleet.stop())
 
 async function openByName(page: Page, name: string): Promise<void> {
@@ -52,30 +53,56 @@ function placeIn(grid: Locator): Promise<{ readonly top: number; readonly active
   })
 }
 
-test('a context is found as it was left: filter, scroll, selection and focus', async ({ page, open }) => {
+test('lists keep their state', async ({ page, open }) => {
   await open({ kubeconfig: fleet.kubeconfig })
   await expect(listed(page)).toBeVisible()
-  await openByName(page, 'east')
-  await expect(page.getByRole('contentinfo')).toContainText('400 rows')
-  await page.keyboard.press('/')
-  await page.keyboard.type('running')
-  await page.keyboard.press('Enter')
-  for (let press = 0; press < 6; press++) await page.keyboard.press('PageDown')
-  await expect(page).toHaveURL(/row=\d+/)
-  await page.keyboard.press('Space')
-  await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
-  const before = await placeIn(pods(page))
-  expect(before.top).toBeGreaterThan(500)
-  await openByName(page, 'west')
-  await expect(page.getByRole('contentinfo')).toContainText('300 rows')
-  await page.keyboard.press('ControlOrMeta+1')
-  await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('running')
-  const after = await placeIn(pods(page))
-  expect(after.top).toBe(before.top)
-  expect(after.active).toBe(before.active)
-  expect(after.active).not.toBe('')
-  await expect(pods(page)).toBeFocused()
-  await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
+
+  await test.step('restores the filter, scroll position, selection and focus of a context', async () => {
+    await openByName(page, 'east')
+    await expect(page.getByRole('contentinfo')).toContainText('400 rows')
+    await page.keyboard.press('/')
+    await page.keyboard.type('running')
+    await page.keyboard.press('Enter')
+    for (let press = 0; press < 6; press++) await page.keyboard.press('PageDown')
+    await expect(page).toHaveURL(/row=\d+/)
+    await page.keyboard.press('Space')
+    await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
+    const before = await placeIn(pods(page))
+    expect(before.top).toBeGreaterThan(500)
+    await openByName(page, 'west')
+    await expect(page.getByRole('contentinfo')).toContainText('300 rows')
+    await page.keyboard.press('ControlOrMeta+1')
+    await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('running')
+    const after = await placeIn(pods(page))
+    expect(after.top).toBe(before.top)
+    expect(after.active).toBe(before.active)
+    expect(after.active).not.toBe('')
+    await expect(pods(page)).toBeFocused()
+    await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
+  })
+
+  await test.step('j starts at the first row, and returning to a kind restores its list', async () => {
+    await page.keyboard.press('ControlOrMeta+2')
+    await expect(page.getByRole('heading', { name: 'west', level: 1, exact: true })).toBeVisible()
+    // All of them: rows that come later stand before the first.
+    await expect(pods(page)).toHaveAttribute('aria-rowcount', '301')
+    await page.keyboard.press('j')
+    await expect(pods(page)).toBeFocused()
+    const active = await pods(page).getAttribute('aria-activedescendant')
+    await expect(page.locator(`[id="${active}"]`)).toHaveAttribute('aria-rowindex', '2')
+    await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
+    await page.getByRole('button', { name: 'Select open contexts' }).press('Enter')
+    await page.keyboard.press('Escape')
+    await page.keyboard.press('/')
+    await page.keyboard.type('running')
+    await expect(page).toHaveURL(/q=running/)
+    const left = new URL(page.url()).hash
+    await go(page, 'svc')
+    await expect(page).toHaveURL(/services/)
+    await go(page, 'pods')
+    await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('running')
+    expect(new URL(page.url()).hash).toBe(left)
+  })
 })
 
 test('tabs are moved, closed, closed together and opened again by keyboard', async ({ page, open }) => {
@@ -102,31 +129,6 @@ test('tabs are moved, closed, closed together and opened again by keyboard', asy
   await expect(page.getByRole('menu', { name: 'All tabs' })).toBeVisible()
   await expectAccessible(page)
   await page.keyboard.press('Escape')
-})
-
-test('the order of the rail is the reader’s own, and Ctrl with a number follows it', async ({
-  page,
-  open,
-}) => {
-  await open({ kubeconfig: fleet.kubeconfig })
-  await expect(listed(page)).toBeVisible()
-  for (const name of ['east', 'west', 'north']) await openByName(page, name)
-  const order = () =>
-    rail(page)
-      .getByRole('listitem')
-      .getByRole('button')
-      .evaluateAll(tiles => tiles.map(tile => tile.getAttribute('aria-label')))
-  await expect.poll(order).toEqual(['east', 'west', 'north'])
-  await rail(page).getByRole('button', { name: 'north' }).focus()
-  await page.keyboard.press('Alt+ArrowUp')
-  await expect.poll(order).toEqual(['east', 'north', 'west'])
-  await page.keyboard.press('Alt+ArrowUp')
-  await expect.poll(order).toEqual(['north', 'east', 'west'])
-  await page.keyboard.press('ControlOrMeta+2')
-  await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
-  await rail(page).getByRole('button', { name: 'west' }).press('Delete')
-  await expect.poll(order).toEqual(['north', 'east'])
-  await expectAccessible(page)
 })
 
 test('after a restart tabs, order and scroll are back, and nothing is contacted before it is asked', async ({
@@ -181,75 +183,61 @@ test('after a restart tabs, order and scroll are back, and nothing is contacted 
   }
 })
 
-test('a context that leaves its kubeconfig says so in its tab', async ({ page, open }) => {
-  const small = await startFleet([
-    { name: 'keeper', pods: 5 },
-    { name: 'leaver', pods: 5 },
-  ])
-  try {
-    await open({ kubeconfig: small.kubeconfig })
-    await expect(listed(page)).toBeVisible()
-    await openByName(page, 'leaver')
+test('opening, reordering and closing contexts', async ({ page, open }) => {
+  await open({ kubeconfig: fleet.kubeconfig })
+  await expect(listed(page)).toBeVisible()
+
+  await test.step('the focus follows navigation', async () => {
+    const view = page.locator('[data-view-active]')
+    await go(page, 'Create support bundle')
+    await expect(page).toHaveURL(/diagnostics/)
+    await expect(view).toBeFocused()
+    await go(page, 'All contexts')
+    // What is not open has its one button under the finger.
+    await openByName(page, 'north')
+    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    const address = new URL(page.url()).hash
+    await rail(page).getByRole('button', { name: 'north' }).press('Delete')
+    await page.evaluate(hash => {
+      location.hash = hash
+    }, address)
+    await expect(page.getByRole('button', { name: 'Open', exact: true })).toBeFocused()
+    await page.keyboard.press('Enter')
+    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+  })
+
+  await test.step('contexts can be reordered, and Ctrl with a number follows their order', async () => {
+    for (const name of ['east', 'west']) await openByName(page, name)
+    const order = () =>
+      rail(page)
+        .getByRole('listitem')
+        .getByRole('button')
+        .evaluateAll(tiles => tiles.map(tile => tile.getAttribute('aria-label')))
+    await expect.poll(order).toEqual(['north', 'east', 'west'])
+    await rail(page).getByRole('button', { name: 'west' }).focus()
+    await page.keyboard.press('Alt+ArrowUp')
+    await expect.poll(order).toEqual(['north', 'west', 'east'])
+    await page.keyboard.press('Alt+ArrowUp')
+    await expect.poll(order).toEqual(['west', 'north', 'east'])
+    await page.keyboard.press('ControlOrMeta+3')
+    await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
+    await rail(page).getByRole('button', { name: 'west' }).press('Delete')
+    await expect.poll(order).toEqual(['north', 'east'])
+    await expectAccessible(page)
+  })
+
+  await test.step('a tab reports that its context was removed from the kubeconfig', async () => {
+    await page.keyboard.press('ControlOrMeta+1')
+    await expect(page.getByRole('heading', { name: 'north', level: 1, exact: true })).toBeVisible()
     await expect(pods(page).getByRole('row').nth(2)).toBeVisible()
     const address = new URL(page.url()).hash
-    await rail(page).getByRole('button', { name: 'leaver' }).press('Delete')
-    await small.keep(['keeper'])
+    await rail(page).getByRole('button', { name: 'north' }).press('Delete')
+    await fleet.keep(['east', 'west'])
     await page.evaluate(hash => {
       location.hash = hash
     }, address)
     await expect(page.getByRole('heading', { name: 'Context not found' })).toBeVisible()
     await page.getByRole('button', { name: 'Close tabs' }).press('Enter')
     await expect(page.getByRole('grid', { name: 'Contexts' })).toBeVisible()
-  } finally {
-    await small.stop()
-  }
-})
-
-test('going to a kind again finds its list as it was left, and the first j its first row', async ({
-  page,
-  open,
-}) => {
-  await open({ kubeconfig: fleet.kubeconfig })
-  await expect(listed(page)).toBeVisible()
-  await openByName(page, 'east')
-  await openByName(page, 'west')
-  // All of them: rows that come later stand before the first.
-  await expect(pods(page)).toHaveAttribute('aria-rowcount', '301')
-  await page.keyboard.press('j')
-  await expect(pods(page)).toBeFocused()
-  const active = await pods(page).getAttribute('aria-activedescendant')
-  await expect(page.locator(`[id="${active}"]`)).toHaveAttribute('aria-rowindex', '2')
-  await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
-  await page.getByRole('button', { name: 'Select open contexts' }).press('Enter')
-  await page.keyboard.press('Escape')
-  await page.keyboard.press('/')
-  await page.keyboard.type('running')
-  await expect(page).toHaveURL(/q=running/)
-  const left = new URL(page.url()).hash
-  await go(page, 'svc')
-  await expect(page).toHaveURL(/services/)
-  await go(page, 'pods')
-  await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('running')
-  expect(new URL(page.url()).hash).toBe(left)
-})
-
-test('the focus follows to where one went', async ({ page, open }) => {
-  await open({ kubeconfig: fleet.kubeconfig })
-  await expect(listed(page)).toBeVisible()
-  const view = page.locator('[data-view-active]')
-  await go(page, 'Create support bundle')
-  await expect(page).toHaveURL(/diagnostics/)
-  await expect(view).toBeFocused()
-  await go(page, 'All contexts')
-  // What is not open has its one button under the finger.
-  await openByName(page, 'north')
-  await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
-  const address = new URL(page.url()).hash
-  await rail(page).getByRole('button', { name: 'north' }).press('Delete')
-  await page.evaluate(hash => {
-    location.hash = hash
-  }, address)
-  await expect(page.getByRole('button', { name: 'Open', exact: true })).toBeFocused()
-  await page.keyboard.press('Enter')
-  await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+  })
 })

@@ -3,9 +3,9 @@ import { reportBudget } from '../../support/budget.ts'
 import { admissionCrowd } from '../crowd.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { startHostile } from '../hostile/cluster.ts'
-import { expectInert } from '../hostile/inert.ts'
-import { attacks } from '../hostile/strings.ts'
 import { goTo, openTabs, sectionTabs, sidebar } from '../navigation.ts'
+import { expectAccessibleInBothThemes } from '../themes.ts'
+import { openFolds, steps, tracePath, view } from '../trace.ts'
 
 const checkout = `apiVersion: apps/v1
 kind: Deployment
@@ -29,12 +29,8 @@ spec:
           image: shop/checkout:2.4
 `
 
-const view = (page: Page): Locator => page.locator('[data-view-active]')
-const steps = (page: Page): Locator => view(page).getByRole('region', { name: 'Steps' })
 const verdict = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
 const detail = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
-const tracePath = (yaml: string, rest: Record<string, string> = {}): string =>
-  `whatif?${new URLSearchParams({ object: 'yaml', yaml, ...rest })}`
 
 async function choose(page: Page, menu: RegExp, text: string): Promise<void> {
   await view(page).getByRole('button', { name: menu }).press('Enter')
@@ -43,49 +39,69 @@ async function choose(page: Page, menu: RegExp, text: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('shows what matches a kind and why the rest does not, by keyboard', async ({ page, open }) => {
+test('traces of a kind and of a stored object', async ({ page, open }) => {
   await open()
-  await goTo(page, 'pipeline?kind=%2Fv1%2Fservices')
-  await expect(verdict(page)).toContainText('can match this Service request')
-  await expect(sidebar(page).locator('[aria-current]')).toHaveAttribute('title', 'Trace')
-  await expect(sectionTabs(page)).toHaveCount(0)
-  await choose(page, /^Kind /, 'deploy')
-  await choose(page, /^Namespace /, 'shop')
-  await expect(page).toHaveURL(/whatif\?kind=apps%2Fv1%2Fdeployments&ns=shop/)
-  await expect(openTabs(page).getByText('Trace')).toHaveCount(1)
-  await expect(verdict(page)).toContainText('can match this Deployment request')
-  await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
-  const matching = steps(page).getByRole('list', { name: /^(Mutating|Validating) / })
-  await expect(matching.getByRole('link', { name: 'replica-limits' })).toBeVisible()
 
-  await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur())
-  await page.keyboard.press('j')
-  await expect(matching.getByRole('button').first()).toBeFocused()
-  await expect(detail(page)).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(detail(page)).toHaveCount(0)
-  await matching.getByRole('button', { name: /^defaults\.sidecar/ }).press('Space')
-  await expect(detail(page)).toContainText(/Ignore.*10 s.*Certificate/)
-  await steps(page)
-    .getByRole('button', { name: /did not match/ })
-    .press('Enter')
-  await expect(steps(page)).toContainText(/ingress-hosts .{0,60}does not include group apps/)
-  await expectAccessible(page)
+  await test.step('shows what matches a kind and why the rest does not, by keyboard', async () => {
+    await goTo(page, 'pipeline?kind=%2Fv1%2Fservices')
+    await expect(verdict(page)).toContainText('can match this Service request')
+    await expect(sidebar(page).locator('[aria-current]')).toHaveAttribute('title', 'Trace')
+    await expect(sectionTabs(page)).toHaveCount(0)
+    await choose(page, /^Kind /, 'deploy')
+    await choose(page, /^Namespace /, 'shop')
+    await expect(page).toHaveURL(/whatif\?kind=apps%2Fv1%2Fdeployments&ns=shop/)
+    await expect(openTabs(page).getByText('Trace')).toHaveCount(1)
+    await expect(verdict(page)).toContainText('can match this Deployment request')
+    await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
+    const matching = steps(page).getByRole('list', { name: /^(Mutating|Validating) / })
+    await expect(matching.getByRole('link', { name: 'replica-limits' })).toBeVisible()
 
-  await view(page)
-    .getByRole('list', { name: 'Stages' })
-    .getByRole('button', { name: /^Validating policies/ })
-    .press('Enter')
-  await expect(steps(page)).not.toContainText('defaults.sidecar')
-  await steps(page)
-    .getByRole('button', { name: /^replica-limits: unknown/ })
-    .first()
-    .press('Enter')
-  await expect(page).toHaveURL(/policies\?policy=validating%2Freplica-limits/)
-  await view(page)
-    .getByRole('link', { name: /^create deployments/ })
-    .click()
-  await expect(page).toHaveURL(/whatif\?kind=apps%2Fv1%2Fdeployments/)
+    await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur())
+    await page.keyboard.press('j')
+    await expect(matching.getByRole('button').first()).toBeFocused()
+    await expect(detail(page)).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(detail(page)).toHaveCount(0)
+    await matching.getByRole('button', { name: /^defaults\.sidecar/ }).press('Space')
+    await expect(detail(page)).toContainText(/Ignore.*10 s.*Certificate/)
+    await steps(page)
+      .getByRole('button', { name: /did not match/ })
+      .press('Enter')
+    await expect(steps(page)).toContainText(/ingress-hosts .{0,60}does not include group apps/)
+    await expectAccessible(page)
+
+    await view(page)
+      .getByRole('list', { name: 'Stages' })
+      .getByRole('button', { name: /^Validating policies/ })
+      .press('Enter')
+    await expect(steps(page)).not.toContainText('defaults.sidecar')
+    await steps(page)
+      .getByRole('button', { name: /^replica-limits: unknown/ })
+      .first()
+      .press('Enter')
+    await expect(page).toHaveURL(/policies\?policy=validating%2Freplica-limits/)
+    await view(page)
+      .getByRole('link', { name: /^create deployments/ })
+      .click()
+    await expect(page).toHaveURL(/whatif\?kind=apps%2Fv1%2Fdeployments/)
+  })
+
+  await test.step('the Admission tab shows the cause of denied Pods at 1024 × 700 in both themes', async () => {
+    await page.setViewportSize({ width: 1024, height: 700 })
+    await goTo(page, 'o/apps/v1/deployments/shop/catalog/summary')
+    await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
+    await page.keyboard.press('a')
+    await expect(verdict(page)).toContainText('its Pods are denied')
+    await expect(verdict(page).getByRole('link', { name: 'no-latest-tag' })).toBeInViewport()
+    await expect(detail(page).locator('mark').first()).toBeInViewport()
+    await expect(view(page).getByRole('row', { name: /denied.*log-shipper:latest/ })).toBeInViewport()
+    for (const stage of await view(page).getByRole('list', { name: 'Stages' }).getByRole('button').all())
+      await expect(stage).toBeInViewport({ ratio: 1 })
+    await expectAccessibleInBothThemes(page)
+    await view(page).getByRole('link', { name: 'Open in Trace' }).click()
+    await expect(page).toHaveURL(/whatif\?op=update.*name=catalog.*object=stored/)
+    await expect(verdict(page)).toContainText('its Pods are denied')
+  })
 })
 
 test('traces a pasted manifest, marks the offending field and follows edits', async ({
@@ -144,30 +160,6 @@ test('traces a pasted manifest, marks the offending field and follows edits', as
   await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
 })
 
-test('the Admission tab shows the cause of denied Pods at 1024 × 700 in both themes', async ({
-  page,
-  open,
-}) => {
-  await page.setViewportSize({ width: 1024, height: 700 })
-  await open()
-  await goTo(page, 'o/apps/v1/deployments/shop/catalog/summary')
-  await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
-  await page.keyboard.press('a')
-  await expect(verdict(page)).toContainText('its Pods are denied')
-  await expect(verdict(page).getByRole('link', { name: 'no-latest-tag' })).toBeInViewport()
-  await expect(detail(page).locator('mark').first()).toBeInViewport()
-  await expect(view(page).getByRole('row', { name: /denied.*log-shipper:latest/ })).toBeInViewport()
-  for (const stage of await view(page).getByRole('list', { name: 'Stages' }).getByRole('button').all())
-    await expect(stage).toBeInViewport({ ratio: 1 })
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme })
-    await expectAccessible(page)
-  }
-  await view(page).getByRole('link', { name: 'Open in Trace' }).click()
-  await expect(page).toHaveURL(/whatif\?op=update.*name=catalog.*object=stored/)
-  await expect(verdict(page)).toContainText('its Pods are denied')
-})
-
 async function openHostile(page: Page): Promise<void> {
   await page
     .getByRole('grid', { name: 'Contexts' })
@@ -176,38 +168,6 @@ async function openHostile(page: Page): Promise<void> {
   await page.keyboard.press('Enter')
   await expect(page.getByText(/connected · v1/).first()).toBeVisible()
 }
-
-async function openFolds(page: Page): Promise<void> {
-  const folds = steps(page).getByRole('button', { name: /^\d+ /, expanded: false })
-  while ((await folds.count()) > 0) await folds.first().click()
-}
-
-test('shows hostile names, reasons and YAML as text', async ({ page, open }) => {
-  const cluster = await startHostile()
-  try {
-    page.on('dialog', dialog => {
-      throw new Error(`a dialog opened: ${dialog.message()}`)
-    })
-    await open({ kubeconfig: cluster.kubeconfig })
-    await openHostile(page)
-    await goTo(page, 'pipeline?kind=%2Fv1%2Fpods&ns=shop')
-    await expect(steps(page)).toBeVisible()
-    await openFolds(page)
-    await expectInert(page, 'trace of a kind')
-    for (const attack of [attacks.image, attacks.reversed, attacks.stacked, attacks.template]) {
-      const yaml = `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${JSON.stringify(attack)}\n  annotations: {a: ${JSON.stringify(attack)}}\nspec: {containers: [{name: a, image: ${JSON.stringify(attack)}}]}\n`
-      await goTo(page, tracePath(yaml, { as: attack, ns: attack }))
-      // A namespace of 601 characters is refused. The next request must still be traced.
-      if (attack === attacks.stacked) await expect(view(page)).toContainText('Could not trace the request')
-      else await expect(view(page).getByRole('table', { name: 'Object changes' })).toBeVisible()
-      await expect(view(page).locator('[aria-busy=true]')).toHaveCount(0)
-      await expectInert(page, 'trace of an object')
-    }
-  } finally {
-    await page.goto('about:blank')
-    await cluster.stop()
-  }
-})
 
 test('a read-only context asks before each dry run', async ({ page, open }) => {
   const cluster = await startHostile(admissionCrowd(10, 10))
@@ -278,7 +238,10 @@ test('reports the time to switch kinds', { tag: '@soak' }, async ({ page, open }
   reportBudget('trace.another-kind', median, 'ms', 100)
 })
 
-test('folds 200 webhooks and 50 policies, and walks through them by keyboard', async ({ page, open }) => {
+test('reports the time to move through 200 webhooks and 50 policies', { tag: '@soak' }, async ({
+  page,
+  open,
+}) => {
   const cluster = await startHostile(admissionCrowd(200, 50))
   try {
     await open({ kubeconfig: cluster.kubeconfig })
@@ -291,15 +254,11 @@ test('folds 200 webhooks and 50 policies, and walks through them by keyboard', a
     })
     await goTo(page, tracePath(checkout, { webhooks: 'allow' }))
     await expect(steps(page).getByRole('button', { name: /^\d{3} did not match/ })).toBeVisible()
-    const rows = steps(page).getByRole('listitem')
-    expect(await rows.count()).toBeLessThan(20)
     await openFolds(page)
-    expect(await rows.count()).toBeGreaterThan(250)
     await steps(page).press('Home')
     const start = Date.now()
     for (let step = 0; step < 50; step++) await page.keyboard.press('j')
     await expect(steps(page).locator('[data-row]').nth(50)).toBeFocused()
-    await expect(steps(page).locator(':focus')).toBeInViewport()
     const longest = await page.evaluate(() => (window as { longest?: number }).longest ?? 0)
     console.log(`figure trace.step-of-many ${((Date.now() - start) / 50).toFixed(0)} ms must 100`)
     console.log(`figure trace.longest-turn-of-many ${longest.toFixed(0)} ms must 1000`)

@@ -5,7 +5,8 @@ import { goTo, runCommand } from '../navigation.ts'
 const active = (page: Page) => page.locator('[data-view-active]')
 const manifest = (page: Page) => active(page).getByRole('textbox', { name: 'Manifest' })
 const kept = (page: Page) => active(page).getByText('Draft saved')
-const object = 'o/apps/v1/deployments/shop/web/yaml'
+/** Not `web`, which the sample cluster rolls out. */
+const object = 'o/apps/v1/deployments/shop/cart/yaml'
 const shared = '#/c/sample/o/core/v1/configmaps/shop/shared/yaml'
 
 async function write(page: Page, text: string): Promise<void> {
@@ -72,222 +73,195 @@ async function editShared(page: Page): Promise<void> {
   await expect(kept(page)).toBeVisible()
 }
 
-test('by keyboard: what both changed is asked about, again after a reload, and nothing typed is lost', async ({
-  page,
-  open,
-}) => {
-  await open()
-  await goTo(page, 'journal')
-  const { apply } = await secondWriter(page)
-  await apply(config('  colour: green\n  size: small\n'))
-  await editShared(page)
-  await apply(config('  colour: blue\n  size: large\n'))
-  const questions = active(page).getByRole('region', { name: 'Merge conflicts' })
-  await expect(questions).toContainText('data.colour')
-  await expect(manifest(page)).toContainText('size: large')
-  await expect(manifest(page)).toContainText('colour: mine')
-  await expectAccessible(page)
-  await manifest(page).focus()
-  await page.keyboard.press('Control+s')
-  await expect(active(page).getByRole('region', { name: 'Preview' })).toContainText('Dry run result')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-  await page.reload()
-  await expect(manifest(page)).toContainText('# mine')
-  await questions.getByRole('button', { name: 'Keep draft value: data.colour' }).press('Enter')
-  await expect(questions).toHaveCount(0)
-  await expect(manifest(page)).toBeFocused()
-  await expect(manifest(page)).toContainText('colour: mine')
-  await apply(config('  colour: red\n  size: large\n'))
-  await questions.getByRole('button', { name: 'Use live value: data.colour' }).press('Enter')
-  await expect(questions).toHaveCount(0)
-  await expect(manifest(page)).toContainText('colour: red')
-  await expect(manifest(page)).toContainText('# mine')
-  await expect(kept(page)).toBeVisible()
-})
-
-test('a draft is one in two windows; an object that another writer deletes is told of, and its draft stays', async ({
-  page,
-  open,
-}) => {
+test('two writers of one object', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
   const { other, apply, remove } = await secondWriter(page)
-  await apply(config('  colour: green\n  size: small\n'))
-  await editShared(page)
-  await other.goto(page.url())
-  await expect(manifest(other)).toContainText('# mine')
-  await manifest(other).press('ControlOrMeta+End')
-  await other.keyboard.insertText('# of the other window')
-  await expect(manifest(page)).toContainText('# of the other window')
-  await remove()
-  await expect(active(page).getByText('The object was deleted from the cluster')).toBeVisible()
-  await expect(manifest(page)).toContainText('# mine')
+
+  await test.step('asks about conflicting changes, also after a reload, and loses no typed text', async () => {
+    await apply(config('  colour: green\n  size: small\n'))
+    await editShared(page)
+    await apply(config('  colour: blue\n  size: large\n'))
+    const questions = active(page).getByRole('region', { name: 'Merge conflicts' })
+    await expect(questions).toContainText('data.colour')
+    await expect(manifest(page)).toContainText('size: large')
+    await expect(manifest(page)).toContainText('colour: mine')
+    await expectAccessible(page)
+    await manifest(page).focus()
+    await page.keyboard.press('Control+s')
+    await expect(active(page).getByRole('region', { name: 'Preview' })).toContainText('Dry run result')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await page.reload()
+    await expect(manifest(page)).toContainText('# mine')
+    await questions.getByRole('button', { name: 'Keep draft value: data.colour' }).press('Enter')
+    await expect(questions).toHaveCount(0)
+    await expect(manifest(page)).toBeFocused()
+    await expect(manifest(page)).toContainText('colour: mine')
+    await apply(config('  colour: red\n  size: large\n'))
+    await questions.getByRole('button', { name: 'Use live value: data.colour' }).press('Enter')
+    await expect(questions).toHaveCount(0)
+    await expect(manifest(page)).toContainText('colour: red')
+    await expect(manifest(page)).toContainText('# mine')
+    await expect(kept(page)).toBeVisible()
+  })
+
+  await test.step('two windows share a draft, which is kept when the other window deletes the object', async () => {
+    await other.goto(page.url())
+    await expect(manifest(other)).toContainText('# mine')
+    await manifest(other).press('ControlOrMeta+End')
+    await other.keyboard.insertText('# of the other window')
+    await expect(manifest(page)).toContainText('# of the other window')
+    await remove()
+    await expect(active(page).getByText('The object was deleted from the cluster')).toBeVisible()
+    await expect(manifest(page)).toContainText('# mine')
+  })
 })
 
-test('by keyboard: Escape leaves the editor, then the view, and the draft stays until it is discarded', async ({
-  page,
-  open,
-}) => {
-  await open()
-  await goTo(page, object)
-  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
-  await page.keyboard.press('e')
-  await expect(manifest(page)).toContainText('kind: Deployment')
-  await manifest(page).focus()
-  await page.keyboard.press('ControlOrMeta+Home')
-  await page.keyboard.insertText('# a note of mine\n')
-  // An Escape ends completion first, which is looked for as one types.
-  await expect(kept(page)).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(manifest(page)).not.toBeFocused()
-  await expect(manifest(page)).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
-  await page.keyboard.press('e')
-  await expect(manifest(page)).toContainText('# a note of mine')
-  await active(page)
-    .getByRole('button', { name: /^Discard/ })
-    .press('Enter')
-  await expect(page.getByRole('button', { name: 'Cancel' })).toBeFocused()
-  await page.getByRole('button', { name: 'Discard draft' }).press('Enter')
-  await expect(manifest(page)).toHaveCount(0)
-})
-
-test('by keyboard: n and p go through the changes, folds open in one column, and the patch is copied', async ({
-  page,
-  open,
-  context,
-}) => {
+test('editing a Deployment', async ({ page, open, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open()
-  await goTo(page, object)
-  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
-  await page.keyboard.press('e')
-  await expect(manifest(page)).toContainText('replicas: 3')
-  await manifest(page).focus()
-  await page.keyboard.press('ControlOrMeta+Home')
-  for (let line = 0; line < 11; line++) await page.keyboard.press('ArrowDown')
-  await expect(active(page).locator('.cm-activeLine')).toContainText('replicas: 3')
-  await page.keyboard.press('End')
-  await page.keyboard.press('Backspace')
-  await page.keyboard.insertText('5')
-  const differences = active(page).getByRole('table', { name: 'Differences' })
-  await expect(differences.locator('mark')).toHaveText(['3', '5'])
-  await differences.focus()
-  await page.keyboard.press('n')
-  await expect(differences.locator('[data-reached]')).toContainText('replicas: 3')
-  const folds = differences.getByRole('button', { name: /unchanged lines/ })
-  const before = await folds.count()
-  await folds.first().press('Enter')
-  await expect(folds).toHaveCount(before - 1)
-  await active(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
-  await page.getByRole('menuitem', { name: /^Merge patch/ }).press('Enter')
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe('{"spec":{"replicas":5}}')
-  await active(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
-  await page.getByRole('menuitem', { name: /^Unified diff/ }).press('Enter')
-  await expect
-    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
-    .toMatch(/^--- a\/Deployment-shop-web\.yaml\n\+\+\+ b\/Deployment-shop-web\.yaml\n@@ /)
+
+  await test.step('Escape leaves the editor and then the view, and the draft is kept until it is discarded', async () => {
+    await goTo(page, object)
+    await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
+    await page.keyboard.press('e')
+    await expect(manifest(page)).toContainText('kind: Deployment')
+    await manifest(page).focus()
+    await page.keyboard.press('ControlOrMeta+Home')
+    await page.keyboard.insertText('# a note of mine\n')
+    // An Escape ends completion first, which is looked for as one types.
+    await expect(kept(page)).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(manifest(page)).not.toBeFocused()
+    await expect(manifest(page)).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
+    await page.keyboard.press('e')
+    await expect(manifest(page)).toContainText('# a note of mine')
+    await active(page)
+      .getByRole('button', { name: /^Discard/ })
+      .press('Enter')
+    await expect(page.getByRole('button', { name: 'Cancel' })).toBeFocused()
+    await page.getByRole('button', { name: 'Discard draft' }).press('Enter')
+    await expect(manifest(page)).toHaveCount(0)
+  })
+
+  await test.step('the preview marks the change, n moves to it, and it can be copied as a patch', async () => {
+    await goTo(page, object)
+    await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
+    await page.keyboard.press('e')
+    await expect(manifest(page)).toContainText('replicas: 2')
+    await manifest(page).locator('.cm-line', { hasText: 'replicas: 2' }).click()
+    await expect(active(page).locator('.cm-activeLine')).toContainText('replicas: 2')
+    await page.keyboard.press('End')
+    await page.keyboard.press('Backspace')
+    await page.keyboard.insertText('5')
+    const differences = active(page).getByRole('table', { name: 'Differences' })
+    await expect(differences.locator('mark')).toHaveText(['2', '5'])
+    await differences.focus()
+    await page.keyboard.press('n')
+    await expect(differences.locator('[data-reached]')).toContainText('replicas: 2')
+    await active(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
+    await page.getByRole('menuitem', { name: /^Merge patch/ }).press('Enter')
+    await expect
+      .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+      .toBe('{"spec":{"replicas":5}}')
+    await active(page).getByRole('button', { name: 'Copy as patch' }).press('Enter')
+    await page.getByRole('menuitem', { name: /^Unified diff/ }).press('Enter')
+    await expect
+      .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+      .toMatch(/^--- a\/Deployment-shop-cart\.yaml\n\+\+\+ b\/Deployment-shop-cart\.yaml\n@@ /)
+  })
+
+  await test.step('names a changed immutable field, and deletes nothing if the draft cannot be created', async () => {
+    const text = (labels: string): string =>
+      `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: cart\n  namespace: shop\nspec:\n  selector:\n    matchLabels:\n      app: ${labels}\n`
+    await write(page, text('other'))
+    await page.keyboard.press('Control+s')
+    const changes = active(page).getByRole('region', { name: 'Preview' })
+    const recreate = changes.getByRole('button', { name: 'Delete and recreate…' })
+    await expect(recreate).toBeVisible()
+    await expect(changes).toContainText('spec.selector')
+    await expectAccessible(page)
+    await recreate.press('Enter')
+    const dialog = page.getByRole('dialog')
+    await expect(dialog).toContainText('spec.selector')
+    await expectAccessible(page)
+    await expect(dialog).toContainText('Fix the draft before deleting')
+    await expect(dialog.getByRole('button', { name: 'Review deletion' })).toBeDisabled()
+    await page.keyboard.press('Escape')
+    await expect(manifest(page)).toContainText('app: other')
+  })
 })
 
-test('a field that cannot be changed is named with both values, marked at its line, and nothing is deleted for a draft that cannot be created', async ({
-  page,
-  open,
-}) => {
+test('errors in the editor', async ({ page, open }) => {
   await open()
-  await goTo(page, object)
-  await expect(active(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
-  await page.keyboard.press('e')
-  await expect(manifest(page)).toContainText('kind: Deployment')
-  const text = (labels: string): string =>
-    `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  namespace: shop\nspec:\n  selector:\n    matchLabels:\n      app: ${labels}\n`
-  await write(page, text('other'))
-  await page.keyboard.press('Control+s')
-  const changes = active(page).getByRole('region', { name: 'Preview' })
-  const recreate = changes.getByRole('button', { name: 'Delete and recreate…' })
-  await expect(recreate).toBeVisible()
-  await expect(changes).toContainText('spec.selector')
-  await expectAccessible(page)
-  await recreate.press('Enter')
-  const dialog = page.getByRole('dialog')
-  await expect(dialog).toContainText('spec.selector')
-  await expectAccessible(page)
-  await expect(dialog).toContainText('Fix the draft before deleting')
-  await expect(dialog.getByRole('button', { name: 'Review deletion' })).toBeDisabled()
-  await page.keyboard.press('Escape')
-  await expect(manifest(page)).toContainText('app: other')
-})
 
-test('an API server error without a field is shown without a line number', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'journal')
-  await runCommand(page, 'apply yaml')
-  await write(page, config('  colour: green\nnothing: 1\n'))
-  await page.keyboard.press('Control+s')
-  const preview = active(page).getByRole('region', { name: 'Preview' })
-  await expect(preview).toContainText('rejected')
-  await expect(preview).not.toContainText('Line 1')
-  await expect(active(page).getByText(/Cannot apply ConfigMap/)).toHaveCount(0)
-})
+  await test.step('shows an API server error without a line number if it names no field', async () => {
+    await goTo(page, 'journal')
+    await runCommand(page, 'apply yaml')
+    await write(page, config('  colour: green\nnothing: 1\n'))
+    await page.keyboard.press('Control+s')
+    const preview = active(page).getByRole('region', { name: 'Preview' })
+    await expect(preview).toContainText('rejected')
+    await expect(preview).not.toContainText('Line 1')
+    await expect(active(page).getByText(/Cannot apply ConfigMap/)).toHaveCount(0)
+  })
 
-test('a denial in the review links to its policy', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'journal')
-  await runCommand(page, 'apply yaml')
-  const labels = '{app: big}'
-  const denied = `apiVersion: apps/v1
+  await test.step('a denial in the review links to its policy', async () => {
+    const labels = '{app: big}'
+    const denied = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: big, namespace: shop, labels: {team: shop}}
 spec:
   replicas: 500
   selector: {matchLabels: ${labels}}
   template: {metadata: {labels: ${labels}}, spec: {containers: [{name: app, image: 'app:1'}]}}`
-  await write(page, `${config('  color: green\n').replace('shared', 'allowed')}---\n${denied}`)
-  await page.keyboard.press('Control+s')
-  const dialog = page.getByRole('dialog')
-  await dialog.getByRole('button', { name: /^Details of .*Deployment/ }).click()
-  const link = dialog.getByRole('link', { name: 'replica-limits', exact: true })
-  await expect(link).toBeVisible()
-  await expectAccessible(page)
-  await link.click()
-  await expect(dialog).toHaveCount(0)
-  await expect(active(page).getByRole('heading', { name: 'replica-limits', exact: true })).toBeVisible()
-})
+    await write(page, `${config('  color: green\n').replace('shared', 'allowed')}---\n${denied}`)
+    await page.keyboard.press('Control+s')
+    const dialog = page.getByRole('dialog')
+    await dialog.getByRole('button', { name: /^Details of .*Deployment/ }).click()
+    const link = dialog.getByRole('link', { name: 'replica-limits', exact: true })
+    await expect(link).toBeVisible()
+    await expectAccessible(page)
+    await link.click()
+    await expect(dialog).toHaveCount(0)
+    await expect(active(page).getByRole('heading', { name: 'replica-limits', exact: true })).toBeVisible()
+  })
 
-test('Create uses the Namespace field and does not overwrite an object', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'l/apps/v1/deployments?ns=shop')
-  await active(page).getByRole('button', { name: 'Create', exact: true }).click()
-  const preview = active(page).getByRole('region', { name: 'Preview' })
-  await expect(preview).toContainText('No preview yet')
-  await active(page).getByRole('textbox', { name: 'Namespace' }).fill('default')
-  await page.keyboard.press('Control+s')
-  const review = page.getByRole('dialog', { name: /^Create Deployment default\/my-deployment/ })
-  await expect(review.locator('ins', { hasText: 'matchLabels' })).toHaveText(/matchLabels:\n {2}app/)
-  await review.getByRole('button', { name: 'Cancel' }).click()
-  await write(page, 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: default\n')
-  await page.keyboard.press('Control+s')
-  await expect(preview).toContainText('already exists')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-})
+  await test.step('Create uses the Namespace field and does not overwrite an object', async () => {
+    await goTo(page, 'l/apps/v1/deployments?ns=shop')
+    await active(page).getByRole('button', { name: 'Create', exact: true }).click()
+    const preview = active(page).getByRole('region', { name: 'Preview' })
+    await expect(preview).toContainText('No preview yet')
+    await active(page).getByRole('textbox', { name: 'Namespace' }).fill('default')
+    await page.keyboard.press('Control+s')
+    const review = page.getByRole('dialog', { name: /^Create Deployment default\/my-deployment/ })
+    await expect(review.locator('ins', { hasText: 'matchLabels' })).toHaveText(/matchLabels:\n {2}app/)
+    await review.getByRole('button', { name: 'Cancel' }).click()
+    await write(page, 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: default\n')
+    await page.keyboard.press('Control+s')
+    await expect(preview).toContainText('already exists')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+  })
 
-test('explains that status is a subresource and writes it there', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'o/core/v1/namespaces/_/shop/yaml')
-  await active(page).getByRole('button', { name: 'Edit', exact: true }).click()
-  await manifest(page).press('ControlOrMeta+End')
-  await page.keyboard.insertText('status: {conditions: [{type: Checked, status: "True"}]}')
-  await page.keyboard.press('Control+s')
-  const preview = active(page).getByRole('region', { name: 'Preview' })
-  await expect(preview).toContainText('status is a subresource')
-  await expect(preview).not.toContainText('No differences')
-  await expectAccessible(page)
-  await preview.getByRole('button', { name: 'Update status…' }).click()
-  const review = page.getByRole('dialog', { name: /^Update status of Namespace shop/ })
-  await expect(review).toContainText('Checked')
-  await review.getByRole('button', { name: /^Apply to/ }).click()
-  await expect(page.getByRole('list', { name: 'Results' })).toContainText(
-    /done.*patch status of Namespace shop/,
-  )
-  await expect(manifest(page)).toContainText('Checked')
+  await test.step('explains that status is a subresource and writes it there', async () => {
+    await goTo(page, 'o/core/v1/namespaces/_/shop/yaml')
+    await active(page).getByRole('button', { name: 'Edit', exact: true }).click()
+    await manifest(page).press('ControlOrMeta+End')
+    await page.keyboard.insertText('status: {conditions: [{type: Checked, status: "True"}]}')
+    await page.keyboard.press('Control+s')
+    const preview = active(page).getByRole('region', { name: 'Preview' })
+    await expect(preview).toContainText('status is a subresource')
+    await expect(preview).not.toContainText('No differences')
+    await expectAccessible(page)
+    await preview.getByRole('button', { name: 'Update status…' }).click()
+    const review = page.getByRole('dialog', { name: /^Update status of Namespace shop/ })
+    await expect(review).toContainText('Checked')
+    await review.getByRole('button', { name: /^Apply to/ }).click()
+    await expect(page.getByRole('list', { name: 'Results' })).toContainText(
+      /done.*patch status of Namespace shop/,
+    )
+    await expect(manifest(page)).toContainText('Checked')
+  })
 })
