@@ -85,13 +85,12 @@ export async function playwright(
   return finished.code !== 0 && totals.failed === 0 ? add(totals, failedOnce) : totals
 }
 
-/** Runs the Go tests of the control plane. */
+/** Runs the Go tests of the control plane, unless the same sources have passed on this machine. */
 export async function go(): Promise<Totals> {
-  const finished = await run(process.execPath, ['test/cluster/build.mjs', 'test', '-json', './...'], {
-    quiet: true,
-  })
+  const finished = await run(process.execPath, ['test/cluster/build.mjs', 'report'], { quiet: true })
   const totals = goTotals(finished.output)
-  console.log(`Go tests: ${totals.passed} passed, ${totals.failed} failed (${finished.seconds.toFixed(0)} s)`)
+  const time = finished.output.startsWith('(cached)') ? 'cached' : `${finished.seconds.toFixed(0)} s`
+  console.log(`Go tests: ${totals.passed} passed, ${totals.failed} failed (${time})`)
   if (finished.code === 0) return totals
   for (const line of finished.output.split('\n')) {
     if (!line.startsWith('{')) console.log(line)

@@ -8,12 +8,22 @@
 //   node test/cluster/build.mjs manifest builds bin/manifest, which reads files as kubectl does
 //   node test/cluster/build.mjs old      builds old/bin/oldserver, a module of its own
 //   node test/cluster/build.mjs test …   go test ./... …
+//   node test/cluster/build.mjs report   go test -json ./..., or its saved output if these sources have passed
 //   node test/cluster/build.mjs vet      go vet ./...
 //
 // Exit code 3 means that Go is missing or too old.
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -22,6 +32,7 @@ const folder = dirname(fileURLToPath(import.meta.url))
 const needed = { major: 1, minor: 26 }
 const noGo = 3
 const versionPackage = 'k8s.io/component-base/version'
+const cacheFolder = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'gatehouse-test-programs')
 const programs = {
   build: {
     module: folder,
@@ -111,7 +122,8 @@ function findGo() {
   process.exit(noGo)
 }
 
-function run(go, args, cwd = folder) {
+/** Returns the exit code, and the output if `stdout` is 'pipe'. */
+function run(go, args, { cwd = folder, stdout = 'inherit' } = {}) {
   const env = {
     ...process.env,
     GOTOOLCHAIN: 'local',
@@ -119,16 +131,22 @@ function run(go, args, cwd = folder) {
     // everything once more. No version control stamp: it changes the link.
     GOFLAGS: `${process.env.GOFLAGS ?? ''} -trimpath -buildvcs=false`.trim(),
   }
-  const done = spawnSync(go.program, args, { cwd, stdio: 'inherit', env })
+  const done = spawnSync(go.program, args, {
+    cwd,
+    stdio: ['inherit', stdout, 'inherit'],
+    env,
+    maxBuffer: 2 ** 28,
+  })
   if (done.error) console.error(`${go.program} could not be run: ${done.error.message}`)
-  return done.status ?? 1
+  return { status: done.status ?? 1, output: done.stdout }
 }
 
 /** Identifies a program by everything that goes into it. */
-function buildHash(go, { module, kubernetes }) {
+function buildHash(go, { module, kubernetes }, withTests = false) {
   const hash = createHash('sha256').update([go.text, process.arch, linkFlags(kubernetes)].join())
   const sources = readdirSync(module, { recursive: true })
-    .filter(file => /(?<!_test)\.go$|go\.(mod|sum)$/.test(file) && !/^old[\\/]/.test(file))
+    .filter(file => /\.go$|go\.(mod|sum)$/.test(file) && !/^old[\\/]/.test(file))
+    .filter(file => withTests || !file.endsWith('_test.go'))
     .sort()
   for (const file of sources) hash.update(file).update(readFileSync(join(module, file)))
   return hash.digest('hex').slice(0, 16)
@@ -137,7 +155,7 @@ function buildHash(go, { module, kubernetes }) {
 /** Go caches packages but links every time, so linked programs are cached too, one version of each. */
 function build(go, program) {
   const { module, source = '.', kubernetes, name, cold } = program
-  const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'gatehouse-test-programs', name)
+  const cache = join(cacheFolder, name)
   const cached = join(cache, buildHash(go, program))
   const target = join(module, 'bin', process.platform === 'win32' ? `${name}.exe` : name)
   // Files are written aside and renamed, so that a running server keeps its file.
@@ -146,7 +164,9 @@ function build(go, program) {
   if (existsSync(cached)) copyFileSync(cached, temporary)
   else {
     console.error(`Building ${target} with ${go.text}. The first build takes minutes (${cold}) …`)
-    const status = run(go, ['build', '-ldflags', linkFlags(kubernetes), '-o', temporary, source], module)
+    const { status } = run(go, ['build', '-ldflags', linkFlags(kubernetes), '-o', temporary, source], {
+      cwd: module,
+    })
     if (status !== 0) return status
     rmSync(cache, { recursive: true, force: true })
     mkdirSync(cache, { recursive: true })
@@ -157,18 +177,39 @@ function build(go, program) {
   return 0
 }
 
+/** Go's own test cache misses in every new clone, because it includes the folder's path. */
+function report(go, testArgs) {
+  const cache = join(cacheFolder, 'reports')
+  const saved = join(cache, buildHash(go, programs.build, true))
+  if (existsSync(saved) && process.env.GATEHOUSE_SOAK !== '1') {
+    process.stdout.write(`(cached)\n${readFileSync(saved, 'utf8')}`)
+    return 0
+  }
+  const { status, output } = run(go, [...testArgs, '-json', './...'], { stdout: 'pipe' })
+  process.stdout.write(output ?? '')
+  if (status === 0) {
+    rmSync(cache, { recursive: true, force: true })
+    mkdirSync(cache, { recursive: true })
+    writeFileSync(`${saved}.${process.pid}`, output)
+    renameSync(`${saved}.${process.pid}`, saved)
+  }
+  return status
+}
+
 const [command = 'build', ...rest] = process.argv.slice(2)
 const go = findGo()
+const testArgs = ['test', '-ldflags', linkFlags(programs.build.kubernetes)]
 if (command === 'test') {
-  const flags = linkFlags(programs.build.kubernetes)
-  process.exit(run(go, ['test', '-ldflags', flags, ...(rest.length > 0 ? rest : ['./...'])]))
+  process.exitCode = run(go, [...testArgs, ...(rest.length > 0 ? rest : ['./...'])]).status
+} else if (command === 'report') {
+  process.exitCode = report(go, testArgs)
 } else if (command === 'vet') {
-  process.exit(run(go, ['vet', './...']))
+  process.exitCode = run(go, ['vet', './...']).status
 } else if (Object.hasOwn(programs, command)) {
-  process.exit(build(go, programs[command]))
+  process.exitCode = build(go, programs[command])
 } else {
   console.error(
-    `unknown command ${command}: use build, cel, defaults, manifest, patch, podsecurity, old, test or vet`,
+    `unknown command ${command}: use build, cel, defaults, manifest, patch, podsecurity, old, test, report or vet`,
   )
-  process.exit(2)
+  process.exitCode = 2
 }

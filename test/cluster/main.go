@@ -28,6 +28,7 @@ var subcommands = map[string]func(context.Context, []string) error{
 	"churn":           churnObjects,
 	"proxy":           faultProxy,
 	"etcd":            etcdKey,
+	"kubectl-host":    kubectlHost,
 }
 
 func main() {

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { ensureBinary } from './binary.ts'
 import type { CommandResult, Service } from './command.ts'
 import { runCommand, startService } from './command.ts'
+import { KubectlPool } from './kubectl.ts'
 import type { Webhook } from './webhook.ts'
 import { connectWebhook } from './webhook.ts'
 
@@ -152,6 +153,11 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   const caPem = readFileSync(ready.caFile, 'utf8')
   const userKubeconfig = (user: ClusterUser): string => join(dir, `${user}.kubeconfig`)
   const tool = async (...args: readonly string[]): Promise<string> => await runTool(binary, args)
+  const pool = new KubectlPool(binary, join(dir, 'kubectl-cache'))
+  const stop = (): Promise<void> => {
+    pool.close()
+    return process.stop()
+  }
   return {
     dir,
     kubeconfig: ready.kubeconfig,
@@ -185,7 +191,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
       },
     }),
     userKubeconfig,
-    ...kubectlOf(binary, dir, userKubeconfig),
+    ...kubectlOf(pool, userKubeconfig),
     ...writersOf(tool, dir, ready.kubeconfig, binary),
     takeDown: () => process.takeDown(),
     bringUp: async () => void (await process.start()),
@@ -194,8 +200,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
       await process.start()
     },
     crash: () => process.crash(),
-    stop: () => process.stop(),
-    [Symbol.asyncDispose]: () => process.stop(),
+    stop,
+    [Symbol.asyncDispose]: stop,
   }
 }
 
@@ -289,27 +295,24 @@ async function runTool(binary: string, args: readonly string[], signal?: AbortSi
 }
 
 function kubectlOf(
-  binary: string,
-  dir: string,
+  pool: KubectlPool,
   kubeconfig: (user: ClusterUser) => string,
 ): Pick<Cluster, 'kubectl' | 'apply'> {
-  const kubectl: Cluster['kubectl'] = (args, { input, as, user = 'admin', signal } = {}) =>
-    runCommand(
-      binary,
-      ['kubectl', '--kubeconfig', kubeconfig(user), ...(as === undefined ? [] : [`--as=${as}`]), ...args],
-      {
-        // The cache would be left in the home folder otherwise.
-        env: { KUBECACHEDIR: join(dir, 'kubectl-cache') },
-        ...(input === undefined ? {} : { input }),
-        ...(signal === undefined ? {} : { signal }),
-      },
+  const kubectl: Cluster['kubectl'] = (args, { as, user = 'admin', ...options } = {}) =>
+    pool.run(
+      ['--kubeconfig', kubeconfig(user), ...(as === undefined ? [] : [`--as=${as}`]), ...args],
+      options,
     )
   return {
     kubectl,
     apply: async yamlText => {
-      const done = await kubectl(['apply', '--server-side', '--field-manager=test', '-f', '-'], {
-        input: yamlText,
-      })
+      // Server-side apply rejects unknown fields by itself. Validation would only add a download of the schemas.
+      const done = await kubectl(
+        ['apply', '--server-side', '--validate=false', '--field-manager=test', '-f', '-'],
+        {
+          input: yamlText,
+        },
+      )
       if (done.code !== 0) throw new Error(`kubectl apply failed: ${done.stderr.trim()}`)
     },
   }

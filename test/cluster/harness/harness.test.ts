@@ -53,6 +53,25 @@ it('runs kubectl as each user, and a failure is a result', async () => {
   expect(await readFile(cluster.userKubeconfig('team'), 'utf8')).toContain('team-token')
 })
 
+it.each([
+  ['get namespace default -o yaml', ''],
+  ['get pod absent', ''],
+  ['get pods --no-such-flag', ''],
+  ['get endpoints -n kube-system', ''],
+  ['create --dry-run=server -o name -f -', '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"}}'],
+])('gives the result of a new kubectl process in a reused one: %s', async (command, input) => {
+  const args = command.split(' ')
+  const inNewProcess = await cluster.kubectl(args, { input, signal: new AbortController().signal })
+  expect(inNewProcess.stdout + inNewProcess.stderr).not.toBe('')
+  expect(await cluster.kubectl(args, { input })).toEqual(inNewProcess)
+})
+
+it('rejects an unknown field in applied objects', async () => {
+  await expect(
+    cluster.apply('{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, dat: {}}'),
+  ).rejects.toThrow('field not declared in schema')
+})
+
 it('records and answers webhooks that are called by URL and through a Service', async () => {
   const through = cluster.webhook.serviceAddress === '' ? 'url' : 'service'
   const path = '/records/h'
