@@ -1,12 +1,14 @@
-import { spawn } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createInterface } from 'node:readline'
 import { settingsFolder } from '../../main/settings/folder.ts'
-import { isolatedEnv } from '../support/cli.ts'
+import { builtCli, type CliOptions, isolatedEnv } from '../support/cli.ts'
+import { runIn, startHost } from '../support/reusedProcess.ts'
+import { isSoak } from '../support/soak.ts'
 
-const cli = join(import.meta.dirname, '../../dist/main/cli.js')
+/** Benchmarks and scripts always get a new process. Test runners end their workers, and idle processes with them. */
+const isTestWorker = 'VITEST_WORKER_ID' in process.env || 'TEST_WORKER_INDEX' in process.env
 
 export interface App {
   /** Address with its one-time token. */
@@ -22,6 +24,7 @@ export interface AppOptions {
   /** `KUBECONFIG`; absent: none, so the sample cluster opens. */
   readonly kubeconfig?: string
   readonly args?: readonly string[]
+  /** Setting this, even to `{}`, starts a new process instead of reusing one. */
   readonly env?: Readonly<Record<string, string>>
   /** Command line to run instead of the one of dist/. */
   readonly cli?: string
@@ -29,34 +32,78 @@ export interface AppOptions {
   readonly dataFolder?: string
 }
 
+/** A running `gatehouse serve`. */
+interface Engine {
+  readonly child: ChildProcess
+  readonly ended: Promise<unknown>
+}
+
+const idleHosts: ChildProcess[] = []
+
 /** Starts the built product on the serve host, with a home of its own. */
 export async function startApp(options: AppOptions = {}): Promise<App> {
   const home = options.dataFolder ?? (await mkdtemp(join(tmpdir(), 'gatehouse-e2e-')))
-  const child = spawn(process.execPath, [options.cli ?? cli, 'serve', '--no-open', ...(options.args ?? [])], {
-    env: {
-      ...isolatedEnv(home),
-      ...(options.kubeconfig === undefined ? {} : { KUBECONFIG: options.kubeconfig }),
-      ...options.env,
-    },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
-  const ended = new Promise<void>(resolve => child.once('close', () => resolve()))
-  const address = await new Promise<string>((resolve, reject) => {
-    createInterface({ input: child.stdout }).on('line', line => {
-      if (line.startsWith('http://')) resolve(line)
-    })
-    child.once('close', code => reject(new Error(`the app ended with ${code} before it printed its address`)))
-  })
+  const args = ['serve', '--no-open', ...(options.args ?? [])]
+  const env = {
+    ...(options.kubeconfig === undefined ? {} : { KUBECONFIG: options.kubeconfig }),
+    ...options.env,
+  }
+  const address = Promise.withResolvers<string>()
+  const findAddress = (output: string): void => {
+    const found = /^(http:\/\/.*)\n/m.exec(output)?.[1]
+    if (found !== undefined) address.resolve(found)
+  }
+  const canReuse = isTestWorker && !isSoak && options.env === undefined && options.cli === undefined
+  const { child, ended } = canReuse
+    ? inReusedProcess(args, { home, env }, findAddress)
+    : inNewProcess(args, { ...options, home, env }, findAddress)
+  void ended.then(code =>
+    address.reject(new Error(`The app ended with ${code} before it printed its address.`)),
+  )
+  let stopped: Promise<void> | undefined
+  const stop = async (): Promise<void> => {
+    child.kill('SIGTERM')
+    await ended
+    if (options.dataFolder === undefined) await rm(home, { recursive: true, force: true })
+  }
   return {
-    address,
+    address: await address.promise,
     dataFolder: home,
     pid: child.pid ?? 0,
-    stop: async () => {
-      child.kill('SIGTERM')
-      await ended
-      if (options.dataFolder === undefined) await rm(home, { recursive: true, force: true })
-    },
+    // Only once, because a reused process may be running the next engine by then.
+    stop: () => (stopped ??= stop()),
   }
+}
+
+function inNewProcess(
+  args: readonly string[],
+  options: CliOptions,
+  onOutput: (text: string) => void,
+): Engine {
+  const child = spawn(process.execPath, [options.cli ?? builtCli, ...args], {
+    env: { ...isolatedEnv(options.home), ...options.env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  let output = ''
+  child.stdout.setEncoding('utf8').on('data', text => {
+    output += text
+    onOutput(output)
+  })
+  return { child, ended: new Promise(resolve => child.once('close', resolve)) }
+}
+
+function inReusedProcess(
+  args: readonly string[],
+  options: CliOptions,
+  onOutput: (text: string) => void,
+): Engine {
+  const child = idleHosts.pop() ?? startHost(options.home)
+  const ended = runIn(child, args, options, onOutput).then(({ code, stderr }) => {
+    process.stderr.write(stderr)
+    if (child.connected) idleHosts.push(child)
+    return code
+  })
+  return { child, ended }
 }
 
 /**

@@ -20,6 +20,14 @@ interface WorkerFixtures {
   readonly profile: BrowserContext
 }
 
+/** All pages share one renderer process, which keeps its compiled code and fonts from test to test. */
+const oneRenderer = [
+  '--renderer-process-limit=1',
+  '--process-per-site',
+  '--disable-site-isolation-trials',
+  '--js-flags=--no-flush-bytecode --no-memory-reducer --min-semi-space-size=32 --initial-old-space-size=512',
+]
+
 export const test = base.extend<Fixtures, WorkerFixtures>({
   sharedApp: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
@@ -36,6 +44,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
       const { viewport = null, actionTimeout = 0 } = project.use
       const context = await playwright.chromium.launchPersistentContext(folder, {
         ...launchOptions,
+        args: [...(launchOptions.args ?? []), ...oneRenderer],
         headless,
         viewport,
       })

@@ -1,4 +1,4 @@
-// The child process of `warmCli`: runs the built CLI once per message, keeping its modules loaded and compiled.
+// The child process of reusedProcess.ts: runs the built CLI once per message, keeping its modules loaded and compiled.
 import type { EventEmitter } from 'node:events'
 import { Readable } from 'node:stream'
 import { pathToFileURL } from 'node:url'
@@ -27,7 +27,9 @@ function saveListeners(emitter: EventEmitter, event: string): () => void {
 
 async function run({ cli, args, env, cwd, input, endMarker }: HostRequest): Promise<void> {
   const restores = [
-    ...['SIGINT', 'SIGTERM', 'SIGHUP'].map(signal => saveListeners(process, signal)),
+    ...['SIGINT', 'SIGTERM', 'SIGHUP', 'uncaughtException', 'unhandledRejection'].map(event =>
+      saveListeners(process, event),
+    ),
     ...streams.map(stream => saveListeners(stream, 'error')),
   ]
   for (const name of Object.keys(process.env)) delete process.env[name]

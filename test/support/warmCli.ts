@@ -1,14 +1,9 @@
-import { type ChildProcess, fork } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { join } from 'node:path'
-import type { Readable } from 'node:stream'
 import { afterAll } from 'vitest'
-import { builtCli, type CliOptions, type CliResult, isolatedEnv, runCli, withoutProgress } from './cli.ts'
-import type { HostRequest } from './cliHost.ts'
+import { runCli } from './cli.ts'
+import { runIn, startHost } from './reusedProcess.ts'
 import { isSoak } from './soak.ts'
-
-const endMarker = '--- end of the command, exit code '
-const endPattern = new RegExp(`${endMarker}(\\d+)\n$`)
 
 /**
  * A cheaper `runCli` that reuses its processes until the test file ends. Call it at the top level of the file.
@@ -28,12 +23,7 @@ export function warmCli(): typeof runCli {
   })
 
   function start(home: string): ChildProcess {
-    const host = fork(join(import.meta.dirname, 'cliHost.ts'), {
-      env: isolatedEnv(home),
-      execArgv: [],
-      serialization: 'advanced',
-      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-    })
+    const host = startHost(home)
     running.add(host)
     return host.once('exit', () => running.delete(host))
   }
@@ -44,30 +34,4 @@ export function warmCli(): typeof runCli {
     if (running.has(host)) idle.push(host)
     return result
   }
-}
-
-async function runIn(host: ChildProcess, args: readonly string[], options: CliOptions): Promise<CliResult> {
-  host.send({
-    cli: options.cli ?? builtCli,
-    args,
-    env: { ...isolatedEnv(options.home), ...options.env },
-    cwd: options.cwd ?? process.cwd(),
-    input: Buffer.from(options.input ?? ''),
-    endMarker,
-  } satisfies HostRequest)
-  const [stdout, stderr] = await Promise.all([read(host.stdout as Readable), read(host.stderr as Readable)])
-  // Without the marker, the command crashed or called `process.exit`.
-  if (stdout.code === null && host.exitCode === null && host.signalCode === null) await once(host, 'exit')
-  return { code: stdout.code ?? host.exitCode, stdout: stdout.text, stderr: withoutProgress(stderr.text) }
-}
-
-/** Reads up to the end marker, or to the end of the stream. */
-async function read(stream: Readable): Promise<{ text: string; code: number | null }> {
-  let text = ''
-  for await (const chunk of stream.setEncoding('utf8').iterator({ destroyOnReturn: false })) {
-    text += chunk
-    const end = endPattern.exec(text)
-    if (end !== null) return { text: text.slice(0, end.index), code: Number(end[1]) }
-  }
-  return { text, code: null }
 }
