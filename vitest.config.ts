@@ -45,6 +45,7 @@ export default defineConfig({
           expect,
           include: ['test/{live,cluster}/**/*.test.ts'],
           setupFiles: unit.setupFiles,
+          isolate: false,
           testTimeout: 300_000,
           hookTimeout: 300_000,
           // Four control planes at a time: they wait more than they compute.

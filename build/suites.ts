@@ -15,8 +15,12 @@ import {
 } from './tally.ts'
 
 const results = join(root, 'test-results')
-/** Tests start the program hundreds of times; compiled once, it starts in half the time. */
-const compiled = { NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/compiled') }
+const testEnv = {
+  // Tests start the program hundreds of times. Compiled once, it starts in half the time.
+  NODE_COMPILE_CACHE: join(root, 'node_modules/.cache/compiled'),
+  // Several control planes run at once. With one thread each, they use a sixth less CPU time.
+  ...(process.env.GATEHOUSE_SOAK === '1' ? {} : { GOMAXPROCS: '1' }),
+}
 const failedOnce: Totals = { passed: 0, failed: 1, skipped: 0 }
 const crashed: Totals = { ...failedOnce, failures: ['Vitest reported an error outside the tests'] }
 
@@ -52,7 +56,7 @@ async function runVitest(
     'vitest',
     ['run', `--project=${project}*`, ...reporters, ...filters],
     {
-      env: { NO_COLOR: '1', ...compiled },
+      env: { NO_COLOR: '1', ...testEnv },
     },
   )
   const files = await readVitestReport(report).catch(() => null)
@@ -78,7 +82,7 @@ export async function playwright(
     'playwright',
     ['test', ...projects.map(name => `--project=${name}`), ...filters],
     {
-      env: compiled,
+      env: testEnv,
     },
   )
   const totals = await playwrightTotals(report).catch(() => failedOnce)

@@ -11,7 +11,8 @@ const checks: Readonly<Record<string, () => Promise<Finished>>> = {
   ...Object.fromEntries(
     ['shared', 'main', 'preload', 'renderer', 'test', 'build'].map(project => [
       `types of ${project}`,
-      () => runPackage('tsc', ['-p', project, '--pretty', 'false'], quiet),
+      // The projects already run in parallel. Several threads for each would double the CPU time.
+      () => runPackage('tsc', ['-p', project, '--pretty', 'false', '--singleThreaded'], quiet),
     ]),
   ),
   'lint and formatting': () => runPackage('biome', ['ci', '--colors=off', '--max-diagnostics=50'], quiet),

@@ -117,7 +117,7 @@ export function startAppOnStablePort(slot: 0 | 1, options: AppOptions = {}): Pro
 }
 
 /** The content of the app's settings file, or an empty string before the first save. */
-export function savedSettings({ dataFolder }: App): Promise<string> {
+export function savedSettings({ dataFolder }: Pick<App, 'dataFolder'>): Promise<string> {
   const folder = settingsFolder(isolatedEnv(dataFolder), process.platform)
   return readFile(join(folder, 'settings.json'), 'utf8').catch(() => '')
 }

@@ -1,5 +1,9 @@
 /** A program that edits an object until it is killed: says on its output how far it is. Arguments: kubeconfig, home, name. */
+import { flushCompileCache } from 'node:module'
 import { startWriting } from './writesEngine.ts'
+
+// Node writes the cache on exit, which a killed process never reaches.
+flushCompileCache()
 
 const [kubeconfig = '', home = '', name = ''] = process.argv.slice(2)
 const never = new AbortController().signal

@@ -52,8 +52,9 @@ test('updates keep the viewport and the positions of nodes', async ({ page, open
     const initial = await screenBoxes(page)
     for (let step = 0; step < 2; step++) await page.getByRole('button', { name: 'Zoom in' }).click()
     await graph(page).hover()
+    const zoomed = await screenBoxes(page)
     await page.mouse.wheel(40, 30)
-    await page.waitForTimeout(300)
+    await expect.poll(() => screenBoxes(page)).not.toEqual(zoomed)
     const before = await screenBoxes(page)
     expect(before).not.toEqual(initial)
 

@@ -123,12 +123,20 @@ test('hostile content of the cluster is inert text', async ({ page, open }) => {
   await testCluster(page).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
   const context = await page.evaluate(() => location.hash.split('/')[2] ?? '')
-  for (const tab of ['summary', 'yaml', 'tree', 'history', 'fields', 'events']) {
+  const loadedContent = {
+    summary: ':text("onerror")',
+    yaml: '.cm-line:has-text("onerror")',
+    tree: '[data-map-complete=true]',
+    history: 'h2',
+    fields: ':text("markup")',
+    events: ':text("No events")',
+  }
+  for (const [tab, content] of Object.entries(loadedContent)) {
     await page.evaluate(hash => {
       location.hash = hash
     }, `#/c/${context}/o/core/v1/configmaps/default/hostile/${tab}`)
     await expect(page.getByRole('heading', { name: 'hostile', level: 1 })).toBeVisible()
-    await page.waitForTimeout(300)
+    await expect(page.getByRole('tabpanel').locator(content).first()).toBeAttached()
     // The editor puts empty images of its own beside marks of hidden characters.
     expect(await page.locator('main img:not(.cm-widgetBuffer), main script, [onerror]').count()).toBe(0)
     expect(await page.locator('main b', { hasText: 'bold' }).count()).toBe(0)

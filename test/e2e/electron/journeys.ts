@@ -6,6 +6,7 @@ import { expect, type Page, test } from '@playwright/test'
 import { settingsFolder } from '../../../main/settings/folder.ts'
 import type { Desktop, DesktopOptions, StartDesktop } from '../../electron/desktop.ts'
 import { isolatedEnv } from '../../support/cli.ts'
+import { savedSettings } from '../app.ts'
 import { keepTab, openPods } from '../navigation.ts'
 
 const screenshots = join(import.meta.dirname, '../../../test-results/electron')
@@ -207,7 +208,9 @@ async function asksBeforeLinks(start: StartDesktop): Promise<void> {
   await expect(dialog).toHaveCount(0)
 
   await test.step('waking brings the connection back at once, and is not repeated in a burst', async () => {
-    await page.waitForTimeout(1500)
+    // The pause grows with each retry, so the next connection comes from waking.
+    const attempted = rude.connections()
+    await expect.poll(() => rude.connections()).toBeGreaterThan(attempted)
     const before = rude.connections()
     await desktop.evaluate(({ powerMonitor }) => {
       for (let index = 0; index < 20; index++) powerMonitor.emit('resume')
@@ -342,8 +345,8 @@ async function staysAlone(start: StartDesktop): Promise<void> {
     copying: 'copied',
     reading: 'NotAllowedError',
   })
-  await page.waitForTimeout(500)
   expect(page.url()).toBe(before)
+  // This takes several round trips to the main process, which a navigation would not survive.
   await isStillLive(page)
   expect(await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length, null)).toBe(1)
   other.close()
@@ -369,7 +372,7 @@ async function survivesCrash(start: StartDesktop): Promise<void> {
   await sampleIsShown(desktop.page)
   await desktop.page.getByRole('link', { name: 'Webhooks' }).click()
   await expect(desktop.page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
-  await desktop.page.waitForTimeout(900)
+  await expect.poll(() => savedSettings({ dataFolder: desktop.home })).toContain('/webhooks')
   await answerDialogs(desktop, 0)
   await desktop.evaluate(({ BrowserWindow }) => {
     BrowserWindow.getAllWindows()[0]?.webContents.forcefullyCrashRenderer()

@@ -1,6 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
-import { chromium } from '@playwright/test'
 import { WebSocket } from 'ws'
 import { launchOptions } from '../../../build/chromium.ts'
 
@@ -37,7 +36,8 @@ export class Chromium {
   static async launch(profile: string): Promise<Chromium> {
     const { NODE_CHANNEL_FD: _channel, ...env } = process.env
     const child = spawn(
-      launchOptions.executablePath ?? chromium.executablePath(),
+      // standIn.ts sets GATEHOUSE_CHROMIUM. Importing Playwright to ask it would slow down every start.
+      launchOptions.executablePath ?? 'chromium',
       [
         ...launchOptions.args,
         '--headless=new',
