@@ -53,3 +53,11 @@ export async function runCommand(page: Page, text: string): Promise<void> {
   }).toPass()
   await page.keyboard.press('Enter')
 }
+
+/** Presses Escape until no dialog is open. Escape in a review returns to the dialog that opened it. */
+export async function closeDialogs(page: Page): Promise<void> {
+  await expect(async () => {
+    await page.keyboard.press('Escape')
+    expect(await page.getByRole('dialog').count()).toBe(0)
+  }).toPass({ intervals: [50], timeout: 60_000 })
+}

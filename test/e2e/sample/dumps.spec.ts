@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { runCommand } from '../navigation.ts'
+import { closeDialogs, runCommand } from '../navigation.ts'
 
 const pod = (name: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: shop}\nspec: {containers: [{name: c, image: x}]}\nstatus: {phase: Running}\n`
@@ -29,80 +29,6 @@ async function openByPalette(page: Page): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('a file and a folder open together by keyboard alone, and what could not be read is listed', async ({
-  page,
-  open,
-}) => {
-  const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
-  await mkdir(join(folder, 'dump'))
-  await writeFile(join(folder, 'dump', 'pods.yaml'), ['a', 'b'].map(pod).join('---\n'))
-  await writeFile(join(folder, 'dump', 'broken.yaml'), 'kind: Pod\n  x: 1\n')
-  await writeFile(join(folder, 'single.yaml'), pod('alone'))
-  await open({ kubeconfig: await someKubeconfig(folder) })
-  await page.getByRole('grid', { name: 'Contexts' }).waitFor()
-  await openByPalette(page)
-  const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
-  await expect(dialog.getByRole('combobox', { name: 'Path' })).toBeFocused()
-  await page.keyboard.type(`${folder}/sin`)
-  await expect(dialog.getByRole('option', { name: /single\.yaml/ })).toBeVisible()
-  await expectAccessible(page)
-  // Tab completes as in a shell.
-  await page.keyboard.press('Tab')
-  await expect(dialog.getByRole('combobox')).toHaveValue(join(folder, 'single.yaml'))
-  await page.keyboard.press('Enter')
-  await expect(dialog.getByRole('list', { name: 'Paths to open' })).toContainText('single.yaml')
-  await page.keyboard.type(join(folder, 'dump'))
-  await page.keyboard.press('Control+Enter')
-  // What a dump holds is seen on its overview: it may well hold no Pods.
-  await page.getByRole('heading', { name: /^Overview of (?!Sample)/ }).waitFor()
-  await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Pods' }).click()
-  const pods = page.getByRole('grid', { name: 'Pods' })
-  await expect(pods.getByRole('row', { name: /alone/ })).toBeVisible()
-  await expect(pods.getByRole('row')).toHaveCount(4)
-  await expect(page.getByRole('banner')).toContainText('snapshot, read-only')
-  await expect(
-    page.getByText(/1 of 3 files could not be read completely/).filter({ visible: true }),
-  ).toBeVisible()
-  await page.getByRole('button', { name: 'Show details' }).press('Enter')
-  const problems = page.getByRole('dialog', { name: /^Read errors in/ })
-  await expect(problems.getByRole('list', { name: 'Problems' })).toContainText(/broken\.yaml:\d/)
-  await expectAccessible(page)
-  await problems.getByRole('textbox', { name: 'Filter problems' }).fill('nothing such')
-  await expect(problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')).toHaveCount(0)
-})
-
-test('a path that is not there is said in the dialog', async ({ page, open }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
-  await open({ kubeconfig: await someKubeconfig(folder) })
-  await page.getByRole('button', { name: 'Open snapshot…' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
-  await dialog.getByRole('combobox').fill(join(folder, 'nowhere'))
-  await page.keyboard.press('Control+Enter')
-  await expect(dialog.getByRole('alert')).toContainText('does not exist')
-  await expectAccessible(page)
-})
-
-test('a dump that holds nothing says so, stays in the list, and can be removed', async ({ page, open }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
-  await mkdir(join(folder, 'empty'))
-  const kubeconfig = await someKubeconfig(folder)
-  await open({ kubeconfig })
-  await page.getByRole('button', { name: 'Open snapshot…' }).click()
-  await page.getByRole('dialog').getByRole('combobox').fill(join(folder, 'empty'))
-  await page.keyboard.press('Control+Enter')
-  await expect(page.getByRole('main').getByRole('heading', { name: 'Could not load empty' })).toBeVisible()
-  await expectAccessible(page)
-  await page.getByRole('button', { name: 'All contexts' }).last().click()
-  const row = page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /empty.*snapshot/ })
-  await row.click()
-  await page
-    .getByRole('complementary', { name: 'Context details' })
-    .getByRole('button', { name: 'More' })
-    .click()
-  await page.getByRole('menuitem', { name: 'Remove snapshot' }).click()
-  await expect(row).toHaveCount(0)
-})
-
 test('reading shows how far it is and can be cancelled', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
   await mkdir(join(folder, 'large'))
@@ -121,26 +47,92 @@ test('reading shows how far it is and can be cancelled', async ({ page, open }) 
   await expect(page.getByRole('heading', { name: 'large is not open' })).toBeVisible()
 })
 
-test('a dropped file is opened where its path is told, and otherwise the way to go is said', async ({
-  page,
-  open,
-}) => {
+test('the Open snapshot dialog', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
   await open({ kubeconfig: await someKubeconfig(folder) })
-  await page.getByRole('grid', { name: 'Contexts' }).waitFor()
-  const drop = (uri: string | null) =>
-    page.evaluate(text => {
-      const data = new DataTransfer()
-      if (text === null) data.items.add(new File(['x'], 'x.yaml'))
-      else data.setData('text/uri-list', text)
-      const target = document.querySelector('[role=grid]')
-      for (const type of ['dragover', 'drop'])
-        target?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }))
-    }, uri)
-  await drop(null)
-  await expect(page.getByRole('contentinfo')).toContainText('Enter the path instead')
-  await drop(`file://${folder}/config`)
-  await expect(page.getByRole('list', { name: 'Paths to open' })).toContainText(`${folder}/config`)
+
+  await test.step('accepts a dropped path, and explains what to do if the browser hides the path', async () => {
+    await page.getByRole('grid', { name: 'Contexts' }).waitFor()
+    const drop = (uri: string | null) =>
+      page.evaluate(text => {
+        const data = new DataTransfer()
+        if (text === null) data.items.add(new File(['x'], 'x.yaml'))
+        else data.setData('text/uri-list', text)
+        const target = document.querySelector('[role=grid]')
+        for (const type of ['dragover', 'drop'])
+          target?.dispatchEvent(new DragEvent(type, { dataTransfer: data, bubbles: true, cancelable: true }))
+      }, uri)
+    await drop(null)
+    await expect(page.getByRole('contentinfo')).toContainText('Enter the path instead')
+    await drop(`file://${folder}/config`)
+    await expect(page.getByRole('list', { name: 'Paths to open' })).toContainText(`${folder}/config`)
+    await closeDialogs(page)
+  })
+
+  await test.step('reports a path that does not exist', async () => {
+    await page.getByRole('button', { name: 'Open snapshot…' }).click()
+    const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
+    await dialog.getByRole('combobox').fill(join(folder, 'nowhere'))
+    await page.keyboard.press('Control+Enter')
+    await expect(dialog.getByRole('alert')).toContainText('does not exist')
+    await expectAccessible(page)
+    await closeDialogs(page)
+  })
+
+  await test.step('reports an empty snapshot, which stays in the list until it is removed', async () => {
+    await mkdir(join(folder, 'empty'))
+    await page.getByRole('button', { name: 'Open snapshot…' }).click()
+    await page.getByRole('dialog').getByRole('combobox').fill(join(folder, 'empty'))
+    await page.keyboard.press('Control+Enter')
+    await expect(page.getByRole('main').getByRole('heading', { name: 'Could not load empty' })).toBeVisible()
+    await expectAccessible(page)
+    await page.getByRole('button', { name: 'All contexts' }).last().click()
+    const row = page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /empty.*snapshot/ })
+    await row.click()
+    await page
+      .getByRole('complementary', { name: 'Context details' })
+      .getByRole('button', { name: 'More' })
+      .click()
+    await page.getByRole('menuitem', { name: 'Remove snapshot' }).click()
+    await expect(row).toHaveCount(0)
+  })
+
+  await test.step('opens a file and a folder together by keyboard, and lists the read errors', async () => {
+    await mkdir(join(folder, 'dump'))
+    await writeFile(join(folder, 'dump', 'pods.yaml'), ['a', 'b'].map(pod).join('---\n'))
+    await writeFile(join(folder, 'dump', 'broken.yaml'), 'kind: Pod\n  x: 1\n')
+    await writeFile(join(folder, 'single.yaml'), pod('alone'))
+    await page.getByRole('grid', { name: 'Contexts' }).waitFor()
+    await openByPalette(page)
+    const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
+    await expect(dialog.getByRole('combobox', { name: 'Path' })).toBeFocused()
+    await page.keyboard.type(`${folder}/sin`)
+    await expect(dialog.getByRole('option', { name: /single\.yaml/ })).toBeVisible()
+    await expectAccessible(page)
+    // Tab completes as in a shell.
+    await page.keyboard.press('Tab')
+    await expect(dialog.getByRole('combobox')).toHaveValue(join(folder, 'single.yaml'))
+    await page.keyboard.press('Enter')
+    await expect(dialog.getByRole('list', { name: 'Paths to open' })).toContainText('single.yaml')
+    await page.keyboard.type(join(folder, 'dump'))
+    await page.keyboard.press('Control+Enter')
+    // What a dump holds is seen on its overview: it may well hold no Pods.
+    await page.getByRole('heading', { name: /^Overview of (?!Sample)/ }).waitFor()
+    await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Pods' }).click()
+    const pods = page.getByRole('grid', { name: 'Pods' })
+    await expect(pods.getByRole('row', { name: /alone/ })).toBeVisible()
+    await expect(pods.getByRole('row')).toHaveCount(4)
+    await expect(page.getByRole('banner')).toContainText('snapshot, read-only')
+    await expect(
+      page.getByText(/1 of 3 files could not be read completely/).filter({ visible: true }),
+    ).toBeVisible()
+    await page.getByRole('button', { name: 'Show details' }).press('Enter')
+    const problems = page.getByRole('dialog', { name: /^Read errors in/ })
+    await expect(problems.getByRole('list', { name: 'Problems' })).toContainText(/broken\.yaml:\d/)
+    await expectAccessible(page)
+    await problems.getByRole('textbox', { name: 'Filter problems' }).fill('nothing such')
+    await expect(problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')).toHaveCount(0)
+  })
 })
 
 const hook = `apiVersion: admissionregistration.k8s.io/v1

@@ -1,53 +1,48 @@
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo } from '../navigation.ts'
+import { closeDialogs, goTo } from '../navigation.ts'
 
-test('typing a name and pressing Enter opens the object, although no list was opened', async ({
-  page,
-  open,
-}) => {
+test('object search', async ({ page, open }) => {
   await open()
-  await expect(page).toHaveURL(/\/overview$/)
-  await page.keyboard.press('ControlOrMeta+k')
-  // The name is unique, because Enter waits only a few seconds for a better match.
-  await page.keyboard.type('datasets')
-  await page.keyboard.press('Enter')
-  await expect(page).toHaveURL(/\/configmaps\/labs\/datasets/)
-})
 
-test('results show kind, namespace and cluster, and invalid selectors are explained', async ({
-  page,
-  open,
-}) => {
-  await open()
-  await expect(page).toHaveURL(/\/overview$/)
-  await page.keyboard.press('ControlOrMeta+k')
-  const field = page.getByRole('combobox')
-  const status = page.getByRole('dialog').getByRole('status')
-  await field.fill('ledger-0 pod')
-  await expect(page.getByRole('option', { name: 'ledger-0 Pod · payments Sample cluster' })).toBeVisible()
-  await expect(status).toHaveText('1 object')
-  await expectAccessible(page)
-  const first = page.getByRole('option').first()
-  await field.fill('po shop')
-  await expect(first).toContainText('Pods in namespace shop')
-  await field.fill('po ledger-0')
-  await expect(first).toHaveAccessibleName('ledger-0 Pod · payments Sample cluster')
-  await field.fill('create policy')
-  await expect(first).toContainText('Create policy: ')
-  await field.fill('create netpol')
-  await expect(first).toContainText('Create NetworkPolicy…')
-  await field.fill('app in (')
-  await expect(status).toContainText('Invalid label selector')
-  await field.fill('no-such-name')
-  await expect(status).toHaveText('No results for “no-such-name” in the open contexts.')
-  await page.keyboard.press('Enter')
-  await expect(field).toBeVisible()
-})
+  await test.step('typing a name and pressing Enter opens the object, although no list was opened', async () => {
+    await expect(page).toHaveURL(/\/overview$/)
+    await page.keyboard.press('ControlOrMeta+k')
+    // The name is unique, because Enter waits only a few seconds for a better match.
+    await page.keyboard.type('datasets')
+    await page.keyboard.press('Enter')
+    await expect(page).toHaveURL(/\/configmaps\/labs\/datasets/)
+  })
 
-test('Trace suggests the names of existing objects of the chosen kind', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'whatif?op=update&kind=apps/v1/deployments&ns=shop&object=stored')
-  await page.getByRole('button', { name: 'Name choose' }).click()
-  await page.getByRole('textbox', { name: 'Search: Name' }).fill('car')
-  await expect(page.getByRole('option', { name: /^cart/ })).toHaveText(['cart'])
+  await test.step('results show kind, namespace and cluster, and invalid selectors are explained', async () => {
+    await page.keyboard.press('ControlOrMeta+k')
+    const field = page.getByRole('combobox')
+    const status = page.getByRole('dialog').getByRole('status')
+    await field.fill('ledger-0 pod')
+    await expect(page.getByRole('option', { name: 'ledger-0 Pod · payments Sample cluster' })).toBeVisible()
+    await expect(status).toHaveText('1 object')
+    await expectAccessible(page)
+    const first = page.getByRole('option').first()
+    await field.fill('po shop')
+    await expect(first).toContainText('Pods in namespace shop')
+    await field.fill('po ledger-0')
+    await expect(first).toHaveAccessibleName('ledger-0 Pod · payments Sample cluster')
+    await field.fill('create policy')
+    await expect(first).toContainText('Create policy: ')
+    await field.fill('create netpol')
+    await expect(first).toContainText('Create NetworkPolicy…')
+    await field.fill('app in (')
+    await expect(status).toContainText('Invalid label selector')
+    await field.fill('no-such-name')
+    await expect(status).toHaveText('No results for “no-such-name” in the open contexts.')
+    await page.keyboard.press('Enter')
+    await expect(field).toBeVisible()
+    await closeDialogs(page)
+  })
+
+  await test.step('Trace suggests the names of existing objects of the chosen kind', async () => {
+    await goTo(page, 'whatif?op=update&kind=apps/v1/deployments&ns=shop&object=stored')
+    await page.getByRole('button', { name: 'Name choose' }).click()
+    await page.getByRole('textbox', { name: 'Search: Name' }).fill('car')
+    await expect(page.getByRole('option', { name: /^cart/ })).toHaveText(['cart'])
+  })
 })
