@@ -74,34 +74,6 @@ spec:
       message: never
 ${'    - expression: "[1,2,3,4,5,6,7,8,9,0].all(a, [1,2,3,4,5,6,7,8,9,0].all(b, [1,2,3,4,5,6,7,8,9,0].all(c, [1,2,3,4,5,6,7,8,9,0].all(d, true))))"\n'.repeat(20)}`
 
-test('an audit that is cancelled keeps what it found, and says in view and file that it is not all', async ({
-  page,
-  open,
-}) => {
-  const folder = await mkdtemp(join(tmpdir(), 'audit-'))
-  await open()
-  await openViolations(page)
-  await page.getByRole('button', { name: 'Test a draft' }).click()
-  await page.getByRole('textbox', { name: 'Draft YAML' }).click()
-  await page.keyboard.insertText(slowDraft)
-  await page.getByRole('button', { name: 'Test draft' }).click()
-  const result = page.getByRole('region', { name: 'Result' })
-  await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()
-  await page.getByRole('button', { name: 'Cancel' }).click()
-  await expect(result.getByText(/canceled after [\d,]+ of [\d,]+ objects\..*incomplete/)).toBeVisible()
-  await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()
-  await expectAccessible(page)
-  await page.getByRole('button', { name: 'Save' }).click()
-  await page.getByRole('menuitem', { name: /CSV: one row/ }).click()
-  const dialog = page.getByRole('dialog', { name: /CSV/ })
-  await dialog.getByRole('textbox', { name: 'Folder' }).fill(folder)
-  await page.keyboard.press('Enter')
-  await expect(dialog).toContainText('Saved as')
-  const text = await readFile((await dialog.locator('code').textContent()) ?? '', 'utf8')
-  expect(text).toMatch(/incomplete,.*The audit is incomplete: it stopped after/)
-  await rm(folder, { recursive: true })
-})
-
 const draft = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -118,30 +90,54 @@ spec:
       message: <b>three</b> at most
 `
 
-test('a draft is tried without being applied, and one that cannot be read is told with its line', async ({
-  page,
-  open,
-}) => {
+test('auditing a draft policy', async ({ page, open }) => {
   await open()
-  await openViolations(page)
-  await page.getByRole('button', { name: 'Test a draft' }).click()
-  const editor = page.getByRole('textbox', { name: 'Draft YAML' })
-  await editor.click()
-  await page.keyboard.insertText(draft)
-  await page.getByRole('button', { name: 'Test draft' }).click()
-  const result = page.getByRole('region', { name: 'Result' })
-  await expect(
-    result
-      .getByRole('row')
-      .filter({ hasText: /caused by draft.*three-at-most/ })
-      .first(),
-  ).toContainText('<b>three</b> at most')
-  await expect(result.getByText(/With the draft: \d+ new/)).toBeVisible()
-  await expectAccessible(page)
-  await editor.click()
-  await page.keyboard.press('ControlOrMeta+End')
-  await page.keyboard.insertText('  x: [')
-  await expect(page.getByText(/The audit options have changed/)).toBeVisible()
-  await page.getByRole('button', { name: 'Test draft' }).click()
-  await expect(page.getByRole('heading', { name: 'Invalid draft' })).toBeVisible()
+
+  await test.step('tests a draft without applying it, and reports an invalid draft', async () => {
+    await openViolations(page)
+    await page.getByRole('button', { name: 'Test a draft' }).click()
+    const editor = page.getByRole('textbox', { name: 'Draft YAML' })
+    await editor.click()
+    await page.keyboard.insertText(draft)
+    await page.getByRole('button', { name: 'Test draft' }).click()
+    const result = page.getByRole('region', { name: 'Result' })
+    await expect(
+      result
+        .getByRole('row')
+        .filter({ hasText: /caused by draft.*three-at-most/ })
+        .first(),
+    ).toContainText('<b>three</b> at most')
+    await expect(result.getByText(/With the draft: \d+ new/)).toBeVisible()
+    await expectAccessible(page)
+    await editor.click()
+    await page.keyboard.press('ControlOrMeta+End')
+    await page.keyboard.insertText('  x: [')
+    await expect(page.getByText(/The audit options have changed/)).toBeVisible()
+    await page.getByRole('button', { name: 'Test draft' }).click()
+    await expect(page.getByRole('heading', { name: 'Invalid draft' })).toBeVisible()
+  })
+
+  await test.step('a canceled audit keeps its results, and the view and the file say that they are incomplete', async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'audit-'))
+    await page.getByRole('textbox', { name: 'Draft YAML' }).click()
+    await page.keyboard.press('ControlOrMeta+a')
+    await page.keyboard.press('Delete')
+    await page.keyboard.insertText(slowDraft)
+    await page.getByRole('button', { name: 'Test draft' }).click()
+    const result = page.getByRole('region', { name: 'Result' })
+    await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()
+    await page.getByRole('button', { name: 'Cancel' }).click()
+    await expect(result.getByText(/canceled after [\d,]+ of [\d,]+ objects\..*incomplete/)).toBeVisible()
+    await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()
+    await expectAccessible(page)
+    await page.getByRole('button', { name: 'Save' }).click()
+    await page.getByRole('menuitem', { name: /CSV: one row/ }).click()
+    const dialog = page.getByRole('dialog', { name: /CSV/ })
+    await dialog.getByRole('textbox', { name: 'Folder' }).fill(folder)
+    await page.keyboard.press('Enter')
+    await expect(dialog).toContainText('Saved as')
+    const text = await readFile((await dialog.locator('code').textContent()) ?? '', 'utf8')
+    expect(text).toMatch(/incomplete,.*The audit is incomplete: it stopped after/)
+    await rm(folder, { recursive: true })
+  })
 })
