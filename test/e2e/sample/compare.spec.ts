@@ -60,54 +60,50 @@ test('by keyboard: two objects stand side by side, and a field is left out of th
   await expect.poll(count).toBe(before)
 })
 
-test('a text is compared with an object, and what is no object says where it is wrong', async ({
-  page,
-  open,
-}) => {
+test('comparing manifests with the cluster', async ({ page, open }) => {
   await open()
-  await goTo(page, 'compare?before=apps|v1|deployments|shop|web')
-  const after = active(page).getByRole('group', { name: 'After' })
-  await after.getByRole('button', { name: /Live object/ }).press('Enter')
-  await page.getByRole('option', { name: 'YAML or file' }).press('Enter')
-  await write(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, name: twice}\n')
-  await expect(active(page).getByText(/^Line 3/)).toBeVisible()
-  await write(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: shop}\n')
-  await expect(differences(page)).toContainText('replicas')
-  await write(
-    page,
-    '{apiVersion: v1, kind: Pod}\n---\n{apiVersion: apps/v1, kind: Deployment, spec: {replicas: 9007199254740993}}',
-  )
-  await after.getByRole('button', { name: /Object/ }).press('Enter')
-  await page.getByRole('option', { name: 'Deployment' }).press('Enter')
-  await active(page)
-    .getByRole('button', { name: /Side by side/ })
-    .press('Enter')
-  await page.getByRole('option', { name: 'By path' }).press('Enter')
-  await expect(active(page).getByRole('row', { name: /spec.replicas/ })).toContainText('9007199254740993')
-  await expectAccessible(page)
-})
 
-test('a folder of manifests is held against the cluster, and the differences are saved', async ({
-  page,
-  open,
-}) => {
-  const folder = await mkdtemp(join(tmpdir(), 'manifests-'))
-  await writeFile(
-    join(folder, 'new.yaml'),
-    'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: brand-new, namespace: shop}\ndata: {a: "1"}\n',
-  )
-  await open()
-  await goTo(page, 'compare?tab=manifests')
-  const field = active(page).getByRole('combobox', { name: 'File or folder' })
-  await field.fill(folder)
-  await active(page).getByRole('button', { name: 'Compare', exact: true }).press('Enter')
-  const row = active(page).getByRole('row', { name: /brand-new/ })
-  await expect(row).toContainText('not in cluster')
-  await expectAccessible(page)
-  await active(page).getByRole('button', { name: 'Save', exact: true }).press('Enter')
-  await page.getByRole('menuitem', { name: /^CSV/ }).press('Enter')
-  await page.getByRole('textbox', { name: 'Folder' }).fill(join(folder, 'out'))
-  await page.keyboard.press('Enter')
-  await expect(page.getByText(/Saved as .*drift\.csv/)).toBeVisible()
-  await rm(folder, { recursive: true, force: true })
+  await test.step('compares YAML with an object, and shows the line of a syntax error', async () => {
+    await goTo(page, 'compare?before=apps|v1|deployments|shop|web')
+    const after = active(page).getByRole('group', { name: 'After' })
+    await after.getByRole('button', { name: /Live object/ }).press('Enter')
+    await page.getByRole('option', { name: 'YAML or file' }).press('Enter')
+    await write(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, name: twice}\n')
+    await expect(active(page).getByText(/^Line 3/)).toBeVisible()
+    await write(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: shop}\n')
+    await expect(differences(page)).toContainText('replicas')
+    await write(
+      page,
+      '{apiVersion: v1, kind: Pod}\n---\n{apiVersion: apps/v1, kind: Deployment, spec: {replicas: 9007199254740993}}',
+    )
+    await after.getByRole('button', { name: /Object/ }).press('Enter')
+    await page.getByRole('option', { name: 'Deployment' }).press('Enter')
+    await active(page)
+      .getByRole('button', { name: /Side by side/ })
+      .press('Enter')
+    await page.getByRole('option', { name: 'By path' }).press('Enter')
+    await expect(active(page).getByRole('row', { name: /spec.replicas/ })).toContainText('9007199254740993')
+    await expectAccessible(page)
+  })
+
+  await test.step('compares a folder of manifests with the cluster, and saves the differences', async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'manifests-'))
+    await writeFile(
+      join(folder, 'new.yaml'),
+      'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: brand-new, namespace: shop}\ndata: {a: "1"}\n',
+    )
+    await goTo(page, 'compare?tab=manifests')
+    const field = active(page).getByRole('combobox', { name: 'File or folder' })
+    await field.fill(folder)
+    await active(page).getByRole('button', { name: 'Compare', exact: true }).press('Enter')
+    const row = active(page).getByRole('row', { name: /brand-new/ })
+    await expect(row).toContainText('not in cluster')
+    await expectAccessible(page)
+    await active(page).getByRole('button', { name: 'Save', exact: true }).press('Enter')
+    await page.getByRole('menuitem', { name: /^CSV/ }).press('Enter')
+    await page.getByRole('textbox', { name: 'Folder' }).fill(join(folder, 'out'))
+    await page.keyboard.press('Enter')
+    await expect(page.getByText(/Saved as .*drift\.csv/)).toBeVisible()
+    await rm(folder, { recursive: true, force: true })
+  })
 })
