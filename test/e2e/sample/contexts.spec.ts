@@ -40,45 +40,47 @@ async function silentServer({
   }
 }
 
-test('every context is listed and none is contacted before it is opened', async ({ page, open }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
-  const silent = await silentServer()
-  const names = Array.from({ length: 60 }, (_, index) => `cluster-${index}`)
-  await writeFile(join(folder, 'config'), kubeconfig(names.map(name => ({ name, server: silent.server }))))
-  await open({ kubeconfig: join(folder, 'config') })
-  const grid = page.getByRole('grid', { name: 'Contexts' })
-  await expect(grid.getByRole('row', { name: /^cluster-0 / })).toBeVisible()
-  await expect(page.getByText(/only when you open a context/)).toBeVisible()
-  await page.getByRole('textbox', { name: 'Filter contexts' }).fill('cluster-59')
-  await expect(grid.getByRole('row', { name: /cluster-59/ })).toBeVisible()
-  await expectAccessible(page)
-  expect(silent.connections()).toBe(0)
-  silent.close()
-})
-
-test('a context that cannot be reached says why and what can be done, and another opens meanwhile', async ({
-  page,
-  open,
-}) => {
+test('unreachable contexts', async ({ page, open }) => {
   const file = join(await mkdtemp(join(tmpdir(), 'contexts-')), 'config')
+  const silent = await silentServer()
   const broken = await silentServer({ hangsUp: true })
-  await writeFile(file, kubeconfig([{ name: 'gone', server: broken.server }]))
+  const contexts = Array.from({ length: 60 }, (_, index) => ({
+    name: `cluster-${index}`,
+    server: silent.server,
+  }))
+  await writeFile(file, kubeconfig([...contexts, { name: 'gone', server: broken.server }]))
   await open({ kubeconfig: file })
   const grid = page.getByRole('grid', { name: 'Contexts' })
-  await grid.getByRole('row', { name: /^gone/ }).dblclick()
-  await expect(page.getByRole('main')).toContainText('Cannot connect to gone')
-  await expect(page.getByRole('button', { name: 'Retry' }).first()).toBeVisible()
-  await expectAccessible(page)
-  await page.getByRole('button', { name: 'All contexts' }).first().click()
-  await page.getByRole('button', { name: 'Sample cluster' }).first().click()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
-  broken.close()
+  const filter = page.getByRole('textbox', { name: 'Filter contexts' })
+
+  await test.step('lists every context, and contacts none before it is opened', async () => {
+    await expect(grid.getByRole('row', { name: /^cluster-0 / })).toBeVisible()
+    await expect(page.getByText(/only when you open a context/)).toBeVisible()
+    await filter.fill('cluster-59')
+    await expect(grid.getByRole('row', { name: /cluster-59/ })).toBeVisible()
+    await expectAccessible(page)
+    expect(silent.connections()).toBe(0)
+    silent.close()
+  })
+
+  await test.step('explains a failed connection, while another context still opens', async () => {
+    await filter.fill('gone')
+    await grid.getByRole('row', { name: /^gone/ }).dblclick()
+    await expect(page.getByRole('main')).toContainText('Cannot connect to gone')
+    await expect(page.getByRole('button', { name: 'Retry' }).first()).toBeVisible()
+    await expectAccessible(page)
+    await page.getByRole('button', { name: 'All contexts' }).first().click()
+    await page.getByRole('button', { name: 'Sample cluster' }).first().click()
+    await openPods(page)
+    await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
+    broken.close()
+  })
 })
 
-test('a broken file and a broken entry stay in the list with their reason', async ({ page, open }) => {
+test('kubeconfig files', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
-  await writeFile(join(folder, 'good'), kubeconfig([{ name: 'fine', server: 'https://127.0.0.1:1' }]))
+  const file = join(folder, 'good')
+  await writeFile(file, kubeconfig([{ name: 'first', server: 'https://127.0.0.1:1' }]))
   await writeFile(join(folder, 'bad'), 'apiVersion: v1\nkind: Config\ncontexts: [\n')
   await writeFile(
     join(folder, 'half'),
@@ -86,34 +88,31 @@ test('a broken file and a broken entry stay in the list with their reason', asyn
   )
   await open({ kubeconfig: ['good', 'bad', 'half'].map(name => join(folder, name)).join(':') })
   const grid = page.getByRole('grid', { name: 'Contexts' })
-  await expect(grid.getByRole('row', { name: /^fine/ })).toBeVisible()
-  await expect(grid.getByRole('row', { name: /half.*nowhere/ })).toBeVisible()
-  await expect(page.getByText(/bad/).first()).toBeVisible()
-})
 
-test('a pasted kubeconfig is listed, and a file that changes is read again', async ({ page, open }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
-  const file = join(folder, 'config')
-  await writeFile(file, kubeconfig([{ name: 'first', server: 'https://127.0.0.1:1' }]))
-  await open({ kubeconfig: file })
-  const grid = page.getByRole('grid', { name: 'Contexts' })
-  await expect(grid.getByRole('row', { name: /^first/ })).toBeVisible()
-  await writeFile(
-    file,
-    kubeconfig(['first', 'second'].map(name => ({ name, server: 'https://127.0.0.1:1' }))),
-  )
-  await expect(grid.getByRole('row', { name: /^second/ })).toBeVisible()
-  await page.getByRole('button', { name: 'Paste kubeconfig' }).click()
-  await expectAccessible(page)
-  await page
-    .getByRole('dialog')
-    .getByRole('textbox')
-    .fill(kubeconfig([{ name: 'third', server: 'https://127.0.0.1:1' }]))
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /Add|Keep|Paste/ })
-    .click()
-  await expect(grid.getByRole('row', { name: /^third/ })).toBeVisible()
+  await test.step('lists an invalid file and an invalid entry with their errors', async () => {
+    await expect(grid.getByRole('row', { name: /^first/ })).toBeVisible()
+    await expect(grid.getByRole('row', { name: /half.*nowhere/ })).toBeVisible()
+    await expect(page.getByText(/bad/).first()).toBeVisible()
+  })
+
+  await test.step('reloads a changed file, and lists a pasted kubeconfig', async () => {
+    await writeFile(
+      file,
+      kubeconfig(['first', 'second'].map(name => ({ name, server: 'https://127.0.0.1:1' }))),
+    )
+    await expect(grid.getByRole('row', { name: /^second/ })).toBeVisible()
+    await page.getByRole('button', { name: 'Paste kubeconfig' }).click()
+    await expectAccessible(page)
+    await page
+      .getByRole('dialog')
+      .getByRole('textbox')
+      .fill(kubeconfig([{ name: 'third', server: 'https://127.0.0.1:1' }]))
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /Add|Keep|Paste/ })
+      .click()
+    await expect(grid.getByRole('row', { name: /^third/ })).toBeVisible()
+  })
 })
 
 test('five hundred contexts of twenty files are filtered at once and gone through by keyboard', async ({
@@ -199,31 +198,32 @@ test('an open context survives its entry, and what became of it is said', async 
   elsewhere.close()
 })
 
-test('tabs come back after a restart', async ({ page, open }) => {
+test('an engine session', async ({ page, open, context }) => {
   const dataFolder = await mkdtemp(join(tmpdir(), 'restart-'))
-  const first = await open({ dataFolder })
+  const app = await open({ dataFolder })
   await openPods(page)
-  await keepTab(page)
-  await openInSidebar(page, 'Webhooks')
-  await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
-  await expect.poll(() => savedSettings(first)).toContain('/webhooks')
-  await page.goto('about:blank')
-  await first.stop()
-  await open({ dataFolder })
-  await expect(openTabs(page).getByRole('link', { name: 'Pods' })).not.toHaveAttribute('data-preview')
-  await expect(openTabs(page).getByRole('link', { name: 'Webhooks' })).toHaveAttribute('data-preview')
-})
 
-test('the address works once; a second window is told what to do', async ({ page, open, context }) => {
-  const app = await open({})
-  await openPods(page)
-  const second = await context.newPage()
-  await second.goto(app.address)
-  await expect(second.getByText(/used|gatehouse serve/i).first()).toBeVisible()
-  await second.close()
-  // The first window keeps its session over a reload.
-  await page.reload()
-  await expect(page.getByRole('contentinfo')).toContainText('live')
+  await test.step('the link works once, and a second window explains what to do', async () => {
+    const second = await context.newPage()
+    await second.goto(app.address)
+    await expect(second.getByText(/used|gatehouse serve/i).first()).toBeVisible()
+    await second.close()
+    // The first window keeps its session over a reload.
+    await page.reload()
+    await expect(page.getByRole('contentinfo')).toContainText('live')
+  })
+
+  await test.step('restores the tabs after a restart', async () => {
+    await keepTab(page)
+    await openInSidebar(page, 'Webhooks')
+    await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
+    await expect.poll(() => savedSettings(app)).toContain('/webhooks')
+    await page.goto('about:blank')
+    await app.stop()
+    await open({ dataFolder })
+    await expect(openTabs(page).getByRole('link', { name: 'Pods' })).not.toHaveAttribute('data-preview')
+    await expect(openTabs(page).getByRole('link', { name: 'Webhooks' })).toHaveAttribute('data-preview')
+  })
 })
 
 test('accepts a new token in an open tab', async ({ page }) => {
