@@ -8,53 +8,69 @@ const openExplorer = (page: Page, query = ''): Promise<void> => goTo(page, `api$
 
 const get = 'GET /api/v1/namespaces/{namespace}/configmaps'
 
-test('an operation is found by keyboard, filled in, sent, and its answer read', async ({ page, open }) => {
+test('reading with the API explorer', async ({ page, open }) => {
   await open()
-  await openInSidebar(page, 'Tools', 'API explorer')
-  const filter = page.getByRole('textbox', { name: 'Filter operations' })
-  await filter.fill('get namespaces/{namespace}/configmaps list')
-  const tree = page.getByRole('tree', { name: 'Operations' })
-  await expect(tree.getByRole('treeitem')).toHaveCount(1)
-  await tree.getByRole('treeitem').first().focus()
-  await page.keyboard.press('Enter')
-  const panel = page.getByRole('article', { name: get })
-  await expect(panel.getByRole('region', { name: 'Request' })).toContainText(
-    'path parameter namespace is required',
-  )
-  await expect(panel.getByRole('button', { name: 'Send' })).toBeDisabled()
-  await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
-  await panel.getByRole('textbox', { name: 'limit' }).fill('many')
-  await expect(panel.getByRole('alert')).toHaveText('limit must be an integer.')
-  await panel.getByRole('textbox', { name: 'limit' }).fill('2')
-  await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('shop/configmaps?limit=2')
-  await expect(panel.getByRole('region', { name: 'curl' })).toContainText('"$SERVER"')
-  await expectAccessible(page)
-  await page.keyboard.press('Control+Enter')
-  const answer = panel.getByRole('region', { name: 'Response', exact: true })
-  await expect(answer).toContainText('200')
-  await expect(answer.getByRole('region', { name: 'Response body' })).toContainText('kind: ConfigMapList')
-  await answer.getByRole('tab', { name: 'JSON' }).click()
-  await expect(answer.getByRole('region', { name: 'Response body' })).toContainText('"kind": "ConfigMapList"')
-  await expectAccessible(page)
-})
 
-test('a list as a table, and what the server refuses, are answers', async ({ page, open }) => {
-  await open()
-  await openExplorer(page, `?op=${encodeURIComponent(get)}`)
-  const panel = page.getByRole('article', { name: get })
-  await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
-  await panel.getByRole('button', { name: /Response format/ }).click()
-  await page.getByRole('option', { name: /^Table/ }).click()
-  await panel.getByRole('button', { name: 'Send' }).click()
-  await expect(panel.getByRole('table')).toContainText('Name')
-  const one = 'GET /api/v1/namespaces/{namespace}/configmaps/{name}'
-  await openOperation(page, one)
-  const other = page.getByRole('article', { name: one })
-  await other.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
-  await other.getByRole('textbox', { name: 'name (required)' }).fill('nothing-of-it')
-  await other.getByRole('button', { name: 'Send' }).click()
-  await expect(other.getByRole('region', { name: 'Response', exact: true })).toContainText('404 NotFound')
-  await expect(other).toContainText('"nothing-of-it" not found')
+  await test.step('finds an operation by keyboard, sends it and shows the response', async () => {
+    await openInSidebar(page, 'Tools', 'API explorer')
+    const filter = page.getByRole('textbox', { name: 'Filter operations' })
+    await filter.fill('get namespaces/{namespace}/configmaps list')
+    const tree = page.getByRole('tree', { name: 'Operations' })
+    await expect(tree.getByRole('treeitem')).toHaveCount(1)
+    await tree.getByRole('treeitem').first().focus()
+    await page.keyboard.press('Enter')
+    const panel = page.getByRole('article', { name: get })
+    await expect(panel.getByRole('region', { name: 'Request' })).toContainText(
+      'path parameter namespace is required',
+    )
+    await expect(panel.getByRole('button', { name: 'Send' })).toBeDisabled()
+    await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
+    await panel.getByRole('textbox', { name: 'limit' }).fill('many')
+    await expect(panel.getByRole('alert')).toHaveText('limit must be an integer.')
+    await panel.getByRole('textbox', { name: 'limit' }).fill('2')
+    await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('shop/configmaps?limit=2')
+    await expect(panel.getByRole('region', { name: 'curl' })).toContainText('"$SERVER"')
+    await expectAccessible(page)
+    await page.keyboard.press('Control+Enter')
+    const answer = panel.getByRole('region', { name: 'Response', exact: true })
+    await expect(answer).toContainText('200')
+    await expect(answer.getByRole('region', { name: 'Response body' })).toContainText('kind: ConfigMapList')
+    await answer.getByRole('tab', { name: 'JSON' }).click()
+    await expect(answer.getByRole('region', { name: 'Response body' })).toContainText(
+      '"kind": "ConfigMapList"',
+    )
+    await expectAccessible(page)
+  })
+
+  await test.step('shows the sizes of Secret values until the user reveals them', async () => {
+    const secrets = 'GET /api/v1/secrets'
+    await openOperation(page, secrets)
+    const panel = page.getByRole('article', { name: secrets })
+    await panel.getByRole('button', { name: 'Send' }).click()
+    const body = panel.getByRole('region', { name: 'Response body' })
+    await expect(body).toContainText(/\d+ bytes, fingerprint/)
+    await panel.getByRole('checkbox', { name: /^Show Secret values/ }).check()
+    await panel.getByRole('button', { name: 'Send' }).click()
+    await expect(body).not.toContainText('fingerprint')
+  })
+
+  await test.step('shows a Table response and an error response', async () => {
+    await openExplorer(page, `?op=${encodeURIComponent(get)}`)
+    const panel = page.getByRole('article', { name: get })
+    await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
+    await panel.getByRole('button', { name: /Response format/ }).click()
+    await page.getByRole('option', { name: /^Table/ }).click()
+    await panel.getByRole('button', { name: 'Send' }).click()
+    await expect(panel.getByRole('table')).toContainText('Name')
+    const one = 'GET /api/v1/namespaces/{namespace}/configmaps/{name}'
+    await openOperation(page, one)
+    const other = page.getByRole('article', { name: one })
+    await other.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
+    await other.getByRole('textbox', { name: 'name (required)' }).fill('nothing-of-it')
+    await other.getByRole('button', { name: 'Send' }).click()
+    await expect(other.getByRole('region', { name: 'Response', exact: true })).toContainText('404 NotFound')
+    await expect(other).toContainText('"nothing-of-it" not found')
+  })
 })
 
 async function openOperation(page: Page, operation: string): Promise<void> {
@@ -64,79 +80,62 @@ async function openOperation(page: Page, operation: string): Promise<void> {
   await expect(page.getByRole('article', { name: operation, exact: true })).toBeVisible()
 }
 
-test('a watch is shown as it comes, paused and stopped', async ({ page, open }) => {
+test('watches, writes and schemas in the API explorer', async ({ page, open }) => {
   await open()
-  await openExplorer(page)
-  const watch = 'GET /api/v1/pods'
-  await openOperation(page, watch)
-  const panel = page.getByRole('article', { name: watch })
-  await panel.getByRole('combobox', { name: 'watch', exact: true }).selectOption('true')
-  await panel.getByRole('button', { name: 'Follow' }).click()
-  const stream = panel.getByRole('region', { name: 'Stream' })
-  await expect(stream.getByRole('listitem').first()).toBeVisible()
-  await stream.getByRole('button', { name: 'Pause' }).click()
-  const first = stream.getByRole('listitem').first().getByRole('button')
-  await first.click()
-  await expect(stream.getByRole('region', { name: /^Content of Pod/ })).toContainText('kind: Pod')
-  await expectAccessible(page)
-  await stream.getByRole('button', { name: /^Resume/ }).click()
-  await panel.getByRole('button', { name: 'Stop' }).click()
-  await expect(panel.getByRole('button', { name: 'Follow' })).toBeVisible()
-  await expect(stream).toContainText('200 ended')
-})
 
-test('values of Secrets are told by their sizes until they are asked for', async ({ page, open }) => {
-  await open()
-  await openExplorer(page)
-  const secrets = 'GET /api/v1/secrets'
-  await openOperation(page, secrets)
-  const panel = page.getByRole('article', { name: secrets })
-  await panel.getByRole('button', { name: 'Send' }).click()
-  const body = panel.getByRole('region', { name: 'Response body' })
-  await expect(body).toContainText(/\d+ bytes, fingerprint/)
-  await panel.getByRole('checkbox', { name: /^Show Secret values/ }).check()
-  await panel.getByRole('button', { name: 'Send' }).click()
-  await expect(body).not.toContainText('fingerprint')
-})
+  await test.step('follows, pauses and stops a watch', async () => {
+    await openExplorer(page)
+    const watch = 'GET /api/v1/pods'
+    await openOperation(page, watch)
+    const panel = page.getByRole('article', { name: watch })
+    await panel.getByRole('combobox', { name: 'watch', exact: true }).selectOption('true')
+    await panel.getByRole('button', { name: 'Follow' }).click()
+    const stream = panel.getByRole('region', { name: 'Stream' })
+    await expect(stream.getByRole('listitem').first()).toBeVisible()
+    await stream.getByRole('button', { name: 'Pause' }).click()
+    const first = stream.getByRole('listitem').first().getByRole('button')
+    await first.click()
+    await expect(stream.getByRole('region', { name: /^Content of Pod/ })).toContainText('kind: Pod')
+    await expectAccessible(page)
+    await stream.getByRole('button', { name: /^Resume/ }).click()
+    await panel.getByRole('button', { name: 'Stop' }).click()
+    await expect(panel.getByRole('button', { name: 'Follow' })).toBeVisible()
+    await expect(stream).toContainText('200 ended')
+  })
 
-test('what could change something is reviewed before it is sent', async ({ page, open }) => {
-  await open()
-  await openExplorer(page)
-  const create = 'POST /api/v1/namespaces/{namespace}/configmaps'
-  await openOperation(page, create)
-  const panel = page.getByRole('article', { name: create })
-  await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
-  await panel.getByRole('button', { name: 'Insert template' }).click()
-  await expect(panel.getByRole('textbox', { name: 'Body' })).toContainText('kind: ConfigMap')
-  await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('create -f body.yaml -n shop')
-  await expectAccessible(page)
-  await panel.getByRole('button', { name: 'Review…' }).click()
-  await expect(panel).toContainText('Opened for review')
-})
+  await test.step('the schema tree works by keyboard, and its fields can be searched', async () => {
+    await openExplorer(page, '?tab=schema&kind=apps%2Fv1%2FDeployment')
+    const tree = page.getByRole('tree', { name: 'Fields of Deployment' })
+    const spec = tree.getByRole('treeitem', { name: /^spec/ })
+    await expect(spec).toBeVisible()
+    await spec.focus()
+    await page.keyboard.press('ArrowRight')
+    await expect(tree.getByRole('treeitem', { name: /^replicas/ })).toBeVisible()
+    await page.keyboard.press('ArrowRight')
+    await page.keyboard.press('End')
+    await page.keyboard.press('Home')
+    await tree.getByRole('treeitem', { name: /^replicas/ }).click()
+    await expect(page.getByRole('region', { name: 'spec.replicas' })).toContainText('integer (int32)')
+    await expectAccessible(page)
+    await page.getByRole('textbox', { name: /^Search fields/ }).fill('termination grace period')
+    await expect(tree.getByRole('treeitem').first()).toContainText('terminationGracePeriodSeconds')
+    await tree.getByRole('treeitem').first().click()
+    await expect(page.getByRole('region', { name: /terminationGracePeriodSeconds$/ })).toContainText(
+      'integer (int64)',
+    )
+    await expectAccessible(page)
+  })
 
-test('a kind is explained: its tree by keyboard, its fields by words, its versions compared', async ({
-  page,
-  open,
-}) => {
-  await open()
-  await openExplorer(page, '?tab=schema&kind=apps%2Fv1%2FDeployment')
-  const tree = page.getByRole('tree', { name: 'Fields of Deployment' })
-  const spec = tree.getByRole('treeitem', { name: /^spec/ })
-  await expect(spec).toBeVisible()
-  await spec.focus()
-  await page.keyboard.press('ArrowRight')
-  await expect(tree.getByRole('treeitem', { name: /^replicas/ })).toBeVisible()
-  await page.keyboard.press('ArrowRight')
-  await page.keyboard.press('End')
-  await page.keyboard.press('Home')
-  await tree.getByRole('treeitem', { name: /^replicas/ }).click()
-  await expect(page.getByRole('region', { name: 'spec.replicas' })).toContainText('integer (int32)')
-  await expectAccessible(page)
-  await page.getByRole('textbox', { name: /^Search fields/ }).fill('termination grace period')
-  await expect(tree.getByRole('treeitem').first()).toContainText('terminationGracePeriodSeconds')
-  await tree.getByRole('treeitem').first().click()
-  await expect(page.getByRole('region', { name: /terminationGracePeriodSeconds$/ })).toContainText(
-    'integer (int64)',
-  )
-  await expectAccessible(page)
+  await test.step('opens a write for review before sending it', async () => {
+    const create = 'POST /api/v1/namespaces/{namespace}/configmaps'
+    await openOperation(page, create)
+    const panel = page.getByRole('article', { name: create })
+    await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
+    await panel.getByRole('button', { name: 'Insert template' }).click()
+    await expect(panel.getByRole('textbox', { name: 'Body' })).toContainText('kind: ConfigMap')
+    await expect(panel.getByRole('region', { name: 'kubectl' })).toContainText('create -f body.yaml -n shop')
+    await expectAccessible(page)
+    await panel.getByRole('button', { name: 'Review…' }).click()
+    await expect(panel).toContainText('Opened for review')
+  })
 })
