@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo } from '../navigation.ts'
+import { goTo, openInSidebar } from '../navigation.ts'
 
 async function openFirst(page: Page, kind: string, path: string) {
   await expect(page.getByRole('navigation', { name: 'Cluster' })).toBeVisible()
@@ -18,103 +18,118 @@ async function openFirst(page: Page, kind: string, path: string) {
   await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
 }
 
-test('keys take text and files, are renamed, saved byte by byte and reviewed', async ({ page, open }) => {
+async function closeDialog(page: Page): Promise<void> {
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('dialog')).toHaveCount(0)
+}
+
+/** Closes the review, and then the dialog that opened it. */
+async function closeReview(page: Page): Promise<void> {
+  await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Review' })).toBeVisible()
+  await closeDialog(page)
+}
+
+test('dialogs that edit or delete objects', async ({ page, open }) => {
   await open()
-  await openFirst(page, 'ConfigMaps', 'core/v1/configmaps')
-  await page.getByRole('button', { name: 'Edit keys…' }).click()
-  const dialog = page.getByRole('dialog', { name: /^Keys of / })
-  const added = dialog.getByRole('textbox', { name: 'New key' })
-  await expect(added).toBeFocused()
-  await page.keyboard.type('mixed.txt')
-  await page.keyboard.press('Enter')
-  await dialog.getByRole('button', { name: 'Remove mixed.txt' }).waitFor()
-  await dialog.getByLabel('Load file for key mixed.txt').setInputFiles({
-    name: 'mixed.txt',
-    mimeType: 'text/plain',
-    buffer: Buffer.from('one\r\ntwo\nthree'),
+
+  await test.step('Roll back shows the changes to the Pod template', async () => {
+    await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
+    await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
+    await page.getByRole('menuitem', { name: 'Roll back…' }).click()
+    const dialog = page.getByRole('dialog', { name: /^Roll back / })
+    await expect(dialog.getByText('Current Pod template')).toBeVisible()
+    await expectAccessible(page)
+    await closeDialog(page)
   })
-  await expect(dialog.getByText(/mixed line endings/)).toBeVisible()
-  await dialog.getByLabel('Add file as a new key').setInputFiles({
-    name: 'blob.bin',
-    mimeType: 'application/octet-stream',
-    buffer: Buffer.from([0, 255, 254, 65]),
+
+  await test.step('adds an environment variable to a container', async () => {
+    await openFirst(page, 'Deployments', 'apps/v1/deployments')
+    await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
+    await page.getByRole('menuitem', { name: 'Edit containers…' }).click()
+    const dialog = page.getByRole('dialog')
+    const environment = dialog.getByText(/^Environment \(/).first()
+    await expect(environment).toBeVisible()
+    const name = dialog.getByRole('textbox', { name: 'New variable' }).first()
+    if (!(await name.isVisible())) await environment.click()
+    await name.fill('COLOUR')
+    await dialog.getByRole('textbox', { name: 'Value', exact: true }).first().fill('green')
+    await page.keyboard.press('Enter')
+    await expect(dialog.getByRole('textbox', { name: 'COLOUR' })).toHaveValue('green')
+    await expectAccessible(page)
+    await dialog.getByRole('button', { name: 'Review' }).click()
+    await expect(page.getByText(/COLOUR/).first()).toBeVisible()
+    await closeReview(page)
   })
-  await dialog.getByRole('button', { name: 'Reveal and edit' }).click()
-  await expect(dialog.getByText('00 ff fe 41')).toBeVisible()
-  await expectAccessible(page)
-  await dialog.getByRole('textbox', { name: 'Name', exact: true }).fill('blob2.bin')
-  await dialog.getByRole('button', { name: 'Rename' }).click()
-  await expect(dialog.getByRole('option', { name: /^blob2\.bin 4 bytes/ })).toBeVisible()
-  await expect(dialog.getByRole('option', { name: /^blob\.bin/ })).toHaveCount(0)
 
-  const there = dialog.getByRole('option').filter({ hasNotText: 'added' }).first()
-  await there.click()
-  await dialog.getByRole('button', { name: 'Save as file…' }).click()
-  const folder = await mkdtemp(join(tmpdir(), 'gatehouse-key-'))
-  await dialog.getByRole('textbox', { name: 'Folder' }).fill(folder)
-  await dialog.getByRole('button', { name: 'Save', exact: true }).click()
-  const saved =
-    (await dialog
-      .getByText(/^Saved as/)
-      .locator('code')
-      .textContent()) ?? ''
-  expect(saved.startsWith(folder)).toBe(true)
-  expect((await readFile(saved)).byteLength).toBeGreaterThan(0)
-  await expectAccessible(page)
-  await dialog.getByRole('button', { name: 'Review' }).click()
-  await expect(
-    page
-      .getByRole('dialog')
-      .getByText(/blob2\.bin/)
-      .first(),
-  ).toBeVisible()
-})
+  await test.step('Delete matching asks for the number of matching objects', async () => {
+    await openInSidebar(page, 'Deployments')
+    const rows = page.getByRole('grid', { name: 'Deployments' })
+    await expect(rows.getByRole('row').nth(1)).toBeVisible()
+    await rows.focus()
+    await page.keyboard.press('j')
+    await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
+    await page.getByRole('menuitem', { name: 'Delete matching…' }).click()
+    const dialog = page.getByRole('dialog', { name: 'Delete matching deployments' })
+    await expect(dialog.getByRole('textbox', { name: 'Label selector' })).toBeFocused()
+    await expect(
+      dialog.getByText(/Without a selector, all deployments in the namespace will be deleted/),
+    ).toBeVisible()
+    await expectAccessible(page)
+    await dialog.getByRole('button', { name: 'Review' }).click()
+    await expect(page.getByText(/currently matches this number of objects/)).toBeVisible()
+    await closeReview(page)
+  })
 
-test('variables of containers are changed, added and removed', async ({ page, open }) => {
-  await open()
-  await openFirst(page, 'Deployments', 'apps/v1/deployments')
-  await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
-  await page.getByRole('menuitem', { name: 'Edit containers…' }).click()
-  const dialog = page.getByRole('dialog')
-  const environment = dialog.getByText(/^Environment \(/).first()
-  await expect(environment).toBeVisible()
-  const name = dialog.getByRole('textbox', { name: 'New variable' }).first()
-  if (!(await name.isVisible())) await environment.click()
-  await name.fill('COLOUR')
-  await dialog.getByRole('textbox', { name: 'Value', exact: true }).first().fill('green')
-  await page.keyboard.press('Enter')
-  await expect(dialog.getByRole('textbox', { name: 'COLOUR' })).toHaveValue('green')
-  await expectAccessible(page)
-  await dialog.getByRole('button', { name: 'Review' }).click()
-  await expect(page.getByText(/COLOUR/).first()).toBeVisible()
-})
+  await test.step('ConfigMap keys accept text and files, and can be renamed, saved and reviewed', async () => {
+    await openFirst(page, 'ConfigMaps', 'core/v1/configmaps')
+    await page.getByRole('button', { name: 'Edit keys…' }).click()
+    const dialog = page.getByRole('dialog', { name: /^Keys of / })
+    const added = dialog.getByRole('textbox', { name: 'New key' })
+    await expect(added).toBeFocused()
+    await page.keyboard.type('mixed.txt')
+    await page.keyboard.press('Enter')
+    await dialog.getByRole('button', { name: 'Remove mixed.txt' }).waitFor()
+    await dialog.getByLabel('Load file for key mixed.txt').setInputFiles({
+      name: 'mixed.txt',
+      mimeType: 'text/plain',
+      buffer: Buffer.from('one\r\ntwo\nthree'),
+    })
+    await expect(dialog.getByText(/mixed line endings/)).toBeVisible()
+    await dialog.getByLabel('Add file as a new key').setInputFiles({
+      name: 'blob.bin',
+      mimeType: 'application/octet-stream',
+      buffer: Buffer.from([0, 255, 254, 65]),
+    })
+    await dialog.getByRole('button', { name: 'Reveal and edit' }).click()
+    await expect(dialog.getByText('00 ff fe 41')).toBeVisible()
+    await expectAccessible(page)
+    await dialog.getByRole('textbox', { name: 'Name', exact: true }).fill('blob2.bin')
+    await dialog.getByRole('button', { name: 'Rename' }).click()
+    await expect(dialog.getByRole('option', { name: /^blob2\.bin 4 bytes/ })).toBeVisible()
+    await expect(dialog.getByRole('option', { name: /^blob\.bin/ })).toHaveCount(0)
 
-test('rolling back shows what changes in the pod template', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'o/apps/v1/deployments/shop/web/summary')
-  await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
-  await page.getByRole('menuitem', { name: 'Roll back…' }).click()
-  const dialog = page.getByRole('dialog', { name: /^Roll back / })
-  await expect(dialog.getByText('Current Pod template')).toBeVisible()
-  await expectAccessible(page)
-})
-
-test('all that a selector matches is deleted after its count is typed', async ({ page, open }) => {
-  await open()
-  const nav = page.getByRole('navigation', { name: 'Cluster' })
-  await nav.getByRole('link', { name: 'Deployments', exact: true }).click()
-  const rows = page.getByRole('grid', { name: 'Deployments' })
-  await expect(rows.getByRole('row').nth(1)).toBeVisible()
-  await rows.focus()
-  await page.keyboard.press('j')
-  await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
-  await page.getByRole('menuitem', { name: 'Delete matching…' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Delete matching deployments' })
-  await expect(dialog.getByRole('textbox', { name: 'Label selector' })).toBeFocused()
-  await expect(
-    dialog.getByText(/Without a selector, all deployments in the namespace will be deleted/),
-  ).toBeVisible()
-  await expectAccessible(page)
-  await dialog.getByRole('button', { name: 'Review' }).click()
-  await expect(page.getByText(/currently matches this number of objects/)).toBeVisible()
+    const there = dialog.getByRole('option').filter({ hasNotText: 'added' }).first()
+    await there.click()
+    await dialog.getByRole('button', { name: 'Save as file…' }).click()
+    const folder = await mkdtemp(join(tmpdir(), 'gatehouse-key-'))
+    await dialog.getByRole('textbox', { name: 'Folder' }).fill(folder)
+    await dialog.getByRole('button', { name: 'Save', exact: true }).click()
+    const saved =
+      (await dialog
+        .getByText(/^Saved as/)
+        .locator('code')
+        .textContent()) ?? ''
+    expect(saved.startsWith(folder)).toBe(true)
+    expect((await readFile(saved)).byteLength).toBeGreaterThan(0)
+    await expectAccessible(page)
+    await dialog.getByRole('button', { name: 'Review' }).click()
+    await expect(
+      page
+        .getByRole('dialog')
+        .getByText(/blob2\.bin/)
+        .first(),
+    ).toBeVisible()
+  })
 })
