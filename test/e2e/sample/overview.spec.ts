@@ -18,102 +18,106 @@ async function rowsBehind(page: Page, grid: string, link: ReturnType<Page['getBy
   return Number(await rows.getAttribute('aria-rowcount')) - 1
 }
 
-test('every number of the workloads leads to a list with exactly these rows', async ({ page, open }) => {
+test('the counts on Overview', async ({ page, open }) => {
   await open()
-  await openOverview(page)
-  const kinds = ['Pods', 'Deployments', 'StatefulSets', 'DaemonSets', 'Jobs', 'CronJobs'] as const
-  let checked = 0
-  for (const kind of kinds) {
-    const states = page.getByRole('list', { name: `${kind} by health` }).getByRole('link')
-    const count = await states.count()
-    for (let index = 0; index < count; index++) {
-      const link = states.nth(index)
-      const text = (await link.textContent()) ?? ''
-      const number = Number(/^\d+/.exec(text)?.[0])
-      expect(await rowsBehind(page, kind, link), `${kind}: ${text}`).toBe(number)
-      checked++
-      await page.goBack()
-      await expect(page.getByRole('heading', { name: 'Workloads' })).toBeVisible()
+
+  await test.step('each workload count links to a list with exactly those rows', async () => {
+    await openOverview(page)
+    const kinds = ['Pods', 'Deployments', 'StatefulSets', 'DaemonSets', 'Jobs', 'CronJobs'] as const
+    let checked = 0
+    for (const kind of kinds) {
+      const states = page.getByRole('list', { name: `${kind} by health` }).getByRole('link')
+      const count = await states.count()
+      for (let index = 0; index < count; index++) {
+        const link = states.nth(index)
+        const text = (await link.textContent()) ?? ''
+        const number = Number(/^\d+/.exec(text)?.[0])
+        expect(await rowsBehind(page, kind, link), `${kind}: ${text}`).toBe(number)
+        checked++
+        await page.goBack()
+        await expect(page.getByRole('heading', { name: 'Workloads' })).toBeVisible()
+      }
     }
-  }
-  expect(checked).toBeGreaterThan(8)
+    expect(checked).toBeGreaterThan(8)
+  })
+
+  await test.step('the node and PVC counts link to their rows', async () => {
+    const nodes = page.getByRole('region', { name: 'Nodes' })
+    expect(await rowsBehind(page, 'Nodes', nodes.getByRole('link', { name: /control-plane/ }))).toBe(1)
+    await page.goBack()
+    const claims = page.getByRole('list', { name: 'PersistentVolumeClaims by health' })
+    const bound = claims.getByRole('link', { name: /Bound/ })
+    const number = Number(/^\d+/.exec((await bound.textContent()) ?? '')?.[0])
+    expect(await rowsBehind(page, 'PersistentVolumeClaims', bound)).toBe(number)
+  })
+
+  await test.step('a list filters by is:ready and is:unready', async () => {
+    await openPods(page)
+    const filter = page.getByRole('textbox', { name: 'Filter pods' })
+    await filter.fill('is:unready status=CrashLoopBackOff')
+    const grid = page.getByRole('grid', { name: 'Pods' })
+    await expect(grid.getByRole('row', { name: /CrashLoopBackOff/ })).toHaveCount(1)
+    await filter.fill('is:ready status=CrashLoopBackOff')
+    await expect(grid.getByRole('row', { name: /CrashLoopBackOff/ })).toHaveCount(0)
+  })
+
+  await test.step('Overview works by keyboard', async () => {
+    await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
+    await runCommand(page, 'overview')
+    const first = page.getByRole('list', { name: 'Pods by health' }).getByRole('link').first()
+    await expect(first).toBeVisible()
+    await first.focus()
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
+    await expect(page).toHaveURL(/q=status/)
+  })
 })
 
-test('the numbers of nodes and claims lead to their rows too', async ({ page, open }) => {
+test('problems and certificates on Overview', async ({ page, open }) => {
   await open()
-  await openOverview(page)
-  const nodes = page.getByRole('region', { name: 'Nodes' })
-  expect(await rowsBehind(page, 'Nodes', nodes.getByRole('link', { name: /control-plane/ }))).toBe(1)
-  await page.goBack()
-  const claims = page.getByRole('list', { name: 'PersistentVolumeClaims by health' })
-  const bound = claims.getByRole('link', { name: /Bound/ })
-  const number = Number(/^\d+/.exec((await bound.textContent()) ?? '')?.[0])
-  expect(await rowsBehind(page, 'PersistentVolumeClaims', bound)).toBe(number)
-})
 
-test('Overview leads with ranked problems that link to their causes', async ({ page, open }) => {
-  await open()
-  const problems = page.getByRole('region', { name: 'Problems' })
-  const rows = problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')
-  const denied = rows.filter({ hasText: 'ValidatingAdmissionPolicy no-latest-tag' })
-  await expect(denied.getByRole('link', { name: 'Deployment catalog' })).toBeVisible()
-  await expect(problems.getByRole('link', { name: /\d+ risks in the admission configuration/ })).toBeVisible()
-  await expect(problems).not.toContainText(/checking|Not fully checked/)
-  await expect(rows.first()).toContainText('Failing')
-  await expect(page.getByRole('region', { name: 'CPU of all nodes' })).toBeVisible()
+  await test.step('reads TLS Secrets only on request', async () => {
+    await openOverview(page)
+    const certificates = page.getByRole('region', { name: 'Certificates' })
+    await certificates.getByRole('button', { name: /^Show \d+ certificates/ }).click()
+    await expect(certificates.getByText(/validating webhook CA/).first()).toBeVisible()
+    await expect(certificates).toContainText('TLS Secrets are not loaded automatically')
+    await certificates.getByRole('button', { name: 'Check TLS Secrets' }).click()
+    await expect(certificates).toContainText(/Checked \d+ TLS Secret/)
+  })
 
-  const showAll = problems.getByRole('button', { name: 'Show all' })
-  if (await showAll.isVisible()) await showAll.click()
-  await expect(rows.filter({ hasText: 'Parameter not found' })).toHaveCount(1)
-  await expect(rows.filter({ hasText: /WebhookConfiguration image-/ })).toHaveCount(1)
-  await expect(rows.filter({ hasText: 'CA bundle expires soon' })).toHaveCount(1)
-  const count = `${await rows.count()} problems`
-  await expect(sidebar(page).getByRole('link', { name: `Overview ${count}` })).toBeVisible()
-  const tile = page
-    .getByRole('navigation', { name: 'Contexts' })
-    .getByRole('button', { name: 'Sample cluster' })
-  await expect(tile).toHaveAttribute('aria-description', count)
+  await test.step('ranks problems and links to their causes', async () => {
+    const problems = page.getByRole('region', { name: 'Problems' })
+    const rows = problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')
+    const denied = rows.filter({ hasText: 'ValidatingAdmissionPolicy no-latest-tag' })
+    await expect(denied.getByRole('link', { name: 'Deployment catalog' })).toBeVisible()
+    await expect(
+      problems.getByRole('link', { name: /\d+ risks in the admission configuration/ }),
+    ).toBeVisible()
+    await expect(problems).not.toContainText(/checking|Not fully checked/)
+    await expect(rows.first()).toContainText('Failing')
+    await expect(page.getByRole('region', { name: 'CPU of all nodes' })).toBeVisible()
 
-  await denied.getByRole('button').press('Enter')
-  await expect(denied.getByRole('paragraph').last()).toContainText('images must have a tag other than latest')
-  await expectAccessible(page)
-  await denied.getByRole('link', { name: 'ValidatingAdmissionPolicy no-latest-tag' }).click()
-  await expect(page).toHaveURL(/validatingadmissionpolicies.*no-latest-tag/)
-})
+    const showAll = problems.getByRole('button', { name: 'Show all' })
+    if (await showAll.isVisible()) await showAll.click()
+    await expect(rows.filter({ hasText: 'Parameter not found' })).toHaveCount(1)
+    await expect(rows.filter({ hasText: /WebhookConfiguration image-/ })).toHaveCount(1)
+    await expect(rows.filter({ hasText: 'CA bundle expires soon' })).toHaveCount(1)
+    const count = `${await rows.count()} problems`
+    await expect(sidebar(page).getByRole('link', { name: `Overview ${count}` })).toBeVisible()
+    const tile = page
+      .getByRole('navigation', { name: 'Contexts' })
+      .getByRole('button', { name: 'Sample cluster' })
+    await expect(tile).toHaveAttribute('aria-description', count)
 
-test('TLS Secrets are read only when asked for', async ({ page, open }) => {
-  await open()
-  await openOverview(page)
-  const certificates = page.getByRole('region', { name: 'Certificates' })
-  await certificates.getByRole('button', { name: /^Show \d+ certificates/ }).click()
-  await expect(certificates.getByText(/validating webhook CA/).first()).toBeVisible()
-  await expect(certificates).toContainText('TLS Secrets are not loaded automatically')
-  await certificates.getByRole('button', { name: 'Check TLS Secrets' }).click()
-  await expect(certificates).toContainText(/Checked \d+ TLS Secret/)
-})
-
-test('a list knows ready and unready rows', async ({ page, open }) => {
-  await open()
-  await openPods(page)
-  const filter = page.getByRole('textbox', { name: 'Filter pods' })
-  await filter.fill('is:unready status=CrashLoopBackOff')
-  const grid = page.getByRole('grid', { name: 'Pods' })
-  await expect(grid.getByRole('row', { name: /CrashLoopBackOff/ })).toHaveCount(1)
-  await filter.fill('is:ready status=CrashLoopBackOff')
-  await expect(grid.getByRole('row', { name: /CrashLoopBackOff/ })).toHaveCount(0)
-})
-
-test('the overview is reached and used by keyboard alone', async ({ page, open }) => {
-  await open()
-  await openPods(page)
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
-  await runCommand(page, 'overview')
-  const first = page.getByRole('list', { name: 'Pods by health' }).getByRole('link').first()
-  await expect(first).toBeVisible()
-  await first.focus()
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
-  await expect(page).toHaveURL(/q=status/)
+    await denied.getByRole('button').press('Enter')
+    await expect(denied.getByRole('paragraph').last()).toContainText(
+      'images must have a tag other than latest',
+    )
+    await expectAccessible(page)
+    await denied.getByRole('link', { name: 'ValidatingAdmissionPolicy no-latest-tag' }).click()
+    await expect(page).toHaveURL(/validatingadmissionpolicies.*no-latest-tag/)
+  })
 })
 
 test('shows ten of many problems until the user asks for all, and counts those beyond the limit', async ({
