@@ -15,92 +15,108 @@ async function write(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text)
 }
 
-test('by keyboard: a text is applied after its dry run, is in the journal, and is undone from there', async ({
-  page,
-  open,
-}) => {
+test('applying manifests', async ({ page, open }) => {
   await open()
-  await goTo(page, 'journal')
-  await runCommand(page, 'apply yaml')
-  await write(
-    page,
-    'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: written\n  namespace: shop\ndata:\n  colour: green\n',
-  )
-  await expect(active(page).getByText('Draft saved')).toBeVisible()
-  await expectAccessible(page)
-  await page.keyboard.press('ControlOrMeta+s')
-  const review = page.getByRole('dialog')
-  await expect(review.getByRole('listitem').filter({ hasText: 'data' }).first()).toContainText('you')
-  await expectAccessible(page)
-  await page.keyboard.press('ControlOrMeta+Enter')
-  const results = page.getByRole('list', { name: 'Results' })
-  await expect(results).toContainText('done')
-  await results.getByRole('link', { name: /written/ }).press('Enter')
-  await expect(active(page).getByRole('heading', { name: 'written' })).toBeVisible()
-  await expect(active(page)).toContainText('green')
-  await page.evaluate(() => {
-    location.hash = '#/c/sample/journal'
+
+  await test.step('applies a manifest after a dry run, and undoes it from History, by keyboard', async () => {
+    await goTo(page, 'journal')
+    await runCommand(page, 'apply yaml')
+    await write(
+      page,
+      'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: written\n  namespace: shop\ndata:\n  colour: green\n',
+    )
+    await expect(active(page).getByText('Draft saved')).toBeVisible()
+    await expectAccessible(page)
+    await page.keyboard.press('ControlOrMeta+s')
+    const review = page.getByRole('dialog')
+    await expect(review.getByRole('listitem').filter({ hasText: 'data' }).first()).toContainText('you')
+    await expectAccessible(page)
+    await page.keyboard.press('ControlOrMeta+Enter')
+    const results = page.getByRole('list', { name: 'Results' })
+    await expect(results).toContainText('done')
+    await results.getByRole('link', { name: /written/ }).press('Enter')
+    await expect(active(page).getByRole('heading', { name: 'written' })).toBeVisible()
+    await expect(active(page)).toContainText('green')
+    await page.evaluate(() => {
+      location.hash = '#/c/sample/journal'
+    })
+    const undo = active(page).getByRole('button', { name: /^Undo .*written/ })
+    await expect(undo).toBeVisible()
+    await expectAccessible(page)
+    await undo.press('Enter')
+    await expect(review).toContainText('written')
+    await expectAccessible(page)
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(review).toHaveCount(0)
+    await expect(results.getByText('done', { exact: true })).toBeVisible()
+    await results.getByRole('link', { name: /delete .*written/ }).press('Enter')
+    await expect(
+      active(page)
+        .getByText(/deleted|not found|does not exist/i)
+        .first(),
+    ).toBeVisible()
   })
-  const undo = active(page).getByRole('button', { name: /^Undo .*written/ })
-  await expect(undo).toBeVisible()
-  await expectAccessible(page)
-  await undo.press('Enter')
-  await expect(review).toContainText('written')
-  await expectAccessible(page)
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(review).toHaveCount(0)
-  await expect(results.getByText('done', { exact: true })).toBeVisible()
-  await results.getByRole('link', { name: /delete .*written/ }).press('Enter')
-  await expect(
-    active(page)
-      .getByText(/deleted|not found|does not exist/i)
-      .first(),
-  ).toBeVisible()
+
+  await test.step('applies several documents together, with a result for each', async () => {
+    await goTo(page, 'journal')
+    await runCommand(page, 'apply yaml')
+    await write(
+      page,
+      'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: first\n  namespace: shop\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: second\n  namespace: shop\n',
+    )
+    await page.keyboard.press('ControlOrMeta+s')
+    const review = page.getByRole('dialog')
+    await expect(review.getByRole('list', { name: 'Requests' }).getByRole('listitem')).toHaveCount(2)
+    await expectAccessible(page)
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(page.getByRole('list', { name: 'Results' }).getByText('done', { exact: true })).toHaveCount(
+      2,
+    )
+  })
 })
 
-test('a refused request holds back what needs it, and both are in the run with the reason', async ({
-  page,
-  open,
-}) => {
+test('tokens and failed requests', async ({ page, open }) => {
   await open()
-  await goTo(page, 'journal')
-  await runCommand(page, 'apply yaml')
-  await write(
-    page,
-    'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: held\n  namespace: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: free\n  namespace: shop\n',
-  )
-  await page.keyboard.press('ControlOrMeta+s')
-  const requests = page.getByRole('list', { name: 'Requests' }).getByRole('listitem')
-  await expect(requests.filter({ hasText: 'Namespace' })).toContainText('rejected')
-  await expect(requests.filter({ hasText: 'held' })).toContainText(/blocked|rejected/)
-  await expect(page.getByRole('dialog')).toContainText('1 of 3 requests selected')
-  await expect(page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })).toBeEnabled()
-  await expectAccessible(page)
-  await page.keyboard.press('ControlOrMeta+Enter')
-  const results = page.getByRole('list', { name: 'Results' }).getByRole('listitem')
-  await expect(results.filter({ hasText: 'free' })).toContainText('done')
-  await expect(results.filter({ hasText: 'failed' })).toHaveText([
-    /is invalid/,
-    /a required request did not succeed/,
-  ])
-  await expect(page.getByRole('button', { name: 'Resume' })).toHaveCount(0)
-  await expect(page.getByRole('button', { name: 'Retry failed' })).toBeVisible()
-  await expectAccessible(page)
-})
 
-test('a token is shown once, can be copied, and is gone after that', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'o/core/v1/serviceaccounts/shop/default')
-  await active(page).getByRole('button', { name: 'Create token…' }).press('Enter')
-  await page.getByRole('dialog').getByRole('button', { name: 'Review' }).press('Enter')
-  await expect(page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })).toBeEnabled()
-  await page.keyboard.press('ControlOrMeta+Enter')
-  const results = page.getByRole('list', { name: 'Results' })
-  await results.getByRole('button', { name: 'Show response' }).press('Enter')
-  await expect(results.getByRole('button', { name: 'Copy' })).toBeFocused()
-  await expectAccessible(page)
-  await results.getByRole('button', { name: 'Discard' }).press('Enter')
-  await expect(results.getByRole('button', { name: /response/ })).toHaveCount(0)
+  await test.step('shows a token once, until it is discarded', async () => {
+    await goTo(page, 'o/core/v1/serviceaccounts/shop/default')
+    await active(page).getByRole('button', { name: 'Create token…' }).press('Enter')
+    await page.getByRole('dialog').getByRole('button', { name: 'Review' }).press('Enter')
+    await expect(page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })).toBeEnabled()
+    await page.keyboard.press('ControlOrMeta+Enter')
+    const results = page.getByRole('list', { name: 'Results' })
+    await results.getByRole('button', { name: 'Show response' }).press('Enter')
+    await expect(results.getByRole('button', { name: 'Copy' })).toBeFocused()
+    await expectAccessible(page)
+    await results.getByRole('button', { name: 'Discard' }).press('Enter')
+    await expect(results.getByRole('button', { name: /response/ })).toHaveCount(0)
+  })
+
+  await test.step('a rejected request blocks its dependents, and the results give both reasons', async () => {
+    await goTo(page, 'journal')
+    await runCommand(page, 'apply yaml')
+    await write(
+      page,
+      'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: held\n  namespace: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: free\n  namespace: shop\n',
+    )
+    await page.keyboard.press('ControlOrMeta+s')
+    const requests = page.getByRole('list', { name: 'Requests' }).getByRole('listitem')
+    await expect(requests.filter({ hasText: 'Namespace' })).toContainText('rejected')
+    await expect(requests.filter({ hasText: 'held' })).toContainText(/blocked|rejected/)
+    await expect(page.getByRole('dialog')).toContainText('1 of 3 requests selected')
+    await expect(page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })).toBeEnabled()
+    await expectAccessible(page)
+    await page.keyboard.press('ControlOrMeta+Enter')
+    const results = page.getByRole('list', { name: 'Results' }).getByRole('listitem')
+    await expect(results.filter({ hasText: 'free' })).toContainText('done')
+    await expect(results.filter({ hasText: 'failed' })).toHaveText([
+      /is invalid/,
+      /a required request did not succeed/,
+    ])
+    await expect(page.getByRole('button', { name: 'Resume' })).toHaveCount(0)
+    await expect(page.getByRole('button', { name: 'Retry failed' })).toBeVisible()
+    await expectAccessible(page)
+  })
 })
 
 test('by keyboard: e opens the object of the YAML for editing, and what was typed is there after a reload', async ({
@@ -146,22 +162,6 @@ test('by keyboard: a field of another manager is asked about, and only what was 
   await expect(page.getByRole('dialog')).toContainText('Takes ownership of spec.replicas from')
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(page.getByRole('list', { name: 'Results' })).toContainText('done')
-})
-
-test('several documents are applied together, with a result for each', async ({ page, open }) => {
-  await open()
-  await goTo(page, 'journal')
-  await runCommand(page, 'apply yaml')
-  await write(
-    page,
-    'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: first\n  namespace: shop\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: second\n  namespace: shop\n',
-  )
-  await page.keyboard.press('ControlOrMeta+s')
-  const review = page.getByRole('dialog')
-  await expect(review.getByRole('list', { name: 'Requests' }).getByRole('listitem')).toHaveCount(2)
-  await expectAccessible(page)
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(page.getByRole('list', { name: 'Results' }).getByText('done', { exact: true })).toHaveCount(2)
 })
 
 test('by keyboard: a file is opened to be applied, and saved with no other byte changed than what was typed', async ({
