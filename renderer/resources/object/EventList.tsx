@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { isNotInDump } from '../../../shared/errors/index.ts'
 import type { ObjectEvents } from '../../../shared/ipc/index.ts'
 import { Age, Banner, useLater } from '../../ui/index.ts'
@@ -8,8 +9,9 @@ import { useEvents } from './timeline/useEvents.ts'
 
 /** Events about the object, the latest first. */
 export function EventList({ limit }: { readonly limit: number }) {
-  const { value, error } = useEvents()
+  const { value, error, hasUid } = useEvents()
   const isPatient = useLater(200)
+  if (!hasUid) return <NoUid />
   if (value === null) {
     if (error !== null) return <Banner meaning="bad">{error.message}</Banner>
     return isPatient ? <p className={styles.hint}>Loading events…</p> : null
@@ -26,6 +28,10 @@ export function EventList({ limit }: { readonly limit: number }) {
       )}
     </>
   )
+}
+
+export function NoUid(): ReactNode {
+  return <p className={styles.hint}>Cannot look up events, because this object has no UID.</p>
 }
 
 /** What must be said of events that are shown: that they may be old. */

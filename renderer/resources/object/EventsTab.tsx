@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { EventRecord, ObjectState } from '../../../shared/ipc/index.ts'
 import { Button } from '../../ui/index.ts'
-import { EventsNote, NoEvents } from './EventList.tsx'
+import { EventsNote, NoEvents, NoUid } from './EventList.tsx'
 import styles from './Object.module.css'
 import { useSubject } from './subject.ts'
 import { EntryTable } from './timeline/EntryTable.tsx'
@@ -14,7 +14,7 @@ const noEvents: readonly EventRecord[] = []
 /** What happened to the object: its events, its own changes and those of its conditions, on one axis and as a list. */
 export function EventsTab({ state }: { readonly state: ObjectState }) {
   const { object } = useSubject()
-  const { value } = useEvents()
+  const { value, hasUid } = useEvents()
   const [isEventsOnly, setIsEventsOnly] = useState(false)
   const events = value?.events ?? noEvents
   const { revisions } = state
@@ -26,6 +26,7 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
     <div className={styles.scrolled} role="group" aria-label="Events" tabIndex={0}>
       <div className={styles.main}>
         <Timeline entries={entries} />
+        {!hasUid && <NoUid />}
         {value !== null && <EventsNote events={value} />}
         {value !== null && events.length === 0 && <NoEvents events={value} />}
         <div className={styles.parts}>

@@ -17,7 +17,7 @@ const tabContent: Readonly<Record<string, string>> = {
   YAML: '.cm-line',
   Map: '[data-map-complete=true]',
   History: '[aria-label=Differences], h2',
-  Events: 'td, p:has-text("No events"), :text("Could not list events")',
+  Events: 'td, p:has-text("No events"), :text("Could not list events"), :text("has no UID")',
 }
 
 let cluster: HostileCluster
@@ -78,8 +78,7 @@ async function openTab(page: Page, name: string): Promise<void> {
   const panel = page.getByRole('tabpanel', { name })
   await expect(panel).toBeVisible()
   await expect(panel.locator(tabContent[name] ?? '*').first()).toBeAttached()
-  // Events never load for an object without a UID.
-  await expect(panel.locator('p', { hasText: /^Loading(?! events)/ })).toHaveCount(0)
+  await expect(panel.locator('p', { hasText: /^Loading/ })).toHaveCount(0)
 }
 
 test('hostile names in lists and in the shell', async ({ page, open }) => {

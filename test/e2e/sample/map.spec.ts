@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { details, expectMapPainted, graph, item, outline, selectedItem } from '../map.ts'
-import { goTo, openInSidebar } from '../navigation.ts'
+import { closeDialogs, goTo, openInSidebar } from '../navigation.ts'
 
 let folder: string
 test.beforeEach(async () => {
@@ -189,7 +189,7 @@ test('the map of a snapshot', async ({ page, open }) => {
       await page.getByRole('textbox', { name: 'Folder' }).fill(folder)
       await page.keyboard.press('Enter')
       await expect(page.getByRole('dialog')).toContainText('Saved as')
-      await page.keyboard.press('Escape')
+      await closeDialogs(page)
       return readFile(join(folder, `map-demo.${format.toLowerCase()}`))
     }
     const svg = String(await save('SVG'))

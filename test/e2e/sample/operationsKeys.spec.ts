@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo, openInSidebar } from '../navigation.ts'
+import { closeDialogs, goTo, openInSidebar } from '../navigation.ts'
 
 async function openFirst(page: Page, kind: string, path: string) {
   await expect(page.getByRole('navigation', { name: 'Cluster' })).toBeVisible()
@@ -18,17 +18,12 @@ async function openFirst(page: Page, kind: string, path: string) {
   await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
 }
 
-async function closeDialog(page: Page): Promise<void> {
-  await page.keyboard.press('Escape')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
-}
-
 /** Closes the review, and then the dialog that opened it. */
 async function closeReview(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Review' })).toBeVisible()
-  await closeDialog(page)
+  await closeDialogs(page)
 }
 
 test('dialogs that edit or delete objects', async ({ page, open }) => {
@@ -41,7 +36,7 @@ test('dialogs that edit or delete objects', async ({ page, open }) => {
     const dialog = page.getByRole('dialog', { name: /^Roll back / })
     await expect(dialog.getByText('Current Pod template')).toBeVisible()
     await expectAccessible(page)
-    await closeDialog(page)
+    await closeDialogs(page)
   })
 
   await test.step('adds an environment variable to a container', async () => {

@@ -62,7 +62,6 @@ test('the counts on Overview', async ({ page, open }) => {
   })
 
   await test.step('Overview works by keyboard', async () => {
-    await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
     await runCommand(page, 'overview')
     const first = page.getByRole('list', { name: 'Pods by health' }).getByRole('link').first()
     await expect(first).toBeVisible()

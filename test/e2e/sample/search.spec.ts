@@ -21,7 +21,7 @@ test('object search', async ({ page, open }) => {
     await expect(page.getByRole('option', { name: 'ledger-0 Pod · payments Sample cluster' })).toBeVisible()
     await expect(status).toHaveText('1 object')
     await expectAccessible(page)
-    const first = page.getByRole('option').first()
+    const first = page.getByRole('dialog').getByRole('option').first()
     await field.fill('po shop')
     await expect(first).toContainText('Pods in namespace shop')
     await field.fill('po ledger-0')

@@ -3,9 +3,17 @@ import type { ObjectEvents } from '../../../../shared/ipc/index.ts'
 import { useLooked } from '../../../charts/index.ts'
 import { useSubject } from '../subject.ts'
 
+interface Events {
+  readonly value: ObjectEvents | null
+  readonly error: AppErrorBody | null
+  /** Events are looked up by UID. Computed objects, such as metrics, have none. */
+  readonly hasUid: boolean
+}
+
 /** Events about the object of the page, live. */
-export function useEvents(): { readonly value: ObjectEvents | null; readonly error: AppErrorBody | null } {
+export function useEvents(): Events {
   const { context, object } = useSubject()
-  const { uid, namespace = '' } = object.metadata
-  return useLooked('events.object', uid === undefined || uid === '' ? null : { context, namespace, uid })
+  const { uid = '', namespace = '' } = object.metadata
+  const hasUid = uid !== ''
+  return { ...useLooked('events.object', hasUid ? { context, namespace, uid } : null), hasUid }
 }
