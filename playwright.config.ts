@@ -9,6 +9,8 @@ const realistic =
 
 export default defineConfig({
   testDir: 'test/e2e',
+  // Node runs TypeScript itself, several times faster than Playwright's Babel.
+  build: { external: ['**/*.ts'] },
   outputDir: 'test-results/playwright',
   // Generous, because a shared machine can be four times slower for minutes. Only a failing test waits this long.
   timeout: 300_000,

@@ -2,12 +2,26 @@ import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
+const longestFiles = [
+  ...[
+    'watch/watches',
+    'watch/webPage',
+    'server/consequences',
+    'engine.findings',
+    'objects/objects',
+    'compat',
+  ],
+  ...['life', 'faults', 'writing', 'podOutput', 'realistic', 'podTraffic', 'connect/connect', 'equal'].map(
+    name => `live/${name}`,
+  ),
+]
+
 /** The longest files start first, so that none of them runs alone at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files)
     const isLongest = ({ moduleId }: TestSpecification): boolean =>
-      /live\/(life|faults|writing|podOutput|realistic|podTraffic)\.test\.ts$/.test(moduleId)
+      longestFiles.some(name => moduleId.endsWith(`/${name}.test.ts`))
     return [...sorted.filter(isLongest), ...sorted.filter(file => !isLongest(file))]
   }
 }
@@ -30,8 +44,8 @@ const unit = {
   // Tests that start workers or the CLI take many times longer on a busy machine.
   testTimeout: 60_000,
   hookTimeout: 60_000,
-  // Many wait for sockets and timers: three workers keep two cores busy.
-  maxWorkers: 3,
+  // Many wait for sockets and timers: four workers keep two cores busy.
+  maxWorkers: 4,
 }
 
 export default defineConfig({

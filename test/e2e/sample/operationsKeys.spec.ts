@@ -18,12 +18,13 @@ async function openFirst(page: Page, kind: string, path: string) {
   await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
 }
 
-/** Closes the review, and then the dialog that opened it. */
+/** Closes the review, and then discards the changes in the dialog that opened it. */
 async function closeReview(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Review' })).toBeVisible()
-  await closeDialogs(page)
+  await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
+  await expect(page.getByRole('dialog')).toHaveCount(0)
 }
 
 test('dialogs that edit or delete objects', async ({ page, open }) => {
