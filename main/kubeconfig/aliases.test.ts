@@ -126,6 +126,29 @@ test('does not apply to a context of the same name in another file', async () =>
   expect((await open(at('copy'))).readOnly()).toEqual([])
 })
 
+test('applies to a context that overrides it in KUBECONFIG and uses its cluster entry', async () => {
+  const contexts = [{ name: 'eu', context: { cluster: 'c', namespace: 'shop' } }]
+  writeFileSync(at('override'), JSON.stringify({ contexts }))
+  settings.change({ protectedIds: [contextIdOf(at(direct), 'eu')] })
+  const opened = await open(at('override'), at('linked/config'))
+  expect(opened.readOnly()).toEqual(['eu', 'eu'])
+  opened.protect(false)
+  expect(opened.readOnly()).toEqual([])
+  opened.protect(true)
+  expect((await open(at(direct))).readOnly()).toEqual(['eu'])
+})
+
+test('does not apply to a context of the same name that has its own cluster entry', async () => {
+  copyFileSync(at(direct), at('copy'))
+  settings.change({ protectedIds: [contextIdOf(at(direct), 'eu')] })
+  expect((await open(at('copy'), at(direct))).readOnly()).toEqual(['eu'])
+})
+
+test.each(['eu ', ' e*', 'eu\n'])('ignores the spaces around the name pattern %j', async pattern => {
+  settings.change({ protectedContexts: [pattern] })
+  expect((await open(at(direct))).readOnly()).toEqual(['eu'])
+})
+
 test('parses the IDs that it creates', () => {
   const parts = { path: at('a%23#%001'), name: 'b#\n%00', occurrence: 2 }
   expect(parseContextId(contextIdOf(parts.path, parts.name, 2))).toEqual(parts)

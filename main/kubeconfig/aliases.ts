@@ -3,6 +3,7 @@ import { realpath, stat } from 'node:fs/promises'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { PatientDisk } from './disk.ts'
 import { contextIdOf, parseContextId } from './id.ts'
+import type { JoinedContext } from './islands.ts'
 
 interface FileIdentity {
   readonly realPath: string
@@ -12,10 +13,22 @@ interface FileIdentity {
 
 /**
  * A context ID contains the path by which its kubeconfig was reached. Symbolic links, hard links and
- * case-insensitive file systems therefore give one context several IDs.
+ * case-insensitive file systems therefore give one context several IDs. So does a file in KUBECONFIG that
+ * overrides a context, for example to change its namespace, and takes the cluster from another file.
  */
 export class ContextAliases {
   readonly #files = new Map<string, FileIdentity>()
+  readonly #overrides = new Map<ContextId, readonly ContextId[]>()
+
+  /** Groups the contexts that have the same name and use the same cluster entry. Unlisted ones keep their group. */
+  group(contexts: readonly JoinedContext[]): void {
+    for (const same of Map.groupBy(contexts, ({ name, clusterLabel }) => `${name}\n${clusterLabel}`).values())
+      for (const { id, island } of same)
+        this.#overrides.set(
+          id,
+          same.flatMap(other => (other.island === island ? [] : [other.id])),
+        )
+  }
 
   /** A file that disappeared keeps its last identity, because its sessions stay open. */
   async load(files: readonly string[], storedIds: readonly ContextId[], disk: PatientDisk): Promise<void> {
@@ -29,8 +42,13 @@ export class ContextAliases {
     for (const [file, identity] of found) this.#files.set(file, identity)
   }
 
-  /** The other IDs of a context: the one with its real path, and those among `storedIds`. */
+  /** The other IDs of a context: those with real paths, and those among `storedIds`. */
   of(id: ContextId, storedIds: readonly ContextId[]): readonly ContextId[] {
+    const ids = [id, ...(this.#overrides.get(id) ?? [])].flatMap(one => this.#inSameFile(one, storedIds))
+    return [...new Set(ids)].filter(other => other !== id)
+  }
+
+  #inSameFile(id: ContextId, storedIds: readonly ContextId[]): readonly ContextId[] {
     const context = parseContextId(id)
     if (context === null) return []
     const { realPath, inode } = this.#identity(context.path)
@@ -40,8 +58,7 @@ export class ContextAliases {
       const file = this.#identity(other.path)
       return file.realPath === realPath || (inode !== null && file.inode === inode)
     })
-    const ids = new Set([contextIdOf(realPath, context.name, context.occurrence), ...stored])
-    return [...ids].filter(other => other !== id)
+    return [contextIdOf(realPath, context.name, context.occurrence), ...stored]
   }
 
   /** Synchronous only for a path that was stored after `load`, which the next write must already respect. */

@@ -120,6 +120,7 @@ class KubeconfigFiles implements Kubeconfig {
     const current = currentContext(islands, joined)
     const entries = await inTurns(listing(joined, current.id))
     if (this.#isClosed) return
+    this.#aliases.group(joined)
     const before = this.#reading.islands
     this.#reading = {
       islands,

@@ -5,7 +5,7 @@ import {
   type KubeconfigFile,
   type Settings,
 } from '../../shared/ipc/index.ts'
-import { matchesName, ownValue } from '../../shared/kube/index.ts'
+import { matchesContextName, ownValue } from '../../shared/kube/index.ts'
 import type { Island, JoinedContext } from './islands.ts'
 import type { Steps } from './turns.ts'
 import { signInOf } from './user.ts'
@@ -61,7 +61,7 @@ export function isProtectedBy(
 ): boolean {
   return (
     idsOfContext(entry).some(id => settings.protectedIds.includes(id)) ||
-    settings.protectedContexts.some(pattern => matchesName(pattern, entry.name))
+    settings.protectedContexts.some(pattern => matchesContextName(pattern, entry.name))
   )
 }
 

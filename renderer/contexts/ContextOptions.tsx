@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import { type ContextEntry, idsOfContext } from '../../shared/ipc/index.ts'
-import { matchesName, ownValue, visibleText } from '../../shared/kube/index.ts'
+import { matchesContextName, ownValue, visibleText } from '../../shared/kube/index.ts'
 import { useSession, useSettings, useStream } from '../live/index.ts'
 import { addressOf, defaultNamespacesOf } from '../routing/index.ts'
 import { Button, Checkbox, Dialog, Icon, MultiSelect } from '../ui/index.ts'
@@ -13,7 +13,7 @@ const colours = Array.from({ length: 12 }, (_, index) => index)
 export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
   const settings = useSettings()
   if (settings === null) return null
-  const pattern = settings.protectedContexts.find(one => matchesName(one, entry.name))
+  const pattern = settings.protectedContexts.find(one => matchesContextName(one, entry.name))
   return (
     <div className={styles.options}>
       <ColourChoice entry={entry} chosen={ownValue(settings.colours, entry.id) ?? null} />

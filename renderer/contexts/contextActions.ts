@@ -4,7 +4,7 @@ import {
   type Settings,
   withProtection,
 } from '../../shared/ipc/index.ts'
-import { type ContextId, matchesName } from '../../shared/kube/index.ts'
+import { type ContextId, matchesContextName } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { changeSettings, currentSettings, errorBody } from '../live/index.ts'
 import { requestClose } from '../panels/index.ts'
@@ -26,7 +26,7 @@ export function contextActions(sources: ContextActionSources): readonly MenuEntr
   const isOpen = session !== undefined && session.phase !== 'closed'
   const hasConsent = settings?.consents.includes(entry.id) ?? false
   const canProtect = entry.origin === 'kubeconfig'
-  const byName = settings?.protectedContexts.some(pattern => matchesName(pattern, entry.name)) ?? false
+  const byName = settings?.protectedContexts.some(pattern => matchesContextName(pattern, entry.name)) ?? false
   return [
     { id: 'open', label: isOpen ? 'Switch to context' : 'Open', keys: '↵', run: () => open(entry) },
     { id: 'close', label: 'Close context', isDisabled: !isOpen, run: () => requestClose(entry.id) },

@@ -6,3 +6,8 @@ export function matchesName(pattern: string, name: string): boolean {
     .replaceAll('?', '.')
   return new RegExp(`^${source}$`, 'su').test(name)
 }
+
+/** For the patterns in the settings. A stray space must not turn a safeguard off. */
+export function matchesContextName(pattern: string, name: string): boolean {
+  return matchesName(pattern, name) || matchesName(pattern.trim(), name)
+}

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { AppError } from '../../../shared/errors/index.ts'
 import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence, Plan, Run } from '../../../shared/ipc/index.ts'
-import { type ContextId, matchesName } from '../../../shared/kube/index.ts'
+import { type ContextId, matchesContextName } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { orAborted } from '../../session/index.ts'
 import type { PlanRequest, WritesSources } from '../types.ts'
@@ -125,7 +125,7 @@ export class Plans {
   #typedFor(context: ContextId, own: Plan['typed']): Plan['typed'] {
     const name = this.#sources.contextName(context)
     const { confirmTyping } = this.#sources.settings.value.get()
-    if (!confirmTyping.some(pattern => matchesName(pattern, name))) return own
+    if (!confirmTyping.some(pattern => matchesContextName(pattern, name))) return own
     // An undo brings along what the plan of a deletion asks for.
     if (own !== null && `${own.text}/`.startsWith(`${name}/`)) return own
     if (own !== null)
