@@ -35,9 +35,9 @@ function repeatedZip(count: number, size = configMap.length): Buffer {
   return Buffer.concat([single.subarray(0, start), repeat(entry, count), end])
 }
 
-async function tarHeader(size: number): Promise<Buffer> {
+async function tarHeader(size: number, name = 'a.log'): Promise<Buffer> {
   const packing = pack()
-  packing.entry({ name: 'a.log', size })
+  packing.entry({ name, size })
   for await (const chunk of packing) return chunk as Buffer
   throw new Error('tar-stream wrote no header.')
 }
@@ -64,6 +64,7 @@ export const archives: Readonly<
   'tgz-in-zip-files': [written(async () => zipOf(copies(101, 'tgz', await tgz(5)))), files],
   'zip-in-tar-files': [written(() => tarOf(copies(11, 'zip', repeatedZip(50_000)))), files],
   'tgz-declared-bytes': [written(async () => gzipSync(await tarHeader(17 * gigabyte))), bytes],
+  'tar-declared-bytes': [sparse(() => tarHeader(17 * gigabyte, 'a.yaml')), bytes],
   'tgz-stored-bytes': [sparse(() => tgz(1)), bytes],
   'zip-declared-bytes': [written(() => repeatedZip(17, gigabyte)), bytes],
   'zip64-declared-bytes': [written(() => repeatedZip(1, 17 * gigabyte)), bytes],

@@ -41,23 +41,27 @@ export class ForwardReader {
 export async function* tarHeaders(
   reader: ForwardReader,
 ): AsyncGenerator<Header & { readonly at: number; readonly isFile: boolean }> {
-  let longName: string | undefined
+  let extended: { readonly name?: string | undefined; readonly size?: string | undefined } = {}
   for (let at = 512; ; at += 512) {
     const header = await reader.read(at - 512, 512)
     if (header.length < 512 || textAt(header, 257, 5) !== 'ustar') return
-    // Sizes from 8 GB are binary numbers.
+    // Sizes from 8 GB are binary numbers, or are in the extended header before this one.
     const isBinary = header.readUIntBE(124, 6) === 0x8000_0000_0000
-    const size = isBinary ? header.readUIntBE(130, 6) : Number.parseInt(textAt(header, 124, 12), 8)
+    const ownSize = isBinary ? header.readUIntBE(130, 6) : Number.parseInt(textAt(header, 124, 12), 8)
+    const size = Number(extended.size ?? ownSize)
     if (!(size >= 0)) return
     const type = textAt(header, 156, 1) || '0'
     const prefix = header[262] === 0 ? textAt(header, 345, 155) : ''
-    const name = longName ?? (prefix && `${prefix}/`) + textAt(header, 0, 100)
-    longName = undefined
+    const name = extended.name ?? (prefix && `${prefix}/`) + textAt(header, 0, 100)
+    extended = {}
     yield { name, size, at, isFile: type === '0' && !name.endsWith('/') }
     if (type === 'L' || type === 'x') {
       if (size > 65_536) return
       const text = textAt(await reader.read(at, size), 0, size)
-      longName = type === 'L' ? text : /^\d+ path=(.*)/m.exec(text)?.[1]
+      extended =
+        type === 'L'
+          ? { name: text }
+          : { name: /^\d+ path=(.*)/m.exec(text)?.[1], size: /^\d+ size=(\d+)$/m.exec(text)?.[1] }
     }
     at += Math.ceil(size / 512) * 512
   }

@@ -1,4 +1,6 @@
+import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
+import { pack } from 'tar-stream'
 import { expect, it } from 'vitest'
 import { defaultLimits } from './limits.ts'
 import { type ArchiveFiles, configMapYaml, folderForEachTest, tarOf, tgzOf, zipOf } from './underTest.ts'
@@ -71,8 +73,9 @@ const withContent = (name: string): ArchiveFiles => ({
 it.each([
   ['a.bin', tgzOf],
   ['a.yaml', zipOf],
+  ['a.yaml', tarOf],
   ['pod/logs.txt', zipOf],
-])('refuses too much compressed content in %s by its declared size', async (name, pack) => {
+])('refuses too much content in %s by its declared size', async (name, pack) => {
   expect(await read('a', await pack(withContent(name)))).toMatchObject(refused('0 GB'))
 })
 
@@ -81,4 +84,22 @@ it.each([
   ['a.log', zipOf],
 ])('does not count the size of %s, which is never decompressed', async (name, pack) => {
   expect(await read('a', await pack(withContent(name)))).toMatchObject({ objects: 1, problems: [] })
+})
+
+it.each([
+  ['tar', (bytes: Buffer) => bytes],
+  ['tgz', gzipSync],
+])('reports a %s that is cut between two files, and keeps the earlier ones', async (type, compress) => {
+  const firstTwo = (await tarOf(objects(3))).subarray(0, 2048)
+  expect(await read(`a.${type}`, compress(firstTwo))).toMatchObject({
+    objects: 2,
+    problems: [expect.stringContaining('the archive is truncated')],
+  })
+})
+
+it('takes the size of a file from its pax header', async () => {
+  const packing = pack()
+  packing.entry({ name: 'a.yaml', pax: { size: String(20 * 2 ** 30) } }, '')
+  packing.finalize()
+  expect(await read('a.tar', await buffer(packing as AsyncIterable<Buffer>))).toMatchObject(refused('0 GB'))
 })

@@ -34,7 +34,7 @@ interface Archive {
   readonly compression?: 'gzip' | 'zip'
 }
 
-/** Never counts more than `FileReader` would. `FileReader` enforces the limits on whatever this misses. */
+/** `FileReader` enforces the limits on whatever this misses. */
 class ArchiveTotals {
   refusal: Refused | undefined
   readonly #limits: Limits
@@ -71,7 +71,8 @@ class ArchiveTotals {
     if (compression === 'gzip' && storedSize > this.#limits.expandedBytes) this.#count(0, storedSize)
     for await (const { name, size, at, isFile } of tarHeaders(reader)) {
       if (isFile) {
-        this.#count(1, compression === undefined ? 0 : size)
+        // An uncompressed tar may hold any amount of logs, but this much YAML or JSON would not fit in memory.
+        this.#count(1, compression !== undefined || fileUse(`/${name}`) === 'objects' ? size : 0)
         this.#scanBytes += scanBytesPerFile
         if (isArchive(name)) await this.add(reader.range(at, size), { size, depth: depth + 1 })
       }

@@ -73,10 +73,17 @@ export async function* gunzipped(
   }
 }
 
+const tarBlockBytes = 512
+
 /** The files of a tar. Each must be read, or left, before the next is asked for. */
 export async function* tarEntries(source: AsyncIterable<Uint8Array>): AsyncGenerator<ArchiveEntry> {
   const unpacking = extract()
+  let trailingZeros = 0
   const input = Readable.from(source, { objectMode: false })
+  input.on('data', (chunk: Buffer) => {
+    const last = chunk.findLastIndex((byte, at) => byte !== 0 || at < chunk.length - tarBlockBytes)
+    trailingZeros = chunk.length - 1 - last + (last < 0 ? trailingZeros : 0)
+  })
   input.on('error', error => unpacking.destroy(error))
   input.pipe(unpacking)
   try {
@@ -88,6 +95,9 @@ export async function* tarEntries(source: AsyncIterable<Uint8Array>): AsyncGener
         yield { name, size, bytes: { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) } }
       while ((await chunks.next()).done !== true);
     }
+    // tar-stream accepts an archive that is cut between two files.
+    if (trailingZeros < tarBlockBytes)
+      throw new Error('the archive is truncated, because it has no end marker')
   } finally {
     input.destroy()
     unpacking.destroy()
