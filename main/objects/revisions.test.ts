@@ -14,3 +14,14 @@ it.each([
   }
   expect(seen.list().filter(({ isPingPong }) => isPingPong)).toHaveLength(flagged)
 })
+
+it('compares objects without a resourceVersion by content, whatever the order of their fields', () => {
+  const seen = new SeenRevisions()
+  const type = { apiVersion: 'v1', kind: 'ComponentStatus' }
+  const added = [
+    { ...type, metadata: { name: 'scheduler' }, conditions: [] },
+    { metadata: { name: 'scheduler' }, conditions: [], ...type },
+    { ...type, metadata: { name: 'scheduler' }, conditions: [{ type: 'Healthy' }] },
+  ].map(object => seen.add(object, 0))
+  expect(added).toEqual([true, false, true])
+})

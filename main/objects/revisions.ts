@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
 import type { Revision } from '../../shared/ipc/index.ts'
 import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 
@@ -23,8 +24,8 @@ export class SeenRevisions {
   /** Adds a version unless it is the newest one already. Returns whether it was new. */
   add(object: KubeObject, at: number): boolean {
     const last = this.#seen.at(-1)?.object
+    if (last !== undefined && isSameVersion(last, object)) return false
     const text = JSON.stringify(object)
-    if (last !== undefined && isSameVersion(last, object, text)) return false
     this.#seen.push({
       revision: {
         id: `seen:${++this.#count}`,
@@ -79,11 +80,11 @@ export class SeenRevisions {
   }
 }
 
-function isSameVersion(last: KubeObject, object: KubeObject, text: string): boolean {
+function isSameVersion(last: KubeObject, object: KubeObject): boolean {
   const { uid, resourceVersion } = object.metadata
   if (uid !== last.metadata.uid) return false
   // Aggregated servers may send no version (metrics): then only the content tells.
-  if (resourceVersion === undefined || resourceVersion === '') return JSON.stringify(last) === text
+  if (resourceVersion === undefined || resourceVersion === '') return isDeepStrictEqual(last, object)
   return resourceVersion === last.metadata.resourceVersion
 }
 

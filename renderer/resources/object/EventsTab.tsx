@@ -17,6 +17,7 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
   const { value, hasUid } = useEvents()
   const [isEventsOnly, setIsEventsOnly] = useState(false)
   const events = value?.events ?? noEvents
+  const isCountKnown = value?.source.state === 'live' || value?.source.state === 'stale'
   const { revisions } = state
   const entries = useMemo(() => entriesOf(object, revisions, events), [object, revisions, events])
   const shown = isEventsOnly ? entries.filter(({ type }) => type === 'event') : entries
@@ -34,7 +35,7 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
             {`All activity ${entries.length.toLocaleString()}`}
           </Button>
           <Button isPressed={isEventsOnly} onPress={() => setIsEventsOnly(true)}>
-            {`Events ${events.length.toLocaleString()}`}
+            {isCountKnown ? `Events ${events.length.toLocaleString()}` : 'Events'}
           </Button>
         </div>
         <EntryTable entries={shown} caption="Activity, newest first" />
