@@ -62,6 +62,10 @@ export function createLog(target: LogTarget, options: LogOptions = {}): Log {
     info: at('info'),
     warn: at('warn'),
     error: at('error'),
-    close: () => sink.close?.(),
+    close: () => {
+      // Requests that the shutdown cancels report later. Only a real error may open the file again.
+      logger.level = 'error'
+      sink.close?.()
+    },
   }
 }
