@@ -15,7 +15,10 @@ async function runTests(filters: readonly string[]): Promise<Totals> {
   }
   await bundleIfStale()
   if (filters.length > 0) return vitest('live', filters)
-  return [await go(), await vitest('live', []), await playwright(['realistic', 'cluster'], [])].reduce(add)
+  const goTotals = await go()
+  // The first live tests mostly wait for timeouts, which leaves the CPU to the browser tests.
+  const totals = await Promise.all([vitest('live', []), playwright(['realistic', 'cluster'], [])])
+  return totals.reduce(add, goTotals)
 }
 
 await finish('cluster', await runTests(process.argv.slice(2)))

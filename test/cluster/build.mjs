@@ -129,7 +129,8 @@ function run(go, args, { cwd = folder, stdout = 'inherit' } = {}) {
     GOTOOLCHAIN: 'local',
     // In GOFLAGS and not on the command line: otherwise vet and test compile
     // everything once more. No version control stamp: it changes the link.
-    GOFLAGS: `${process.env.GOFLAGS ?? ''} -trimpath -buildvcs=false`.trim(),
+    // No debug information, which the linker would discard.
+    GOFLAGS: `${process.env.GOFLAGS ?? ''} -trimpath -buildvcs=false -gcflags=all=-dwarf=false`.trim(),
   }
   const done = spawnSync(go.program, args, {
     cwd,

@@ -262,7 +262,7 @@ it('connections cut at random leave a clear state, and nothing else', {
     const through = terminalsOf(client, (await behindProxy.ready()).id)
     const isBusy = random() < 0.5
     const terminal = await through.open(
-      isBusy ? run('sh', '-c', 'while :; do seq 1 9999; done') : run('cat'),
+      isBusy ? run('sh', '-c', 'while seq 1 9999; do :; done') : run('cat'),
       { isTty: random() < 0.5 },
     )
     const wait = random() * 300
