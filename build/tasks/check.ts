@@ -1,10 +1,13 @@
 // Types, lint, formatting, import direction, dead code and sizes; all at once, in seconds.
 import { readFile } from 'node:fs/promises'
+import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { root } from '../root.ts'
 import { type Finished, run, runPackage } from '../run-tool.ts'
 
 const longestFile = 500
+
+if (process.argv.includes('--low-priority')) setPriority(constants.priority.PRIORITY_LOW)
 
 const quiet = { quiet: true }
 const checks: Readonly<Record<string, () => Promise<Finished>>> = {

@@ -4,9 +4,13 @@ import { run } from '../run-tool.ts'
 import { playwright, vitest } from '../suites.ts'
 import { add, closingLine, finish } from '../tally.ts'
 
-const check = await run(process.execPath, ['--disable-warning=ExperimentalWarning', 'build/tasks/check.ts'])
 await bundle()
+const checkArgs = ['--disable-warning=ExperimentalWarning', 'build/tasks/check.ts', '--low-priority']
+// The checks use the CPU while the tests wait for timers and sockets.
+const checking = run(process.execPath, checkArgs, { quiet: true })
 const unit = await vitest('unit', [])
+const check = await checking
+process.stdout.write(check.output)
 const browser = await playwright(['journeys'], [])
 const checked = { passed: check.code === 0 ? 1 : 0, failed: check.code === 0 ? 0 : 1, skipped: 0 }
 const totals = add(add(checked, unit), browser)
