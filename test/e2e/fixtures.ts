@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type BrowserContext, test as base, expect } from '@playwright/test'
+import { isSoak } from '../support/soak.ts'
 import { type App, type AppOptions, startApp, startAppOnStablePort } from './app.ts'
 import { watchFaults } from './faults.ts'
 import { SharedApp } from './sharedApp.ts'
@@ -21,12 +22,13 @@ interface WorkerFixtures {
 }
 
 /** All pages share one renderer process, which keeps its compiled code and fonts from test to test. */
-const oneRenderer = [
-  '--renderer-process-limit=1',
-  '--process-per-site',
-  '--disable-site-isolation-trials',
-  '--js-flags=--no-flush-bytecode --no-memory-reducer --min-semi-space-size=32 --initial-old-space-size=512',
-]
+const oneRenderer = ['--renderer-process-limit=1', '--process-per-site', '--disable-site-isolation-trials']
+
+/** A page lives for seconds, so optimizing its code costs more than it saves. The soak reports timings, and optimizes. */
+const shortLivedPages = [
+  '--no-flush-bytecode --no-maglev --no-turbofan --always-sparkplug --no-lazy-feedback-allocation',
+  '--single-threaded-gc --min-semi-space-size=32',
+].join(' ')
 
 export const test = base.extend<Fixtures, WorkerFixtures>({
   sharedApp: [
@@ -44,7 +46,11 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
       const { viewport = null, actionTimeout = 0 } = project.use
       const context = await playwright.chromium.launchPersistentContext(folder, {
         ...launchOptions,
-        args: [...(launchOptions.args ?? []), ...oneRenderer],
+        args: [
+          ...(launchOptions.args ?? []),
+          ...oneRenderer,
+          ...(isSoak ? [] : [`--js-flags=${shortLivedPages}`]),
+        ],
         headless,
         viewport,
       })
