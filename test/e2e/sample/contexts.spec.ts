@@ -260,10 +260,13 @@ test('contexts of one name are told apart by what differs: on the rail, in the t
   await open({ kubeconfig: files.join(':') })
   const grid = page.getByRole('grid', { name: 'Contexts' })
   const rail = page.getByRole('navigation', { name: 'Contexts' })
+  await expect(grid.getByRole('row', { name: /^team/ })).toHaveCount(2)
+  const palette = page.getByRole('dialog', { name: 'Command palette' })
   for (const { server } of [one, other]) {
+    await expect(palette).toHaveCount(0)
     await page.keyboard.press('ControlOrMeta+k')
-    // By its server: the name alone leads to either.
-    await page.keyboard.type(new URL(server).host)
+    // Search by server, because the name matches both.
+    await palette.getByRole('combobox').fill(new URL(server).host)
     await expect(page.getByRole('option')).toHaveCount(1)
     await page.keyboard.press('Enter')
     await expect(page.getByRole('banner')).toContainText(new URL(server).host)
