@@ -294,11 +294,12 @@ it('connections cut at random leave a clear state, and nothing else', {
   for (let round = 0; round < cuts; round++) ends.push(await cutOff())
   await release()
   await eventually(() => openFiles(app.pid) < before.files + cuts)
-  const alive = await aliveIn(app.pid, heap)
-  const left = [...alive].filter(([name, count]) => count > (before.alive.get(name) ?? 0))
+  const left = async () =>
+    [...(await aliveIn(app.pid, heap))].filter(([name, count]) => count > (before.alive.get(name) ?? 0))
   figure('terminals.cuts', `${ends.filter(end => end === 'clear').length}/${cuts}`, 'cuts', 'all')
   expect(ends).toEqual(ends.map(() => 'clear'))
-  expect(left).toEqual([])
+  // A closed session stays in memory until its canceled requests have settled.
+  await expect.poll(left, { interval: 1000, timeout: 120_000 }).toEqual([])
   // The engine opens files of its own too; one left by each terminal would be more.
   expect(openFiles(app.pid)).toBeLessThan(before.files + cuts)
 })

@@ -140,7 +140,7 @@ test('editor and shortcut settings', async ({ page, open }) => {
     await page.keyboard.press('t')
     await expect(page.getByRole('alert')).toContainText('already assigned to “Map”')
     await expectAccessible(page)
-    // Esc leaves from the offer too, and Change asks anew.
+    // Escape also closes the offer, and Change asks again.
     await page.keyboard.press('Tab')
     await page.keyboard.press('Tab')
     await expect(page.getByRole('button', { name: 'Reassign' })).toBeFocused()
