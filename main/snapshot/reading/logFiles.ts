@@ -22,11 +22,11 @@ export interface LogFile extends LogPlace {
   readonly bytes: LogBytes
 }
 
-/** Bytes that are kept of one packed log, and of all of them. */
-const mostOfOne = 1024 * 1024
-const mostOfAll = 96 * 1024 * 1024
+/** Size limits for logs that are read from archives. */
+const maxLogBytes = 1024 * 1024
+const maxTotalLogBytes = 96 * 1024 * 1024
 /** At least this many packed logs are read. */
-export const minPackedLogs = mostOfAll / mostOfOne
+export const minPackedLogs = maxTotalLogBytes / maxLogBytes
 
 /** The logs of containers that a dump has. Files on disk are looked into when somebody asks. */
 export class LogFiles {
@@ -52,7 +52,7 @@ export class LogFiles {
   async takePacked(name: string, source: AsyncIterable<Uint8Array>): Promise<boolean> {
     const place = logPlace(name)
     if (place === null) return false
-    if (this.#kept >= mostOfAll) {
+    if (this.#kept >= maxTotalLogBytes) {
       this.left++
       return true
     }
@@ -91,14 +91,14 @@ async function endOf(
     chunks.push(asBuffer(chunk))
     length += chunk.length
     total += chunk.length
-    while (length - (chunks[0]?.length ?? 0) >= mostOfOne) {
+    while (length - (chunks[0]?.length ?? 0) >= maxLogBytes) {
       length -= chunks[0]?.length ?? 0
       chunks = chunks.slice(1)
     }
   }
   const kept = Buffer.concat(chunks)
-  if (total <= mostOfOne) return { bytes: kept, missing: 0 }
-  const end = kept.subarray(Math.max(0, kept.length - mostOfOne))
+  if (total <= maxLogBytes) return { bytes: kept, missing: 0 }
+  const end = kept.subarray(Math.max(0, kept.length - maxLogBytes))
   const line = end.indexOf(0x0a) + 1
   // A copy: the end alone is kept.
   return { bytes: Buffer.from(end.subarray(line)), missing: total - end.length + line }
