@@ -81,7 +81,7 @@ export class ExecCredential implements Credential {
   }
 
   async #runOnce(): Promise<Held> {
-    const { signIns } = this.#options
+    const { clock, signIns } = this.#options
     const { interactiveMode, args } = this.#plugin
     if (interactiveMode === 'Always' && !signIns.canPrompt) {
       throw this.#failure(
@@ -96,6 +96,7 @@ export class ExecCredential implements Credential {
       args,
       env: normalizeEnvironment({ ...env, ...(await this.#environment(isInteractive)) }, process.platform),
       isInteractive,
+      clock,
       signal: this.#closed.signal,
     })
     this.#held = this.#accept(outcome)

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream'
 import { isatty } from 'node:tty'
 import { AppError } from '../../shared/errors/index.ts'
-import { Observable, observeState } from '../../shared/flow/index.ts'
+import { type Clock, Observable, observeState, pause } from '../../shared/flow/index.ts'
 import type { HandlersOf, RunningSignIn } from '../../shared/ipc/index.ts'
 import { outputParts } from './pluginOutput.ts'
 import { type ProcessOptions, type ProcessOutcome, runProcess } from './process.ts'
@@ -9,12 +9,15 @@ import { type ProcessOptions, type ProcessOutcome, runProcess } from './process.
 interface PluginRun extends Pick<ProcessOptions, 'command' | 'args' | 'env' | 'signal'> {
   readonly context: string
   readonly isInteractive: boolean
+  readonly clock: Clock
 }
 
 /** `stderr` is empty when the output already went to the terminal. */
 export type PluginOutcome = ProcessOutcome & { readonly stderr: string }
 
 const maxOutputLength = 16_000
+/** Ctrl+C goes to both the plugin and this process, which can see the plugin exit before its own signal. */
+const interruptGraceMs = 500
 
 /** Runs exec plugins and connects them to the user, in the window or in the terminal. */
 export class SignIns {
@@ -101,7 +104,10 @@ export class SignIns {
     )
     // Two plugins must not read the same terminal at once.
     if (plugin.isInteractive) this.#terminalQueue = outcome
-    return { ...(await outcome), stderr: '' }
+    const result = await outcome
+    if (result.type === 'ended' && result.code !== 0)
+      await pause(plugin.clock, interruptGraceMs, plugin.signal)
+    return { ...result, stderr: '' }
   }
 }
 
