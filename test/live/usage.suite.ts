@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { ClusterUsage, ObjectUsage } from '../../shared/ipc/index.ts'
+import type { ClusterUsage } from '../../shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { figure } from './figures.ts'
 import { type FakePrometheus, serveMetrics, setMetrics, startPrometheus } from './metricsOnCluster.ts'
@@ -36,9 +36,7 @@ const opened = () => product.client.open('usage.cluster', { context })
 
 it('a server without metrics is said to have none, and sums are as kubectl describes the nodes', async () => {
   const stream = opened()
-  const usage = await stream.until(
-    value => value.metrics.state === 'absent' && names.every(name => isOnNode(value, name)),
-  )
+  const usage = await stream.until(value => value.metrics.state === 'absent' && hasScheduledPods(value))
   const nodes = (await output('get', 'nodes', '-o', 'name')).trim().split('\n')
   let same = 0
   for (const node of nodes) {
@@ -73,7 +71,7 @@ it('figures of use are those of kubectl top, and a list is ordered by them', asy
   )
   const stream = opened()
   const { nodes: usedNodes } = await stream.until(
-    ({ nodes: found }) => found.every(one => one.cpu.used !== null),
+    ({ nodes: found }) => found.filter(one => one.cpu.used !== null).length === nodes.length,
     60_000,
   )
   stream.close()
@@ -135,9 +133,7 @@ it('who may not read metrics is told so, with requests and limits all the same',
   try {
     const { id } = await viewer.ready()
     const stream = viewer.client.open('usage.cluster', { context: id })
-    const usage = await stream.until(
-      value => value.metrics.state === 'denied' && names.every(name => isOnNode(value, name)),
-    )
+    const usage = await stream.until(value => value.metrics.state === 'denied' && hasScheduledPods(value))
     expect(usage.metrics.error?.message).toMatch(
       /cannot list resource "(pods|nodes)" in API group "metrics.k8s.io"/,
     )
@@ -200,9 +196,8 @@ it('events of the cluster come in groups, and those of an object one by one', as
   events.close()
 })
 
-function isOnNode(usage: ClusterUsage | ObjectUsage, name: string): boolean {
-  const inNodes = 'nodes' in usage ? usage.nodes.reduce((sum, { pods: count }) => sum + count, 0) : 0
-  return inNodes >= names.length && name !== ''
+function hasScheduledPods(usage: ClusterUsage): boolean {
+  return usage.nodes.reduce((sum, { pods: count }) => sum + count, 0) >= names.length
 }
 
 /** CPU requests and limits in thousandths, memory requests and limits in bytes, from `Allocated resources`. */
