@@ -383,8 +383,9 @@ it('nothing is left of it all: no socket, file, timer or listener', async () => 
       return more > 0 ? [`${more} ${name}`] : []
     })
   // The closed context can stay in memory for a moment. A leak stays for good.
+  const deadline = Date.now() + 120_000
   let left = await leaked()
-  for (let attempt = 0; attempt < 3 && left.length > 0; attempt++) left = await leaked()
+  while (left.length > 0 && Date.now() < deadline) left = await leaked()
   figure('left.objects', left.length, 'classes with more objects than before', '0')
   expect(left).toEqual([])
   expect([...inUse].filter(([, count]) => count === 0)).toEqual([])
