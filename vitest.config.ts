@@ -2,6 +2,9 @@ import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
+const live = (...names: readonly string[]): readonly string[] => names.map(name => `live/${name}`)
+
+/** The slowest files, in the order in which they start. */
 const longestFiles = [
   ...[
     'watch/watches',
@@ -11,18 +14,28 @@ const longestFiles = [
     'objects/objects',
     'compat',
   ],
-  ...['life', 'faults', 'writing', 'podOutput', 'realistic', 'podTraffic', 'connect/connect', 'equal'].map(
-    name => `live/${name}`,
+  // These mostly wait, so they run beside the browser tests.
+  ...live('life', 'faults', 'writing', 'podOutput', 'realistic', 'podTraffic', 'connect/connect', 'equal'),
+  ...live(
+    'applyInterop',
+    'workloadPods',
+    'trace',
+    'manifests/commands',
+    'everyOperation',
+    'impact',
+    'allApis',
   ),
+  ...live('objectOperations', 'admissionCases', 'contexts', 'clusterViews', 'overview', 'dryRuns', 'tarball'),
 ]
 
 /** The longest files start first, so that none of them runs alone at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files)
-    const isLongest = ({ moduleId }: TestSpecification): boolean =>
-      longestFiles.some(name => moduleId.endsWith(`/${name}.test.ts`))
-    return [...sorted.filter(isLongest), ...sorted.filter(file => !isLongest(file))]
+    const rank = ({ moduleId }: TestSpecification): number => {
+      const index = longestFiles.findIndex(name => moduleId.endsWith(`/${name}.test.ts`))
+      return index === -1 ? longestFiles.length : index
+    }
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
   }
 }
 
