@@ -35,6 +35,7 @@ export async function listFiles(
         `The folder has more than ${limits.files.toLocaleString('en')} files. Open a subfolder.`,
       )
   }
+  checkCount(countFiles(roots, limits.files))
   const visit = async (file: string, isNamed: boolean): Promise<void> => {
     const status = await statusOf(file, isNamed, problems)
     if (status === null) return
@@ -47,13 +48,14 @@ export async function listFiles(
       await addFolder(path.join(file, '_').slice(0, -1), path.join(real, path.sep))
     else if (isNamed) problems.add(file, 0, 'Not a file or folder.')
   }
-  // Both paths end with a separator. Only links need `stat` here, so that too many files are refused quickly.
+  // Both paths end with a separator. Only links need `stat` here.
   const addFolder = async (folder: string, real: string): Promise<void> => {
     if (seen.has(real)) return
     seen.add(real)
     for (const entry of entriesOf(folder, problems)) {
       const { name } = entry
       if (entry.isFile()) {
+        // A link can lead to a hidden folder, which `countFiles` skips.
         checkCount(++regularFiles)
         found.push({ path: folder + name, real: real + name, isNamed: false })
       } else if (entry.isDirectory()) await addFolder(folder + name + path.sep, real + name + path.sep)
@@ -69,6 +71,25 @@ export async function listFiles(
     if (status !== null) files.push({ path: file, isNamed, bytes: status.size })
   }
   return files
+}
+
+/** Counts the regular files in folders, and stops above the limit. This takes half the time of listing them. */
+function countFiles(roots: readonly string[], limit: number): number {
+  // A Set visits the folders that are added during the loop, and each only once.
+  const folders = new Set(roots.map(root => path.join(root, path.sep)))
+  let count = 0
+  for (const folder of folders) {
+    try {
+      for (const entry of visibleEntries(folder)) {
+        if (entry.isFile()) count++
+        else if (entry.isDirectory()) folders.add(folder + entry.name + path.sep)
+      }
+    } catch {
+      // Not a folder, or unreadable, which the listing reports.
+    }
+    if (count > limit) break
+  }
+  return count
 }
 
 /** Null where there is none: a link of the system may lead to what has no path. */
@@ -102,10 +123,13 @@ async function statusOf(file: string, isNamed: boolean, problems: Problems): Pro
 }
 
 /** Synchronous, because that takes a fraction of the CPU time, and snapshots are read in a worker. */
+function visibleEntries(folder: string): Dirent[] {
+  return readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith('.'))
+}
+
 function entriesOf(folder: string, problems: Problems): readonly Dirent[] {
   try {
-    const entries = readdirSync(folder, { withFileTypes: true })
-    return entries.filter(({ name }) => !name.startsWith('.')).sort((a, b) => (a.name < b.name ? -1 : 1))
+    return visibleEntries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
   } catch (error) {
     problems.add(path.join(folder, '.'), 0, `Cannot read the file: ${failureWords(error)}.`)
     return []
