@@ -2,6 +2,7 @@ import { pathOf } from './address.ts'
 import type { CaseRequest } from './case.ts'
 import { fieldsOf, merged, textOf } from './json.ts'
 import type { ApiServer, CallOptions, ServerAnswer } from './server.ts'
+import { until } from './writing.ts'
 
 /** A request, whatever is expected of it. */
 type Asked = Omit<CaseRequest, 'expect'>
@@ -19,8 +20,16 @@ export function sentObject(request: Asked, stored: unknown): unknown {
   return request.object ?? null
 }
 
-/** Makes the request of a case. */
-export async function send(server: ApiServer, request: Asked): Promise<ServerAnswer> {
+/** Sends the request of a case. Mutating policies load new CRDs every 5 seconds, and answer 503 until then. */
+export function send(server: ApiServer, request: Asked): Promise<ServerAnswer> {
+  return until(
+    'the schema for mutating policies',
+    () => sendOnce(server, request),
+    answer => !(answer.code === 503 && statusOf(answer).message.includes('There can be a delay')),
+  )
+}
+
+async function sendOnce(server: ApiServer, request: Asked): Promise<ServerAnswer> {
   const { operation, query = {}, as, dryRun = false } = request
   const place = pathOf(request)
   const options = (more: CallOptions = {}): CallOptions => ({
