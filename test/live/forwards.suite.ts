@@ -228,7 +228,7 @@ describe('when a pod ends', () => {
     await one(started.id, ({ moves, pod }) => moves === 1 && pod !== '' && pod !== first)
     killed.resolve()
     const equal = (await Promise.all(clients)).filter(isEqual => isEqual).length
-    await one(started.id, each => each.connections.open === 0)
+    await one(started.id, each => each.connections.open === 0 && each.connections.total >= 2 * connections)
     const { bytes, connections: counted } = stateOf(started.id) ?? started
     figure('forwards.connections', `${equal}/${connections}`, 'connections', 'all')
     figure('forwards.bytes', Math.round((bytes.sent + bytes.received) / 1e6), 'MB', `>=${megabytes}`)
@@ -240,9 +240,11 @@ describe('when a pod ends', () => {
 
   it('a connection waits while none is ready, and the phase says so', async () => {
     const started = await forward(direct, web, 'http')
+    await one(started.id, ({ phase }) => phase === 'open')
     await cluster.kubectl(['scale', 'deployment/web', '--replicas=0'])
     const { forwards } = await one(started.id, ({ phase }) => phase === 'waiting')
-    expect(forwards.find(({ id }) => id === started.id)).toMatchObject({
+    const waiting = forwards.find(({ id }) => id === started.id) as Forward
+    expect(waiting).toMatchObject({
       pod: '',
       reason: { message: expect.stringMatching(/is (not )?ready|has no Pods/) },
     })
@@ -250,7 +252,8 @@ describe('when a pod ends', () => {
     await one(started.id, ({ connections }) => connections.open === 1)
     await cluster.kubectl(['scale', 'deployment/web', '--replicas=2'])
     expect(await answer).toMatchObject({ port: 8080 })
-    await one(started.id, ({ phase, moves }) => phase === 'open' && moves === 1)
+    // The Pods are deleted one by one, so the forward may have moved once before it began to wait.
+    await one(started.id, ({ phase, moves }) => phase === 'open' && moves === waiting.moves + 1)
     await forget(started.id)
   })
 })
@@ -337,6 +340,16 @@ describe('the certificate that a webhook’s server presents', () => {
       hookObjects(portOf(server), bundle(authority.pair.cert), bundle(new Authority('x').pair.cert)),
     )
     await cluster.kubectl(['rollout', 'status', 'deployment/hook', '--timeout=60s'])
+    // The EndpointSlice can lag behind the Deployment, and a failed handshake is not repeated for minutes.
+    const slices = [
+      'get',
+      'endpointslices',
+      '-l',
+      'kubernetes.io/service-name=hook',
+      '-o',
+      'jsonpath={..ready}',
+    ]
+    await expect.poll(async () => (await cluster.kubectl(slices)).stdout).toBe('true')
     await ready(direct)
     const findings = product.client.open('admission.findings', { context: direct, depth: 'whole' })
     const serving = ({

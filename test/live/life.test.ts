@@ -196,7 +196,8 @@ it('notices a revoked permission although the server keeps the watch', async () 
 
 it('a plugin whose login ended: login needed in its own words, without secrets; rows stay with their age', async () => {
   await writePlugin(null)
-  await proxy.addFault({ action: 'status', status: 401, match: { path: '^/api' }, count: 6 })
+  // No count: the other contexts behind the proxy could use it up before this one reconnects.
+  await proxy.addFault({ action: 'status', status: 401, match: { path: '^/api' } })
   await proxy.cut()
   const { error, since: kept } = await phase('plugin', 'loginNeeded')
   const said = [error.message, ...(error.causes ?? [])].join('\n')
@@ -247,7 +248,8 @@ it('a CRD whose versions change, that goes and comes: discovery and open lists f
   await view.stream.until(isLive)
   await cluster.apply(crd({ v1beta1: true, v1: true }, 'v1'))
   await preferred('v1')
-  expect(view.stream.value).toSatisfy(isLive)
+  // The API server ends the watches of a CRD that changed, so the list may be reconnecting.
+  await view.stream.until(isLive)
   const start = performance.now()
   await cluster.kubectl(['delete', 'crd', 'wicks.life.example.com'])
   await view.stream.until(({ sources }) => sources[0]?.status.phase === 'kindGone')
@@ -288,7 +290,10 @@ it('reconnects many contexts after a sleep with a bounded number of requests', a
   }
   await recovered('proxied', row, start)
   reportBudget('life.herd.back', since(start), 'ms', 5000)
-  expect(opened.filter(({ view }) => view.stream.value === null || !isLive(view.stream.value))).toEqual([])
+  // The wait above accepts a frame from before the sleep for kinds without a new row.
+  await expect
+    .poll(() => opened.filter(({ view }) => view.stream.value === null || !isLive(view.stream.value)))
+    .toEqual([])
   const requests = total((await proxy.stats()).requests) - before
   // A watch, the question whether the server knows its version, two of every session; and once more.
   const most = (opened.length + 4 * herd) * 4

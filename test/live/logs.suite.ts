@@ -1,4 +1,5 @@
 /** Logs on the real control plane: what kubectl would show, and what it does not: restarts, losses, floods. */
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { seededRandom } from '../../main/sample/life.ts'
@@ -102,11 +103,14 @@ describe('one pod', () => {
   it('that cannot be there waits, and begins by itself', async () => {
     const { stream } = open(objectTarget('pods', 'later'))
     await stream.until(one => one.sources.length === 0 && one.problems.length === 0)
+    const release = join(app.dataFolder, 'release-init')
+    const prepare = `echo preparing; until [ -e '${release}' ]; do sleep 0.1; done`
     await makePod(cluster, 'later', {
-      initContainers: [{ name: 'prepare', command: shell('echo preparing; sleep 1') }],
+      initContainers: [{ name: 'prepare', command: shell(prepare) }],
       containers: [{ name: 'app', command: shell('echo begun; sleep 1000') }],
     })
     await stream.until(one => one.sources[0]?.phase === 'waiting')
+    await writeFile(release, '')
     const frame = await stream.until(one => textsOf(one).includes('begun'))
     expect(frame.sources.map(({ container }) => container)).toEqual(['app'])
     stream.close()

@@ -99,19 +99,22 @@ describe('a shell', () => {
 
   it('learns the size of its terminal, at first and later', async () => {
     const terminal = await terminals.open(shell, { columns: 91, rows: 33 })
-    await terminal.type('stty size\n')
+    // Sizes and input use separate streams, so the input can arrive first.
+    const printSizeAfter = (old: string) =>
+      terminal.type(`while [ "$(stty size)" = "${old}" ]; do sleep 0.05; done; stty size\n`)
+    await printSizeAfter('0 0')
     await terminal.says('33 91')
     await terminal.resize(132, 50)
-    await terminal.type('stty size\n')
+    await printSizeAfter('33 91')
     await terminal.says('50 132')
     await terminal.close()
   })
 
   it('keeps its output for who comes later, from any offset', async () => {
     const terminal = await terminals.open(run('sh', '-c', 'seq 1 1000; sleep 1000'))
-    await terminal.says('1000')
+    await terminal.says('1000\r\n')
     const late = terminals.readerOf(terminal.id, 2)
-    await late.says('1000')
+    await late.says('1000\r\n')
     expect(late.text()).toBe(terminal.text().slice(2))
     await terminal.close()
   })
@@ -450,7 +453,7 @@ describe('debugging', () => {
       plan(container),
       product.client.call('terminals.openDebug', { plan: planned.id, ...size }),
     ]
-    for (const work of refused) expect((await failure(work)).reason).toBe('ProtectedContext')
+    for (const { reason } of await Promise.all(refused.map(failure))) expect(reason).toBe('ProtectedContext')
     expect(await running.over()).toMatchObject({
       phase: 'lost',
       reason: { message: expect.stringContaining('read-only') },

@@ -47,6 +47,10 @@ kind: Namespace
 metadata: {name: terminals}
 ---
 apiVersion: v1
+kind: ServiceAccount
+metadata: {name: default, namespace: terminals}
+---
+apiVersion: v1
 kind: Pod
 metadata:
   name: shop

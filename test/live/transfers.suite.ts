@@ -364,11 +364,10 @@ it('the sample cluster and protected contexts refuse in words', async () => {
     reason: 'NoCluster',
   })
   await product.client.call('settings.change', { protectedContexts: ['*'] })
-  for (const wish of [
-    product.client.call('transfers.folder', { ...place(), path: '/' }),
-    start('fromContainer', { source: there('note'), destination: here('protected') }),
-  ]) {
-    const refused = await failureOf(wish)
+  for (const refused of await Promise.all([
+    failureOf(product.client.call('transfers.folder', { ...place(), path: '/' })),
+    failureOf(start('fromContainer', { source: there('note'), destination: here('protected') })),
+  ])) {
     expect(refused).toMatchObject({ kind: 'invalid', reason: 'ProtectedContext' })
   }
 })

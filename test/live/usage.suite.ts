@@ -53,6 +53,10 @@ it('a server without metrics is said to have none, and sums are as kubectl descr
 
 it('figures of use are those of kubectl top, and a list is ordered by them', async () => {
   await serveMetrics(cluster)
+  // Discovery lists a CRD some time after the CRD is Established.
+  await expect
+    .poll(() => cluster.kubectl(['get', 'pods.metrics.k8s.io,nodes.metrics.k8s.io']))
+    .toMatchObject({ code: 0 })
   const measured = names.map((name, index) => ({
     namespace: 'shop',
     name,
