@@ -44,9 +44,15 @@ async function sendOnce(server: ApiServer, request: Asked): Promise<ServerAnswer
       return await server.call('POST', path, options({ body: request.object, query: { fieldManager } }))
     }
     case 'update': {
-      const stored = request.replaceFrom === undefined ? null : await server.read(place)
-      const body = sentObject(request, stored)
-      return await server.call('PUT', place, options({ body, query: { fieldManager } }))
+      const put = async (): Promise<ServerAnswer> => {
+        const stored = request.replaceFrom === undefined ? null : await server.read(place)
+        const body = sentObject(request, stored)
+        return await server.call('PUT', place, options({ body, query: { fieldManager } }))
+      }
+      // A controller can change the object between the read and the write.
+      const isStale = (answer: ServerAnswer): boolean =>
+        request.replaceFrom !== undefined && statusOf(answer).message.includes('the object has been modified')
+      return await until('an update without a conflict', put, answer => !isStale(answer))
     }
     case 'patch': {
       const type = 'application/merge-patch+json'

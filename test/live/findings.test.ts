@@ -131,9 +131,6 @@ it.each([
       async () =>
         (await cluster.kubectl(['run', 'p', '--image=a', `--labels=take=${name}`, '--dry-run=server']))
           .stderr,
-      {
-        timeout: 10_000,
-      },
     )
     .toEqual(isAtomic ? expect.stringContaining('may not mutate atomic') : '')
   const found = (await told()).filter(
@@ -166,8 +163,11 @@ it('calls that fail, expressions that fail and a mutation of an atomic list are 
   await cluster.apply(configuration(caBundle))
   // The webhook counts a failed call; the server refuses what the mutation does.
   await expect
-    .poll(async () => (await cluster.kubectl(['create', 'configmap', `c${Date.now()}`])).code === 0, {
-      timeout: 10_000,
+    .poll(async () => {
+      // The request also succeeds before the API server has loaded the webhook.
+      const { code } = await cluster.kubectl(['create', 'configmap', `c${Date.now()}`])
+      const { stdout } = await cluster.kubectl(['get', '--raw', '/metrics'])
+      return code === 0 && stdout.includes('fail_open_count{name="dead.example.com"')
     })
     .toBe(true)
   await expect

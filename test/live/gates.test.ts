@@ -52,7 +52,8 @@ function isFilled({ items }: List): boolean {
   const isAccounted = ['shop', 'limited', 'strict'].every(name =>
     texts.some(text => text.includes(`"name":"default","namespace":"${name}"`)),
   )
-  return isAccounted && texts.some(text => text.includes('"used":{"'))
+  // The quota counts kube-root-ca.crt, which another controller creates.
+  return isAccounted && texts.some(text => text.includes('"used":{"count/configmaps":"1"'))
 }
 
 const setup = `

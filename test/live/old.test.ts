@@ -118,7 +118,11 @@ it('schemas come by OpenAPI v3', async () => {
 it('the admission inventory shows what there is, and misses nothing that 1.31 does not have', async () => {
   await kubectl(['create', '-f', '-'], policy)
   const policies = product.client.open('admission.policies', { context })
-  const found = await policies.until(value => JSON.stringify(value).includes('old-binding'), 15_000)
+  // Policies and bindings arrive through separate watches.
+  const found = await policies.until(
+    value => value.policies.length > 0 && JSON.stringify(value).includes('old-binding'),
+    15_000,
+  )
   expect(found.policies.map(({ policy }) => policy.name)).toContain('old-policy')
   expect(JSON.stringify(found)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
   policies.close()

@@ -212,8 +212,10 @@ beforeAll(async () => {
   context = (await product.ready()).id
   expect(await kubectl('create -f -', ...pastedErrorObjects(cluster.webhook))).toBe('')
   // The API server loads policies and webhooks in the background.
+  // Mutating policies fail with a 503 until the API server has also loaded the OpenAPI schemas.
+  const isRuleError = (text: string): boolean => text !== '' && !text.includes('There can be a delay')
   for (const key of ['advice', 'mutate-patch', 'deny', 'invalid'])
-    await vi.waitUntil(createKey(key), patience)
+    await vi.waitUntil(async () => isRuleError(await createKey(key)()), patience)
   await vi.waitUntil(
     () =>
       kubectl('run probe -n rules --image=app --dry-run=server').then(text => text.includes('need a tag')),

@@ -1,7 +1,7 @@
 /** Traces and audits of the command line and of the protocol, beside what the server says. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import type { TraceQuestion } from '../../shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
@@ -467,21 +467,20 @@ async function untilEffective(): Promise<void> {
     patch: [{ op: 'add', path: '/metadata/labels', value: { hooked: 'yes' } }],
   })
   await cluster.webhook.answer('/traced/refuse', { allowed: false, status: { message: 'no' } })
-  const file = join(cluster.dir, 'probe.json')
-  for (const data of [{ forbidden: 'yes' }, { label: 'me' }]) {
-    await writeFile(file, JSON.stringify(configMap('probe', data)))
-    for (let tries = 0; ; tries++) {
-      const { stdout, stderr } = await cluster.kubectl([
-        'create',
-        '-f',
-        file,
-        '--dry-run=server',
-        '-o',
-        'json',
-      ])
-      if (/that is forbidden|"made"/.test(stdout + stderr)) break
-      if (tries > 60) throw new Error(`the policies do not take effect: ${stdout}${stderr}`)
-      await new Promise(resolve => setTimeout(resolve, 250))
-    }
-  }
+  const waitFor = (command: string, text: string) =>
+    vi.waitFor(
+      async () => {
+        const { stdout, stderr } = await cluster.kubectl(command.split(' '))
+        expect(stdout + stderr).toContain(text)
+      },
+      { timeout: 60_000, interval: 250 },
+    )
+  // The API server loads policies in order, so probe the last one of each kind.
+  await waitFor('delete configmap kept -n traced --dry-run=server', 'it is kept')
+  await waitFor('create configmap probe -n traced --from-literal=label=me --dry-run=server -o json', '"made"')
+  // Controllers fill in the quota status and create these objects.
+  await waitFor('get quota small -n limited -o jsonpath={.status.used}', 'requests.cpu')
+  await waitFor('get configmaps -n traced -o name', 'kube-root-ca.crt')
+  for (const name of ['traced', 'limited'])
+    await waitFor(`get serviceaccounts -n ${name} -o name`, 'serviceaccount/default')
 }

@@ -281,6 +281,8 @@ it('shows a user with one namespace its reports, and names what is forbidden', a
     subjects: [{ kind: 'User', name: 'team' }],
   }
   await cluster.apply(documents([object(`${rbac}/v1`, 'RoleBinding', 'team', binding, { namespace: 'one' })]))
+  const listAsTeam = ['get', 'services', '-n', 'one', '--as=team']
+  await eventually('the role is granted', async () => (await cluster.kubectl(listAsTeam)).code === 0)
   const kubeconfig = cluster.userKubeconfig('team')
   await cluster.kubectl(['config', 'set-context', '--current', '--namespace=one'], { user: 'team' })
   const team = await startWriting(kubeconfig)

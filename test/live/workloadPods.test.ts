@@ -154,6 +154,8 @@ describe('a workload whose Pods will be denied', () => {
   it('is not reported as allowed to a user who cannot read the policies', async () => {
     const object = workload('Deployment', { name: 'own', namespace: 'broken' })
     await kubectl('create rolebinding team -n broken --clusterrole=edit --user=team'.split(' '))
+    const listAsTeam = 'get deployments -n broken --as=team'.split(' ')
+    await expect.poll(async () => (await cluster.kubectl(listAsTeam)).code).toBe(0)
     const { stdout } = await cli(
       ['trace', '-f', '-', '-o', 'json', '--dry-run'],
       [object],

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
-import { pathOf, placeOf } from '../address.ts'
+import { customResources, pathOf, placeOf } from '../address.ts'
 import { readBase, readDocuments } from '../base.ts'
 import { awaitEffect, keepers } from '../canary.ts'
 import { type CaseRequest, withHook } from '../case.ts'
@@ -42,7 +42,17 @@ export class Fuzz {
   /** Prepares a fresh control plane. */
   static async on(cluster: Cluster, server: ApiServer): Promise<Fuzz> {
     const writer = new Writer(server, await server.resources())
-    for (const object of [...definitions, ...keepers()]) await writer.put(object)
+    for (const object of definitions) await writer.put(object)
+    // The first policy with a paramKind makes the API server cache its discovery data for up to 30 seconds.
+    await until(
+      'discovery of custom kinds',
+      () => server.resources(),
+      served =>
+        customResources(definitions).every(({ group, version, resource }) =>
+          served.some(each => each.group === group && each.version === version && each.resource === resource),
+        ),
+    )
+    for (const object of keepers()) await writer.put(object)
     await until(
       'the schemas of custom kinds',
       () => readDocuments(server, customVersions),
