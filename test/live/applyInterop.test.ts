@@ -258,6 +258,9 @@ it('applies with the patch permission alone', async () => {
   await kubectl('create role patcher --verb=get,list,create,patch --resource=configmaps')
   await kubectl('create rolebinding patcher --role=patcher --user=team')
   await kubectl('apply', configMap(ref, { a: '1', b: '2' }))
+  await expect
+    .poll(() => cluster.kubectl(['get', 'configmap', ref.name], { user: 'team' }))
+    .toMatchObject({ code: 0 })
   const result = await gatehouse('apply --yes', configMap(ref, { a: '2' }), cluster.userKubeconfig('team'))
   expect(result).toMatchObject({ code: 0, stderr: '' })
   expect(await dataOf(ref)).toEqual({ a: '2' })

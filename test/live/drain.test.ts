@@ -108,11 +108,13 @@ beforeAll(async () => {
     const pods = await podsOf('')
     return pods.filter(isReady).length === 13
   })
-  await eventually('budgets are worked out', async () =>
-    (await budgets()).every(
-      ({ status }) => ((status as { expectedPods?: number } | undefined)?.expectedPods ?? 0) > 0,
-    ),
-  )
+  // If two PodDisruptionBudgets match a Pod, the controller may update only one, so `twice` is left out.
+  await eventually('the PodDisruptionBudgets count all Pods as healthy', async () => {
+    const all = await budgets()
+    return Object.entries({ web: 3, tight: 2, never: 1, all: 2 }).every(([name, count]) =>
+      all.some(pdb => pdb.metadata.name === name && at(pdb, 'status', 'currentHealthy') === count),
+    )
+  })
   await test.carryOut({ type: 'uncordon' }, node('node-2'))
 })
 afterAll(async () => {
@@ -200,7 +202,9 @@ it('budgets are respected, what is held is told with its numbers, and a cancel l
         stepsOf(state, 'tight')
           .map(({ phase }) => phase)
           .sort()
-          .join() === 'done,held',
+          .join() === 'done,held' &&
+        // The first note can predate the status update of the PodDisruptionBudget.
+        stepsOf(state, 'tight').some(({ note }) => note?.includes('Currently healthy: 1 of 2.')),
     )
     .finally(() => {
       isOver = true
@@ -212,8 +216,9 @@ it('budgets are respected, what is held is told with its numbers, and a cancel l
   )
   figure('operations.drainLeastReady', least, 'pods', '>= 2')
   expect(least).toBeGreaterThanOrEqual(2)
+  expect((await podsOf('web')).some(({ metadata }) => before.has(metadata.uid))).toBe(false)
+  await eventually('the last evicted Pod is replaced', async () => (await podsOf('web')).length === 3)
   const after = await podsOf('web')
-  expect(after.some(({ metadata }) => before.has(metadata.uid))).toBe(false)
   await run.cancel()
   const ended = await run.over()
   expect(ended).toMatchObject({ phase: 'cancelled', canResume: true })

@@ -55,14 +55,18 @@ async function expectEqualToHelm(release: Release): Promise<void> {
       [...args, release.name, '-n', release.namespace],
       release === dashboards ? 'configmap' : 'secret',
     )
-  const revisions = await historyOf(release)
   const history: readonly { readonly updated: string }[] = JSON.parse(await helm('history', '-o=json'))
-  expect(
-    revisions.toReversed().map(({ revision, updated, status, chart, appVersion, description }) => ({
-      ...{ revision, updated, status, chart, description },
-      app_version: appVersion,
-    })),
-  ).toEqual(history.map(entry => ({ ...entry, updated: Date.parse(entry.updated) })))
+  let revisions: readonly HelmRevision[] = []
+  // A watch that an earlier test opened can lag behind the last write by helm.
+  await expect
+    .poll(async () => {
+      revisions = await historyOf(release)
+      return revisions.toReversed().map(({ revision, updated, status, chart, appVersion, description }) => ({
+        ...{ revision, updated, status, chart, description },
+        app_version: appVersion,
+      }))
+    })
+    .toEqual(history.map(entry => ({ ...entry, updated: Date.parse(entry.updated) })))
   for (const { revision, storage } of revisions) {
     const get = (...args: readonly string[]): Promise<string> =>
       helm('get', ...args, `--revision=${revision}`)
@@ -164,9 +168,10 @@ describe('changed and unreadable releases', () => {
     await kubectl('delete ingress checkout -n shop')
     await kubectl('annotate configmap checkout -n shop note=added')
     await kubectl('patch secret checkout -n shop -p {"stringData":{"API_KEY":"rotated"}}')
-    const value = await stream.until(
-      value => driftStates(value).Secret === 'drifted' && driftStates(value).Deployment === 'drifted',
-    )
+    const value = await stream.until(value => {
+      const { Secret, Deployment, Ingress } = driftStates(value)
+      return Secret === 'drifted' && Deployment === 'drifted' && Ingress === 'missing'
+    })
     stream.close()
     expect(driftStates(value)).toMatchObject({ Ingress: 'missing', ConfigMap: 'inSync', Service: 'inSync' })
     expect(JSON.stringify(value)).not.toContain(btoa('rotated'))
@@ -197,7 +202,11 @@ describe('changed and unreadable releases', () => {
     await kubectl(
       'patch secret sh.helm.release.v1.checkout.v2 -n shop -p {"stringData":{"release":"H4sIAAAA"}}',
     )
-    const revisions = await historyOf(checkout)
+    const stream = admin.client.open('helm.history', { context, ...checkout })
+    const { revisions } = await stream.until(
+      value => isComplete(value) && value.revisions.some(({ error }) => error !== null),
+    )
+    stream.close()
     expect(revisions.map(({ chart }) => chart)).toEqual(['webapp-1.4.0', '', 'webapp-1.4.0'])
     expect(revisions[1]?.error?.message).toMatch(/Secret sh.helm.release.v1.checkout.v2: .* not valid gzip/)
   })

@@ -51,9 +51,17 @@ async function contentOf(namespace: string): Promise<ReadonlySet<string>> {
   return new Set(lists.flat())
 }
 
+/** A controller adds this ConfigMap to each new namespace. */
+const untilRootCa = (namespace: string): Promise<void> =>
+  eventually(
+    'kube-root-ca.crt exists',
+    async () => (await test.find(test.ref('configmaps', 'kube-root-ca.crt', namespace))) !== null,
+  )
+
 /** Makes objects by kubectl and gives the uid of each to those that it owns. */
 async function makeOwned(namespace: string): Promise<void> {
   await test.cluster.apply(family(namespace))
+  await untilRootCa(namespace)
   const uids = new Map<string, string>()
   for (const [kind, name] of [
     ['deployments.apps', 'top'],
@@ -130,6 +138,7 @@ it('a Job leaves its pods behind where nothing is said, and that is said', async
 
 it('what is in a namespace is counted, a typed name is asked for, and what holds it is explained', async () => {
   await test.cluster.apply(full)
+  await untilRootCa('full')
   const target = test.ref('namespaces', 'full')
   const plan = await test.plan(remove(), target)
   expect(texts(plan)).toMatch(/All objects in namespace full will be deleted: .*3 ConfigMaps/)
@@ -229,6 +238,7 @@ it('kinds that may not be read are named, and the preview says that it is not co
   await test.cluster.apply(seldom)
   const viewer = await engineOn(test.cluster, test.cluster.userKubeconfig('viewer'))
   try {
+    await expect.poll(() => viewer.find(viewer.ref('configmaps', 'seen', 'default'))).not.toBeNull()
     const preview = await viewer.engine.handlers['operations.deletionPreview'](
       {
         context: viewer.context,

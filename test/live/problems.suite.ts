@@ -20,6 +20,24 @@ async function kubectl(args: readonly string[], objects: readonly object[] = [])
   expect(code, stderr).toBe(0)
 }
 
+/** Waits until a dry run of a Pod with the label `app` is denied with the message. */
+async function untilDenied(
+  message: string,
+  { namespace = '', app = 'probe', image = 'app:1' },
+): Promise<void> {
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'probe', namespace, labels: { app } },
+    spec: { containers: [{ name: 'app', image }] },
+  }
+  const dryRun = () =>
+    cluster.kubectl(['create', '--dry-run=server', '--validate=false', '-f', '-'], {
+      input: JSON.stringify(pod),
+    })
+  await vi.waitUntil(async () => (await dryRun()).stderr.includes(message), { timeout, interval: 250 })
+}
+
 const responsibleOf = ({ responsible }: ClusterProblem) => `${responsible.kind}/${responsible.name}`
 
 describe('problems and maps on a realistic cluster', () => {
@@ -73,11 +91,10 @@ describe('problems and maps on a realistic cluster', () => {
     beforeAll(async () => {
       const stream = product.client.open('graph.problems', { context, isBackground: false })
       await kubectl(['create', '-f', '-'], plantedRules(cluster.webhook.clientConfig('/deny')))
-      const dryRun = `run probe -n ${namespace} --image=app:latest --dry-run=server`.split(' ')
-      await vi.waitUntil(async () => (await cluster.kubectl(dryRun)).stderr.includes('no-latest'), {
-        timeout,
-        interval: 250,
-      })
+      await untilDenied('no-latest', { namespace, image: 'app:latest' })
+      for (const app of ['denied', 'unreachable']) await untilDenied(`${app}.example.com`, { namespace, app })
+      // A ResourceQuota has no effect until its controller writes the status.
+      await untilDenied('exceeded quota', { namespace: 'limited' })
       await kubectl(
         ['create', '-f', '-'],
         plantedFailures.flatMap(({ objects }) => objects),
@@ -139,7 +156,14 @@ describe('problems and maps on a realistic cluster', () => {
     it('drops a problem when it is fixed, and lists it again when it returns', async () => {
       const stream = product.client.open('graph.problems', { context, isBackground: false })
       await kubectl(['create', 'service', 'clusterip', 'frontend', '--clusterip=None', '-n', namespace])
-      const { problems } = await stream.until(value => value.complete && value.total < found.length, timeout)
+      // The total alone is not enough: it also drops while a crashing container restarts.
+      const { problems } = await stream.until(
+        value =>
+          value.complete &&
+          value.total < found.length &&
+          !value.problems.map(responsibleOf).includes('Service/frontend'),
+        timeout,
+      )
       expect(problems.map(responsibleOf)).not.toContain('Service/frontend')
       await kubectl(['delete', 'service', 'frontend', '-n', namespace])
       await stream.until(value => value.problems.map(responsibleOf).includes('Service/frontend'), timeout)

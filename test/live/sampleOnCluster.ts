@@ -1,6 +1,7 @@
 import { sampleObjects } from '../../main/sample/index.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
+import { eventually } from './operationsEngine.ts'
 
 /** What a client may send of an object of the sample. */
 function plain({ metadata, ...rest }: KubeObject): object {
@@ -53,8 +54,15 @@ export async function fillCluster(target: Cluster): Promise<void> {
           })),
         }
       : object
-  for (const chosen of [objects.filter(isEarly), objects.filter(object => !isEarly(object))])
-    await createAll(target, [...chosen.map(harmless).map(plain)])
+  await createAll(target, objects.filter(isEarly).map(plain))
+  // Custom resources, and policies that use them as params, need their CRD in discovery.
+  const crds = objects.filter(({ kind }) => kind === 'CustomResourceDefinition')
+  await eventually('discovery lists the CRDs', async () => {
+    const names = (await target.kubectl(['api-resources', '-o', 'name'])).stdout.split('\n')
+    return crds.every(({ metadata }) => names.includes(metadata.name))
+  })
+  const late = objects.filter(object => !isEarly(object))
+  await createAll(target, late.map(harmless).map(plain))
   // A pod is refused while its service account is not there yet.
   await target.kubectl(['wait', '--for=create', 'serviceaccount/default', '-n', 'default', '--timeout=20s'])
   await createAll(

@@ -406,8 +406,10 @@ spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
     const [step] = (await app.plan(text)).steps
     return new Map(step?.changes.map(({ field, cause }) => [field, `${cause.by}: ${cause.text}`]))
   }
-  await eventually('the policy is in force', async () =>
-    [...(await causes()).keys()].some(field => field.startsWith('metadata.labels')),
+  // The API server and the engine each learn of the policy from their own watch.
+  await eventually(
+    'the policy is in effect and named',
+    async () => (await causes()).get('metadata.labels') === 'admission: policy team-label',
   )
   const told = await causes()
   expect(told.get('metadata.labels')).toBe('admission: policy team-label')

@@ -239,9 +239,10 @@ it('what a webhook makes is told by its name, and never as a default', async () 
   const text = textOf(
     core('Service', 'hooked', { spec: { sessionAffinity: 'ClientIP', ports: [{ port: 80 }] } }, { labels }),
   )
+  // The API server and the engine each learn of the webhook from their own watch.
   await eventually(
-    'the webhook is called',
-    async () => 'metadata.labels.stamp' in causesOf(await app.plan(text)),
+    'the webhook is called and named',
+    async () => causesOf(await app.plan(text))['metadata.labels.stamp'] === 'webhook stamp.example.com',
   )
   expect(causesOf(await app.plan(text))).toMatchObject({
     'metadata.labels.hooked': 'your change',

@@ -287,7 +287,10 @@ spec:
   names: {kind: Note, plural: notes}
   versions:
   - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}`)
-  await cluster.kubectl(['wait', '--for=condition=Established', 'crd/notes.example.com'])
+  // Discovery lags behind the Established condition.
+  await expect
+    .poll(async () => (await cluster.kubectl(['api-resources', '-o', 'name'])).stdout)
+    .toContain('notes.example.com')
   await write('note.json', JSON.stringify(object))
   const { client } = product
   const context = (await product.ready()).id
