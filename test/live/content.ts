@@ -1,4 +1,5 @@
 import type { Cluster } from '../cluster/harness/index.ts'
+import { eventually } from './leftovers.ts'
 
 /** Objects that give the lists of many kinds something to show, in two versions: before and after changes. */
 
@@ -73,7 +74,8 @@ apiVersion: batch/v1
 kind: CronJob
 metadata: ${metadata}
 spec:
-  schedule: "*/5 * * * *"
+  # Leap days only: a Job that starts during a test changes the lists that it compares.
+  schedule: "0 0 29 2 *"
   suspend: ${replicas > 2}
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: "busybox:1"}]}}}}`,
     `
@@ -171,7 +173,8 @@ spec: {controller: example.com/web}`,
 /** Makes the first version of the content. */
 export async function fill(cluster: Cluster): Promise<void> {
   await cluster.apply(definitions)
-  await cluster.kubectl(['wait', '--for=condition=Established', 'crd', '--all', '--timeout=20s'])
+  // Discovery lists a CRD some time after the CRD is Established.
+  await eventually(async () => (await cluster.kubectl(['get', 'lanterns'])).code === 0)
   await cluster.apply(contentOf('before'))
 }
 

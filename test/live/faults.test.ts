@@ -285,8 +285,9 @@ describe('while one watch among sound ones is silent', () => {
   it('429: stale, asks again when told and not before', async () => {
     const start = Date.now()
     await cutWatchInto({ action: 'status', status: 429, retryAfterSeconds: 2, match: ours })
-    const { reason, retryAt } = await phase('stale')
-    expect(reason.kind).toBe('throttled')
+    // If reconnecting is slow, the list is first stale because of the cut.
+    await expect.poll(() => phase('stale')).toMatchObject({ reason: { kind: 'throttled' } })
+    const { retryAt } = await phase('stale')
     expect(retryAt).toBeGreaterThan(start + 1500)
     const [asked, since] = [(await proxy.stats()).requests[path] ?? 0, performance.now()]
     await new Promise(resolve => setTimeout(resolve, 4000))
