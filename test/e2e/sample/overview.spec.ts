@@ -1,25 +1,30 @@
 import { writeFile } from 'node:fs/promises'
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { openPods, runCommand, sidebar } from '../navigation.ts'
 
+/** Waits until the workloads are loaded, because the counts grow until then. */
 async function openOverview(page: Page): Promise<void> {
-  await expect(page.getByRole('heading', { name: 'Workloads' })).toBeVisible()
   await expect(page.getByRole('list', { name: 'Pods by health' })).toContainText('CrashLoopBackOff')
+  await expect(page.getByRole('region', { name: 'Workloads' })).not.toContainText(/loading|loaded|\d of \d/)
 }
 
-/** Follows a number and answers how many rows the list behind it shows. */
-async function rowsBehind(page: Page, grid: string, link: ReturnType<Page['getByRole']>): Promise<number> {
+/** Follows a link that starts with a number, expects a list with that many rows, and goes back. */
+async function expectRowsBehind(page: Page, grid: string, link: Locator): Promise<void> {
+  const text = (await link.textContent()) ?? ''
   await link.click()
-  const rows = page.getByRole('grid', { name: grid })
-  await expect(rows.getByRole('row').nth(1)).toBeVisible()
-  // The head is a row too.
-  await expect.poll(async () => Number(await rows.getAttribute('aria-rowcount')) - 1).toBeGreaterThan(0)
-  return Number(await rows.getAttribute('aria-rowcount')) - 1
+  // The header is a row too.
+  await expect(page.getByRole('grid', { name: grid }), `${grid}: ${text}`).toHaveAttribute(
+    'aria-rowcount',
+    String(Number.parseInt(text, 10) + 1),
+  )
+  await page.goBack()
+  await openOverview(page)
 }
 
 test('the counts on Overview', async ({ page, open }) => {
-  await open()
+  // A new engine, so that the sample's rollout does not change the counts.
+  await open({})
 
   await test.step('each workload count links to a list with exactly those rows', async () => {
     await openOverview(page)
@@ -29,13 +34,8 @@ test('the counts on Overview', async ({ page, open }) => {
       const states = page.getByRole('list', { name: `${kind} by health` }).getByRole('link')
       const count = await states.count()
       for (let index = 0; index < count; index++) {
-        const link = states.nth(index)
-        const text = (await link.textContent()) ?? ''
-        const number = Number(/^\d+/.exec(text)?.[0])
-        expect(await rowsBehind(page, kind, link), `${kind}: ${text}`).toBe(number)
+        await expectRowsBehind(page, kind, states.nth(index))
         checked++
-        await page.goBack()
-        await expect(page.getByRole('heading', { name: 'Workloads' })).toBeVisible()
       }
     }
     expect(checked).toBeGreaterThan(8)
@@ -43,12 +43,11 @@ test('the counts on Overview', async ({ page, open }) => {
 
   await test.step('the node and PVC counts link to their rows', async () => {
     const nodes = page.getByRole('region', { name: 'Nodes' })
-    expect(await rowsBehind(page, 'Nodes', nodes.getByRole('link', { name: /control-plane/ }))).toBe(1)
-    await page.goBack()
+    const controlPlane = nodes.getByRole('link', { name: /control-plane/ })
+    await expect(controlPlane).toHaveText(/^1\s/)
+    await expectRowsBehind(page, 'Nodes', controlPlane)
     const claims = page.getByRole('list', { name: 'PersistentVolumeClaims by health' })
-    const bound = claims.getByRole('link', { name: /Bound/ })
-    const number = Number(/^\d+/.exec((await bound.textContent()) ?? '')?.[0])
-    expect(await rowsBehind(page, 'PersistentVolumeClaims', bound)).toBe(number)
+    await expectRowsBehind(page, 'PersistentVolumeClaims', claims.getByRole('link', { name: /Bound/ }))
   })
 
   await test.step('a list filters by is:ready and is:unready', async () => {
