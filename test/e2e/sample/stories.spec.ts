@@ -10,16 +10,14 @@ const steps = (page: Page): Locator => view(page).getByRole('region', { name: 'S
 const verdicts = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
 const chosenStep = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
 
-/** Presses Tab until an element with that name has the focus. */
-async function tabTo(page: Page, name: RegExp): Promise<void> {
+/** Waits for the element, then presses Tab until it has the focus. */
+async function tabTo(page: Page, target: Locator): Promise<void> {
+  await expect(target).toBeVisible()
   for (let step = 0; step < 80; step++) {
-    const text = await page.evaluate(
-      () => document.activeElement?.getAttribute('aria-label') ?? document.activeElement?.textContent ?? '',
-    )
-    if (name.test(text)) return
+    if (await target.evaluate(element => element === document.activeElement)) return
     await page.keyboard.press('Tab')
   }
-  throw new Error(`no Tab leads to ${name}`)
+  throw new Error(`Tab does not reach ${target}`)
 }
 
 /** Opens Trace from the palette and pastes a manifest. */
@@ -68,7 +66,7 @@ test('an outage: pods do not come back while the service behind a Fail webhook i
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
   await page.keyboard.press('a')
-  await tabTo(page, /Operation/)
+  await tabTo(page, view(page).getByRole('button', { name: /Operation$/ }))
   await page.keyboard.press('Enter')
   await expect(page.getByRole('option', { name: 'create' })).toBeVisible()
   await page.keyboard.type('create')

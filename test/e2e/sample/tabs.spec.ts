@@ -65,6 +65,8 @@ test('lists keep their state', async ({ page, open }) => {
     await page.keyboard.press('Enter')
     for (let press = 0; press < 6; press++) await page.keyboard.press('PageDown')
     await expect(page).toHaveURL(/row=\d+/)
+    // The active row is beyond the first window of rows, and Space cannot select it until it has loaded.
+    await expect.poll(async () => (await placeIn(pods(page))).active).not.toBe('')
     await page.keyboard.press('Space')
     await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
     const before = await placeIn(pods(page))
@@ -148,8 +150,10 @@ test('after a restart tabs, order and scroll are back, and nothing is contacted 
     await expect(page.getByRole('contentinfo')).toContainText('700 rows')
     await pods(page).focus()
     for (let press = 0; press < 8; press++) await page.keyboard.press('PageDown')
-    await expect(page).toHaveURL(/row=\d+/)
     const top = await pods(page).evaluate(grid => grid.scrollTop)
+    expect(top).toBeGreaterThan(0)
+    // A pause between two keys puts an earlier row in the URL. Rows are 26 pixels high.
+    await expect(page).toHaveURL(new RegExp(`row=${Math.round(top / 26)}\\b`))
     await keepTab(page)
     await go(page, 'svc')
     await page.keyboard.press('{')
