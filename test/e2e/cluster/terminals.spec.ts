@@ -148,6 +148,8 @@ test.describe('what a process puts out', () => {
   test.beforeEach(async () => {
     await page.keyboard.type("PS1='# '; clear")
     await page.keyboard.press('Enter')
+    // Otherwise a test can match the output of the previous one.
+    await expect(screen(page)).toHaveText(/^\s*#\s*$/)
     await page.evaluate(() => navigator.clipboard.writeText('mine'))
   })
   test.afterAll(async () => {
@@ -281,6 +283,7 @@ test('a debug container is planned, looked at and confirmed; a protected context
   await page.getByRole('menuitem', { name: 'Make read-only' }).press('Enter')
   await expect(dock(page).getByText('read-only').first()).toBeVisible()
   await page.goBack()
+  await expect(page.getByRole('complementary', { name: 'Row details' })).toContainText('shop-0')
   await page.getByRole('grid', { name: 'Pods' }).focus()
   await page.keyboard.press('s')
   await expect(page.getByRole('dialog')).toContainText('read-only')

@@ -139,7 +139,7 @@ async function worksByMenu(start: StartDesktop): Promise<void> {
   for (const theme of ['dark', 'light'] as const) {
     await choose(desktop, theme === 'dark' ? 'themeDark' : 'themeLight')
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
-    expect(await desktop.evaluate(({ nativeTheme }) => nativeTheme.themeSource, null)).toBe(theme)
+    await expect.poll(() => desktop.evaluate(({ nativeTheme }) => nativeTheme.themeSource, null)).toBe(theme)
     await page.screenshot({ path: join(screenshots, `object-${theme}.png`) })
   }
   for (const [command, place] of [

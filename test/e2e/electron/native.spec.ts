@@ -27,11 +27,9 @@ test('native menus and dialogs', async () => {
   await test.step('the Theme menu marks the current theme', async () => {
     await choose(desktop, 'themeLight')
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
-    const checked = desktop.evaluate(
-      ({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('themeLight')?.checked,
-      null,
-    )
-    expect.soft(await checked).toBe(true)
+    const checked = () =>
+      desktop.evaluate(({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('themeLight')?.checked, null)
+    await poll(checked).toBe(true)
   })
 
   await test.step('About has the version', async () => {
