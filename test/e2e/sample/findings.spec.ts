@@ -28,6 +28,7 @@ test('Findings', async ({ page, open, context }) => {
     await list.getByRole('option', { name: /blocks its own Pods/ }).click()
     await expect(page).toHaveURL(/finding=webhook-deadlock/)
     await page.getByRole('button', { name: 'Copy diff' }).click()
+    await expect(page.getByRole('contentinfo')).toContainText('Copied the diff')
     expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('+  namespaceSelector:')
   })
 

@@ -96,7 +96,10 @@ test('row actions', async ({ page, open }) => {
     await goTo(page, 'l/core/v1/secrets')
     await page.getByRole('grid', { name: 'Secrets' }).getByRole('row').nth(1).click()
     await page.getByRole('button', { name: 'Copy' }).press('Enter')
-    await page.getByRole('menuitem', { name: /^YAML/ }).press('Enter')
+    // The item is disabled until the toolbar has rendered the active row, and `press` does not wait for that.
+    const yaml = page.getByRole('menuitem', { name: /^YAML/ })
+    await expect(yaml).toBeEnabled()
+    await yaml.press('Enter')
     await expect(page.getByRole('contentinfo')).toContainText('as YAML')
     const text = await page.evaluate(() => navigator.clipboard.readText())
     expect(text).toContain('kind: Secret')

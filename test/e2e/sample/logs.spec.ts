@@ -27,7 +27,8 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
   page,
   open,
 }) => {
-  const { dataFolder } = await open()
+  // A shared engine can be 15 seconds old, and the rollout at 25 seconds deletes the web Pods.
+  const { dataFolder } = await open({})
   await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
   await expect(pods.getByRole('row').nth(5)).toBeVisible()
