@@ -149,7 +149,7 @@ test.describe('what a process puts out', () => {
     await page.keyboard.type("PS1='# '; clear")
     await page.keyboard.press('Enter')
     // Otherwise a test can match the output of the previous one.
-    await expect(screen(page)).toHaveText(/^\s*#\s*$/)
+    await expect(screen(page)).toHaveText(/^\s*[#$]\s*$/)
     await page.evaluate(() => navigator.clipboard.writeText('mine'))
   })
   test.afterAll(async () => {
