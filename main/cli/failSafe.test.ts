@@ -39,6 +39,18 @@ it('rejects a miscased kind in health -f', async () => {
   })
 })
 
+it.each(['get pods', 'health pods', 'search web'])(
+  'names each unreadable snapshot file once in %s',
+  async command => {
+    const names = ['a.yaml', 'b.yaml', 'c.yaml', 'd.yaml', 'e.yaml']
+    mkdirSync(join(home, 'unreadable'), { recursive: true })
+    for (const name of names) writeFileSync(join(home, 'unreadable', name), 'kind: Pod\nspec:\n\ta: b\n')
+    const { code, stderr } = await run(`${command} --snapshot unreadable`, {})
+    expect(code).not.toBe(0)
+    expect(stderr.match(/\w\.yaml/g)).toEqual(names)
+  },
+)
+
 describe('piped text output', () => {
   const forged = 'team\n0 findings\u001b[8m'
 

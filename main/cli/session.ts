@@ -1,4 +1,4 @@
-import { type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
+import { AppError, type AppErrorBody, isAppError } from '../../shared/errors/index.ts'
 import type { ContextEntry } from '../../shared/ipc/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { Engine } from '../engine.ts'
@@ -6,8 +6,8 @@ import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './endi
 import { startEngine } from './engine.ts'
 import type { GlobalOptions } from './flags.ts'
 import { chooseContexts, untilReady } from './ready.ts'
-import { addSnapshot, tellProblems } from './snapshot.ts'
-import { printError } from './terminal.ts'
+import { addSnapshot, snapshotProblems } from './snapshot.ts'
+import { hanging, printError } from './terminal.ts'
 
 /** Options by which a command that asks one cluster, or one dump, names it. */
 export interface SourceOptions extends GlobalOptions {
@@ -82,10 +82,15 @@ export async function openSource(
   try {
     const api = await engine.contexts.open(entry.id)
     await untilReady(api)
+    for (const problem of snapshotProblems(engine, entry)) console.error(hanging(problem))
     return { engine, entry, api, ended }
+  } catch (error) {
+    if (!isAppError(error)) throw error
+    // A snapshot's error lists only its first problems.
+    const causes = new Set([...(error.body.causes ?? []), ...snapshotProblems(engine, entry)])
+    throw new AppError({ ...error.body, causes: [...causes] })
   } finally {
     clearTimeout(patience)
-    tellProblems(engine, entry)
   }
 }
 

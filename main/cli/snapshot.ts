@@ -2,7 +2,6 @@ import { isAppError } from '../../shared/errors/index.ts'
 import type { ContextEntry } from '../../shared/ipc/index.ts'
 import type { Engine } from '../engine.ts'
 import { WrongCommand } from './ending.ts'
-import { hanging } from './terminal.ts'
 
 /** Lists the paths of a command line as one context, until the program ends. @throws WrongCommand for a path that is not there */
 export async function addSnapshot(
@@ -23,15 +22,18 @@ export async function addSnapshot(
   }
 }
 
-const mostTold = 10
+const maxListedProblems = 10
 
-/** Prints the parts of an open snapshot that were skipped or unreadable to standard error. */
-export function tellProblems(engine: Engine, { id }: ContextEntry): void {
+/** One message for each skipped or unreadable part of a snapshot. Empty for other contexts. */
+export function snapshotProblems(engine: Engine, { id }: ContextEntry): readonly string[] {
   const snapshot = engine.dumps.list.get().find(({ context }) => context === id)
-  if (snapshot === undefined) return
-  for (const warning of snapshot.warnings ?? []) console.error(hanging(`Warning: ${warning}`))
-  for (const { file, line, message } of snapshot.problems.slice(0, mostTold))
-    console.error(hanging(`${file}${line === undefined ? '' : `:${line}`}: ${message}`))
-  const more = snapshot.problemCount - mostTold
-  if (more > 0) console.error(`… and ${more.toLocaleString('en')} more problems.`)
+  if (snapshot === undefined) return []
+  const more = snapshot.problemCount - maxListedProblems
+  return [
+    ...(snapshot.warnings ?? []).map(warning => `Warning: ${warning}`),
+    ...snapshot.problems
+      .slice(0, maxListedProblems)
+      .map(({ file, line, message }) => `${file}${line === undefined ? '' : `:${line}`}: ${message}`),
+    ...(more > 0 ? [`… and ${more.toLocaleString('en')} more problems.`] : []),
+  ]
 }
