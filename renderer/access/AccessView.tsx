@@ -68,7 +68,9 @@ export function AccessView({
           {query.type !== 'risks' && (
             <QuestionBar {...{ context, place, query, change }} subjects={value?.subjects ?? noSubjects} />
           )}
-          {value !== null && <SourceBanners sources={isFromReview ? [] : sources} error={error} />}
+          {value !== null && (
+            <SourceBanners context={context} sources={isFromReview ? [] : sources} error={error} />
+          )}
           {malformed.length > 0 && (
             <Banner meaning="unknown">
               Results are incomplete. {visibleText(malformed.slice(0, 3).join(' '))}

@@ -17,6 +17,7 @@ export {
   useContextList,
   useEngineConnection,
   useForwards,
+  useIsDisconnected,
   useLeftPods,
   useRuns,
   useSession,

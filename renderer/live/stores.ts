@@ -170,6 +170,12 @@ export function useSession(context: ContextId): SessionState | null {
   return sessions(state => state.value?.find(session => session.context === context) ?? null)
 }
 
+/** True while an open context has no connection. The connection banner reports that, so views need not. */
+export function useIsDisconnected(context: ContextId): boolean {
+  const session = useSession(context)
+  return session !== null && session.phase !== 'ready' && session.phase !== 'closed'
+}
+
 /** Null until main has read them. */
 export function useSettings(): Settings | null {
   return settings(state => state.value)

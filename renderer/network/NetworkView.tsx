@@ -56,7 +56,7 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
   ]
   return (
     <div className={viewStyles.view} aria-busy={!isCurrent}>
-      <SourceBanners sources={sources} error={error} />
+      <SourceBanners context={context} sources={sources} error={error} />
       {result.incomplete.length > 0 && (
         <Banner meaning="unknown">
           Results are incomplete. {visibleText(result.incomplete.slice(0, 3).join(' '))}

@@ -1,17 +1,21 @@
 import type { ReactNode } from 'react'
 import { namesInWords } from '../../shared/admission/index.ts'
 import { type AppErrorBody, isNotInDump } from '../../shared/errors/index.ts'
-import type { SourceNote } from '../../shared/kube/index.ts'
+import type { ContextId, SourceNote } from '../../shared/kube/index.ts'
+import { useIsDisconnected } from '../live/index.ts'
 import { Age, Banner, EmptyState } from '../ui/index.ts'
 
 /** What holds for the whole view: lost connection, kinds that may not be read or are not served. */
 export function SourceBanners({
+  context,
   sources,
   error,
 }: {
+  readonly context: ContextId
   readonly sources: readonly SourceNote[]
   readonly error: AppErrorBody | null
 }) {
+  const isDisconnected = useIsDisconnected(context)
   const stale = sources.filter(source => source.state === 'stale')
   const since = Math.min(...stale.map(source => source.since ?? Number.POSITIVE_INFINITY))
   const unreadable = sources.filter(source => source.state === 'unreadable')
@@ -22,7 +26,7 @@ export function SourceBanners({
   return (
     <>
       {error !== null && <Banner meaning="bad">{error.message} The data may be out of date.</Banner>}
-      {stale.length > 0 && (
+      {stale.length > 0 && !isDisconnected && (
         <Banner meaning="warning">
           Connection lost. Reconnecting…{' '}
           {Number.isFinite(since) && (

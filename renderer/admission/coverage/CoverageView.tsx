@@ -46,7 +46,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
   }
   return (
     <div className={view.view}>
-      <SourceBanners sources={sources} error={error} />
+      <SourceBanners context={context} sources={sources} error={error} />
       <div className={view.toolbar}>
         <FilterText label="Filter coverage" value={text} onChange={setText} />
         <ChoiceFilter

@@ -30,7 +30,11 @@ export function NamespaceCoverage({ context, object }: NamespaceCoverageProps): 
         <p className={styles.note}>{error?.message ?? 'Loading policies…'}</p>
       ) : (
         <>
-          <SourceBanners sources={sources.filter(({ kind }) => kind !== 'Namespace')} error={error} />
+          <SourceBanners
+            context={context}
+            sources={sources.filter(({ kind }) => kind !== 'Namespace')}
+            error={error}
+          />
           <CoverageList key={namespace.name} {...{ context, rows, namespace }} limit={10} />
         </>
       )}

@@ -45,6 +45,7 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
   return (
     <div className={viewStyles.view}>
       <SourceBanners
+        context={context}
         sources={value.sources.filter(
           ({ state }) => state === 'stale' || (state === 'unreadable' && !isNothingKnown),
         )}

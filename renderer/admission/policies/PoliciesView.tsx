@@ -44,7 +44,7 @@ export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNo
         />
       ) : (
         <>
-          <SourceBanners sources={value.sources} error={error} />
+          <SourceBanners context={context} sources={value.sources} error={error} />
           <PolicyBody
             context={context}
             catalog={value}

@@ -78,7 +78,7 @@ export function Backends({ context }: { readonly context: ContextId }): ReactNod
   const selected = find(chosen)?.entry
   return (
     <>
-      <SourceBanners sources={value.sources} error={error} />
+      <SourceBanners context={context} sources={value.sources} error={error} />
       <div className={styles.toolbar}>
         <FilterText label="Filter backends" value={text} onChange={setText} />
         <span className={styles.gap} />

@@ -76,7 +76,7 @@ function AdmissionWebhooks({ context, selection }: WebhooksViewProps) {
         />
       ) : (
         <>
-          <SourceBanners sources={value.sources} error={error} />
+          <SourceBanners context={context} sources={value.sources} error={error} />
           <WebhookBody context={context} inventory={value} selection={selection} />
         </>
       )}

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { ContextId, Resource } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
-import { useContextEntry, useSession } from '../../live/index.ts'
+import { useContextEntry, useIsDisconnected } from '../../live/index.ts'
 import { addressOf, type ListQuery, navigate } from '../../routing/index.ts'
 import {
   ended,
@@ -30,12 +30,14 @@ export function ListNotices({
   contextName,
   isBlocking,
 }: Omit<ListStateProps, 'change'> & { readonly isBlocking: boolean }) {
-  const isTold = useIsToldAbove(snapshot)
-  const liveness = isTold ? null : livenessOf(snapshot.sources)
+  const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
+  const liveness = isDisconnected ? null : livenessOf(snapshot.sources)
   // Without rows the reasons fill the place of the table.
   const notices = isBlocking
     ? []
-    : noticesOf(snapshot.sources, plural, isNamespaced).filter(({ canRetry }) => !(isTold && canRetry))
+    : noticesOf(snapshot.sources, plural, isNamespaced).filter(
+        ({ canRetry }) => !(isDisconnected && canRetry),
+      )
   return (
     <>
       {liveness?.state === 'stale' && (
@@ -73,12 +75,6 @@ export function ListNotices({
   )
 }
 
-/** A connection that is lost or refused is told once, above the views, with the way to try again. */
-function useIsToldAbove({ sources }: TableSnapshot): boolean {
-  const session = useSession(sources[0]?.context ?? '')
-  return session !== null && session.phase !== 'ready' && session.phase !== 'closed'
-}
-
 /** What stands in place of the rows when there are none. */
 export function ListPlace({
   snapshot,
@@ -90,7 +86,7 @@ export function ListPlace({
   resource,
 }: ListStateProps & { readonly query: ListQuery; readonly resource: Resource }) {
   const isPatient = useLater(200)
-  const isTold = useIsToldAbove(snapshot)
+  const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
   const [source] = snapshot.sources
   const isDump = useContextEntry(source?.context ?? '')?.origin === 'snapshot' && query.merged.length === 0
   // Of a merged list the line above tells how each context stands.
@@ -108,7 +104,7 @@ export function ListPlace({
       />
     )
   }
-  if (isTold && notice?.canRetry === true) {
+  if (isDisconnected && notice?.canRetry === true) {
     return (
       <EmptyState
         title={`${plural} will load after reconnecting`}

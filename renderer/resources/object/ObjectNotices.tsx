@@ -1,6 +1,7 @@
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { ObjectState } from '../../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
+import { useIsDisconnected } from '../../live/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import { ClockSkewNotice } from '../../table/index.ts'
 import { Age, Banner, Button, EmptyState, useLater } from '../../ui/index.ts'
@@ -20,6 +21,7 @@ export function ObjectNotices({ state }: { readonly state: ObjectState }) {
 }
 
 function PhaseNotice({ state: { status } }: { readonly state: ObjectState }) {
+  const isDisconnected = useIsDisconnected(useSubject().context)
   if (status.phase === 'deleted')
     return (
       <Banner meaning="bad">
@@ -27,7 +29,7 @@ function PhaseNotice({ state: { status } }: { readonly state: ObjectState }) {
         updates if the object is recreated.
       </Banner>
     )
-  if (status.phase === 'stale')
+  if (status.phase === 'stale' && !isDisconnected)
     return (
       <Banner meaning="warning">
         <strong>Not live</strong> for <Age since={status.since} />. {status.reason.message}

@@ -81,6 +81,17 @@ test('a login that ended is told once, with one way to try again', async ({ page
   await expect(page.getByRole('contentinfo')).toContainText('live')
 })
 
+test('shows one outage banner in Webhooks', async ({ page, open }) => {
+  await open({ kubeconfig: proxy.kubeconfig })
+  await testCluster(page).dblclick()
+  await sidebar(page).getByRole('link', { name: 'Webhooks' }).click()
+  await expect(page.getByRole('heading', { name: /^No .*webhooks/ })).toBeVisible()
+  await proxy.addFault({ action: 'status', status: 401 })
+  await proxy.cut()
+  await expect(page.getByRole('status').filter({ hasText: /Sign in to .* again/ })).toBeVisible()
+  await expect(page.getByRole('status').filter({ hasText: ' ago.' })).toHaveCount(1)
+})
+
 test('what is denied names verb, resource and scope, and the readable namespaces are offered', async ({
   page,
   open,
