@@ -57,6 +57,8 @@ test.each<[string, string | Buffer, string]>([
     '{"protectedContexts": [], "protcetedContexts": ["*"]}',
     '"protcetedContexts" is misspelled',
   ],
+  ['a key inside a map', '{"namespaces": {"protectedContexts": ["*"]}}', 'is inside "namespaces"'],
+  ['a key inside another setting', '{"editor": {"confirmTyping": ["*"]}}', 'Move it to the top level'],
   ['a key in snake case', '{"protected_contexts": ["*"]}', '"protected_contexts" is misspelled'],
   ['the label as a key', '{"readOnlyContexts": ["*"]}', '"readOnlyContexts" is misspelled'],
   ['entries of a newer version', '{"protectedContexts": [{"pattern": "*"}]}', 'list of strings'],

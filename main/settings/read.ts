@@ -70,7 +70,9 @@ function faultOf(text: string, invalidKeys: readonly string[]): string | null {
       seen.add(key)
       parent = key
     }
-    // Nested keys of known settings are user data, such as context IDs.
+    if (depth > 1 && protectionKeys.some(known => known === key))
+      return `The key "${key}" is inside ${JSON.stringify(parent)}. Move it to the top level.`
+    // Other nested keys of known settings are user data, such as context IDs.
     if (isSetting(parent) || !resemblesProtection(key)) continue
     return `The key ${JSON.stringify(depth === 1 ? key : `${parent}.${key}`)} is misspelled or from a newer version. The supported keys are ${protectionKeys.join(', ')}.`
   }

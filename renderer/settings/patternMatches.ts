@@ -1,10 +1,10 @@
 import type { ContextEntry } from '../../shared/ipc/index.ts'
-import { matchesName } from '../../shared/kube/index.ts'
+import { matchesContextName } from '../../shared/kube/index.ts'
 
 /** Names of the contexts that a pattern protects, each once. An empty pattern protects none. */
 export function namesMatching(pattern: string, contexts: readonly ContextEntry[]): readonly string[] {
   if (pattern.trim() === '') return []
-  const names = contexts.map(({ name }) => name).filter(name => matchesName(pattern.trim(), name))
+  const names = contexts.map(({ name }) => name).filter(name => matchesContextName(pattern, name))
   return [...new Set(names)].sort(new Intl.Collator(undefined, { numeric: true }).compare)
 }
 

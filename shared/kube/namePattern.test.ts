@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { matchesName } from './namePattern.ts'
+import { matchesContextName, matchesName } from './namePattern.ts'
 
 it.each([
   ['*prod*', 'eu-prod-1', true],
@@ -10,3 +10,16 @@ it.each([
   ['arn:aws:*/shop', 'arn:aws:eks:eu:1:cluster/shop', true],
   ['*', '', true],
 ])('%s and %s: %s', (pattern, name, expected) => expect(matchesName(pattern, name)).toBe(expected))
+
+it.each([
+  [' prod-* ', 'prod-eu', true],
+  ['staging, prod-*', 'prod-eu', true],
+  ['a,b', 'a,b', true],
+  ['/home/me/.kube/config#prod', 'prod', true],
+  ['C:\\Users\\me\\config#prod#2', 'prod#2', true],
+  ['~/.kube/config#prod', 'prod', true],
+  ['staging,prod,', 'dev', false],
+  ['team#prod', 'prod', false],
+])('the setting %j matches the context %j: %s', (pattern, name, expected) =>
+  expect(matchesContextName(pattern, name)).toBe(expected),
+)

@@ -7,7 +7,12 @@ export function matchesName(pattern: string, name: string): boolean {
   return new RegExp(`^${source}$`, 'su').test(name)
 }
 
-/** For the patterns in the settings. A stray space must not turn a safeguard off. */
+/**
+ * For the patterns in the settings. A stray space, several names in one string, or a context ID (`path#name`)
+ * in place of the name must not turn a safeguard off.
+ */
 export function matchesContextName(pattern: string, name: string): boolean {
-  return matchesName(pattern, name) || matchesName(pattern.trim(), name)
+  const parts = [pattern, ...pattern.split(',')].map(part => part.trim())
+  const namesInIds = parts.map(part => part.replace(/^(?:[/\\~]|[A-Za-z]:)[^#]*#/, ''))
+  return [...new Set([pattern, ...parts, ...namesInIds])].some(candidate => matchesName(candidate, name))
 }
