@@ -38,3 +38,18 @@ it('reports misspelled suite kinds in a folder, but not the inputs of Kyverno te
   expect(output).not.toContain('values.yaml')
   expect(code).toBe(2)
 })
+
+it('finds suites whose apiVersion is misspelled or missing, but not the tests of other tools', async () => {
+  const suites = {
+    'group.yaml': 'apiVersion: gatehose/v1\nkind: PolicyTest\ntests: []\n',
+    'key.yaml': 'apiversion: gatehouse/v1\nkind: PolicyTest\ntests: []\n',
+    'gator.yaml': 'apiVersion: test.gatekeeper.io/v1alpha1\nkind: Suite\ntests: []\n',
+    'kyverno-tests.yaml': 'policies: [missing.yaml]\nresults: []\n',
+  }
+  const chainsaw = 'apiVersion: chainsaw.kyverno.io/v1alpha1\nkind: Test\nspec: {}\n'
+  const folder = folderWith({ ...suites, 'chainsaw.yaml': chainsaw })
+  const { code, stdout, stderr } = await runCli(['test', folder], { home })
+  for (const name of Object.keys(suites)) expect(stdout + stderr).toContain(`${name}:`)
+  expect(stdout + stderr).not.toContain('chainsaw.yaml')
+  expect(code).toBe(2)
+})

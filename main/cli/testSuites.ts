@@ -50,6 +50,12 @@ function hasSuiteApiVersion(document: string): boolean {
   return group !== undefined && !(group === 'cli.kyverno.io' && kyvernoInputKind.test(document))
 }
 
+/** Finds a suite whose `apiVersion` is missing or misspelled. */
+function hasSuiteFields(document: string): boolean {
+  const has = (key: string): boolean => new RegExp(`^["']?${key}["']?:`, 'm').test(document)
+  return (has('policies') && has('results')) || (suiteKind.test(document) && has('tests'))
+}
+
 /** @throws Error */
 function readText(file: string): string {
   const stats = statSync(file)
@@ -69,7 +75,8 @@ function isSuite(file: string): boolean {
   try {
     const text = readText(file)
     return (
-      (suiteApiVersion.test(text) && suiteKind.test(text)) || text.split(/^---/m).some(hasSuiteApiVersion)
+      (suiteApiVersion.test(text) && suiteKind.test(text)) ||
+      text.split(/^---/m).some(document => hasSuiteApiVersion(document) || hasSuiteFields(document))
     )
   } catch {
     return false // A suite that needs this file reports the problem.
