@@ -98,6 +98,10 @@ describe.skipIf(process.platform === 'win32')('output errors', () => {
     expect(readFileSync(join(home, 'help.txt'), 'utf8')).toMatch(/^Usage: /)
   })
 
+  it('reports a file size limit after the settings were saved', async () => {
+    expect(await shell('ulimit -f 16; gatehouse get pods -A -o yaml > pods.yaml')).toEqual(failure)
+  })
+
   it('ignores a closed pipe', async () => {
     expect(await shell('{ gatehouse --help; echo $? >&2; } | true')).toEqual({ code: 0, stderr: '0\n' })
   })
