@@ -56,7 +56,9 @@ test('what is too large is not read to its end', async () => {
   await writeFile(path, '')
   // Sparse, and more than one buffer can hold.
   await truncate(path, 8_000_000_000)
-  await expect(readManifests([folder], {})).rejects.toMatchObject({ body: { reason: 'TooLarge' } })
+  await expect(readManifests([folder], {})).rejects.toMatchObject({
+    body: { reason: 'TooLarge', message: expect.stringContaining(`while reading ${folder}`) },
+  })
 })
 
 test.skipIf(process.platform === 'win32')('links to files are read; what is not read says so', async () => {

@@ -33,7 +33,7 @@ export async function readManifests(
   const budget = { bytes: manifestLimits.bytes }
   for (const path of paths) {
     if (path === '-' && options.allowsPipes) {
-      files.push({ file: 'standard input', ...(await textOf(process.stdin, budget)) })
+      files.push({ file: 'standard input', ...(await textOf('standard input', process.stdin, budget)) })
       continue
     }
     const names = await filesAt(path, options).catch((error: NodeJS.ErrnoException) => {
@@ -76,7 +76,7 @@ async function filesAt(
 async function readOne(file: string, allowsPipe: boolean, budget: { bytes: number }): Promise<ManifestFile> {
   try {
     if (allowsPipe || (await stat(file)).isFile())
-      return { file, ...(await textOf(createReadStream(file), budget)) }
+      return { file, ...(await textOf(file, createReadStream(file), budget)) }
     return {
       file,
       text: '',
@@ -88,13 +88,14 @@ async function readOne(file: string, allowsPipe: boolean, budget: { bytes: numbe
 }
 
 async function textOf(
+  name: string,
   stream: AsyncIterable<Buffer>,
   budget: { bytes: number },
 ): Promise<ReturnType<typeof decodeText>> {
   const chunks: Buffer[] = []
   for await (const chunk of stream) {
     budget.bytes -= chunk.length
-    if (budget.bytes < 0) throw tooLarge()
+    if (budget.bytes < 0) throw tooLarge(name)
     chunks.push(chunk)
   }
   return decodeText(Buffer.concat(chunks))
@@ -103,10 +104,10 @@ async function textOf(
 const refusal = (reason: string, message: string): AppError =>
   new AppError({ kind: 'badConfig', reason, message })
 
-const tooLarge = (): AppError =>
+const tooLarge = (name: string): AppError =>
   refusal(
     'TooLarge',
-    `The input is too large: the limit is ${manifestLimits.bytes / 1e6} MB. Split it into smaller parts.`,
+    `The input is too large: the limit is ${manifestLimits.bytes / 1e6} MB. It was reached while reading ${name}. Split the input into smaller parts.`,
   )
 
 const tooManyFiles = (): AppError =>
