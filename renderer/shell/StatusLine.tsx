@@ -6,6 +6,7 @@ import {
   useContextEntry,
   useEngineConnection,
   useForwards,
+  useIsDisconnected,
   useSession,
   useSessions,
   useSnapshots,
@@ -212,13 +213,14 @@ function LivenessWords({ liveness, isDump }: LivenessWordsProps) {
 
 function Figures({ context }: { readonly context: ContextId }) {
   const figures = useConnectionFigures(context)
+  const isDisconnected = useIsDisconnected(context)
   if (figures === null) return null
   const { watches, requestsUnderWay, medianMillis } = figures
   return (
     <>
       <span>{counted(watches, 'watch', 'watches')}</span>
       {requestsUnderWay > 0 && <span>{counted(requestsUnderWay, 'active request')}</span>}
-      {medianMillis !== null && (
+      {medianMillis !== null && !isDisconnected && (
         <span title="Median API response time">{`${Math.round(medianMillis)} ms`}</span>
       )}
     </>

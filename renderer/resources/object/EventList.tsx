@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react'
 import { isNotInDump } from '../../../shared/errors/index.ts'
 import type { ObjectEvents } from '../../../shared/ipc/index.ts'
+import { useIsDisconnected } from '../../live/index.ts'
 import { Age, Banner, useLater } from '../../ui/index.ts'
 import styles from './Object.module.css'
+import { useSubject } from './subject.ts'
 import { EntryTable } from './timeline/EntryTable.tsx'
 import { entryOfEvent } from './timeline/entries.ts'
 import { useEvents } from './timeline/useEvents.ts'
@@ -36,7 +38,8 @@ export function NoUid(): ReactNode {
 
 /** What must be said of events that are shown: that they may be old. */
 export function EventsNote({ events: { source } }: { readonly events: ObjectEvents }) {
-  if (source.state !== 'stale') return null
+  const isDisconnected = useIsDisconnected(useSubject().context)
+  if (source.state !== 'stale' || isDisconnected) return null
   return (
     <Banner meaning="warning">
       Events were last updated <Age since={source.since} /> ago. {source.error?.message}

@@ -80,11 +80,12 @@ test('measures of the server are told, and what a lost connection left says how 
   await page.getByRole('tab', { name: /Findings/ }).click()
   const refused = await proxy.addFault({ action: 'status', status: 503 })
   await proxy.cut()
-  await expect(page.getByRole('main')).toContainText(/Connection lost.*Last updated .* ago/)
+  const outage = /(Connection lost.*Last updated|Live updates stopped) .* ago/
+  await expect(page.getByRole('main')).toContainText(outage)
   await expect(list.getByRole('option', { name: /Service not found/ })).toBeVisible()
   await expectAccessible(page)
   await proxy.clearFaults(refused)
-  await expect(page.getByRole('main')).not.toContainText('Connection lost. Reconnecting')
+  await expect(page.getByRole('main')).not.toContainText(outage)
 })
 
 test('one who may read nothing of admission is told that nothing is known, not that all is well', async ({

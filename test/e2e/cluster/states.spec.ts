@@ -90,6 +90,7 @@ test('shows one outage banner in Webhooks', async ({ page, open }) => {
   await proxy.cut()
   await expect(page.getByRole('status').filter({ hasText: /Sign in to .* again/ })).toBeVisible()
   await expect(page.getByRole('status').filter({ hasText: ' ago.' })).toHaveCount(1)
+  await expect(page.getByTitle('Median API response time')).toBeHidden()
 })
 
 test('what is denied names verb, resource and scope, and the readable namespaces are offered', async ({
