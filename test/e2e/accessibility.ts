@@ -5,6 +5,11 @@ import type * as Axe from 'axe-core'
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
+/** Missing from axe's own types. */
+interface RuleAccess {
+  readonly utils: { getRule(id: string): { matches(element: Element, ...rest: unknown[]): boolean } }
+}
+
 /** Hashes of the parts of screens in which this worker found no violation. */
 const passed = new Set<number>()
 
@@ -20,7 +25,7 @@ export async function expectAccessible(page: Page): Promise<void> {
 async function scanNewParts(passedHashes: string): Promise<{ violations: string[]; scanned: number[] }> {
   const known = new Set(passedHashes.split(',').map(Number))
   const scanned: number[] = []
-  const exclude: Element[] = []
+  const skipped = new Set<Element>()
   const hashOf = (text: string): number => {
     let hash = 0
     for (let index = 0; index < text.length; index++)
@@ -47,19 +52,26 @@ async function scanNewParts(passedHashes: string): Promise<{ violations: string[
     'h1,h2,h3,h4,main,nav,aside,header,footer,section,[role=region],[role=dialog],[role=alertdialog]'
   const visit = (element: Element, ancestors: number): { hash: number; isRequired: boolean } => {
     const own = hashOf(ancestors + summaryOf(element))
-    const start = exclude.length
     const children = [...element.children].map(child => visit(child, own))
     const hash = hashOf([own, ...new Set(children.map(child => child.hash))].join())
     const isRequired = element.matches(pageWide) || children.some(child => child.isRequired)
-    if (known.has(hash) && !isRequired) exclude.splice(start, exclude.length, element)
+    if (known.has(hash) && !isRequired) skipped.add(element)
     else scanned.push(hash)
     known.add(hash)
     return { hash, isRequired }
   }
   visit(document.body, innerWidth)
-  const { axe } = window as unknown as { axe: typeof Axe }
+  const { axe } = window as unknown as { axe: typeof Axe & RuleAccess }
+  // axe's `exclude` option compares every element with every excluded one, which takes a third of a scan.
+  const rules = axe.getRules().map(({ ruleId }) => axe.utils.getRule(ruleId))
+  const restores = rules.map(rule => {
+    const { matches } = rule
+    rule.matches = (element, ...rest) => !skipped.has(element) && matches.call(rule, element, ...rest)
+    return () => Object.assign(rule, { matches })
+  })
   // Describing the passed checks would take most of the time.
-  const { violations } = await axe.run({ exclude }, { resultTypes: ['violations'] })
+  const { violations } = await axe.run({ resultTypes: ['violations'] })
+  for (const restore of restores) restore()
   return {
     scanned,
     violations: violations.map(
