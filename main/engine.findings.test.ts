@@ -249,17 +249,17 @@ describe('what findings read', () => {
     const besides = /secrets|\/metrics|events|\/pods|[?&]limit=/
     expect((await asked(context)).filter(path => besides.test(path))).toEqual([])
     await expect
-      .poll(() => state.take(), { timeout: 15_000 })
+      .poll(() => state.take())
       .toMatchObject({ depth: 'configuration', readsSecrets: false, loading: 0 })
     state.update({ depth: 'whole' })
     await expect
-      .poll(() => asked(context), { timeout: 20_000 })
+      .poll(() => asked(context))
       .toEqual(expect.arrayContaining(['/metrics', '/api/v1/configmaps?limit=50']))
     expect((await asked(context)).filter(path => /secrets|\/pods/.test(path))).toEqual([])
     const serving = () => state.take()?.webhooks.map(each => each.serving.state)
     expect(serving()).toEqual(['notAsked'])
     state.update({ readsSecrets: true })
-    await expect.poll(serving, { timeout: 20_000 }).toEqual(['known'])
+    await expect.poll(serving).toEqual(['known'])
     expect((await asked(context)).filter(path => path.includes('/secrets'))).toHaveLength(1)
     state.close()
     // Remembered for as long as the context is open, and no longer.

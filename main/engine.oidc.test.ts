@@ -87,7 +87,7 @@ test('a refresh does not reconnect, but a sign-in as someone else does', async (
   const other = idToken(3600, 'joe')
   write({ 'id-token': other })
   await engine.kubeconfig.reload()
-  await expect.poll(lastToken, { timeout: 10_000 }).toBe(other)
+  await expect.poll(lastToken).toBe(other)
 })
 
 test('uses tokens that kubectl refreshed in the meantime', async () => {

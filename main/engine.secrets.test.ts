@@ -393,9 +393,7 @@ async function readSecrets(context: string): Promise<void> {
     body: { status: 500 },
   })
   await engine.contexts.get(context).get({ resource, namespace: 'shop', name: 'db' })
-  await expect
-    .poll(() => JSON.stringify(view.take()?.sources ?? []), { timeout: 10_000 })
-    .toContain('"status":500')
+  await expect.poll(() => JSON.stringify(view.take()?.sources ?? [])).toContain('"status":500')
   view.close()
   overview.close()
 }

@@ -30,7 +30,7 @@ test.skipIf(process.platform === 'win32')(
     await expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/not-there/)
     vi.unstubAllEnvs()
     const api = await engine.contexts.open(sampleEntry.id)
-    await expect.poll(() => api.session.state.get().phase, { timeout: 10_000 }).toBe('ready')
+    await expect.poll(() => api.session.state.get().phase).toBe('ready')
     await engine.close()
   },
 )

@@ -114,16 +114,14 @@ test('a changed kubeconfig is taken up by the open context', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
   writeFileSync(at('config'), config('two'))
-  await expect
-    .poll(() => servers[0]?.seen.at(-1)?.headers.authorization, { timeout: 3000 })
-    .toBe('Bearer two')
+  await expect.poll(() => servers[0]?.seen.at(-1)?.headers.authorization).toBe('Bearer two')
 })
 
 test('a change that concerns another context leaves the open one alone', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
   writeFileSync(at('config'), config('one').replace('tokenFile: missing', 'token: other'))
-  await expect.poll(() => kubeconfig.find(id('c2'))?.signIn.type, { timeout: 3000 }).toBe('token')
+  await expect.poll(() => kubeconfig.find(id('c2'))?.signIn.type).toBe('token')
   expect(servers[0]?.to('/version')).toHaveLength(1)
 })
 
@@ -134,13 +132,11 @@ test('new credentials are said; the same written again says nothing', async () =
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
   writeFileSync(at('config'), `${config('one')}\n# touched\ncurrent-context: c1\n`)
-  await expect.poll(() => kubeconfig.find(id('c1'))?.isCurrent, { timeout: 3000 }).toBe(true)
+  await expect.poll(() => kubeconfig.find(id('c1'))?.isCurrent).toBe(true)
   expect(change('c0')).toBeUndefined()
   expect(servers[0]?.to('/version')).toHaveLength(1)
   writeFileSync(at('config'), config('two'))
-  await expect
-    .poll(() => change('c0'), { timeout: 3000 })
-    .toMatchObject({ type: 'taken', parts: ['credentials'] })
+  await expect.poll(() => change('c0')).toMatchObject({ type: 'taken', parts: ['credentials'] })
 })
 
 test('an entry that leads elsewhere is said and not followed, until it is as before', async () => {
@@ -148,15 +144,13 @@ test('an entry that leads elsewhere is said and not followed, until it is as bef
   await expect.poll(() => phase('c0')).toBe('ready')
   const elsewhere = config('one').replace(`:${servers[0]?.port}"`, `:${servers[2]?.port}"`)
   writeFileSync(at('config'), elsewhere)
-  await expect
-    .poll(() => change('c0'), { timeout: 3000 })
-    .toMatchObject({ type: 'changed', parts: ['server'] })
+  await expect.poll(() => change('c0')).toMatchObject({ type: 'changed', parts: ['server'] })
   expect(phase('c0')).toBe('ready')
   expect(servers[2]?.connections).toBe(0)
   writeFileSync(at('config'), config('one'))
-  await expect.poll(() => change('c0'), { timeout: 3000 }).toBeUndefined()
+  await expect.poll(() => change('c0')).toBeUndefined()
   writeFileSync(at('config'), elsewhere)
-  await expect.poll(() => change('c0'), { timeout: 3000 }).toMatchObject({ type: 'changed' })
+  await expect.poll(() => change('c0')).toMatchObject({ type: 'changed' })
   contexts.close(id('c0'))
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('ready')
@@ -167,11 +161,11 @@ test('an entry that leads elsewhere is said and not followed, until it is as bef
 test('an entry that was never reached is followed wherever it leads', async () => {
   const broken = config('one').replace(`:${servers[0]?.port}"`, ':1"')
   writeFileSync(at('config'), broken)
-  await expect.poll(() => kubeconfig.find(id('c0'))?.server, { timeout: 3000 }).toContain(':1')
+  await expect.poll(() => kubeconfig.find(id('c0'))?.server).toContain(':1')
   await contexts.open(id('c0'))
   await expect.poll(() => phase('c0')).toBe('unreachable')
   writeFileSync(at('config'), config('one'))
-  await expect.poll(() => phase('c0'), { timeout: 3000 }).toBe('ready')
+  await expect.poll(() => phase('c0')).toBe('ready')
 })
 
 test('a context that left its file goes on until closed, and its new name is told', async () => {
@@ -180,13 +174,13 @@ test('a context that left its file goes on until closed, and its new name is tol
   const open = contexts.sessions.get()[0]!.context
   writeFileSync(at('config'), config('one').replace('- {name: c0, context', '- {name: renamed, context'))
   await expect
-    .poll(() => change('c0'), { timeout: 3000 })
+    .poll(() => change('c0'))
     .toMatchObject({ type: 'gone', entry: { name: 'c0' }, renamedTo: open.replace('#c0', '#renamed') })
   expect(contexts.get(open).session.state.get().phase).toBe('ready')
   writeFileSync(at('config'), config('one'))
-  await expect.poll(() => change('c0'), { timeout: 3000 }).toBeUndefined()
+  await expect.poll(() => change('c0')).toBeUndefined()
   writeFileSync(at('config'), config('one').replace('cluster: c0, user: c0', 'cluster: nowhere, user: c0'))
-  await expect.poll(() => change('c0'), { timeout: 3000 }).toMatchObject({ type: 'broken' })
+  await expect.poll(() => change('c0')).toMatchObject({ type: 'broken' })
   contexts.close(open)
   expect(contexts.sessions.get()).toEqual([])
 })
@@ -244,9 +238,7 @@ test('a mistake of ours while the entry of one context is looked at is told, and
   await expect.poll(() => phase('c0')).toBe('ready')
   isBroken = true
   writeFileSync(at('config'), config('two'))
-  await expect
-    .poll(() => servers[0]?.seen.at(-1)?.headers.authorization, { timeout: 3000 })
-    .toBe('Bearer two')
+  await expect.poll(() => servers[0]?.seen.at(-1)?.headers.authorization).toBe('Bearer two')
   expect(bugs).toEqual([new TypeError('ours')])
 })
 

@@ -105,7 +105,7 @@ posixIt.each([
     }),
   )
   const { child, ended } = start(['get', 'po'], { KUBECONFIG: config })
-  await expect.poll(() => existsSync(mark), { timeout: 10_000 }).toBe(true)
+  await expect.poll(() => existsSync(mark)).toBe(true)
   child.kill(signal)
   expect((await ended).code).toBe(code)
   const pid = Number(readFileSync(mark, 'utf8'))

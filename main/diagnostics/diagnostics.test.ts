@@ -232,6 +232,6 @@ test('figures are sent when they change and stop with the stream', async () => {
   expect(state.take()).toEqual(figures())
   expect(state.take()).toBeUndefined()
   watches = 2
-  await expect.poll(() => notified, { timeout: 3000 }).toBe(2)
+  await expect.poll(() => notified).toBe(2)
   state.close()
 })

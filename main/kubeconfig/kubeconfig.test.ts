@@ -422,7 +422,7 @@ test('settings are folded in, also for entries that come from elsewhere', async 
   expect(named(kubeconfig, 'Sample')).toMatchObject({ isProtected: true, colour: 5 })
 })
 
-const soon = { timeout: 3000, interval: 10 }
+const soon = { interval: 10 }
 
 test('an edit, an atomic replacement, a removal and a return are seen live', async () => {
   const file = write('folder/f', config({ name: 'one' }))

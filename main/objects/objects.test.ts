@@ -246,7 +246,7 @@ async function open(stage: Stage, resource: ResourceInfo, name: string, more: re
   return { objects, ref, show, ...show() }
 }
 
-const until = (condition: () => boolean) => expect.poll(condition, { timeout: 8000, interval: 5 }).toBe(true)
+const until = (condition: () => boolean) => expect.poll(condition, { interval: 5 }).toBe(true)
 
 describe('an object that is shown', () => {
   it('is read once and then watched, each version kept, the newest first', async () => {
@@ -325,7 +325,7 @@ describe('an object that is shown', () => {
           state()?.status.phase === 'live',
       )
     }
-  }, 20_000)
+  })
 
   it('is stale while the server is silent', async () => {
     const stage = new Stage()
@@ -333,7 +333,7 @@ describe('an object that is shown', () => {
     const { state } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
     await until(() => stage.watchers.size === 1)
     stage.isSilent = true
-    await expect.poll(() => state()?.status.phase, { timeout: 20_000, interval: 50 }).toBe('stale')
+    await expect.poll(() => state()?.status.phase, { interval: 50 }).toBe('stale')
     expect(state()?.object?.data).toEqual({ a: '1' })
     stage.isSilent = false
     await until(() => state()?.status.phase === 'live')
@@ -390,7 +390,7 @@ describe('what may not or cannot be', () => {
     stage.put(configMap('x', { a: '1' }))
     stage.refuse = refuse
     const { state, objects, ref } = await open(stage, info('configmaps', 'ConfigMap'), 'x')
-    await expect.poll(() => state()?.status, { timeout: 8000 }).toEqual({ phase: 'live', isPolling: true })
+    await expect.poll(() => state()?.status).toEqual({ phase: 'live', isPolling: true })
     expect(objects.watched('c', ref)).toBeNull()
   })
 })

@@ -245,7 +245,7 @@ function openWithPrompt(context: Partial<ResolvedContext>) {
   const signIns = new SignIns()
   const session = open(context, { signIns })
   const prompt = async (): Promise<number> => {
-    await expect.poll(() => signIns.running.get()[0]?.output.length, { timeout: 10_000 }).toBeGreaterThan(0)
+    await expect.poll(() => signIns.running.get()[0]?.output.length).toBeGreaterThan(0)
     return signIns.running.get()[0]!.id
   }
   return { signIns, session, prompt }

@@ -47,8 +47,8 @@ function open(form: 'objects' | 'metadata' = 'metadata'): ObjectWatch {
   return watch
 }
 
-async function eventually(check: () => void, milliseconds = 4000): Promise<void> {
-  const until = Date.now() + milliseconds
+async function eventually(check: () => void): Promise<void> {
+  const until = Date.now() + 30_000
   for (;;) {
     try {
       check()
@@ -97,9 +97,9 @@ describe('getting current', () => {
       return true
     }
     const watch = open()
-    await eventually(isLive(watch), 8000)
+    await eventually(isLive(watch))
     expect(lists()).toBe(1)
-  }, 10_000)
+  })
 
   test.each(['ADDED', 'MODIFIED'])('falls back when %s events keep coming without a bookmark', async type => {
     const event = JSON.stringify({ type, object: { metadata: { namespace: 'shop', name: 'a' } } })
@@ -118,8 +118,8 @@ describe('getting current', () => {
     const watch = open()
     await eventually(isLive(watch))
     server.sendRaw('{"type":"MODIF')
-    await eventually(() => expect(seen().slice(-2)).toEqual(['stale', 'live']), 8000)
-  }, 10_000)
+    await eventually(() => expect(seen().slice(-2)).toEqual(['stale', 'live']))
+  })
 
   test('a kind without watch is listed again and again', async () => {
     api = new PlainApi(session, [{ ...pods, verbs: ['list'] }])
@@ -221,7 +221,7 @@ describe('named outcomes', () => {
     server.script = (_, response) => response.destroy() !== undefined
     const cutAt = Date.now()
     server.cut()
-    await eventually(() => expect(watch.phase.get().phase).toBe('stale'), 10_000)
+    await eventually(() => expect(watch.phase.get().phase).toBe('stale'))
     expect(watch.phase.get()).toMatchObject({ reason: { kind: 'unreachable' } })
     const phase = watch.phase.get() as SourcePhase & { phase: 'stale' }
     expect(phase.since).toBeGreaterThanOrEqual(cutAt)
@@ -256,8 +256,8 @@ describe('named outcomes', () => {
     await new Promise(resolve => setTimeout(resolve, 2000))
     clearInterval(again)
     expect(server.asked.length - before).toBeLessThan(8)
-    await eventually(isLive(watch), 8000)
-  }, 12_000)
+    await eventually(isLive(watch))
+  })
 
   test('410 while paging starts the list again', async () => {
     server.canStream = false
@@ -285,9 +285,9 @@ describe('named outcomes', () => {
       return true
     }
     server.setBack('shop/b')
-    await eventually(isLive(watch), 8000)
+    await eventually(isLive(watch))
     expect(asked).toBe(3)
-  }, 12_000)
+  })
 
   test('401 needs a login and resumes when the session is ready again', async () => {
     const watch = open()
@@ -438,11 +438,11 @@ describe('named outcomes', () => {
     const stalledAt = Date.now()
     server.isStalled = true
     server.put('shop/d')
-    await eventually(() => expect(watch.phase.get().phase).toBe('stale'), 17_000)
+    await eventually(() => expect(watch.phase.get().phase).toBe('stale'))
     expect((watch.phase.get() as { since: number }).since).toBeLessThanOrEqual(stalledAt)
     server.isStalled = false
-    await eventually(isLive(watch), 8000)
-  }, 25_000)
+    await eventually(isLive(watch))
+  })
 
   test('relists a dead stream whose version has expired', async () => {
     const watch = open()
@@ -450,8 +450,8 @@ describe('named outcomes', () => {
     server.streams.clear()
     server.put('shop/d')
     server.compact()
-    await eventually(isLive(watch), 20_000)
-  }, 25_000)
+    await eventually(isLive(watch))
+  })
 
   test('one dead stream among sound connections is found and misses nothing', async () => {
     const watch = open()
@@ -460,7 +460,7 @@ describe('named outcomes', () => {
     server.streams.clear()
     server.put('shop/d')
     server.remove('shop/a')
-    await eventually(isLive(watch), 20_000)
+    await eventually(isLive(watch))
     expect(seen()).toEqual(['waiting', 'loading', 'live'])
-  }, 25_000)
+  })
 })

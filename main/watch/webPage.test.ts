@@ -84,7 +84,7 @@ test('a page in place of lists and watches alone is named, with the session read
   expect(session.state.get().phase).toBe('ready')
   expect(watch.phase.get()).toMatchObject({ phase: 'failed', error: { reason: 'WebPage' } })
   expect(server.to('/api/v1/pods').length).toBeLessThan(12)
-}, 10_000)
+})
 
 test('a page that comes later takes the session out of reach, and asking stays slow', async () => {
   let isPortal = false
@@ -98,7 +98,7 @@ test('a page that comes later takes the session out of reach, and asking stays s
   await threeSeconds()
   expect(session.state.get()).toMatchObject({ reason: { reason: 'WebPage' } })
   expect(server.seen.length - before).toBeLessThan(20)
-}, 10_000)
+})
 
 test('a page in answer to a request has the connection tested', async () => {
   let isPortal = false
@@ -111,7 +111,7 @@ test('a page in answer to a request has the connection tested', async () => {
   expect(await stateWhen(session, ({ phase }) => phase === 'unreachable')).toMatchObject({
     reason: { reason: 'WebPage' },
   })
-}, 10_000)
+})
 
 test('once the page is out of the way, session and watch are back', async () => {
   let isPortal = true
@@ -125,5 +125,5 @@ test('once the page is out of the way, session and watch are back', async () => 
   await stateWhen(session, ({ phase }) => phase === 'unreachable')
   isPortal = false
   await stateWhen(session, ({ phase }) => phase === 'ready')
-  await expect.poll(() => watch.isSynced, { timeout: 4000 }).toBe(true)
-}, 10_000)
+  await expect.poll(() => watch.isSynced).toBe(true)
+})

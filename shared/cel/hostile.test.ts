@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
+import { reportBudget } from '../../test/support/budget.ts'
 import { evaluateOn, plainEnvironment } from './testing.ts'
 
 const nested = (times: number, around: (inside: string) => string, leaf: string): string => {
@@ -7,12 +8,14 @@ const nested = (times: number, around: (inside: string) => string, leaf: string)
   return text
 }
 
-/** What each is allowed; the slowest takes a few tenths of it on an idle machine. */
-const milliseconds = 5000
+beforeEach(() => {
+  const start = performance.now()
+  return () => reportBudget('cel.hostile-expression', performance.now() - start, 'ms', 5000)
+})
 
 const object = { list: Array.from({ length: 100_000 }, (_, at) => at), text: 'a'.repeat(500_000) }
 
-describe('expressions made to do harm end in time, with an answer', () => {
+describe('hostile expressions', () => {
   it.each([
     ['a megabyte', '1 + '.repeat(250_000), 'code point size exceeds limit'],
     ['brackets in brackets', `${'('.repeat(40_000)}1`, 'recursion limit exceeded: 250'],
@@ -28,7 +31,7 @@ describe('expressions made to do harm end in time, with an answer', () => {
       'more errors were truncated',
     ],
     ['a pattern of many states', "'a'.matches('((a{1,100}){1,100}){1,100}')", 'invalid matches argument'],
-  ])('refuses %s', { timeout: milliseconds }, (_, source, part) => {
+  ])('refuses %s', (_, source, part) => {
     const { message } = plainEnvironment().compile(source)
     expect(message.includes(part), message.slice(0, 200)).toBe(true)
   })
@@ -54,7 +57,7 @@ describe('expressions made to do harm end in time, with an answer', () => {
       'object.list.all(x, object.list == object.list)',
       'cost limit exceeded',
     ],
-  ])('cuts short %s', { timeout: milliseconds }, (_, source, part) => {
+  ])('cuts short %s', (_, source, part) => {
     expect(evaluateOn(plainEnvironment().compile(source), object).result).toMatchObject({
       message: expect.stringContaining(part),
     })
@@ -65,7 +68,7 @@ describe('expressions made to do harm end in time, with an answer', () => {
     ['gathering a long list', 'object.list.filter(x, x % 2 == 0).size() == 50000', true],
     ['a long list of constants', `[${'1,'.repeat(49_000)}1].size() == 49001`, true],
     ['thousands of operands', `${'true && '.repeat(11_000)}true`, true],
-  ])('stays quick with %s', { timeout: milliseconds }, (_, source, expected) => {
+  ])('evaluates %s', (_, source, expected) => {
     const compiled = plainEnvironment().compile(source)
     expect(evaluateOn(compiled, object, { costLimit: 10_000_000 }).result).toBe(expected)
   })

@@ -165,9 +165,7 @@ describe('subresources', () => {
     const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace: 'shop' } }
     const counted = () =>
       cluster.store.get({ group: 'policy', resource: 'poddisruptionbudgets' }, 'shop', 'never')?.status
-    await expect
-      .poll(counted, { timeout: 20_000 })
-      .toMatchObject({ disruptionsAllowed: 0, currentHealthy: 1 })
+    await expect.poll(counted).toMatchObject({ disruptionsAllowed: 0, currentHealthy: 1 })
     // Where the sample has a budget for it already, the server does not choose between the two.
     const own = cluster.store
       .collection({ group: 'policy', resource: 'poddisruptionbudgets' })
@@ -190,7 +188,7 @@ describe('subresources', () => {
     await cluster.send('DELETE', `${budgets}/never`)
     expect((await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)).status).toBe(201)
     const gone = () => cluster.store.get({ group: '', resource: 'pods' }, 'shop', name)
-    await expect.poll(gone, { timeout: 20_000 }).toBeNull()
+    await expect.poll(gone).toBeNull()
   })
 })
 
