@@ -30,6 +30,22 @@ const shortLivedPages = [
   '--single-threaded-gc --min-semi-space-size=32',
 ].join(' ')
 
+/**
+ * Runs in the page. Data that arrives between mouse down and mouse up can move the target. Playwright checks
+ * only the first event, so it would report a click that never happened.
+ */
+function keepClicksOnTarget(): void {
+  const mouseId = 1
+  window.addEventListener(
+    'mousedown',
+    ({ target }) => {
+      const control = (target as Element).closest('button, a[href], summary')
+      if (control?.isConnected) control.setPointerCapture(mouseId)
+    },
+    { capture: true },
+  )
+}
+
 export const test = base.extend<Fixtures, WorkerFixtures>({
   sharedApp: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
@@ -55,6 +71,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
         viewport,
       })
       context.setDefaultTimeout(actionTimeout)
+      if (!isSoak) await context.addInitScript(keepClicksOnTarget)
       await use(context)
       await context.close()
       await rm(folder, { recursive: true, force: true, maxRetries: 5 })
