@@ -9,13 +9,23 @@ const longestFile = 500
 
 if (process.argv.includes('--low-priority')) setPriority(constants.priority.PRIORITY_LOW)
 
+/** TypeScript checks a file again only if its content or that of a dependency has changed. */
+function incremental(project: string): readonly string[] {
+  return ['--incremental', '--tsBuildInfoFile', `node_modules/.cache/types/${project}.json`]
+}
+
 const quiet = { quiet: true }
 const checks: Readonly<Record<string, () => Promise<Finished>>> = {
   ...Object.fromEntries(
     ['shared', 'main', 'preload', 'renderer', 'test', 'build'].map(project => [
       `types of ${project}`,
       // The projects already run in parallel. Several threads for each would double the CPU time.
-      () => runPackage('tsc', ['-p', project, '--pretty', 'false', '--singleThreaded'], quiet),
+      () =>
+        runPackage(
+          'tsc',
+          ['-p', project, '--pretty', 'false', '--singleThreaded', ...incremental(project)],
+          quiet,
+        ),
     ]),
   ),
   'lint and formatting': () => runPackage('biome', ['ci', '--colors=off', '--max-diagnostics=50'], quiet),
