@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { cp, readdir, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type BuildOptions, build as esbuild } from 'esbuild'
+import { type BuildOptions, build as esbuild, type Plugin } from 'esbuild'
 import { type Rolldown, build as vite } from 'vite'
 import packageFile from '../package.json' with { type: 'json' }
 import { licencesFile, licencesOf } from './licences.ts'
@@ -46,6 +46,19 @@ async function bundleNode(options: BuildOptions): Promise<readonly string[]> {
   return Object.keys(metafile?.inputs ?? {}).map(name => join(root, name))
 }
 
+/** Importing `node:http` as an ES module loads all of Node's `fetch`, which costs 30 ms in each thread. */
+const requireHttp: Plugin = {
+  name: 'require-http',
+  setup(build) {
+    build.onResolve({ filter: /^(node:)?http$/ }, ({ kind }) =>
+      kind === 'import-statement' ? { path: 'http', namespace: 'require' } : null,
+    )
+    build.onLoad({ filter: /^http$/, namespace: 'require' }, () => ({
+      contents: "module.exports = require('node:http')",
+    }))
+  },
+}
+
 function bundleMain(): Promise<readonly string[]> {
   return bundleNode({
     platform: 'node',
@@ -61,6 +74,7 @@ function bundleMain(): Promise<readonly string[]> {
     },
     outdir: join(dist, 'main'),
     external: ['electron'],
+    plugins: [requireHttp],
     // Keeps the archive small. Names are unchanged, so stack traces stay readable.
     minifyWhitespace: true,
     minifySyntax: true,
