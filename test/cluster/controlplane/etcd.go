@@ -36,7 +36,8 @@ func (c *ControlPlane) startEtcd() (string, error) {
 	config.InitialCluster = config.InitialClusterFromName(config.Name)
 	config.SocketOpts.ReusePort = true // the reservation holds the port too
 	config.UnsafeNoFsync = true
-	config.TickMs, config.ElectionMs = 10, 100 // one member: elect itself at once
+	// The only member elects itself within a few ticks. Faster ticks would use CPU time in every idle cluster.
+	config.TickMs, config.ElectionMs = 50, 250
 	// Seeding 50,000 pods in profile tests passes the default of 2 GiB.
 	config.QuotaBackendBytes = 8 << 30
 	config.LogLevel = "error"
