@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../../shared/kube/index.ts'
+import { isSoak } from '../../support/soak.ts'
 import { allAttacks, attacks, hostileMap, mega } from './strings.ts'
 
 /** An object and the place it is stored at. */
@@ -321,7 +322,11 @@ export function hostileObjects(): readonly Placed[] {
     configMap(
       'many-labels',
       {},
-      { labels: Object.fromEntries(Array.from({ length: 2000 }, (_, n) => [`l${n}`, attacks.image])) },
+      {
+        labels: Object.fromEntries(
+          Array.from({ length: isSoak ? 2000 : 200 }, (_, n) => [`l${n}`, attacks.image]),
+        ),
+      },
     ),
     ...odd.map(object => ({
       group: '',
