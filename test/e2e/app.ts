@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { settingsFolder } from '../../main/settings/folder.ts'
 import { builtCli, type CliOptions, isolatedEnv } from '../support/cli.ts'
-import { runIn, startHost } from '../support/reusedProcess.ts'
+import { acquireHost, runIn } from '../support/reusedProcess.ts'
 import { isSoak } from '../support/soak.ts'
 
 /** Benchmarks and scripts always get a new process. Test runners end their workers, and idle processes with them. */
@@ -37,8 +37,6 @@ interface Engine {
   readonly child: ChildProcess
   readonly ended: Promise<unknown>
 }
-
-const idleHosts: ChildProcess[] = []
 
 /** Starts the built product on the serve host, with a home of its own. */
 export async function startApp(options: AppOptions = {}): Promise<App> {
@@ -97,10 +95,9 @@ function inReusedProcess(
   options: CliOptions,
   onOutput: (text: string) => void,
 ): Engine {
-  const child = idleHosts.pop() ?? startHost(options.home)
+  const child = acquireHost(options.home)
   const ended = runIn(child, args, options, onOutput).then(({ code, stderr }) => {
     process.stderr.write(stderr)
-    if (child.connected) idleHosts.push(child)
     return code
   })
   return { child, ended }

@@ -9,8 +9,16 @@ import type { HostRequest } from './cliHost.ts'
 const endMarker = '--- end of the command, exit code '
 const endPattern = new RegExp(`${endMarker}(\\d+)\n$`)
 
-/** Starts a process for `runIn`. While idle, it ends when it is disconnected or when this process ends. */
-export function startHost(home: string): ChildProcess {
+/** Shared by all test files of a worker. An idle process ends when the worker ends. */
+const idleHosts: ChildProcess[] = []
+
+/** Returns an idle or new process for one call of `runIn`. */
+export function acquireHost(home: string): ChildProcess {
+  const host = idleHosts.pop()
+  return host?.connected ? host : startHost(home)
+}
+
+function startHost(home: string): ChildProcess {
   return fork(join(import.meta.dirname, 'cliHost.ts'), {
     env: isolatedEnv(home),
     execArgv: [],
@@ -40,6 +48,7 @@ export async function runIn(
   ])
   // Without the marker, the command crashed or called `process.exit`.
   if (stdout.code === null && host.exitCode === null && host.signalCode === null) await once(host, 'exit')
+  if (stdout.code !== null) idleHosts.push(host)
   return { code: stdout.code ?? host.exitCode, stdout: stdout.text, stderr: withoutProgress(stderr.text) }
 }
 
