@@ -16,6 +16,8 @@ async function runTests(filters: readonly string[]): Promise<Totals> {
   await bundleIfStale()
   if (filters.length > 0) return vitest('live', filters)
   const goTotals = await go()
+  // Six control planes run at once. With one thread each, they use about 15% less CPU time.
+  if (process.env.GATEHOUSE_SOAK !== '1') process.env.GOMAXPROCS ??= '1'
   // The first live tests mostly wait for timeouts, which leaves the CPU to the browser tests.
   const totals = await Promise.all([vitest('live', []), playwright(['realistic', 'cluster'], [])])
   return totals.reduce(add, goTotals)

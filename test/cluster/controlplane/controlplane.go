@@ -181,7 +181,7 @@ func (c *ControlPlane) poll(ctx context.Context, complaint string, check func() 
 			return ctx.Err()
 		case err := <-c.Failed:
 			return err
-		case <-time.After(20 * time.Millisecond):
+		case <-time.After(100 * time.Millisecond):
 		}
 	}
 }

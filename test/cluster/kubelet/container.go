@@ -17,9 +17,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// idle is what a container runs when its spec names no command.
+// idle is what a container runs when its spec names no command. The sleep
+// outlives a crashed cluster, so it must not be endless.
 var idle = []string{"/bin/sh", "-c",
-	`trap 'echo stopping; exit 0' TERM; echo "started $CONTAINER in $POD"; while :; do sleep 1 & wait $!; done`}
+	`trap 'echo stopping; exit 0' TERM; echo "started $CONTAINER in $POD"; while :; do sleep 15 >/dev/null 2>&1 & wait $!; done`}
 
 // startErrorCode is what runtimes report for a container that cannot start.
 const startErrorCode = 128
