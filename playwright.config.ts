@@ -2,6 +2,9 @@ import { defineConfig } from '@playwright/test'
 import { launchOptions } from './build/chromium.ts'
 import { isSoak } from './test/support/soak.ts'
 
+// Playwright applies source maps to the stack of every call. Code that Node runs itself has none.
+Reflect.deleteProperty(Error, 'prepareStackTrace')
+
 /** The main journeys, which `npm test` runs. */
 const journeys = 'sample/{compat,stories,writes}.spec.ts'
 const realistic =

@@ -2,30 +2,83 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { expect, type Page } from '@playwright/test'
 import type * as Axe from 'axe-core'
+import { isSoak } from '../support/soak.ts'
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
-/** Missing from axe's own types. */
-interface RuleAccess {
-  readonly utils: { getRule(id: string): { matches(element: Element, ...rest: unknown[]): boolean } }
+interface Color {
+  readonly alpha: number
+  parseString(css: string): Color
+}
+
+/** The page's axe, with the members that its own types lack. */
+declare const axe: typeof Axe & {
+  readonly utils: {
+    getRule(id: string): { selector: string; excludeHidden: boolean; gather(): readonly Axe.VirtualNode[] }
+    getNodeFromTree(element: Element): Axe.VirtualNode | undefined
+  }
+  readonly commons: {
+    readonly dom: { isVisibleToScreenReaders(node: Axe.VirtualNode): boolean }
+    readonly color: {
+      readonly Color: new () => Color
+      flattenColors(top: Color, bottom: Color): Color
+      getContrast(background: Color, text: Color): number
+    }
+  }
+}
+
+interface NewParts {
+  readonly elements: ReadonlySet<Element>
+  readonly hashes: readonly number[]
+}
+
+interface ScanResult {
+  readonly violations: readonly string[]
+  readonly hashes: readonly number[]
 }
 
 /** Hashes of the parts of screens in which this worker found no violation. */
 const passed = new Set<number>()
 
-/** Expects no accessibility violations. Parts that differ from a scanned one only in their text are skipped. */
+/** Expects no accessibility violations. Only the soak runs every rule on every element. */
 export async function expectAccessible(page: Page): Promise<void> {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${axeSource};undefined`)
-  const { violations, scanned } = await page.evaluate(scanNewParts, [...passed].join())
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await page.evaluate(`${axeSource};window.a11y = { verdicts: new Map(),
+      scan: ${scan}, findNewParts: ${findNewParts}, findDoubtfulContrast: ${findDoubtfulContrast} };undefined`)
+  const scope = isSoak ? '' : `a11y.findNewParts('${[...passed]}'), a11y.findDoubtfulContrast(a11y.verdicts)`
+  const { violations, hashes } = await page.evaluate<ScanResult>(`a11y.scan(${scope})`)
   expect(violations).toEqual([])
-  for (const hash of scanned) passed.add(hash)
+  for (const hash of hashes) passed.add(hash)
 }
 
-/** Runs in the page. A part's hash covers its elements, attributes and colors, and those of its ancestors. */
-async function scanNewParts(passedHashes: string): Promise<{ violations: string[]; scanned: number[] }> {
+/** Runs in the page. Checks the contrast of `texts`, and the other rules on `parts`. The default is everything. */
+async function scan(parts?: NewParts, texts?: ReadonlySet<Element>): Promise<ScanResult> {
+  if (parts?.elements.size === 0 && texts?.size === 0) return { violations: [], hashes: [] }
+  // axe's own `include` and `exclude` options cost more time than they save.
+  for (const { ruleId } of axe.getRules()) {
+    const scope = ruleId === 'color-contrast' ? texts : parts?.elements
+    if (scope === undefined) continue
+    const rule = axe.utils.getRule(ruleId)
+    rule.gather = () =>
+      [...document.querySelectorAll(rule.selector)]
+        .flatMap(element => (scope.has(element) && axe.utils.getNodeFromTree(element)) || [])
+        .filter(node => !rule.excludeHidden || axe.commons.dom.isVisibleToScreenReaders(node))
+  }
+  // Describing the passed checks would take most of the time.
+  const { violations } = await axe.run({ resultTypes: ['violations'] })
+  return {
+    hashes: parts?.hashes ?? [],
+    violations: violations.map(
+      ({ id, nodes }) => `${id}: ${nodes.map(node => node.html.slice(0, 160)).join(' | ')}`,
+    ),
+  }
+}
+
+/** Runs in the page. A part's hash covers its elements and attributes, and those of its ancestors, but no text. */
+function findNewParts(passedHashes: string): NewParts {
   const known = new Set(passedHashes.split(',').map(Number))
-  const scanned: number[] = []
-  const skipped = new Set<Element>()
+  const hashes: number[] = []
+  const elements = new Set([document.documentElement, ...document.head.children])
   const hashOf = (text: string): number => {
     let hash = 0
     for (let index = 0; index < text.length; index++)
@@ -33,49 +86,69 @@ async function scanNewParts(passedHashes: string): Promise<{ violations: string[
     return hash
   }
   const summaryOf = (element: Element): string => {
-    const { color, backgroundColor, opacity, visibility } = getComputedStyle(element)
     // Names, IDs and numbers vary with the content. States such as `true` or `page` do not.
-    const attributes = [...element.attributes].map(({ name, value }) =>
-      name === 'class' || name === 'tabindex' || /^(role|type|aria-(?!label))/.test(name)
-        ? name + value.replace(/.*[\d:_].*/, name.startsWith('aria') ? '' : '$&')
-        : name + (value === ''),
-    )
+    const attributes = element.getAttributeNames().map(name => {
+      const value = element.getAttribute(name) ?? ''
+      if (!/^(class|tabindex|role|type|aria-(?!label))/.test(name)) return name + (value === '')
+      return name.startsWith('aria') && /[\d:_]/.test(value) ? name : name + value
+    })
     const state = [
       element.textContent === '',
-      element.checkVisibility(),
+      element.checkVisibility({ visibilityProperty: true }),
       element.scrollHeight > element.clientHeight,
     ]
-    return [element.tagName, color, backgroundColor, opacity, visibility, ...state, ...attributes].join()
+    return [element.tagName, ...state, ...attributes].join()
   }
-  // Some rules compare landmarks, headings and live regions across the page, so those are always scanned.
+  // Some rules compare landmarks, headings and live regions across the page, so every scan includes those.
   const pageWide =
     'h1,h2,h3,h4,main,nav,aside,header,footer,section,[role=region],[role=dialog],[role=alertdialog]'
   const visit = (element: Element, ancestors: number): { hash: number; isRequired: boolean } => {
     const own = hashOf(ancestors + summaryOf(element))
     const children = [...element.children].map(child => visit(child, own))
-    const hash = hashOf([own, ...new Set(children.map(child => child.hash))].join())
-    const isRequired = element.matches(pageWide) || children.some(child => child.isRequired)
-    if (known.has(hash) && !isRequired) skipped.add(element)
-    else scanned.push(hash)
+    // A repeated row adds nothing, but a repeated landmark can be a violation.
+    const landmarks = children.filter(child => child.isRequired).length
+    const hash = hashOf([own, landmarks, ...new Set(children.map(child => child.hash))].join())
+    const isRequired = landmarks > 0 || element.matches(pageWide)
+    if (!known.has(hash)) hashes.push(hash)
+    if (!known.has(hash) || isRequired) elements.add(element)
     known.add(hash)
     return { hash, isRequired }
   }
   visit(document.body, innerWidth)
-  const { axe } = window as unknown as { axe: typeof Axe & RuleAccess }
-  // axe's `exclude` option compares every element with every excluded one, which takes a third of a scan.
-  const rules = axe.getRules().map(({ ruleId }) => axe.utils.getRule(ruleId))
-  const restores = rules.map(rule => {
-    const { matches } = rule
-    rule.matches = (element, ...rest) => !skipped.has(element) && matches.call(rule, element, ...rest)
-    return () => Object.assign(rule, { matches })
-  })
-  // Describing the passed checks would take most of the time.
-  const { violations } = await axe.run({ resultTypes: ['violations'] })
-  for (const restore of restores) restore()
-  return {
-    scanned,
-    violations: violations.map(
-      ({ id, nodes }) => `${id}: ${nodes.map(node => node.html.slice(0, 160)).join(' | ')}`,
-    ),
+  return { hashes, elements: hashes.length === 0 ? new Set() : elements }
+}
+
+/**
+ * Runs in the page. Finds text that does not clearly contrast with the backgrounds of its ancestors. axe also
+ * finds backgrounds that only overlap the text, but that takes half of a scan.
+ */
+function findDoubtfulContrast(verdicts: Map<string, boolean>): ReadonlySet<Element> {
+  const { Color, flattenColors, getContrast } = axe.commons.color
+  /** `layers` lists the colors from the bottom to the text. */
+  const isReadable = (layers: string): boolean => {
+    const colors = layers.split(';').map(css => new Color().parseString(css))
+    const text = colors.pop() as Color
+    const background = colors.reduce((bottom, top) => flattenColors(top, bottom))
+    return background.alpha === 1 && getContrast(background, text) >= 4.5
   }
+  const doubtful = new Set<Element>()
+  const hasText = (element: Element): boolean =>
+    element.matches('input,select,textarea') ||
+    [...element.childNodes].some(node => node instanceof Text && node.data.trim() !== '')
+  // axe ignores disabled controls, and the invisible select inside each dropdown.
+  const exempt = ':disabled,[aria-disabled=true],[aria-hidden=true] select'
+  const transparent = 'rgba(0, 0, 0, 0)'
+  const visit = (element: Element, below: string, isParentFaded: boolean): void => {
+    const { color, backgroundColor, opacity, display } = getComputedStyle(element)
+    if (display === 'none' || opacity === '0') return
+    const backgrounds = backgroundColor === transparent ? below : `${below};${backgroundColor}`
+    const isFaded = isParentFaded || opacity !== '1'
+    const layers = `${backgrounds};${color}`
+    if (!verdicts.has(layers)) verdicts.set(layers, isReadable(layers))
+    const isClear = verdicts.get(layers) && !isFaded
+    if (!isClear && hasText(element) && element.closest(exempt) === null) doubtful.add(element)
+    for (const child of element.children) visit(child, backgrounds, isFaded)
+  }
+  visit(document.documentElement, transparent, false)
+  return doubtful
 }

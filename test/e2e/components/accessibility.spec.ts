@@ -1,0 +1,27 @@
+import { expect, test } from '../fixtures.ts'
+import { expectAccessibleInBothThemes } from '../themes.ts'
+
+const screen = `<!doctype html><html lang="en" style="color-scheme: light dark"><title>Pods</title>
+  <body style="background: white; color: black"><main><h1>Pods</h1>
+  <div style="margin: 0"><p style="padding: 0">Running</p></div><button>Delete</button>
+  <nav aria-label="Pages">First</nav></main>`
+
+const faults = [
+  ['color-contrast', 'padding: 0', 'color: #777'],
+  ['color-contrast', 'padding: 0', 'color: light-dark(black, silver)'],
+  ['color-contrast', 'padding: 0', 'color: light-dark(silver, black)'],
+  ['color-contrast', 'padding: 0', 'color: color-mix(in oklab, black 30%, transparent)'],
+  ['color-contrast', 'margin: 0', 'background: rgb(0 0 0 / 80%)'],
+  ['color-contrast', 'margin: 0', 'opacity: 0.3'],
+  ['button-name', 'Delete', ''],
+  ['landmark-unique', '</nav>', '</nav><nav aria-label="Pages">Last</nav>'],
+] as const
+
+test('the accessibility scan finds faults that are added to a screen that has passed', async ({ page }) => {
+  await page.setContent(screen)
+  await expectAccessibleInBothThemes(page)
+  for (const [rule, before, after] of faults) {
+    await page.setContent(screen.replace(before, after))
+    await expect(expectAccessibleInBothThemes(page), after).rejects.toThrow(rule)
+  }
+})
