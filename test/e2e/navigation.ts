@@ -61,3 +61,9 @@ export async function closeDialogs(page: Page): Promise<void> {
     expect(await page.getByRole('dialog').count()).toBe(0)
   }).toPass({ intervals: [50], timeout: 60_000 })
 }
+
+/** Moves the focus from the dock to the view. Until the next frame, keys still go to the dock. */
+export async function goToView(page: Page, modifier = 'ControlOrMeta'): Promise<void> {
+  await page.keyboard.press(`${modifier}+Shift+ArrowUp`)
+  await expect(page.locator('[data-view-active] :focus')).toHaveCount(1)
+}

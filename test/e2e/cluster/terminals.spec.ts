@@ -3,7 +3,7 @@ import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { type App, startApp } from '../app.ts'
 import { watchFaults } from '../faults.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { openPods } from '../navigation.ts'
+import { goToView, openPods } from '../navigation.ts'
 
 const pods = `
 apiVersion: v1
@@ -47,12 +47,6 @@ async function goToPod(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Enter')
   await page.keyboard.press('g')
   await expect(page.getByRole('complementary', { name: 'Row details' })).toContainText(name)
-}
-
-/** From the dock to the view, which has the focus once it is drawn. */
-async function goToView(page: Page): Promise<void> {
-  await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
-  await expect(page.locator('[data-view-active] :focus')).toHaveCount(1)
 }
 
 async function openCluster(page: Page): Promise<void> {

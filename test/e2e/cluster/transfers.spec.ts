@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goToView } from '../navigation.ts'
 
 let cluster: Cluster
 /** Of this test alone: what is “in the container” is a folder of it. */
@@ -93,8 +94,7 @@ test('by keyboard: a container is browsed, a folder of it is copied here, and a 
 
   // What is there already is asked about, and replaced only then.
   await writeFile(join(app.dataFolder, 'app.conf'), 'colour = red')
-  await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
-  await expect(page.locator('[data-view-active] :focus')).toHaveCount(1)
+  await goToView(page)
   await page.keyboard.press('Shift+C')
   await expect(list).toBeFocused()
   await expect(current).toContainText('etc/')

@@ -7,7 +7,7 @@ import { settingsFolder } from '../../../main/settings/folder.ts'
 import type { Desktop } from '../../electron/desktop.ts'
 import { recorded, startOnStandIn } from '../../electron/standIn.ts'
 import { isolatedEnv } from '../../support/cli.ts'
-import { goTo, openPods, openTabs } from '../navigation.ts'
+import { goTo, goToView, openPods, openTabs } from '../navigation.ts'
 import { answerDialogs, choose, quitClean, saidBy } from './journeys.ts'
 import { type ShellCluster, startShellCluster } from './shellCluster.ts'
 
@@ -80,7 +80,7 @@ test('Linux: two windows on a small Wayland screen', async ({ cluster }) => {
       .poll(saved)
       .toEqual([expect.stringContaining('/webhooks'), expect.stringContaining('/policies')])
     await answerDialogs(desktop, 0)
-    await first.keyboard.press('Control+Shift+ArrowUp')
+    await goToView(first, 'Control')
     await first.keyboard.press('Control+q')
     await expectQuitQuestion(desktop)
     await answerDialogs(desktop, 1)
