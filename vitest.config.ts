@@ -20,12 +20,14 @@ const longestFiles = [
     'applyInterop',
     'workloadPods',
     'trace',
+    'smallCluster',
+    'cli',
     'manifests/commands',
     'everyOperation',
     'impact',
     'allApis',
   ),
-  ...live('objectOperations', 'admissionCases', 'contexts', 'clusterViews', 'overview', 'dryRuns', 'tarball'),
+  ...live('objectOperations', 'admissionCases', 'contexts', 'clusterViews', 'overview', 'dryRuns'),
 ]
 
 /** The longest files start first, so that none of them runs alone at the end. */

@@ -141,7 +141,8 @@ it('what was saved is there after a kill at any moment, and what was sent is tol
     }
     thief.stop()
   }
-  await Promise.all([work(), work(), work()])
+  // Processes that start together all miss the compile cache.
+  await Promise.all(Array.from({ length: isSoak ? 3 : 1 }, work))
   figure('writes.kills', `${count - faults.length}/${count}`, 'kills', 'all')
   expect(faults).toEqual([])
 })

@@ -1,14 +1,15 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { kindInfo, resourceInfo, starterManifest } from '../../shared/kinds/index.ts'
-import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
 import { type Running, startProduct, viewOf } from './running.ts'
+import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
 let admin: Running
 let team: Running
 
 beforeAll(async () => {
-  cluster = await startCluster()
+  cluster = sharedCluster()
   await cluster.apply(objects)
   admin = await startProduct({ kubeconfig: cluster.kubeconfig })
   team = await startProduct({ kubeconfig: cluster.userKubeconfig('team') })
@@ -16,7 +17,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await admin?.stop()
   await team?.stop()
-  await cluster?.stop()
 })
 
 it('the API server accepts every starter manifest, and the registry knows the plural of every kind', async () => {

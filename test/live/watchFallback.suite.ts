@@ -1,21 +1,21 @@
 /** Watches on a real API server behind proxies that buffer, filter or delay them. */
 import { spawn } from 'node:child_process'
-import { afterAll, beforeAll, describe, it, type TestContext } from 'vitest'
+import { beforeAll, describe, it, type TestContext } from 'vitest'
 import type { TableFrame, WatchFallback } from '../../shared/ipc/index.ts'
-import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
 import { builtCli, isolatedEnv } from '../support/cli.ts'
 import { bufferBody, dropBookmarks, passThrough, type Relay, startGateway } from '../support/gateways.ts'
 import { findTool } from '../support/tools.ts'
 import { mapOptions, startProduct, viewOf } from './running.ts'
+import { sharedCluster } from './sharedCluster.ts'
 
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const timeout = 60_000
 let cluster: Cluster
 
-beforeAll(async () => {
-  cluster = await startCluster()
+beforeAll(() => {
+  cluster = sharedCluster()
 })
-afterAll(() => cluster?.stop())
 
 const apply = (object: object): Promise<void> => cluster.apply(JSON.stringify(object))
 const put = (namespace: string, name: string, value = ''): Promise<void> =>

@@ -1,13 +1,14 @@
 /** The command line beside kubectl on the same cluster. */
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { fill } from './content.ts'
 import { figure } from './figures.ts'
 import { parsePrinted, sameRows } from './printed.ts'
+import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
 /** Kinds that say something new of the command line: age columns, wide columns, no namespace, a custom kind. */
@@ -27,7 +28,7 @@ let cluster: Cluster
 let both: string
 
 beforeAll(async () => {
-  cluster = await startCluster()
+  cluster = sharedCluster()
   await fill(cluster)
   await cluster.load({ kind: 'configmaps', count: 510, namespace: 'pages' })
   await cluster.kubectl(['wait', '--for=condition=Available', 'deployment', '--all', '-A', '--timeout=20s'])
@@ -38,7 +39,6 @@ beforeAll(async () => {
   const named = ['first', 'second'].map(name => ({ ...contexts[0], name }))
   await writeFile(both, JSON.stringify({ ...rest, contexts: named, 'current-context': 'first' }))
 })
-afterAll(() => cluster?.stop())
 
 const gatehouse = (...args: readonly string[]) =>
   runCli(args, { home: cluster.dir, env: { KUBECONFIG: both } })

@@ -2,14 +2,15 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { policyTemplates, templateManifest } from '../../shared/admission/authoring/index.ts'
 import { checkExpressions, expressionGroups } from '../../shared/admission/scratch/index.ts'
-import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
+import { sharedCluster } from './sharedCluster.ts'
 import { startWriting, type WritingEngine } from './writesEngine.ts'
 
 let cluster: Cluster
 let app: WritingEngine
 
 beforeAll(async () => {
-  cluster = await startCluster()
+  cluster = sharedCluster()
   app = await startWriting(cluster.kubeconfig)
   const text = policyTemplates.map(templateManifest).join('---\n')
   expect(await app.write(text, { method: { type: 'create' } })).toMatchObject({
@@ -19,7 +20,6 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await app?.stop()
-  await cluster?.stop()
 })
 
 const labels = { team: 'a', 'app.kubernetes.io/name': 'web' }
@@ -95,9 +95,12 @@ const cases: Readonly<Record<string, readonly [object, ...object[]]>> = {
 }
 
 async function warningsFor(object: object): Promise<string> {
-  const { code, stderr } = await cluster.kubectl(['create', '--dry-run=server', '-f', '-'], {
-    input: JSON.stringify(object),
-  })
+  const { code, stderr } = await cluster.kubectl(
+    ['create', '--dry-run=server', '--validate=false', '-f', '-'],
+    {
+      input: JSON.stringify(object),
+    },
+  )
   expect(code, stderr).toBe(0)
   return stderr
 }

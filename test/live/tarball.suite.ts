@@ -2,17 +2,19 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
 import { exerciseCli, pathWithNode } from '../support/exerciseCli.ts'
 import { type Installation, installTarball } from '../support/install.ts'
+import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
 let installed: Installation
 
 beforeAll(async () => {
-  ;[cluster, installed] = await Promise.all([startCluster(), installTarball()])
+  cluster = sharedCluster()
+  installed = await installTarball()
 })
-afterAll(() => Promise.all([cluster?.stop(), installed?.remove()]))
+afterAll(() => installed?.remove())
 
 it('contains only the bundles and the launcher', () => {
   expect(installed.files.filter(file => !file.startsWith('dist/')).sort()).toEqual([

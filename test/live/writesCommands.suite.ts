@@ -3,19 +3,19 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import type { Cluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
+import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
 let cluster: Cluster
 let home: string
 
 beforeAll(async () => {
-  cluster = await startCluster()
+  cluster = sharedCluster()
   home = await mkdtemp(join(tmpdir(), 'gatehouse-commands-'))
 })
 afterAll(async () => {
-  await cluster?.stop()
   await rm(home, { recursive: true, force: true })
 })
 

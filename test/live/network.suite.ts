@@ -1,17 +1,16 @@
 import { expect, it } from 'vitest'
 import type { NetworkResult } from '../../shared/ipc/index.ts'
-import { startCluster } from '../cluster/harness/index.ts'
+import { sharedCluster } from './sharedCluster.ts'
 import { startWriting } from './writesEngine.ts'
 
 it('adds a readable namespace to an open view when a restricted user names it', async ({
   onTestFinished,
 }) => {
-  const cluster = await startCluster({ nodes: 0 })
-  onTestFinished(() => cluster.stop())
+  const cluster = sharedCluster()
   const commands = [
     'create clusterrole reader --verb=get,list,watch --resource=pods,replicasets,deployments,networkpolicies',
     ...['shop', 'bank'].map(name => `create namespace ${name}`),
-    ...['default', 'shop', 'bank'].map(name => `create deployment web --image=web -n ${name}`),
+    ...['default', 'shop', 'bank'].map(name => `create deployment app --image=web -n ${name}`),
     ...['default', 'shop'].map(name => `create rolebinding team --clusterrole=reader --user=team -n ${name}`),
   ]
   for (const command of commands) expect((await cluster.kubectl(command.split(' '))).stderr).toBe('')

@@ -1,0 +1,9 @@
+/** Suites that need only a few objects. The policy templates come last, because they warn about later writes. */
+import { describeOnOneCluster } from './sharedCluster.ts'
+
+describeOnOneCluster({
+  watchFallback: () => import('./watchFallback.suite.ts'),
+  network: () => import('./network.suite.ts'),
+  kinds: () => import('./kinds.suite.ts'),
+  policyTemplates: () => import('./policyTemplates.suite.ts'),
+})
