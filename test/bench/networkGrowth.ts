@@ -52,27 +52,32 @@ function application(index: number): readonly object[] {
 }
 
 async function cpuSecondsFor(workloads: number, home: string): Promise<number> {
-  const file = join(home, 'applications.json')
-  const objects = Array.from({ length: workloads }, (_, index) => application(index)).flat()
-  await writeFile(file, objects.map(object => JSON.stringify(object)).join('\n'))
-  const runs: number[] = []
-  while (runs.length < 3) {
-    const { cpuSeconds, output } = await costOfCommand(
-      ['network', '--snapshot', file, '--assume-complete'],
-      home,
-    )
-    // Each workload reaches external addresses, and nine of ten reach the next workload.
-    const connections = output.match(/ -> /g)?.length
-    if (connections !== (workloads * 19) / 10) throw new Error(`found ${connections} connections`)
-    runs.push(cpuSeconds)
-  }
-  report(`network.${workloads}-workloads.cpu`, percentile(runs, 0.5), 's')
-  return percentile(runs, 0.5)
+  const args = ['network', '--snapshot', `${workloads}.json`, '--assume-complete']
+  const { cpuSeconds, output } = await costOfCommand(args, home)
+  // Each workload reaches external addresses, and nine of ten reach the next workload.
+  const connections = output.match(/ -> /g)?.length
+  if (connections !== (workloads * 19) / 10) throw new Error(`found ${connections} connections`)
+  return cpuSeconds
 }
 
 export function benchNetworkGrowth(): Promise<void> {
   return withFolder(async ({ path: home }) => {
-    const small = await cpuSecondsFor(300, home)
-    report('network.growth', (await cpuSecondsFor(3000, home)) / small, 'times', '3')
+    for (const workloads of [300, 3000]) {
+      const objects = Array.from({ length: workloads }, (_, index) => application(index)).flat()
+      await writeFile(
+        join(home, `${workloads}.json`),
+        objects.map(object => JSON.stringify(object)).join('\n'),
+      )
+    }
+    const small: number[] = []
+    const large: number[] = []
+    // The sizes alternate, so that a change in the machine's speed affects both.
+    while (small.length < 7) {
+      small.push(await cpuSecondsFor(300, home))
+      large.push(await cpuSecondsFor(3000, home))
+    }
+    report('network.300-workloads.cpu', percentile(small, 0.5), 's')
+    report('network.3000-workloads.cpu', percentile(large, 0.5), 's')
+    report('network.growth', percentile(large, 0.5) / percentile(small, 0.5), 'times', '3')
   })
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { PackedObject } from '../store/index.ts'
 import { openWatch, tableForm } from './testClient.ts'
 import { pod, pods, serverForEachTest } from './underTest.ts'
 
@@ -29,6 +30,23 @@ describe('watches', () => {
     expect([periodic?.type, periodic?.object.metadata]).toEqual(['BOOKMARK', { resourceVersion: '106' }])
     watch.abort()
     await watch.ended
+  })
+
+  it('send packed objects unchanged, and apply selectors and tables to them', async () => {
+    const objects = ['first', 'second'].map(name => pod(name, 'packed', { status: { message: '"é"\n' } }))
+    for (const object of objects) {
+      const bytes = Buffer.from(JSON.stringify(object))
+      test.store.loadPacked(pods, new PackedObject(`packed/${object.metadata.name}`, bytes))
+    }
+    const firstEvent = async (query: string, form?: typeof tableForm) => {
+      const watch = openWatch(test.socket, `/api/v1/namespaces/packed/pods?${initial}${query}`, form)
+      const [event] = await watch.until(1)
+      watch.abort()
+      return event
+    }
+    expect(await firstEvent('')).toEqual({ type: 'ADDED', object: objects[0] })
+    expect((await firstEvent('&fieldSelector=metadata.name=second'))?.object).toEqual(objects[1])
+    expect((await firstEvent('', tableForm))?.object.rows?.[0]?.cells[0]).toBe('first')
   })
 
   it('have columns in the first event of a connection alone, be it a bookmark', async () => {

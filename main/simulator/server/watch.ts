@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http'
 import type { Clock, Timer } from '../../../shared/flow/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { ServedResource } from '../catalog/index.ts'
-import { type Change, type Collection, unpacked } from '../store/index.ts'
+import { type Change, type Collection, PackedObject, unpacked } from '../store/index.ts'
 import { type Form, single } from './form.ts'
 import { atVersion } from './list.ts'
 import { type Matches, readCount, readFlag, readVersion } from './query.ts'
@@ -61,7 +61,7 @@ export class WatchStream {
     })
     this.#response.flushHeaders()
     if (typeof begin === 'object' && 'error' in begin) {
-      this.#line('ERROR', begin.error.status)
+      this.#line('ERROR', JSON.stringify(begin.error.status))
       this.end()
       return
     }
@@ -110,14 +110,19 @@ export class WatchStream {
   }
 
   async #sendObjects(): Promise<void> {
-    const { collection, namespace, matches, query } = this.#request
+    const { collection, namespace, matches, query, form, resource } = this.#request
+    // Custom objects may be stored in another version than the requested one.
+    const canSendAsStored = matches === null && form.kind === 'object' && !resource.isCustom
     this.#waiting = []
     const version = this.#request.version()
     let unsent = 0
     for (const stored of collection.stored(namespace)) {
-      const object = unpacked(stored)
-      if (matches !== null && !matches(object)) continue
-      this.#event('ADDED', object)
+      if (canSendAsStored && stored instanceof PackedObject) this.#line('ADDED', stored.json())
+      else {
+        const object = unpacked(stored)
+        if (matches !== null && !matches(object)) continue
+        this.#event('ADDED', object)
+      }
       if (++unsent < batchSize) continue
       unsent = 0
       this.#flush()
@@ -176,11 +181,12 @@ export class WatchStream {
     const { form, resource, clock } = this.#request
     const columns = this.#isFirst ? resource.columns : null
     this.#isFirst = false
-    this.#line(type, single(form, resource, atVersion(object, resource), clock.now(), columns))
+    const served = single(form, resource, atVersion(object, resource), clock.now(), columns)
+    this.#line(type, JSON.stringify(served))
   }
 
-  #line(type: string, object: object): void {
-    this.#pending += `${JSON.stringify({ type, object })}\n`
+  #line(type: string, json: string): void {
+    this.#pending += `{"type":"${type}","object":${json}}\n`
     if (this.#isFlushScheduled) return
     this.#isFlushScheduled = true
     setImmediate(() => {

@@ -9,7 +9,7 @@ export class PackedObject {
   readonly key: string
   readonly #bytes: Uint8Array
 
-  /** @param bytes UTF-8 of the object's JSON, not changed afterwards */
+  /** @param bytes UTF-8 of the object's JSON on one line, not changed afterwards */
   constructor(key: string, bytes: Uint8Array) {
     this.key = key
     this.#bytes = bytes
@@ -19,9 +19,13 @@ export class PackedObject {
     return this.#bytes.length
   }
 
-  read(): KubeObject {
+  json(): string {
     const { buffer, byteOffset, length } = this.#bytes
-    return parseExact(Buffer.from(buffer, byteOffset, length).toString('utf8')) as KubeObject
+    return Buffer.from(buffer, byteOffset, length).toString('utf8')
+  }
+
+  read(): KubeObject {
+    return parseExact(this.json()) as KubeObject
   }
 
   isSame(other: PackedObject): boolean {

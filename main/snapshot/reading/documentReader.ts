@@ -160,7 +160,7 @@ export class DocumentReader implements SplitSink {
     if (++this.#withoutObject.documents > limit) throw noObjectIn(`${limit.toLocaleString('en')} documents`)
     const values = this.#values(bytes, line, gap)
     // A YAML item is parsed as a list of one.
-    if (values.flat().some(value => isMapping(value) && ('kind' in value || 'metadata' in value)))
+    if (values.some(value => (Array.isArray(value) ? value.some(looksLikeObject) : looksLikeObject(value))))
       Object.assign(this.#withoutObject, { bytes: 0, documents: 0 })
     return values
   }
@@ -190,6 +190,10 @@ export class DocumentReader implements SplitSink {
     this.problem(read.line, read.message)
     return []
   }
+}
+
+function looksLikeObject(value: unknown): boolean {
+  return isMapping(value) && ('kind' in value || 'metadata' in value)
 }
 
 function noObjectIn(amount: string): Refused {

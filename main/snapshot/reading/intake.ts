@@ -218,9 +218,9 @@ function overlong(texts: Readonly<Record<'group' | 'version' | 'name' | 'namespa
   return (['group', 'version', 'name', 'namespace'] as const).find(part => texts[part].length > longest[part])
 }
 
-/** A copy: a part of a text keeps the whole text in memory. */
+/** A copy, because in V8 a substring of 13 or more characters keeps the whole text in memory. */
 function ownText(text: string): string {
-  return Buffer.from(text).toString('utf8')
+  return text.length < 13 ? text.toWellFormed() : Buffer.from(text).toString('utf8')
 }
 
 function nameOf({ name, generateName }: Fields): string {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { type Fields, fieldsOf, type KubeObject } from '../../../shared/kube/index.ts'
 
 /** Makes an object of what a file holds: fields of a wrong shape go, those that a server sets are given. */
@@ -13,13 +13,15 @@ export function shaped(
   const metadata: Record<string, unknown> = { ...fieldsOf(written), name }
   if (namespace === '') delete metadata.namespace
   else metadata.namespace = namespace
-  for (const field of textFields) if (typeof metadata[field] !== 'string') delete metadata[field]
-  for (const field of listFields) if (!Array.isArray(metadata[field])) delete metadata[field]
+  for (const field of textFields)
+    if (field in metadata && typeof metadata[field] !== 'string') delete metadata[field]
+  for (const field of listFields)
+    if (field in metadata && !Array.isArray(metadata[field])) delete metadata[field]
   for (const field of ['labels', 'annotations']) keepTexts(metadata, field)
   if (typeof metadata.generation !== 'number') delete metadata.generation
   metadata.uid ??= uidOf(`${apiVersion}/${kind}/${namespace}/${name}`)
   if (!/^\d{1,15}$/.test(String(metadata.resourceVersion))) metadata.resourceVersion = '1'
-  return { ...rest, apiVersion, kind, metadata: metadata as unknown as KubeObject['metadata'] }
+  return Object.assign(rest, { apiVersion, kind, metadata: metadata as unknown as KubeObject['metadata'] })
 }
 
 const textFields = [
@@ -39,16 +41,18 @@ function keepTexts(metadata: Record<string, unknown>, field: string): void {
     delete metadata[field]
     return
   }
-  const entries = Object.entries(value)
-  if (entries.every(([, text]) => typeof text === 'string')) return
+  if (Object.values(value).every(text => typeof text === 'string')) return
   metadata[field] = Object.fromEntries(
-    entries.map(([key, text]) => [key, typeof text === 'object' ? JSON.stringify(text) : String(text)]),
+    Object.entries(value).map(([key, text]) => [
+      key,
+      typeof text === 'object' ? JSON.stringify(text) : String(text),
+    ]),
   )
 }
 
 /** The same object has the same one in every reading. */
 function uidOf(identity: string): string {
-  const hex = createHash('sha256').update(identity).digest('hex')
+  const hex = hash('sha256', identity)
   return [
     hex.slice(0, 8),
     hex.slice(8, 12),

@@ -14,7 +14,17 @@ const closeBracket = 0x5d
 
 const isSpace = (byte: number): boolean => byte === 0x20 || byte === newline || byte === 0x0d || byte === 0x09
 
-const itemsKey = Buffer.from('items')
+const isSignificant = new Uint8Array(256)
+for (const byte of [quote, backslash, newline, hash, openBrace, closeBrace, openBracket, closeBracket])
+  isSignificant[byte] = 1
+
+/** The index of the next byte that matters inside a nested value, or of the last byte. */
+function nextSignificant(chunk: Buffer, from: number): number {
+  let index = from
+  while (index < chunk.length - 1 && isSignificant[chunk[index] ?? 0] === 0) index++
+  return index
+}
+
 const emptyHead = Buffer.from('{}')
 /** `#captureFrom` while nothing is captured. */
 const nowhere = -1
@@ -48,8 +58,8 @@ export class JsonSplitter implements Splitter {
   #itemDepth = 0
   #hadItems = false
   #gap = { afterLine: 0, lines: 0 }
-  /** Bytes of the last string at the first depth: a key, as far as it matters. */
-  #key: number[] = []
+  /** The start of the last top-level string, which may be a key. */
+  #key = ''
   #isKeyItems = false
 
   constructor(sink: SplitSink, limit: number) {
@@ -65,6 +75,7 @@ export class JsonSplitter implements Splitter {
   push(chunk: Buffer): void {
     if (this.#captureFrom !== nowhere) this.#captureFrom = 0
     for (let index = 0; index < chunk.length; index++) {
+      if (this.#depth > 1 && !this.#isEscaped) index = nextSignificant(chunk, index)
       const byte = chunk[index] ?? 0
       if (byte === newline) {
         this.#line++
@@ -95,7 +106,7 @@ export class JsonSplitter implements Splitter {
     if (this.#isEscaped) this.#isEscaped = false
     else if (byte === backslash) this.#isEscaped = true
     else if (byte === quote) this.#inString = false
-    else if (this.#depth === 1 && this.#key.length < 8) this.#key.push(byte)
+    else if (this.#depth === 1 && this.#key.length < 8) this.#key += String.fromCharCode(byte)
   }
 
   #begin(byte: number, index: number): void {
@@ -112,13 +123,13 @@ export class JsonSplitter implements Splitter {
     switch (byte) {
       case quote:
         this.#inString = true
-        if (this.#depth === 1) this.#key = []
+        if (this.#depth === 1) this.#key = ''
         return
       case hash:
         this.#inComment = index === 0 || isSpace(chunk[index - 1] ?? 0)
         return
       case colon:
-        if (this.#depth === 1) this.#isKeyItems = Buffer.from(this.#key).equals(itemsKey)
+        if (this.#depth === 1) this.#isKeyItems = this.#key === 'items'
         return
       case comma:
         if (this.#depth === 1) this.#isKeyItems = false

@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, objectsAt, stringOf } from '../../../shared/kube/index.ts'
+import { type Fields, fieldsOf, objectsAt } from '../../../shared/kube/index.ts'
 
 /**
  * The newest time at which something happened by what an object says: who wrote it, its conditions,
@@ -7,15 +7,15 @@ import { type Fields, fieldsOf, objectsAt, stringOf } from '../../../shared/kube
  * @returns milliseconds since the epoch; 0 without any
  */
 export function newestTime(object: Fields, written: string, now = Date.now()): number {
-  const { status, spec, series, ...rest } = object
+  const { status, spec, series } = object
   const times = [
     written,
     ...objectsAt(fieldsOf(status).conditions).flatMap(one => [one.lastTransitionTime, one.lastHeartbeatTime]),
     fieldsOf(series).lastObservedTime,
-    rest.lastTimestamp,
-    rest.deprecatedLastTimestamp,
-    rest.eventTime,
+    object.lastTimestamp,
+    object.deprecatedLastTimestamp,
+    object.eventTime,
     fieldsOf(spec).renewTime,
-  ].map(time => Date.parse(stringOf(time)))
+  ].map(time => (typeof time === 'string' ? Date.parse(time) : 0))
   return times.reduce((newest, time) => (time > newest && time <= now ? time : newest), 0)
 }
