@@ -1,6 +1,6 @@
-import { type ReactNode, useState } from 'react'
+import { memo, type ReactNode, useState } from 'react'
 import { healthMeaning } from '../../shared/kinds/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
+import { type ContextId, isEqual } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { LinkedMessage, ObjectName, objectKey, type Problem } from '../problems/index.ts'
 import { addressOf } from '../routing/index.ts'
@@ -21,7 +21,7 @@ const stateLabels: Readonly<Record<Problem['state'], string>> = {
 const collapsedAffected = 2
 
 /** One root cause. Expanding the row shows the full message and more of the affected objects. */
-export function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
+export const ProblemRow = memo(function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
   const { state, title, detail, responsible, since, finding } = problem
   const mapRef = problem.affected.find(({ ref }) => ref !== null)?.ref
@@ -72,7 +72,7 @@ export function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
       )}
     </li>
   )
-}
+}, isEqual)
 
 function Affected({ context, problem, limit }: ProblemRowProps & { readonly limit: number }): ReactNode {
   const { responsible, affected, affectedCount, podCount } = problem

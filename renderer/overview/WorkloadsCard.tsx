@@ -1,6 +1,7 @@
+import { memo } from 'react'
 import { isNotInDump } from '../../shared/errors/index.ts'
 import type { KindTallies, Overview } from '../../shared/ipc/index.ts'
-import type { ContextId } from '../../shared/kube/index.ts'
+import { type ContextId, isEqual } from '../../shared/kube/index.ts'
 import styles from './Overview.module.css'
 import { Absent, AppLink, Card, isAbsent, listOf, numberText, Tallies } from './parts.tsx'
 
@@ -33,7 +34,13 @@ export function WorkloadsCard({
   )
 }
 
-function KindLine({ context, kind }: { readonly context: ContextId; readonly kind: KindTallies }) {
+const KindLine = memo(function KindLine({
+  context,
+  kind,
+}: {
+  readonly context: ContextId
+  readonly kind: KindTallies
+}) {
   const { source, total, tallies } = kind
   const what = `${source.kind}s`
   const to = listOf(context, source)
@@ -55,4 +62,4 @@ function KindLine({ context, kind }: { readonly context: ContextId; readonly kin
       </td>
     </tr>
   )
-}
+}, isEqual)

@@ -10,7 +10,7 @@ import {
   Server,
   Shapes,
 } from 'lucide-react'
-import { type ReactNode, useState } from 'react'
+import { memo, type ReactNode, useState } from 'react'
 import type { Discovery } from '../../shared/ipc/index.ts'
 import { kindInfo, type NavGroup, navGroups } from '../../shared/kinds/index.ts'
 import type { ContextId, ResourceInfo } from '../../shared/kube/index.ts'
@@ -41,7 +41,7 @@ export interface ClusterNavProps {
 }
 
 /** The sidebar: registered views, pinned kinds, and every kind from discovery. */
-export function ClusterNav({ context, address }: ClusterNavProps) {
+export const ClusterNav = memo(function ClusterNav({ context, address }: ClusterNavProps) {
   const discovery = useDiscovery(context)
   const forwards = runningForwards(useForwards())
   return (
@@ -73,9 +73,13 @@ export function ClusterNav({ context, address }: ClusterNavProps) {
       </ul>
     </nav>
   )
-}
+})
 
-function Entries({ group, context, address }: ClusterNavProps & Pick<NavEntry, 'group'>) {
+const Entries = memo(function Entries({
+  group,
+  context,
+  address,
+}: ClusterNavProps & Pick<NavEntry, 'group'>) {
   return navViews().map(view => {
     const { nav } = view
     if (nav?.group !== group || navViews(nav)[0] !== view) return null
@@ -92,7 +96,7 @@ function Entries({ group, context, address }: ClusterNavProps & Pick<NavEntry, '
       />
     )
   })
-}
+})
 
 interface ResourcesProps extends ClusterNavProps {
   readonly discovery: Discovery

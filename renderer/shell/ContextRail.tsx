@@ -1,4 +1,4 @@
-import { type DragEvent, type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { fullName, useTwins } from '../live/index.ts'
 import { requestClose } from '../panels/index.ts'
@@ -23,7 +23,7 @@ import { addressOfContext } from './tabStore.ts'
 import { joinParts } from './tabTitles.ts'
 
 /** Open contexts as tiles, with home above and settings below. */
-export function ContextRail({ current }: { readonly current: Address }) {
+export const ContextRail = memo(function ContextRail({ current }: { readonly current: Address }) {
   const places = useRail()
   const tiles = useRef<HTMLUListElement>(null)
   const twins = useTwins()
@@ -64,7 +64,7 @@ export function ContextRail({ current }: { readonly current: Address }) {
       />
     </nav>
   )
-}
+})
 
 interface RailButtonProps {
   readonly label: string

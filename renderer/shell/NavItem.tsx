@@ -1,5 +1,6 @@
 import type { LucideIcon } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
+import { memo } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { useStream } from '../live/index.ts'
 import { useProblemBadge } from '../problems/index.ts'
@@ -43,7 +44,14 @@ interface NavItemProps extends Pick<ViewLinkProps, 'context' | 'href' | 'isCurre
   readonly children?: ReactNode
 }
 
-export function NavItem({ title, icon: ItemIcon, isMissing, badge, children, ...link }: NavItemProps) {
+export const NavItem = memo(function NavItem({
+  title,
+  icon: ItemIcon,
+  isMissing,
+  badge,
+  children,
+  ...link
+}: NavItemProps) {
   return (
     <li
       className={`${styles.item} ${link.isCurrent ? styles.current : ''} ${isMissing ? styles.missing : ''}`}
@@ -56,7 +64,7 @@ export function NavItem({ title, icon: ItemIcon, isMissing, badge, children, ...
       {children}
     </li>
   )
-}
+})
 
 export function Count({ value }: { readonly value: number }) {
   return <span className={styles.count}>{value.toLocaleString()}</span>

@@ -1,4 +1,4 @@
-import { type DragEvent, type KeyboardEvent, type MouseEvent, useEffect, useRef, useState } from 'react'
+import { type DragEvent, type KeyboardEvent, type MouseEvent, memo, useEffect, useRef, useState } from 'react'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
 import { navigate } from '../routing/index.ts'
 import { announce, Button, Icon, Menu, type MenuEntry, PointMenu } from '../ui/index.ts'
@@ -9,7 +9,7 @@ import { useTabTitles } from './useTabTitles.ts'
 import type { TabTitle } from './viewRegistry.ts'
 
 /** The open views of a context. A middle click closes one; dragging or Alt+Shift with the arrows moves it. */
-export function TabBar({ context }: { readonly context: ContextId }) {
+export const TabBar = memo(function TabBar({ context }: { readonly context: ContextId }) {
   const { addresses, active, preview } = useTabs(context)
   const titleOf = useTabTitles(context)
   const list = useRef<HTMLElement>(null)
@@ -49,7 +49,7 @@ export function TabBar({ context }: { readonly context: ContextId }) {
       <AllTabs context={context} addresses={addresses} active={active} titleOf={titleOf} />
     </div>
   )
-}
+})
 
 interface TabProps {
   readonly context: ContextId

@@ -1,3 +1,4 @@
+import { memo } from 'react'
 import type { SessionState } from '../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
 import { useContextEntry, useEngineConnection, useSession, useTwins } from '../live/index.ts'
@@ -13,7 +14,7 @@ export interface TopBarProps {
 }
 
 /** The context in front, the door to the palette, and how the connection stands. */
-export function TopBar({ context, onSearch }: TopBarProps) {
+export const TopBar = memo(function TopBar({ context, onSearch }: TopBarProps) {
   return (
     <header className={styles.bar}>
       <div className={styles.start}>
@@ -43,7 +44,7 @@ export function TopBar({ context, onSearch }: TopBarProps) {
       <div className={styles.end}>{context !== null && <Connection context={context} />}</div>
     </header>
   )
-}
+})
 
 function ContextTitle({ context }: { readonly context: ContextId }) {
   const entry = useContextEntry(context)

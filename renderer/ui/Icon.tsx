@@ -22,6 +22,7 @@ import {
   Terminal,
   X,
 } from 'lucide-react'
+import { memo } from 'react'
 import styles from './Icon.module.css'
 
 const icons = {
@@ -51,7 +52,7 @@ const icons = {
 export type IconName = keyof typeof icons
 
 /** A decorative icon. It needs text next to it, or a label on its button. */
-export function Icon({ name }: { readonly name: IconName }) {
+export const Icon = memo(function Icon({ name }: { readonly name: IconName }) {
   const Lucide = icons[name]
   return <Lucide className={styles.icon} aria-hidden="true" />
-}
+})
