@@ -32,6 +32,25 @@ it('refuses to apply while the settings are invalid, and leaves them unchanged',
   expect(readFileSync(file, 'utf8')).toBe(settings)
 })
 
+it('names the read-only settings that match no context', async () => {
+  const typoHome = join(home, 'typo')
+  const folder = settingsFolder(isolatedEnv(typoHome), process.platform)
+  const settings = { protectedIds: ['sample', '/config#prod '], protectedContexts: ['*', 'prod-.*'] }
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(join(folder, 'settings.json'), JSON.stringify(settings))
+  const { stderr } = await runCli(['contexts'], { home: typoHome })
+  expect(stderr.match(/".*"(?= matches none)/g)).toEqual(['"/config#prod "', '"prod-.*"'])
+})
+
+it('prints every digit of a large revision in a snapshot', async () => {
+  const yaml =
+    'apiVersion: apps/v1\nkind: ControllerRevision\nmetadata: {name: a}\nrevision: 9007199254740993'
+  writeFileSync(join(home, 'revision.yaml'), yaml)
+  expect((await run('get controllerrevisions --snapshot revision.yaml', {})).stdout).toContain(
+    '9007199254740993',
+  )
+})
+
 it('rejects a miscased kind in health -f', async () => {
   expect(await run('health -f -', { ...configMap, kind: 'pod' })).toMatchObject({
     code: 2,

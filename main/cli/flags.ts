@@ -15,7 +15,7 @@ export function repeated(value: string, previous: readonly string[] = []): reado
 
 /** Parser for a repeatable flag that also takes comma-separated values. */
 export function collect(value: string, previous: readonly string[] = []): readonly string[] {
-  return [...previous, ...value.split(',').filter(part => part !== '')]
+  return [...new Set([...previous, ...value.split(',').filter(part => part !== '')])]
 }
 
 function globalFlags(): readonly Option[] {

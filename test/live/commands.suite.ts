@@ -141,8 +141,16 @@ it.each([
   expect(ours.code).toBe(theirs.code)
 })
 
-it('several contexts stand in one table, each row with its context', async () => {
-  const { stdout } = await gatehouse('get', 'lanterns', '-A', '--context', 'first', '--context', 'second')
+it('prints several contexts in one table, and a repeated context once', async () => {
+  const { stdout } = await gatehouse(
+    'get',
+    'lanterns',
+    '-A',
+    '--context',
+    'first',
+    '--context',
+    'second,first',
+  )
   const { header, rows } = parsePrinted(stdout)
   expect(header.slice(0, 3)).toEqual(['CONTEXT', 'NAMESPACE', 'NAME'])
   expect(rows.map(([context, , name]) => `${context} ${name}`)).toEqual([

@@ -88,7 +88,7 @@ const printControllerRevision: Printer = (object, now) => {
   const group = owner?.apiVersion.includes('/') ? `.${owner.apiVersion.split('/')[0]}` : ''
   return [
     owner === undefined ? '<none>' : `${owner.kind.toLowerCase()}${group}/${owner.name}`,
-    integer(at(object, 'revision')),
+    typeof object.revision === 'bigint' ? String(object.revision) : integer(object.revision),
     age(object, now),
   ]
 }
