@@ -6,7 +6,7 @@ import type { HelmResources, HelmRevision, HelmRevisions } from '../../shared/ip
 import { readValues } from '../../shared/manifest/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { realistic, runHelm, upgradeRelease } from '../support/realistic/index.ts'
-import { isSoak } from '../support/soak.ts'
+import { isSoak, sampled } from '../support/soak.ts'
 import { type Running, startProduct } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
@@ -89,7 +89,10 @@ afterAll(async () => {
 })
 
 describe('releases installed by helm', () => {
-  it.each(Object.values(realistic.releases))('$name equals helm history and helm get', expectEqualToHelm)
+  it.each(sampled(Object.values(realistic.releases), 3))(
+    '$name equals helm history and helm get',
+    expectEqualToHelm,
+  )
 
   it.each(Object.values(realistic.releases))('$name is healthy and has no drift', async release => {
     const { storage } = await latestOf(release)

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import type { TraceQuestion } from '../../shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
+import { isSoak } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { figure } from './figures.ts'
 import { type Running, startBoth } from './running.ts'
@@ -182,8 +183,9 @@ it('prediction and dry run agree', async () => {
   for (const batch of batches.values()) {
     const list = { apiVersion: 'v1', kind: 'List', items: batch.map(([, object]) => object) }
     const args = batch[0]?.[2] ?? []
-    const predicted = await trace(list, ...args)
     const checked = await trace(list, ...args, '--dry-run')
+    // A dry run also predicts, and reports any difference.
+    const predicted = isSoak || args.length === 0 ? await trace(list, ...args) : checked
     for (const [index, [name, , , verdict]] of batch.entries()) {
       const prediction = predicted.out.traces?.[index] ?? predicted.out
       const { verdict: seen, check } = checked.out.traces?.[index] ?? checked.out

@@ -1,3 +1,4 @@
+import { sampled } from '../../support/soak.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openInSidebar, openPods } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
@@ -143,7 +144,7 @@ test('object tabs and admission views', async ({ page, open }) => {
   })
 })
 
-test('every kind of the sample opens as a list without a fault', async ({ page, open }) => {
+test('kinds of the sample open as lists without a fault', async ({ page, open }) => {
   await open()
   const nav = page.getByRole('navigation', { name: 'Cluster' })
   await expect(nav.getByRole('link', { name: /^Pods/ })).toBeVisible()
@@ -155,7 +156,10 @@ test('every kind of the sample opens as a list without a fault', async ({ page, 
     .evaluateAll(links => links.map(link => link.getAttribute('href') ?? ''))
   const lists = addresses.filter(address => address.includes('/l/'))
   expect(lists.length).toBeGreaterThan(30)
-  for (const address of lists) {
+  for (const address of new Set([
+    ...sampled(lists, 4),
+    ...lists.filter(list => list.includes('componentstatuses')),
+  ])) {
     await page.evaluate(hash => {
       location.hash = hash
     }, address)

@@ -163,11 +163,11 @@ it('splits streams and expands Lists as kubectl does', async () => {
 it('prints and edits YAML that reads back unchanged, here and in kubectl', async () => {
   const draw = new Draw(seed)
   const text = (): string => awkwardString(draw)
-  const objects = Array.from({ length: 600 }, (_, index) => ({
+  const objects = Array.from({ length: isSoak ? 600 : 150 }, (_, index) => ({
     ...head,
     spec: {
       [text()]: [text(), { [text()]: text() }],
-      ['k'.repeat(index * 3)]: [2n ** 53n + 1n, 1e21, 1e-7, null],
+      ['k'.repeat(index * (isSoak ? 3 : 12))]: [2n ** 53n + 1n, 1e21, 1e-7, null],
       z: text(),
     },
   }))
