@@ -12,7 +12,7 @@ import {
   createAdmission,
   createTraces,
   previewPods,
-  sourcesOfDump,
+  snapshotChecks,
   type Traces,
 } from './admission/index.ts'
 import {
@@ -42,7 +42,6 @@ import {
   type Kubeconfig,
   tokenUpdatesSettled,
 } from './kubeconfig/index.ts'
-import type { Sources } from './live/index.ts'
 import { createNetwork, networkImpact } from './network/index.ts'
 import { createObjects, isSecret, maskSecret } from './objects/index.ts'
 import { Opa } from './opa/index.ts'
@@ -209,16 +208,6 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       await sample.stop()
       log.close()
     },
-  }
-}
-
-function snapshotChecks(dumps: Dumps) {
-  return {
-    isDump: (context: ContextId): boolean => dumps.has(context),
-    isComplete: (context: ContextId): boolean => dumps.isComplete(context),
-    /** Marks what a snapshot may lack. */
-    sourcesFor: (context: ContextId, sources: Sources): Sources =>
-      dumps.has(context) ? sourcesOfDump(sources, dumps.isComplete(context)) : sources,
   }
 }
 

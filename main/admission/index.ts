@@ -16,10 +16,10 @@ import { openBackends } from './backends.ts'
 import { bundleDecoder } from './bundle.ts'
 import { readCatalog } from './catalog.ts'
 import { causeReader, combineContexts } from './causes/index.ts'
-import { sourcesOfDump } from './dump.ts'
 import { openFindings } from './findings/index.ts'
 import type { OpenPort } from './health/index.ts'
 import { readPolicies } from './policies.ts'
+import { type SnapshotChecks, snapshotChecks } from './snapshotChecks.ts'
 import { AdmissionWorker, type Traces } from './trace/index.ts'
 import { violationHandlers } from './violations/index.ts'
 import { readBackend, readWebhooks } from './webhooks.ts'
@@ -37,16 +37,12 @@ export {
   type Traces,
 } from './trace/index.ts'
 export { inScope, mergeResults, Reports, type ReportsState } from './violations/index.ts'
-export { bundleDecoder, sourcesOfDump }
+export { bundleDecoder, snapshotChecks }
 
-export interface AdmissionSetup {
+export interface AdmissionSetup extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
-  /** True for a context that is no cluster but what was once read of one. */
-  readonly isDump: (context: ContextId) => boolean
-  /** True for a snapshot that is assumed to be the whole cluster. */
-  readonly isComplete?: (context: ContextId) => boolean
   readonly traces: Traces
   /** A TCP connection to a pod, for the certificates of servers that somebody agreed to ask. */
   readonly openPort: OpenPort
@@ -58,7 +54,7 @@ export function createAdmission({
   watches,
   clock,
   isDump,
-  isComplete = () => false,
+  sourcesFor,
   traces,
   openPort,
   opa,
@@ -69,19 +65,17 @@ export function createAdmission({
   const mayAskServers = new WeakSet<ApiClient>()
   // One for all contexts: it ends itself when nothing is asked of it.
   const thread = new AdmissionWorker()
-  const told = (context: ContextId, sources: Sources): Sources =>
-    isDump(context) ? sourcesOfDump(sources, isComplete(context)) : sources
   const view = <Value>(context: ContextId, notify: () => void, read: (sources: Sources) => Value) =>
     liveView({
       api: contexts.get(context),
       watches,
       clock,
       notify,
-      compute: sources => read(told(context, sources)),
+      compute: sources => read(sourcesFor(context, sources)),
     })
   return {
     ...traces.handlers,
-    ...auditHandlers({ contexts, watches, clock, opa, audits, isDump, isComplete }),
+    ...auditHandlers({ contexts, watches, clock, opa, audits, isDump, sourcesFor }),
     ...violationHandlers({ contexts, watches, clock, audits }),
     'admission.policies': ({ context }, notify) => view(context, notify, readPolicies),
     'admission.catalog': ({ context }, notify) =>
@@ -97,7 +91,7 @@ export function createAdmission({
         clock,
         notify,
         decode,
-        adapt: sources => told(context, sources),
+        adapt: sources => sourcesFor(context, sources),
       }),
     'admission.causes': ({ contexts: ids, text, namespace }, notify) => {
       const read = causeReader(text, namespace)
@@ -105,7 +99,7 @@ export function createAdmission({
       const clients = ids.map(context => ({ context, api: contexts.get(context) }))
       return combineContexts(
         clients.map(({ context, api }) => {
-          const compute = (sources: Sources) => ({ context, causes: read(told(context, sources)) })
+          const compute = (sources: Sources) => ({ context, causes: read(sourcesFor(context, sources)) })
           return liveView({ api, watches, clock, notify, compute })
         }),
       )
@@ -119,7 +113,7 @@ export function createAdmission({
           thread,
           notify,
           decode,
-          told: sources => told(context, sources),
+          told: sources => sourcesFor(context, sources),
           mayReadSecrets,
           mayAskServers,
           openPort,

@@ -115,7 +115,8 @@ function harness(resources: readonly ResourceInfo[] = everything) {
   const watches = new MemoryWatches()
   const clock = new ManualClock()
   const isDump = () => false
-  const traces = createTraces({ contexts, watches, clock, isDump, maskSecret: secret => secret })
+  const sourcesFor = <Sources>(_context: string, sources: Sources) => sources
+  const traces = createTraces({ contexts, watches, clock, isDump, sourcesFor, maskSecret: secret => secret })
   const openPort = () => Promise.reject(new Error('nobody is asked'))
   const share = (): never => {
     throw new Error('these views share no stores')
@@ -126,6 +127,7 @@ function harness(resources: readonly ResourceInfo[] = everything) {
     watches: Object.assign(watches, { share }),
     clock,
     isDump,
+    sourcesFor,
     traces,
     openPort,
   })

@@ -5,7 +5,7 @@ import { systemClock } from '../../shared/flow/index.ts'
 import type { AuditGroup, AuditTotals, AuditView } from '../../shared/ipc/index.ts'
 import { isMapping } from '../../shared/kube/index.ts'
 import { counted, omittedWords } from '../../shared/words/index.ts'
-import { Auditing, notThere, resourceOfObject } from '../admission/index.ts'
+import { Auditing, notThere, resourceOfObject, snapshotChecks } from '../admission/index.ts'
 import { type EngineResults, engineResults } from './auditEngines.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import {
@@ -119,7 +119,7 @@ async function run(
       clock: systemClock,
       opa: engine.opa,
       isDump: entry.origin === 'snapshot',
-      isComplete: engine.dumps.isComplete(entry.id),
+      sourcesFor: snapshotChecks(engine.dumps).sourcesFor,
       onChange: () => undefined,
     },
     {

@@ -104,6 +104,11 @@ async function checkCluster(
     ({ groupVersion, error }) => ({ resource: groupVersion, namespace: '', error, isMissing: false }),
   )
   const unread = reports.flatMap(({ skipped }) => skipped)
+  const damage = source.engine.dumps.damageOf(source.entry.id)
+  if (damage !== undefined) {
+    const error = { kind: 'invalid', message: damage.message } as const
+    unread.push({ resource: 'some objects', namespace: '', error, isMissing: false })
+  }
   return {
     items: reports.flatMap(({ items }) => items),
     skipped: [...unread, ...undiscovered],

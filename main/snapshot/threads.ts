@@ -45,6 +45,7 @@ export type FromWorker =
       readonly kinds: number
       readonly held: readonly string[]
       readonly newest: number
+      readonly isDamaged: boolean
       readonly report: DumpReport
     }
   | { readonly kind: 'failed'; readonly error: AppErrorBody; readonly report: DumpReport }

@@ -108,7 +108,8 @@ async function audited(objects: readonly KubeObject[], over: Audited = {}): Prom
     },
   }
   const opa = { evaluate: async () => new Map() }
-  const setup = { api, watches, clock, opa, isDump: false, onChange: () => onChange(auditing) }
+  const sourcesFor = <Sources>(_context: string, sources: Sources) => sources
+  const setup = { api, watches, clock, opa, isDump: false, sourcesFor, onChange: () => onChange(auditing) }
   const auditing: Auditing = new Auditing(setup, { context: 'c' })
   open.push(auditing)
   await auditing.ended

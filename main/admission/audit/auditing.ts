@@ -15,7 +15,7 @@ import { type KubeObject, minorOf, type ResourceInfo, textAt } from '../../../sh
 import type { ApiClient } from '../../api/index.ts'
 import type { Opa } from '../../opa/index.ts'
 import type { Watches } from '../../watch/index.ts'
-import { sourcesOfDump } from '../dump.ts'
+import type { SnapshotChecks } from '../snapshotChecks.ts'
 import {
   AdmissionWorker,
   type AuditJob,
@@ -38,8 +38,7 @@ export interface AuditingSetup {
   readonly clock: Clock
   readonly opa: Pick<Opa, 'evaluate'>
   readonly isDump: boolean
-  /** True for a snapshot that is assumed to be the whole cluster. */
-  readonly isComplete?: boolean
+  readonly sourcesFor: SnapshotChecks['sourcesFor']
   readonly onChange: () => void
   readonly review?: Review
 }
@@ -109,7 +108,7 @@ export class Auditing {
       api,
       watches,
       now: () => clock.now(),
-      told: sources => (isDump ? sourcesOfDump(sources, setup.isComplete) : sources),
+      told: sources => setup.sourcesFor(api.context, sources),
       isDump,
       self: null,
       onChange: () => this.#noteChange(),

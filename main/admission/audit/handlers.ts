@@ -1,22 +1,20 @@
 import { AppError } from '../../../shared/errors/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
 import type { HandlersOf } from '../../../shared/ipc/index.ts'
-import type { ContextId } from '../../../shared/kube/index.ts'
 import type { OpenContexts } from '../../api/index.ts'
 import { writeNewFile } from '../../diagnostics/index.ts'
 import type { Opa } from '../../opa/index.ts'
 import type { Watches } from '../../watch/index.ts'
+import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { Auditing } from './auditing.ts'
 import type { OpenAudits } from './openAudits.ts'
 
-export interface AuditSources {
+export interface AuditSources extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   readonly opa: Pick<Opa, 'evaluate'>
   readonly audits: OpenAudits
-  readonly isDump: (context: ContextId) => boolean
-  readonly isComplete: (context: ContextId) => boolean
 }
 
 export function auditHandlers({
@@ -26,7 +24,7 @@ export function auditHandlers({
   opa,
   audits,
   isDump,
-  isComplete,
+  sourcesFor,
 }: AuditSources): Pick<
   HandlersOf<'admission'>,
   'admission.audit' | 'admission.exportAudit' | 'admission.saveAudit'
@@ -56,7 +54,7 @@ export function auditHandlers({
           clock,
           opa,
           isDump: isDump(request.context),
-          isComplete: isComplete(request.context),
+          sourcesFor,
           onChange,
         },
         request,

@@ -6,27 +6,25 @@
 import { isEngineObject, type PlannedChanges } from '../../../shared/admission/audit/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
 import type { Impact, OpenState } from '../../../shared/ipc/index.ts'
-import { type ContextId, minorOf } from '../../../shared/kube/index.ts'
+import { minorOf } from '../../../shared/kube/index.ts'
 import type { OpenContexts } from '../../api/index.ts'
 import { liveView } from '../../live/index.ts'
 import type { Opa } from '../../opa/index.ts'
 import type { Watches } from '../../watch/index.ts'
 import { Auditing, asDraft } from '../audit/index.ts'
 import { bundleDecoder } from '../bundle.ts'
-import { sourcesOfDump } from '../dump.ts'
 import { readFindings, Surroundings, ThreadExpressions } from '../findings/index.ts'
 import type { OpenPort } from '../health/index.ts'
+import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AdmissionWorker } from '../trace/index.ts'
 import { configurationEffects, findingEffects, objectEffects } from './effects.ts'
 import { expressionsIn, type FindingChanges, findingChanges } from './findings.ts'
 import { engineKindsOf, isAdmissionKind, type Scope, scopeOf } from './scope.ts'
 
-interface ImpactSetup {
+interface ImpactSetup extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
-  readonly isDump: (context: ContextId) => boolean
-  readonly isComplete: (context: ContextId) => boolean
   readonly openPort: OpenPort
   readonly opa: Pick<Opa, 'evaluate'>
 }
@@ -50,7 +48,7 @@ function openImpact(
   const { watches, clock, opa } = setup
   const { context } = planned
   const api = setup.contexts.get(context)
-  const [isDump, isComplete] = [setup.isDump(context), setup.isComplete(context)]
+  const isDump = setup.isDump(context)
   const changes = planned.changes.map(({ before, after }) => ({ before, after: after && asDraft(after) }))
   const engineKinds = engineKindsOf(changes, api.discovery.get().resources)
   const unknown = planned.unknown
@@ -78,7 +76,7 @@ function openImpact(
       }
     },
     compute: live => {
-      const sources = isDump ? sourcesOfDump(live, isComplete) : live
+      const sources = setup.sourcesFor(context, live)
       scope ??= scopeOf(changes, sources)
       if (scope === null) return { ...none, state: isAdmissionChange ? 'running' : 'pending' }
       const gaps = [...unknown, ...scope.gaps]
@@ -90,7 +88,7 @@ function openImpact(
           clock,
           opa,
           isDump,
-          isComplete,
+          sourcesFor: setup.sourcesFor,
           onChange,
           review: { changes: scope.changes, webhooks: scope.webhooks },
         },

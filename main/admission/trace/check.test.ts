@@ -66,6 +66,7 @@ function harness({ isProtected = false, refusal = '' } = {}) {
     watches,
     clock: systemClock,
     isDump: () => false,
+    sourcesFor: (_context, sources) => sources,
     maskSecret: secret => secret,
   })
   opened.push(traces)

@@ -8,7 +8,7 @@ import type { ApiClient, OpenContexts } from '../../api/index.ts'
 import type { Sources } from '../../live/index.ts'
 import type { Opa } from '../../opa/index.ts'
 import type { Watches } from '../../watch/index.ts'
-import { sourcesOfDump } from '../dump.ts'
+import type { SnapshotChecks } from '../snapshotChecks.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import type { BatchState } from './batchState.ts'
 import { dryRun, type Observation } from './dryRun.ts'
@@ -19,13 +19,10 @@ import { dryRunPod } from './podDryRun.ts'
 import { withSize } from './size.ts'
 import { type LoadedObjects, type SessionState, type Traced, TraceSession } from './traceSession.ts'
 
-export interface TraceSetup {
+export interface TraceSetup extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
-  readonly isDump: (context: ContextId) => boolean
-  /** True for a snapshot that is assumed to be the whole cluster. */
-  readonly isComplete?: (context: ContextId) => boolean
   readonly maskSecret: MaskSecret
   /** Without it, Rego is not evaluated. */
   readonly opa?: Pick<Opa, 'evaluate'>
@@ -52,8 +49,7 @@ export function openSession(
   options: RunOptions & { readonly onChange: () => void },
 ): TraceSession {
   const isDump = setup.isDump(api.context)
-  const told = (sources: Sources): Sources =>
-    isDump ? sourcesOfDump(sources, setup.isComplete?.(api.context)) : sources
+  const told = (sources: Sources): Sources => setup.sourcesFor(api.context, sources)
   const { watches, clock, opa } = setup
   return new TraceSession({ api, watches, clock, opa, told, isDump, ...options }, question)
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { stat } from 'node:fs/promises'
 import path from 'node:path'
-import { AppError } from '../../../shared/errors/index.ts'
+import { AppError, type AppErrorBody, notInDump } from '../../../shared/errors/index.ts'
 import { Observable, type ReadonlyObservable, type Unsubscribe } from '../../../shared/flow/index.ts'
 import type { ContextEntry, Snapshot } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
@@ -50,6 +50,8 @@ export interface Dumps {
   isComplete(context: ContextId): boolean
   /** Changes that assumption, and closes the snapshot so that it is read again. */
   setComplete(context: ContextId, isComplete: boolean, options?: { readonly isRemembered: boolean }): void
+  /** The reason to distrust every list, if objects may have been lost while reading. */
+  damageOf(context: ContextId): AppErrorBody | undefined
   /** @throws AppError `gone` for a dump that is not listed */
   target(context: ContextId): Promise<DumpTarget>
   /** Reads again what failed to be read; nothing else is disturbed. */
@@ -63,6 +65,13 @@ export interface Dumps {
 
 export function createDumps(options: DumpsOptions): Dumps {
   return new ListedDumps(options)
+}
+
+const damage: AppErrorBody = {
+  kind: 'gone',
+  reason: notInDump,
+  message:
+    'Part of the snapshot could not be read, so objects may be missing. Fix or remove the damaged files.',
 }
 
 const nothingRead = { status: { phase: 'closed' }, problems: [], problemCount: 0 } as const
@@ -147,6 +156,10 @@ class ListedDumps implements Dumps {
 
   retry(context: ContextId): void {
     this.#open.get(context)?.retry()
+  }
+
+  damageOf(context: ContextId): AppErrorBody | undefined {
+    return this.#open.get(context)?.isDamaged ? damage : undefined
   }
 
   takenAt(context: ContextId): number | null {

@@ -37,6 +37,7 @@ export class OpenDump {
   /** Rejects `#ready`; nothing once it is settled. */
   #giveUp: (error: AppError) => void = () => undefined
   #isEnded = false
+  #isDamaged = false
   #reading: Reading = { status: { phase: 'closed' }, problems: [], problemCount: 0 }
 
   constructor(options: OpenDumpOptions) {
@@ -57,6 +58,10 @@ export class OpenDump {
     if (this.#isEnded) return Promise.reject(this.#cancelled())
     this.#ready ??= this.#start()
     return this.#ready
+  }
+
+  get isDamaged(): boolean {
+    return this.#isDamaged
   }
 
   /** Reads anew what could not be read. */
@@ -113,6 +118,7 @@ export class OpenDump {
         return
       case 'read': {
         const { files, objects, kinds, held, newest, report } = message
+        this.#isDamaged = message.isDamaged
         this.#set({ phase: 'ready', files, objects, kinds, held, newest }, report)
         // A dump that is served must not keep a program alive that has nothing else to do; one that is read must.
         this.#worker?.unref()

@@ -114,11 +114,12 @@ export class Intake {
     const kind = stringOf(value.kind)
     const typeError = this.#typeError(apiVersion, kind)
     if (typeError !== undefined) {
-      this.#problems.add(file, line, typeError)
+      const isUnrelated = !['apiVersion', 'kind', 'metadata', 'items'].some(field => field in value)
+      this.#problems.add(file, line, typeError, isUnrelated ? 'unrelated' : undefined)
       return
     }
     if (kind === 'Config' && ('clusters' in value || 'contexts' in value || 'users' in value)) {
-      this.#problems.add(file, line, 'Skipped: this file is a kubeconfig, not a manifest.')
+      this.#problems.add(file, line, 'Skipped: this file is a kubeconfig, not a manifest.', 'unrelated')
       return
     }
     const { group, version } = parseApiVersion(apiVersion)
@@ -194,7 +195,7 @@ export class Intake {
       older.file,
       older.line,
       `${kind} ${shown} appears twice with different content. This copy was skipped because it ${age === 0 ? 'was read second' : 'is older'}. The copy at ${where} is used.`,
-      true,
+      'duplicate',
     )
     return false
   }

@@ -8,6 +8,7 @@ const maxProblems = 1000
 export class Problems {
   readonly #kept: SnapshotProblem[] = []
   #count = 0
+  #harmlessCount = 0
 
   get kept(): readonly SnapshotProblem[] {
     return this.#kept
@@ -17,18 +18,23 @@ export class Problems {
     return this.#count
   }
 
+  get mayHideObjects(): boolean {
+    return this.#count > this.#harmlessCount
+  }
+
   /**
    * @param line 1-based; 0 where no line is to blame
-   * @param isDuplicate what is there twice was read well
+   * @param harmless set if no object was lost: it appears twice, or the document is unrelated to Kubernetes
    */
-  add(file: string, line: number, message: string, isDuplicate = false): void {
+  add(file: string, line: number, message: string, harmless?: 'duplicate' | 'unrelated'): void {
     this.#count++
+    if (harmless !== undefined) this.#harmlessCount++
     if (this.#kept.length >= maxProblems) return
     this.#kept.push({
       file,
       message,
       ...(line > 0 ? { line } : {}),
-      ...(isDuplicate ? { isDuplicate } : {}),
+      ...(harmless === 'duplicate' ? { isDuplicate: true } : {}),
     })
   }
 

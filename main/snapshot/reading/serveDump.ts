@@ -55,6 +55,7 @@ export async function serveDump(
       kinds: kindCount,
       held: [...held],
       newest,
+      isDamaged: problems.mayHideObjects,
       report: report(dump),
     })
   } catch (error) {

@@ -1,0 +1,29 @@
+import type { AppErrorBody } from '../../shared/errors/index.ts'
+import type { ContextId } from '../../shared/kube/index.ts'
+import type { Sources } from '../live/index.ts'
+import { sourcesOfDump } from './dump.ts'
+
+export interface SnapshotChecks {
+  readonly isDump: (context: ContextId) => boolean
+  /** Marks what a snapshot may lack. The sources of a cluster are returned unchanged. */
+  readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
+}
+
+interface Snapshots {
+  has(context: ContextId): boolean
+  isComplete(context: ContextId): boolean
+  damageOf(context: ContextId): AppErrorBody | undefined
+}
+
+export function snapshotChecks(snapshots: Snapshots): SnapshotChecks {
+  return {
+    isDump: context => snapshots.has(context),
+    sourcesFor: (context, sources) =>
+      snapshots.has(context)
+        ? sourcesOfDump(sources, {
+            isComplete: snapshots.isComplete(context),
+            damage: snapshots.damageOf(context),
+          })
+        : sources,
+  }
+}

@@ -1,0 +1,59 @@
+import { describe, expect, it } from 'vitest'
+import { stringify } from 'yaml'
+import { warmCli } from '../../test/support/warmCli.ts'
+import { folderForEachTest } from '../snapshot/reading/underTest.ts'
+
+const runCli = warmCli()
+const folder = folderForEachTest()
+
+const stored = (apiVersion: string, kind: string, name: string, fields: object = {}) => ({
+  apiVersion,
+  kind,
+  metadata: { name, namespace: 'shop', labels: { app: name }, creationTimestamp: '2026-01-01T00:00:00Z' },
+  ...fields,
+})
+const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] }
+const denyIngress = (app: string) =>
+  stored('networking.k8s.io/v1', 'NetworkPolicy', app, { spec: { podSelector: { matchLabels: { app } } } })
+const items = [
+  ...['kube-system', 'shop'].map(name => stored('v1', 'Namespace', name)),
+  ...['web', 'db'].map(name => stored('v1', 'Pod', name, { spec: { containers: [{ name }] }, status })),
+  stored('v1', 'Service', 'db'),
+  denyIngress('web'),
+  denyIngress('db'),
+]
+const json = JSON.stringify({ apiVersion: 'v1', items, kind: 'List' })
+const truncated = json.slice(0, -40)
+
+async function run(command: string, files: Record<string, string>) {
+  for (const [name, text] of Object.entries(files)) await folder.write(`snapshot/${name}`, text)
+  return runCli([...command.split(' '), '--snapshot', `${folder.path}/snapshot`], { home: folder.path })
+}
+
+describe('network', () => {
+  const question = 'network -n shop --from web --to db --port 80 -o json'
+
+  it('gives a verdict despite duplicates and unrelated files', async () => {
+    const duplicate = JSON.stringify(stored('v1', 'Service', 'db', { spec: {} }))
+    const files = { 'all.json': json, 'db.json': duplicate, 'values.yaml': 'replicas: 2' }
+    const { code, stdout } = await run(question, files)
+    expect([code, JSON.parse(stdout).verdict]).toEqual([1, 'denied'])
+  })
+
+  const withoutPolicy = stringify({ apiVersion: 'v1', items: items.slice(0, -1) })
+  it.each<[string, Record<string, string>]>([
+    ['truncated JSON', { 'all.json': truncated }],
+    ['truncated YAML', { 'all.yaml': withoutPolicy }],
+    ['a file with a syntax error', { 'all.yaml': `${withoutPolicy}kind: List`, 'db.yaml': 'kind: [' }],
+  ])('is incomplete if the denying policy was lost in %s', async (_name, files) => {
+    const { code, stdout, stderr } = await run(question, files)
+    expect([code, JSON.parse(stdout).verdict]).toEqual([3, 'incomplete'])
+    expect(stderr).toContain('Part of the snapshot could not be read')
+  })
+})
+
+it('health succeeds only if the whole snapshot was read', async () => {
+  expect((await run('health pods -A', { 'all.json': json })).code).toBe(0)
+  const { code, stderr } = await run('health pods -A', { 'all.json': truncated })
+  expect([code, stderr]).toEqual([3, expect.stringContaining('Part of the snapshot could not be read')])
+})
