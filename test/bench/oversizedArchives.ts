@@ -1,5 +1,6 @@
 /** Archives with too many files or too much content, built from repeated blocks or headers alone. */
 import { truncate, writeFile } from 'node:fs/promises'
+import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
 import { pack } from 'tar-stream'
 import { tarOf, zipOf } from '../../main/snapshot/reading/underTest.ts'
@@ -14,6 +15,15 @@ const numbered = <T>(count: number, entry: (index: number) => [string, T]): Reco
 async function tarBlock(): Promise<Buffer> {
   const files = numbered(1000, index => [`${index}.yaml`, configMap.replace('name: a', `name: a${index}`)])
   return (await tarOf(files)).subarray(0, -1024)
+}
+
+/** The same with a pax header before each file, which doubles the size of the tar. */
+async function paxBlock(): Promise<Buffer> {
+  const packing = pack()
+  for (let index = 0; index < 1000; index++)
+    packing.entry({ name: `${index}.yaml`, pax: { mtime: '1767225600.5' } }, configMap)
+  packing.finalize()
+  return (await buffer(packing as AsyncIterable<Buffer>)).subarray(0, -1024)
 }
 
 /** A zip64 file whose entries all point to one ConfigMap, and declare `size` bytes if that is given. */
@@ -60,6 +70,7 @@ export const archives: Readonly<
 > = {
   'tar-files': [written(async () => repeat(await tarBlock(), 501)), files],
   'tgz-files': [written(() => tgz(501)), files],
+  'pax-tgz-files': [written(async () => repeat(gzipSync(await paxBlock()), 501)), files],
   'zip-files': [written(() => repeatedZip(500_001)), files],
   'tgz-in-zip-files': [written(async () => zipOf(copies(101, 'tgz', await tgz(5)))), files],
   'zip-in-tar-files': [written(() => tarOf(copies(11, 'zip', repeatedZip(50_000)))), files],

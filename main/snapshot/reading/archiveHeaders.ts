@@ -1,89 +1,138 @@
-/** Lists the files of an archive from its headers; tar-stream and yauzl are too slow for 500,000 files. */
-import { parseExtraFields } from 'yauzl'
+/**
+ * Lists the files of an archive from its headers; tar-stream and yauzl are too slow for 500,000 files.
+ * Headers are parsed in place and yielded in batches, because a promise or a slice for each doubles the cost.
+ */
 
 interface Header {
   readonly name: string
   readonly size: number
 }
 
+interface TarHeader extends Header {
+  /** The offset of the entry's content. */
+  readonly at: number
+  /** Names are read only for files. */
+  readonly isFile: boolean
+}
+
 /** Reads a stream at increasing offsets. */
 export class ForwardReader {
+  buffer: Buffer = Buffer.alloc(0)
+  /** The offset of `buffer` in the stream. */
+  start = 0
   readonly #chunks: AsyncIterator<Buffer> | Iterator<Buffer>
-  #buffer: Buffer = Buffer.alloc(0)
-  #start = 0
 
   constructor(chunks: AsyncIterator<Buffer> | Iterator<Buffer>) {
     this.#chunks = chunks
   }
 
-  /** Returns fewer bytes at the end of the stream. */
-  async read(at: number, length: number): Promise<Buffer> {
-    while (at + length > this.#start + this.#buffer.length) {
+  has(at: number, length: number): boolean {
+    return at + length <= this.start + this.buffer.length
+  }
+
+  /** Buffers the given range. Returns false if the stream ends first. */
+  async load(at: number, length: number): Promise<boolean> {
+    while (!this.has(at, length)) {
       const next = await this.#chunks.next()
-      if (next.done === true) break
-      const kept = this.#buffer.subarray(Math.max(0, at - this.#start))
-      this.#start += this.#buffer.length - kept.length
-      this.#buffer = kept.length === 0 ? next.value : Buffer.concat([kept, next.value])
+      if (next.done === true) return false
+      const kept = this.buffer.subarray(Math.max(0, at - this.start))
+      this.start += this.buffer.length - kept.length
+      this.buffer = kept.length === 0 ? next.value : Buffer.concat([kept, next.value])
     }
-    return this.#buffer.subarray(at - this.#start, at - this.#start + length)
+    return true
   }
 
   async *range(at: number, length: number): AsyncGenerator<Buffer> {
-    for (let done = 0; done < length; done += 65_536) {
-      const chunk = await this.read(at + done, Math.min(65_536, length - done))
-      if (chunk.length === 0) return
+    for (let from = at; from < at + length && (await this.load(from, 1)); ) {
+      const chunk = this.buffer.subarray(from - this.start, at + length - this.start)
+      from += chunk.length
       yield chunk
     }
   }
 }
 
-/** Yields every entry with the offset of its content. Ends at the first block that is not a header. */
-export async function* tarHeaders(
-  reader: ForwardReader,
-): AsyncGenerator<Header & { readonly at: number; readonly isFile: boolean }> {
-  let extended: { readonly name?: string | undefined; readonly size?: string | undefined } = {}
+/** Ends at the first block that is not a header. An entry's content can be read until the next batch. */
+export async function* tarHeaders(reader: ForwardReader): AsyncGenerator<readonly TarHeader[]> {
+  const batch: TarHeader[] = []
+  let extended: { readonly name?: string | undefined; readonly size?: string | undefined } | undefined
   for (let at = 512; ; at += 512) {
-    const header = await reader.read(at - 512, 512)
-    if (header.length < 512 || textAt(header, 257, 5) !== 'ustar') return
-    // Sizes from 8 GB are binary numbers, or are in the extended header before this one.
-    const isBinary = header.readUIntBE(124, 6) === 0x8000_0000_0000
-    const ownSize = isBinary ? header.readUIntBE(130, 6) : Number.parseInt(textAt(header, 124, 12), 8)
-    const size = Number(extended.size ?? ownSize)
-    if (!(size >= 0)) return
-    const type = textAt(header, 156, 1) || '0'
-    const prefix = header[262] === 0 ? textAt(header, 345, 155) : ''
-    const name = extended.name ?? (prefix && `${prefix}/`) + textAt(header, 0, 100)
-    extended = {}
-    yield { name, size, at, isFile: type === '0' && !name.endsWith('/') }
+    if (!reader.has(at - 512, 512)) {
+      yield batch.splice(0)
+      if (!(await reader.load(at - 512, 512))) return
+    }
+    const { buffer } = reader
+    const header = at - 512 - reader.start
+    const size = Number(extended?.size ?? tarSize(buffer, header + 124))
+    if (buffer.readUIntBE(header + 257, 5) !== tarMagic || !(size >= 0)) break
+    const type = String.fromCharCode(buffer[header + 156] || 0x30)
+    const name = type === '0' ? (extended?.name ?? tarName(buffer, header)) : ''
+    extended = undefined
+    batch.push({ name, size, at, isFile: type === '0' && !name.endsWith('/') })
     if (type === 'L' || type === 'x') {
-      if (size > 65_536) return
-      const text = textAt(await reader.read(at, size), 0, size)
-      extended =
-        type === 'L'
-          ? { name: text }
-          : { name: /^\d+ path=(.*)/m.exec(text)?.[1], size: /^\d+ size=(\d+)$/m.exec(text)?.[1] }
+      if (size > 65_536) break
+      if (!reader.has(at, size)) {
+        yield batch.splice(0)
+        if (!(await reader.load(at, size))) return
+      }
+      const text = textAt(reader.buffer, at - reader.start, size)
+      if (type === 'L') extended = { name: text }
+      else if (/ (?:path|size)=/.test(text))
+        extended = { name: /^\d+ path=(.*)/m.exec(text)?.[1], size: /^\d+ size=(\d+)$/m.exec(text)?.[1] }
     }
     at += Math.ceil(size / 512) * 512
   }
+  yield batch
 }
 
-/** Yields the unencrypted files of the central directory at which `reader` starts. */
-export async function* zipHeaders(reader: ForwardReader): AsyncGenerator<Header> {
-  for (let at = 0; ; ) {
-    const header = await reader.read(at, 46)
-    if (header.length < 46 || header.readUInt32LE(0) !== 0x02014b50) return
-    const nameLength = header.readUInt16LE(28)
-    const rest = await reader.read(at + 46, nameLength + header.readUInt16LE(30))
-    at += 46 + rest.length + header.readUInt16LE(32)
-    const name = rest.toString('utf8', 0, nameLength)
-    let size = header.readUInt32LE(24)
-    // Sizes from 4 GB are in the zip64 field.
-    if (size === 0xffffffff) {
-      const zip64 = parseExtraFields(rest.subarray(nameLength)).find(({ id }) => id === 1)
-      size = Number(zip64?.data.readBigUInt64LE(0) ?? size)
-    }
-    if (!name.endsWith('/') && (header.readUInt16LE(8) & 1) === 0) yield { name, size }
+const tarMagic = Buffer.from('ustar').readUIntBE(0, 5)
+
+function tarName(bytes: Buffer, header: number): string {
+  const prefix = bytes[header + 262] === 0 ? textAt(bytes, header + 345, 155) : ''
+  return (prefix && `${prefix}/`) + textAt(bytes, header, 100)
+}
+
+/** Sizes are octal text, padded with spaces or zero bytes. From 8 GB, they are binary. NaN if invalid. */
+function tarSize(bytes: Buffer, start: number): number {
+  if (bytes[start] === 0x80 && bytes.readUIntBE(start, 6) === 0x8000_0000_0000)
+    return bytes.readUIntBE(start + 6, 6)
+  let size = 0
+  for (let at = start; at < start + 12 && bytes[at]; at++) {
+    const digit = (bytes[at] ?? 0) - 0x30
+    if (digit >= 0 && digit < 8) size = size * 8 + digit
+    else if (bytes[at] !== 0x20) return Number.NaN
   }
+  return size
+}
+
+/** The fixed fields, then a name and extra fields of up to 64 KB each. */
+const maxZipHeaderBytes = 46 + 2 * 0xffff
+
+/** Yields the unencrypted files of the central directory at which `reader` starts. */
+export async function* zipHeaders(reader: ForwardReader): AsyncGenerator<readonly Header[]> {
+  const batch: Header[] = []
+  let hasMore = true
+  for (let at = 0; ; ) {
+    if (hasMore && !reader.has(at, maxZipHeaderBytes)) hasMore = await reader.load(at, maxZipHeaderBytes)
+    const { buffer } = reader
+    const header = at - reader.start
+    if (!reader.has(at, 46) || buffer.readUInt32LE(header) !== 0x02014b50) break
+    const nameEnd = header + 46 + buffer.readUInt16LE(header + 28)
+    const end = nameEnd + buffer.readUInt16LE(header + 30)
+    at += end - header + buffer.readUInt16LE(header + 32)
+    const name = buffer.toString('utf8', header + 46, nameEnd)
+    let size = buffer.readUInt32LE(header + 24)
+    if (size === 0xffffffff) size = zip64Size(buffer, nameEnd, end) ?? size
+    if (!name.endsWith('/') && (buffer.readUInt16LE(header + 8) & 1) === 0) batch.push({ name, size })
+    if (batch.length === 256) yield batch.splice(0)
+  }
+  yield batch
+}
+
+/** Sizes from 4 GB are in the extra field with ID 1. */
+function zip64Size(bytes: Buffer, start: number, end: number): number | undefined {
+  for (let at = start; at + 12 <= end; at += 4 + bytes.readUInt16LE(at + 2))
+    if (bytes.readUInt16LE(at) === 1) return bytes.readUInt32LE(at + 4) + bytes.readUInt32LE(at + 8) * 2 ** 32
+  return undefined
 }
 
 function textAt(bytes: Buffer, start: number, maxLength: number): string {

@@ -69,16 +69,19 @@ class ArchiveTotals {
 
   async #addTar(reader: ForwardReader, { size: storedSize, depth, compression }: Archive): Promise<void> {
     if (compression === 'gzip' && storedSize > this.#limits.expandedBytes) this.#count(0, storedSize)
-    for await (const { name, size, at, isFile } of tarHeaders(reader)) {
-      if (isFile) {
-        // An uncompressed tar may hold any amount of logs, but this much YAML or JSON would not fit in memory.
-        this.#count(1, compression !== undefined || fileUse(`/${name}`) === 'objects' ? size : 0)
-        this.#scanBytes += scanBytesPerFile
-        if (isArchive(name)) await this.add(reader.range(at, size), { size, depth: depth + 1 })
+    for await (const batch of tarHeaders(reader))
+      for (const { name, size, at, isFile } of batch) {
+        if (isFile) {
+          // An uncompressed tar may hold any amount of logs, but this much YAML or JSON would not fit in memory.
+          this.#count(1, compression !== undefined || fileUse(`/${name}`) === 'objects' ? size : 0)
+          this.#scanBytes += scanBytesPerFile
+          if (isArchive(name)) await this.add(reader.range(at, size), { size, depth: depth + 1 })
+        }
+        if (this.refusal !== undefined || size + 512 > this.#scanBytes) return
+        this.#scanBytes -= size + 512
       }
-      if (this.refusal !== undefined || size + 512 > this.#scanBytes) return
-      this.#scanBytes -= size + 512
-    }
+    // Read past the padding, because `gunzipped` frees its buffer only at the end of the stream.
+    await reader.load(reader.start + reader.buffer.length, 65_536)
   }
 
   async #addZip(bytes: AsyncIterable<Buffer>, { path, size, depth, compression }: Archive): Promise<void> {
@@ -90,11 +93,12 @@ class ArchiveTotals {
     try {
       if (zip.entryCount > this.#limits.files) return this.#count(zip.entryCount, 0)
       let hasArchives = false
-      for await (const { name, size } of zipHeaders(new ForwardReader(directory))) {
-        this.#count(1, this.#isExpanded(name) ? size : 0)
-        if (this.refusal !== undefined) return
-        hasArchives ||= isArchive(name)
-      }
+      for await (const batch of zipHeaders(new ForwardReader(directory)))
+        for (const { name, size } of batch) {
+          this.#count(1, this.#isExpanded(name) ? size : 0)
+          if (this.refusal !== undefined) return
+          hasArchives ||= isArchive(name)
+        }
       if (!hasArchives || zip.entryCount > maxSearchedZipEntries) return
       for await (const { name, size, open } of zipEntries(zip, this.#expansion))
         if (isArchive(name)) await this.add(open(), { size, depth: depth + 1, compression: 'zip' })

@@ -70,6 +70,9 @@ export async function* gunzipped(
   } finally {
     input.destroy()
     gunzip.destroy()
+    // Node keeps this buffer until a full garbage collection, so many small archives cause many collections.
+    // Before the end, zlib may still be writing to it on another thread.
+    if (gunzip.readableEnded && gunzip.writableFinished) Reflect.set(gunzip, '_outBuffer', null)
   }
 }
 

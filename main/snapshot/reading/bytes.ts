@@ -31,7 +31,8 @@ export async function peek(source: AsyncIterable<Uint8Array>, length: number): P
   }
   async function* bytes(): AsyncGenerator<Buffer> {
     try {
-      yield* chunks
+      // Emptied, because zlib keeps this closure alive until the next full garbage collection.
+      yield* chunks.splice(0)
       if (failure !== undefined) throw failure.error
       if (isDone) return
       for (let next = await iterator.next(); next.done !== true; next = await iterator.next())

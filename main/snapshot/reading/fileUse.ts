@@ -6,16 +6,17 @@ const logName = /(?:\.log(?:\.[\w.-]+)?|\.logs?\.txt|\/logs?\.txt|\.journal|\/jo
 const logFolder = /\/(?:audit_logs|host_service_logs|node_logs)\//
 
 export function fileUse(label: string): FileUse {
-  const slashed = label.replaceAll('\\', '/')
+  const slashed = label.includes('\\') ? label.replaceAll('\\', '/') : label
   if (logFolder.test(slashed) || logName.test(slashed)) return 'log'
   return objectName.test(slashed) ? 'objects' : 'other'
 }
 
+/** `__MACOSX`, or a path segment that starts with a dot, other than `.` and `..`. */
+const hiddenSegment = /(?:^|\/)(?:__MACOSX(?:\/|$)|\.(?!\.?(?:\/|$)))/
+
 /** True for entries of archives that are hidden, or notes that macOS adds. */
 export function isHiddenEntry(name: string): boolean {
-  return name
-    .split('/')
-    .some(part => (part.startsWith('.') && part !== '.' && part !== '..') || part === '__MACOSX')
+  return hiddenSegment.test(name)
 }
 
 const objectField = /(?:^|\n|[{,])\s*"?(?:apiVersion|kind)"?\s*:/
