@@ -9,9 +9,12 @@ export function memoryLimitMb(inputLength: number): number {
   return Math.min(2000, 100 + Math.floor((40 * inputLength) / 1e6))
 }
 
-/** GOMEMLIMIT makes Go collect just above the limit. Otherwise, it waits until the heap has doubled. */
+/**
+ * Makes Go collect only just above the limit. GOMEMLIMIT includes the runtime's own memory: without room for
+ * that, Go collects constantly as the heap nears the limit.
+ */
 export function memoryEnv(limitMb: number): Readonly<Record<string, string>> {
-  return { GODEBUG: 'gctrace=1', GOMEMLIMIT: `${Math.ceil(limitMb * 1.2)}MiB` }
+  return { GODEBUG: 'gctrace=1', GOGC: 'off', GOMEMLIMIT: `${Math.ceil(limitMb * 1.2) + 25}MiB` }
 }
 
 /** The heap at the start and end of a collection, then the live heap. See `gctrace` in pkg.go.dev/runtime. */
