@@ -25,9 +25,11 @@ const items = [
 const json = JSON.stringify({ apiVersion: 'v1', items, kind: 'List' })
 const truncated = json.slice(0, -40)
 
-async function run(command: string, files: Record<string, string>) {
+async function run(command: string, files: Record<string, string>, ...args: string[]) {
   for (const [name, text] of Object.entries(files)) await folder.write(`snapshot/${name}`, text)
-  return runCli([...command.split(' '), '--snapshot', `${folder.path}/snapshot`], { home: folder.path })
+  return runCli([...command.split(' '), ...args, '--snapshot', `${folder.path}/snapshot`], {
+    home: folder.path,
+  })
 }
 
 describe('network', () => {
@@ -56,4 +58,54 @@ it('health succeeds only if the whole snapshot was read', async () => {
   expect((await run('health pods -A', { 'all.json': json })).code).toBe(0)
   const { code, stderr } = await run('health pods -A', { 'all.json': truncated })
   expect([code, stderr]).toEqual([3, expect.stringContaining('Part of the snapshot could not be read')])
+})
+
+const listWith = (...extra: object[]) =>
+  JSON.stringify({ apiVersion: 'v1', items: [...items, ...extra], kind: 'List' })
+
+it('who-can is incomplete if a binding may have been lost', async () => {
+  const rbac = 'rbac.authorization.k8s.io/v1'
+  const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]
+  const binding = (kind: string, name: string) =>
+    stored(rbac, `${kind}Binding`, name, {
+      roleRef: { kind, name: 'read' },
+      subjects: [{ kind: 'User', name }],
+    })
+  const whole = listWith(
+    ...['Role', 'ClusterRole'].flatMap(kind => [
+      stored(rbac, kind, 'read', { rules }),
+      binding(kind, 'first'),
+    ]),
+    binding('Role', 'second'),
+  )
+  const ask = (text: string) => run('who-can get pods -n shop', { 'all.json': text })
+  expect(await ask(whole)).toMatchObject({ code: 0, stdout: expect.stringContaining('second') })
+  expect(await ask(whole.slice(0, -40))).toMatchObject({ code: 3, stdout: expect.stringContaining('first') })
+})
+
+it('trace does not allow a request if the binding of the denying policy was lost', async () => {
+  const admission = 'admissionregistration.k8s.io/v1'
+  const rule = { apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'], operations: ['CREATE'] }
+  const binding = (name: string, action: string) =>
+    stored(admission, 'ValidatingAdmissionPolicyBinding', name, {
+      spec: { policyName: 'never', validationActions: [action] },
+    })
+  const whole = listWith(
+    stored(admission, 'ValidatingAdmissionPolicy', 'never', {
+      spec: { matchConstraints: { resourceRules: [rule] }, validations: [{ expression: 'false' }] },
+    }),
+    binding('audit', 'Audit'),
+    binding('deny', 'Deny'),
+  )
+  const manifest = await folder.write('new.json', JSON.stringify(stored('v1', 'ConfigMap', 'new')))
+  const ask = (text: string, ...flags: string[]) => run('trace -f', { 'all.json': text }, manifest, ...flags)
+  expect(await ask(whole, '--assume-complete')).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('never'),
+  })
+  expect(await ask(whole.slice(0, -40), '--assume-complete')).toMatchObject({ code: 2, stdout: '' })
+  expect(await ask(whole.slice(0, -40))).toMatchObject({
+    code: 3,
+    stdout: expect.stringContaining('Part of the snapshot could not be read'),
+  })
 })
