@@ -11,10 +11,15 @@ export function memoryLimitMb(inputLength: number): number {
 
 /**
  * Makes Go collect only just above the limit. GOMEMLIMIT includes the runtime's own memory: without room for
- * that, Go collects constantly as the heap nears the limit.
+ * that, Go collects constantly as the heap nears the limit. `gcstoptheworld` finishes the collection before
+ * opa fills a large allocation. Go cannot interrupt a copy, so the report would otherwise come after it.
  */
 export function memoryEnv(limitMb: number): Readonly<Record<string, string>> {
-  return { GODEBUG: 'gctrace=1', GOGC: 'off', GOMEMLIMIT: `${Math.ceil(limitMb * 1.2) + 25}MiB` }
+  return {
+    GODEBUG: 'gctrace=1,gcstoptheworld=1',
+    GOGC: 'off',
+    GOMEMLIMIT: `${Math.ceil(limitMb * 1.2) + 25}MiB`,
+  }
 }
 
 /** The heap at the start and end of a collection, then the live heap. See `gctrace` in pkg.go.dev/runtime. */

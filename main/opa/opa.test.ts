@@ -97,6 +97,12 @@ withOpa('stops a template at the memory limit', async () => {
   expect(await run(`violation[{"msg": "m"}] { ${hugeString} }`)).toEqual(outOfMemory)
 })
 
+withOpa('stops a template that builds a huge string in one allocation', async () => {
+  const repeated = (text: string) => `concat("", [${text} | numbers.range(1, 1000)[_]])`
+  const rule = `a := ${repeated('"x"')}; b := ${repeated('a')}; c := ${repeated('b')}; count(c) < 0`
+  expect(await run(`violation[{"msg": "m"}] { ${rule} }`)).toEqual(outOfMemory)
+})
+
 describe.skipIf(process.platform === 'win32')('behind a shim', () => {
   async function shim(script: string): Promise<Partial<OpaOptions>> {
     const folder = await mkdtemp(join(tmpdir(), 'gatehouse-shim-'))

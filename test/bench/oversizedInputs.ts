@@ -100,6 +100,11 @@ export const regoRules: Readonly<Record<string, Input>> = {
     () => `${tenKilobytes}; b := replace(a, "x", concat("", [a | numbers.range(1, 20)[_]])); count(b) > 0`,
     /memory limit/,
   ],
+  concat: [
+    () =>
+      `${tenKilobytes}; b := concat("", [a | numbers.range(1, 100)[_]]); count(concat("", [b | numbers.range(1, 1500)[_]])) > 0`,
+    /memory limit/,
+  ],
   // On a busy machine, the timeout comes first.
   numbers: [() => 'count(numbers.range(1, 100000000)) > 0', /memory limit|did not finish/],
   output: [() => `${tenKilobytes}; numbers.range(1, 5000)[_]; print(a); false`, /wrote more than/],
