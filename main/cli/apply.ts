@@ -7,6 +7,7 @@ import { diffOf } from './diff.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
+import { printUnmatchedReadOnlyEntries } from './readOnlyNotes.ts'
 import type { OpenedSource } from './session.ts'
 import { hanging, oneLine, printError } from './terminal.ts'
 
@@ -42,6 +43,8 @@ async function apply(options: ApplyOptions, version: string): Promise<void> {
   const isDone = await withPlan(options, version, async (steps, plan, opened) => {
     if (asksOnInput) for (const line of steps.flatMap(diffOf)) console.log(line)
     plan.consequences.forEach(printConsequence)
+    const { settings, kubeconfig } = opened.engine
+    if (!plan.isProtected) printUnmatchedReadOnlyEntries(settings.get(), kubeconfig.list.get().contexts)
     for (const step of steps) if (step.problem === undefined) console.log(oneLine(forecastOf(step)))
     if (isDry) await printImpact(opened, plan)
     const isRefused = steps.some(({ problem }) => problem !== undefined)

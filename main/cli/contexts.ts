@@ -1,7 +1,7 @@
-import { type ContextEntry, idsOfContext, type Settings } from '../../shared/ipc/index.ts'
-import { matchesContextName } from '../../shared/kube/index.ts'
+import type { ContextEntry } from '../../shared/ipc/index.ts'
 import { alignColumns } from './columns.ts'
 import { startEngine } from './engine.ts'
+import { printUnmatchedReadOnlyEntries } from './readOnlyNotes.ts'
 
 export interface ContextsOptions {
   readonly kubeconfig?: string
@@ -25,19 +25,8 @@ export async function listContexts(options: ContextsOptions, version: string): P
     console.error(`The current context “${missingCurrent}” was not found in any kubeconfig.`)
   if (entries.length === 0)
     console.error('No contexts found in any kubeconfig. Run `gatehouse serve` to try the sample cluster.')
-  for (const entry of unmatchedReadOnlyEntries(engine.settings.get(), contexts))
-    console.error(`note: The read-only setting ${JSON.stringify(entry)} matches none of these contexts.`)
+  printUnmatchedReadOnlyEntries(engine.settings.get(), contexts)
   await engine.close()
-}
-
-function unmatchedReadOnlyEntries(settings: Settings, contexts: readonly ContextEntry[]): readonly string[] {
-  const ids = new Set(contexts.flatMap(idsOfContext))
-  return [
-    ...settings.protectedIds.filter(id => !ids.has(id)),
-    ...settings.protectedContexts.filter(
-      pattern => !contexts.some(({ name }) => matchesContextName(pattern, name)),
-    ),
-  ]
 }
 
 const header = ['CURRENT', 'NAME', 'CLUSTER', 'SERVER', 'USER', 'SIGN-IN', 'NAMESPACE', 'FILE', 'PROBLEM']

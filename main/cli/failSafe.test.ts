@@ -32,13 +32,16 @@ it('refuses to apply while the settings are invalid, and leaves them unchanged',
   expect(readFileSync(file, 'utf8')).toBe(settings)
 })
 
-it('names the read-only settings that match no context', async () => {
-  const typoHome = join(home, 'typo')
+it.each([
+  { args: ['contexts'], ids: ['sample'], patterns: ['*'] },
+  { args: ['apply', '-f', '-', '--yes'], ids: [], patterns: [] },
+])('$args.0 names the read-only settings that match no context', async ({ args, ids, patterns }) => {
+  const typoHome = join(home, `typo-${args[0]}`)
   const folder = settingsFolder(isolatedEnv(typoHome), process.platform)
-  const settings = { protectedIds: ['sample', '/config#prod '], protectedContexts: ['*', 'prod-.*'] }
+  const settings = { protectedIds: [...ids, '/config#prod '], protectedContexts: [...patterns, 'prod-.*'] }
   mkdirSync(folder, { recursive: true })
   writeFileSync(join(folder, 'settings.json'), JSON.stringify(settings))
-  const { stderr } = await runCli(['contexts'], { home: typoHome })
+  const { stderr } = await runCli(args, { home: typoHome, input: JSON.stringify(configMap) })
   expect(stderr.match(/".*"(?= matches none)/g)).toEqual(['"/config#prod "', '"prod-.*"'])
 })
 
