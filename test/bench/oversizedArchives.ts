@@ -73,6 +73,7 @@ export const archives: Readonly<
   'pax-tgz-files': [written(async () => repeat(gzipSync(await paxBlock()), 501)), files],
   'zip-files': [written(() => repeatedZip(500_001)), files],
   'tgz-in-zip-files': [written(async () => zipOf(copies(101, 'tgz', await tgz(5)))), files],
+  'unnamed-tgz-in-tar-files': [written(async () => tarOf({ inner: await tgz(501) })), files],
   'zip-in-tar-files': [written(() => tarOf(copies(11, 'zip', repeatedZip(50_000)))), files],
   'tgz-declared-bytes': [written(async () => gzipSync(await tarHeader(17 * gigabyte))), bytes],
   'tar-declared-bytes': [sparse(() => tarHeader(17 * gigabyte, 'a.yaml')), bytes],

@@ -54,7 +54,22 @@ it.each(formats)('does not count folders or the files of skipped archives in a %
   expect(await read(`a.${type}`, await pack(files))).toMatchObject({ objects: 3, problems: [] })
 })
 
-it('enforces the limits while reading an archive that its name does not reveal', async () => {
+it.each(formats)('counts the files of a large archive without an extension in a %s', async (type, pack) => {
+  const inner = await tarOf({ ...objects(7), padding: Buffer.alloc(2 ** 20) })
+  const file = await folder.write(`a.${type}`, await pack({ inner }))
+  expect(await folder.read([file], { ...defaultLimits, files: 6 })).toMatchObject(refused('6 files'))
+})
+
+it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment lines', async lines => {
+  const zip = zipOf({ 'a.yaml': configMapYaml('a') + '#\n'.repeat(lines) })
+  expect(await read('a.zip', zip)).toMatchObject({ objects: 1, problems: [] })
+  zip.writeUInt32LE(1, zip.indexOf('PK\x01\x02') + 16)
+  expect((await read('a.zip', zip)).problems).toContainEqual(
+    expect.stringMatching(/a.yaml.*checksum does not match/),
+  )
+})
+
+it('enforces the limits while reading a small archive that its name does not reveal', async () => {
   expect((await read('a.tar', await tarOf({ inner: await tarOf(objects(7)) }))).problems).toEqual([
     expect.stringContaining('more than 6 files. The rest were skipped.'),
   ])

@@ -13,6 +13,8 @@ const initialScanBytes = 256 * 2 ** 20
 const scanBytesPerFile = 16 * 1024
 /** yauzl is too slow to search a larger zip for nested archives. */
 const maxSearchedZipEntries = 5000
+/** From this size, a file with an unknown extension is opened to see whether it is an archive. */
+const minInspectedBytes = 2 ** 20
 
 /** Checks the archives' headers against the limits, which is much faster than reading their files. */
 export async function findArchiveRefusal(
@@ -21,7 +23,7 @@ export async function findArchiveRefusal(
 ): Promise<Refused | undefined> {
   const totals = new ArchiveTotals(limits)
   for (const { path, bytes, isNamed } of files)
-    if (isNamed || (archiveName.test(path) && fileUse(path) !== 'log'))
+    if (isNamed || mayBeArchive(path, bytes))
       await totals.add(readFrom(path, 0), { path, size: bytes, depth: 0 })
   return totals.refusal
 }
@@ -75,7 +77,8 @@ class ArchiveTotals {
           // An uncompressed tar may hold any amount of logs, but this much YAML or JSON would not fit in memory.
           this.#count(1, compression !== undefined || fileUse(`/${name}`) === 'objects' ? size : 0)
           this.#scanBytes += scanBytesPerFile
-          if (isArchive(name)) await this.add(reader.range(at, size), { size, depth: depth + 1 })
+          if (mayBeArchive(name, size) && !isHiddenEntry(name))
+            await this.add(reader.range(at, size), { size, depth: depth + 1 })
         }
         if (this.refusal !== undefined || size + 512 > this.#scanBytes) return
         this.#scanBytes -= size + 512
@@ -97,11 +100,12 @@ class ArchiveTotals {
         for (const { name, size } of batch) {
           this.#count(1, this.#isExpanded(name) ? size : 0)
           if (this.refusal !== undefined) return
-          hasArchives ||= isArchive(name)
+          hasArchives ||= mayBeArchive(name, size) && !isHiddenEntry(name)
         }
       if (!hasArchives || zip.entryCount > maxSearchedZipEntries) return
       for await (const { name, size, open } of zipEntries(zip, this.#expansion))
-        if (isArchive(name)) await this.add(open(), { size, depth: depth + 1, compression: 'zip' })
+        if (mayBeArchive(name, size) && !isHiddenEntry(name))
+          await this.add(open(), { size, depth: depth + 1, compression: 'zip' })
     } finally {
       zip.close()
       await directory.return?.(undefined)
@@ -124,8 +128,9 @@ class ArchiveTotals {
   }
 }
 
-function isArchive(name: string): boolean {
-  return archiveName.test(name) && !isHiddenEntry(name) && fileUse(`/${name}`) !== 'log'
+function mayBeArchive(name: string, size: number): boolean {
+  const isCandidate = archiveName.test(name) || (size >= minInspectedBytes && fileUse(`/${name}`) === 'other')
+  return isCandidate && fileUse(`/${name}`) !== 'log'
 }
 
 async function* readFrom(path: string, start: number): AsyncGenerator<Buffer> {

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream'
 import { createGunzip } from 'node:zlib'
+import crc32 from 'crc-32'
 import { extract } from 'tar-stream'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import { asBuffer } from './bytes.ts'
@@ -39,7 +40,9 @@ export class Expansion {
       const isOverRatio = ratioAt(expanded) > ratio
       if (isOverRatio) this.#bytesOverRatio += chunk.length
       if (isOverRatio && this.#bytesOverRatio > ratioFrom)
-        throw new Refused(`The archive expands to more than ${ratio} times its size. The rest was skipped.`)
+        throw new Refused(
+          `The archive expands to more than ${ratio} times its size. The rest was skipped. Extract it first.`,
+        )
       if (this.#bytes > expandedBytes)
         throw new Refused(
           `The archives contain more than ${Math.round(expandedBytes / 2 ** 30)} GB. The rest was skipped.`,
@@ -208,5 +211,12 @@ async function* contentOf(zip: ZipFile, entry: Entry): AsyncGenerator<Uint8Array
   const stream = await new Promise<Readable>((resolve, reject) => {
     zip.openReadStream(entry, (error, opened) => (error === null ? resolve(opened) : reject(error)))
   })
-  yield* stream as AsyncIterable<Uint8Array>
+  // yauzl does not verify checksums, and Node 20.12 has no `zlib.crc32`.
+  let checksum = 0
+  for await (const chunk of stream as AsyncIterable<Uint8Array>) {
+    checksum = crc32.buf(chunk, checksum)
+    yield chunk
+  }
+  if (checksum >>> 0 !== entry.crc32)
+    throw new Error('the data is corrupt, because its checksum does not match')
 }

@@ -63,6 +63,6 @@ export function failureWords(error: unknown): string {
     case 'ERR__ERROR_FORMAT_PADDING':
       return 'the compressed data is corrupt'
     default:
-      return errorMessage(error).replace(/\.$/, '')
+      return errorMessage(error).replace(/[.?]$/, '')
   }
 }
