@@ -26,7 +26,8 @@ export function useScrollPlace(place: RefObject<HTMLElement | null>, scroll: Scr
   useEffect(() => {
     const grid = gridIn(place.current)
     if (wanted.current === 0 || grid === null || matching === 0) return
-    if (matching <= wanted.current && !isWhole) return
+    // The browser can scroll a row to the top only if the rows below it fill the view.
+    if ((matching - wanted.current) * rowHeight < grid.clientHeight && !isWhole) return
     grid.scrollTop = wanted.current * rowHeight
     wanted.current = 0
   }, [place, matching, isWhole, rowHeight])

@@ -1,7 +1,15 @@
 /** The script of the component test page. To test another component, add it to `components`. */
 import '../../../renderer/ui/base.css'
 import { Box } from 'lucide-react'
-import { type ComponentProps, type ComponentType, type ReactNode, StrictMode, useMemo, useState } from 'react'
+import {
+  type ComponentProps,
+  type ComponentType,
+  type ReactNode,
+  StrictMode,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { comparedSteps } from '../../../renderer/admission/trace/comparison.ts'
@@ -10,6 +18,7 @@ import { StepList } from '../../../renderer/admission/trace/StepList.tsx'
 import { groupSteps } from '../../../renderer/admission/trace/stepGroups.ts'
 import { DiffView } from '../../../renderer/diff/index.ts'
 import { type GraphEdge, type GraphNode, GraphView } from '../../../renderer/graph/index.ts'
+import { useScrollPlace } from '../../../renderer/resources/list/useScrollPlace.ts'
 import { type Subject, SubjectProvider } from '../../../renderer/resources/object/subject.ts'
 import { SummaryTab } from '../../../renderer/resources/object/summary/SummaryTab.tsx'
 import { CheatSheet } from '../../../renderer/shell/CheatSheet.tsx'
@@ -68,7 +77,32 @@ function Graph({ nodes, edges }: GraphProps): ReactNode {
   )
 }
 
-const components = { DiffView, Graph, Shortcuts, Steps, Summary }
+/** A list that is ten rows high and restores `row`. Each click loads the next number of rows from `counts`. */
+function LoadingList({
+  row,
+  counts,
+}: {
+  readonly row: number
+  readonly counts: readonly number[]
+}): ReactNode {
+  const place = useRef<HTMLDivElement>(null)
+  const [step, setStep] = useState(0)
+  const matching = counts[step] ?? 0
+  useScrollPlace(place, { row, matching, isWhole: step === counts.length - 1, rowHeight: 10 })
+  return (
+    <div ref={place}>
+      <button type="button" onClick={() => setStep(step + 1)}>
+        Load
+      </button>
+      {/* biome-ignore lint/a11y/useSemanticElements: the real list is a scrolling div with this role */}
+      <div role="grid" style={{ height: 100, overflow: 'auto' }}>
+        <div style={{ height: matching * 10 }} />
+      </div>
+    </div>
+  )
+}
+
+const components = { DiffView, Graph, LoadingList, Shortcuts, Steps, Summary }
 
 /** The name of a component and its props. */
 export type Rendered = {

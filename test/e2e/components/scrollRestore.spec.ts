@@ -1,0 +1,12 @@
+import { expect } from '../fixtures.ts'
+import { test } from './harness.ts'
+
+for (const [title, counts, scrollTop] of [
+  ['restores the scroll position if the first rows end just after the saved row', [53, 70, 90], 500],
+  ['scrolls to the end of a list that has become too short', [20, 53], 430],
+] as const)
+  test(title, async ({ page, render }) => {
+    await render('LoadingList', { row: 50, counts })
+    await page.getByRole('button', { name: 'Load' }).click()
+    await expect(page.getByRole('grid')).toHaveJSProperty('scrollTop', scrollTop)
+  })
