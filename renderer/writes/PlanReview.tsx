@@ -29,7 +29,9 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
   const name = entry?.name ?? plan.context
   const isDeletion = plan.steps.every(({ method }) => method === 'DELETE')
   const isTyped = plan.typed === null || typed === plan.typed.text
-  const isReady = plan.canSend && !plan.isProtected && isTyped && chosen.size > 0 && !isBusy
+  // The context can become read-only while the review is open.
+  const isReadOnly = plan.isProtected || entry?.isProtected === true
+  const isReady = plan.canSend && !isReadOnly && isTyped && chosen.size > 0 && !isBusy
   const content = useRef<HTMLDivElement>(null)
   // No button has the focus: keys that were meant for something else send nothing.
   useEffect(() => {
@@ -66,7 +68,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       }
     >
       <div ref={content} className={styles.review} tabIndex={-1}>
-        {plan.isProtected && (
+        {isReadOnly && (
           <Banner meaning="bad">
             {entry?.writeBlock ??
               `${name} is read-only. To apply changes, turn off read-only mode in the context settings.`}
@@ -81,7 +83,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
           choice={{ chosen, onChoose: setChosen }}
         />
       </div>
-      {plan.typed !== null && !plan.isProtected && (
+      {plan.typed !== null && !isReadOnly && (
         <TextField
           label={`Type ${plan.typed.text} to confirm`}
           description={plan.typed.why}

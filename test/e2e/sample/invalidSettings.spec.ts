@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { settingsFolder } from '../../../main/settings/folder.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, test } from '../fixtures.ts'
-import { openPods, openTabs } from '../navigation.ts'
+import { openPods, openTabs, runCommand } from '../navigation.ts'
 
 test('is read-only until invalid settings are repaired or reset', async ({ page, open }) => {
   const dataFolder = test.info().outputPath('home')
@@ -25,7 +25,20 @@ test('is read-only until invalid settings are repaired or reset', async ({ page,
   await expect(openTabs(page).getByRole('link')).toContainText(['Webhooks', 'Pods'])
   await expect.poll(() => readFile(file, 'utf8')).toMatch(/webhooks.*pods/s)
 
+  await runCommand(page, 'apply yaml')
+  await page
+    .getByRole('textbox', { name: 'Manifest' })
+    .fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: default}}')
+  await page.getByRole('button', { name: /^Review/ }).click()
+  const review = page.getByRole('dialog')
+  await expect(review.getByRole('button', { name: /^Apply to/ })).toBeEnabled()
+  // Wait until the new tab is saved, so that the two writes do not overlap.
+  await expect.poll(() => readFile(file, 'utf8')).toContain('/sample/edit')
   await writeFile(file, '')
+  await expect(review.getByRole('button', { name: /^Apply to/ })).toBeDisabled()
+  await expect(review).toContainText('settings.json')
+  await review.getByRole('button', { name: 'Cancel' }).click()
+
   await banner.getByRole('button', { name: 'Open Storage' }).click()
   await page.getByRole('button', { name: 'Reset Settings' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Reset' }).click()
