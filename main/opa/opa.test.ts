@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { RegoAnswer, RegoProgram } from '../../shared/admission/index.ts'
 import { Opa, type OpaOptions } from './opa.ts'
 import { findOpa } from './program.ts'
@@ -40,6 +40,15 @@ withOpa('answers each input of a batch, with libraries and the inventory', async
   expect(await run(body, [{ n: 2 }, { n: 1 }], { libs: ['package lib.a\ntext := "too many"'] })).toEqual([
     { type: 'violations', messages: ['too many'] },
     { type: 'violations', messages: [] },
+  ])
+})
+
+withOpa('names a missing temporary folder', async () => {
+  const folder = join(tmpdir(), crypto.randomUUID())
+  onTestFinished(() => void vi.unstubAllEnvs())
+  vi.stubEnv('TMPDIR', folder).stubEnv('TEMP', folder)
+  expect(await run('violation[{"msg": "m"}] { true }')).toEqual([
+    { type: 'unavailable', why: expect.stringContaining(`${folder} is missing`) },
   ])
 })
 

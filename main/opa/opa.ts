@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { access, constants, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { LRUCache } from 'lru-cache'
@@ -104,6 +104,14 @@ export class Opa {
           ? 'Rego needs opa, which is not on PATH.'
           : `Rego needs opa, and ${configured} is not the absolute path of a program.`,
       )
+    try {
+      await access(tmpdir(), constants.W_OK)
+    } catch {
+      return {
+        type: 'unavailable',
+        why: `Cannot run opa: the temporary folder ${tmpdir()} is missing or not writable.`,
+      }
+    }
     let capabilities = this.#capabilities.get(program)
     if (capabilities === undefined) {
       const result = await runOpa(program, ['capabilities', '--current', '--v0-compatible'], {

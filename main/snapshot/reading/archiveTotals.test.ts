@@ -69,6 +69,15 @@ it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment 
   )
 })
 
+it('says to extract a zip that uses bzip2', async () => {
+  const zip = zipOf(objects(2))
+  zip.writeUInt16LE(12, zip.indexOf('PK\x01\x02') + 10)
+  expect(await read('a.zip', zip)).toMatchObject({
+    objects: 1,
+    problems: [expect.stringMatching(/n0.yaml.*unsupported compression method. Extract/)],
+  })
+})
+
 it('enforces the limits while reading a small archive that its name does not reveal', async () => {
   expect((await read('a.tar', await tarOf({ inner: await tarOf(objects(7)) }))).problems).toEqual([
     expect.stringContaining('more than 6 files. The rest were skipped.'),

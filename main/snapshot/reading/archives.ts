@@ -156,6 +156,8 @@ export interface ZipEntry {
   readonly size: number
   readonly compressedBytes: number
   readonly isEncrypted: boolean
+  /** Only stored (0) and deflated (8) files can be opened. */
+  readonly hasSupportedCompression: boolean
   open(): AsyncGenerator<Buffer>
 }
 
@@ -173,6 +175,7 @@ export async function* zipEntries(zip: ZipFile, expansion: Expansion): AsyncGene
         size: entry.uncompressedSize,
         compressedBytes: entry.compressedSize,
         isEncrypted: (entry.generalPurposeBitFlag & 1) !== 0,
+        hasSupportedCompression: [0, 8].includes(entry.compressionMethod),
         open: () => expansion.of(contentOf(zip, entry), () => entry.uncompressedSize / entry.compressedSize),
       }
     }

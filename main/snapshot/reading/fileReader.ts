@@ -144,6 +144,8 @@ export class FileReader {
       if (from.diskPath !== null) figures.bytes += entry.compressedBytes
       const label = `${from.label} » ${entry.name}`
       if (entry.isEncrypted) problems.add(label, 0, 'The file is encrypted. Extract the archive first.')
+      else if (!entry.hasSupportedCompression)
+        problems.add(label, 0, 'The file uses an unsupported compression method. Extract the archive first.')
       else await this.#readEntry({ name: entry.name, size: entry.size, bytes: entry.open() }, from)
     }
   }
