@@ -6,22 +6,19 @@ import type { Sources, Wanted } from '../live/index.ts'
 interface DumpState {
   /** The files are assumed to be the whole cluster. */
   readonly isComplete?: boolean
-  /** Set if part of the files was unreadable. Any list may then lack objects. */
-  readonly damage?: AppErrorBody | undefined
 }
 
 /**
  * What a dump tells: that something is in it. That something is not there it tells only of a list
  * that a server gave; manifests, and namespaces that were not dumped, may be part of anything.
  */
-export function sourcesOfDump(sources: Sources, { isComplete, damage }: DumpState = {}): Sources {
+export function sourcesOfDump(sources: Sources, { isComplete }: DumpState = {}): Sources {
   if (isComplete) return sourcesOfCompleteDump(sources)
-  const namespaces = wholeNamespaces(sources.readKind('', 'Namespace', { form: 'metadata' }), damage)
+  const namespaces = wholeNamespaces(sources.readKind('', 'Namespace', { form: 'metadata' }))
   const names =
     namespaces.state === 'known' ? new Set(namespaces.items.map(({ metadata }) => metadata.name)) : null
   const told = (known: Known, kind: string, namespace: string, others: () => Known): Known => {
-    if (known.state === 'known' && damage !== undefined) return { ...known, partial: damage }
-    if (known.state !== 'known' || isList(known.items)) return known
+    if (known.state !== 'known' || known.partial !== undefined || isList(known.items)) return known
     if (names !== null && namespace !== '' && !names.has(namespace)) return known
     const around = others()
     if (around.state === 'known' && isList(around.items)) return known
@@ -96,9 +93,9 @@ function withoutSelectors({ info, namespace = '' }: Wanted): Wanted {
 }
 
 /** Namespaces that are only named have no labels to tell of; and every cluster has kube-system. */
-function wholeNamespaces(known: Known, damage: AppErrorBody | undefined): Known {
+function wholeNamespaces(known: Known): Known {
   if (known.state !== 'known') return known
-  if (damage !== undefined) return { state: 'unreadable', error: damage }
+  if (known.partial !== undefined) return { state: 'unreadable', error: known.partial }
   const items = known.items.filter(isFromServer)
   if (!items.some(({ metadata }) => metadata.name === 'kube-system'))
     return { state: 'unreadable', error: gap('Namespace', '') }

@@ -1,4 +1,3 @@
-import type { AppErrorBody } from '../../shared/errors/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { Sources } from '../live/index.ts'
 import { sourcesOfDump } from './dump.ts'
@@ -12,7 +11,6 @@ export interface SnapshotChecks {
 interface Snapshots {
   has(context: ContextId): boolean
   isComplete(context: ContextId): boolean
-  damageOf(context: ContextId): AppErrorBody | undefined
 }
 
 export function snapshotChecks(snapshots: Snapshots): SnapshotChecks {
@@ -20,10 +18,7 @@ export function snapshotChecks(snapshots: Snapshots): SnapshotChecks {
     isDump: context => snapshots.has(context),
     sourcesFor: (context, sources) =>
       snapshots.has(context)
-        ? sourcesOfDump(sources, {
-            isComplete: snapshots.isComplete(context),
-            damage: snapshots.damageOf(context),
-          })
+        ? sourcesOfDump(sources, { isComplete: snapshots.isComplete(context) })
         : sources,
   }
 }

@@ -60,6 +60,32 @@ it('health succeeds only if the whole snapshot was read', async () => {
   expect([code, stderr]).toEqual([3, expect.stringContaining('Part of the snapshot could not be read')])
 })
 
+describe.each(['mixed', 'cut.yaml'])('the partly unreadable snapshot %s', name => {
+  const snapshot = `${import.meta.dirname}/../../test/cases/reliability/${name}`
+
+  it.each([
+    'get pods -A',
+    'get pod lost -n shop',
+    'get pod lost -n shop --ignore-not-found',
+    'health pods -A',
+    'health pod/lost -n shop',
+    'health widgets',
+    'search shop',
+    'tree pod/lost -n shop',
+    'tree secret/lost -n shop',
+  ])('makes %s incomplete', async command => {
+    const { code, stderr } = await runCli([...command.split(' '), '--snapshot', snapshot], {
+      home: folder.path,
+    })
+    expect([code, stderr]).toEqual([3, expect.stringContaining('Part of the snapshot could not be read')])
+    expect(stderr).not.toMatch(/not found|No resources found/)
+  })
+})
+
+it('get succeeds for a named object that loaded', async () => {
+  expect((await run('get pod web -n shop', { 'all.json': truncated })).code).toBe(0)
+})
+
 const listWith = (...extra: object[]) =>
   JSON.stringify({ apiVersion: 'v1', items: [...items, ...extra], kind: 'List' })
 

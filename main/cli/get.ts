@@ -130,21 +130,26 @@ async function printOnce(
   options: GetOptions,
   ended: AbortSignal,
 ): Promise<void> {
+  const damage = targets[0]?.api.session.state.get().damage
   const results = await mapAtOnce(targets, maxParallelReads, target =>
     readRows(target, options, ended).catch((error: unknown) => {
       if (!isAppError(error) || ended.aborted) throw error
-      return options.ignoreNotFound && error.body.status === 404 ? [] : error
+      return (options.ignoreNotFound || damage) && error.body.status === 404 ? [] : error
     }),
   )
   const errors = results.filter(isAppError)
   const rows = results.flatMap(result => (isAppError(result) ? [] : result))
   const isSingle = targets.length === 1 && targets[0]?.name !== undefined
-  if (rows.length > 0 || (errors.length === 0 && !options.ignoreNotFound)) {
+  if (rows.length > 0 || (errors.length === 0 && !options.ignoreNotFound && !damage)) {
     process.stdout.write(new RowPrinter(targets, options).format(sortRows(rows, options.sortBy), !isSingle))
     if (rows.length === 0 && isTableOutput(options)) console.error(emptyMessage(targets))
   }
   for (const { body } of errors) printError(body.message, body.causes)
   if (errors.length > 0) throw new EndWith(1)
+  if (damage && (rows.length < targets.length || targets.some(({ name }) => name === undefined))) {
+    console.error(`incomplete: ${damage.message}`)
+    throw new EndWith(3)
+  }
 }
 
 function isTableOutput({ output }: GetOptions): boolean {

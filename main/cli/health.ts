@@ -104,11 +104,8 @@ async function checkCluster(
     ({ groupVersion, error }) => ({ resource: groupVersion, namespace: '', error, isMissing: false }),
   )
   const unread = reports.flatMap(({ skipped }) => skipped)
-  const damage = source.engine.dumps.damageOf(source.entry.id)
-  if (damage !== undefined) {
-    const error = { kind: 'invalid', message: damage.message } as const
-    unread.push({ resource: 'some objects', namespace: '', error, isMissing: false })
-  }
+  const { damage } = source.api.session.state.get()
+  if (damage) unread.push({ resource: 'some objects', namespace: '', error: damage, isMissing: false })
   return {
     items: reports.flatMap(({ items }) => items),
     skipped: [...unread, ...undiscovered],
@@ -174,6 +171,7 @@ async function checkTarget(target: GetTarget, ended: AbortSignal): Promise<Healt
   } catch (error) {
     if (!isAppError(error) || ended.aborted) throw error
     const { body } = error
+    if (body.status === 404 && api.session.state.get().damage) return { items, skipped: [] }
     const label = resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
     const isMissing = name !== undefined && (body.status === 404 || isNotInDump(body))
     const skipped = [{ resource: label, namespace, error: body, isMissing }]

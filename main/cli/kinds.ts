@@ -27,13 +27,14 @@ export function findKind(api: ApiClient, text: string, isDump = false): Resource
   const causes = failures.map(
     ({ groupVersion, error }) => `Discovery failed for ${groupVersion}: ${error.message}`,
   )
+  const { damage } = api.session.state.get()
   throw new AppError({
     kind: 'gone',
     context: api.context,
     message: isDump
       ? `The snapshot has no resource type "${text}".`
       : `The API server has no resource type "${text}".`,
-    causes,
+    causes: damage ? [damage.message] : causes,
   })
 }
 

@@ -200,5 +200,7 @@ export class GraphLoader {
 function availabilityOf({ source }: Watch, namespace: string): Availability {
   if (source === null) return 'loading'
   if (source.state !== 'live' && source.state !== 'stale') return source.state
-  return source.namespaces.length === 0 || source.namespaces.includes(namespace) ? 'known' : 'unreadable'
+  return source.state === 'stale' || source.error === null || source.namespaces.includes(namespace)
+    ? 'known'
+    : 'unreadable'
 }

@@ -100,7 +100,8 @@ export class FollowedKind<Fact> {
       const namespaces = this.#fallbacks.map(({ namespace }) => namespace)
       return { ...plain, state: 'live', error: phase.error, namespaces }
     }
-    return { ...plain, ...stateOf(phase, this.#main.shared.isSynced) }
+    const { damage } = this.#setup.api.session.state.get()
+    return { ...plain, ...stateOf(phase, this.#main.shared.isSynced), ...(damage && { error: damage }) }
   }
 
   close(): void {

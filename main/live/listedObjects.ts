@@ -62,12 +62,14 @@ export class ListedObjects {
       items ??= [...this.#watch.objects.values()].map(object => this.#complete(object))
       return items
     }
+    const phase = this.#watch.phase.get()
     const known: Known = {
       state: 'known',
       get items() {
         return list()
       },
       staleSince,
+      ...(phase.phase === 'live' && phase.partial && { partial: phase.partial }),
     }
     sources.set(known, this)
     return known

@@ -173,7 +173,7 @@ export class ObjectFeed {
     } catch (error) {
       if (!isAppError(error) || error.body.status !== 404) throw error
       if (this.#object === null && info === null) throw error
-      this.#missing(error.body)
+      this.#missing(api.session.state.get().damage ?? error.body)
     }
   }
 
@@ -206,7 +206,9 @@ export class ObjectFeed {
       api,
       { resource, namespace, labelSelector: '', fieldSelector: nameSelector(name) },
       singleObjectStore(name, object =>
-        object === null ? this.#missing(notFound(this.#context, this.#ref)) : this.#present(object, api),
+        object === null
+          ? this.#missing(api.session.state.get().damage ?? notFound(this.#context, this.#ref))
+          : this.#present(object, api),
       ),
     )
     const { promise, resolve } = Promise.withResolvers<void>()
@@ -227,7 +229,7 @@ export class ObjectFeed {
     if (phase.phase === 'live') {
       this.#isPolling = phase.fallback === 'polling'
       if (exists) this.#showLive()
-      else this.#missing(notFound(this.#context, this.#ref))
+      else this.#missing(phase.partial ?? notFound(this.#context, this.#ref))
     } else if (phase.phase === 'stale') this.#fail(phase.reason, phase.since)
     else if ('error' in phase && (!isFinal(phase.error) || this.#status.phase === 'loading'))
       this.#fail(phase.error)

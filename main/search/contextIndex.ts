@@ -66,6 +66,8 @@ export class ContextIndex {
         reason: error.message,
       }),
     )
+    const { context, damage } = this.api.session.state.get()
+    if (damage) skipped.push({ context, resource: '*', code: 'failed', reason: damage.message })
     const refresh = { controller: new AbortController(), pending: new Set(kinds), skipped, objects: 0 }
     this.#refresh = refresh
     void mapAtOnce(kinds, maxParallelLists, info => this.#load(info, refresh))

@@ -301,13 +301,13 @@ class Session implements OpenedSession {
       context: this.context,
       phase: 'ready',
       since: this.#options.clock.now(),
+      ...(this.#target.type === 'socket' && { damage: this.#target.damage?.() }),
       ...(serverVersion === '' ? {} : { serverVersion }),
       ...(userName === undefined ? {} : { userName }),
     })
     this.wakeups.set(this.wakeups.get() + 1)
   }
 
-  /** A certificate that is refused for its time is told with the time. */
   async #explained(reason: AppErrorBody): Promise<AppErrorBody> {
     const { destination, clientUntil } = this.#link
     const isClientLate = /CERTIFICATE_EXPIRED/.test(reason.reason ?? '') && clientUntil !== null

@@ -12,6 +12,7 @@ export type SessionTarget =
       readonly socketPath: string
       /** Settles when the server is there: it may have to read a dump first. @throws AppError */
       readonly ready?: () => Promise<void>
+      readonly damage?: () => SessionState['damage']
     }
 
 /** What lets one write leave. Only `consentTo` makes one that counts; it says nothing by itself. */

@@ -56,6 +56,6 @@ export function nodeUsageOf(
 }
 
 /** Whether what is not there may be said not to be there. */
-export function isKnown({ state, namespaces }: OverviewSource): boolean {
-  return (state === 'live' || state === 'stale') && namespaces.length === 0
+export function isKnown({ state, error }: OverviewSource): boolean {
+  return state === 'stale' || (state === 'live' && error === null)
 }

@@ -409,7 +409,7 @@ export class CollectionReader implements Pulsing, ProbeSource {
     const { pulse, delivery } = this.#environment
     pulse.add(this)
     if (fallback === 'unconfirmed' || delivery.state.get() === 'buffered') delivery.verify()
-    this.#phases.live(fallback)
+    this.#phases.live(fallback, this.#api.session.state.get().damage)
   }
 
   #streamTimeoutMs(): number {

@@ -50,6 +50,7 @@ async function readList(api: ApiClient, watch: ObjectWatch): Promise<NamespaceLi
   const phase = watch.phase.get()
   if (phase.phase === 'denied') return { names: await usableNames(api), complete: false, error: phase.error }
   const names = watch.isSynced ? [...watch.objects.values()].map(({ metadata }) => metadata.name).sort() : []
+  if (phase.phase === 'live' && phase.partial) return { names, complete: false, error: phase.partial }
   return { names, complete: watch.isSynced, ...('error' in phase && { error: phase.error }) }
 }
 

@@ -60,12 +60,12 @@ export class Phases {
     else this.#set({ phase: 'loading', received, total: this.#total })
   }
 
-  live(fallback: WatchFallback | undefined): void {
+  live(fallback: WatchFallback | undefined, partial?: AppErrorBody): void {
     this.isSynced = true
     this.#currentAt = this.#clock.now()
     const shown = this.#phase.get()
     if (shown.phase !== 'live' || shown.fallback !== fallback || this.#pending !== null)
-      this.#set({ phase: 'live', ...(fallback && { fallback }) })
+      this.#set({ phase: 'live', ...(fallback && { fallback }), ...(partial && { partial }) })
   }
 
   /** Something came on a live stream, or it ended just now: the rows were right until here. */

@@ -59,11 +59,11 @@ function SourceState({ sources }: { readonly sources: readonly OverviewSource[] 
   }
   const loading = sources.filter(({ state }) => state === 'loading')
   if (loading.length > 0) return <Chip>{progressText(loading)}</Chip>
-  const partial = sources.find(({ namespaces }) => namespaces.length > 0)
+  const partial = sources.find(({ state, error }) => state === 'live' && error !== null)
   if (partial === undefined) return null
   return (
     <Chip meaning="unknown" title={partial.error?.message}>
-      {`data only for ${partial.namespaces.join(', ')}`}
+      {partial.namespaces.length === 0 ? 'incomplete' : `data only for ${partial.namespaces.join(', ')}`}
     </Chip>
   )
 }

@@ -57,9 +57,14 @@ export function SourceBanners({
           objects. Related results are shown as unknown.
         </Banner>
       )}
-      {failed.map(source => (
-        <Banner key={source.kind} meaning="unknown">
-          Could not load {source.kind} objects: {source.error?.message}
+      {[...Map.groupBy(failed, source => source.error?.message)].map(([message, group]) => (
+        <Banner key={message} meaning="unknown">
+          Could not load{' '}
+          {namesInWords(
+            group.map(source => source.kind),
+            6,
+          )}{' '}
+          objects: {message}
         </Banner>
       ))}
       {notServed.length > 0 && (

@@ -119,9 +119,16 @@ export function noticesOf(
 function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): Notice | null {
   const status: SourcePhase = source.status
   switch (status.phase) {
+    case 'live':
+      if (status.partial === undefined) return null
+      return {
+        ...plain(source, status.partial),
+        meaning: 'unknown',
+        title: 'Incomplete list',
+        isRequestWrong: false,
+      }
     case 'waiting':
     case 'loading':
-    case 'live':
     case 'stale':
     case 'relisting':
       return null

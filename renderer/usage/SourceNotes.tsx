@@ -35,10 +35,14 @@ function SourceNote({ source }: { readonly source: OverviewSource }) {
         <span>{error?.message}</span>
       </p>
     )
-  if (namespaces.length === 0) return null
+  if (error === null) return null
   return (
     <p className={styles.note}>
-      <Chip meaning="unknown">{`Showing only ${what} in ${namespaces.join(', ')}`}</Chip>
+      <Chip meaning="unknown">
+        {namespaces.length === 0
+          ? `Some ${what} may be missing`
+          : `Showing only ${what} in ${namespaces.join(', ')}`}
+      </Chip>
       <span>{error?.message}</span>
     </p>
   )

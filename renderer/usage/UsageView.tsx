@@ -163,11 +163,11 @@ function completeness(source: OverviewSource | undefined) {
   if (source === undefined || source.state === 'notServed')
     return { title: 'This cluster does not serve Pods', meaning: 'unknown' as const }
   const detail = 'Every container has CPU and memory requests and a memory limit.'
-  if (source.state === 'live' && source.namespaces.length === 0)
+  if (source.state === 'live' && source.error === null)
     return { title: 'No Pods are missing requests or limits', detail, meaning: 'good' as const }
   const title =
     source.state === 'live'
-      ? 'No Pods are missing requests or limits in the namespaces you can access'
+      ? 'No Pods are missing requests or limits among those that could be read'
       : 'No Pods were missing requests or limits at the last update'
   return { title, detail, meaning: 'unknown' as const }
 }

@@ -113,6 +113,8 @@ export interface SessionState {
   readonly lostAt?: number
   /** gitVersion of the server, e.g. `v1.36.3`. */
   readonly serverVersion?: string
+  /** Set if part of a snapshot was unreadable. Any list may then lack objects. */
+  readonly damage?: AppErrorBody | undefined
   /** User name as the server sees it (SelfSubjectReview), where it says. */
   readonly userName?: string
   /** Only while `ready`, and absent while all is well. */

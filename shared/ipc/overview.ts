@@ -15,7 +15,7 @@ export interface OverviewSource {
   readonly expected: number | null
   /** With `stale`: milliseconds since the epoch at which the figures were last right. */
   readonly since: number
-  /** With `unreadable` or `stale`, and with `live` where only some namespaces may be read. */
+  /** With `unreadable` or `stale`, and with `live` if objects may be missing. */
   readonly error: AppErrorBody | null
   /** The namespaces that the figures stand for; empty: everything. */
   readonly namespaces: readonly string[]

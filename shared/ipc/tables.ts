@@ -48,8 +48,8 @@ export type WatchFallback = 'unconfirmed' | 'listWatch' | 'polling'
 export type SourcePhase =
   | { readonly phase: 'waiting' } // the session is not ready
   | { readonly phase: 'loading'; readonly received: number; readonly total: number | null }
-  /** The list is complete and kept current, by a streaming list unless `fallback` is set. */
-  | { readonly phase: 'live'; readonly fallback?: WatchFallback }
+  /** Kept current, by a streaming list unless `fallback` is set. `partial` says why objects may be missing. */
+  | { readonly phase: 'live'; readonly fallback?: WatchFallback; readonly partial?: AppErrorBody }
   /** Rows are kept and may be old; `since` tells how old, in milliseconds since the epoch. */
   | {
       readonly phase: 'stale'

@@ -54,5 +54,5 @@ export {
   requirementFaults,
 } from './selector.ts'
 export * from './users.ts'
-export { minorOf, newestMinor } from './version.ts'
+export { knownMinor, minorOf, newestMinor } from './version.ts'
 export { hasHidden, hiddenCharacters, hiddenMark, visibleText } from './visible.ts'

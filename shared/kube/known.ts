@@ -1,4 +1,4 @@
-import type { AppErrorBody } from '../errors/index.ts'
+import { type AppErrorBody, isNotInDump } from '../errors/index.ts'
 import type { KubeObject } from './object.ts'
 
 /**
@@ -40,8 +40,8 @@ export interface SourceNote {
 
 export function noteOf(kind: string, known: Known): SourceNote {
   if (known.state === 'known') {
-    // None of what may be part of more: nothing was said.
-    if (known.items.length === 0 && known.partial !== undefined)
+    // Manifests in a snapshot are checked as they are, although the cluster may have more.
+    if (known.partial !== undefined && (known.items.length === 0 || !isNotInDump(known.partial)))
       return { kind, state: 'unreadable', error: known.partial }
     return known.staleSince === null
       ? { kind, state: 'live' }
@@ -54,7 +54,10 @@ export function noteOf(kind: string, known: Known): SourceNote {
 
 /** One sentence for each source that is stale, unreadable or still loading. */
 export function sourceGaps(notes: readonly SourceNote[]): readonly string[] {
-  return notes.flatMap(({ kind, state, error }) =>
-    state === 'live' ? [] : (error?.message ?? `Could not load the current ${kind} objects.`),
-  )
+  const gaps = notes.filter(({ state }) => state !== 'live')
+  return [
+    ...new Set(
+      gaps.map(({ kind, error }) => error?.message ?? `Could not load the current ${kind} objects.`),
+    ),
+  ]
 }

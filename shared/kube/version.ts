@@ -1,8 +1,12 @@
 /** The newest Kubernetes 1.x release that Gatehouse knows. */
 export const newestMinor = 36
 
-/** The minor number of a version such as `v1.36.3`. Falls back to `newestMinor`. */
+/** The minor number of `v1.36.3`, or of a snapshot's `nodes v1.36.3`. Null if the version is unknown. */
+export function knownMinor(serverVersion: string | undefined): number | null {
+  const minor = /^(?:nodes )?v?1\.(\d+)/.exec(serverVersion ?? '')?.[1]
+  return minor === undefined ? null : Number(minor)
+}
+
 export function minorOf(serverVersion: string | undefined): number {
-  const minor = Number(/^v?1\.(\d+)/.exec(serverVersion ?? '')?.[1])
-  return Number.isInteger(minor) ? minor : newestMinor
+  return knownMinor(serverVersion) ?? newestMinor
 }

@@ -1,5 +1,5 @@
 import type { Subject } from '../../../shared/cel/kubernetes/index.ts'
-import { newestMinor } from '../../../shared/kube/index.ts'
+import { knownMinor, newestMinor } from '../../../shared/kube/index.ts'
 
 /** The assumed user of a snapshot. */
 export const assumedAdmin: Subject = {
@@ -12,6 +12,6 @@ export const unnamedSelf: Subject = { username: '', groups: ['system:authenticat
 
 /** The assumption about the Kubernetes version. Null if the version is known. */
 export function assumedVersion(serverVersion: string | undefined): string | null {
-  if (/^v?1\.\d+/.test(serverVersion ?? '')) return null
+  if (knownMinor(serverVersion) !== null) return null
   return `The Kubernetes version is unknown, so 1.${newestMinor} is assumed.`
 }

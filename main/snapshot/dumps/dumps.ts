@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { stat } from 'node:fs/promises'
 import path from 'node:path'
-import { AppError, type AppErrorBody, notInDump } from '../../../shared/errors/index.ts'
+import { AppError, type AppErrorBody } from '../../../shared/errors/index.ts'
 import { Observable, type ReadonlyObservable, type Unsubscribe } from '../../../shared/flow/index.ts'
 import type { ContextEntry, Snapshot } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
@@ -35,6 +35,7 @@ export interface DumpTarget {
   readonly socketPath: string
   /** @throws AppError when the dump cannot be read, or was closed */
   readonly ready: () => Promise<void>
+  readonly damage: () => AppErrorBody | undefined
 }
 
 /** The listed dumps, and those of them that are open. */
@@ -50,8 +51,6 @@ export interface Dumps {
   isComplete(context: ContextId): boolean
   /** Changes that assumption, and closes the snapshot so that it is read again. */
   setComplete(context: ContextId, isComplete: boolean, options?: { readonly isRemembered: boolean }): void
-  /** The reason to distrust every list, if objects may have been lost while reading. */
-  damageOf(context: ContextId): AppErrorBody | undefined
   /** @throws AppError `gone` for a dump that is not listed */
   target(context: ContextId): Promise<DumpTarget>
   /** Reads again what failed to be read; nothing else is disturbed. */
@@ -68,8 +67,8 @@ export function createDumps(options: DumpsOptions): Dumps {
 }
 
 const damage: AppErrorBody = {
-  kind: 'gone',
-  reason: notInDump,
+  kind: 'invalid',
+  reason: 'DamagedSnapshot',
   message:
     'Part of the snapshot could not be read, so objects may be missing. Fix or remove the damaged files.',
 }
@@ -151,15 +150,15 @@ class ListedDumps implements Dumps {
       })
     const known = this.#open.get(context)
     const open = known ?? this.#opened(found)
-    return { socketPath: await open.socketPath(), ready: () => open.ready() }
+    return {
+      socketPath: await open.socketPath(),
+      ready: () => open.ready(),
+      damage: () => (open.isDamaged ? damage : undefined),
+    }
   }
 
   retry(context: ContextId): void {
     this.#open.get(context)?.retry()
-  }
-
-  damageOf(context: ContextId): AppErrorBody | undefined {
-    return this.#open.get(context)?.isDamaged ? damage : undefined
   }
 
   takenAt(context: ContextId): number | null {

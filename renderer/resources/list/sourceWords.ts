@@ -96,6 +96,8 @@ function sourceWords({ status, resource, namespace }: SourceStatus, plural: stri
   const where = namespace === '' ? '' : ` in namespace ${namespace}`
   switch (status.phase) {
     case 'live':
+      if (status.partial)
+        return { ...plain, meaning: 'unknown', state: 'incomplete', detail: status.partial.message }
       if (status.fallback === 'unconfirmed') return { ...plain, state: 'starting watch', isPassing: true }
       if (status.fallback === 'polling')
         return {

@@ -83,7 +83,7 @@ function Page({ context, events, filter, onFilter }: PageProps) {
 
 function EventNotes({ events: { source, groups, matching, omitted } }: Pick<PageProps, 'events'>) {
   const isCut = matching > groups.length
-  if (source.state === 'live' && source.namespaces.length === 0 && !isCut && omitted === 0) return null
+  if (source.state === 'live' && source.error === null && !isCut && omitted === 0) return null
   return (
     <div className={styles.notes}>
       <SourceNotes sources={[source]} />

@@ -19,7 +19,7 @@ export function useObjectList(resource: Resource, namespace: string): ObjectList
     ...{ labelSelector: '', fieldSelector: '', filter: '', sort: { column: 'Name', descending: false } },
   })
   const gaps = snapshot.sources.flatMap(({ status }) => {
-    if (status.phase === 'live') return []
+    if (status.phase === 'live') return status.partial?.message ?? []
     if (status.phase === 'stale') return [status.reason.message]
     return ['error' in status ? status.error.message : 'Loading…']
   })
