@@ -288,6 +288,7 @@ function viewHandlers(
 ) {
   const { log, recorder } = diagnostics
   const setup = { contexts, watches, clock, ...snapshotChecks(dumps) }
+  const helm = createHelm({ ...setup, isSnapshot: id => dumps.has(id), takenAt: id => dumps.takenAt(id) })
   const usage = createUsage({ contexts, watches, clock, settings })
   return {
     ...resourceHandlers(contexts),
@@ -302,7 +303,7 @@ function viewHandlers(
       numbers: usage.follow,
     }),
     ...createGraph({ contexts, watches, clock, takenAt: context => dumps.takenAt(context) }),
-    ...createHelm({ contexts, watches, clock, isSnapshot: context => dumps.has(context) }),
+    ...helm.handlers,
     ...createAccess(setup, context => ownNamespace(kubeconfig, context)),
     ...createNetwork(setup),
     ...createSearch({ contexts, clock }),

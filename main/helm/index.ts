@@ -3,13 +3,13 @@
  * masks and compares releases. Values, notes and Secret data leave this folder only if `reveal` is set.
  */
 import type { Clock } from '../../shared/flow/index.ts'
-import type { HandlersOf } from '../../shared/ipc/index.ts'
+import type { HandlersOf, HelmFailures, OpenState } from '../../shared/ipc/index.ts'
 import type { OpenContexts } from '../api/index.ts'
 import type { Watches } from '../watch/index.ts'
 import { JobWorker, workerUrl } from '../workers/index.ts'
 import type { Job, RunJob } from './jobs.ts'
 import { watchResources } from './resources.ts'
-import { watchRevisions } from './revisions.ts'
+import { type RevisionReader, revisionReader, watchFailures, watchRevisions } from './revisions.ts'
 import { readStored, type ViewSetup } from './storage.ts'
 
 interface HelmSetup {
@@ -17,9 +17,17 @@ interface HelmSetup {
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   readonly isSnapshot: (context: string) => boolean
+  readonly takenAt: (context: string) => number | null
 }
 
-export function createHelm({ contexts, watches, clock, isSnapshot }: HelmSetup): HandlersOf<'helm'> {
+export interface Helm {
+  readonly handlers: HandlersOf<'helm'>
+  /** Releases whose latest revision is failing. Healthy releases are not downloaded. */
+  readonly openReleaseFailures: (context: string, notify: () => void) => OpenState<unknown, HelmFailures>
+  readonly releaseReader: (context: string) => RevisionReader
+}
+
+export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: HelmSetup): Helm {
   const worker = new JobWorker<Job>({
     url: workerUrl(import.meta.url, 'helm-worker'),
     memoryMb: 1024,
@@ -34,9 +42,10 @@ export function createHelm({ contexts, watches, clock, isSnapshot }: HelmSetup):
     notify,
     run,
     isSnapshot: isSnapshot(context),
+    takenAt: () => takenAt(context),
   })
-  return {
-    'helm.releases': ({ context }, notify) => watchRevisions(view(context, notify), null),
+  const handlers: Helm['handlers'] = {
+    'helm.releases': ({ context }, notify) => watchRevisions(view(context, notify), {}),
     'helm.history': ({ context, ...release }, notify) => watchRevisions(view(context, notify), release),
     'helm.resources': ({ context, storage, reveal }, notify) =>
       watchResources(view(context, notify), storage, reveal),
@@ -50,5 +59,10 @@ export function createHelm({ contexts, watches, clock, isSnapshot }: HelmSetup):
       ])
       return run(signal, 'diff', old, next, reveal)
     },
+  }
+  return {
+    handlers,
+    openReleaseFailures: (context, notify) => watchFailures(view(context, notify)),
+    releaseReader: context => revisionReader(view(context, () => undefined)),
   }
 }

@@ -12,6 +12,8 @@ export interface ViewSetup {
   readonly notify: () => void
   readonly run: RunJob
   readonly isSnapshot: boolean
+  /** When the snapshot was taken. Null for a live cluster. */
+  readonly takenAt: () => number | null
 }
 
 /** Reads the Secret or ConfigMap of one revision. */

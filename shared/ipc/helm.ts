@@ -3,6 +3,7 @@ import type { AppErrorBody } from '../errors/index.ts'
 import type { Health } from '../kinds/index.ts'
 import { longest, type ObjectRef } from '../kube/index.ts'
 import { method, stateStream } from './define.ts'
+import type { Coverage } from './map.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
 /** The fields of a revision that only its decoded content has. */
@@ -13,6 +14,20 @@ export interface HelmDetails {
   readonly description: string
   /** Milliseconds since the epoch, or 0. */
   readonly updated: number
+}
+
+/** A revision that failed, or that has been pending or uninstalling for long. */
+export interface HelmFailure extends Pick<HelmRevision, 'namespace' | 'name' | 'revision'> {
+  readonly code: 'releaseFailed' | 'releasePending'
+  readonly title: string
+  /** The release's description, without Secret values. */
+  readonly detail: string
+  readonly remedy: string
+  readonly since: number
+}
+
+export interface HelmFailures extends Coverage {
+  readonly failures: readonly HelmFailure[]
 }
 
 export interface HelmRevision extends HelmDetails {
@@ -27,6 +42,7 @@ export interface HelmRevision extends HelmDetails {
   readonly isLoaded: boolean
   /** Why the details could not be read. */
   readonly error: AppErrorBody | null
+  readonly failure: HelmFailure | null
 }
 
 export interface HelmRevisions {

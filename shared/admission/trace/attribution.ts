@@ -7,7 +7,17 @@ export interface Attribution {
   readonly name: string
   readonly webhook?: string
   readonly binding?: string
+  /** Set by `findDenials` for an error that is not an admission denial. */
+  readonly failure?: Failure
 }
+
+export type Failure =
+  | { readonly type: 'conversion'; readonly group: string; readonly kind: string }
+  /** `version` is empty if the error names only the group. */
+  | { readonly type: 'discovery'; readonly group: string; readonly version: string }
+  | { readonly type: 'storedVersions'; readonly crd: string; readonly version: string }
+  | { readonly type: 'helmRemovedApi'; readonly api: string }
+  | { readonly type: 'timeout' | 'helmPending' | 'helmFailed' }
 
 const webhook = (name: string): Attribution => ({
   // Which of the two it is only the configuration tells.

@@ -7,6 +7,7 @@ import {
   warningPatterns,
 } from './attribution.ts'
 import { type CompactText, compactText, maxErrorLength, readableText } from './errorText.ts'
+import { failurePatterns, helmPattern } from './failurePatterns.ts'
 
 /** A range of the original text. */
 interface Span {
@@ -50,9 +51,10 @@ const maxPhraseLength = 640
 export function findDenials(original: string): readonly Denial[] {
   if (original.length > maxErrorLength) return []
   const compact = compactText(original)
+  const errors = matchesOf(compact.text, [...pastedPatterns, ...failurePatterns], false)
   const matches = outermost(compact.text, [
     ...matchesOf(compact.text, [...warningPatterns, ...engineWarningPatterns], true),
-    ...matchesOf(compact.text, pastedPatterns, false),
+    ...(errors.length > 0 ? errors : matchesOf(compact.text, [helmPattern], false)),
   ])
   let commandNamespace = ''
   return matches.slice(0, maxDenials).map((match, index) => {
@@ -104,6 +106,7 @@ function outermost(text: string, matches: readonly Match[]): readonly Match[] {
       last !== undefined &&
       /Policy|Webhook/.test(last.who.phase) &&
       match.who.phase === 'builtIn' &&
+      match.who.failure === undefined &&
       !/(?:forbidden|Warning):\[?[\w./-]*$/.test(text.slice(Math.max(0, match.start - 64), match.start))
     if (!isQuoted) kept.push(match)
   }
