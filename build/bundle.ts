@@ -69,6 +69,7 @@ function bundleMain(): Promise<readonly string[]> {
       'snapshot-worker': join(root, 'main/snapshot/worker.ts'),
       'admission-worker': join(root, 'main/admission/trace/worker.ts'),
       'helm-worker': join(root, 'main/helm/worker.ts'),
+      'access-worker': join(root, 'main/access/worker.ts'),
       'network-worker': join(root, 'main/network/worker.ts'),
       'writes-worker': join(root, 'main/writes/work/worker.ts'),
     },

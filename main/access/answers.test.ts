@@ -27,6 +27,7 @@ const resources = [
 ] as ResourceInfo[]
 
 interface Setup {
+  readonly hasWebhook?: boolean
   readonly query?: Partial<AccessQuery>
   readonly notes?: readonly SourceNote[]
   /** Review results by user name. The other reviews agree with RBAC. */
@@ -47,7 +48,10 @@ function questionOf(objects: readonly KubeObject[], { notes = [], states = {}, .
     query,
     ...requestsOf(query, resources),
     rbac: { notes, objects, gaps: [], model: new AccessModel(objects) },
-    reviews: { access, ownRules: () => ({ state: 'pending' }) },
+    reviews: {
+      access,
+      ownRules: () => ({ state: 'done', value: { rules: [], isComplete: !setup.hasWebhook } }),
+    },
     self: identityOfSubject(userSubject('me')),
   }
 }
@@ -58,6 +62,12 @@ describe('access reviews', () => {
 
   it('reports nothing if they agree with RBAC', () => {
     expect(ask({})).toMatchObject({ disagreements: [], warnings: [], isReviewing: false })
+  })
+
+  it('is incomplete if the cluster has a webhook authorizer', () => {
+    expect(ask({ hasWebhook: true }).disagreements).toEqual([expect.stringContaining('webhook authorizer')])
+    const question = questionOf(objects, { hasWebhook: true, query: { subject: 'User:iam-admin' } })
+    expect(permissions(question, 'shop')).toMatchObject({ isComplete: false })
   })
 
   it('names the subjects that the API server denies', () => {

@@ -161,10 +161,10 @@ describe('escalation paths', () => {
       expect(effects.map(({ id }) => id)).toEqual(['permissionsGained'])
   })
 
-  it('reports a gap past the size limit', () => {
+  it('searches bindings with more than 1,000 subjects', () => {
     expect(adding(jobs, [bindingTo('many', names('u', 1000))])).toMatchObject({
-      effects: [{ id: 'permissionsGained' }],
-      gaps: [expect.stringContaining('more than 1,000 subjects')],
+      effects: [{ id: 'escalation' }, { id: 'permissionsGained' }],
+      gaps: [],
     })
   })
 })

@@ -18,7 +18,7 @@ import {
 import { counted } from '../../shared/words/index.ts'
 import { cause, effect, maxCauses } from './effects.ts'
 import { malformedMessages, rbacGroup } from './inputs.ts'
-import { escalationEffects } from './newPaths.ts'
+import { escalationEffect } from './newPaths.ts'
 import { unknownRoleEffects } from './unknownRoles.ts'
 
 type Change = PlannedChanges['changes'][number]
@@ -62,13 +62,9 @@ export function accessEffects(
   const ofUnknownRoles = unknownRoleEffects(before, after, isAffected, self)
   try {
     const effects = effectsOf(before, after, changes, self, hasUnknownRole)
-    const paths = effects.some(({ id, count }) => id === 'permissionsGained' && count > 0)
-      ? escalationEffects(before, after)
-      : { effects: [], gaps: [] }
-    return {
-      effects: bySeverity([...ofUnknownRoles, ...effects, ...paths.effects]),
-      gaps: [...gaps, ...paths.gaps],
-    }
+    const hasGains = effects.some(({ id, count }) => id === 'permissionsGained' && count > 0)
+    const paths = hasGains ? [escalationEffect(before, after)] : []
+    return { effects: bySeverity([...ofUnknownRoles, ...effects, ...paths]), gaps }
   } catch (error) {
     if (!(error instanceof TooManyPermissions)) throw error
     return {

@@ -1,8 +1,15 @@
 import type { FlowAnswer } from '../../shared/ipc/index.ts'
-import { itemsOf, type KubeObject, numberAt, type SourceNote, textAt } from '../../shared/kube/index.ts'
+import {
+  itemsOf,
+  type KubeObject,
+  numberAt,
+  type SourceNote,
+  strictNote,
+  textAt,
+} from '../../shared/kube/index.ts'
 import { classifyRequest, orderFlowSchemas } from '../../shared/rbac/index.ts'
 import type { Sources } from '../live/index.ts'
-import { isLoading, strictNote } from './inputs.ts'
+import { isLoading } from './inputs.ts'
 import { identityOf, noSubject, type Question } from './question.ts'
 
 export const flowGroup = 'flowcontrol.apiserver.k8s.io'

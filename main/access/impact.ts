@@ -1,16 +1,18 @@
 import type { PlannedChanges } from '../../shared/admission/audit/index.ts'
 import type { Impact, OpenState } from '../../shared/ipc/index.ts'
-import { type KubeObject, parseApiVersion, sourceGaps, textAt } from '../../shared/kube/index.ts'
+import { isEqual, type KubeObject, parseApiVersion, sourceGaps, textAt } from '../../shared/kube/index.ts'
 import { Reviews } from '../api/index.ts'
 import { liveView } from '../live/index.ts'
-import { accessEffects } from './changes.ts'
-import { type AccessSetup, isLoading, RbacReader, rbacGroup, rbacKinds } from './inputs.ts'
+import type { accessEffects } from './changes.ts'
+import { type AccessSetup, accessWorker, isLoading, RbacReader, rbacGroup, rbacKinds } from './inputs.ts'
 import { currentUser } from './question.ts'
 
 const isRbac = (object: KubeObject | null): boolean =>
   object !== null &&
   rbacKinds.includes(object.kind) &&
   parseApiVersion(textAt(object, 'apiVersion')).group === rbacGroup
+
+const running: Impact = { state: 'running', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
 
 /** The permissions that a plan grants and revokes. Null if it changes no role or binding. */
 export function accessImpact(
@@ -28,26 +30,32 @@ export function accessImpact(
   let changed: () => void = () => undefined
   const reviews = new Reviews(api.session, { mayAsk: !isDump(context), clock, onChange: () => changed() })
   const reader = new RbacReader()
+  const worker = accessWorker<Parameters<typeof accessEffects>, ReturnType<typeof accessEffects>>()
   return liveView<Impact>({
     ...{ api, watches, clock, notify, gather: 200 },
     attach: listener => {
       changed = listener
-      return () => reviews.close()
+      return () => {
+        reviews.close()
+        worker.close()
+      }
     },
     compute: sources => {
       const { notes, objects } = reader.read(sourcesFor(context, sources))
       const self = currentUser(reviews)
       reviews.settle()
-      if (isLoading(notes) || self === undefined)
-        return { state: 'running', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
+      if (isLoading(notes) || self === undefined) return running
       const unreadable = notes.filter(({ state }) => state === 'unreadable')
       const forbidden = unreadable.filter(({ error }) => error?.reason === 'Forbidden')
-      const { effects, gaps: unchecked } = accessEffects(
+      const job: Parameters<typeof accessEffects> = [
         objects,
         changes,
         self,
-        unreadable.map(({ kind }) => kind),
-      )
+        unreadable.map(each => each.kind),
+      ]
+      if (!isEqual(worker.last?.job, job)) void worker.start(job, changed)
+      if (worker.last === undefined) return running
+      const { effects, gaps: unchecked } = worker.last.result
       const gaps = [
         ...unknown,
         ...(forbidden.length > 0

@@ -3,15 +3,15 @@ import {
   type ContextId,
   gapOf,
   itemsOf,
-  type Known,
   type KubeObject,
-  noteOf,
   type SourceNote,
+  strictNote,
 } from '../../shared/kube/index.ts'
 import { AccessModel, rbacLabel } from '../../shared/rbac/index.ts'
 import type { OpenContexts } from '../api/index.ts'
 import type { Sources } from '../live/index.ts'
 import type { Watches } from '../watch/index.ts'
+import { LiveJob, workerUrl } from '../workers/index.ts'
 
 export interface AccessSetup {
   readonly contexts: OpenContexts
@@ -34,11 +34,8 @@ export interface Rbac {
 export const rbacGroup = 'rbac.authorization.k8s.io'
 export const rbacKinds = ['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding']
 
-/** Like `noteOf`, but a partial list counts as unreadable. */
-export function strictNote(kind: string, known: Known): SourceNote {
-  const error = gapOf(known)
-  return error === null ? noteOf(kind, known) : { kind, state: 'unreadable', error }
-}
+export const accessWorker = <Job, Result>(): LiveJob<Job, Result> =>
+  new LiveJob({ url: workerUrl(import.meta.url, 'access-worker'), memoryMb: 1024, timeoutMs: 60_000 })
 
 export const isLoading = (notes: readonly SourceNote[]): boolean =>
   notes.some(({ state }) => state === 'loading')

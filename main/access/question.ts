@@ -73,6 +73,16 @@ export function currentUser(reviews: Reviews): Subject | null | undefined {
   return username === '' ? null : { username, groups }
 }
 
+/** Only RBAC and the Node authorizer can list their rules, so an incomplete list reveals a webhook. */
+export function authorizerOf({ reviews }: Question): 'pending' | 'webhook' | 'rbac' {
+  const rules = reviews.ownRules('*')
+  if (rules.state === 'pending') return 'pending'
+  return rules.state === 'done' && !rules.value.isComplete ? 'webhook' : 'rbac'
+}
+
+export const webhookAuthorizerNote =
+  'The cluster also uses a webhook authorizer, such as cloud IAM. The access that it grants cannot be listed.'
+
 /** @param expected the answer of RBAC. The review is repeated when this changes. */
 export function reviewOf(
   { reviews, self }: Question,

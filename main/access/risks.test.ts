@@ -1,8 +1,15 @@
 import { expect, it, vi } from 'vitest'
 import type { Known } from '../../shared/kube/index.ts'
-import { AccessModel, accessRequest, minimalGrant, userSubject } from '../../shared/rbac/index.ts'
+import {
+  AccessModel,
+  accessRequest,
+  escalationPaths,
+  minimalGrant,
+  userSubject,
+} from '../../shared/rbac/index.ts'
 import type { FollowSetup, Sources } from '../live/index.ts'
 import { RiskReader } from './risks.ts'
+import type { EscalationJob } from './worker.ts'
 
 const followed = vi.hoisted(() => ({ pods: [] as readonly object[] }))
 
@@ -17,6 +24,14 @@ vi.mock('../live/index.ts', () => ({
   },
 }))
 
+vi.mock('../workers/jobWorker.ts', () => ({
+  JobWorker: class {
+    run = async (job: () => EscalationJob) => escalationPaths(new AccessModel(job().objects), job().uses)
+  },
+}))
+
+const setup = { api: { session: { state: { get: () => ({}) } } }, changed: vi.fn() } as unknown as FollowSetup
+
 const objects = [
   ...minimalGrant(userSubject('system:serviceaccount:ops:admin'), accessRequest('*', '*.*')),
   ...minimalGrant(userSubject('ada'), accessRequest('create', 'pods/exec', 'ops')),
@@ -25,28 +40,30 @@ const none = { state: 'known', items: [], staleSince: null } as const
 
 const rbac = { notes: [], gaps: [], objects, model: new AccessModel(objects) }
 
-function stepsOfAda(pods: Known, reader = new RiskReader({} as FollowSetup, true)) {
+async function stepsOfAda(pods: Known, reader = new RiskReader(setup, true)) {
   const sources = { readKind: (_group, kind) => (kind === 'Pod' ? pods : none) } as Sources
+  reader.read(sources, rbac)
+  await new Promise(setImmediate)
   const { answer } = reader.read(sources, rbac)
   return answer?.paths.find(({ subject }) => subject.name === 'ada')?.steps
 }
 
-it('assumes a Pod if the snapshot may lack Pods', () => {
-  expect(stepsOfAda(none)).toBeUndefined()
-  expect(stepsOfAda({ ...none, partial: { kind: 'gone', message: 'Pods may be missing.' } })).toMatchObject([
-    { rule: 'enter-pod', isAssumed: true },
-  ])
+it('assumes a Pod if the snapshot may lack Pods', async () => {
+  expect(await stepsOfAda(none)).toBeUndefined()
+  expect(
+    await stepsOfAda({ ...none, partial: { kind: 'gone', message: 'Pods may be missing.' } }),
+  ).toMatchObject([{ rule: 'enter-pod', isAssumed: true }])
 })
 
-it('searches again only when a Pod of an account with a path changes', () => {
-  const reader = new RiskReader({} as FollowSetup, false)
+it('searches again only when a Pod of an account with a path changes', async () => {
+  const reader = new RiskReader(setup, false)
   const stepsWith = (...accounts: readonly string[]) => {
     followed.pods = accounts.map(name => ({ namespace: 'ops', name, serviceAccount: name }))
     return stepsOfAda(none, reader)
   }
-  expect(stepsWith('web')).toBeUndefined()
-  const steps = stepsWith('web', 'admin')
+  expect(await stepsWith('web')).toBeUndefined()
+  const steps = await stepsWith('web', 'admin')
   expect(steps).toMatchObject([{ rule: 'enter-pod', isAssumed: false }])
-  expect(stepsWith('admin')).toBe(steps)
-  expect(stepsWith()).toBeUndefined()
+  expect(await stepsWith('admin')).toBe(steps)
+  expect(await stepsWith()).toBeUndefined()
 })

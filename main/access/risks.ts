@@ -1,16 +1,23 @@
 import type { RisksAnswer } from '../../shared/ipc/index.ts'
-import { gapOf, isEqual, itemsOf, type SourceNote, textAt } from '../../shared/kube/index.ts'
 import {
-  type AccessModel,
+  gapOf,
+  isEqual,
+  itemsOf,
+  knownMinor,
+  type SourceNote,
+  strictNote,
+  textAt,
+} from '../../shared/kube/index.ts'
+import {
   type AccountUse,
   type AccountUses,
   bindingProblems,
   type EscalationPath,
-  escalationPaths,
 } from '../../shared/rbac/index.ts'
 import { FollowedKind, type FollowSetup, factStores, type Sources } from '../live/index.ts'
-import { isLoading, type Rbac, strictNote } from './inputs.ts'
+import { accessWorker, isLoading, type Rbac } from './inputs.ts'
 import { isComponent } from './question.ts'
+import type { EscalationJob } from './worker.ts'
 
 const podStores = factStores('objects', ({ namespace, name, object }): AccountUse | null =>
   !object || ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase'))
@@ -30,13 +37,11 @@ function isSameFor(paths: readonly EscalationPath[], one: AccountUses, other: Ac
 export class RiskReader {
   readonly #pods: FollowedKind<AccountUse>
   readonly #isSnapshot: boolean
-  #last: {
-    readonly model: AccessModel
-    readonly uses: AccountUses
-    readonly paths: readonly EscalationPath[]
-  } | null = null
+  readonly #setup: FollowSetup
+  readonly #worker = accessWorker<EscalationJob, readonly EscalationPath[]>()
 
   constructor(setup: FollowSetup, isSnapshot: boolean) {
+    this.#setup = setup
     this.#isSnapshot = isSnapshot
     this.#pods = new FollowedKind(setup, { group: '', kind: 'Pod', stores: podStores })
   }
@@ -45,7 +50,7 @@ export class RiskReader {
     sources: Sources,
     rbac: Rbac,
   ): { readonly notes: readonly SourceNote[]; readonly answer: RisksAnswer | null } {
-    const { model } = rbac
+    const { model, objects } = rbac
     const accounts = sources.readKind('', 'ServiceAccount', { form: 'metadata' })
     const secrets = sources.readKind('', 'Secret', {
       form: 'metadata',
@@ -75,8 +80,11 @@ export class RiskReader {
       serviceAccount: textAt(annotations, 'kubernetes.io/service-account.name'),
     }))
     const uses = { pods: isRead('Pod') ? this.#pods.facts : null, tokens: isRead('Secret') ? tokens : null }
-    if (this.#last?.model !== model || !isSameFor(this.#last.paths, this.#last.uses, uses))
-      this.#last = { model, uses, paths: escalationPaths(model, uses) }
+    const { last } = this.#worker
+    const minor = knownMinor(this.#setup.api.session.state.get().serverVersion)
+    if (last?.job.objects !== objects || !isSameFor(last.result, last.job.uses, uses))
+      void this.#worker.start({ objects, uses, minor }, this.#setup.changed)
+    if (last === undefined) return { notes, answer: null }
     const names = new Set(itemsOf(accounts).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`))
     const problems = bindingProblems(model, {
       hasReadRole: ({ kind, name }) =>
@@ -84,7 +92,7 @@ export class RiskReader {
       accountExists: (namespace, name) =>
         accounts.state === 'known' && gapOf(accounts) === null ? names.has(`${namespace}/${name}`) : null,
     })
-    const paths = this.#last.paths.map(path => ({
+    const paths = last.result.map(path => ({
       ...path,
       isDefault: path.isDefault && isComponent(path.subject),
     }))
@@ -93,5 +101,6 @@ export class RiskReader {
 
   close(): void {
     this.#pods.close()
+    this.#worker.close()
   }
 }

@@ -15,7 +15,14 @@ import {
   subjectKey,
   userSubject,
 } from '../../shared/rbac/index.ts'
-import { identityOf, noSubject, type Question, reviewOf } from './question.ts'
+import {
+  authorizerOf,
+  identityOf,
+  noSubject,
+  type Question,
+  reviewOf,
+  webhookAuthorizerNote,
+} from './question.ts'
 
 const maxRules = 5000
 const maxNearest = 10
@@ -48,14 +55,17 @@ export function permissions(question: Question, defaultNamespace: string): Permi
     if (fits) remaining -= permissionCount(rule)
     return fits
   })
+  const authorizer = authorizerOf(question)
+  if (authorizer === 'pending') return null
+  const note = authorizer === 'webhook' ? webhookAuthorizerNote : unboundNote(question)
   const isCut = shown.length < rules.length
   return {
     type: 'permissions',
     identity,
     rules: shown,
-    isComplete: isReadable && !isCut && rbac.gaps.length === 0,
+    isComplete: isReadable && !isCut && rbac.gaps.length === 0 && authorizer === 'rbac',
     isFromReview: false,
-    note: isCut ? 'The subject has too many rules to show. Choose a namespace.' : unboundNote(question),
+    note: isCut ? 'The subject has too many rules to show. Choose a namespace.' : note,
   }
 }
 

@@ -1,4 +1,4 @@
-import type { AccessReview, AllowedSubject, WhoCanAnswer } from '../../shared/ipc/index.ts'
+import type { AccessReview, AllowedScope, AllowedSubject, WhoCanAnswer } from '../../shared/ipc/index.ts'
 import {
   type AccessRequest,
   apiVerbs,
@@ -10,7 +10,7 @@ import {
   subjectKey,
 } from '../../shared/rbac/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { isComponent, type Question, reviewOf } from './question.ts'
+import { authorizerOf, isComponent, type Question, reviewOf, webhookAuthorizerNote } from './question.ts'
 
 const maxReviews = 50
 const skipped: AccessReview = { state: 'skipped', reason: '' }
@@ -19,8 +19,7 @@ const specialVerbs = /^(\*|bind|escalate|approve|sign|attest|use|proxy|post|put|
 interface Match extends RbacSubject {
   readonly verbs: string[]
   readonly grants: Grant[]
-  /** A request that RBAC allows the subject to make. */
-  readonly example: AccessRequest
+  readonly byVerb: { readonly request: AccessRequest; readonly grants: readonly Grant[] }[]
 }
 
 /** The subjects that have at least one of the verbs. Kubernetes' own components come last. */
@@ -28,14 +27,10 @@ function allowedSubjects({ requests, rbac }: Question): readonly (Match & { read
   const found = new Map<string, Match>()
   for (const { request, inAnyNamespace } of requests)
     for (const subject of rbac.model.whoCan(request, inAnyNamespace)) {
-      const entry = found.get(subjectKey(subject)) ?? {
-        ...subject,
-        verbs: [],
-        grants: [],
-        example: { ...request, namespace: request.namespace || (subject.grants[0]?.binding.namespace ?? '') },
-      }
+      const entry = found.get(subjectKey(subject)) ?? { ...subject, verbs: [], grants: [], byVerb: [] }
       found.set(subjectKey(subject), entry)
       const known = new Map(entry.grants.map(({ binding, rule }) => [binding, rule]))
+      entry.byVerb.push({ request, grants: subject.grants })
       entry.verbs.push(request.verb)
       entry.grants.push(...subject.grants.filter(({ binding, rule }) => known.get(binding) !== rule))
     }
@@ -45,6 +40,25 @@ function allowedSubjects({ requests, rbac }: Question): readonly (Match & { read
       isDefault: isComponent(each) && each.grants.every(({ isDefault }) => isDefault),
     }))
     .sort((a, b) => Number(a.isDefault) - Number(b.isDefault))
+}
+
+function scopesOf(
+  byVerb: Match['byVerb'],
+  review: (request: AccessRequest) => AccessReview,
+): readonly AllowedScope[] {
+  const scopes = new Map<string, AllowedScope>()
+  for (const { request, grants } of byVerb) {
+    const bound = new Set(grants.map(({ binding }) => binding.namespace))
+    const namespaces = bound.has('') ? [] : [...bound].sort()
+    const same = scopes.get(namespaces.join())
+    scopes.set(namespaces.join(), {
+      verbs: [...(same?.verbs ?? []), request.verb],
+      namespaces,
+      roles: [...new Set([...(same?.roles ?? []), ...grants.map(({ role }) => role.name)])],
+      review: same?.review ?? review({ ...request, namespace: request.namespace || (namespaces[0] ?? '') }),
+    })
+  }
+  return [...scopes.values()]
 }
 
 /** Explains which RoleBindings count for a cluster-scoped resource. */
@@ -84,12 +98,14 @@ function secretReaderNotes(question: Question, listed: readonly RbacSubject[]): 
 
 export function whoCan(question: Question): WhoCanAnswer {
   const { request, requests, isUnknownResource, rbac, self } = question
-  const subjects = allowedSubjects(question).map(
-    ({ example, ...subject }, index): AllowedSubject => ({
-      ...subject,
-      review: index < maxReviews ? reviewOf(question, identityOfSubject(subject), example, true) : skipped,
-    }),
-  )
+  const subjects = allowedSubjects(question).map(({ byVerb, ...subject }, index): AllowedSubject => {
+    const scopes = scopesOf(byVerb, each =>
+      index < maxReviews ? reviewOf(question, identityOfSubject(subject), each, true) : skipped,
+    )
+    const worst = scopes.find(({ review }) => review.state !== 'allowed') ?? scopes[0]
+    return { ...subject, scopes, review: worst?.review ?? skipped }
+  })
+  const authorizer = authorizerOf(question)
   const own = requests.flatMap(each =>
     self === null || rbac.model.can(self, each.request) ? [] : reviewOf(question, self, each.request, false),
   )
@@ -101,6 +117,7 @@ export function whoCan(question: Question): WhoCanAnswer {
       `Another authorizer disagrees with RBAC: the API server denies ${denied.slice(0, 3).map(rbacLabel).join(', ')}${denied.length > 3 ? ' and others' : ''}.`,
     own.some(({ state }) => state === 'allowed') &&
       `The API server also allows you (${self?.username}), through ${isComplete ? 'another authorizer' : 'a binding that you cannot read or another authorizer'}. Other subjects may be missing too.`,
+    authorizer === 'webhook' && webhookAuthorizerNote,
   ]
   return {
     type: 'whoCan',
@@ -116,6 +133,8 @@ export function whoCan(question: Question): WhoCanAnswer {
     ],
     notes: [...scopeNotes(question), ...secretReaderNotes(question, subjects)],
     isUnknownResource,
-    isReviewing: [...own, ...subjects.map(({ review }) => review)].some(({ state }) => state === 'pending'),
+    isReviewing:
+      authorizer === 'pending' ||
+      [...own, ...subjects.map(({ review }) => review)].some(({ state }) => state === 'pending'),
   }
 }

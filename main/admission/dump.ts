@@ -3,16 +3,11 @@ import { type AppErrorBody, notInDump } from '../../shared/errors/index.ts'
 import { itemsOf, type Known, type KubeObject, type ResourceInfo, textAt } from '../../shared/kube/index.ts'
 import type { Sources, Wanted } from '../live/index.ts'
 
-interface DumpState {
-  /** The files are assumed to be the whole cluster. */
-  readonly isComplete?: boolean
-}
-
 /**
  * What a dump tells: that something is in it. That something is not there it tells only of a list
  * that a server gave; manifests, and namespaces that were not dumped, may be part of anything.
  */
-export function sourcesOfDump(sources: Sources, { isComplete }: DumpState = {}): Sources {
+export function sourcesOfDump(sources: Sources, isComplete = false): Sources {
   if (isComplete) return sourcesOfCompleteDump(sources)
   const namespaces = wholeNamespaces(sources.readKind('', 'Namespace', { form: 'metadata' }))
   const names =

@@ -1,5 +1,5 @@
 import { type EngineState, engineResources, readEngines } from '../../shared/admission/engines/index.ts'
-import { gapOf, type Known, noteOf, type SourceNote, type WantedObjects } from '../../shared/kube/index.ts'
+import { type Known, noteOf, type SourceNote, type WantedObjects } from '../../shared/kube/index.ts'
 import type { Sources } from '../live/index.ts'
 import { nameSelector } from '../watch/index.ts'
 
@@ -13,10 +13,8 @@ export function engineSnapshot(sources: Sources): {
       namespace,
       ...(name === '' ? { allowPartial: namespace === '' } : { fieldSelector: nameSelector(name) }),
     })
-  const notes = engineResources(sources.served).map(({ group, kind }): SourceNote => {
-    const known = objects({ group, kind, namespace: '', name: '' })
-    const error = gapOf(known)
-    return error?.kind === 'denied' ? { kind, state: 'unreadable', error } : noteOf(kind, known)
-  })
+  const notes = engineResources(sources.served).map(({ group, kind }) =>
+    noteOf(kind, objects({ group, kind, namespace: '', name: '' })),
+  )
   return { state: readEngines({ served: sources.served, objects }), notes }
 }

@@ -17,8 +17,6 @@ export function snapshotChecks(snapshots: Snapshots): SnapshotChecks {
   return {
     isDump: context => snapshots.has(context),
     sourcesFor: (context, sources) =>
-      snapshots.has(context)
-        ? sourcesOfDump(sources, { isComplete: snapshots.isComplete(context) })
-        : sources,
+      snapshots.has(context) ? sourcesOfDump(sources, snapshots.isComplete(context)) : sources,
   }
 }

@@ -18,6 +18,7 @@ function findingOf(
   id: OptionalFindingId,
   { apiVersion, kind, namespace, name }: NetworkRef,
   evidence: readonly string[],
+  isCertain = true,
 ): Finding {
   const { severity, title, why, fix } = optionalTexts[id]
   const { group, version } = parseApiVersion(apiVersion)
@@ -25,7 +26,7 @@ function findingOf(
   return {
     id,
     key: [id, kind, namespace, name, evidence[0]].join(' '),
-    severity,
+    severity: isCertain ? severity : 'medium',
     title,
     objects: [{ kind, ref: { resource, namespace, name } }],
     evidence,
@@ -52,10 +53,13 @@ async function networkFindings(source: OpenedSource): Promise<IncludedFindings> 
     blocksDns: 'network-blocks-dns',
     servicePort: 'network-service-port',
     blocksWebhook: 'network-blocks-webhook',
+    mayBlockWebhook: 'network-blocks-webhook',
   } as const
   return {
     findings: (result?.problems ?? []).flatMap(({ check, policy, message }) =>
-      check === 'malformed' ? [] : findingOf(source, ids[check], policy, [message]),
+      check === 'malformed'
+        ? []
+        : findingOf(source, ids[check], policy, [message], check !== 'mayBlockWebhook'),
     ),
     sources: [
       ...sources,

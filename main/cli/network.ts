@@ -154,13 +154,14 @@ function answerLines({ verdict, paths }: NetworkAnswer, isIncomplete: boolean): 
       ? 'Incomplete. Policies that were not evaluated may change the results below.'
       : `${verdicts[verdict]}.`,
     ...paths.flatMap(path => [
-      `${peerText(path.from)} -> ${peerText(path.to)}  ${path.verdict === 'partial' ? formatPorts(path.ports) : verdicts[path.verdict]}`,
+      `${peerText(path.from)} -> ${peerText(path.to)}  ${path.verdict === 'partial' && path.ports.length > 0 ? formatPorts(path.ports) : verdicts[path.verdict]}`,
       ...(['egress', 'ingress'] as const).flatMap(direction =>
         path[direction].map(decision => {
           const by = [...decision.policies.map(peerText), decision.field].filter(Boolean).join(' ')
           return `  ${direction.padEnd(7)}  ${formatPorts(decision.ports)}: ${[describeDecision(decision, isIncomplete), by, decision.doubt && `(${decision.doubt})`].filter(Boolean).join(' ')}`
         }),
       ),
+      ...(path.exemption ? [`  ${path.exemption}`] : []),
     ]),
   ]
 }

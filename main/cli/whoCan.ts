@@ -105,6 +105,11 @@ function resolveTarget(
 /** A snapshot does not list them. */
 const commonSubresources = ['status', 'scale', 'log', 'exec', 'attach', 'portforward', 'proxy', 'eviction']
 
+const nodeResources =
+  /^(secrets|configmaps|pods|nodes|services|endpoints|events|leases|serviceaccounts|persistentvolume.*|csi.*|volumeattachments|resource(claims|slices))$/
+const nodeNote =
+  'Nodes are not listed. The Node authorizer gives them access to the objects that their Pods need.'
+
 /** Returns the exit code. */
 async function printWhoCan(
   { engine, entry, ended }: OpenedSource,
@@ -123,7 +128,8 @@ async function printWhoCan(
     )
     return answer === null ? 3 : 2
   }
-  const { request, subjects, warnings, disagreements, notes } = answer
+  const { request, subjects, warnings, disagreements } = answer
+  const notes = [...answer.notes, ...(nodeResources.test(request.resource) ? [nodeNote] : [])]
   const incomplete = [...sourceGaps(sources), ...malformed, ...disagreements]
   for (const reason of incomplete) console.error(oneLine(`incomplete: ${reason}`))
   for (const warning of warnings) console.error(oneLine(`warning: ${warning}`))
@@ -155,8 +161,12 @@ async function printWhoCan(
 }
 
 function subjectLines(subject: AllowedSubject): readonly string[] {
+  const scopes = subject.scopes.map(({ verbs, namespaces }) => {
+    const where = namespaces.length === 0 ? ' cluster-wide' : ` in ${namespaces.join(', ')}`
+    return verbs.join(', ') + (subject.scopes.length > 1 ? where : '')
+  })
   return [
-    `${rbacLabel(subject)}: ${subject.verbs.join(', ')}${subject.review.state === 'denied' ? ' (denied by the API server)' : ''}`,
+    `${rbacLabel(subject)}: ${scopes.join('; ')}${subject.review.state === 'denied' ? ' (denied by the API server)' : ''}`,
     ...subject.grants.map(({ binding, role }) => `  ${rbacLabel(binding)} -> ${rbacLabel(role)}`),
   ]
 }

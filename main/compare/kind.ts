@@ -90,6 +90,8 @@ export class KindRun {
     const { namespaces } = this.#asked
     for (const namespace of namespaces.length === 0 ? [''] : namespaces)
       await this.#readAll(api, namespace, objects, side)
+    const { damage } = api.session.state.get()
+    if (damage) throw new AppError(damage)
     return objects
   }
 

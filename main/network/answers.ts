@@ -17,6 +17,7 @@ import {
   peerId,
   reachOf,
   refOf,
+  sharesNode,
   toPorts,
 } from '../../shared/network/index.ts'
 import { counted } from '../../shared/words/index.ts'
@@ -29,20 +30,26 @@ const invalidPort = 'Enter a port from 1 to 65535, such as 443 or 53/UDP.'
 /** Builds the model once, and returns the function that answers queries about it. */
 export function answering(inputs: NetworkInputs): (query: NetworkQuery) => NetworkResult {
   const model = new NetworkModel(inputs)
-  const matrix = once(() => namespaceMatrix(model))
+  const incomplete = incompleteReasons(model)
+  const isComplete = incomplete.length + inputs.unreadable.length === 0
+  const hasAllPods = inputs.unreadable.every(kind => /(Policy|Service)$/.test(kind))
+  const matrix = once(() => namespaceMatrix(model, isComplete))
   const common = {
     workloads: model.workloads.map(({ ref }) => ref),
     services: model.services.map(refOf),
     policies: model.policies.map(({ ref }) => ref),
-    problems: networkProblems(model, inputs.webhooks),
-    incomplete: incompleteReasons(model),
+    problems: networkProblems(model, inputs.webhooks).filter(
+      ({ check }) => hasAllPods || check !== 'selectsNothing',
+    ),
+    incomplete,
+    isComplete,
   }
   return query => ({
     ...common,
-    ...(query.question && { answer: answer(model, query.question) }),
+    ...(query.question && { answer: answer(model, query.question, isComplete) }),
     ...(query.matrix && { matrix: matrix() }),
-    ...(query.cell && { cell: workloadMatrix(model, query.cell) }),
-    ...(query.peersOf && { peers: peersOf(model, query.peersOf) }),
+    ...(query.cell && { cell: workloadMatrix(model, query.cell, isComplete) }),
+    ...(query.peersOf && { peers: peersOf(model, query.peersOf, isComplete) }),
     ...(query.list && { list: list(model, query.list) }),
   })
 }
@@ -65,6 +72,7 @@ export function incompleteReasons({ policies, unevaluated }: NetworkModel): read
 function answer(
   model: NetworkModel,
   { from, to, port }: NonNullable<NetworkQuery['question']>,
+  isComplete: boolean,
 ): NetworkAnswer | string {
   const ports = parsePorts(port)
   if (ports === null) return invalidPort
@@ -73,27 +81,40 @@ function answer(
   if (typeof targets === 'string') return targets
   if ([...sources, ...targets].every(({ peer }) => peer.ref === null))
     return 'Network policies apply only if one end is a workload.'
-  return explain(model, sources, targets)
+  const found = explain(model, sources, targets)
+  if (isComplete) return found
+  return { verdict: 'unknown', paths: found.paths.map(path => ({ ...path, verdict: 'unknown', ports: [] })) }
 }
 
-function workloadMatrix(model: NetworkModel, cell: NonNullable<NetworkQuery['cell']>): WorkloadMatrix {
+function workloadMatrix(
+  model: NetworkModel,
+  cell: NonNullable<NetworkQuery['cell']>,
+  isComplete: boolean,
+): WorkloadMatrix {
   const [sources = [], targets = []] = [cell.from, cell.to].map((namespace): readonly Peer[] =>
     namespace === ''
       ? externalPeers(model)
       : model.workloads.filter(({ ref }) => ref.namespace === namespace),
   )
+  const outcomes: WorkloadMatrix['outcomes'][number][] = [
+    { reach: 'unknown', ports: '' },
+    { reach: 'some', ports: 'Only on the same node' },
+    { reach: 'some', ports: 'Only from each Pod to itself' },
+    { reach: 'all', ports: '' },
+  ]
   const indexes = new Map<ReturnType<NetworkModel['connection']>, number>()
   const cells = sources.map(source =>
     targets.map(target => {
+      if (!isComplete) return 0
+      if (source === target && source.ref?.kind === 'Pod') return 3
       const outcome = model.connection(source, target)
-      if (!indexes.has(outcome)) indexes.set(outcome, indexes.size)
-      return indexes.get(outcome) ?? 0
+      const index = indexes.get(outcome) ?? outcomes.length
+      indexes.set(outcome, index)
+      outcomes[index] ??= { reach: reachOf(outcome), ports: formatPorts(toPorts(outcome.allowed)) }
+      if (outcomes[index].reach !== 'none') return index
+      return source === target ? 2 : sharesNode(source, target) ? 1 : index
     }),
   )
-  const outcomes = [...indexes.keys()].map(outcome => ({
-    reach: reachOf(outcome),
-    ports: formatPorts(toPorts(outcome.allowed)),
-  }))
   return { from: sources.map(peerId), to: targets.map(peerId), cells, outcomes }
 }
 

@@ -1,20 +1,22 @@
 /** Watches what reachability depends on. Of Pods and workloads, only a few facts are kept. */
 import { LRUCache } from 'lru-cache'
+import { isNotInDump } from '../../shared/errors/index.ts'
+import { isBuiltInGroup, type KindName } from '../../shared/kinds/index.ts'
 import {
   isEqual,
   itemsOf,
   type KubeObject,
   listAt,
-  noteOf,
   numberAt,
   type SourceNote,
+  strictNote,
   textAt,
 } from '../../shared/kube/index.ts'
 import {
+  isUnevaluatedKind,
   type NetworkInput,
   policyKinds,
   refId,
-  unevaluatedKinds,
   type WebhookService,
   type WorkloadFacts,
   workloadFacts,
@@ -23,6 +25,8 @@ import { FollowedKind, type FollowSetup, factStores, type Sources } from '../liv
 
 export interface NetworkInputs extends NetworkInput {
   readonly webhooks: readonly WebhookService[]
+  /** The kinds that could not be fully read. */
+  readonly unreadable: readonly string[]
 }
 
 const workloadKinds = Object.entries({
@@ -35,12 +39,15 @@ const workloadKinds = Object.entries({
 const lastOfOwner = new LRUCache<string, WorkloadFacts>({ max: 5000 })
 
 function sharing(facts: WorkloadFacts): WorkloadFacts {
-  if (facts.owner === null) return facts
+  if (facts.owner === null || facts.ref.kind !== 'Pod') return facts
   const key = refId(facts.owner)
   const last = lastOfOwner.get(key)
-  const { addresses } = facts.pod
-  if (last !== undefined && isEqual([facts.owner, facts.pod], [last.owner, { ...last.pod, addresses }]))
-    return { ref: facts.ref, owner: last.owner, pod: { ...last.pod, addresses } }
+  const { addresses, nodes } = facts.pod
+  if (
+    last !== undefined &&
+    isEqual([facts.owner, facts.pod], [last.owner, { ...last.pod, addresses, nodes }])
+  )
+    return { ref: facts.ref, owner: last.owner, pod: { ...last.pod, addresses, nodes } }
   lastOfOwner.set(key, facts)
   return facts
 }
@@ -57,16 +64,9 @@ export class NetworkReader {
   /** `inputs` is null while anything is loading. */
   read(sources: Sources): { readonly notes: readonly SourceNote[]; readonly inputs: NetworkInputs | null } {
     const notes: SourceNote[] = []
-    const read = (
-      { group, kind }: (typeof policyKinds)[number],
-      form: 'objects' | 'metadata',
-    ): readonly KubeObject[] => {
+    const read = ({ group, kind }: KindName, form: 'objects' | 'metadata'): readonly KubeObject[] => {
       const known = sources.readKind(group, kind, { form, allowPartial: true })
-      const note = noteOf(kind, known)
-      // Some namespaces, or some manifests of a kind, are not all of them.
-      const partial = known.state === 'known' ? known.partial : undefined
-      if (known.state !== 'notServed')
-        notes.push(partial === undefined ? note : { kind, state: 'unreadable', error: partial })
+      if (known.state !== 'notServed') notes.push(strictNote(kind, known))
       return itemsOf(known).map(({ metadata: { name, namespace = '', labels = {} }, spec, apiVersion }) => ({
         apiVersion: form === 'objects' ? apiVersion : `${group}/v1`.replace(/^\//, ''),
         kind,
@@ -74,6 +74,12 @@ export class NetworkReader {
         spec,
       }))
     }
+    const { resources, failedGroups } = sources.served
+    const unevaluatedKinds = resources.filter(info => info.preferred && isUnevaluatedKind(info))
+    // An unavailable API may serve network policies, as Calico's does.
+    for (const group of failedGroups)
+      if (!isBuiltInGroup(group) && !group.includes('metrics.'))
+        notes.push(strictNote(group, sources.readKind(group, '')))
     const objects = [
       ...[...policyKinds, { group: '', kind: 'Service' }].flatMap(kind => read(kind, 'objects')),
       ...[...unevaluatedKinds, { group: '', kind: 'Namespace' }].flatMap(kind => read(kind, 'metadata')),
@@ -83,8 +89,9 @@ export class NetworkReader {
       const { kind, state, since, error } = followed.source()
       if (followed.isFallbackLoading) notes.push({ kind, state: 'loading' })
       else if (state === 'stale') notes.push({ kind, state, since })
-      // A missing owner only changes the name under which its Pods are listed.
-      else if (error !== null && kind === 'Pod') notes.push({ kind, state: 'unreadable', error })
+      // Snapshots rarely include every workload kind.
+      else if (error !== null && (kind === 'Pod' || !isNotInDump(error)))
+        notes.push({ kind, state: 'unreadable', error })
       else if (state === 'loading') notes.push({ kind, state })
     }
     const configurations = ['Validating', 'Mutating'].map(type =>
@@ -93,7 +100,9 @@ export class NetworkReader {
     const isLoading = [...notes, ...configurations].some(({ state }) => state === 'loading')
     if (isLoading) return { notes, inputs: null }
     const webhooks = configurations.flatMap(itemsOf).flatMap(webhookServices)
-    return { notes, inputs: { objects, webhooks, workloads: this.#workloads.flatMap(({ facts }) => facts) } }
+    const workloads = this.#workloads.flatMap(({ facts }) => facts)
+    const unreadable = notes.filter(({ state }) => state === 'unreadable').map(({ kind }) => kind)
+    return { notes, inputs: { objects, webhooks, workloads, unreadable } }
   }
 
   close(): void {

@@ -12,7 +12,7 @@ import {
 import { counted } from '../../shared/words/index.ts'
 
 /** The allowed peers of a workload, or of the workloads that a policy selects. */
-export function peersOf(model: NetworkModel, id: string): NetworkPeers | string {
+export function peersOf(model: NetworkModel, id: string, isComplete: boolean): NetworkPeers | string {
   const policy = model.policies.find(({ ref }) => refId(ref) === id)
   const found = policy === undefined ? findTargets(model, id) : []
   if (typeof found === 'string') return found
@@ -31,7 +31,7 @@ export function peersOf(model: NetworkModel, id: string): NetworkPeers | string 
     for (const link of links) {
       const key = JSON.stringify([
         formatPorts(link.ports.length === 0 ? link.uncertain : link.ports),
-        link.uncertain.length > 0,
+        !isComplete || link.uncertain.length > 0,
       ])
       byPorts.set(key, (byPorts.get(key) ?? new Set<string>()).add(idOf(link[end])))
     }

@@ -4,7 +4,7 @@ import { type ContextId, isEqual, type SourceNote } from '../../shared/kube/inde
 import type { OpenContexts } from '../api/index.ts'
 import { liveView, type Sources } from '../live/index.ts'
 import type { Watches } from '../watch/index.ts'
-import { JobWorker, workerUrl } from '../workers/index.ts'
+import { LiveJob, workerUrl } from '../workers/index.ts'
 import type { PlannedChange } from './changes.ts'
 import { type NetworkInputs, NetworkReader } from './inputs.ts'
 
@@ -34,7 +34,7 @@ export function openNetwork<Result>(
   notify: () => void,
 ): OpenState<NetworkRequest, { readonly sources: readonly SourceNote[]; readonly result: Result | null }> {
   const api = contexts.get(context)
-  const worker = new JobWorker<NetworkJob>({
+  const worker = new LiveJob<NetworkJob, Result>({
     url: workerUrl(import.meta.url, 'network-worker'),
     memoryMb: 1024,
     youngMemoryMb: 12,
@@ -43,24 +43,14 @@ export function openNetwork<Result>(
   })
   let changed: () => void = () => undefined
   const reader = new NetworkReader({ api, watches, changed: () => changed() })
-  let [query, isRunning, hasNews] = [first, false, false]
+  let [query, isClosed, hasNews] = [first, false, false]
   let inputs: NetworkInputs | null = null
-  let answered: (NetworkJob & { readonly result: Result }) | null = null
-  let failure: unknown
-  const run = async (): Promise<void> => {
-    if (isRunning || inputs === null || (answered?.inputs === inputs && answered.query === query)) return
-    const job = { inputs, query }
-    isRunning = true
-    try {
-      const result = await worker.run(() =>
-        answered?.inputs === job.inputs ? { ...job, inputs: null } : job,
-      )
-      answered = { ...job, result: result as Result }
-      isRunning = false
-      void run()
-    } catch (error) {
-      failure = error
-    }
+  const run = (): void => {
+    const last = worker.last?.job
+    if (inputs === null || (last?.inputs === inputs && last.query === query)) return
+    void worker.start({ inputs, query }, onDone, { inputs: last?.inputs === inputs ? null : inputs, query })
+  }
+  const onDone = (): void => {
     hasNews = true
     notify()
   }
@@ -74,24 +64,24 @@ export function openNetwork<Result>(
       const read = reader.read(sourcesFor(context, sources))
       // Most Pod updates change nothing that matters here.
       if (read.inputs !== null && !isSame(read.inputs, inputs)) inputs = read.inputs
-      void run()
+      run()
       return read.notes
     },
   })
   let sources: readonly SourceNote[] = []
-  let isClosed = false
   return {
     take() {
-      if (failure !== undefined && !isClosed) throw failure
+      if (isClosed) return undefined
+      run()
       const notes = view.take()
       if (notes === undefined && !hasNews) return undefined
       sources = notes ?? sources
       hasNews = false
-      return { sources, result: answered?.query === query ? answered.result : null }
+      return { sources, result: worker.last?.job.query === query ? worker.last.result : null }
     },
     update(next) {
       query = next
-      void run()
+      run()
     },
     close() {
       isClosed = true
@@ -105,6 +95,6 @@ function isSame(a: NetworkInputs, b: NetworkInputs | null): boolean {
   if (b === null || a.workloads.length !== b.workloads.length) return false
   return (
     a.workloads.every((facts, index) => facts === b.workloads[index] || isEqual(facts, b.workloads[index])) &&
-    isEqual([a.objects, a.webhooks], [b.objects, b.webhooks])
+    isEqual([a.objects, a.webhooks, a.unreadable], [b.objects, b.webhooks, b.unreadable])
   )
 }

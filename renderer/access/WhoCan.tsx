@@ -28,19 +28,22 @@ function someOf(values: readonly string[]): string {
   return unique.slice(0, 2).join(', ') + (unique.length > 2 ? ` +${unique.length - 2}` : '')
 }
 
-function rowOf(subject: AllowedSubject): LocalRow {
-  const { kind, namespace, verbs, grants, review } = subject
+/** One row for each scope. */
+function rowsOf(subject: AllowedSubject): readonly LocalRow[] {
+  const { kind, namespace, scopes } = subject
   const name = namespace === '' ? subject.name : `${namespace}/${subject.name}`
-  const scopes = grants.map(({ binding }) => binding.namespace)
-  const where = scopes.length === 0 || scopes.includes('') ? 'cluster-wide' : someOf(scopes)
-  const roles = someOf(grants.map(({ role }) => role.name)) || 'built in'
-  return {
-    key: subjectKey(subject),
-    namespace: '',
-    name,
-    cells: [name, kind, verbs.join(', '), where, reviewLabels[review.state], roles],
-    figures: {},
-  }
+  return scopes.map(({ verbs, namespaces, roles, review }, index) => {
+    const where = someOf(namespaces) || 'cluster-wide'
+    const cells = [
+      name,
+      kind,
+      verbs.join(', '),
+      where,
+      reviewLabels[review.state],
+      someOf(roles) || 'built in',
+    ]
+    return { key: `${index} ${subjectKey(subject)}`, namespace: '', name, cells, figures: {} }
+  })
 }
 
 export function WhoCan({
@@ -66,22 +69,20 @@ export function WhoCan({
     () => subjects.filter(({ isDefault }) => isUnfolded || !isDefault),
     [subjects, isUnfolded],
   )
-  const rows = useMemo(() => shown.map(rowOf), [shown])
+  const rows = useMemo(() => shown.flatMap(rowsOf), [shown])
   const [reveal] = useState(() => ({
     key: rows.toSorted((a, b) => a.name.localeCompare(b.name))[0]?.key ?? '',
   }))
-  const active =
-    shown.find(subject => subjectKey(subject) === activeKey) ??
-    shown.find(subject => subjectKey(subject) === reveal.key) ??
-    shown[0]
+  const subjectOf = (key: string | null): AllowedSubject | undefined =>
+    shown.find(each => subjectKey(each) === key?.replace(/^\d+ /, ''))
+  const active = subjectOf(activeKey) ?? subjectOf(reveal.key) ?? shown[0]
   const allowed = subjects.filter(({ review }) => review.state !== 'denied').length
   const isUncertain = isIncomplete || disagreements.length > 0
   const action = requestText({
     ...request,
     verb: query.verb === readVerbs ? 'read' : query.verb.replaceAll(',', ' or '),
   })
-  const showPermissions = (key: string): void => {
-    const subject = shown.find(each => subjectKey(each) === key)
+  const showPermissions = (subject: AllowedSubject | undefined): void => {
     if (subject !== undefined) change({ tab: 'permissions', subject: subjectId(subject) })
   }
   return (
@@ -117,16 +118,12 @@ export function WhoCan({
             label="Subjects"
             {...{ context, columns, rows, reveal, onActive }}
             firstSort={{ column: 'Name', descending: false }}
-            onOpen={({ key }) => showPermissions(key)}
+            onOpen={({ key }) => showPermissions(subjectOf(key))}
           />
         }
         second={
           active === undefined ? null : (
-            <GrantGraph
-              context={context}
-              subject={active}
-              onOpenSubject={() => showPermissions(subjectKey(active))}
-            />
+            <GrantGraph context={context} subject={active} onOpenSubject={() => showPermissions(active)} />
           )
         }
       />

@@ -33,7 +33,7 @@ export function Answer({ context, answer, isIncomplete }: AnswerProps): ReactNod
   const { title, meaning } = verdicts[verdict]
   const [only] = paths.length === 1 ? paths : []
   const headline =
-    verdict === 'partial' && only !== undefined ? `Allowed only on ${formatPorts(only.ports)}` : title
+    verdict === 'partial' && only?.ports.length ? `Allowed only on ${formatPorts(only.ports)}` : title
   return (
     <>
       <h2 className={styles.verdict}>
@@ -85,13 +85,18 @@ function Path({
                 isRest={path[direction].length > 1 && decision.field === '' && decision.ports.length > 2}
               />
             ))}
+            {(direction === 'ingress' || path.egress.length === 0) && path.exemption}
           </dd>
         </Fragment>
       ))}
       {showsVerdict && (
         <>
           <dt>Result</dt>
-          <dd>{path.verdict === 'partial' ? formatPorts(path.ports) : verdicts[path.verdict].title}</dd>
+          <dd>
+            {path.verdict === 'partial' && path.ports.length > 0
+              ? formatPorts(path.ports)
+              : verdicts[path.verdict].title}
+          </dd>
         </>
       )}
     </dl>

@@ -43,8 +43,7 @@ export function NetworkView({ context, place }: NetworkViewProps): ReactNode {
     })
   if (result === null) return <Pending what="network policies" error={error} />
   const sources = value?.sources ?? []
-  const isIncomplete =
-    error !== null || result.incomplete.length > 0 || sources.some(({ state }) => state !== 'live')
+  const isIncomplete = error !== null || !result.isComplete || sources.some(({ state }) => state !== 'live')
   const tabs = [
     { id: 'matrix', title: 'Matrix' },
     { id: 'peers', title: 'Peers' },

@@ -37,8 +37,19 @@ export interface AccessReview {
   readonly reason: string
 }
 
-export interface AllowedSubject extends SubjectGrants {
+/** Verbs that a subject has in the same namespaces. */
+export interface AllowedScope {
   readonly verbs: readonly string[]
+  /** Empty for cluster-wide. */
+  readonly namespaces: readonly string[]
+  readonly roles: readonly string[]
+  readonly review: AccessReview
+}
+
+export interface AllowedSubject extends SubjectGrants {
+  /** The verbs of all scopes. */
+  readonly verbs: readonly string[]
+  readonly scopes: readonly AllowedScope[]
   /** A Kubernetes component that only default bindings allow. */
   readonly isDefault: boolean
   readonly review: AccessReview
@@ -49,7 +60,7 @@ export interface WhoCanAnswer {
   /** Has the first verb, and a namespace if any of the verbs is authorized in one. */
   readonly request: AccessRequest
   readonly subjects: readonly AllowedSubject[]
-  /** Differences between RBAC and the API server. */
+  /** Why the API server's decisions may differ from RBAC. */
   readonly disagreements: readonly string[]
   /** Reviews that failed, and unknown verbs. */
   readonly warnings: readonly string[]

@@ -62,6 +62,8 @@ export interface NetworkResult {
   readonly problems: readonly NetworkProblem[]
   /** Why the answers may be wrong: malformed policies, and policies that are not evaluated. */
   readonly incomplete: readonly string[]
+  /** False if `incomplete` has a reason or a source is unreadable. Every verdict is then unknown. */
+  readonly isComplete: boolean
   readonly answer?: NetworkAnswer | string
   readonly matrix?: NamespaceMatrix
   readonly cell?: WorkloadMatrix

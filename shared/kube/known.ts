@@ -52,6 +52,12 @@ export function noteOf(kind: string, known: Known): SourceNote {
     : { kind, state: known.state }
 }
 
+/** Like `noteOf`, but every partial list counts as unreadable. */
+export function strictNote(kind: string, known: Known): SourceNote {
+  const error = gapOf(known)
+  return error === null ? noteOf(kind, known) : { kind, state: 'unreadable', error }
+}
+
 /** One sentence for each source that is stale, unreadable or still loading. */
 export function sourceGaps(notes: readonly SourceNote[]): readonly string[] {
   const gaps = notes.filter(({ state }) => state !== 'live')

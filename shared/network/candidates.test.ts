@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../kube/index.ts'
 import { candidateTargets } from './candidates.ts'
-import { externalPeers, NetworkModel, namespaceMatrix, reachOf, workloadFacts } from './index.ts'
+import { externalPeers, NetworkModel, namespaceMatrix, reachOf, sharesNode, workloadFacts } from './index.ts'
 
 const range = (length: number): readonly number[] => Array.from({ length }, (_, index) => index)
 const app = (index: number) => ({ matchLabels: { app: `app${index}` } })
@@ -100,8 +100,10 @@ it('counts the same pairs as evaluating every pair, for random policies', () => 
         const counts = { all: 0, some: 0, none: 0, unknown: 0 }
         for (const source of sources)
           for (const target of targets)
-            if (source.ref !== null || target.ref !== null)
-              counts[reachOf(model.connection(source, target))]++
+            if (source.ref !== null || target.ref !== null) {
+              const reach = reachOf(model.connection(source, target))
+              counts[reach === 'none' && sharesNode(source, target) ? 'some' : reach]++
+            }
         return counts
       }),
     )

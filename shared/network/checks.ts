@@ -2,14 +2,20 @@
 import { at, listAt, textAt } from '../kube/index.ts'
 import { portsOf } from './decide.ts'
 import type { NetworkModel } from './model.ts'
-import type { NetworkPolicy } from './policies.ts'
+import type { NetworkPolicy, PeerSelector } from './policies.ts'
 import { formatPorts, portRange, toPorts } from './ports.ts'
-import { serviceTargets, type Target } from './question.ts'
+import { isHeadless, serviceTargets, type Target } from './question.ts'
 import { overlaps, type Ranges } from './ranges.ts'
 import { type NetworkRef, refId } from './refs.ts'
 
 export interface NetworkProblem {
-  readonly check: 'malformed' | 'selectsNothing' | 'blocksDns' | 'blocksWebhook' | 'servicePort'
+  readonly check:
+    | 'malformed'
+    | 'selectsNothing'
+    | 'blocksDns'
+    | 'blocksWebhook'
+    | 'mayBlockWebhook'
+    | 'servicePort'
   readonly policy: NetworkRef
   readonly message: string
   readonly workloads: readonly NetworkRef[]
@@ -72,16 +78,15 @@ export function networkProblems(
       name,
       portRange('TCP', port, port) ?? [],
     )) {
-      // The API server's address is unknown, so a rule for the port counts whatever its peers are.
       const policies = model.selecting('ingress', endpoint)
-      if (allowsPort(policies, endpoint, ports) || endpoint.pod?.isHostNetwork === true) continue
+      const peers = allowedPeers(policies, endpoint, ports)
+      if (endpoint.pod?.isHostNetwork || peers.some(each => mayBeApiServer(model, each))) continue
+      const message =
+        peers.length === 0
+          ? `The policy isolates the Pods of webhook ${webhook}, and no rule allows their port.`
+          : `The policy allows only Pods to reach webhook ${webhook}. The API server usually connects from a node or an external address.`
       for (const { ref } of policies.filter(({ tier }) => tier === 'namespace'))
-        add(
-          'blocksWebhook',
-          ref,
-          `The policy isolates the Pods of webhook ${webhook}, and no rule allows their port.`,
-          peer.ref,
-        )
+        add(peers.length === 0 ? 'blocksWebhook' : 'mayBlockWebhook', ref, message, peer.ref)
     }
   for (const { policy, message, workload } of servicePortRules(model))
     add('servicePort', policy, message, workload)
@@ -98,12 +103,12 @@ function* servicePortRules(model: NetworkModel): Generator<{
   for (const service of model.services.filter(({ metadata }) => withPolicies.has(metadata.namespace ?? '')))
     for (const entry of listAt(service, 'spec', 'ports')) {
       const port = at(entry, 'port')
-      if ((at(entry, 'targetPort') ?? port) === port) continue
+      if ((at(entry, 'targetPort') ?? port) === port || isHeadless(service)) continue
       const exposed = portRange(textAt(entry, 'protocol') || 'TCP', port, port) ?? []
       const targets = serviceTargets(model, service, exposed)
       for (const { peer, endpoint, ports } of typeof targets === 'string' ? [] : targets) {
         const policies = model.selecting('ingress', endpoint)
-        if (allowsPort(policies, endpoint, ports)) continue
+        if (allowedPeers(policies, endpoint, ports).length > 0) continue
         for (const { ref, rules } of policies.filter(({ tier }) => tier === 'namespace'))
           for (const rule of rules.ingress?.filter(each => overlaps(each.ports, exposed)) ?? [])
             yield {
@@ -115,11 +120,23 @@ function* servicePortRules(model: NetworkModel): Generator<{
     }
 }
 
-/** Whether an ingress rule allows one of the ports, whatever its peers are. */
-function allowsPort(policies: readonly NetworkPolicy[], { pod }: Target['endpoint'], ports: Ranges): boolean {
-  return policies.some(({ rules }) =>
-    rules.ingress?.some(rule => rule.action === 'allow' && overlaps(portsOf(rule, pod), ports)),
-  )
+/** The peers of the ingress rules that allow one of the ports. */
+function allowedPeers(
+  policies: readonly NetworkPolicy[],
+  { pod }: Target['endpoint'],
+  ports: Ranges,
+): readonly PeerSelector[] {
+  return policies
+    .flatMap(({ rules }) => rules.ingress ?? [])
+    .flatMap(rule => (rule.action === 'allow' && overlaps(portsOf(rule, pod), ports) ? rule.peers : []))
+}
+
+/** The API server's address is unknown. It may use a tunnel Pod, and OpenShift has a label for the host network. */
+function mayBeApiServer(model: NetworkModel, selector: PeerSelector): boolean {
+  if (selector.type !== 'pods' || selector.namespaces.some(({ key }) => key.endsWith('/host-network')))
+    return true
+  const names = model.select(selector, 'namespace').map(({ peer }) => peer.ref.name)
+  return names.some(name => /^(kube-apiserver|konnectivity|vpn-shoot)/.test(name))
 }
 
 const dnsPort: Ranges = portRange('UDP', 53, 53) ?? []

@@ -2,6 +2,7 @@
 import { toCidrs } from './addresses.ts'
 import { ascending, candidateTargets } from './candidates.ts'
 import type { Outcome } from './decide.ts'
+import { onSameNode } from './matching.ts'
 import { cached, type NetworkModel, type Peer, type Workload } from './model.ts'
 import { allPorts, type Ports, toPorts } from './ports.ts'
 import { covers, intersect, type Ranges, subtract, union } from './ranges.ts'
@@ -97,6 +98,11 @@ export function reachOf({ allowed, uncertain }: Outcome): Reach {
   return covers(certain, allPorts) ? 'all' : 'some'
 }
 
+/** Whether some Pods of `from` are on the host network of a node that runs Pods of `to`. */
+export function sharesNode(from: Peer, to: Peer): boolean {
+  return from.endpoints.some(source => to.endpoints.some(target => onSameNode(source, target) !== 'none'))
+}
+
 export interface NamespaceMatrix {
   /** Sorted. The last entry is empty and stands for external addresses. */
   readonly namespaces: readonly string[]
@@ -104,7 +110,8 @@ export interface NamespaceMatrix {
   readonly cells: readonly (readonly Readonly<Record<Reach, number>>[])[]
 }
 
-export function namespaceMatrix(model: NetworkModel): NamespaceMatrix {
+/** Unless `isComplete`, every pair is unknown. */
+export function namespaceMatrix(model: NetworkModel, isComplete = true): NamespaceMatrix {
   const groups = new Map<string, Peer[]>()
   for (const workload of model.workloads) cached(groups, workload.ref.namespace, () => []).push(workload)
   const namespaces = [...[...groups.keys()].sort(), '']
@@ -119,6 +126,7 @@ export function namespaceMatrix(model: NetworkModel): NamespaceMatrix {
       const none = isExternal && group[0]?.ref === null ? 0 : sources.length * group.length
       return { all: 0, some: 0, none, unknown: 0 }
     })
+    if (!isComplete) return cells.map(cell => ({ ...cell, none: 0, unknown: cell.none }))
     for (const source of sources)
       for (const position of candidates(source)) {
         const target = targets[position]
@@ -126,7 +134,8 @@ export function namespaceMatrix(model: NetworkModel): NamespaceMatrix {
         if (target === undefined || counts === undefined || (isExternal && target.peer.ref === null)) continue
         const outcome = model.connection(source, target.peer)
         counts.none--
-        counts[reaches.get(outcome) ?? cached(reaches, outcome, () => reachOf(outcome))]++
+        const reach = reaches.get(outcome) ?? cached(reaches, outcome, () => reachOf(outcome))
+        counts[reach === 'none' && sharesNode(source, target.peer) ? 'some' : reach]++
       }
     return cells
   }

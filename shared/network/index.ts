@@ -4,11 +4,11 @@ export * from './checks.ts'
 export * from './connections.ts'
 export {
   isNetworkPolicy,
+  isUnevaluatedKind,
   type NetworkInput,
   NetworkModel,
   type Peer,
   policyKinds,
-  unevaluatedKinds,
   type Workload,
 } from './model.ts'
 export { formatPorts, type Ports, parsePorts, portRange, toPorts } from './ports.ts'

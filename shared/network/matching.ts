@@ -1,7 +1,7 @@
 import { type Labels, matchesLabels } from '../kube/index.ts'
-import { privateAddresses } from './addresses.ts'
+import { allIpv4, allIpv6, privateAddresses } from './addresses.ts'
 import type { NetworkRule, PeerSelector, Tier } from './policies.ts'
-import { covers, overlaps, type Ranges } from './ranges.ts'
+import { covers, intersect, overlaps, type Ranges } from './ranges.ts'
 import type { PodFacts } from './workloads.ts'
 
 /** One end of a connection: Pods that no policy tells apart, or addresses outside the cluster. */
@@ -66,6 +66,16 @@ export function matchPeer(selector: PeerSelector, tier: Tier, endpoint: Endpoint
       if (pod !== null && tier === 'namespace') return podInBlock
       return covers(selector.addresses, addresses) ? yes : someAddresses
   }
+}
+
+/** Ingress from a Pod's own node is always allowed. Tells for how many pairs of Pods the source is that node. */
+export function onSameNode(source: Endpoint, { pod }: Endpoint): 'all' | 'some' | 'none' {
+  if (source.pod?.isHostNetwork === false || pod === null || pod.isHostNetwork) return 'none'
+  const from = source.pod?.nodes ?? source.addresses
+  if (source.pod !== null && (from.length === 0 || pod.nodes.length === 0)) return 'some'
+  if (!covers(pod.nodes, from)) return source.pod !== null && overlaps(pod.nodes, from) ? 'some' : 'none'
+  const families = [allIpv4, allIpv6].map(family => intersect(pod.nodes, family))
+  return families.every(each => (each.at(-1) ?? 0n) - (each[0] ?? 0n) <= 1n) ? 'all' : 'some'
 }
 
 /** A rule matches if any of its peers does. */

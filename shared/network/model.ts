@@ -1,3 +1,4 @@
+import { type KindName, kindOf } from '../kinds/index.ts'
 import { at, type KubeObject, type Labels, parseApiVersion, textsAt } from '../kube/index.ts'
 import { allIpv4, allIpv6 } from './addresses.ts'
 import { type AppliedPolicy, decide, type Outcome, possibleSteps, type Step } from './decide.ts'
@@ -24,18 +25,16 @@ export const policyKinds = [
   })),
 ]
 
-/** Kinds that affect reachability and are not evaluated: plugin policies and additional networks. */
-export const unevaluatedKinds = Object.entries({
-  'cilium.io': ['CiliumNetworkPolicy', 'CiliumClusterwideNetworkPolicy'],
-  'crd.projectcalico.org': ['NetworkPolicy', 'GlobalNetworkPolicy'],
-  'projectcalico.org': ['NetworkPolicy', 'GlobalNetworkPolicy'],
-  'crd.antrea.io': ['NetworkPolicy', 'ClusterNetworkPolicy'],
-  'k8s.cni.cncf.io': ['NetworkAttachmentDefinition', 'MultiNetworkPolicy'],
-  'k8s.ovn.org': ['UserDefinedNetwork', 'ClusterUserDefinedNetwork'],
-}).flatMap(([group, kinds]) => kinds.map(kind => ({ group, kind })))
+const networkKindName =
+  /(net|network|egress|ingress|fqdn|securitygroup)policy$|gress\w*firewall$|networkattachmentdefinition|userdefinednetwork/i
+
+/** Whether a kind looks like a plugin's network policy or an additional network. These are not evaluated. */
+export function isUnevaluatedKind({ group, kind }: KindName): boolean {
+  return networkKindName.test(kind) && !policyKinds.some(each => each.group === group && each.kind === kind)
+}
 
 export interface NetworkInput {
-  /** Namespaces, Services, and objects of `policyKinds` and `unevaluatedKinds`. Others are ignored. */
+  /** Namespaces, Services, and objects of `policyKinds` and unevaluated kinds. Others are ignored. */
   readonly objects: readonly KubeObject[]
   readonly workloads: readonly WorkloadFacts[]
 }
@@ -71,10 +70,7 @@ interface Subject {
 
 const open: Outcome = { allowed: allPorts, uncertain: [] }
 
-const isOf = (
-  kinds: readonly { readonly group: string; readonly kind: string }[],
-  object: KubeObject,
-): boolean =>
+const isOf = (kinds: readonly KindName[], object: KubeObject): boolean =>
   kinds.some(({ group, kind }) => kind === object.kind && group === parseApiVersion(object.apiVersion).group)
 
 export const isNetworkPolicy = (object: KubeObject): boolean => isOf(policyKinds, object)
@@ -110,7 +106,7 @@ export class NetworkModel {
       .map(readNetworkPolicy)
       .sort((a, b) => a.priority - b.priority || (a.ref.name < b.ref.name ? -1 : 1))
     this.services = objects.filter(object => isOf([{ group: '', kind: 'Service' }], object))
-    this.unevaluated = objects.filter(object => isOf(unevaluatedKinds, object)).map(refOf)
+    this.unevaluated = objects.filter(object => isUnevaluatedKind(kindOf(object))).map(refOf)
     const selectors = this.policies.flatMap(({ subject, rules }) => [
       subject,
       ...[...(rules.ingress ?? []), ...(rules.egress ?? [])].flatMap(({ peers }) => peers),
@@ -192,8 +188,13 @@ export class NetworkModel {
       .filter(({ rule }) => !catchAll.includes(rule))
       .flatMap(({ rule, tier }) => rule.peers.map(peer => this.#index.matching(peer, tier)))
     if (found.some(({ length }) => length > this.#workloadOf.size / 2)) return null
-    // A selector for every Pod does not certainly match those on the host network.
-    return [...new Set([...found.flat(), ...(catchAll.length > 0 ? this.#onHostNetwork : [])])]
+    // Selectors do not certainly match Pods on the host network, and these reach the Pods of their node.
+    return [
+      ...new Set([
+        ...found.flat(),
+        ...(catchAll.length > 0 || direction === 'ingress' ? this.#onHostNetwork : []),
+      ]),
+    ]
   }
 
   /** External addresses, split so that every rule treats all addresses of a part alike. */

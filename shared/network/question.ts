@@ -3,7 +3,7 @@ import { at, type KubeObject, type LabelSelector, listAt, stringOf, textAt, text
 import { parseBlock, toCidrs } from './addresses.ts'
 import type { PeerRef } from './connections.ts'
 import type { Step } from './decide.ts'
-import type { Endpoint } from './matching.ts'
+import { type Endpoint, onSameNode } from './matching.ts'
 import type { NetworkModel, Peer } from './model.ts'
 import type { Action, Direction } from './policies.ts'
 import { allPorts, type Ports, portRange, toPorts } from './ports.ts'
@@ -16,6 +16,8 @@ export interface Target {
   readonly peer: Peer
   readonly endpoint: Endpoint
   readonly ports: Ranges
+  /** Reached through a Service's cluster IP. */
+  readonly isProxied?: boolean
 }
 
 /** A rule, or isolation by `policies` if `field` is empty, or the default if there are no policies. */
@@ -38,6 +40,8 @@ export interface NetworkPath extends Readonly<Record<Direction, readonly Decisio
   readonly verdict: NetworkVerdict
   /** The ports that are certainly allowed. */
   readonly ports: Ports
+  /** Set if some or all of the traffic is allowed whatever the policies say. */
+  readonly exemption?: string
 }
 
 export interface NetworkAnswer {
@@ -63,7 +67,7 @@ export function findTargets(
   const service = model.services.find(
     each => isNamed(refOf(each)) || (isSingle && overlaps(addresses, clusterAddresses(each))),
   )
-  if (service !== undefined) return serviceTargets(model, service, ports)
+  if (service !== undefined) return serviceTargets(model, service, ports, !isHeadless(service))
   const workloads = all(model.workloads).filter(({ peer, endpoint }) =>
     addresses === null
       ? peer.ref !== null && isNamed(peer.ref)
@@ -91,12 +95,18 @@ function fullName(model: NetworkModel, text: string): string {
   return (only === undefined || others.length > 0 ? text : refId(only)).toLowerCase()
 }
 
+/** Clients of a headless Service connect directly to its Pods, so no port is translated. */
+export const isHeadless = (service: KubeObject): boolean => at(service, 'spec', 'clusterIP') === 'None'
+
 export function serviceTargets(
   model: NetworkModel,
   service: KubeObject,
   asked: Ranges,
+  isProxied = true,
 ): readonly Target[] | string {
   const { namespace, name } = refOf(service)
+  if (at(service, 'spec', 'type') === 'ExternalName')
+    return `Service ${namespace}/${name} is a DNS alias. Ask about the address of its external name.`
   const selector = Object.entries(textsAt(service, 'spec', 'selector') ?? {})
   if (selector.length === 0)
     return `Service ${namespace}/${name} has no selector. Ask about the address of its backend.`
@@ -105,12 +115,14 @@ export function serviceTargets(
   const entries = listAt(service, 'spec', 'ports').filter(entry =>
     overlaps(asked, numbered(entry, at(entry, 'port'))),
   )
-  if (entries.length === 0) return `Service ${namespace}/${name} does not expose that port.`
+  if (isProxied && entries.length === 0) return `Service ${namespace}/${name} does not expose that port.`
   const equalTo = (labels: readonly (readonly [string, string])[]): LabelSelector =>
     labels.map(([key, value]) => ({ key, operator: 'in', values: [value] }))
   const namespaces = equalTo([['kubernetes.io/metadata.name', namespace]])
   const selected = model.select({ type: 'pods', namespaces, pods: equalTo(selector) }, 'namespace')
-  const targets = selected.flatMap(({ peer, endpoint }) => {
+  const targets = selected.flatMap(({ peer, endpoint }): Target | [] => {
+    if (endpoint.pod?.isFinished) return []
+    if (!isProxied) return { peer, endpoint, ports: asked }
     const ports = unionAll(
       entries.map(entry => {
         const target = at(entry, 'targetPort') || at(entry, 'port')
@@ -122,7 +134,7 @@ export function serviceTargets(
         )
       }),
     )
-    return ports.length === 0 ? [] : { peer, endpoint, ports }
+    return ports.length === 0 ? [] : { peer, endpoint, ports, isProxied }
   })
   return targets.length > 0
     ? targets
@@ -136,10 +148,12 @@ export function explain(
 ): NetworkAnswer {
   const paths = sources.flatMap(source =>
     targets.map((target): NetworkPath => {
-      const { allowed, uncertain } = model.between(source.endpoint, target.endpoint)
+      const ends = [source.endpoint, target.endpoint] as const
+      const { allowed, uncertain } =
+        onSameNode(...ends) === 'all' ? model.outcome('egress', ...ends) : model.between(...ends)
       const certain = intersect(target.ports, subtract(allowed, uncertain))
       const isUncertain = overlaps(uncertain, target.ports)
-      return {
+      return withExemption(model, source, target, {
         from: peerRef(source),
         to: peerRef(target),
         verdict: covers(certain, target.ports)
@@ -152,12 +166,25 @@ export function explain(
         ports: toPorts(certain),
         egress: decisions(model.steps('egress', source.endpoint, target.endpoint), target.ports),
         ingress: decisions(model.steps('ingress', target.endpoint, source.endpoint), target.ports),
-      }
+      })
     }),
   )
   const verdicts = new Set(paths.map(({ verdict }) => verdict))
   const [only = 'unknown'] = verdicts
   return { verdict: verdicts.size <= 1 ? only : verdicts.has('unknown') ? 'unknown' : 'partial', paths }
+}
+
+function withExemption(model: NetworkModel, source: Target, target: Target, path: NetworkPath): NetworkPath {
+  const isSelf = source.endpoint === target.endpoint && !target.isProxied
+  const onNode = onSameNode(source.endpoint, target.endpoint)
+  if (!isSelf && (onNode === 'none' || model.selecting('ingress', target.endpoint).length === 0)) return path
+  const exemption = isSelf
+    ? 'A Pod can always reach itself.'
+    : 'A Pod always accepts traffic from its own node.'
+  if (isSelf && source.peer.ref?.kind === 'Pod')
+    return { ...path, exemption, verdict: 'allowed', ports: toPorts(target.ports), egress: [], ingress: [] }
+  if (onNode === 'all') return { ...path, exemption, ingress: [] }
+  return { ...path, exemption, verdict: path.verdict === 'denied' ? 'partial' : path.verdict }
 }
 
 /** The words that precede a decision's policies, such as `allowed by`. */

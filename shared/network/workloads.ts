@@ -1,5 +1,5 @@
 import { kindInfo, kindOf } from '../kinds/index.ts'
-import { at, type KubeObject, type Labels, listAt, textAt, textsAt } from '../kube/index.ts'
+import { at, type KubeObject, type Labels, listAt, numberAt, textAt, textsAt } from '../kube/index.ts'
 import { parseBlock } from './addresses.ts'
 import { portRange } from './ports.ts'
 import { type Ranges, union, unionAll } from './ranges.ts'
@@ -17,6 +17,9 @@ export interface PodFacts {
   readonly isHostNetwork: boolean
   /** Empty if unknown. */
   readonly addresses: Ranges
+  /** The addresses of the nodes that run the Pods. Empty if unknown. */
+  readonly nodes: Ranges
+  readonly isFinished: boolean
 }
 
 /** What reachability needs from a Pod or a workload. Keep these instead of whole objects. */
@@ -25,6 +28,8 @@ export interface WorkloadFacts {
   readonly owner: NetworkRef | null
   /** The Pod, or the template of a workload. */
   readonly pod: PodFacts
+  /** The labels that distinguish the Pods of a StatefulSet or an indexed Job. */
+  readonly replicaLabels?: readonly Labels[] | undefined
 }
 
 export function workloadFacts(object: KubeObject): WorkloadFacts {
@@ -34,15 +39,22 @@ export function workloadFacts(object: KubeObject): WorkloadFacts {
   )
   const owner = owners.find(each => at(each, 'controller') === true)
   const template = at(object, ...(kindInfo(kindOf(object)).podTemplate ?? []))
-  const isFinished = ref.kind === 'Pod' && ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase'))
+  const isFinished =
+    ['Succeeded', 'Failed'].includes(textAt(template, 'status', 'phase')) ||
+    listAt(object, 'status', 'conditions').some(
+      each => /^(Complete|Failed)$/.test(textAt(each, 'type')) && at(each, 'status') === 'True',
+    )
   const containers = [
     ...listAt(template, 'spec', 'containers'),
     ...listAt(template, 'spec', 'initContainers'),
   ]
-  const addresses = [
-    textAt(template, 'status', 'podIP'),
-    ...listAt(template, 'status', 'podIPs').map(each => textAt(each, 'ip')),
-  ]
+  const addressesAt = (field: string): Ranges =>
+    unionAll(
+      [
+        textAt(template, 'status', field),
+        ...listAt(template, 'status', `${field}s`).map(each => textAt(each, 'ip')),
+      ].map(address => parseBlock(address) ?? []),
+    )
   return {
     ref,
     owner:
@@ -55,13 +67,38 @@ export function workloadFacts(object: KubeObject): WorkloadFacts {
             name: textAt(owner, 'name'),
           },
     pod: {
-      labels: textsAt(template, 'metadata', 'labels') ?? {},
+      labels: { ...controllerLabels(object), ...textsAt(template, 'metadata', 'labels') },
       ports: containers.flatMap(container => listAt(container, 'ports').flatMap(containerPort)),
       isHostNetwork: at(template, 'spec', 'hostNetwork') === true,
       // Another Pod may have the address of a finished Pod.
-      addresses: isFinished ? [] : unionAll(addresses.map(address => parseBlock(address) ?? [])),
+      addresses: isFinished ? [] : addressesAt('podIP'),
+      nodes: addressesAt('hostIP'),
+      isFinished,
     },
+    replicaLabels: replicaLabels(object),
   }
+}
+
+/** The labels that Kubernetes adds to a template. No selector can name a generated value. */
+function controllerLabels({ kind, metadata, spec }: KubeObject): Labels {
+  const generated = '(generated)'
+  if (kind === 'Deployment') return { 'pod-template-hash': generated }
+  if (kind === 'StatefulSet' || kind === 'DaemonSet') return { 'controller-revision-hash': generated }
+  if (!kind.endsWith('Job') || at(spec, 'manualSelector') === true) return {}
+  const name = kind === 'Job' ? metadata.name : generated
+  const legacy = { 'job-name': name, 'controller-uid': generated }
+  return { ...legacy, 'batch.kubernetes.io/job-name': name, 'batch.kubernetes.io/controller-uid': generated }
+}
+
+function replicaLabels({ kind, metadata, spec }: KubeObject): readonly Labels[] | undefined {
+  if (kind !== 'StatefulSet' && at(spec, 'completionMode') !== 'Indexed') return undefined
+  const length = Math.min(100, Math.max(1, numberAt(spec, 'replicas') ?? numberAt(spec, 'completions') ?? 1))
+  return Array.from({ length }, (_, offset): Labels => {
+    const index = String(offset + (numberAt(spec, 'ordinals', 'start') ?? 0))
+    if (kind === 'Job') return { 'batch.kubernetes.io/job-completion-index': index }
+    const name = `${metadata.name}-${index}`
+    return { 'statefulset.kubernetes.io/pod-name': name, 'apps.kubernetes.io/pod-index': index }
+  })
 }
 
 function containerPort(entry: unknown): readonly ContainerPort[] {
@@ -78,7 +115,7 @@ export interface GroupedWorkload {
 }
 
 /**
- * Groups Pods under their topmost known owner. A workload without Pods is represented by its template.
+ * Groups Pods under their topmost known owner. A workload without unfinished Pods is represented by its template.
  * @param labelKeys the label keys that any selector uses
  */
 export function groupWorkloads(
@@ -91,15 +128,23 @@ export function groupWorkloads(
     const group = groups.get(refId(ref)) ?? { ref, pods: new Map<string, PodFacts>() }
     groups.set(refId(ref), group)
     const labels = Object.entries(pod.labels).filter(([key]) => labelKeys.has(key))
-    const key = JSON.stringify([labels.sort(), portsKey(pod), pod.isHostNetwork])
-    group.pods.set(key, { ...pod, addresses: union(pod.addresses, group.pods.get(key)?.addresses ?? []) })
+    const key = JSON.stringify([labels.sort(), portsKey(pod), pod.isHostNetwork, pod.isFinished])
+    const { addresses = [], nodes = [] } = group.pods.get(key) ?? {}
+    group.pods.set(key, {
+      ...pod,
+      addresses: union(pod.addresses, addresses),
+      nodes: union(pod.nodes, nodes),
+    })
   }
-  for (const facts of all) if (facts.ref.kind === 'Pod') add(topOwner(facts, byId), facts.pod)
+  for (const facts of all)
+    if (facts.ref.kind === 'Pod' && !facts.pod.isFinished) add(topOwner(facts, byId), facts.pod)
   const withPods = new Set(groups.keys())
   for (const facts of all) {
     const isTop = facts.owner === null || !byId.has(refId(facts.owner))
     const top = topOwner(facts, byId)
-    if (isTop && !withPods.has(refId(top))) add(top, facts.pod)
+    if (isTop && !withPods.has(refId(top)))
+      for (const own of facts.replicaLabels ?? [{}])
+        add(top, { ...facts.pod, labels: { ...facts.pod.labels, ...own } })
   }
   return [...groups]
     .sort(([a], [b]) => (a < b ? -1 : 1))

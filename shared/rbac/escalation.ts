@@ -1,4 +1,5 @@
 /** Finds the shortest chain of steps by which each subject can become a cluster administrator. */
+import { newestMinor } from '../kube/index.ts'
 import type { AccountUse, EscalationContext } from './escalationRules.ts'
 import { type Escalator, Escalators } from './escalators.ts'
 import { type AccessModel, type Binding, findGrant, type Grant, masters } from './model.ts'
@@ -44,7 +45,14 @@ const everything = accessRequest('*', '*.*')
 const ordered = (bindings: readonly Binding[]): readonly Binding[] =>
   bindings.toSorted((a, b) => Number(a.isDefault) - Number(b.isDefault))
 
-export function escalationPaths(model: AccessModel, uses: AccountUses): readonly EscalationPath[] {
+/** @param minor the Kubernetes version, or null if it is unknown */
+export function escalationPaths(
+  model: AccessModel,
+  uses: AccountUses,
+  minor: number | null = newestMinor,
+): readonly EscalationPath[] {
+  // Before AuthorizePodWebsocketUpgradeCreatePermission (1.35), `get` opens a WebSocket shell.
+  const execVerbs = (minor ?? 0) < 35 ? ['create', 'get'] : ['create']
   const paths: EscalationPath[] = [{ subject: masters, steps: [], isDefault: true }]
   const open = new Set<RbacSubject>()
   for (const subject of candidates(model)) {
@@ -60,7 +68,9 @@ export function escalationPaths(model: AccessModel, uses: AccountUses): readonly
     const facts = { pods: podsOf(target), tokens: tokensOf(target), isAdmin: steps.length === 0 }
     for (const escalator of escalators.toTry(target, facts)) {
       const { subject } = escalator
-      const step = open.has(subject) ? findStep(model, escalator, target, { ...facts, adminRoles }) : null
+      const step = open.has(subject)
+        ? findStep(model, escalator, target, { ...facts, adminRoles, execVerbs })
+        : null
       if (step === null) continue
       open.delete(subject)
       paths.push({

@@ -21,6 +21,8 @@ export interface EscalationContext {
   readonly tokens: readonly AccountUse[]
   /** True if the target is a cluster administrator without further steps. */
   readonly isAdmin: boolean
+  /** The verbs that allow exec and attach. */
+  readonly execVerbs: readonly string[]
 }
 
 /** Each inner list is a set of permissions that is enough on its own. */
@@ -195,10 +197,15 @@ export const escalationRules: readonly EscalationRule[] = [
   {
     id: 'enter-pod',
     summary: 'run commands in a Pod of',
-    uses: { verbs: writes, resources: ['pods', 'pods/exec', 'pods/attach', 'pods/ephemeralcontainers'] },
+    uses: {
+      verbs: ['get', ...writes],
+      resources: ['pods', 'pods/exec', 'pods/attach', 'pods/ephemeralcontainers'],
+    },
     needs: forAccounts(({ namespace }, context) =>
       namesAmong(context.pods, context).flatMap(name => [
-        ...['exec', 'attach'].map(subresource => [request('create', `pods/${subresource}`, namespace, name)]),
+        ...context.execVerbs.flatMap(verb =>
+          ['pods/exec', 'pods/attach'].map(resource => [request(verb, resource, namespace, name)]),
+        ),
         ...['update', 'patch'].flatMap(verb =>
           ['pods/ephemeralcontainers', 'pods'].map(resource => [request(verb, resource, namespace, name)]),
         ),

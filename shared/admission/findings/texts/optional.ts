@@ -47,8 +47,9 @@ export const optionalTexts: Readonly<Record<OptionalFindingId, CheckText>> = {
   'network-blocks-webhook': {
     severity: 'high',
     title: 'Network policy blocks a webhook',
-    means: 'The Pods of an admission webhook are isolated, and no ingress rule allows their port.',
+    means:
+      'The Pods of an admission webhook are isolated, and no ingress rule allows their port. The severity is medium if the rules for the port allow only Pods.',
     why: 'Unless the API server runs on the same node, its calls to the webhook fail.',
-    fix: 'Add an ingress rule for the webhook’s target port.',
+    fix: 'Allow ingress to the webhook’s target port from the API server’s addresses.',
   },
 }

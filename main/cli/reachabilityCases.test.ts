@@ -1,0 +1,67 @@
+/** Access and network answers for the inputs in test/cases. The expected results come from upstream. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { warmCli } from '../../test/support/warmCli.ts'
+import { folderForEachTest } from '../snapshot/reading/underTest.ts'
+
+const runCli = warmCli()
+const folder = folderForEachTest()
+const read = (file: string) => readFileSync(join(import.meta.dirname, '../../test/cases', file), 'utf8')
+
+async function run(command: string, ...documents: string[]) {
+  const snapshot = await folder.write('snapshot.yaml', documents.join('\n---\n'))
+  return runCli([...command.split(' '), '--assume-complete', '--snapshot', snapshot], { home: folder.path })
+}
+
+describe('network', () => {
+  it.each([
+    [
+      'cloud-policy',
+      '--from client --to db --port 5432',
+      3,
+      'does not evaluate ClusterNetworkPolicy (networking.k8s.aws)',
+    ],
+    ['node', '--from agent --to db --port 5432', 0, 'accepts traffic from its own node'],
+  ])('%s %s exits with %i', async (file, flags, exitCode, text) => {
+    const { code, stdout, stderr } = await run(
+      `network ${flags}`,
+      ...['base', file].map(name => read(`engines/network/${name}.yaml`)),
+    )
+    expect([code, stdout + stderr]).toEqual([exitCode, expect.stringContaining(text)])
+  })
+
+  it('reports a policy that admits only Pods to a webhook', async () => {
+    const files = ['policy', 'webhook'].map(name => read(`incidents/network/${name}.yaml`))
+    expect((await run('findings --include network -o json', ...files)).stdout).toContain(
+      'network-blocks-webhook',
+    )
+  })
+})
+
+describe('get on pods/exec', () => {
+  const inVersion = (version: string) => read('engines/access/exec-get.yaml').replace('v1.33.5', version)
+
+  it.each([
+    ['v1.34.1', 1],
+    ['v1.35.0', 0],
+    ['unknown', 1],
+  ])('as an escalation in version %s exits with %i', async (version, code) => {
+    expect((await run('findings --include access --fail-on medium', inVersion(version))).code).toBe(code)
+  })
+
+  it.each([
+    ['v1.33.5', 0],
+    ['v1.35.0', 1],
+  ])('is traced for the version of the Nodes, %s', async (version, exitCode) => {
+    const request = '--operation connect --resource pods --subresource exec --name runner -n ci'
+    const { code, stdout } = await run(`trace ${request} --as bo --as-group support`, inVersion(version))
+    expect([code, stdout]).toEqual([exitCode, expect.not.stringContaining('version is unknown')])
+  })
+})
+
+it('who-can separates verbs that apply in different namespaces', async () => {
+  const { stdout } = await run('who-can get,list,watch secrets -A', read('window/access-merged-verbs.yaml'))
+  expect(stdout).toContain('User mixed: get cluster-wide; list, watch in default')
+  expect(stdout).toContain('Nodes are not listed.')
+})

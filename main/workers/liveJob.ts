@@ -1,0 +1,27 @@
+import { JobWorker } from './jobWorker.ts'
+
+/** Runs the slow part of a live view. Inputs that change while a job runs cause only one more job. */
+export class LiveJob<Job, Result> extends JobWorker<Job> {
+  #last: { readonly job: Job; readonly result: Result } | undefined
+  #isBusy = false
+  #failure: unknown
+
+  /** @throws the error of a failed job */
+  get last(): { readonly job: Job; readonly result: Result } | undefined {
+    if (this.#failure !== undefined) throw this.#failure
+    return this.#last
+  }
+
+  /** Does nothing while a job runs. `message` can omit what the worker already has. */
+  async start(job: Job, onDone: () => void, message: Job = job): Promise<void> {
+    if (this.#isBusy) return
+    this.#isBusy = true
+    try {
+      this.#last = { job, result: (await this.run(() => message)) as Result }
+    } catch (error) {
+      this.#failure = error
+    }
+    this.#isBusy = false
+    onDone()
+  }
+}
