@@ -240,18 +240,12 @@ async function asked(context: string): Promise<readonly string[]> {
 }
 
 describe('what findings read', () => {
-  it('is the configuration alone until they are opened, and no Secret until that is asked for', async () => {
+  it('includes metrics, but no Secret until the user asks', async () => {
     const context = await dump('reads', cluster(authority.issue('DNS:hook.acme.svc').cert))
     await engine.contexts.open(context)
     const openState = (depth: FindingsDepth) =>
       engine.handlers['admission.findings']({ context, depth }, () => undefined)
     const state = openState('configuration')
-    const besides = /secrets|\/metrics|events|\/pods|[?&]limit=/
-    expect((await asked(context)).filter(path => besides.test(path))).toEqual([])
-    await expect
-      .poll(() => state.take())
-      .toMatchObject({ depth: 'configuration', readsSecrets: false, loading: 0 })
-    state.update({ depth: 'whole' })
     await expect
       .poll(() => asked(context))
       .toEqual(expect.arrayContaining(['/metrics', '/api/v1/configmaps?limit=50']))
@@ -264,12 +258,12 @@ describe('what findings read', () => {
     state.close()
     // Remembered for as long as the context is open, and no longer.
     const again = openState('configuration')
-    expect(again.take()?.readsSecrets).toBe(true)
+    await expect.poll(() => again.take()?.readsSecrets).toBe(true)
     again.close()
     await engine.contexts.close(context)
     await engine.contexts.open(context)
     const anew = openState('configuration')
-    expect(anew.take()?.readsSecrets).toBe(false)
+    await expect.poll(() => anew.take()?.readsSecrets).toBe(false)
     anew.close()
   }, 60_000)
 })

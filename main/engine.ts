@@ -287,8 +287,16 @@ function viewHandlers(
   openPort: Forwards['openPort'],
 ) {
   const { log, recorder } = diagnostics
-  const setup = { contexts, watches, clock, ...snapshotChecks(dumps) }
-  const helm = createHelm({ ...setup, isSnapshot: id => dumps.has(id), takenAt: id => dumps.takenAt(id) })
+  const takenAt = (context: ContextId): number | null => dumps.takenAt(context)
+  const setup = { contexts, watches, clock, takenAt, ...snapshotChecks(dumps) }
+  const helm = createHelm({ ...setup, isSnapshot: id => dumps.has(id) })
+  const admission = createAdmission({ ...setup, traces, openPort, opa })
+  const overview = createOverview({
+    ...setup,
+    decode: bundleDecoder(),
+    certificatesOf: context => recorder.certificatesOf(context),
+  })
+  const reports = [overview.failures, admission.failures, helm.failures]
   const usage = createUsage({ contexts, watches, clock, settings })
   return {
     ...resourceHandlers(contexts),
@@ -302,22 +310,15 @@ function viewHandlers(
       onBug: error => log.error('tables', { error: String(error) }),
       numbers: usage.follow,
     }),
-    ...createGraph({ contexts, watches, clock, takenAt: context => dumps.takenAt(context) }),
+    ...createGraph({ ...setup, evidence: { reports, trace: admission.traceStalled } }),
     ...helm.handlers,
     ...createAccess(setup, context => ownNamespace(kubeconfig, context)),
     ...createNetwork(setup),
     ...createSearch({ contexts, clock }),
     ...usage.handlers,
     ...createEvents({ contexts, watches, clock }),
-    ...createAdmission({ ...setup, traces, openPort, opa }),
-    ...createOverview({
-      contexts,
-      watches,
-      clock,
-      decode: bundleDecoder(),
-      certificatesOf: context => recorder.certificatesOf(context),
-      takenAt: context => dumps.takenAt(context),
-    }),
+    ...admission.handlers,
+    ...overview.handlers,
   }
 }
 

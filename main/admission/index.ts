@@ -5,14 +5,20 @@
  */
 
 import type { Clock } from '../../shared/flow/index.ts'
-import type { HandlersOf } from '../../shared/ipc/index.ts'
+import type {
+  FailureReport,
+  HandlersOf,
+  OpenState,
+  StalledRequest,
+  StalledTrace,
+} from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
-import { liveView, type Sources } from '../live/index.ts'
+import { briefView, liveView, mapState, type OpenFor, type Sources, sharedState } from '../live/index.ts'
 import type { Opa } from '../opa/index.ts'
 import type { Watches } from '../watch/index.ts'
 import { auditHandlers, OpenAudits } from './audit/index.ts'
-import { openBackends } from './backends.ts'
+import { readBackends } from './backends.ts'
 import { bundleDecoder } from './bundle.ts'
 import { readCatalog } from './catalog.ts'
 import { causeReader, combineContexts } from './causes/index.ts'
@@ -20,6 +26,7 @@ import { openFindings } from './findings/index.ts'
 import type { OpenPort } from './health/index.ts'
 import { readPolicies } from './policies.ts'
 import { type SnapshotChecks, snapshotChecks } from './snapshotChecks.ts'
+import { traceStalledRequest } from './stalledRequests.ts'
 import { AdmissionWorker, type Traces } from './trace/index.ts'
 import { violationHandlers } from './violations/index.ts'
 import { readBackend, readWebhooks } from './webhooks.ts'
@@ -49,6 +56,12 @@ export interface AdmissionSetup extends SnapshotChecks {
   readonly opa: Pick<Opa, 'evaluate'>
 }
 
+interface Admission {
+  readonly handlers: HandlersOf<'admission' | 'violations'>
+  readonly failures: OpenFor<never, FailureReport>
+  traceStalled(api: ApiClient, request: StalledRequest, notify: () => void): OpenState<never, StalledTrace>
+}
+
 export function createAdmission({
   contexts,
   watches,
@@ -58,7 +71,7 @@ export function createAdmission({
   traces,
   openPort,
   opa,
-}: AdmissionSetup): HandlersOf<'admission' | 'violations'> {
+}: AdmissionSetup): Admission {
   const audits = new OpenAudits()
   const decode = bundleDecoder()
   const mayReadSecrets = new WeakSet<ApiClient>()
@@ -73,7 +86,13 @@ export function createAdmission({
       notify,
       compute: sources => read(sourcesFor(context, sources)),
     })
-  return {
+  const findings = sharedState((api, notify) =>
+    openFindings({
+      ...{ api, watches, clock, thread, notify, decode, mayReadSecrets, mayAskServers, openPort },
+      told: sources => sourcesFor(api.context, sources),
+    }),
+  )
+  const handlers: Admission['handlers'] = {
     ...traces.handlers,
     ...auditHandlers({ contexts, watches, clock, opa, audits, isDump, sourcesFor }),
     ...violationHandlers({ contexts, watches, clock, audits }),
@@ -85,13 +104,12 @@ export function createAdmission({
     'admission.backend': ({ context, backend }, notify) =>
       view(context, notify, sources => readBackend(sources, decode, backend)),
     'admission.backends': ({ context }, notify) =>
-      openBackends({
+      briefView({
         api: contexts.get(context),
         watches,
         clock,
         notify,
-        decode,
-        adapt: sources => sourcesFor(context, sources),
+        compute: sources => readBackends(sourcesFor(context, sources), decode),
       }),
     'admission.causes': ({ contexts: ids, text, namespace }, notify) => {
       const read = causeReader(text, namespace)
@@ -104,21 +122,15 @@ export function createAdmission({
         }),
       )
     },
-    'admission.findings': ({ context, ...wanted }, notify) =>
-      openFindings(
-        {
-          api: contexts.get(context),
-          watches,
-          clock,
-          thread,
-          notify,
-          decode,
-          told: sources => sourcesFor(context, sources),
-          mayReadSecrets,
-          mayAskServers,
-          openPort,
-        },
-        wanted,
-      ),
+    'admission.findings': ({ context, ...wanted }, notify) => {
+      const state = findings(contexts.get(context), notify)
+      state.update(wanted)
+      return mapState(state, ({ view }) => view)
+    },
+  }
+  return {
+    handlers,
+    traceStalled: (...args) => traceStalledRequest(traces, ...args),
+    failures: (api, notify) => mapState(findings(api, notify), ({ report }) => report),
   }
 }

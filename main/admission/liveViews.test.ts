@@ -121,7 +121,7 @@ function harness(resources: readonly ResourceInfo[] = everything) {
   const share = (): never => {
     throw new Error('these views share no stores')
   }
-  const handlers = createAdmission({
+  const { handlers } = createAdmission({
     opa: { evaluate: async () => new Map() },
     contexts,
     watches: Object.assign(watches, { share }),

@@ -12,6 +12,7 @@ import { addGlobalFlags, collect } from './flags.ts'
 import { addGet } from './get.ts'
 import { addHealth } from './health.ts'
 import { addNetwork } from './network.ts'
+import { addProblems } from './problems.ts'
 import { addSearch } from './search.ts'
 import { type ServeCommandOptions, serveCommand } from './serve.ts'
 import { escapeWrites, printError } from './terminal.ts'
@@ -38,6 +39,7 @@ export function createProgram(): Command {
   addServe(program)
   addContexts(program)
   addGet(program, version)
+  addProblems(program, version, withSourceOptions)
   addHealth(program, version, withSourceOptions)
   addTree(program, version, withSourceOptions)
   addSearch(program, version)

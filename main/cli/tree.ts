@@ -2,12 +2,13 @@ import { type Command, Option } from 'commander'
 import { isAppError } from '../../shared/errors/index.ts'
 import type { MapGroup, MapNode, ResourceMap } from '../../shared/ipc/index.ts'
 import { healthLabel } from '../../shared/kinds/index.ts'
-import { apiVersionOf, type ResourceInfo } from '../../shared/kube/index.ts'
+import type { ResourceInfo } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import { findKind } from './kinds.ts'
 import { defaultNamespace } from './namespace.ts'
+import { objectReference } from './objectReference.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { settledValue } from './settled.ts'
 import { parseSelections } from './target.ts'
@@ -105,18 +106,9 @@ function treeJson(
   warnings: readonly string[],
   incomplete: readonly string[],
 ): string {
-  const objectOf = ({ object, kind }: MapNode): object => {
-    const version = object?.ref?.resource ?? api.findKind(object?.group ?? '', kind)
-    return {
-      apiVersion: version ? apiVersionOf(version) : '',
-      kind,
-      namespace: object?.namespace ?? '',
-      name: object?.name ?? '',
-    }
-  }
   const items = nodes.map(node => ({
     id: node.id,
-    object: objectOf(node),
+    object: objectReference(api, node.object ?? { kind: node.kind, namespace: '', name: '', ref: null }),
     health: node.health.state ?? 'none',
     reason: healthLabel(node.health),
     worstBelow: node.below ?? 'none',

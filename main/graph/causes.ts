@@ -1,13 +1,19 @@
 /** Building blocks for the diagnosis rules. */
-import type { Cause, HealthState, LinkedObject } from '../../shared/kinds/index.ts'
+import type { Cause, Effect, HealthState, LinkedObject } from '../../shared/kinds/index.ts'
 import { printLabelSelector } from '../../shared/kube/index.ts'
-import { type Fact, type Link, linkedObject } from './facts.ts'
+import { type Fact, type Link, linkByName, linkedObject } from './facts.ts'
 import type { ClusterReader } from './reader.ts'
 
 export interface Explanation {
   readonly cause: Cause
-  /** The object whose Pods admission rejects, and the ID of the policy, webhook or quota that does so. */
-  readonly block?: { readonly blocked: Fact; readonly blocker: Link }
+  /** Defaults to `failing` for a degraded cause, and to `stuck` otherwise. */
+  readonly effect?: Effect
+  /** The objects between the symptom and the responsible object. */
+  readonly chain?: readonly LinkedObject[]
+  /** The `errorKey` of each failure that would explain this cause. */
+  readonly errorKeys?: readonly string[]
+  /** The ID of the object whose request the responsible object rejects. */
+  readonly blockedId?: string
 }
 
 export interface RuleContext {
@@ -59,8 +65,19 @@ export function unlinked({ kind, namespace, name }: Link): LinkedObject {
   return { kind: kind.kind, group: kind.group, namespace, name, ref: null }
 }
 
-export function missingTarget(from: Fact, link: Link, since = 0): Explanation {
-  if (link.selector !== null)
+export function idOfObject({ kind, ref, group, namespace, name }: LinkedObject): string {
+  return `${ref?.resource.group ?? group ?? ''}/${kind}|${namespace}/${name}`
+}
+
+export function linkOf(
+  { api }: ClusterReader,
+  { kind, ref, group = '', namespace, name }: LinkedObject,
+): Link {
+  return linkByName(api, { group: ref?.resource.group ?? group, kind }, namespace, name)
+}
+
+export function missingTarget(from: Fact | null, link: Link, since = 0): Explanation {
+  if (from !== null && link.selector !== null)
     return explanation('selector', from, {
       title: `${from.kind.kind} ${from.name} selects no Pods`,
       detail: `No Pod or workload in namespace ${from.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels.`,

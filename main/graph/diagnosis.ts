@@ -1,5 +1,6 @@
-import { healthLabel } from '../../shared/kinds/index.ts'
+import { type Cause, healthLabel } from '../../shared/kinds/index.ts'
 import { textAt } from '../../shared/kube/index.ts'
+import { blockedRequest } from './blockedRequests.ts'
 import {
   type Explanation,
   explanation,
@@ -9,36 +10,52 @@ import {
   severityOf,
 } from './causes.ts'
 import { creationCause } from './creationCauses.ts'
-import { claimKind, type Fact, isUnhealthy, type Link, podKind, sliceKind } from './facts.ts'
-import { needsLinks } from './graph.ts'
-import { nodeCause, podCause } from './podCauses.ts'
+import { deletionCause } from './deletionCauses.ts'
+import {
+  byId,
+  claimKind,
+  type Fact,
+  isUnhealthy,
+  type Link,
+  linkedObject,
+  podKind,
+  sliceKind,
+} from './facts.ts'
+import { requiredLinks } from './graph.ts'
+import { podCause } from './podCauses.ts'
 import type { ClusterReader } from './reader.ts'
-import type { Symptom } from './symptoms.ts'
+import { RootCauses } from './rootCauses.ts'
 
-/** A deletion is reported after the first delay, and counts as stuck after the second. */
-const slowDeletionMs = 15_000
-const stuckDeletionMs = 5 * minutes
 const stuckProgressMs = 15 * minutes
 /** Bounds the search below one object. Its other children are still diagnosed by themselves. */
 const maxChildren = 50
+/** Errors of Argo CD and Flux themselves, which the health of the managed objects does not explain. */
+const syncErrors = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$/
 
 /** Finds the root causes at one moment. Results are cached, so use a new instance after every change. */
 export class Diagnosis implements RuleContext {
   readonly reader: ClusterReader
   readonly now: number
+  readonly roots: RootCauses
   readonly #explanations = new Map<Fact, Explanation | null>()
-  /** For the map of one object, which loads only what it is asked for. */
-  readonly #loadsChildren: boolean
   readonly #isLoaded: boolean
 
-  constructor(reader: ClusterReader, now: number, loadsChildren = false) {
+  constructor(reader: ClusterReader, now: number) {
     this.reader = reader
     this.now = now
-    this.#loadsChildren = loadsChildren
     this.#isLoaded = reader.isComplete
+    this.roots = new RootCauses(
+      reader.evidence.reports.flatMap(({ failures }) => failures),
+      this,
+    )
   }
 
-  /** Null if the object is fine, or has not had enough time to become so. */
+  /** The problem that an object is part of. Every view shows this result. */
+  causeOf(fact: Fact): Cause | null {
+    return this.roots.causeOf(fact.id, this.explain(fact))
+  }
+
+  /** The cause that the object's own symptoms lead to. Null if it is fine, or has not had enough time to become so. */
   readonly explain = (fact: Fact): Explanation | null => {
     if (!this.reader.graph.suspects.has(fact)) return null
     const known = this.#explanations.get(fact)
@@ -61,7 +78,7 @@ export class Diagnosis implements RuleContext {
         owner.podLabels !== null &&
         (!isUnhealthy(owner) || (owner.kind.key === 'batch/Job' && this.isSuperseded(owner)))
       )
-    if (this.#loadsChildren) this.reader.requireChildren(owner)
+    if (!this.reader.isInScope(owner)) this.reader.requireChildren(owner)
     return (
       owner.kind.key === 'batch/CronJob' &&
       graph.childrenOf(owner).some(job => job.created > fact.created && job.health.state === 'healthy')
@@ -70,41 +87,26 @@ export class Diagnosis implements RuleContext {
 
   #find(fact: Fact): Explanation | null {
     const { symptom, kind } = fact
-    if (symptom?.type === 'deleting') return this.#deletion(fact, symptom)
+    if (symptom?.type === 'deleting') return deletionCause(fact, symptom, this)
     if (!isUnhealthy(fact)) return this.#brokenLink(fact)
     if (kind === podKind) return symptom && podCause(fact, symptom, this)
     // The Pods behind an EndpointSlice explain it.
     if (kind === sliceKind) return null
     if (kind === claimKind && fact.health.state === 'progressing') return this.#unboundClaim(fact)
-    if (this.#loadsChildren) this.reader.requireChildren(fact)
+    if (!this.reader.isInScope(fact)) this.reader.requireChildren(fact)
     const children = this.reader.graph.childrenOf(fact)
+    const { reason, message = '', since = 0 } = fact.health
+    const isSyncError = syncErrors.test(reason) && fact.links.some(({ relation }) => relation === 'manages')
     return (
       this.#rejectedPods(fact, children) ??
-      this.#inherited(fact, children) ??
+      (isSyncError ? null : this.#inherited(fact, children)) ??
+      blockedRequest(
+        { object: linkedObject(fact), action: `${kind.kind} ${fact.name}`, message, since },
+        this,
+      ) ??
       this.#brokenLink(fact) ??
       this.#ownStatus(fact, children)
     )
-  }
-
-  #deletion(fact: Fact, { subject: finalizers, message, since }: Symptom): Explanation | null {
-    const waitedMs = this.now - since
-    if (waitedMs < slowDeletionMs) return null
-    const node = fact.kind === podKind ? nodeCause(fact, this) : null
-    if (node !== null) return node
-    const object = `${fact.kind.kind} ${fact.name}`
-    // A namespace always has a finalizer, and deleting its content takes a while.
-    const isBlocked = fact.kind.key === '/Namespace' ? message !== '' : finalizers !== ''
-    if (!isBlocked && waitedMs < stuckDeletionMs) return null
-    return explanation('finalizer', fact, {
-      title:
-        finalizers === '' || fact.kind.key === '/Namespace'
-          ? `${object} is stuck terminating`
-          : `Deletion of ${object} waits for finalizer ${finalizers}`,
-      detail:
-        message || (finalizers === '' ? '' : 'Check the controller that is responsible for the finalizer.'),
-      state: waitedMs < stuckDeletionMs ? 'progressing' : 'degraded',
-      since,
-    })
   }
 
   #unboundClaim(claim: Fact): Explanation | null {
@@ -142,38 +144,32 @@ export class Diagnosis implements RuleContext {
     return creationCause(fact, { ...warning, since: warning.first ?? warning.since }, this)
   }
 
-  /** The worst cause among the objects that this one owns or manages. */
+  /** The worst cause among the objects that this one owns, manages or protects. */
   #inherited(fact: Fact, children: readonly Fact[]): Explanation | null {
     const managed = fact.links
-      .filter(({ relation }) => relation === 'manages')
-      .flatMap(link => this.#targets(link))
+      .filter(({ relation }) => relation === 'manages' || fact.kind.key === 'policy/PodDisruptionBudget')
+      .flatMap(link => this.#targets(fact, link))
     let worst: Explanation | null = null
-    for (const child of [...children, ...managed].filter(isUnhealthy).slice(0, maxChildren)) {
+    for (const child of [...children, ...managed].filter(isUnhealthy).sort(byId).slice(0, maxChildren)) {
       const found = this.explain(child)
       if (severityOf(found?.cause.state ?? null) > severityOf(worst?.cause.state ?? null)) worst = found
     }
     return worst
   }
 
-  #targets(link: Link): readonly Fact[] {
-    return this.#loadsChildren || this.reader.loader.has(link.kind, link.namespace)
+  #targets(fact: Fact, link: Link): readonly Fact[] {
+    return !this.reader.isInScope(fact) || this.reader.loader.has(link.kind, link.namespace)
       ? this.reader.find(link).facts
       : []
   }
 
   #brokenLink(fact: Fact): Explanation | null {
-    const { loader } = this.reader
-    // Findings check the Services of webhooks. Secrets are not looked up for objects that work.
-    const isChecked = (link: Link): boolean =>
-      !link.isOptional &&
-      link.relation !== 'calls' &&
-      (this.#loadsChildren || link.kind.key !== '/Secret' || loader.has(link.kind, link.namespace))
-    const links = needsLinks(fact) ? fact.links.filter(isChecked) : []
+    const links = requiredLinks(fact)
     const broken = links.find(link => this.reader.isMissing(link))
     if (broken !== undefined) return missingTarget(fact, broken)
     // Without this, every update would check the references of all healthy objects again.
     const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
-    if (!this.#loadsChildren && !isUnhealthy(fact) && !targetIds.includes('') && this.#isLoaded)
+    if (this.reader.isInScope(fact) && !isUnhealthy(fact) && !targetIds.includes('') && this.#isLoaded)
       this.reader.graph.clearSuspect(fact, targetIds)
     return null
   }

@@ -1,10 +1,10 @@
 /** Draws objects with everything that they own or reference, and stacks similar objects. */
 import type { MapNode, MapOptions } from '../../shared/ipc/index.ts'
-import type { Health, Relation } from '../../shared/kinds/index.ts'
+import type { Cause, Effect, Failure, Health, LinkedObject, Relation } from '../../shared/kinds/index.ts'
 import { printLabelSelector } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { Canvas } from './canvas.ts'
-import { missingTarget, unlinked } from './causes.ts'
+import { idOfObject, missingTarget, unlinked } from './causes.ts'
 import type { Diagnosis } from './diagnosis.ts'
 import { claimKind, type Fact, isUnhealthy, type Link, linkedObject, podKind, sliceKind } from './facts.ts'
 import type { Availability } from './loader.ts'
@@ -18,6 +18,7 @@ export interface DrawingSetup {
   readonly maxNodes: number
   /** Draws no stacks. */
   readonly isFlat?: boolean
+  readonly isBrief?: boolean
   /** The object that the map is about. Its map loads related objects on demand. */
   readonly subject: Fact | null
   /** Whether to draw what lies below an object. False for the objects of other groups. */
@@ -37,6 +38,17 @@ interface Visit {
 const maxFollowedStack = 50
 const maxExpandedStack = 100
 const noIds: ReadonlySet<string> = new Set()
+
+const effectLabels: Readonly<Record<Effect, string>> = {
+  blocked: 'Blocks requests',
+  bypassed: 'Bypassed',
+  failing: 'Failed',
+  stuck: 'Warning',
+}
+
+function healthOfFailure({ state, effect }: Failure): Health {
+  return { state, reason: effectLabels[effect], ready: '' }
+}
 
 export class Drawing {
   readonly canvas: Canvas
@@ -75,6 +87,12 @@ export class Drawing {
     this.addRoots([])
   }
 
+  /** Draws a failed Helm release, which is not an object. */
+  addRelease(failure: Failure): void {
+    const cause = this.#setup.diagnosis.roots.causeOf(idOfObject(failure.responsible), null)
+    this.#addFailing(failure.responsible, healthOfFailure(failure), cause)
+  }
+
   /** Draws an object that is referenced but not in the graph. Returns its node ID. */
   addAbsent(link: Link, availability: Availability, from: Fact | null): string {
     const isMissing = availability === 'known'
@@ -102,7 +120,10 @@ export class Drawing {
         reason,
         ready: '',
       },
-      cause: isFailure && from !== null && link.relation !== 'owns' ? missingTarget(from, link).cause : null,
+      cause:
+        isFailure && from !== null && link.relation !== 'owns'
+          ? this.#setup.diagnosis.roots.causeOf(link.id, missingTarget(from, link))
+          : null,
       isSubject: from === null,
       isMatch: this.#isMatch(title),
     })
@@ -158,7 +179,7 @@ export class Drawing {
     const isDrawn = this.canvas.add({
       id,
       ...(id === first.id ? this.#objectFields(first) : stackFields(facts)),
-      cause: diagnosis.explain(first)?.cause ?? null,
+      cause: diagnosis.causeOf(first),
       stack,
       isSubject: first === subject,
       isMatch: this.#find !== '' && facts.some(({ name }) => this.#isMatch(name)),
@@ -173,7 +194,9 @@ export class Drawing {
   }
 
   #objectFields(fact: Fact): Pick<MapNode, 'type' | 'kind' | 'title' | 'detail' | 'object' | 'health'> {
-    const { kind, name, health } = fact
+    const { kind, name } = fact
+    const failure = this.#setup.diagnosis.roots.failureOf(fact.id)
+    const health = failure === undefined || isUnhealthy(fact) ? fact.health : healthOfFailure(failure)
     const detail = kind.key === '/Service' ? this.#endpoints(fact) : fact.detail
     return { type: 'object', kind: kind.kind, title: name, detail, object: linkedObject(fact), health }
   }
@@ -198,7 +221,9 @@ export class Drawing {
     const inherited = this.#links(visit)
     // Replicas own nothing but the occasional claim, which their links already show.
     const owners = facts[0]?.kind === podKind && facts[0] !== subject ? [] : facts
-    if (subject !== null) for (const fact of owners) reader.requireChildren(fact)
+    if (subject !== null)
+      for (const fact of owners)
+        reader.requireChildren(fact, !this.#setup.isBrief && fact.namespace === subject.namespace)
     const children = owners.flatMap(fact => {
       const all = reader.graph.childrenOf(fact)
       return fact === subject
@@ -271,23 +296,25 @@ export class Drawing {
     return new Set([...workloads, ...roots.values()])
   }
 
-  /** Links the object whose Pods are rejected to the policy, webhook or quota that rejects them. */
+  /** Links an object to the policy, webhook or quota that rejects its controller's request. */
   #addBlocker(id: string, fact: Fact): void {
-    const { block, cause } = this.#setup.diagnosis.explain(fact) ?? {}
-    if (block?.blocked !== fact || cause === undefined) return
-    const { responsible: object } = cause
-    const health: Health = { state: 'degraded', reason: 'Blocks new Pods', ready: '' }
-    const blocker = `${block.blocker.id}!`
-    this.canvas.add({
-      id: blocker,
-      type: object.ref === null ? 'unknown' : 'object',
-      kind: object.kind,
-      title: object.name,
-      object,
-      health,
-      cause,
-      isMatch: this.#isMatch(object.name),
-    })
-    this.canvas.connect(id, blocker, 'blocked by')
+    const { diagnosis } = this.#setup
+    const found = diagnosis.explain(fact)
+    if (found?.blockedId !== fact.id) return
+    const reason = fact.selector === '' ? effectLabels.blocked : 'Blocks new Pods'
+    const health: Health = { state: 'degraded', reason, ready: '' }
+    this.canvas.connect(
+      id,
+      this.#addFailing(found.cause.responsible, health, diagnosis.causeOf(fact)),
+      'blocked by',
+    )
+  }
+
+  #addFailing(object: LinkedObject, health: Health, cause: Cause | null): string {
+    const { kind, name: title, ref } = object
+    const id = `${idOfObject(object)}!`
+    const type = ref === null && kind !== 'HelmRelease' ? 'unknown' : 'object'
+    this.canvas.add({ id, type, kind, title, object, health, cause, isMatch: this.#isMatch(title) })
+    return id
   }
 }

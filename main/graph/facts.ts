@@ -22,6 +22,7 @@ import {
   at,
   type KubeObject,
   listAt,
+  type ObjectRef,
   parseApiVersion,
   printLabelSelector,
   type ResourceInfo,
@@ -69,6 +70,8 @@ export interface Fact {
   readonly application: Application | null
   readonly health: Health
   readonly symptom: Symptom | null
+  /** A Pod or Job that has ended, and so cannot back a Service. */
+  readonly isFinished: boolean
   /** A revision, host name or size to show beside the name. */
   readonly detail: string
   /** The ready endpoints of an EndpointSlice. A Pod has the same entry in its IPv4 and IPv6 slices. */
@@ -93,6 +96,7 @@ export function kindFor({ group, kind }: KindName): Kind {
 export const podKind = kindFor(kinds.pod)
 export const eventKind = kindFor(kinds.event)
 export const sliceKind = kindFor(kinds.endpointSlice)
+export const secretKind = kindFor(kinds.secret)
 export const claimKind = kindFor(kinds.volumeClaim)
 
 export function idOf(kind: Kind, namespace: string, name: string): string {
@@ -111,12 +115,12 @@ export function linkByName(api: ApiClient, kind: KindName, namespace: string, na
   return linkTo(api, { relation: 'owns', kind, namespace, name, selector: null, isOptional: false }, uid)
 }
 
-export function linkedObject({
-  info: { group, version, resource, kind },
-  namespace,
-  name,
-}: Fact): LinkedObject {
-  return { kind, namespace, name, ref: { resource: { group, version, resource }, namespace, name } }
+export function refOf({ info: { group, version, resource }, namespace, name }: Fact): ObjectRef {
+  return { resource: { group, version, resource }, namespace, name }
+}
+
+export function linkedObject(fact: Fact): LinkedObject {
+  return { kind: fact.kind.kind, namespace: fact.namespace, name: fact.name, ref: refOf(fact) }
 }
 
 export function isProblem(state: HealthState | null): boolean {
@@ -159,6 +163,9 @@ export function factOf(api: ApiClient, info: ResourceInfo, item: Received): Fact
       (podLabels && applicationOf({ ...object, metadata: { name, namespace, labels: podLabels } })),
     health,
     symptom,
+    isFinished:
+      /^(Succeeded|Failed)$/.test(textAt(object, 'status', 'phase')) ||
+      (kind.key === 'batch/Job' && /^(healthy|degraded)$/.test(health.state ?? '')),
     detail: truncate(detailOf(kind, object), 100),
     endpoints:
       kind === sliceKind
@@ -229,4 +236,8 @@ const metadataOnly =
 
 export function storesFor(kind: Kind): StoreKind<FactStore<Fact>> {
   return metadataOnly.test(kind.key) ? metadataStores : objectStores
+}
+
+export function byId(a: Fact, b: Fact): number {
+  return a.id < b.id ? -1 : 1
 }

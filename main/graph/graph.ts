@@ -4,6 +4,7 @@ import { eventKind, type Fact, isUnhealthy, type Kind, type Link, podKind } from
 const nothing: ReadonlySet<Fact> = new Set()
 /** A longer chain of owners is treated as a cycle. */
 const maxOwners = 32
+export const apiExtensions = /^(admissionregistration|apiextensions|apiregistration)\.k8s\.io$/
 
 /** Sets of facts by key. */
 class FactIndex {
@@ -50,7 +51,7 @@ export class ResourceGraph {
       this.#facts.set(fact.id, fact)
       this.#index(fact, true)
     }
-    if (fact === undefined || !isEqual(before?.podLabels, fact.podLabels))
+    if (fact === undefined || fact.isFinished || !isEqual(before?.podLabels, fact.podLabels))
       for (const dependent of this.#cleared.get(id)) {
         this.#forgetTargets(dependent)
         this.suspects.add(dependent)
@@ -137,6 +138,7 @@ export class ResourceGraph {
     // An old ReplicaSet or a finished Job keeps a template that no Pod will use.
     if (
       podLabels !== null &&
+      !fact.isFinished &&
       (kind === podKind || owners.length === 0 || !/^(ReplicaSet|Job)$/.test(kind.kind))
     ) {
       this.#byPodLabel.update(namespace, fact, isPresent)
@@ -146,13 +148,19 @@ export class ResourceGraph {
     if (!isPresent) {
       this.suspects.delete(fact)
       this.#forgetTargets(fact)
-    } else if (isUnhealthy(fact) || (needsLinks(fact) && links.some(link => !link.isOptional)))
-      this.suspects.add(fact)
+    } else if (isUnhealthy(fact) || requiredLinks(fact).length > 0) this.suspects.add(fact)
   }
 }
 
+/** The links whose missing target is a problem. The admission checks judge what the API server calls. */
+export function requiredLinks(fact: Fact): readonly Link[] {
+  return needsLinks(fact) && !apiExtensions.test(fact.kind.group)
+    ? fact.links.filter(link => !link.isOptional)
+    : []
+}
+
 /** Whether a missing target is this object's own problem. Replicas leave that to their workload. */
-export function needsLinks({ kind, owners, health }: Fact): boolean {
+function needsLinks({ kind, owners, health }: Fact): boolean {
   if (health.state === 'suspended' || health.ready === '0/0') return false
   if (kind.kind === 'Job') return health.state === 'progressing' && owners.length === 0
   return (kind !== podKind && kind.kind !== 'ReplicaSet') || (owners.length === 0 && health.ready !== '')

@@ -7,7 +7,9 @@ import type { Clock } from '../../shared/flow/index.ts'
 import type { HandlersOf, ResourceMap } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { OpenContexts } from '../api/index.ts'
+import { sharedState } from '../live/index.ts'
 import type { Watches } from '../watch/index.ts'
+import type { EvidenceSources } from './evidence.ts'
 import { type Compute, LiveGraph, type LiveGraphSetup } from './liveGraph.ts'
 import { objectMap } from './objectMap.ts'
 import { findProblems } from './problems.ts'
@@ -17,6 +19,7 @@ interface GraphSetup {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
+  readonly evidence: EvidenceSources
   /** The time of a snapshot in milliseconds since the epoch. Null for a cluster. */
   readonly takenAt: (context: ContextId) => number | null
 }
@@ -24,36 +27,47 @@ interface GraphSetup {
 const mapIntervalMs = 100
 const problemsIntervalMs = 500
 
-export function createGraph({ contexts, watches, clock, takenAt }: GraphSetup): HandlersOf<'graph'> {
+export function createGraph({
+  contexts,
+  watches,
+  clock,
+  takenAt,
+  evidence,
+}: GraphSetup): HandlersOf<'graph'> {
   const setupOf = (context: ContextId, notify: () => void): LiveGraphSetup => ({
     api: contexts.get(context),
     watches,
     clock,
     notify,
+    evidence,
     now: () => takenAt(context) ?? clock.now(),
   })
+  const background = sharedState(
+    ({ context }, notify) =>
+      new LiveGraph(setupOf(context, notify), problemsIntervalMs, findProblems({ isBackground: true })),
+  )
   return {
     'graph.map': ({ context, scope, options: initial }, notify) => {
       let options = initial
       const groups = new ScopeMap(scope.type === 'namespace' ? scope.namespace : '')
       const compute: Compute<MapContent> =
         scope.type === 'object'
-          ? objectMap(scope.ref, scope.isFlat === true, () => options)
+          ? objectMap(scope, () => options)
           : (...args) => groups.compute(...args, options)
       const live = new LiveGraph(setupOf(context, notify), mapIntervalMs, compute)
       return {
         take: () => withoutAbsentKinds(live.take()),
         update: next => {
           options = next
-          live.restart()
+          live.update()
         },
         close: () => live.close(),
       }
     },
-    'graph.problems': ({ context, isBackground }, notify) => {
-      const live = new LiveGraph(setupOf(context, notify), problemsIntervalMs, findProblems(isBackground))
-      return { take: () => live.take(), update: () => undefined, close: () => live.close() }
-    },
+    'graph.problems': ({ context, ...options }, notify) =>
+      options.isBackground
+        ? background(contexts.get(context), notify)
+        : new LiveGraph(setupOf(context, notify), problemsIntervalMs, findProblems(options)),
   }
 }
 

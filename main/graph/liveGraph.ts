@@ -2,6 +2,7 @@ import type { Clock, Timer, Unsubscribe } from '../../shared/flow/index.ts'
 import type { Coverage } from '../../shared/ipc/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { Slicer, type Watches } from '../watch/index.ts'
+import type { EvidenceSources } from './evidence.ts'
 import { ClusterReader } from './reader.ts'
 
 export interface LiveGraphSetup {
@@ -9,6 +10,7 @@ export interface LiveGraphSetup {
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
   readonly notify: () => void
+  readonly evidence: EvidenceSources
   /** The current time, or the time of a snapshot. */
   readonly now: () => number
 }
@@ -22,7 +24,7 @@ const loadingIntervalMs = 20
 const refreshMs = 10_000
 
 /** A stream that recomputes its value after changes, at most once per interval, and sends it if it differs. */
-export class LiveGraph<Value extends object> {
+export class LiveGraph<Value extends Partial<Coverage>> {
   readonly #setup: LiveGraphSetup
   readonly #intervalMs: number
   readonly #compute: Compute<Value>
@@ -42,7 +44,7 @@ export class LiveGraph<Value extends object> {
     this.#setup = setup
     this.#intervalMs = intervalMs
     this.#compute = compute
-    this.#reader = new ClusterReader({ api, watches, changed: () => this.changed() }, clock)
+    this.#reader = new ClusterReader({ api, watches, changed: () => this.changed() }, clock, setup.evidence)
     this.#unsubscribe = api.discovery.subscribe(() => {
       this.#reader.loader.refreshKinds()
       this.changed()
@@ -59,7 +61,7 @@ export class LiveGraph<Value extends object> {
   }
 
   /** Call when the options change. The renderer drops older values, so the next one is sent even if it is equal. */
-  restart(): void {
+  update(): void {
     this.#generation++
     this.#sent = ''
     this.#next = undefined
@@ -105,10 +107,11 @@ export class LiveGraph<Value extends object> {
     const { clock, now } = this.#setup
     await this.#reader.loader.update(slicer)
     this.#isChanged = false
+    this.#reader.evidence.update()
     const began = clock.elapsed()
     const generation = this.#generation
     const computed = await this.#compute(this.#reader, now(), slicer)
-    const value = { ...this.#reader.settle(), ...computed }
+    const value = { ...computed, ...combineCoverage([this.#reader.settle(), computed]) }
     if (generation !== this.#generation) return 0
     const text = JSON.stringify(value)
     if (text !== this.#sent) this.#next = value
@@ -117,5 +120,14 @@ export class LiveGraph<Value extends object> {
       value.complete ? this.#intervalMs : loadingIntervalMs,
       4 * Math.min(500, clock.elapsed() - began),
     )
+  }
+}
+
+export function combineCoverage(parts: readonly Partial<Coverage>[]): Coverage {
+  const gaps = parts.flatMap(({ unreadable = [] }) => unreadable)
+  return {
+    complete: parts.every(({ complete }) => complete !== false),
+    unreadable: [...new Map(gaps.map(gap => [gap.kind, gap])).values()],
+    staleSince: parts.find(({ staleSince }) => typeof staleSince === 'number')?.staleSince ?? null,
   }
 }

@@ -1,7 +1,7 @@
 /** The map of one object: its owners, everything below it, and the objects that use it. */
 
 import { AppError } from '../../shared/errors/index.ts'
-import type { MapOptions } from '../../shared/ipc/index.ts'
+import type { MapOptions, MapScope } from '../../shared/ipc/index.ts'
 import {
   type KindName,
   kindInfo,
@@ -9,12 +9,13 @@ import {
   type Relation,
   routeKinds,
 } from '../../shared/kinds/index.ts'
-import { matchesLabels, type ObjectRef } from '../../shared/kube/index.ts'
+import { matchesLabels } from '../../shared/kube/index.ts'
 import { worse } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { Drawing } from './drawing.ts'
 import { type Fact, kindFor, linkByName } from './facts.ts'
-import type { Compute } from './liveGraph.ts'
+import { apiExtensions } from './graph.ts'
+import { type Compute, combineCoverage } from './liveGraph.ts'
 import type { ClusterReader } from './reader.ts'
 import { cycleNotice, type MapContent, maxNodes } from './scopeMap.ts'
 
@@ -22,8 +23,7 @@ const groupId = 'object'
 const maxFlatNodes = 20_000
 
 export function objectMap(
-  ref: ObjectRef,
-  isFlat: boolean,
+  { ref, isFlat = false, isBrief = false }: Extract<MapScope, { type: 'object' }>,
   currentOptions: () => MapOptions,
 ): Compute<MapContent> {
   return async (reader, now) => {
@@ -42,13 +42,14 @@ export function objectMap(
       facts: [subject = null],
       availability,
     } = reader.find(link)
-    const diagnosis = new Diagnosis(reader, now, true)
+    const diagnosis = new Diagnosis(reader, now)
     const drawing = new Drawing({
       id: groupId,
       diagnosis,
       options,
       maxNodes: isFlat ? maxFlatNodes : maxNodes,
       isFlat,
+      isBrief,
       subject,
       isInside: () => true,
       prominent: new Set(),
@@ -67,7 +68,10 @@ export function objectMap(
     )
     const own = nodes.find(node => node.isSubject)
     const state = worse(own?.health.state ?? null, own?.below ?? null)
+    // Only the admission checks can tell whether these kinds work.
+    const reports = apiExtensions.test(info.group) ? reader.evidence.reports : []
     return {
+      ...combineCoverage(reports),
       groups: [
         {
           id: groupId,

@@ -1,53 +1,98 @@
 import { isAppError } from '../../shared/errors/index.ts'
-import type { ClusterProblem, ClusterProblems } from '../../shared/ipc/index.ts'
-import type { Cause } from '../../shared/kinds/index.ts'
+import type { ClusterProblem, ClusterProblems, Coverage } from '../../shared/ipc/index.ts'
+import type { Cause, LinkedObject } from '../../shared/kinds/index.ts'
 import { listAt, numberAt } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
-import { acceptOf } from '../watch/index.ts'
-import { severityOf } from './causes.ts'
+import { acceptOf, type Slicer } from '../watch/index.ts'
+import { idOfObject, severityOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
-import { type Fact, linkedObject, podKind } from './facts.ts'
-import type { Compute } from './liveGraph.ts'
+import { linkedObject, podKind } from './facts.ts'
+import { type Compute, combineCoverage } from './liveGraph.ts'
+import { effectOrder, type Outage } from './rootCauses.ts'
 import { problemKinds, requireScope } from './scope.ts'
 
-type Problems = Pick<ClusterProblems, 'problems' | 'total' | 'isPaused'> & { readonly complete?: false }
-
-interface Tally {
+interface Tally extends Outage {
   cause: Cause
-  readonly roots: Set<Fact>
+  /** The topmost owners of the affected objects, by ID. */
+  readonly roots: Map<string, LinkedObject>
   pods: number
+}
+
+interface ProblemOptions {
+  readonly isBackground: boolean
+  readonly listsAll?: boolean | undefined
 }
 
 const maxProblems = 100
 const maxAffected = 8
-/** Larger clusters are checked only while a view shows the result. */
+const maxEvidence = 10
+/** In larger clusters, workloads are checked only while a view shows the result. */
 const maxBackgroundPods = 5000
+const paused: Coverage['unreadable'] = [
+  {
+    kind: 'Workloads',
+    error: {
+      kind: 'invalid',
+      reason: 'TooMuch',
+      message: 'Open Overview to check the workloads of this large cluster.',
+    },
+  },
+]
 
-/** Groups the failing objects of a cluster by root cause. */
-export function findProblems(isBackground: boolean): Compute<Problems> {
+/** Groups the failures of a cluster by root cause, and ranks them by effect. */
+export function findProblems({ isBackground, listsAll }: ProblemOptions): Compute<ClusterProblems> {
   let podCount: Promise<number> | undefined
   return async (reader, now, slicer) => {
-    if (isBackground) {
-      podCount ??= countPods(reader.api)
-      if ((await podCount) > maxBackgroundPods)
-        return { problems: [], total: 0, isPaused: true, complete: false }
+    podCount ??= isBackground ? countPods(reader.api) : Promise.resolve(0)
+    const isPaused = (await podCount) > maxBackgroundPods
+    if (!isPaused) requireScope(reader, problemKinds, '')
+    const tallies = await tallyCauses(new Diagnosis(reader, now), isPaused, slicer)
+    const { reports } = reader.evidence
+    return {
+      ...combineCoverage([...reports, { unreadable: isPaused ? paused : [] }]),
+      problems: tallies
+        .slice(0, listsAll ? undefined : maxProblems)
+        .map(tally => problemOf(tally, listsAll ? undefined : maxAffected)),
+      total: tallies.length,
+      risks: reports.reduce((sum, { risks = 0 }) => sum + risks, 0),
+      isPaused,
     }
-    requireScope(reader, problemKinds, '')
-    const diagnosis = new Diagnosis(reader, now)
-    const tallies = new Map<string, Tally>()
-    for (const fact of reader.graph.suspects) {
-      if (slicer.isSpent()) await slicer.pause()
-      const cause = diagnosis.explain(fact)?.cause
-      if (cause === undefined) continue
-      const tally = tallies.get(cause.id) ?? { cause, roots: new Set(), pods: 0 }
-      tallies.set(cause.id, tally)
-      if (isEarlier(cause, tally.cause)) tally.cause = cause
-      tally.roots.add(reader.graph.rootOf(fact) ?? fact)
-      if (fact.kind === podKind) tally.pods++
-    }
-    const problems = [...tallies.values()].sort(worstFirst).slice(0, maxProblems).map(problemOf)
-    return { problems, total: tallies.size, isPaused: false }
   }
+}
+
+async function tallyCauses(
+  diagnosis: Diagnosis,
+  isPaused: boolean,
+  slicer: Slicer,
+): Promise<readonly Tally[]> {
+  const { graph } = diagnosis.reader
+  const tallies = new Map<string, Tally>()
+  for (const [id, outage] of diagnosis.roots.outages) {
+    const affected = outage.failures.flatMap(({ responsible, affected = [] }) => [responsible, ...affected])
+    tallies.set(id, { ...outage, roots: new Map(affected.map(each => [idOfObject(each), each])), pods: 0 })
+  }
+  for (const fact of isPaused ? [] : graph.suspects) {
+    if (slicer.isSpent()) await slicer.pause()
+    const cause = diagnosis.causeOf(fact)
+    if (cause === null) continue
+    const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } =
+      diagnosis.explain(fact) ?? {}
+    const tally = tallies.get(cause.id) ?? {
+      cause,
+      effect,
+      chain,
+      failures: [],
+      remedy: '',
+      roots: new Map(),
+      pods: 0,
+    }
+    tallies.set(cause.id, tally)
+    if (isEarlier(cause, tally.cause)) tally.cause = cause
+    const root = graph.rootOf(fact) ?? fact
+    tally.roots.set(root.id, linkedObject(root))
+    if (fact.kind === podKind) tally.pods++
+  }
+  return [...tallies.values()].sort(worstFirst)
 }
 
 /** Picks the same cause to represent a problem, whatever the order of the objects. */
@@ -58,6 +103,7 @@ function isEarlier(a: Cause, b: Cause): boolean {
 
 function worstFirst(a: Tally, b: Tally): number {
   return (
+    effectOrder.indexOf(a.effect) - effectOrder.indexOf(b.effect) ||
     severityOf(b.cause.state) - severityOf(a.cause.state) ||
     b.roots.size - a.roots.size ||
     b.pods - a.pods ||
@@ -66,9 +112,35 @@ function worstFirst(a: Tally, b: Tally): number {
   )
 }
 
-function problemOf({ cause, roots, pods }: Tally): ClusterProblem {
-  const affected = [...roots].sort((a, b) => (a.id < b.id ? -1 : 1)).slice(0, maxAffected)
-  return { ...cause, affected: affected.map(linkedObject), affectedCount: roots.size, podCount: pods }
+function problemOf(
+  { cause, effect, chain, failures, remedy, roots, pods }: Tally,
+  limit?: number,
+): ClusterProblem {
+  // The title and detail describe only the first failure.
+  const evidence = failures.flatMap(({ title, detail, evidence = [] }, index) =>
+    index === 0 ? evidence : [{ text: `${title}. ${detail}`, at: 0 }],
+  )
+  const namespaces = [
+    ...failures.flatMap(each => each.namespaces ?? []),
+    ...[cause.responsible, ...roots.values()].map(each =>
+      each.kind === 'Namespace' ? each.name : each.namespace,
+    ),
+  ]
+  return {
+    ...cause,
+    namespaces: failures.some(each => each.namespaces === null) ? null : [...new Set(namespaces)].sort(),
+    chain: chain.length > 0 ? chain : [cause.responsible],
+    blocksRequests: effect === 'blocked',
+    evidence: evidence.slice(0, maxEvidence),
+    remedy,
+    finding: failures[0]?.finding ?? '',
+    affected: [...roots.keys()]
+      .sort()
+      .slice(0, limit)
+      .flatMap(id => roots.get(id) ?? []),
+    affectedCount: roots.size,
+    podCount: pods,
+  }
 }
 
 /** 0 if the count cannot be read. The watches then report the reason. */

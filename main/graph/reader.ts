@@ -7,6 +7,7 @@ import { counted } from '../../shared/words/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { FollowSetup } from '../live/index.ts'
 import { nameSelector } from '../watch/index.ts'
+import { type EvidenceSources, LiveEvidence } from './evidence.ts'
 import { eventKind, type Fact, type Kind, kindFor, type Link, linkTo, podKind } from './facts.ts'
 import { ResourceGraph } from './graph.ts'
 import { type Availability, type Filter, GraphLoader } from './loader.ts'
@@ -34,6 +35,7 @@ export class ClusterReader {
   readonly api: ApiClient
   readonly graph = new ResourceGraph()
   readonly loader: GraphLoader
+  readonly evidence: LiveEvidence
   /** What the view always watches. */
   scope: { readonly kinds: readonly Kind[]; readonly namespace: string } = { kinds: [], namespace: '' }
   readonly #clock: Clock
@@ -42,7 +44,8 @@ export class ClusterReader {
   readonly #usedScans = new Set<KindScan>()
   readonly #skipped = new Map<string, AppErrorBody>()
 
-  constructor(setup: FollowSetup, clock: Clock) {
+  constructor(setup: FollowSetup, clock: Clock, sources: EvidenceSources) {
+    this.evidence = new LiveEvidence(sources, setup.api, setup.changed)
     this.api = setup.api
     this.loader = new GraphLoader(setup, this.graph)
     this.#clock = clock
@@ -82,6 +85,12 @@ export class ClusterReader {
     return facts.length === 0 && availability === 'known'
   }
 
+  /** Whether the view always watches the object's neighbors. Otherwise they are loaded on demand. */
+  isInScope(fact: Fact): boolean {
+    const { kinds, namespace } = this.scope
+    return kinds.length > 0 && (namespace === '' || fact.namespace === namespace)
+  }
+
   /** One target of a link, if it stays loaded whether or not anything refers to it. */
   targetInScope(link: Link): Fact | undefined {
     const { kinds, namespace } = this.scope
@@ -107,15 +116,17 @@ export class ClusterReader {
     return owner === undefined ? fact : this.rootOf(owner)
   }
 
-  /** Watches the kinds that an object owns. Maps of a namespace do not need this. */
-  requireChildren(fact: Fact): void {
+  /** Watches the kinds that an object owns. @param scansAll looks beyond the usual children of its kind */
+  requireChildren(fact: Fact, scansAll = false): void {
     const { namespace, uid } = fact
-    const scan = (): KindScan => this.#scan(namespace, 'owners')
-    const kinds =
-      kindInfo(fact.kind).owns ??
-      scannedKinds(this.api, namespace, 'owners').filter(info => scan().sampleOf(info)?.ownerUids.has(uid))
-    for (const kind of kinds.map(kindFor))
-      this.loader.require(kind, namespace, () => this.#childFilter(fact, kind))
+    const { owns } = kindInfo(fact.kind)
+    const kinds = new Set(owns?.map(kindFor))
+    for (const info of scansAll || owns === undefined ? scannedKinds(this.api, namespace, 'owners') : []) {
+      const sample = this.#scan(namespace, 'owners').sampleOf(info)
+      if (sample?.ownerUids.has(uid)) kinds.add(kindFor(info))
+      if (sample?.error && scansAll) this.#skipped.set(info.kind, sample.error)
+    }
+    for (const kind of kinds) this.loader.require(kind, namespace, () => this.#childFilter(fact, kind))
   }
 
   /** The latest Warning event with one of these reasons. */
@@ -131,6 +142,9 @@ export class ClusterReader {
   requireCustomKinds(namespace: string): void {
     const kinds = scannedKinds(this.api, namespace, 'instances')
     const scan = kinds.length > maxUnscannedKinds ? this.#scan(namespace, 'instances') : null
+    // An unavailable API group may hide kinds. Metrics APIs have no objects to watch.
+    for (const { groupVersion, error } of this.api.discovery.get().failures)
+      if (!groupVersion.includes('metrics.')) this.#skipped.set(groupVersion, error)
     let count = 0
     for (const info of kinds) {
       const sample = scan?.sampleOf(info)
@@ -152,14 +166,14 @@ export class ClusterReader {
 
   /** Ends the watches and scans that the last computation did not use. */
   settle(): Coverage {
-    const complete = this.isComplete
+    const complete = this.evidence.settle() && this.isComplete
     const { unreadable, staleSince } = this.loader.settle()
     for (const [key, scan] of this.#scans)
       if (!this.#usedScans.has(scan) && this.#scans.delete(key)) scan.leave(this.#changed)
     const skipped = [...this.#skipped].map(([kind, error]) => ({ kind, error }))
     const listed =
       skipped.length > 10
-        ? skipped.slice(0, 1).map(({ error }) => ({ kind: counted(skipped.length, 'custom kind'), error }))
+        ? skipped.slice(0, 1).map(({ error }) => ({ kind: counted(skipped.length, 'kind'), error }))
         : skipped
     this.#usedScans.clear()
     this.#skipped.clear()
@@ -170,6 +184,7 @@ export class ClusterReader {
     for (const scan of this.#scans.values()) scan.leave(this.#changed)
     this.#scans.clear()
     this.loader.close()
+    this.evidence.close()
   }
 
   #withTemplates(pods: Availability, namespace: string): Availability {

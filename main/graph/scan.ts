@@ -8,7 +8,7 @@ import { acceptOf } from '../watch/index.ts'
 /** `instances` finds the custom kinds that have objects. `owners` finds the kinds that an object owns. */
 export type ScanPurpose = 'instances' | 'owners'
 
-/** What the first page of a list showed. */
+/** What a list showed. */
 export interface Sample {
   readonly count: number
   readonly ownerUids: ReadonlySet<string>
@@ -127,13 +127,17 @@ export class KindScan {
     )
   }
 
-  async #read(info: ResourceInfo): Promise<void> {
+  async #read(
+    info: ResourceInfo,
+    next = '',
+    ownerUids = new Set<string>(this.sampleOf(info)?.ownerUids),
+  ): Promise<void> {
     if (this.#stop.signal.aborted) return
     try {
       const response = await this.#api.session.request({
         method: 'GET',
         path: resourcePath(info, { namespace: this.#namespace }),
-        query: { limit: pageSizes[this.#purpose] },
+        query: { limit: pageSizes[this.#purpose], ...(next && { continue: next }) },
         accept: acceptOf('metadata', 'list'),
         purpose: `list ${info.resource}`,
         signal: this.#stop.signal,
@@ -141,9 +145,14 @@ export class KindScan {
       const list = await response.json()
       const items = listAt(list, 'items')
       const owners = items.flatMap(item => listAt(item, 'metadata', 'ownerReferences'))
+      for (const owner of owners) ownerUids.add(textAt(owner, 'uid'))
+      const token = textAt(list, 'metadata', 'continue')
+      // Later rounds read one page, to stay within the request budget.
+      if (this.#purpose === 'owners' && token !== '' && !this.isComplete)
+        return await this.#read(info, token, ownerUids)
       this.#samples.set(resourceKey(info), {
         count: items.length + (numberAt(list, 'metadata', 'remainingItemCount') ?? 0),
-        ownerUids: new Set(owners.map(owner => textAt(owner, 'uid'))),
+        ownerUids,
         error: null,
       })
     } catch (error) {

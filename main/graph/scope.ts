@@ -6,13 +6,12 @@ import type { ClusterReader } from './reader.ts'
 const commonKinds = [
   ...workloadKinds,
   ...podSelectorKinds,
-  ...kindsIn('', 'ConfigMap', 'ServiceAccount', 'PersistentVolumeClaim', 'ReplicationController'),
+  ...kindsIn('', 'ConfigMap', 'Secret', 'ServiceAccount', 'PersistentVolumeClaim', 'ReplicationController'),
   { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' },
   { group: 'networking.k8s.io', kind: 'Ingress' },
 ]
 const clusterKinds = [kinds.node, kinds.volume, kinds.storageClass]
 
-/** Never includes Secrets, because problems are also counted in the background. */
 export const problemKinds: readonly Kind[] = [
   ...commonKinds.filter(({ kind }) => kind !== 'NetworkPolicy'),
   ...clusterKinds,
@@ -24,7 +23,6 @@ export const problemKinds: readonly Kind[] = [
 export const mapKinds: readonly Kind[] = [
   ...commonKinds,
   ...clusterKinds,
-  kinds.secret,
   kinds.endpointSlice,
   ...kindsIn('rbac.authorization.k8s.io', 'Role', 'RoleBinding'),
 ].map(kindFor)

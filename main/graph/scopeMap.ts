@@ -1,22 +1,23 @@
 /** The map of a namespace or cluster: a card for each group, and a drawing of the expanded ones. */
 import type { Coverage, MapGroup, MapOptions, ResourceMap } from '../../shared/ipc/index.ts'
-import type { HealthState } from '../../shared/kinds/index.ts'
+import type { Failure, HealthState } from '../../shared/kinds/index.ts'
 import type { Slicer } from '../watch/index.ts'
 import { severityOf, worse } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { Drawing } from './drawing.ts'
-import { claimKind, type Fact, isProblem, isUnhealthy } from './facts.ts'
+import { claimKind, type Fact, isProblem, isUnhealthy, secretKind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
 import { byApplication, byNamespace, type Group, Grouping } from './groups.ts'
 import type { ClusterReader } from './reader.ts'
 import { isOnMap, mapKinds, requireScope } from './scope.ts'
 
-export type MapContent = Omit<ResourceMap, keyof Coverage> & { readonly complete?: false }
+export type MapContent = Omit<ResourceMap, keyof Coverage> & Partial<Coverage>
 
 /** A group with the groups that were merged into it. */
 interface Card {
   readonly group: Group
   readonly parts: readonly Group[]
+  readonly release: Failure | undefined
   /** The worst problem, if any. */
   readonly problem: HealthState | null
 }
@@ -54,9 +55,15 @@ export class ScopeMap {
     const cards: Card[] = []
     for (const [group, parts] of grouping.sorted) {
       if (options.find !== '' && slicer.isSpent()) await slicer.pause()
-      let problem: HealthState | null = null
+      const isRelease = group.application?.source === 'Helm release'
+      const release = isRelease
+        ? diagnosis.roots.failureOf(`/HelmRelease|${group.namespace}/${group.title}`)
+        : undefined
+      // Helm keeps the status of a release in Secrets.
+      const isUnknown = isRelease && reader.loader.require(secretKind, group.namespace) === 'unreadable'
+      let problem: HealthState | null = release?.state ?? (isUnknown ? 'unknown' : null)
       for (const part of parts) problem = worse(problem, problems.get(part) ?? null)
-      const card = { group, parts, problem }
+      const card = { group, parts, release, problem }
       if (isSelected(card, options, reader.graph, prominent)) cards.push(card)
     }
     const shown = this.#arrange(cards, options, reader.isComplete)
@@ -86,6 +93,7 @@ export class ScopeMap {
             prominent,
           })
         : null
+      if (card.release !== undefined) drawing?.addRelease(card.release)
       if (drawing !== null) notices.push(...drawMembers(drawing, card, reader.graph))
       groups.push(groupOf(card, drawing, options))
       room -= groups.at(-1)?.nodes.length ?? 0
@@ -144,14 +152,11 @@ async function findProblems(
 ): Promise<ReadonlyMap<Group, HealthState | null>> {
   const { graph } = diagnosis.reader
   const problems = new Map<Group, HealthState | null>()
-  for (const fact of graph.suspects) {
+  for (const fact of new Set([...graph.suspects, ...diagnosis.roots.failingFacts])) {
     if (slicer.isSpent()) await slicer.pause()
     const group = grouping.groupOf(fact)
     if (group === undefined || diagnosis.isSuperseded(fact)) continue
-    const state = worse(
-      isUnhealthy(fact) ? fact.health.state : null,
-      diagnosis.explain(fact)?.cause.state ?? null,
-    )
+    const state = worse(isUnhealthy(fact) ? fact.health.state : null, diagnosis.causeOf(fact)?.state ?? null)
     if (state === null) continue
     problems.set(group, worse(problems.get(group) ?? null, state))
     markWithOwners(fact, graph, prominent)

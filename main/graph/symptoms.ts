@@ -25,6 +25,8 @@ export interface Symptom {
   /** For an event, `since` is its latest occurrence, and this is its first. */
   readonly first?: number
   readonly exitCode?: number
+  /** For a namespace, the message that lists its remaining resources. */
+  readonly remaining?: string
   /** The Pod has ended and will not run again. */
   readonly isFinished?: boolean
 }
@@ -48,11 +50,16 @@ export function symptomOf({ group, kind }: KindName, object: KubeObject, health:
   if (group === '' && kind === 'Event') return eventSymptom(object)
   const deleted = timeAt(object, 'metadata', 'deletionTimestamp')
   if (deleted !== 0) {
-    const blocking = ['NamespaceDeletionDiscoveryFailure', 'NamespaceFinalizersRemaining']
+    const blocking = [
+      'NamespaceDeletionDiscoveryFailure',
+      'NamespaceDeletionContentFailure',
+      'NamespaceFinalizersRemaining',
+    ]
       .map(type => condition(object, type))
       .find(each => textAt(each, 'status') === 'True')
     const message = textAt(blocking, 'message')
-    return symptom('deleting', finalizersOf(object).join(', '), message, deleted)
+    const remaining = textAt(condition(object, 'NamespaceContentRemaining'), 'message')
+    return { ...symptom('deleting', finalizersOf(object).join(', '), message, deleted), remaining }
   }
   const isPod = group === '' && kind === 'Pod'
   // When a node stops responding, the containers of its Pods still look ready.

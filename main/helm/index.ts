@@ -3,8 +3,9 @@
  * masks and compares releases. Values, notes and Secret data leave this folder only if `reveal` is set.
  */
 import type { Clock } from '../../shared/flow/index.ts'
-import type { HandlersOf, HelmFailures, OpenState } from '../../shared/ipc/index.ts'
+import type { FailureReport, HandlersOf } from '../../shared/ipc/index.ts'
 import type { OpenContexts } from '../api/index.ts'
+import { type OpenFor, sharedState } from '../live/index.ts'
 import type { Watches } from '../watch/index.ts'
 import { JobWorker, workerUrl } from '../workers/index.ts'
 import type { Job, RunJob } from './jobs.ts'
@@ -23,7 +24,7 @@ interface HelmSetup {
 export interface Helm {
   readonly handlers: HandlersOf<'helm'>
   /** Releases whose latest revision is failing. Healthy releases are not downloaded. */
-  readonly openReleaseFailures: (context: string, notify: () => void) => OpenState<unknown, HelmFailures>
+  readonly failures: OpenFor<never, FailureReport>
   readonly releaseReader: (context: string) => RevisionReader
 }
 
@@ -62,7 +63,7 @@ export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: He
   }
   return {
     handlers,
-    openReleaseFailures: (context, notify) => watchFailures(view(context, notify)),
+    failures: sharedState(({ context }, notify) => watchFailures(view(context, notify))),
     releaseReader: context => revisionReader(view(context, () => undefined)),
   }
 }

@@ -1,7 +1,7 @@
 /** The release list and a release's history: watches metadata only, then decodes the revisions that it shows. */
 import type {
+  FailureReport,
   HelmDetails,
-  HelmFailures,
   HelmRevision,
   HelmRevisions,
   OpenState,
@@ -132,16 +132,24 @@ export function watchRevisions(setup: ViewSetup, query: Query): OpenState<unknow
   return liveView({ ...setup, gather: 150, attach, compute })
 }
 
-export function watchFailures(setup: ViewSetup): OpenState<unknown, HelmFailures> {
+export function watchFailures(setup: ViewSetup): OpenState<unknown, FailureReport> {
   const { attach, read } = revisionReader(setup)
-  const compute = (sources: Sources): HelmFailures => {
+  const compute = (sources: Sources): FailureReport => {
     const { lists, revisions } = read(sources, { hasStatus: mayBeFailing })
     const gaps = [
       ...lists.map((list, index) => ({ kind: storageKinds[index] ?? '', error: gapOf(list) })),
       { kind: 'HelmRelease', error: revisions.find(({ error }) => error !== null)?.error },
     ]
     return {
-      failures: revisions.flatMap(({ failure, isLoaded }) => (isLoaded && failure) || []),
+      failures: revisions
+        .flatMap(({ failure, isLoaded }) => (isLoaded && failure) || [])
+        .map(({ namespace, name, ...failure }) => ({
+          ...failure,
+          id: `release|${namespace}/${name}`,
+          state: 'degraded',
+          effect: failure.code === 'releaseFailed' ? 'failing' : 'stuck',
+          responsible: { kind: 'HelmRelease', group: '', namespace, name, ref: null },
+        })),
       complete: lists.every(({ state }) => state !== 'loading') && revisions.every(each => each.isLoaded),
       unreadable: gaps.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
       staleSince: staleSinceOf(lists),

@@ -4,7 +4,7 @@ import type { OpenState } from '../../shared/ipc/index.ts'
 interface Options<Value> {
   readonly clock: Clock
   readonly notify: () => void
-  readonly make: () => Value
+  readonly make: () => Value | Promise<Value>
   readonly release: () => void
   /** Debounce in milliseconds. */
   readonly pause: number
@@ -19,6 +19,7 @@ export class ComputedState<Value> implements OpenState<unknown, Value> {
   readonly #options: Options<Value>
   #timer: Timer | null = null
   #isDue = false
+  #isRunning = false
   #isFirst = true
   #isClosed = false
   #sent = ''
@@ -60,23 +61,44 @@ export class ComputedState<Value> implements OpenState<unknown, Value> {
   close(): void {
     this.#isClosed = true
     this.#timer?.cancel()
-    this.#options.release()
+    if (!this.#isRunning) this.#options.release()
   }
 
   /** Returns whether there is anything new to take. */
   #compute(): boolean {
+    if (this.#isClosed || this.#isRunning) return false
     this.#isDue = false
-    if (this.#isClosed) return false
     try {
       const value = this.#options.make()
-      const text = JSON.stringify(value)
-      if (text === this.#sent) return false
-      this.#sent = text
-      this.#next = value
+      if (!(value instanceof Promise)) return this.#store(value)
+      void this.#finish(value)
+      return false
     } catch (error) {
       // Rethrown by take(), where the router reports it.
       this.#failure = error
+      return true
     }
+  }
+
+  async #finish(running: Promise<Value>): Promise<void> {
+    this.#isRunning = true
+    try {
+      this.#store(await running)
+    } catch (error) {
+      this.#failure = error
+    }
+    this.#isRunning = false
+    if (this.#isClosed) return this.#options.release()
+    if (this.#isDue) this.changed()
+    this.#isDue = false
+    if (this.#next !== undefined || this.#failure !== undefined) this.#options.notify()
+  }
+
+  #store(value: Value): boolean {
+    const text = JSON.stringify(value)
+    if (text === this.#sent) return false
+    this.#sent = text
+    this.#next = value
     return true
   }
 }

@@ -26,7 +26,7 @@ export interface LiveViewSetup<Value> {
   readonly clock: Clock
   readonly notify: () => void
   /** Everything that this function reads is watched. */
-  readonly compute: (sources: Sources) => Value
+  readonly compute: (sources: Sources) => Value | Promise<Value>
   /** Debounce in milliseconds. */
   readonly gather?: number
   /** Subscribes to inputs other than watches. Returns the unsubscribe function. */
@@ -45,6 +45,7 @@ export function liveView<Value>(setup: LiveViewSetup<Value>): OpenState<unknown,
     isEager: true,
     make() {
       const value = setup.compute(sourcesOf(api, set, clock.now()))
+      if (value instanceof Promise) return value.finally(() => set.settle())
       set.settle()
       return value
     },

@@ -1,16 +1,15 @@
 import { X509Certificate } from 'node:crypto'
 import type { CertificateBundle } from '../../shared/admission/index.ts'
 import type { CertificatePlace, ControlPlane, OverviewSource } from '../../shared/ipc/index.ts'
-import { type Resource, textAt } from '../../shared/kube/index.ts'
+import { type KubeObject, type Resource, textAt } from '../../shared/kube/index.ts'
 import type { SeenCertificates } from '../diagnostics/index.ts'
 import type { FollowedKind } from '../live/index.ts'
-import type { Received } from '../watch/index.ts'
 
 /** Decodes a caBundle (base64 of PEM blocks); never throws. */
 export type Decode = (caBundle: string) => CertificateBundle
 
 /** The certificate of a bundle that lasts longest, for a bundle lives as long as that; null for none. */
-export interface BundleFact {
+interface BundleFact {
   /** Of the object that holds the bundle. */
   readonly name: string
   readonly certificate: Omit<CertificatePlace, 'place' | 'ref' | 'name'> | null
@@ -28,15 +27,10 @@ function bundleFact(caBundle: string, name: string, decode: Decode): BundleFact 
   return { name, certificate: { subject, issuer, notBefore, notAfter } }
 }
 
-/** Reads the `caBundle` field at a path of each object. */
-export const readBundle =
-  (decode: Decode, ...path: readonly string[]) =>
-  ({ name, object }: Received): BundleFact | null =>
-    bundleFact(textAt(object, ...path, 'caBundle'), name, decode)
-
 interface CertificateInputs {
-  readonly services: FollowedKind<BundleFact>
-  readonly conversions: FollowedKind<BundleFact>
+  readonly services: FollowedKind<KubeObject>
+  readonly conversions: FollowedKind<KubeObject>
+  readonly decode: Decode
   readonly seen: SeenCertificates | null
 }
 
@@ -44,12 +38,22 @@ export function certificateFacts({
   services,
   conversions,
   seen,
+  decode,
 }: CertificateInputs): ControlPlane['certificates'] {
   const sources = [services.source(), conversions.source()]
   const [serviceSource, conversionSource] = sources
+  const bundlesAt = (
+    { facts }: FollowedKind<KubeObject>,
+    ...path: readonly string[]
+  ): readonly BundleFact[] =>
+    facts.flatMap(
+      object => bundleFact(textAt(object, 'spec', ...path, 'caBundle'), object.metadata.name, decode) ?? [],
+    )
   const bundles = [
-    ...services.facts.flatMap(bundle => placed(bundle, 'apiService', serviceSource)),
-    ...conversions.facts.flatMap(bundle => placed(bundle, 'conversion', conversionSource)),
+    ...bundlesAt(services).flatMap(bundle => placed(bundle, 'apiService', serviceSource)),
+    ...bundlesAt(conversions, 'conversion', 'webhook', 'clientConfig').flatMap(bundle =>
+      placed(bundle, 'conversion', conversionSource),
+    ),
   ]
   const items = [...connectionCertificates(seen), ...bundles.flatMap(({ item }) => item ?? [])]
   return {

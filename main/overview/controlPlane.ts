@@ -3,28 +3,31 @@ import type { ControlPlane, OpenState } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import type { SeenCertificates } from '../diagnostics/index.ts'
-import { ComputedState, type FactStore, FollowedKind } from '../live/index.ts'
-import type { StoreKind, Watches } from '../watch/index.ts'
-import { type BundleFact, certificateFacts } from './certificates.ts'
+import { BriefDefinitions, ComputedState, FollowedKind, factStores } from '../live/index.ts'
+import type { Watches } from '../watch/index.ts'
+import { certificateFacts, type Decode } from './certificates.ts'
 import { ServerHealth } from './health.ts'
 
 export interface ControlPlaneSetup {
   readonly watches: Pick<Watches, 'share'>
   readonly clock: Clock
+  readonly decode: Decode
   /** The certificates of a context's connection. Null for the sample cluster and snapshots. */
   readonly certificatesOf: (context: ContextId) => SeenCertificates | null
   /** The newest timestamp in a snapshot, in milliseconds since the epoch. Null for a cluster. */
   readonly takenAt: (context: ContextId) => number | null
 }
 
-export type BundleStores = Readonly<Record<'services' | 'conversions', StoreKind<FactStore<BundleFact>>>>
-
+const apiServices = {
+  group: 'apiregistration.k8s.io',
+  kind: 'APIService',
+  stores: factStores('objects', ({ object }) => object),
+}
 const debounceMs = 500
 
 /** The API server's version and health checks, and the certificates that the cluster depends on. */
 export function controlPlaneView(
-  { watches, clock, certificatesOf, takenAt }: ControlPlaneSetup,
-  stores: BundleStores,
+  { watches, clock, certificatesOf, takenAt, decode }: ControlPlaneSetup,
   api: ApiClient,
   notify: () => void,
 ): OpenState<unknown, ControlPlane> {
@@ -37,7 +40,7 @@ export function controlPlaneView(
       server: health.server,
       // A snapshot has no API server to check.
       health: takenAt(api.context) === null ? health.reports : [],
-      certificates: certificateFacts({ services, conversions, seen: certificatesOf(api.context) }),
+      certificates: certificateFacts({ services, conversions, decode, seen: certificatesOf(api.context) }),
     }),
     release: () => {
       unsubscribe()
@@ -45,10 +48,8 @@ export function controlPlaneView(
     },
   })
   const changed = (): void => state.changed()
-  const follow = (group: string, kind: string, store: BundleStores['services']): FollowedKind<BundleFact> =>
-    new FollowedKind({ api, watches, changed }, { group, kind, stores: store })
-  const services = follow('apiregistration.k8s.io', 'APIService', stores.services)
-  const conversions = follow('apiextensions.k8s.io', 'CustomResourceDefinition', stores.conversions)
+  const services = new FollowedKind({ api, watches, changed }, apiServices)
+  const conversions = new BriefDefinitions({ api, watches, changed })
   const health = new ServerHealth(api, clock, changed)
   const unsubscribe = api.discovery.subscribe(() => {
     services.look()

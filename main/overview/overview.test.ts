@@ -141,7 +141,7 @@ function setup(answers: Readonly<Record<string, string | Error>> = {}) {
   } as unknown as ApiClient
   const contexts: OpenContexts = { get: () => api }
   const decode = () => ({ certificates: [], rejected: 0, failure: 'notPem' as const })
-  const handlers = createOverview({
+  const { handlers } = createOverview({
     contexts,
     watches,
     clock,

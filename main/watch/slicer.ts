@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks'
+import type { Steps } from '../../shared/flow/index.ts'
 
 /**
  * Shares the main thread among streams: work goes on for a few milliseconds in one turn of the
@@ -34,6 +35,15 @@ export class Slicer {
       this.#waiting.push(resolve)
       if (this.#waiting.length === 1) setImmediate(() => this.#release())
     })
+  }
+
+  /** Runs a computation, pausing whenever this turn's time is spent. */
+  async run<Result>(steps: Steps<Result>): Promise<Result> {
+    for (;;) {
+      while (this.isSpent()) await this.pause()
+      const step = steps.next()
+      if (step.done) return step.value
+    }
   }
 
   #release(): void {

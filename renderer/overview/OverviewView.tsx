@@ -21,6 +21,7 @@ export function OverviewView({ context }: { readonly context: ContextId }): Reac
   useForegroundProblems(context, useIsLooked())
   const report = useProblems(context)
   const { value: overview, error } = useLooked('overview.view', { context })
+  const controlPlane = useLooked('overview.controlPlane', { context }).value
   const usage = useLooked(
     'usage.cluster',
     overview !== null && hasCapacity(overview) ? { context } : null,
@@ -47,10 +48,10 @@ export function OverviewView({ context }: { readonly context: ContextId }): Reac
             </div>
             <div className={styles.column}>
               <NodesCard context={context} overview={overview} />
-              {report?.controlPlane && (
+              {controlPlane && (
                 <>
-                  <ServerCard controlPlane={report.controlPlane} />
-                  <CertificatesCard context={context} certificates={report.controlPlane.certificates} />
+                  <ServerCard controlPlane={controlPlane} />
+                  <CertificatesCard context={context} certificates={controlPlane.certificates} />
                 </>
               )}
             </div>

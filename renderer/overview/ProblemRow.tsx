@@ -1,8 +1,9 @@
 import { memo, type ReactNode, useState } from 'react'
+import type { ClusterProblem } from '../../shared/ipc/index.ts'
 import { healthMeaning } from '../../shared/kinds/index.ts'
 import { type ContextId, isEqual } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { LinkedMessage, ObjectName, objectKey, type Problem } from '../problems/index.ts'
+import { LinkedMessage, ObjectName, objectKey } from '../problems/index.ts'
 import { addressOf } from '../routing/index.ts'
 import { Age, Icon, MeaningMark } from '../ui/index.ts'
 import styles from './Problems.module.css'
@@ -10,17 +11,17 @@ import { AppLink, numberText } from './parts.tsx'
 
 interface ProblemRowProps {
   readonly context: ContextId
-  readonly problem: Problem
+  readonly problem: ClusterProblem
 }
 
-const stateLabels: Readonly<Record<Problem['state'], string>> = {
+const stateLabels: Readonly<Record<ClusterProblem['state'], string>> = {
   degraded: 'Failing',
   progressing: 'Warning',
   unknown: 'Unknown',
 }
 const collapsedAffected = 2
 
-/** One root cause. Expanding the row shows the full message and more of the affected objects. */
+/** One root cause. Expanding the row shows the chain, the evidence and the remedy. */
 export const ProblemRow = memo(function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
   const { state, title, detail, responsible, since, finding } = problem
@@ -37,24 +38,25 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
         <MeaningMark meaning={healthMeaning(state) ?? 'unknown'} />
         <span className="visually-hidden">{`${stateLabels[state]}: `}</span>
         <strong>{title}</strong>
-        {!isExpanded && (
-          <span className={styles.preview} aria-hidden="true">
-            {detail.slice(0, 300).split('\n')[0]}
-          </span>
-        )}
       </button>
       <span className={styles.age}>{since > 0 && <Age since={since} />}</span>
       <span className={styles.links}>
         {finding !== '' && <AppLink to={addressOf.findings(context, finding)}>Finding</AppLink>}
         {mapRef && <AppLink to={addressOf.object(context, mapRef, 'tree')}>Map</AppLink>}
       </span>
+      {!isExpanded && detail !== '' && (
+        <p className={styles.preview}>{detail.slice(0, 400).split('\n')[0]}</p>
+      )}
       <p className={styles.objects}>
-        {responsible !== null && (
-          <span>
-            <ObjectName context={context} object={responsible} />
-            {responsible.namespace !== '' && ` in ${responsible.namespace}`}
-          </span>
-        )}
+        <span>
+          {(isExpanded ? problem.chain : [responsible]).map((object, index) => (
+            <span key={objectKey(object)}>
+              {index > 0 && ' → '}
+              <ObjectName context={context} object={object} />
+              {object.namespace !== '' && ` in ${object.namespace}`}
+            </span>
+          ))}
+        </span>
         <Affected
           context={context}
           problem={problem}
@@ -62,23 +64,36 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
         />
       </p>
       {isExpanded && (
-        <p className={styles.detail}>
+        <div className={styles.detail}>
           <LinkedMessage
             context={context}
             namespace={problem.affected[0]?.namespace ?? ''}
             text={detail || 'Kubernetes reported no further details.'}
           />
-        </p>
+          {problem.evidence.map(({ text, at }) => (
+            <p key={text}>
+              {text}{' '}
+              {at > 0 && (
+                <span className={styles.age}>
+                  <Age since={at} /> ago
+                </span>
+              )}
+            </p>
+          ))}
+          {problem.remedy !== '' && (
+            <p>
+              <strong>Fix:</strong> {problem.remedy}
+            </p>
+          )}
+        </div>
       )}
     </li>
   )
 }, isEqual)
 
 function Affected({ context, problem, limit }: ProblemRowProps & { readonly limit: number }): ReactNode {
-  const { responsible, affected, affectedCount, podCount } = problem
-  const others = affected.filter(
-    object => responsible === null || objectKey(object) !== objectKey(responsible),
-  )
+  const { responsible, chain, affected, affectedCount, podCount } = problem
+  const others = affected.filter(object => !chain.some(each => objectKey(each) === objectKey(object)))
   const shown = others.slice(0, limit)
   const more = affectedCount - (affected.length - others.length) - shown.length
   return (
@@ -90,14 +105,14 @@ function Affected({ context, problem, limit }: ProblemRowProps & { readonly limi
               {index === 0 ? 'Affects ' : ', '}
               <ObjectName context={context} object={object} />
               {object.namespace !== '' &&
-                object.namespace !== responsible?.namespace &&
+                object.namespace !== responsible.namespace &&
                 ` in ${object.namespace}`}
             </span>
           ))}
           {more > 0 && ` and ${numberText(more)} more`}
         </span>
       )}
-      {podCount > (responsible?.kind === 'Pod' ? 1 : 0) && <span>{counted(podCount, 'Pod')}</span>}
+      {podCount > (responsible.kind === 'Pod' ? 1 : 0) && <span>{counted(podCount, 'Pod')}</span>}
     </>
   )
 }

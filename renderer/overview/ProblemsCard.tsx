@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react'
 import { namesInWords } from '../../shared/admission/index.ts'
 import { isNotInDump } from '../../shared/errors/index.ts'
+import type { ClusterProblems, Coverage } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import type { Gap, ProblemReport } from '../problems/index.ts'
 import { addressOf } from '../routing/index.ts'
 import { Button, Chip, MeaningMark } from '../ui/index.ts'
 import { ProblemRow } from './ProblemRow.tsx'
@@ -13,7 +13,7 @@ import { ViolationsRow } from './ViolationsRow.tsx'
 
 interface ProblemsCardProps {
   readonly context: ContextId
-  readonly report: ProblemReport | null
+  readonly report: ClusterProblems | null
   /** The namespaces that the user's access is limited to. Empty without such a limit. */
   readonly namespaces: readonly string[]
 }
@@ -23,13 +23,13 @@ const initialRows = 10
 /** Everything that is wrong in the cluster, by root cause, the worst first. */
 export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps): ReactNode {
   const [showsAll, setShowsAll] = useState(false)
-  const { problems = [], count = 0, risks = 0, gaps = [] } = report ?? {}
+  const { problems = [], total: count = 0, risks = 0, unreadable: gaps = [] } = report ?? {}
   const shown = showsAll ? problems : problems.slice(0, initialRows)
   return (
     <Card
       title="Problems"
       aside={count > 0 ? numberText(count) : undefined}
-      status={count > 0 && report?.isLoading && <Chip>checking…</Chip>}
+      status={count > 0 && !report?.complete && <Chip>checking…</Chip>}
     >
       {count === 0 ? (
         <NoProblems report={report} />
@@ -62,9 +62,9 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
   )
 }
 
-function NoProblems({ report }: { readonly report: ProblemReport | null }): ReactNode {
-  if (report === null || report.isLoading) return <p className={styles.verdict}>Checking for problems…</p>
-  const isChecked = report.gaps.length === 0 && report.staleSince === null
+function NoProblems({ report }: { readonly report: ClusterProblems | null }): ReactNode {
+  if (report === null || !report.complete) return <p className={styles.verdict}>Checking for problems…</p>
+  const isChecked = report.unreadable.length === 0 && report.staleSince === null
   return (
     <p className={styles.verdict} data-meaning={isChecked ? 'good' : 'unknown'}>
       <MeaningMark meaning={isChecked ? 'good' : 'unknown'} />
@@ -76,11 +76,11 @@ function NoProblems({ report }: { readonly report: ProblemReport | null }): Reac
 function Gaps({
   gaps,
   namespaces,
-}: Pick<ProblemsCardProps, 'namespaces'> & { readonly gaps: readonly Gap[] }): ReactNode {
+}: Pick<ProblemsCardProps, 'namespaces'> & { readonly gaps: Coverage['unreadable'] }): ReactNode {
   const groups = Map.groupBy(gaps, ({ error }) =>
     isNotInDump(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
   )
-  const namesOf = (group: readonly Gap[]): readonly string[] => group.map(({ name }) => name)
+  const namesOf = (group: Coverage['unreadable']): readonly string[] => group.map(({ kind }) => kind)
   // Failures are unexpected, so they are named even when access is limited.
   const named = namespaces.length === 0 ? gaps : gaps.filter(({ error }) => error.kind !== 'denied')
   return (

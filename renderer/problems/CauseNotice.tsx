@@ -5,7 +5,10 @@ import { addressOf } from '../routing/index.ts'
 import { Age, MeaningMark } from '../ui/index.ts'
 import styles from './CauseNotice.module.css'
 import { LinkedMessage } from './LinkedMessage.tsx'
-import { objectKey } from './problemList.ts'
+
+export function objectKey({ kind, namespace, name }: LinkedObject): string {
+  return `${kind}/${namespace}/${name}`
+}
 
 /** The kind and name of an object, as a link if the object exists. */
 export function ObjectName({
@@ -16,9 +19,13 @@ export function ObjectName({
   readonly object: LinkedObject
 }): ReactNode {
   const text = `${object.kind} ${object.name}`.trim()
-  if (object.ref === null) return text
+  const { ref, kind, group, namespace, name } = object
+  if (ref === null && (kind !== 'HelmRelease' || group)) return text
   return (
-    <a className={styles.link} href={addressOf.object(context, object.ref)}>
+    <a
+      className={styles.link}
+      href={ref === null ? addressOf.helm(context, namespace, name) : addressOf.object(context, ref)}
+    >
       {text}
     </a>
   )
@@ -58,11 +65,12 @@ export function CauseNotice({
           ))}
         </p>
       )}
-      {affected === undefined && cause.responsible.ref !== null && (
-        <p>
-          <ObjectName context={context} object={cause.responsible} />
-        </p>
-      )}
+      {affected === undefined &&
+        (cause.responsible.ref !== null || cause.responsible.kind === 'HelmRelease') && (
+          <p>
+            <ObjectName context={context} object={cause.responsible} />
+          </p>
+        )}
     </div>
   )
 }

@@ -1,24 +1,19 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { create } from 'zustand'
-import type { ControlPlane } from '../../shared/ipc/index.ts'
+import type { ClusterProblems } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { useFindings, useSessions, useStream, ViewActiveContext } from '../live/index.ts'
-import { coverageOf, type ProblemCoverage } from './coverage.ts'
-import { listProblems, type ProblemList } from './problemList.ts'
+import { useSessions, useStream, ViewActiveContext } from '../live/index.ts'
 
-export interface ProblemReport extends ProblemList, ProblemCoverage {
-  readonly controlPlane: ControlPlane | null
-}
-
-const reports = create<ReadonlyMap<ContextId, ProblemReport | null>>()(() => new Map())
+const reports = create<ReadonlyMap<ContextId, ClusterProblems | null>>()(() => new Map())
 /** The contexts whose Overview is open, once for each open view. */
 const viewers = create<{ readonly contexts: readonly ContextId[] }>()(() => ({ contexts: [] }))
 
 /** Background checks start this long after connecting, so that the first view loads first. */
 const backgroundDelayMs = 2000
+const noResult = { problems: [], total: 0, risks: 0, isPaused: false, complete: true, staleSince: null }
 
 /** The problems of a context. Null while they are not being checked. */
-export function useProblems(context: ContextId): ProblemReport | null {
+export function useProblems(context: ContextId): ClusterProblems | null {
   return reports(state => state.get(context) ?? null)
 }
 
@@ -67,27 +62,19 @@ function Watcher({ context, isReady, isForeground }: WatcherProps): null {
     'graph.problems',
     isPaused && isForeground ? { context, isBackground: false } : null,
   )
-  const graph = isPaused ? foreground : background
-  const isChecking = isForeground || isPaused === false
-  const findings = useFindings(isChecking ? context : null, {
-    depth: 'configuration',
-    isInFront: isForeground,
-  })
-  const controlPlane = useStream('overview.controlPlane', isChecking ? { context } : null)
+  const { value, error } = isPaused && (foreground.value ?? foreground.error) ? foreground : background
   useEffect(() => {
-    if (!isChecking) return publish(context, null)
-    const inputs = { graph: graph.value, findings: findings.value, controlPlane: controlPlane.value }
-    const errors = { graph: graph.error, findings: findings.error, controlPlane: controlPlane.error }
-    publish(context, {
-      ...listProblems(inputs, Date.now()),
-      ...coverageOf(inputs, errors),
-      controlPlane: controlPlane.value,
-    })
-  }, [context, isChecking, graph, findings, controlPlane])
+    if (error === null)
+      publish(
+        context,
+        value && isForeground && value.isPaused ? { ...value, complete: false, unreadable: [] } : value,
+      )
+    else publish(context, { ...noResult, unreadable: [{ kind: 'Cluster', error }] })
+  }, [context, isForeground, value, error])
   useEffect(() => () => publish(context, null), [context])
   return null
 }
 
-function publish(context: ContextId, report: ProblemReport | null): void {
+function publish(context: ContextId, report: ClusterProblems | null): void {
   reports.setState(state => new Map(state).set(context, report), true)
 }

@@ -18,7 +18,7 @@ export function useProblemBadge(context: ContextId): ProblemBadge | null {
   if (report === null || worst === undefined) return null
   return {
     meaning: healthMeaning(worst.state) ?? 'unknown',
-    count: report.count,
-    text: counted(report.count, 'problem'),
+    count: report.total,
+    text: `${report.isPaused ? 'At least ' : ''}${counted(report.total, 'problem')}`,
   }
 }

@@ -29,8 +29,11 @@ export {
 export type { Problem } from './problem.ts'
 export { operations, patternInWords, resourceMatches } from './rules.ts'
 export type { Setting } from './setting.ts'
+
 // From their file: who checks a name needs no schemas.
 
+export type { Reach } from './reach.ts'
+export type { Rule } from './rules.ts'
 export { isEmptySelector, namespacesInWords, objectsInWords, selectorQuery } from './selectors.ts'
 export type { Served } from './served.ts'
 export { createsOnUpdate, scaleOf, subresourceKind } from './subresources.ts'

@@ -1,3 +1,4 @@
+import { mapSteps, runSteps, type Steps } from '../flow/index.ts'
 import { gapOf, itemsOf, type Known, noteOf, type ObjectRef, type SourceNote } from '../kube/index.ts'
 import { type ParamLookup, type ParamResolution, paramQuery, resolveParams } from './params.ts'
 import {
@@ -74,6 +75,10 @@ const plurals = {
 
 /** Policies, bindings, parameters and reach joined, with what is wrong. Pure; never throws. */
 export function policyInventory(snapshot: PolicySnapshot): PolicyInventory {
+  return runSteps(policySteps(snapshot))
+}
+
+export function* policySteps(snapshot: PolicySnapshot): Steps<PolicyInventory> {
   const policies = new Map<string, Policy>()
   const bindings = new Map<string, Binding>()
   for (const flavour of flavours) {
@@ -81,7 +86,7 @@ export function policyInventory(snapshot: PolicySnapshot): PolicyInventory {
     for (const object of itemsOf(snapshot.bindings[flavour])) bindings.set(...identified(readBinding(object)))
   }
   const cluster = surroundingsOf(snapshot.namespaces, snapshot.served)
-  const bindingEntries = [...bindings].map(([id, binding]) =>
+  const bindingEntries = yield* mapSteps(bindings, ([id, binding]) =>
     bindingEntry(
       id,
       binding,
@@ -98,7 +103,9 @@ export function policyInventory(snapshot: PolicySnapshot): PolicyInventory {
         noteOf(kindOf(flavour, 'Binding'), snapshot.bindings[flavour]),
       ])
       .concat(noteOf('Namespace', snapshot.namespaces)),
-    policies: [...policies].map(([id, policy]) => policyEntry(id, policy, boundBy.get(id) ?? [], snapshot)),
+    policies: yield* mapSteps(policies, ([id, policy]) =>
+      policyEntry(id, policy, boundBy.get(id) ?? [], snapshot),
+    ),
     bindings: bindingEntries,
     namespaces: cluster.namespaces?.map(each => each.name).sort() ?? null,
   }

@@ -1,4 +1,5 @@
 import { isNotInDump } from '../errors/index.ts'
+import { mapSteps, runSteps, type Steps } from '../flow/index.ts'
 import {
   itemsOf,
   type Known,
@@ -78,6 +79,10 @@ export interface WebhookSnapshot extends ServiceSources {
 
 /** Every webhook in calling order, with where its calls go and what is wrong. Pure; never throws. */
 export function webhookInventory(snapshot: WebhookSnapshot): WebhookInventory {
+  return runSteps(webhookSteps(snapshot))
+}
+
+export function* webhookSteps(snapshot: WebhookSnapshot): Steps<WebhookInventory> {
   const { mutating, validating } = snapshot.configurations
   const configurations = [...itemsOf(mutating), ...itemsOf(validating)]
   const ordered = inCallingOrder(configurations.flatMap(readWebhooks))
@@ -87,7 +92,7 @@ export function webhookInventory(snapshot: WebhookSnapshot): WebhookInventory {
   const firstValidating = ordered.filter(each => each.phase === 'mutating').length
   // Webhooks of one chain share what is said of it.
   const slow = new Map([...new Set(chains.values())].map(chain => [chain, slowChainProblem(chain)]))
-  const webhooks = ordered.map((webhook, at) => {
+  const webhooks = yield* mapSteps(ordered, (webhook, at) => {
     const chain = chains.get(webhook)
     const position = webhook.phase === 'mutating' ? at + 1 : at + 1 - firstValidating
     return webhookEntry(

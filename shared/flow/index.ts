@@ -9,3 +9,4 @@ export { Observable, type ReadonlyObservable, type Unsubscribe } from './observa
 export { once } from './once.ts'
 export { pause } from './pause.ts'
 export { observeState } from './state.ts'
+export { mapSteps, runSteps, type Steps } from './steps.ts'

@@ -3,7 +3,6 @@ import type { AppErrorBody } from '../errors/index.ts'
 import type { Health } from '../kinds/index.ts'
 import { longest, type ObjectRef } from '../kube/index.ts'
 import { method, stateStream } from './define.ts'
-import type { Coverage } from './map.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
 /** The fields of a revision that only its decoded content has. */
@@ -24,10 +23,6 @@ export interface HelmFailure extends Pick<HelmRevision, 'namespace' | 'name' | '
   readonly detail: string
   readonly remedy: string
   readonly since: number
-}
-
-export interface HelmFailures extends Coverage {
-  readonly failures: readonly HelmFailure[]
 }
 
 export interface HelmRevision extends HelmDetails {

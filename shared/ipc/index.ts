@@ -85,6 +85,7 @@ export type {
   PodLogLine,
 } from './logs.ts'
 export type * from './map.ts'
+export { affectsNamespace } from './map.ts'
 export type { Meaning } from './meaning.ts'
 export type { Reply, Request } from './message.ts'
 export type * from './network.ts'

@@ -1,6 +1,15 @@
 import type { AppErrorBody } from '../errors/index.ts'
-import type { Application, Cause, EdgeType, Health, HealthState, LinkedObject } from '../kinds/index.ts'
-import { longest } from '../kube/index.ts'
+import type {
+  Application,
+  Cause,
+  EdgeType,
+  Evidence,
+  Failure,
+  Health,
+  HealthState,
+  LinkedObject,
+} from '../kinds/index.ts'
+import { longest, type ObjectRef } from '../kube/index.ts'
 import { stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
@@ -87,21 +96,64 @@ export interface ClusterProblem extends Cause {
   /** The number of topmost owners, including those that are not in `affected`. */
   readonly affectedCount: number
   readonly podCount: number
+  /** From what the API server depends on to the responsible object. */
+  readonly chain: readonly LinkedObject[]
+  /** A malfunction makes API requests fail. False for a policy that denies as intended. */
+  readonly blocksRequests: boolean
+  /** The affected namespaces. Null for all of them. */
+  readonly namespaces: readonly string[] | null
+  readonly evidence: readonly Evidence[]
+  readonly remedy: string
+  /** The key of the finding that has the fix, or an empty string. */
+  readonly finding: string
+}
+
+export function affectsNamespace({ namespaces }: ClusterProblem, namespace: string): boolean {
+  return namespaces?.includes(namespace) ?? true
+}
+
+/** What one domain contributes to the problem list. */
+export interface FailureReport extends Coverage {
+  readonly failures: readonly Failure[]
+  /** The number of findings that have not caused a failure. */
+  readonly risks?: number
+}
+
+/** A request that a controller is failing to make: creating a workload's Pod, or removing a finalizer. */
+export interface StalledRequest {
+  readonly type: 'pod' | 'finalizer'
+  readonly ref: ObjectRef
+}
+
+export interface StalledTrace {
+  /** The predicted error if all webhooks allow the request, or an empty string. */
+  readonly denial: string
+  /** The webhooks that are called, and the policies that change the object. */
+  readonly matches: readonly { readonly kind: string; readonly name: string; readonly webhook: string }[]
 }
 
 export interface ClusterProblems extends Coverage {
-  /** The worst and widest first. At most 100. */
+  /** The worst and widest first. At most 100, unless the stream is for the CLI. */
   readonly problems: readonly ClusterProblem[]
   readonly total: number
-  /** A background stream does not watch a very large cluster. `complete` is false then. */
+  readonly risks: number
+  /** A background stream does not watch the workloads of a very large cluster. */
   readonly isPaused: boolean
 }
 
 const mapScope = z.discriminatedUnion('type', [
   /** An empty namespace means the whole cluster. */
   z.strictObject({ type: z.literal('namespace'), namespace: z.string().max(longest.namespace) }),
-  /** `isFlat` gives every object its own node and raises the node limit. */
-  z.strictObject({ type: z.literal('object'), ref: objectRef, isFlat: z.boolean().optional() }),
+  /**
+   * `isFlat` gives every object its own node and raises the node limit. `isBrief` looks only at the kinds
+   * that a built-in object usually owns, which saves a request for each other kind.
+   */
+  z.strictObject({
+    type: z.literal('object'),
+    ref: objectRef,
+    isFlat: z.boolean().optional(),
+    isBrief: z.boolean().optional(),
+  }),
 ])
 export type MapScope = z.infer<typeof mapScope>
 
@@ -126,7 +178,7 @@ export const map = {
     mapOptions,
   ),
   'graph.problems': stateStream<ClusterProblems>()(
-    z.strictObject({ context: contextId, isBackground: z.boolean() }),
+    z.strictObject({ context: contextId, isBackground: z.boolean(), listsAll: z.boolean().optional() }),
     nothing,
   ),
 }

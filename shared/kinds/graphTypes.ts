@@ -52,3 +52,28 @@ export interface Cause {
   /** When the failure started, in milliseconds since the epoch. 0 if unknown. */
   readonly since: number
 }
+
+/** What a problem does to the cluster. Problems are ranked in this order. */
+export type Effect = 'blocked' | 'bypassed' | 'failing' | 'stuck'
+
+export interface Evidence {
+  readonly text: string
+  /** When it was observed, in milliseconds since the epoch. 0 for current state. */
+  readonly at: number
+}
+
+/** A failure that no object's status shows: of admission, a Helm release or the control plane. */
+export interface Failure extends Cause {
+  readonly effect: Effect
+  /** The unavailable Service or missing parameter behind the failure. */
+  readonly dependency?: LinkedObject | undefined
+  /** How API errors name the failing part: `webhook|NAME`, `policy|NAME`, or `KIND|NAME` for a CRD or APIService. */
+  readonly errorKey?: string
+  /** The namespaces whose requests are affected. Null for all of them. */
+  readonly namespaces?: readonly string[] | null
+  readonly affected?: readonly LinkedObject[]
+  readonly evidence?: readonly Evidence[]
+  readonly remedy?: string | undefined
+  /** The key of the finding that has the fix. */
+  readonly finding?: string | undefined
+}

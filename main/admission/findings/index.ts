@@ -5,14 +5,15 @@
  */
 import type { CertificateBundle } from '../../../shared/admission/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
-import type { FindingsDepth, FindingsView, OpenState } from '../../../shared/ipc/index.ts'
+import type { FailureReport, FindingsView, OpenState } from '../../../shared/ipc/index.ts'
 import { minorOf } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
-import { liveView, type Sources } from '../../live/index.ts'
-import type { Watches } from '../../watch/index.ts'
+import { briefView, type Sources } from '../../live/index.ts'
+import { Slicer, type Watches } from '../../watch/index.ts'
 import type { OpenPort } from '../health/index.ts'
 import type { AdmissionWorker } from '../trace/index.ts'
-import { readFindings } from './read.ts'
+import { admissionFailures } from './failures.ts'
+import { findingSteps, readFindings } from './read.ts'
 import { Surroundings } from './surroundings.ts'
 import { ThreadExpressions } from './threadExpressions.ts'
 
@@ -20,7 +21,7 @@ export { readFindings, Surroundings, ThreadExpressions }
 
 export interface FindingsStream {
   readonly api: ApiClient
-  readonly watches: Pick<Watches, 'objects'>
+  readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
   /** Where expressions of the cluster are compiled and run. */
   readonly thread: AdmissionWorker
@@ -36,29 +37,28 @@ export interface FindingsStream {
 }
 
 export interface FindingsWanted {
-  readonly depth?: FindingsDepth | undefined
   readonly readsSecrets?: true | undefined
   readonly asksServers?: true | undefined
 }
 
 /** Many checks look at everything: milliseconds that changes are gathered before they do so again. */
 const gatherFor = 300
+const slicer = new Slicer(4)
 
 export function openFindings(
   stream: FindingsStream,
-  wanted: FindingsWanted,
-): OpenState<FindingsWanted, FindingsView> {
+): OpenState<FindingsWanted, { readonly view: FindingsView; readonly report: FailureReport }> {
   const { api, watches, clock, thread, notify, decode, told, mayReadSecrets, mayAskServers } = stream
   let changed: () => void = () => undefined
   const expressions = new ThreadExpressions(thread, () => changed())
   const around = new Surroundings(api, thread, clock, stream.openPort, () => changed())
-  const want = ({ depth = around.depth, readsSecrets, asksServers }: FindingsWanted): void => {
+  const want = ({ readsSecrets, asksServers }: FindingsWanted): void => {
     if (readsSecrets === true) mayReadSecrets.add(api)
     if (asksServers === true) mayAskServers.add(api)
-    around.want(depth, { readSecrets: mayReadSecrets.has(api), askServers: mayAskServers.has(api) })
+    around.want('whole', { readSecrets: mayReadSecrets.has(api), askServers: mayAskServers.has(api) })
   }
-  want(wanted)
-  const view = liveView({
+  want({})
+  const view = briefView({
     api,
     watches,
     clock,
@@ -71,12 +71,22 @@ export function openFindings(
         around.close()
       }
     },
-    compute: sources =>
-      readFindings(told(sources), around, {
-        decode,
-        expressions,
-        minor: minorOf(api.session.state.get().serverVersion),
-      }),
+    async compute(sources) {
+      const minor = minorOf(api.session.state.get().serverVersion)
+      const before = { loading: around.loading, done: around.progress.done, answered: expressions.answered }
+      const { view: found, scene } = await slicer.run(
+        findingSteps(told(sources), around, { decode, expressions, minor }),
+      )
+      // Data that arrived during a pause is not part of this result.
+      const loading = found.loading || before.loading || expressions.answered - before.answered
+      const view = {
+        ...found,
+        loading,
+        trials: { ...found.trials, done: Math.min(found.trials.done, before.done) },
+      }
+      await slicer.pause()
+      return { view, report: admissionFailures(view, scene) }
+    },
   })
   return {
     ...view,

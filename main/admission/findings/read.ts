@@ -1,15 +1,17 @@
 import { type Engine, enginesOf } from '../../../shared/admission/engines/index.ts'
 import {
+  checkSteps,
   type Expressions,
   type FindingSources,
   type FindingsView,
-  findings,
   type Scene,
 } from '../../../shared/admission/findings/index.ts'
 import { eventsOf, webhookHealth } from '../../../shared/admission/health/index.ts'
 import type { CertificateBundle } from '../../../shared/admission/index.ts'
+import { runSteps, type Steps } from '../../../shared/flow/index.ts'
 import { itemsOf, type Known, noteOf, type ResourceInfo } from '../../../shared/kube/index.ts'
 import type { Sources } from '../../live/index.ts'
+import { nameSelector } from '../../watch/index.ts'
 import { engineSnapshot } from '../engines.ts'
 import { policySnapshot } from '../policies.ts'
 import { webhookSnapshot } from '../webhooks.ts'
@@ -23,6 +25,14 @@ export interface FindingsSetup {
 
 /** The findings of what the sources and the surroundings hold now. */
 export function readFindings(told: Sources, around: Surroundings, setup: FindingsSetup): FindingsView {
+  return runSteps(findingSteps(told, around, setup)).view
+}
+
+export function* findingSteps(
+  told: Sources,
+  around: Surroundings,
+  setup: FindingsSetup,
+): Steps<{ readonly view: FindingsView; readonly scene: Scene }> {
   const { sources, loading } = counted(told)
   const isWhole = around.depth === 'whole'
   const definitions = isWhole
@@ -37,6 +47,10 @@ export function readFindings(told: Sources, around: Surroundings, setup: Finding
     ...webhookSnapshot(sources, setup.decode),
     minor: setup.minor,
     definitions,
+    schemaOf: name =>
+      sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition', {
+        fieldSelector: nameSelector(name),
+      }),
     apiServices,
     ...(isWhole && { engines: engineSnapshot(sources).state }),
     expressions: setup.expressions,
@@ -44,10 +58,12 @@ export function readFindings(told: Sources, around: Surroundings, setup: Finding
     serving: id => around.servingOf(id),
     measures: (phase, name) => around.metrics?.webhook(phase, name) ?? null,
   }
-  const { findings: list, omitted, notes, engineGaps, scene } = findings(input)
+  const { findings: list, omitted, notes, engineGaps, scene } = yield* checkSteps(input)
+  yield
   around.look(scene)
+  yield
   const engines = isWhole ? enginesIn(sources, input) : []
-  return {
+  const view: FindingsView = {
     depth: around.depth,
     readsSecrets: around.mayReadSecrets,
     asksServers: around.mayAskServers,
@@ -81,6 +97,7 @@ export function readFindings(told: Sources, around: Surroundings, setup: Finding
     policies: healthOfPolicies(scene, around),
     measures: around.measuresNote,
   }
+  return { view, scene }
 }
 
 /** What is not looked at is not known, and yields no finding. */

@@ -32,6 +32,8 @@ export class ThreadExpressions implements Expressions {
   readonly #seen = new LRUCache<string, SeenExpressions>({ max: kept })
   readonly #held = new LRUCache<string, boolean>({ max: kept })
   readonly #asked = new Set<string>()
+  /** The number of finished jobs. */
+  answered = 0
   #fault: unknown = null
   #toldAt = performance.now()
 
@@ -102,6 +104,7 @@ export class ThreadExpressions implements Expressions {
       else this.#fault = error
     }
     this.#asked.delete(key)
+    this.answered++
     const now = performance.now()
     if (this.#asked.size > 0 && now - this.#toldAt < tellEvery) return
     this.#toldAt = now

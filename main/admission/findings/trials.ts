@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache'
 import {
   type ExpressionTexts,
   type FindingObject,
@@ -11,10 +12,16 @@ import {
 } from '../../../shared/admission/findings/index.ts'
 import { type BindingEntry, type PolicyEntry, resourceMatches } from '../../../shared/admission/index.ts'
 import { isAppError, isCancelled } from '../../../shared/errors/index.ts'
-import type { Clock } from '../../../shared/flow/index.ts'
-import type { KubeObject, ObjectRef, ResourceInfo } from '../../../shared/kube/index.ts'
+import type { Clock, Timer } from '../../../shared/flow/index.ts'
+import {
+  itemsOf,
+  type KubeObject,
+  type ObjectRef,
+  type ResourceInfo,
+  resourceKey,
+} from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
-import type { ApiClient } from '../../api/index.ts'
+import { type ApiClient, budgetOf } from '../../api/index.ts'
 import { type AdmissionWorker, newStateKey, type StateUpdate, wantedKey } from '../trace/index.ts'
 import { allOfKind, objectsOfKind, type Tried } from './messages.ts'
 
@@ -28,11 +35,11 @@ const mostKinds = 40
 const bindingsOfPolicy = 3
 /** Milliseconds after which the thread is ended in the middle of an expression; it gives up far earlier itself. */
 const longest = 10_000
-/** Milliseconds after which everything is tried anew, on the objects of then. */
-const againAfter = 600_000
+/** One list of sample objects is read again this often, within the request budget. */
+const refreshMs = 60_000
 
 interface Outcome extends Tried {
-  readonly at: number
+  isCurrent: boolean
   readonly isGivenUp: boolean
 }
 
@@ -45,7 +52,7 @@ interface Work {
   readonly owner: FindingObject
   readonly matchers: TrialSubject['matchers']
   readonly param: ObjectRef | null
-  readonly isParamSecret: boolean
+  readonly paramKey: string
   readonly infos: readonly ResourceInfo[]
 }
 
@@ -61,8 +68,10 @@ export class Trials {
   readonly #changed: () => void
   readonly #ended = new AbortController()
   readonly #results = new Map<string, Outcome>()
-  #lists = new Map<string, Promise<readonly KubeObject[]>>()
-  #listedAt = 0
+  readonly #lists = new Map<string, Promise<readonly KubeObject[]>>()
+  /** By reference and resourceVersion. */
+  readonly #params = new LRUCache<string, Promise<KubeObject>>({ max: 1000 })
+  #timer: Timer
   #told = new Map<string, readonly KubeObject[]>()
   #toldGeneration = 0
   #wanted: readonly Work[] = []
@@ -74,6 +83,7 @@ export class Trials {
     this.#world = newStateKey(api.context)
     this.#clock = clock
     this.#changed = changed
+    this.#timer = this.#refreshLater()
   }
 
   /** Takes over what is to be tried now, and goes on in the background. */
@@ -116,15 +126,26 @@ export class Trials {
 
   close(): void {
     this.#ended.abort()
+    this.#timer.cancel()
     this.#thread.forget(this.#world)
   }
 
   #next(): Work | undefined {
-    const now = this.#clock.now()
-    return (
-      this.#wanted.find(({ key }) => !this.#results.has(key)) ??
-      this.#wanted.find(({ key }) => now - (this.#results.get(key)?.at ?? now) > againAfter)
-    )
+    return this.#wanted.find(({ key }) => this.#results.get(key)?.isCurrent !== true)
+  }
+
+  /** Drops the oldest list, and repeats the trials that use it. */
+  #refreshLater(): Timer {
+    return budgetOf(this.#api.session, this.#clock).after(refreshMs, 1, () => {
+      const [oldest = ''] = this.#lists.keys()
+      this.#lists.delete(oldest)
+      for (const { key, infos } of this.#wanted) {
+        const result = this.#results.get(key)
+        if (result !== undefined && infos.some(info => resourceKey(info) === oldest)) result.isCurrent = false
+      }
+      this.#timer = this.#refreshLater()
+      if (!this.#isRunning) void this.#run()
+    })
   }
 
   async #run(): Promise<void> {
@@ -132,7 +153,7 @@ export class Trials {
     for (let work = this.#next(); work !== undefined && !this.#ended.signal.aborted; work = this.#next()) {
       const outcome = await this.#try(work)
       this.#results.set(work.key, {
-        at: this.#clock.now(),
+        isCurrent: true,
         isGivenUp: outcome === null,
         ...(outcome ?? none),
       })
@@ -163,12 +184,14 @@ export class Trials {
   }
 
   /** Undefined where the parameter is not known, so that nothing can be tried. */
-  async #parameter({ param, isParamSecret }: Work): Promise<KubeObject | null | undefined> {
+  async #parameter({ param, paramKey }: Work): Promise<KubeObject | null | undefined> {
     if (param === null) return null
     // Values of Secrets are not read for this.
-    if (isParamSecret) return undefined
+    if (param.resource.resource === 'secrets') return undefined
     try {
-      return await this.#api.get(param, this.#ended.signal)
+      const object = this.#params.get(paramKey) ?? this.#api.get(param, this.#ended.signal)
+      this.#params.set(paramKey, object)
+      return await object
     } catch (error) {
       if (!isAppError(error)) throw error
       return undefined
@@ -182,12 +205,7 @@ export class Trials {
 
   /** Objects of a kind; none where they may not be listed. */
   #list(info: ResourceInfo, limit = objectsOfKind): Promise<readonly KubeObject[]> {
-    const now = this.#clock.now()
-    if (now - this.#listedAt > againAfter) {
-      this.#lists = new Map()
-      this.#listedAt = now
-    }
-    const key = `${info.group}/${info.version}/${info.resource}`
+    const key = resourceKey(info)
     const known = this.#lists.get(key)
     if (known !== undefined) return known
     if (this.#lists.size >= mostKinds) return Promise.resolve([])
@@ -245,11 +263,13 @@ function workOf(scene: Scene): readonly Work[] {
           entry.policy.match,
           ...(binding.binding.match === null ? [] : [binding.binding.match]),
         ]
-        const key = JSON.stringify(['policy', entry.id, binding.id, entry.policy, binding.binding, param])
+        const found =
+          binding.params.type === 'resolved' ? itemsOf(scene.sources.parameters(binding.params.lookup)) : []
+        const paramKey = JSON.stringify([param, found.map(({ metadata }) => metadata.resourceVersion)])
+        const key = JSON.stringify(['policy', entry.id, binding.id, entry.policy, binding.binding, paramKey])
         const owner = objectOfPolicy(entry)
-        const isParamSecret = param?.resource.resource === 'secrets' && param.resource.group === ''
         const infos = kindsOf(entry.policy.match.rules, served.resources)
-        return [{ key, texts, minor, owner, matchers, param, isParamSecret, infos }]
+        return [{ key, texts, minor, owner, matchers, param, paramKey, infos }]
       })
   })
   const webhooks = scene.webhooks.webhooks.flatMap(entry => {
@@ -262,7 +282,7 @@ function workOf(scene: Scene): readonly Work[] {
     const texts = textsOfWebhook(webhook)
     const key = JSON.stringify(['webhook', entry.id, webhook.matchConditions, webhook.rules])
     const infos = kindsOf(rules, served.resources)
-    return [{ key, texts, minor, owner, matchers, param: null, isParamSecret: false, infos }]
+    return [{ key, texts, minor, owner, matchers, param: null, paramKey: '', infos }]
   })
   return [...policies, ...webhooks]
 }

@@ -16,6 +16,11 @@ type Handlers = Pick<
   'admission.trace' | 'admission.check' | 'admission.evaluate' | 'admission.functions' | 'admission.saveTest'
 >
 
+interface StreamOptions {
+  readonly notify: () => void
+  readonly isPodOnly?: boolean
+}
+
 /** The trace handlers. The CLI calls `trace`, `check`, `batch` and `series`. */
 export interface Traces {
   readonly handlers: Handlers
@@ -23,6 +28,12 @@ export interface Traces {
   trace(api: ApiClient, question: TraceQuestion, signal: AbortSignal): Promise<Traced>
   /** @throws AppError */
   check(api: ApiClient, question: TraceQuestion, signal: AbortSignal): Promise<CheckAnswer>
+  /** A trace that follows the cluster. The caller closes it. */
+  watch(
+    api: ApiClient,
+    question: TraceQuestion,
+    options: StreamOptions,
+  ): ReturnType<Handlers['admission.trace']>
   /** Starts a series of traces. The caller closes it. */
   batch(api: ApiClient, options: Omit<BatchOptions, 'thread'>): TraceBatch
   /** Like `batch`, but batches Rego queries. `traceAll` may run twice, so it must not send requests. */
@@ -41,6 +52,7 @@ export function createTraces(setup: TraceSetup): Traces {
   return {
     trace: (api, question, signal) => traceOnce(setup, api, question, { thread, signal }),
     check: (api, question, signal) => dryRunOnce(setup, api, question, { thread, signal }),
+    watch: (api, question, options) => openStream(setup, api, question, { ...options, thread }),
     batch: (api, options) => new TraceBatch(setup, api, { ...options, thread }),
     series: (api, signal, traceAll) => traceSeries(setup, api, { signal, thread }, traceAll),
     handlers: {
@@ -79,14 +91,14 @@ function openStream(
   setup: TraceSetup,
   api: ApiClient,
   question: TraceQuestion,
-  { thread, notify }: { readonly thread: AdmissionWorker; readonly notify: () => void },
+  { notify, ...options }: StreamOptions & { readonly thread: AdmissionWorker },
 ): ReturnType<Handlers['admission.trace']> {
   let isChanged = true
   const onChange = (): void => {
     isChanged = true
     notify()
   }
-  const open = openSession(setup, api, question, { dryRun: false, thread, isForPage: true, onChange })
+  const open = openSession(setup, api, question, { ...options, dryRun: false, isForPage: true, onChange })
   return {
     take() {
       if (!isChanged) return undefined

@@ -1,3 +1,4 @@
+import { mapSteps, runSteps, type Steps } from '../../flow/index.ts'
 import { backends } from './checks/backends.ts'
 import { blast } from './checks/blast.ts'
 import { declarations } from './checks/declarations.ts'
@@ -19,7 +20,7 @@ import {
   finished,
   keyOfDraft,
   type Scene,
-  sceneOf,
+  sceneSteps,
 } from './scene.ts'
 import { checkTexts } from './texts/index.ts'
 import { type Finding, severities } from './types.ts'
@@ -58,15 +59,19 @@ export interface Found {
 
 /** Everything that is wrong or risky in a configuration. Pure; never throws on odd objects. */
 export function findings(sources: FindingSources): Found {
-  const whole = sceneOf(sources)
+  return runSteps(checkSteps(sources))
+}
+
+export function* checkSteps(sources: FindingSources): Steps<Found> {
+  const whole = yield* sceneSteps(sources)
   const { scene, notes } = bounded(whole)
-  const drafts = once(checks.flatMap(check => check(scene)))
+  const drafts = once((yield* mapSteps(checks, check => check(scene))).flat())
   const byRank = (list: readonly Draft[]): readonly Draft[] => list.toSorted((a, b) => rankOf(a) - rankOf(b))
   // Engine findings are omitted first, so that they cannot hide a finding that sets the exit code.
   const sorted = [...byRank(drafts), ...byRank(once(engines(scene)))]
   const unread = engineGaps(scene)
   return {
-    findings: byRank(sorted.slice(0, mostFindings)).map(finished),
+    findings: yield* mapSteps(byRank(sorted.slice(0, mostFindings)), finished),
     omitted: Math.max(0, sorted.length - mostFindings),
     notes: [...notes, ...unknowns(scene), ...notLookedAt(scene), ...unread],
     engineGaps: unread,

@@ -15,7 +15,7 @@ export {
   textsOfWebhook,
 } from './expressions.ts'
 export { findingsJson, findingsSarif, gapsOfFindings } from './files.ts'
-export { findings } from './find.ts'
+export { checkSteps } from './find.ts'
 export type { OptionalFindingId } from './ids.ts'
 export type { Probe } from './probedRequest.ts'
 export { type FindingSources, objectOfPolicy, objectOfWebhook, type Scene } from './scene.ts'

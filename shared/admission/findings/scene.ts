@@ -1,3 +1,4 @@
+import type { Steps } from '../../flow/index.ts'
 import { identityOf, itemsOf, type Known, type KubeObject, type ObjectRef } from '../../kube/index.ts'
 import type { EngineState } from '../engines/index.ts'
 import type { CallMeasures, ServingCertificate } from '../health/types.ts'
@@ -7,13 +8,13 @@ import {
   type PolicyEntry,
   type PolicyInventory,
   type PolicySnapshot,
-  policyInventory,
+  policySteps,
 } from '../policy-inventory.ts'
 import {
   type WebhookEntry,
   type WebhookInventory,
   type WebhookSnapshot,
-  webhookInventory,
+  webhookSteps,
 } from '../webhook-inventory.ts'
 import type { WebhookPhase } from '../webhooks.ts'
 import { creation, diffOf } from './change.ts'
@@ -29,6 +30,8 @@ export interface FindingSources extends WebhookSnapshot, PolicySnapshot {
   readonly minor: number
   /** CustomResourceDefinitions, with their conversions. */
   readonly definitions: Known
+  /** One whole CRD, if `definitions` omits the schemas. */
+  readonly schemaOf?: (name: string) => Known
   readonly apiServices: Known
   /** Absent if Kyverno and Gatekeeper are not checked. */
   readonly engines?: EngineState
@@ -71,9 +74,9 @@ export interface Draft {
 
 export type Check = (scene: Scene) => readonly Draft[]
 
-export function sceneOf(sources: FindingSources): Scene {
-  const webhooks = webhookInventory(sources)
-  const policies = policyInventory(sources)
+export function* sceneSteps(sources: FindingSources): Steps<Scene> {
+  const webhooks = yield* webhookSteps(sources)
+  const policies = yield* policySteps(sources)
   const contents = new Map<string, KubeObject>()
   const all = [sources.configurations, sources.policies, sources.bindings]
   for (const known of all.flatMap(each => Object.values<Known>(each))) {

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
+import { affectsNamespace, type ClusterProblem } from '../../../../shared/ipc/index.ts'
 import { counted } from '../../../../shared/words/index.ts'
-import { CauseNotice, objectKey, type Problem, useProblems } from '../../../problems/index.ts'
+import { CauseNotice, objectKey, useProblems } from '../../../problems/index.ts'
 import { addressOf } from '../../../routing/index.ts'
 import { useSubject } from '../subject.ts'
 
@@ -11,26 +12,18 @@ export function CausedProblems({ shownId }: { readonly shownId: string | undefin
   const { context, ref, object } = useSubject()
   const ownKey = objectKey({ kind: object.kind, namespace: ref.namespace, name: ref.name, ref })
   const isNamespace = ref.resource.group === '' && ref.resource.resource === 'namespaces'
-  const isRelevant = ({ id, responsible, affected }: Problem): boolean =>
-    id !== shownId &&
-    affected.some(each => (isNamespace ? each.namespace === ref.name : objectKey(each) !== ownKey)) &&
-    (isNamespace || (responsible !== null && objectKey(responsible) === ownKey))
+  const isRelevant = (problem: ClusterProblem): boolean =>
+    problem.id !== shownId &&
+    (isNamespace
+      ? affectsNamespace(problem, ref.name)
+      : problem.chain.some(each => objectKey(each) === ownKey) &&
+        problem.affected.some(each => objectKey(each) !== ownKey))
   const problems = useProblems(context)?.problems.filter(isRelevant) ?? []
   return (
     <>
-      {problems
-        .slice(0, maxProblems)
-        .map(
-          ({ responsible, ...problem }) =>
-            responsible && (
-              <CauseNotice
-                key={problem.id}
-                context={context}
-                cause={{ ...problem, responsible }}
-                affected={problem.affected}
-              />
-            ),
-        )}
+      {problems.slice(0, maxProblems).map(problem => (
+        <CauseNotice key={problem.id} context={context} cause={problem} affected={problem.affected} />
+      ))}
       {problems.length > maxProblems && (
         <a
           href={addressOf.overview(context)}

@@ -16,7 +16,11 @@ export const ObjectMapContext = createContext<ObjectMapState>({ value: null, err
 /** Opens the stream for `ObjectMapContext`. */
 export function useObjectMapStream(): ObjectMapState {
   const { context, ref } = useSubject()
-  return useStream('graph.map', { context, scope: { type: 'object', ref }, options: defaultMapOptions })
+  return useStream('graph.map', {
+    context,
+    scope: { type: 'object', ref, isBrief: true },
+    options: defaultMapOptions,
+  })
 }
 
 /** The map of the Summary tab's object, with default options. Null until it is loaded. */

@@ -58,7 +58,8 @@ function atomic(scene: Scene, entry: PolicyEntry): readonly Draft[] {
             definitions.find(each => identityOf(each).name === `${resource}.${group}`) ?? null
           // A custom kind may be called like a built-in one.
           if (definition === null && !isBuiltIn(group, resource)) continue
-          const found = atomicAt(resource, path, definition)
+          const whole = definition && scene.sources.schemaOf?.(definition.metadata.name)
+          const found = atomicAt(resource, path, (whole && itemsOf(whole)[0]) ?? definition)
           if (found !== null) hits.add(`${found} of ${resource}`)
         }
       }

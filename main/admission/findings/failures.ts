@@ -1,0 +1,118 @@
+/** Separates the findings that are failures now from risks, and states the effect of each. */
+import type { Finding, FindingObject, FindingsView, Scene } from '../../../shared/admission/findings/index.ts'
+import type { BindingEntry } from '../../../shared/admission/index.ts'
+import type { FailureReport } from '../../../shared/ipc/index.ts'
+import type { Failure } from '../../../shared/kinds/index.ts'
+import { itemsOf, textAt } from '../../../shared/kube/index.ts'
+import { blockedTitle, failureOf, isReached, scopeOf, serviceDependency } from './failureParts.ts'
+import { webhookFailures } from './webhookFailures.ts'
+
+/** With high severity, the API server cannot evaluate the policy. */
+const policyErrors =
+  /^(parameter-(missing|kind-not-served|invalid)|expression-(invalid|fails)|mutation-(atomic|panics-server|equivalent-version))$/
+const inactivePolicies = /^(binding-without-policy|template-errors|engine-policy-not-(ready|received))$/
+const expiry = /-(expires|expired)$/
+
+export function admissionFailures(view: FindingsView, scene: Scene): FailureReport {
+  const webhooks = webhookFailures(view, scene)
+  const failures = [...webhooks.failures]
+  let risks = 0
+  for (const finding of view.findings) {
+    const [object] = finding.objects
+    if (object === undefined || webhooks.covered.has(finding)) continue
+    const found = failuresOf(finding, object, scene)
+    failures.push(...found)
+    if (found.length === 0 && finding.severity !== 'info') risks++
+  }
+  const { sources, measures, trials, engineGaps = [] } = view
+  const needsMetrics =
+    !scene.sources.served.isPartial && view.webhooks.some(({ meaning }) => meaning !== 'bad')
+  return {
+    failures,
+    risks,
+    complete: view.loading === 0 && trials.done === trials.wanted,
+    unreadable: [
+      ...sources.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
+      ...(view.loading > 0 ? [] : engineGaps).map(message => ({
+        kind: 'Policy engines',
+        error: { kind: 'gone', message } as const,
+      })),
+      ...(needsMetrics && measures.state === 'unreadable'
+        ? [{ kind: 'Webhook calls', error: measures.error }]
+        : []),
+    ],
+    staleSince: sources.find(({ state }) => state === 'stale')?.since ?? null,
+  }
+}
+
+function failuresOf(finding: Finding, object: FindingObject, scene: Scene): readonly Failure[] {
+  const { id, severity, evidence } = finding
+  const { kind, ref } = object
+  const base = failureOf(object, finding)
+  const isBackend = kind === 'APIService' || kind === 'CustomResourceDefinition'
+  if (isBackend && severity === 'high' && id !== 'ca-bundle-expires')
+    return [backendFailure(base, finding, scene)]
+  // Several configurations often share one CA, which the evidence names.
+  if (expiry.test(id)) return [{ ...base, id: `${id}|${evidence[0]}`, state: 'progressing', effect: 'stuck' }]
+  if (inactivePolicies.test(id))
+    return [{ ...base, title: `${kind} ${ref.name} is not enforced`, effect: 'bypassed' }]
+  if (!policyErrors.test(id)) return []
+  const bindings = scene.policies.bindings.filter(entry => {
+    const own = kind.endsWith('Binding') ? entry.ref : scene.policyOf(entry)?.ref
+    return own?.name === ref.name && own.resource.resource === ref.resource.resource
+  })
+  return bindings.flatMap(entry => policyFailure(base, finding, entry, scene) ?? [])
+}
+
+function backendFailure(base: Failure, finding: Finding, { sources }: Scene): Failure {
+  const { kind, name } = base.responsible
+  const definition = itemsOf(sources.definitions).find(({ metadata }) => metadata.name === name)
+  const customKind = textAt(definition, 'spec', 'names', 'kind')
+  return {
+    ...base,
+    code: kind === 'APIService' ? 'apiService' : 'conversion',
+    title:
+      kind === 'APIService'
+        ? `API ${name.replace(/^(\w+)\.(.+)/, '$2/$1')} is unavailable`
+        : `${customKind} requests that need conversion are blocked`,
+    errorKey: `${kind}|${name}`,
+    dependency: serviceDependency([finding]),
+    namespaces: null,
+  }
+}
+
+function policyFailure(
+  base: Failure,
+  { id, severity }: Finding,
+  entry: BindingEntry,
+  scene: Scene,
+): Failure | null {
+  const { binding, params, reach } = entry
+  const policy = scene.policyOf(entry)?.policy
+  if (policy === undefined || reach === null || !isReached(reach)) return null
+  const isEnforcing = binding.flavour === 'mutating' || binding.validationActions.includes('Deny')
+  const isParameter = id.startsWith('parameter-')
+  const isBlocking =
+    severity === 'high' && policy.failurePolicy.value !== 'Ignore' && (isEnforcing || isParameter)
+  const missing = id === 'parameter-missing' && params.type === 'resolved' ? params : undefined
+  const lookup = missing?.lookup.name && !missing.lookup.perNamespace ? missing.lookup : undefined
+  // Optional parameters for each namespace are how namespaces opt in to a policy.
+  if (!isBlocking && (!isEnforcing || !isParameter || missing?.lookup.perNamespace)) return null
+  const namespaces = missing?.missingIn ?? scopeOf(reach)
+  const rules = binding.match?.rules.length ? binding.match.rules : policy.match.rules
+  return {
+    ...base,
+    effect: isBlocking ? 'blocked' : 'bypassed',
+    title: isBlocking ? blockedTitle(rules, reach, namespaces, scene) : `Policy ${policy.name} is bypassed`,
+    detail: `Policy ${policy.name} cannot be evaluated: ${base.detail}`,
+    errorKey: `policy|${policy.name}`,
+    namespaces,
+    dependency: lookup && {
+      kind: lookup.resource.kind,
+      group: lookup.resource.group,
+      namespace: lookup.namespace,
+      name: lookup.name,
+      ref: null,
+    },
+  }
+}

@@ -1,0 +1,95 @@
+import { engineCluster } from '../../../shared/admission/catalog/engines/index.ts'
+import {
+  type Finding,
+  type FindingsView,
+  objectOfWebhook,
+  type Scene,
+} from '../../../shared/admission/findings/index.ts'
+import type { WebhookHealth } from '../../../shared/admission/health/index.ts'
+import type { WebhookEntry } from '../../../shared/admission/index.ts'
+import type { Failure, LinkedObject } from '../../../shared/kinds/index.ts'
+import { counted } from '../../../shared/words/index.ts'
+import { blockedTitle, failureOf, isReached, linked, scopeOf, serviceDependency } from './failureParts.ts'
+
+/** The findings that explain why calls fail. */
+const callErrors =
+  /^(no-target|address-refused|service-(missing|port-missing|no-endpoints|not-ready)|ca-bundle-(missing|unreadable|expired|not-yet-valid)|serving-certificate-.*|review-versions|webhook-(deadlock|failing.*))$/
+
+/** A failure for each failing webhook that requests can reach, and the findings that these failures cover. */
+export function webhookFailures(
+  view: FindingsView,
+  scene: Scene,
+): { readonly failures: readonly Failure[]; readonly covered: ReadonlySet<Finding> } {
+  const failing = new Map(
+    view.webhooks.filter(({ meaning }) => meaning === 'bad').map(each => [each.id, each]),
+  )
+  const covered = new Set(view.findings.filter(({ id }) => id === 'engine-fails-open'))
+  const errors = view.findings.filter(({ id }) => callErrors.test(id))
+  const bypassed = bypassedPolicies(scene, failing)
+  const failures = scene.webhooks.webhooks.flatMap(entry => {
+    const health = failing.get(entry.id)
+    if (health === undefined || entry.webhook.rules.length === 0 || !isReached(entry.reach)) return []
+    const { kind, ref, field = '' } = objectOfWebhook(entry)
+    const own = errors.filter(
+      ({ objects: [each] }) =>
+        each?.kind === kind && each.ref.name === ref.name && each.field?.startsWith(field),
+    )
+    for (const finding of own) covered.add(finding)
+    return [webhookFailure(entry, health, own, bypassed.get(entry) ?? [], scene)]
+  })
+  return { failures, covered }
+}
+
+function webhookFailure(
+  entry: WebhookEntry,
+  { label: reason }: WebhookHealth,
+  findings: readonly Finding[],
+  bypassed: readonly LinkedObject[],
+  scene: Scene,
+): Failure {
+  const { webhook, reach, path, bundle } = entry
+  const base = failureOf(objectOfWebhook(entry), findings[0])
+  const isBlocking = webhook.failurePolicy.value !== 'Ignore'
+  const namespaces = scopeOf(reach)
+  const skipped =
+    bypassed.length === 0
+      ? `Webhook ${webhook.name} is`
+      : counted(bypassed.length, 'enforcing policy is', 'enforcing policies are')
+  return {
+    ...base,
+    // Configurations that call one Service with one CA fail together.
+    id:
+      path.service === null
+        ? base.id
+        : `webhook|${path.serverName}:${path.service.port}|${bundle?.certificates[0]?.fingerprint}`,
+    code: 'webhook',
+    effect: isBlocking ? 'blocked' : 'bypassed',
+    title: isBlocking ? blockedTitle(webhook.rules, reach, namespaces, scene) : `${skipped} bypassed`,
+    detail: `Webhook ${webhook.name} is failing: ${reason}.`,
+    evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, at: 0 })),
+    errorKey: `webhook|${webhook.name}`,
+    dependency: serviceDependency(findings),
+    affected: isBlocking ? [] : bypassed,
+    namespaces,
+  }
+}
+
+/** The enforcing Kyverno policies and Gatekeeper constraints that only failing webhooks run. */
+function bypassedPolicies(
+  { sources, webhooks }: Scene,
+  failing: ReadonlyMap<string, WebhookHealth>,
+): ReadonlyMap<WebhookEntry, readonly LinkedObject[]> {
+  const found = new Map<WebhookEntry, LinkedObject[]>()
+  if (sources.engines === undefined || failing.size === 0) return found
+  const cluster = engineCluster(sources.engines, sources, webhooks.webhooks)
+  for (const policy of sources.engines.policies)
+    for (const check of policy.checks) {
+      if (!check.actions.includes('Deny') || (check.rule.language === 'cel' && cluster.isGenerated(policy)))
+        continue
+      const entries = cluster.webhooksOf(policy, check) ?? []
+      const subject = linked(check.binding ?? policy)
+      for (const entry of entries.every(({ id }) => failing.has(id)) ? entries : [])
+        found.set(entry, [...(found.get(entry) ?? []).filter(({ ref }) => ref !== subject.ref), subject])
+    }
+  return found
+}

@@ -1,0 +1,12 @@
+import type { LinkedObject } from '../../shared/kinds/index.ts'
+import { apiVersionOf } from '../../shared/kube/index.ts'
+import type { ApiClient } from '../api/index.ts'
+
+/** An object in JSON output. `apiVersion` is empty for what the API does not serve, such as a Helm release. */
+export function objectReference(
+  api: ApiClient,
+  { kind, namespace, name, ref, group = '' }: LinkedObject,
+): object {
+  const resource = ref?.resource ?? api.findKind(group, kind)
+  return { apiVersion: resource ? apiVersionOf(resource) : '', kind, namespace, name }
+}

@@ -1,0 +1,95 @@
+import { type Command, Option } from 'commander'
+import { namesInWords } from '../../shared/admission/index.ts'
+import { affectsNamespace, type ClusterProblem } from '../../shared/ipc/index.ts'
+import type { LinkedObject } from '../../shared/kinds/index.ts'
+import { counted } from '../../shared/words/index.ts'
+import { EndWith } from './ending.ts'
+import { objectReference } from './objectReference.ts'
+import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { settledValue } from './settled.ts'
+import { indented, oneLine } from './terminal.ts'
+
+interface ProblemsOptions extends SourceOptions {
+  readonly namespace?: string
+  readonly output: 'text' | 'json'
+}
+
+export function addProblems(
+  program: Command,
+  version: string,
+  withSourceOptions: (command: Command) => Command,
+): void {
+  withSourceOptions(program.command('problems').description('list what is broken, what it blocks, and why'))
+    .option('-n, --namespace <namespace>', 'only problems that affect this namespace (default: all)')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .action(async (options: ProblemsOptions) => {
+      const code = await withSource(options, version, source => printProblems(source, options))
+      if (code !== 0) throw new EndWith(code)
+    })
+}
+
+/** Returns the exit code. */
+async function printProblems(
+  { engine, entry, api, ended }: OpenedSource,
+  { namespace, output }: ProblemsOptions,
+): Promise<0 | 1 | 3> {
+  const result = await settledValue(
+    notify =>
+      engine.handlers['graph.problems']({ context: entry.id, isBackground: false, listsAll: true }, notify),
+    ({ complete }) => complete,
+    ended,
+  )
+  const problems = result.problems.filter(problem => !namespace || affectsNamespace(problem, namespace))
+  const incomplete = [
+    ...result.unreadable.map(({ kind, error }) => `${kind}: ${error.message}`),
+    ...(result.complete ? [] : ['Timed out before all checks finished.']),
+    ...(result.staleSince === null ? [] : ['A watch was interrupted, so some objects may be out of date.']),
+  ]
+  const reference = (object: LinkedObject): object => objectReference(api, object)
+  const items = problems.map(({ id, code, state, title, detail, remedy, blocksRequests, ...problem }) => ({
+    ...{ id, code, state, title, detail, remedy, blocksRequests },
+    cause: reference(problem.responsible),
+    chain: problem.chain.map(reference),
+    affects: problem.affected.map(reference),
+    since: timestamp(problem.since),
+    evidence: [{ text: detail || title, at: 0 }, ...problem.evidence].map(({ text, at }) => ({
+      text,
+      at: timestamp(at),
+    })),
+  }))
+  const summary = `${problems.length === 0 ? 'No problems found' : counted(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
+  console.log(
+    output === 'json'
+      ? JSON.stringify({ version: 1, problems: items, incomplete }, null, 2)
+      : [summary, ...problems.flatMap(problemLines)].map(oneLine).join('\n'),
+  )
+  for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
+  return problems.length > 0 ? 1 : incomplete.length > 0 ? 3 : 0
+}
+
+function timestamp(ms: number): string | null {
+  return ms === 0 ? null : new Date(ms).toISOString()
+}
+
+function problemLines({
+  title,
+  code,
+  detail,
+  evidence,
+  chain,
+  affected,
+  remedy,
+}: ClusterProblem): readonly string[] {
+  const nameOf = ({ kind, namespace, name }: LinkedObject): string =>
+    `${kind} ${namespace && `${namespace}/`}${name}`
+  const path = chain.map(nameOf)
+  const others = affected.map(nameOf).filter(name => !path.includes(name))
+  const lines = [
+    detail,
+    ...evidence.map(({ text }) => text),
+    `Cause: ${path.join(' → ')}`,
+    others.length === 0 ? '' : `Affects: ${namesInWords(others, 8)}`,
+    remedy && `Fix: ${remedy}`,
+  ]
+  return ['', `${title}  [${code}]`, ...lines.filter(Boolean).flatMap(line => indented(line))]
+}
