@@ -12,6 +12,7 @@ const isRbac = (object: KubeObject | null): boolean =>
   rbacKinds.includes(object.kind) &&
   parseApiVersion(textAt(object, 'apiVersion')).group === rbacGroup
 
+type ImpactJob = Parameters<typeof accessEffects>
 const running: Impact = { state: 'running', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
 
 /** The permissions that a plan grants and revokes. Null if it changes no role or binding. */
@@ -30,7 +31,7 @@ export function accessImpact(
   let changed: () => void = () => undefined
   const reviews = new Reviews(api.session, { mayAsk: !isDump(context), clock, onChange: () => changed() })
   const reader = new RbacReader()
-  const worker = accessWorker<Parameters<typeof accessEffects>, ReturnType<typeof accessEffects>>()
+  const worker = accessWorker<ImpactJob, ReturnType<typeof accessEffects>>()
   return liveView<Impact>({
     ...{ api, watches, clock, notify, gather: 200 },
     attach: listener => {
@@ -47,12 +48,7 @@ export function accessImpact(
       if (isLoading(notes) || self === undefined) return running
       const unreadable = notes.filter(({ state }) => state === 'unreadable')
       const forbidden = unreadable.filter(({ error }) => error?.reason === 'Forbidden')
-      const job: Parameters<typeof accessEffects> = [
-        objects,
-        changes,
-        self,
-        unreadable.map(each => each.kind),
-      ]
+      const job: ImpactJob = [objects, changes, self, unreadable.map(each => each.kind)]
       if (!isEqual(worker.last?.job, job)) void worker.start(job, changed)
       if (worker.last === undefined) return running
       const { effects, gaps: unchecked } = worker.last.result

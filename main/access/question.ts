@@ -80,7 +80,7 @@ export function authorizerOf({ reviews }: Question): 'pending' | 'webhook' | 'rb
   return rules.state === 'done' && !rules.value.isComplete ? 'webhook' : 'rbac'
 }
 
-export const webhookAuthorizerNote =
+export const webhookNote =
   'The cluster also uses a webhook authorizer, such as cloud IAM. The access that it grants cannot be listed.'
 
 /** @param expected the answer of RBAC. The review is repeated when this changes. */

@@ -15,14 +15,7 @@ import {
   subjectKey,
   userSubject,
 } from '../../shared/rbac/index.ts'
-import {
-  authorizerOf,
-  identityOf,
-  noSubject,
-  type Question,
-  reviewOf,
-  webhookAuthorizerNote,
-} from './question.ts'
+import { authorizerOf, identityOf, noSubject, type Question, reviewOf, webhookNote } from './question.ts'
 
 const maxRules = 5000
 const maxNearest = 10
@@ -57,7 +50,7 @@ export function permissions(question: Question, defaultNamespace: string): Permi
   })
   const authorizer = authorizerOf(question)
   if (authorizer === 'pending') return null
-  const note = authorizer === 'webhook' ? webhookAuthorizerNote : unboundNote(question)
+  const note = authorizer === 'webhook' ? webhookNote : unboundNote(question)
   const isCut = shown.length < rules.length
   return {
     type: 'permissions',

@@ -10,14 +10,13 @@ import {
   subjectKey,
 } from '../../shared/rbac/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { authorizerOf, isComponent, type Question, reviewOf, webhookAuthorizerNote } from './question.ts'
+import { authorizerOf, isComponent, type Question, reviewOf, webhookNote } from './question.ts'
 
 const maxReviews = 50
 const skipped: AccessReview = { state: 'skipped', reason: '' }
 const specialVerbs = /^(\*|bind|escalate|approve|sign|attest|use|proxy|post|put|head|options|impersonate.*)$/
 
 interface Match extends RbacSubject {
-  readonly verbs: string[]
   readonly grants: Grant[]
   readonly byVerb: { readonly request: AccessRequest; readonly grants: readonly Grant[] }[]
 }
@@ -27,11 +26,10 @@ function allowedSubjects({ requests, rbac }: Question): readonly (Match & { read
   const found = new Map<string, Match>()
   for (const { request, inAnyNamespace } of requests)
     for (const subject of rbac.model.whoCan(request, inAnyNamespace)) {
-      const entry = found.get(subjectKey(subject)) ?? { ...subject, verbs: [], grants: [], byVerb: [] }
+      const entry = found.get(subjectKey(subject)) ?? { ...subject, grants: [], byVerb: [] }
       found.set(subjectKey(subject), entry)
       const known = new Map(entry.grants.map(({ binding, rule }) => [binding, rule]))
       entry.byVerb.push({ request, grants: subject.grants })
-      entry.verbs.push(request.verb)
       entry.grants.push(...subject.grants.filter(({ binding, rule }) => known.get(binding) !== rule))
     }
   return [...found.values()]
@@ -103,7 +101,8 @@ export function whoCan(question: Question): WhoCanAnswer {
       index < maxReviews ? reviewOf(question, identityOfSubject(subject), each, true) : skipped,
     )
     const worst = scopes.find(({ review }) => review.state !== 'allowed') ?? scopes[0]
-    return { ...subject, scopes, review: worst?.review ?? skipped }
+    const verbs = byVerb.map(each => each.request.verb)
+    return { ...subject, verbs, scopes, review: worst?.review ?? skipped }
   })
   const authorizer = authorizerOf(question)
   const own = requests.flatMap(each =>
@@ -117,7 +116,7 @@ export function whoCan(question: Question): WhoCanAnswer {
       `Another authorizer disagrees with RBAC: the API server denies ${denied.slice(0, 3).map(rbacLabel).join(', ')}${denied.length > 3 ? ' and others' : ''}.`,
     own.some(({ state }) => state === 'allowed') &&
       `The API server also allows you (${self?.username}), through ${isComplete ? 'another authorizer' : 'a binding that you cannot read or another authorizer'}. Other subjects may be missing too.`,
-    authorizer === 'webhook' && webhookAuthorizerNote,
+    authorizer === 'webhook' && webhookNote,
   ]
   return {
     type: 'whoCan',

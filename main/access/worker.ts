@@ -3,11 +3,7 @@ import { AccessModel, type AccountUses, escalationPaths } from '../../shared/rba
 import { serveJobs } from '../workers/index.ts'
 import { accessEffects } from './changes.ts'
 
-export type EscalationJob = Readonly<{
-  objects: readonly KubeObject[]
-  uses: AccountUses
-  minor: number | null
-}>
+export type EscalationJob = { objects: readonly KubeObject[]; uses: AccountUses; minor: number | null }
 
 serveJobs<EscalationJob | Parameters<typeof accessEffects>>(job =>
   'uses' in job ? escalationPaths(new AccessModel(job.objects), job.uses, job.minor) : accessEffects(...job),

@@ -16,5 +16,7 @@ export function engineSnapshot(sources: Sources): {
   const notes = engineResources(sources.served).map(({ group, kind }) =>
     noteOf(kind, objects({ group, kind, namespace: '', name: '' })),
   )
+  for (const group of sources.served.failedGroups)
+    if (/(kyverno\.io|gatekeeper\.sh)$/.test(group)) notes.push(noteOf(group, sources.readKind(group, '')))
   return { state: readEngines({ served: sources.served, objects }), notes }
 }

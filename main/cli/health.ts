@@ -100,7 +100,8 @@ async function checkCluster(
           namedKinds(source, type).flatMap(resource => targetsOf(source, resource, names, options)),
         )
   const reports = await mapAtOnce(targets, maxParallelReads, target => checkTarget(target, source.ended))
-  const undiscovered = (selections.length === 0 ? source.api.discovery.get().failures : []).map(
+  const isOpenEnded = selections.length === 0 || selections.some(({ type }) => type === 'all')
+  const undiscovered = (isOpenEnded ? source.api.discovery.get().failures : []).map(
     ({ groupVersion, error }) => ({ resource: groupVersion, namespace: '', error, isMissing: false }),
   )
   const unread = reports.flatMap(({ skipped }) => skipped)

@@ -53,13 +53,11 @@ async function networkFindings(source: OpenedSource): Promise<IncludedFindings> 
     blocksDns: 'network-blocks-dns',
     servicePort: 'network-service-port',
     blocksWebhook: 'network-blocks-webhook',
-    mayBlockWebhook: 'network-blocks-webhook',
+    podsOnly: 'network-blocks-webhook',
   } as const
   return {
     findings: (result?.problems ?? []).flatMap(({ check, policy, message }) =>
-      check === 'malformed'
-        ? []
-        : findingOf(source, ids[check], policy, [message], check !== 'mayBlockWebhook'),
+      check === 'malformed' ? [] : findingOf(source, ids[check], policy, [message], check !== 'podsOnly'),
     ),
     sources: [
       ...sources,

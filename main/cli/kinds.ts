@@ -4,9 +4,10 @@ import type { ApiClient } from '../api/index.ts'
 
 /** The resources of a category such as `all`, or else the one resource with this name. */
 export function findKinds(api: ApiClient, text: string, isDump: boolean): readonly ResourceInfo[] {
-  const members = api.discovery
-    .get()
-    .resources.filter(info => info.preferred && info.categories.includes(text))
+  const { resources, failures } = api.discovery.get()
+  const members = resources.filter(info => info.preferred && info.categories.includes(text))
+  for (const { groupVersion } of members.length > 0 ? failures : [])
+    console.error(`warning: Discovery failed for ${groupVersion}, so "${text}" may be incomplete.`)
   return members.length > 0 ? members : [findKind(api, text, isDump)]
 }
 

@@ -50,6 +50,7 @@ it.each([
   ['statefulSet', 'set', '203.0.113.7', '443', 'partial'],
   ['finished', 'report', 'db', '5432', 'denied'],
   ['finishedBackend', 'client', 'proxy', '80', 'selects no Pods'],
+  ['headless', 'client', 'shop/Service/db', '', 'allowed'],
   ['headless', 'client', 'shop/Service/db', '80', 'denied'],
   ['headless', 'client', 'shop/Service/db', '5432', 'allowed'],
   ['headless', 'client', 'moved', '5432', 'is a DNS alias'],
@@ -84,7 +85,7 @@ it.each([
   const tunnel = '{apiVersion: v1, kind: Pod, metadata: {name: konnectivity-agent, namespace: kube-system}}'
   const policy = read('incidents/network/policy').replace('{podSelector: {}}', peer)
   const { problems } = load([read('incidents/network/webhook'), policy, tunnel])({})
-  expect(problems.map(({ check }) => check)).toEqual(mayBlock ? ['mayBlockWebhook'] : [])
+  expect(problems.map(({ check }) => check)).toEqual(mayBlock ? ['podsOnly'] : [])
 })
 
 it('recognizes network policies of any API group by their kind', () => {

@@ -24,6 +24,8 @@ import { counted } from '../../shared/words/index.ts'
 import type { NetworkInputs } from './inputs.ts'
 import { peersOf } from './peers.ts'
 
+type Query = { readonly [Part in keyof NetworkQuery]-?: NonNullable<NetworkQuery[Part]> }
+
 const maxConnections = 250_000
 const invalidPort = 'Enter a port from 1 to 65535, such as 443 or 53/UDP.'
 
@@ -71,7 +73,7 @@ export function incompleteReasons({ policies, unevaluated }: NetworkModel): read
 
 function answer(
   model: NetworkModel,
-  { from, to, port }: NonNullable<NetworkQuery['question']>,
+  { from, to, port }: Query['question'],
   isComplete: boolean,
 ): NetworkAnswer | string {
   const ports = parsePorts(port)
@@ -86,42 +88,34 @@ function answer(
   return { verdict: 'unknown', paths: found.paths.map(path => ({ ...path, verdict: 'unknown', ports: [] })) }
 }
 
-function workloadMatrix(
-  model: NetworkModel,
-  cell: NonNullable<NetworkQuery['cell']>,
-  isComplete: boolean,
-): WorkloadMatrix {
+function workloadMatrix(model: NetworkModel, cell: Query['cell'], isComplete: boolean): WorkloadMatrix {
   const [sources = [], targets = []] = [cell.from, cell.to].map((namespace): readonly Peer[] =>
     namespace === ''
       ? externalPeers(model)
       : model.workloads.filter(({ ref }) => ref.namespace === namespace),
   )
-  const outcomes: WorkloadMatrix['outcomes'][number][] = [
-    { reach: 'unknown', ports: '' },
-    { reach: 'some', ports: 'Only on the same node' },
-    { reach: 'some', ports: 'Only from each Pod to itself' },
-    { reach: 'all', ports: '' },
-  ]
+  const outcomes: WorkloadMatrix['outcomes'][number][] = []
+  const unknown = outcomes.push({ reach: 'unknown', ports: '' }) - 1
+  const sameNode = outcomes.push({ reach: 'some', ports: 'Only on the same node' }) - 1
+  const samePod = outcomes.push({ reach: 'some', ports: 'Only from each Pod to itself' }) - 1
+  const allowed = outcomes.push({ reach: 'all', ports: '' }) - 1
   const indexes = new Map<ReturnType<NetworkModel['connection']>, number>()
   const cells = sources.map(source =>
     targets.map(target => {
-      if (!isComplete) return 0
-      if (source === target && source.ref?.kind === 'Pod') return 3
+      if (!isComplete) return unknown
+      if (source === target && source.ref?.kind === 'Pod') return allowed
       const outcome = model.connection(source, target)
       const index = indexes.get(outcome) ?? outcomes.length
       indexes.set(outcome, index)
       outcomes[index] ??= { reach: reachOf(outcome), ports: formatPorts(toPorts(outcome.allowed)) }
       if (outcomes[index].reach !== 'none') return index
-      return source === target ? 2 : sharesNode(source, target) ? 1 : index
+      return source === target ? samePod : sharesNode(source, target) ? sameNode : index
     }),
   )
   return { from: sources.map(peerId), to: targets.map(peerId), cells, outcomes }
 }
 
-function list(
-  model: NetworkModel,
-  filter: NonNullable<NetworkQuery['list']>,
-): readonly Connection[] | string {
+function list(model: NetworkModel, filter: Query['list']): readonly Connection[] | string {
   const asked = parsePorts(filter.port)
   if (asked === null) return invalidPort
   const [sources, targets] = [

@@ -43,11 +43,8 @@ function sharing(facts: WorkloadFacts): WorkloadFacts {
   const key = refId(facts.owner)
   const last = lastOfOwner.get(key)
   const { addresses, nodes } = facts.pod
-  if (
-    last !== undefined &&
-    isEqual([facts.owner, facts.pod], [last.owner, { ...last.pod, addresses, nodes }])
-  )
-    return { ref: facts.ref, owner: last.owner, pod: { ...last.pod, addresses, nodes } }
+  const shared = last && { ref: facts.ref, owner: last.owner, pod: { ...last.pod, addresses, nodes } }
+  if (shared && isEqual([facts.owner, facts.pod], [shared.owner, shared.pod])) return shared
   lastOfOwner.set(key, facts)
   return facts
 }

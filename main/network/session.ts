@@ -63,7 +63,7 @@ export function openNetwork<Result>(
     compute: sources => {
       const read = reader.read(sourcesFor(context, sources))
       // Most Pod updates change nothing that matters here.
-      if (read.inputs !== null && !isSame(read.inputs, inputs)) inputs = read.inputs
+      if (read.inputs !== null && !isEqual(read.inputs, inputs)) inputs = read.inputs
       run()
       return read.notes
     },
@@ -89,12 +89,4 @@ export function openNetwork<Result>(
       worker.close()
     },
   }
-}
-
-function isSame(a: NetworkInputs, b: NetworkInputs | null): boolean {
-  if (b === null || a.workloads.length !== b.workloads.length) return false
-  return (
-    a.workloads.every((facts, index) => facts === b.workloads[index] || isEqual(facts, b.workloads[index])) &&
-    isEqual([a.objects, a.webhooks, a.unreadable], [b.objects, b.webhooks, b.unreadable])
-  )
 }

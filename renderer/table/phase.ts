@@ -121,12 +121,7 @@ function noticeOf(source: SourceStatus, plural: string, isNamespaced: boolean): 
   switch (status.phase) {
     case 'live':
       if (status.partial === undefined) return null
-      return {
-        ...plain(source, status.partial),
-        meaning: 'unknown',
-        title: 'Incomplete list',
-        isRequestWrong: false,
-      }
+      return { ...plain(source, status.partial), meaning: 'unknown', title: 'Incomplete list' }
     case 'waiting':
     case 'loading':
     case 'stale':
@@ -185,7 +180,7 @@ function plain(source: SourceStatus, error: AppErrorBody): Notice {
     readableNamespaces: [],
     sources: [source],
     canRetry: false,
-    isRequestWrong: error.kind === 'invalid',
+    isRequestWrong: error.kind === 'invalid' && source.status.phase !== 'live',
   }
 }
 

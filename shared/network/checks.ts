@@ -9,13 +9,7 @@ import { overlaps, type Ranges } from './ranges.ts'
 import { type NetworkRef, refId } from './refs.ts'
 
 export interface NetworkProblem {
-  readonly check:
-    | 'malformed'
-    | 'selectsNothing'
-    | 'blocksDns'
-    | 'blocksWebhook'
-    | 'mayBlockWebhook'
-    | 'servicePort'
+  readonly check: 'malformed' | 'selectsNothing' | 'blocksDns' | 'blocksWebhook' | 'podsOnly' | 'servicePort'
   readonly policy: NetworkRef
   readonly message: string
   readonly workloads: readonly NetworkRef[]
@@ -86,7 +80,7 @@ export function networkProblems(
           ? `The policy isolates the Pods of webhook ${webhook}, and no rule allows their port.`
           : `The policy allows only Pods to reach webhook ${webhook}. The API server usually connects from a node or an external address.`
       for (const { ref } of policies.filter(({ tier }) => tier === 'namespace'))
-        add(peers.length === 0 ? 'blocksWebhook' : 'mayBlockWebhook', ref, message, peer.ref)
+        add(peers.length === 0 ? 'blocksWebhook' : 'podsOnly', ref, message, peer.ref)
     }
   for (const { policy, message, workload } of servicePortRules(model))
     add('servicePort', policy, message, workload)

@@ -189,12 +189,7 @@ export class NetworkModel {
       .flatMap(({ rule, tier }) => rule.peers.map(peer => this.#index.matching(peer, tier)))
     if (found.some(({ length }) => length > this.#workloadOf.size / 2)) return null
     // Selectors do not certainly match Pods on the host network, and these reach the Pods of their node.
-    return [
-      ...new Set([
-        ...found.flat(),
-        ...(catchAll.length > 0 || direction === 'ingress' ? this.#onHostNetwork : []),
-      ]),
-    ]
+    return [...new Set([...found.flat(), ...this.#onHostNetwork])]
   }
 
   /** External addresses, split so that every rule treats all addresses of a part alike. */

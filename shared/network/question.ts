@@ -67,7 +67,8 @@ export function findTargets(
   const service = model.services.find(
     each => isNamed(refOf(each)) || (isSingle && overlaps(addresses, clusterAddresses(each))),
   )
-  if (service !== undefined) return serviceTargets(model, service, ports, !isHeadless(service))
+  if (service !== undefined)
+    return serviceTargets(model, service, ports, isHeadless(service) && !covers(ports, allPorts))
   const workloads = all(model.workloads).filter(({ peer, endpoint }) =>
     addresses === null
       ? peer.ref !== null && isNamed(peer.ref)
@@ -102,7 +103,7 @@ export function serviceTargets(
   model: NetworkModel,
   service: KubeObject,
   asked: Ranges,
-  isProxied = true,
+  isPodPort = false,
 ): readonly Target[] | string {
   const { namespace, name } = refOf(service)
   if (at(service, 'spec', 'type') === 'ExternalName')
@@ -115,14 +116,14 @@ export function serviceTargets(
   const entries = listAt(service, 'spec', 'ports').filter(entry =>
     overlaps(asked, numbered(entry, at(entry, 'port'))),
   )
-  if (isProxied && entries.length === 0) return `Service ${namespace}/${name} does not expose that port.`
+  if (!isPodPort && entries.length === 0) return `Service ${namespace}/${name} does not expose that port.`
   const equalTo = (labels: readonly (readonly [string, string])[]): LabelSelector =>
     labels.map(([key, value]) => ({ key, operator: 'in', values: [value] }))
   const namespaces = equalTo([['kubernetes.io/metadata.name', namespace]])
   const selected = model.select({ type: 'pods', namespaces, pods: equalTo(selector) }, 'namespace')
   const targets = selected.flatMap(({ peer, endpoint }): Target | [] => {
     if (endpoint.pod?.isFinished) return []
-    if (!isProxied) return { peer, endpoint, ports: asked }
+    if (isPodPort) return { peer, endpoint, ports: asked }
     const ports = unionAll(
       entries.map(entry => {
         const target = at(entry, 'targetPort') || at(entry, 'port')
@@ -134,7 +135,7 @@ export function serviceTargets(
         )
       }),
     )
-    return ports.length === 0 ? [] : { peer, endpoint, ports, isProxied }
+    return ports.length === 0 ? [] : { peer, endpoint, ports, isProxied: !isHeadless(service) }
   })
   return targets.length > 0
     ? targets

@@ -48,13 +48,10 @@ export function workloadFacts(object: KubeObject): WorkloadFacts {
     ...listAt(template, 'spec', 'containers'),
     ...listAt(template, 'spec', 'initContainers'),
   ]
-  const addressesAt = (field: string): Ranges =>
-    unionAll(
-      [
-        textAt(template, 'status', field),
-        ...listAt(template, 'status', `${field}s`).map(each => textAt(each, 'ip')),
-      ].map(address => parseBlock(address) ?? []),
-    )
+  const addressesAt = (field: string): Ranges => {
+    const listed = listAt(template, 'status', `${field}s`).map(each => textAt(each, 'ip'))
+    return unionAll([textAt(template, 'status', field), ...listed].map(each => parseBlock(each) ?? []))
+  }
   return {
     ref,
     owner:
@@ -130,11 +127,8 @@ export function groupWorkloads(
     const labels = Object.entries(pod.labels).filter(([key]) => labelKeys.has(key))
     const key = JSON.stringify([labels.sort(), portsKey(pod), pod.isHostNetwork, pod.isFinished])
     const { addresses = [], nodes = [] } = group.pods.get(key) ?? {}
-    group.pods.set(key, {
-      ...pod,
-      addresses: union(pod.addresses, addresses),
-      nodes: union(pod.nodes, nodes),
-    })
+    const merged = { addresses: union(pod.addresses, addresses), nodes: union(pod.nodes, nodes) }
+    group.pods.set(key, { ...pod, ...merged })
   }
   for (const facts of all)
     if (facts.ref.kind === 'Pod' && !facts.pod.isFinished) add(topOwner(facts, byId), facts.pod)

@@ -66,11 +66,10 @@ export function escalationPaths(
   // A breadth-first search backward from the administrators. The loop also visits the paths that it adds.
   for (const { subject: target, steps } of paths) {
     const facts = { pods: podsOf(target), tokens: tokensOf(target), isAdmin: steps.length === 0 }
+    const context = { ...facts, adminRoles, execVerbs }
     for (const escalator of escalators.toTry(target, facts)) {
       const { subject } = escalator
-      const step = open.has(subject)
-        ? findStep(model, escalator, target, { ...facts, adminRoles, execVerbs })
-        : null
+      const step = open.has(subject) ? findStep(model, escalator, target, context) : null
       if (step === null) continue
       open.delete(subject)
       paths.push({

@@ -43,6 +43,7 @@ const admission = (resource: string): string => `${resource}.admissionregistrati
 const csr = 'certificatesigningrequests.certificates.k8s.io'
 const reads = ['get', 'list', 'watch']
 const writes = ['create', 'update', 'patch']
+const shells = ['pods/exec', 'pods/attach']
 const workloads = [
   'replicationcontrollers',
   'deployments.apps',
@@ -197,15 +198,10 @@ export const escalationRules: readonly EscalationRule[] = [
   {
     id: 'enter-pod',
     summary: 'run commands in a Pod of',
-    uses: {
-      verbs: ['get', ...writes],
-      resources: ['pods', 'pods/exec', 'pods/attach', 'pods/ephemeralcontainers'],
-    },
+    uses: { verbs: ['get', ...writes], resources: ['pods', 'pods/ephemeralcontainers', ...shells] },
     needs: forAccounts(({ namespace }, context) =>
       namesAmong(context.pods, context).flatMap(name => [
-        ...context.execVerbs.flatMap(verb =>
-          ['pods/exec', 'pods/attach'].map(resource => [request(verb, resource, namespace, name)]),
-        ),
+        ...context.execVerbs.flatMap(verb => shells.map(each => [request(verb, each, namespace, name)])),
         ...['update', 'patch'].flatMap(verb =>
           ['pods/ephemeralcontainers', 'pods'].map(resource => [request(verb, resource, namespace, name)]),
         ),

@@ -351,6 +351,9 @@ export class Auditing {
       const gap = gapIn(kind, this.#feed.known(allOf(kind)))
       if (gap !== null) this.#addGap(gap)
     }
+    // Metrics APIs store no objects.
+    for (const { groupVersion, error } of api.discovery.get().failures)
+      if (review === undefined && !groupVersion.includes('metrics.')) this.#addGap(error)
   }
 
   /** Repeats a step until all that it asks for is known, or will not be. */

@@ -50,6 +50,8 @@ export class Reports {
         ? `Listing ${kind} objects is forbidden.`
         : `Cannot list ${kind} objects. ${error.message}`
     })
+    for (const { groupVersion, error } of this.#setup.api.discovery.get().failures)
+      if (groupVersion.startsWith(constraintGroup)) gaps.push(`Cannot list constraints. ${error.message}`)
     return {
       isLoading:
         sources.some(({ state }) => state === 'loading') || kinds.some(kind => kind.isFallbackLoading),

@@ -1,0 +1,31 @@
+/** What a stream or command says, in a form that can be compared. */
+export interface Answer {
+  /** Verdicts by subject. `true` says only that the subject is listed. */
+  readonly facts: Readonly<Record<string, unknown>>
+  /** The reasons why the answer is incomplete. */
+  readonly gaps: readonly unknown[]
+}
+
+export function factsOf<Item>(
+  items: readonly Item[],
+  key: (item: Item) => unknown,
+  verdict: (item: Item) => unknown = () => true,
+): Answer['facts'] {
+  return Object.fromEntries(items.map(item => [JSON.stringify(key(item)), verdict(item)]))
+}
+
+const isUnknown = (verdict: unknown): boolean =>
+  verdict === null || verdict === 'unknown' || verdict === 'incomplete'
+
+/** A verdict may only become unknown. A subject may appear or disappear only if a new gap is reported. */
+export function contradictions(full: Answer, reduced: Answer): readonly string[] {
+  const oldGaps = new Set(full.gaps.map(gap => JSON.stringify(gap)))
+  const isIncomplete = reduced.gaps.some(gap => gap && !oldGaps.has(JSON.stringify(gap)))
+  return Object.keys({ ...full.facts, ...reduced.facts }).flatMap(key => {
+    const [before, after] = [full.facts[key], reduced.facts[key]]
+    if (before === after || isUnknown(after)) return []
+    if (after === 'missing') return `${key} is reported as missing`
+    if (before !== undefined && after !== undefined) return `${key} changed from ${before} to ${after}`
+    return isIncomplete ? [] : `${key} ${after === undefined ? 'disappeared' : 'appeared'} without a gap`
+  })
+}

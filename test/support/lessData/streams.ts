@@ -1,0 +1,492 @@
+/** A question for every stream of the protocol, or the reason why it needs none. */
+import { settledValue } from '../../../main/cli/settled.ts'
+import type { Engine } from '../../../main/engine.ts'
+import { AppError, errorBody, isAppError } from '../../../shared/errors/index.ts'
+import type { Contract, HelmRevisions, OpenState, ParamsOf, ValueOf } from '../../../shared/ipc/index.ts'
+import { isBuiltInGroup } from '../../../shared/kinds/index.ts'
+import { type Answer, factsOf } from './answers.ts'
+
+export interface Target {
+  readonly engine: Engine
+  readonly context: string
+  /** The context without a fault. */
+  readonly reference: string
+  readonly manifest: string
+  readonly eventSubject: { readonly namespace: string; readonly uid: string }
+}
+
+interface Probe {
+  readonly name: keyof Contract
+  ask(target: Target): Promise<Answer>
+}
+
+export const exemptStreams: Readonly<Record<string, readonly (keyof Contract)[]>> = {
+  'shows the state of the app, not of a cluster': [
+    'contexts.list',
+    'contexts.sessions',
+    'diagnostics.figures',
+    'diagnostics.log',
+    'diagnostics.timings',
+    'forwards.list',
+    'host.window',
+    'host.requests',
+    'settings.get',
+    'settings.problem',
+    'signIns.running',
+    'snapshots.list',
+    'terminals.list',
+    'transfers.list',
+    'writes.drafts',
+    'writes.draft',
+    'writes.runs',
+    'writes.run',
+    'writes.journalVersion',
+  ],
+  'relays responses or their errors, without a verdict': [
+    'explorer.catalog',
+    'explorer.follow',
+    'explorer.channel',
+    'logs.follow',
+    'terminals.output',
+    'tables.yaml',
+  ],
+  'an empty result only hides a label or an optional control': ['access.flowSchemaName', 'usage.prometheus'],
+}
+
+/** @param read returns false while the value is loading. An expected error counts as a gap. */
+function probe<Name extends keyof Contract & keyof Engine['handlers']>(
+  name: Name,
+  params: (target: Target) => ParamsOf<Contract[Name]> | Promise<ParamsOf<Contract[Name]>>,
+  read: (value: ValueOf<Contract[Name]>) => Answer | false,
+): Probe {
+  const ask = async (target: Target): Promise<Answer> => {
+    const open = target.engine.handlers[name] as (
+      params: unknown,
+      notify: () => void,
+    ) => OpenState<never, ValueOf<Contract[Name]>>
+    const given = await params(target)
+    const isSettled = (value: ValueOf<Contract[Name]>): boolean =>
+      !/tate":"loading"|"label":"[^"]*…"/.test(JSON.stringify(value)) && read(value) !== false
+    const value = await settledValue(notify => open(given, notify), isSettled, signal)
+    if (!isSettled(value)) throw new Error(`${name} did not finish loading`)
+    return read(value) as Answer
+  }
+  return {
+    name,
+    ask: target =>
+      ask(target).catch((error: unknown) =>
+        isAppError(error) ? { facts: {}, gaps: [errorBody(error).message] } : Promise.reject(error),
+      ),
+  }
+}
+
+const { signal } = new AbortController()
+const inContext = ({ context }: Target) => ({ context })
+const core = (resource: string) => ({ group: '', version: 'v1', resource })
+const cart = { resource: { ...core('deployments'), group: 'apps' }, namespace: 'shop', name: 'cart' }
+const gapsOf = (sources: readonly { kind?: string; error?: { message: string } | null }[]) =>
+  sources.flatMap(({ kind, error }) => (error ? `${kind}: ${error.message}` : []))
+const byId = ({ id }: { id: string }) => id
+const nameOf = ({ namespace, name }: { namespace: string; name: string }) => `${namespace}/${name}`
+const revisions = (value: HelmRevisions) =>
+  !value.isLoading && {
+    facts: factsOf(
+      value.revisions,
+      each => [each.name, each.revision],
+      each => each.status,
+    ),
+    gaps: [value.gap],
+  }
+const overlooked = { serverFields: true, defaults: true, paths: [] }
+
+export const deniedPod = JSON.stringify({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'probe', namespace: 'shop' },
+  spec: { containers: [{ name: 'app', image: 'nginx' }] },
+})
+export const pastedError = `ValidatingAdmissionPolicy 'no-latest-tag' with binding 'no-latest-tag' denied request: no`
+export const change = `---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: probe, namespace: shop}, spec: {podSelector: {}}}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: probe}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+subjects: [{kind: User, name: probe}]
+`
+
+export const streamProbes: readonly Probe[] = [
+  ...(['whoCan', 'permissions', 'risks', 'flow'] as const).map(type =>
+    probe(
+      'access.view',
+      ({ context }) => ({
+        context,
+        query: {
+          type,
+          verb: 'get',
+          resource: 'secrets',
+          name: '',
+          namespace: '',
+          subject: 'Group:sample:visitors',
+        },
+      }),
+      ({ answer, sources, malformed }) => {
+        if (answer === null || typeof answer === 'string') return false
+        const listed: readonly unknown[] =
+          answer.type === 'whoCan'
+            ? answer.subjects.map(nameOf)
+            : answer.type === 'risks'
+              ? [...answer.paths.map(each => each.subject), ...answer.problems]
+              : answer.type === 'permissions'
+                ? answer.rules
+                : answer.type === 'flow'
+                  ? [answer.match]
+                  : []
+        return { facts: factsOf(listed, each => each), gaps: [...gapsOf(sources), ...malformed] }
+      },
+    ),
+  ),
+  probe('admission.policies', inContext, value => ({
+    facts: factsOf([...value.policies, ...value.bindings], byId),
+    gaps: gapsOf(value.sources),
+  })),
+  probe('admission.catalog', inContext, value => ({
+    facts: factsOf(value.policies, each => [each.id, each.bindings.length]),
+    gaps: gapsOf(value.sources),
+  })),
+  probe('admission.webhooks', inContext, value => ({
+    facts: factsOf(value.webhooks, byId, each => each.endpoint.meaning),
+    gaps: gapsOf(value.sources),
+  })),
+  probe('admission.backends', inContext, value => ({
+    facts: factsOf(
+      value.backends,
+      each => each.ref,
+      each => each.endpoint.meaning,
+    ),
+    gaps: gapsOf(value.sources),
+  })),
+  probe(
+    'admission.backend',
+    ({ context }) => ({
+      context,
+      backend: {
+        clientConfig: { service: { namespace: 'platform', name: 'image-verifier' } },
+        skipsVerification: true,
+        isInjected: false,
+        isManifest: false,
+      },
+    }),
+    ({ endpoint }) => ({ facts: { endpoint: endpoint.meaning }, gaps: [] }),
+  ),
+  probe(
+    'admission.findings',
+    ({ context }) => ({ context, depth: 'whole' as const }),
+    value =>
+      value.loading === 0 &&
+      value.trials.done === value.trials.wanted && {
+        facts: {
+          ...factsOf(value.findings, each => each.key),
+          ...factsOf(value.webhooks, byId, each => each.meaning === 'good' || undefined),
+        },
+        gaps: [...gapsOf(value.sources), ...value.notes],
+      },
+  ),
+  probe(
+    'admission.trace',
+    ({ context }) => ({
+      context,
+      question: {
+        operation: 'CREATE',
+        resource: core('pods'),
+        subresource: '',
+        namespace: '',
+        name: '',
+        object: { type: 'text', text: deniedPod },
+        user: null,
+        assumeWebhooks: 'allow',
+      } as const,
+    }),
+    value =>
+      value.state !== 'reading' && {
+        facts: { verdict: value.state === 'traced' ? value.trace.verdict : null },
+        gaps: [],
+      },
+  ),
+  probe(
+    'admission.audit',
+    inContext,
+    value =>
+      !['reading', 'running'].includes(value.state) && {
+        facts: { [JSON.stringify(Object.entries(value.totals.byEffect).sort())]: true },
+        gaps: [...value.gaps, value.error, value.totals.byEffect.unknown],
+      },
+  ),
+  probe(
+    'admission.causes',
+    ({ context }) => ({ contexts: [context], text: pastedError, namespace: '' }),
+    ([value]) => value !== undefined && { facts: { cause: value.causes[0]?.state }, gaps: [] },
+  ),
+  probe(
+    'compare.kind',
+    ({ context, reference }) => ({
+      before: reference,
+      after: context,
+      resource: core('pods'),
+      namespaces: [],
+      overlooked,
+    }),
+    value =>
+      value.phase !== 'reading' && {
+        facts: { differences: value.error ? null : value.rows.length },
+        gaps: [],
+      },
+  ),
+  probe(
+    'compare.drift',
+    ({ context, manifest }) => ({
+      context,
+      path: manifest,
+      namespace: '',
+      rules: { ...overlooked, paths: {} },
+    }),
+    value =>
+      ['done', 'failed'].includes(value.phase) && {
+        facts: factsOf(
+          value.rows,
+          each => each.index,
+          each => (['refused', 'unread'].includes(each.state) ? null : each.state),
+        ),
+        gaps: [value.error],
+      },
+  ),
+  probe(
+    'events.groups',
+    ({ context }) => ({ context, filter: { types: [], reasons: [], kinds: [], namespaces: [], text: '' } }),
+    value => ({ facts: { [value.events]: true }, gaps: gapsOf([value.source]) }),
+  ),
+  probe(
+    'events.object',
+    ({ context, eventSubject }) => ({ context, ...eventSubject }),
+    value => ({ facts: { [value.events.length]: true }, gaps: gapsOf([value.source]) }),
+  ),
+  ...(
+    [
+      { type: 'namespace', namespace: '' },
+      { type: 'object', ref: cart },
+    ] as const
+  ).map(scope =>
+    probe(
+      'graph.map',
+      ({ context }) => ({
+        context,
+        scope,
+        options: {
+          groupBy: 'namespace' as const,
+          expanded: [],
+          collapsed: [],
+          find: '',
+          problemsOnly: false,
+          group: '',
+        },
+      }),
+      value =>
+        value.complete && {
+          facts: {
+            [value.objects]: true,
+            ...factsOf(
+              value.groups.flatMap(group => group.nodes).filter(node => node.type !== 'stack'),
+              byId,
+              node => (node.type === 'object' ? node.health.state : node.type),
+            ),
+          },
+          gaps: gapsOf(value.unreadable),
+        },
+    ),
+  ),
+  probe(
+    'graph.problems',
+    ({ context }) => ({ context, isBackground: false }),
+    value =>
+      value.complete && {
+        facts: {
+          ...factsOf(value.problems, byId),
+          ...factsOf(
+            value.problems.filter(each => /not found/.test(each.title)),
+            each => each.title,
+            () => 'missing',
+          ),
+        },
+        gaps: gapsOf(value.unreadable),
+      },
+  ),
+  probe('helm.releases', inContext, revisions),
+  probe('helm.history', ({ context }) => ({ context, namespace: 'shop', name: 'cart' }), revisions),
+  probe(
+    'helm.resources',
+    ({ context }) => ({
+      context,
+      reveal: false,
+      storage: { resource: core('secrets'), namespace: 'shop', name: 'sh.helm.release.v1.cart.v2' },
+    }),
+    value =>
+      !value.isLoading && {
+        facts: factsOf(
+          value.resources,
+          each => [each.kind, each.name],
+          each => each.drift.state,
+        ),
+        gaps: [value.error],
+      },
+  ),
+  probe(
+    'impact.ofPlan',
+    async ({ engine, context }) => {
+      const plan = await engine.handlers['writes.plan'](
+        {
+          context,
+          text: change,
+          draft: null,
+          method: { type: 'create' },
+          namespace: 'shop',
+          fieldValidation: 'Strict',
+          leave: [],
+        },
+        signal,
+      )
+      if (plan.steps.some(step => step.problem))
+        throw new AppError({ kind: 'invalid', message: 'The review shows that a step cannot be sent.' })
+      return { plan: plan.id, steps: [0, 1] }
+    },
+    value =>
+      ['none', 'done'].includes(value.state) && {
+        facts: factsOf(value.effects, each => each.headline),
+        gaps: value.gaps,
+      },
+  ),
+  probe(
+    'network.view',
+    ({ context }) => ({ context, query: { matrix: true } }),
+    ({ result, sources }) => {
+      if (!result?.matrix) return false
+      const { namespaces, cells } = result.matrix
+      const pairs = cells.flatMap((row, from) =>
+        row.map((cell, to) => ({ key: [namespaces[from], namespaces[to]], cell })),
+      )
+      return {
+        facts: factsOf(
+          pairs,
+          each => each.key,
+          ({ cell }) => (cell.all + cell.some + cell.none === 0 ? null : JSON.stringify(cell)),
+        ),
+        gaps: gapsOf(sources),
+      }
+    },
+  ),
+  probe(
+    'objects.watch',
+    ({ context }) => ({ context, ref: cart }),
+    ({ status }) =>
+      status.phase !== 'loading' && {
+        facts: { exists: status.phase !== 'failed' || (status.error.kind === 'gone' ? false : null) },
+        gaps: [],
+      },
+  ),
+  probe('overview.view', inContext, ({ nodes, claims, workloads }) => ({
+    facts: factsOf(
+      [nodes, claims, ...workloads],
+      each => each.source.kind,
+      each => (each.source.error ? null : each.total),
+    ),
+    gaps: [],
+  })),
+  probe('overview.controlPlane', inContext, ({ certificates, health }) => ({
+    facts: {
+      ...factsOf(certificates.items, each => each.name),
+      ...factsOf(
+        health,
+        each => each.path,
+        each => each.state,
+      ),
+    },
+    gaps: gapsOf(certificates.sources),
+  })),
+  probe(
+    'resources.discovery',
+    inContext,
+    value =>
+      value.readAt > 0 && {
+        facts: factsOf(
+          value.resources.filter(each => isBuiltInGroup(each.group)),
+          each => [each.group, each.resource],
+        ),
+        gaps: value.failures,
+      },
+  ),
+  probe(
+    'resources.namespaces',
+    inContext,
+    value =>
+      (value.complete || value.error !== undefined) && {
+        facts: factsOf(value.names, String),
+        gaps: [value.error],
+      },
+  ),
+  probe(
+    'search.objects',
+    ({ context }) => ({ context, text: 'cart', limit: 200, namespaces: [], kind: null }),
+    value =>
+      value.pending === 0 && {
+        facts: factsOf(value.hits, each => [each.kind, nameOf(each)]),
+        gaps: value.skipped.map(each => [each.resource, each.code]),
+      },
+  ),
+  probe(
+    'tables.view',
+    ({ context }) => ({
+      sources: [{ context, resource: core('pods'), namespaces: [] }],
+      labelSelector: '',
+      fieldSelector: '',
+      filter: '',
+      sort: { column: 'Name', descending: false },
+      window: { start: 0, count: 1 },
+    }),
+    ({ total, sources }) =>
+      sources.every(({ status }) => !['waiting', 'loading'].includes(status.phase)) && {
+        facts: { [total]: true },
+        gaps: sources.map(({ status }) => (status.phase === 'live' ? status.partial : status.phase)),
+      },
+  ),
+  probe('usage.cluster', inContext, value => ({
+    facts: factsOf([...value.nodes, ...value.namespaces], each => [each.name, each.pods, each.cpu.requests]),
+    gaps: gapsOf([...value.sources, value.metrics]),
+  })),
+  probe(
+    'usage.object',
+    ({ context }) => ({ context, ref: cart, labelSelector: 'app.kubernetes.io/name=cart' }),
+    value => ({ facts: { [value.podsInAll]: true }, gaps: gapsOf([value.pods]) }),
+  ),
+  probe(
+    'usage.rows',
+    ({ context }) => ({ context, kind: 'pods' as const, namespaces: [], rows: [] }),
+    ({ metrics }) => ({ facts: { [metrics.state]: true }, gaps: gapsOf([metrics]) }),
+  ),
+  probe(
+    'violations.view',
+    ({ context }) => ({ context, query: { start: 0, count: 0 } }),
+    value => !value.isLoading && { facts: { [value.total]: true }, gaps: value.gaps },
+  ),
+  probe(
+    'violations.summary',
+    inContext,
+    value =>
+      !value.isLoading && {
+        facts: factsOf(
+          value.counts.filter(each => each.reported > 0),
+          each => [each.policy, each.namespace, each.reported],
+        ),
+        gaps: value.gaps,
+      },
+  ),
+]
