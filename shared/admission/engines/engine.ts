@@ -47,6 +47,9 @@ export function readEngines(source: EngineObjects, isOffline = false): EngineSta
   const gaps: EngineState['gaps'][number][] = []
   const installations = Object.values(policyEngines).flatMap(engine => {
     const owned = resources.filter(engine.owns)
+    for (const group of source.served.failedGroups)
+      if (group.includes(`${engine.id}.`))
+        gaps.push({ engine: engine.id, kind: group, why: `API discovery failed for ${group}.` })
     const objects = owned.flatMap(({ group, version, resource, kind }): readonly EngineResource[] => {
       const known = source.objects({ group, version, kind, namespace: '', name: '' })
       const why = known.state === 'loading' ? `Loading ${kind} objects.` : gapOf(known)?.message

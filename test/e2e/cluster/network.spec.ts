@@ -42,7 +42,7 @@ test('explains a connection, follows a new policy, and previews its deletion', a
     await expect(answer).toContainText('allowed by NetworkPolicy shop/redis-clients spec.ingress[0]')
     const port = page.getByRole('textbox', { name: 'Port' })
     await port.pressSequentially('80')
-    await expect(answer).toHaveText('Service shop/redis does not expose that port.')
+    await expect(answer).toContainText('TCP 80: denied')
 
     const matrix = page.getByRole('grid', { name: 'Connections' })
     const row = (name: string) =>

@@ -3,6 +3,15 @@ import { accessRequest, minimalGrant, userSubject } from '../../../shared/rbac/i
 import { expect, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
 
+test('shows a row for each scope of a subject’s verbs', async ({ page, open }) => {
+  const file = `${import.meta.dirname}/../../cases/window/access-merged-verbs.yaml`
+  await open({ args: ['--snapshot', file, '--assume-complete'] })
+  await expect(page.getByRole('heading', { name: /^Overview of/ })).toBeVisible()
+  await goTo(page, 'access')
+  const rows = page.getByRole('grid', { name: 'Subjects' }).getByRole('row', { name: /mixed/ })
+  await expect(rows).toContainText([/get\s*cluster-wide/, /list, watch\s*default/])
+})
+
 test('answers on a snapshot, and compares a subject with the sample cluster', async ({
   page,
   open,

@@ -15,7 +15,7 @@ export function factsOf<Item>(
 }
 
 const isUnknown = (verdict: unknown): boolean =>
-  verdict === null || verdict === 'unknown' || verdict === 'incomplete'
+  verdict === null || verdict === 'unknown' || verdict === 'incomplete' || verdict === 'none'
 
 /** A verdict may only become unknown. A subject may appear or disappear only if a new gap is reported. */
 export function contradictions(full: Answer, reduced: Answer): readonly string[] {
