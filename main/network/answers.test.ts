@@ -45,6 +45,7 @@ it.each([
   ['otherNode', 'agent', 'db', '5432', 'denied'],
   ['daemonSet', 'set', 'db', '5432', 'partial'],
   ['replicas', 'set', 'set', '5432', 'partial'],
+  ['service', 'client', 'proxy', '81', 'does not expose that port'],
   ['service', 'db', 'proxy', '80', 'denied'],
   ['job', 'import', '203.0.113.7', '443', 'denied'],
   ['statefulSet', 'set', '203.0.113.7', '443', 'partial'],
