@@ -444,4 +444,31 @@ describe('problems', () => {
       { code: 'node', responsible: { name: 'n1' }, podCount: 3, affectedCount: 4 },
     ])
   })
+
+  it('lists the sync error of an Argo CD Application apart from its failing workload', async () => {
+    const resources = [{ group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'a' }]
+    const conditions = [{ type: 'ComparisonError', message: 'authentication required' }]
+    const context = await open([
+      ...deployment('a', [crashing]),
+      object('Application/a', {
+        spec: { destination: { name: 'in-cluster' } },
+        status: { conditions, resources },
+      }),
+    ])
+    expect(await problems(context)).toMatchObject([{ code: 'crash' }, { detail: 'authentication required' }])
+  })
+
+  it('lists the missing Secret of a running workload', async () => {
+    const spec = podSpec({ containers: [{ name: 'app', envFrom: [{ secretRef: { name: 'lost' } }] }] })
+    const context = await open(deployment('a', [running], { spec }), ['Secret'])
+    expect(await problems(context)).toMatchObject([{ title: 'Secret lost not found' }])
+  })
+
+  it('does not count a finished Pod as the backend of a Service', async () => {
+    const context = await open([
+      object('Service/api', { spec: { selector: { app: 'api' } } }),
+      object('Pod/migration', { labels: { app: 'api' }, spec: podSpec(), status: { phase: 'Succeeded' } }),
+    ])
+    expect(await problems(context)).toMatchObject([{ code: 'selector' }])
+  })
 })

@@ -1,6 +1,6 @@
 import { isAppError } from '../../shared/errors/index.ts'
 import type { ClusterProblem, ClusterProblems, Coverage } from '../../shared/ipc/index.ts'
-import type { Cause, LinkedObject } from '../../shared/kinds/index.ts'
+import type { Cause, Evidence, LinkedObject } from '../../shared/kinds/index.ts'
 import { listAt, numberAt } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { acceptOf, type Slicer } from '../watch/index.ts'
@@ -15,6 +15,8 @@ interface Tally extends Outage {
   cause: Cause
   /** The topmost owners of the affected objects, by ID. */
   readonly roots: Map<string, LinkedObject>
+  /** The errors that stalled controllers report, by cause ID. */
+  readonly errors: Map<string, Evidence>
   pods: number
 }
 
@@ -69,14 +71,19 @@ async function tallyCauses(
   const tallies = new Map<string, Tally>()
   for (const [id, outage] of diagnosis.roots.outages) {
     const affected = outage.failures.flatMap(({ responsible, affected = [] }) => [responsible, ...affected])
-    tallies.set(id, { ...outage, roots: new Map(affected.map(each => [idOfObject(each), each])), pods: 0 })
+    tallies.set(id, {
+      ...outage,
+      roots: new Map(affected.map(each => [idOfObject(each), each])),
+      errors: new Map(),
+      pods: 0,
+    })
   }
   for (const fact of isPaused ? [] : graph.suspects) {
     if (slicer.isSpent()) await slicer.pause()
     const cause = diagnosis.causeOf(fact)
     if (cause === null) continue
-    const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } =
-      diagnosis.explain(fact) ?? {}
+    const own = diagnosis.explain(fact)
+    const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = own ?? {}
     const tally = tallies.get(cause.id) ?? {
       cause,
       effect,
@@ -84,9 +91,12 @@ async function tallyCauses(
       failures: [],
       remedy: '',
       roots: new Map(),
+      errors: new Map(),
       pods: 0,
     }
     tallies.set(cause.id, tally)
+    if (own?.blockedId && own.cause.id !== cause.id)
+      tally.errors.set(own.cause.id, { text: own.cause.detail, at: own.cause.since })
     if (isEarlier(cause, tally.cause)) tally.cause = cause
     const root = graph.rootOf(fact) ?? fact
     tally.roots.set(root.id, linkedObject(root))
@@ -113,12 +123,12 @@ function worstFirst(a: Tally, b: Tally): number {
 }
 
 function problemOf(
-  { cause, effect, chain, failures, remedy, roots, pods }: Tally,
+  { cause, effect, chain, failures, remedy, roots, errors, pods }: Tally,
   limit?: number,
 ): ClusterProblem {
   // The title and detail describe only the first failure.
   const evidence = failures.flatMap(({ title, detail, evidence = [] }, index) =>
-    index === 0 ? evidence : [{ text: `${title}. ${detail}`, at: 0 }],
+    index === 0 || detail === cause.detail ? evidence : [{ text: `${title}. ${detail}`, at: 0 }],
   )
   const namespaces = [
     ...failures.flatMap(each => each.namespaces ?? []),
@@ -131,7 +141,10 @@ function problemOf(
     namespaces: failures.some(each => each.namespaces === null) ? null : [...new Set(namespaces)].sort(),
     chain: chain.length > 0 ? chain : [cause.responsible],
     blocksRequests: effect === 'blocked',
-    evidence: evidence.slice(0, maxEvidence),
+    evidence: [...new Map([...errors.values(), ...evidence].map(each => [each.text, each])).values()].slice(
+      0,
+      maxEvidence,
+    ),
     remedy,
     finding: failures[0]?.finding ?? '',
     affected: [...roots.keys()]

@@ -81,11 +81,7 @@ export class RootCauses {
     const known = this.#paths.get(failure)
     if (known !== undefined) return known
     this.#paths.set(failure, null)
-    // An APIService's own status only repeats that its Service is down.
-    const detailed = failure.errorKey?.startsWith('APIService')
-      ? this.#blockers.get(failure.errorKey)
-      : undefined
-    const found = this.#explain(detailed ?? failure)
+    const found = this.#explain(failure)
     const blocker = this.#blockerOf(found)
     // The error of a failed release can outlast the outage that caused it.
     const isRepaired = failure.code === 'releaseFailed' && !!found?.errorKeys?.length

@@ -20,11 +20,12 @@ const stateLabels: Readonly<Record<ClusterProblem['state'], string>> = {
   unknown: 'Unknown',
 }
 const collapsedAffected = 2
+const collapsedChain = 3
 
 /** One root cause. Expanding the row shows the chain, the evidence and the remedy. */
 export const ProblemRow = memo(function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
-  const { state, title, detail, responsible, since, finding } = problem
+  const { state, title, detail, since, finding } = problem
   const mapRef = problem.affected.find(({ ref }) => ref !== null)?.ref
   return (
     <li className={styles.row}>
@@ -49,7 +50,7 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
       )}
       <p className={styles.objects}>
         <span>
-          {(isExpanded ? problem.chain : [responsible]).map((object, index) => (
+          {(isExpanded ? problem.chain : problem.chain.slice(-collapsedChain)).map((object, index) => (
             <span key={objectKey(object)}>
               {index > 0 && ' → '}
               <ObjectName context={context} object={object} />

@@ -24,6 +24,8 @@ export interface Reach {
   readonly namespaces: readonly string[] | null
   /** True when every namespace of today is reached. */
   readonly everyNamespace: boolean
+  /** An object selector or a match condition excludes some objects. */
+  readonly isNarrowed: boolean
   readonly namespacedKinds: boolean
   readonly clusterScopedKinds: boolean
   /** One line on what is reached today. */
@@ -67,6 +69,7 @@ export interface Matcher {
   readonly namespaceSelector: LabelSelector
   readonly objectSelector: LabelSelector
   readonly rules: readonly Rule[]
+  readonly matchConditions?: readonly unknown[]
 }
 
 /** Everything that all matchers let through; a matcher without rules does not narrow them. */
@@ -88,6 +91,7 @@ export function reachOf(matchers: readonly Matcher[], cluster: Surroundings): Re
     what: rules.length === 0 ? 'nothing' : rules.map(resourcesInWords).join(', limited to '),
     namespaces,
     everyNamespace,
+    isNarrowed: matchers.some(each => !isEmptySelector(each.objectSelector) || each.matchConditions?.length),
     namespacedKinds,
     clusterScopedKinds,
   }

@@ -270,13 +270,9 @@ const admissionFailures: readonly Planted[] = [
     'ValidatingWebhookConfiguration/denied',
     [workload('denied')],
   ),
-  plant(
-    'webhook outage',
-    'webhook',
-    'Webhook unreachable.example.com fails and blocks new Pods',
-    'ValidatingWebhookConfiguration/unreachable',
-    [workload('unreachable')],
-  ),
+  plant('webhook outage', 'webhook', /^Some Pod changes are blocked/, 'Service/absent', [
+    workload('unreachable'),
+  ]),
 ]
 
 const otherFailures: readonly Planted[] = [

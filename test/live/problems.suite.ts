@@ -102,7 +102,7 @@ describe('problems and maps on a realistic cluster', () => {
       for (const args of plantedFailures.flatMap(({ commands = [] }) => commands)) await kubectl(args)
       const isSettled = (problems: readonly ClusterProblem[]) =>
         problems.length === plantedFailures.length &&
-        problems[0]?.podCount === 40 &&
+        problems[1]?.podCount === 40 &&
         plantedFailures.every(({ code, responsible }) =>
           problems.some(each => each.code === code && responsibleOf(each) === responsible),
         )
@@ -117,11 +117,12 @@ describe('problems and maps on a realistic cluster', () => {
       ])
     })
 
-    it('lists nothing else, and forty Pods with one cause as the first row', () => {
+    it('lists nothing else, and ranks blocked requests above forty Pods with one cause', () => {
       expect(found.map(responsibleOf).sort()).toEqual(
         plantedFailures.map(({ responsible }) => responsible).sort(),
       )
-      expect(found[0]).toMatchObject({ podCount: 40, affected: [{ name: 'invoices' }, { name: 'orders' }] })
+      expect(found[0]).toMatchObject({ code: 'webhook', blocksRequests: true })
+      expect(found[1]).toMatchObject({ podCount: 40, affected: [{ name: 'invoices' }, { name: 'orders' }] })
     })
 
     it('links a blocked rollout to the policy in `gatehouse tree`', async () => {

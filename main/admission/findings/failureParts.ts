@@ -60,7 +60,7 @@ export function blockedTitle(
   const subject = kinds.some(kind => kind === '*' || kind === '')
     ? 'Resource'
     : namesInWords([...new Set(kinds)], 3)
-  const title = `${subject} ${isDeletion ? 'deletions' : 'changes'} are blocked`
+  const title = `${reach.isNarrowed ? 'Some ' : ''}${subject} ${isDeletion ? 'deletions' : 'changes'} are blocked`
   if (subject === 'Namespace' || namespaces?.length === 0) return title
   if (namespaces === null) return reach.everyNamespace ? `${title} in all namespaces` : title
   return `${title} in ${namespaces.length > 2 ? counted(namespaces.length, 'namespace') : namesInWords(namespaces)}`

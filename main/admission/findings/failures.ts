@@ -16,11 +16,13 @@ const expiry = /-(expires|expired)$/
 export function admissionFailures(view: FindingsView, scene: Scene): FailureReport {
   const webhooks = webhookFailures(view, scene)
   const failures = [...webhooks.failures]
+  const keyOf = ({ objects: [first] }: Finding): string => `${first?.kind}|${first?.ref.name}`
+  const byObject = Map.groupBy(view.findings, keyOf)
   let risks = 0
   for (const finding of view.findings) {
     const [object] = finding.objects
     if (object === undefined || webhooks.covered.has(finding)) continue
-    const found = failuresOf(finding, object, scene)
+    const found = failuresOf(finding, object, byObject.get(keyOf(finding)) ?? [], scene)
     failures.push(...found)
     if (found.length === 0 && finding.severity !== 'info') risks++
   }
@@ -45,13 +47,18 @@ export function admissionFailures(view: FindingsView, scene: Scene): FailureRepo
   }
 }
 
-function failuresOf(finding: Finding, object: FindingObject, scene: Scene): readonly Failure[] {
+function failuresOf(
+  finding: Finding,
+  object: FindingObject,
+  related: readonly Finding[],
+  scene: Scene,
+): readonly Failure[] {
   const { id, severity, evidence } = finding
   const { kind, ref } = object
   const base = failureOf(object, finding)
   const isBackend = kind === 'APIService' || kind === 'CustomResourceDefinition'
   if (isBackend && severity === 'high' && id !== 'ca-bundle-expires')
-    return [backendFailure(base, finding, scene)]
+    return [backendFailure(base, related, scene)]
   // Several configurations often share one CA, which the evidence names.
   if (expiry.test(id)) return [{ ...base, id: `${id}|${evidence[0]}`, state: 'progressing', effect: 'stuck' }]
   if (inactivePolicies.test(id))
@@ -64,7 +71,7 @@ function failuresOf(finding: Finding, object: FindingObject, scene: Scene): read
   return bindings.flatMap(entry => policyFailure(base, finding, entry, scene) ?? [])
 }
 
-function backendFailure(base: Failure, finding: Finding, { sources }: Scene): Failure {
+function backendFailure(base: Failure, findings: readonly Finding[], { sources }: Scene): Failure {
   const { kind, name } = base.responsible
   const definition = itemsOf(sources.definitions).find(({ metadata }) => metadata.name === name)
   const customKind = textAt(definition, 'spec', 'names', 'kind')
@@ -76,7 +83,7 @@ function backendFailure(base: Failure, finding: Finding, { sources }: Scene): Fa
         ? `API ${name.replace(/^(\w+)\.(.+)/, '$2/$1')} is unavailable`
         : `${customKind} requests that need conversion are blocked`,
     errorKey: `${kind}|${name}`,
-    dependency: serviceDependency([finding]),
+    dependency: serviceDependency(findings),
     namespaces: null,
   }
 }

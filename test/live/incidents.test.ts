@@ -1,0 +1,214 @@
+/** Incidents from public reports. Each is one problem with its root cause, and the object's map agrees. */
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import type { ClusterProblem, ClusterProblems } from '../../shared/ipc/index.ts'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { canInstallRealistic, runHelm } from '../support/realistic/index.ts'
+import { warmCli } from '../support/warmCli.ts'
+import { mapOptions, type Running, startProduct } from './running.ts'
+
+const runCli = warmCli()
+const wait = { timeout: 90_000, interval: 300 }
+const cases = join(import.meta.dirname, '../cases')
+let cluster: Cluster
+let product: Running
+let context: string
+let stream: { readonly value: ClusterProblems | null | undefined }
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  product = await startProduct({ kubeconfig: cluster.kubeconfig })
+  context = (await product.ready()).id
+  stream = product.client.open('graph.problems', { context, isBackground: true })
+})
+afterAll(async () => {
+  await product?.stop()
+  await cluster?.stop()
+})
+
+/** Retries until the output contains the text, or until the command succeeds if there is no text. */
+function kubectl(command: string, { input = '', until = '' } = {}): Promise<string> {
+  return vi.waitFor(async () => {
+    const { code, stdout, stderr } = await cluster.kubectl(command.split(' '), { input })
+    if (until === '') expect(code, stderr).toBe(0)
+    else expect(stdout + stderr).toContain(until)
+    return stdout
+  }, wait)
+}
+
+async function apply(file: string, edit = (text: string) => text): Promise<void> {
+  const { url = '', caBundle = '' } = cluster.webhook.clientConfig('/')
+  const text = await readFile(join(cases, file), 'utf8')
+  await kubectl('apply --validate=false -f -', {
+    input: edit(text.replaceAll('@URL@/', url).replaceAll('@CA@', caBundle)),
+  })
+}
+
+const probePod = (namespace: string, until: string) =>
+  kubectl(`run app --image=app:1 --dry-run=server --request-timeout=3s -n ${namespace}`, { until })
+const names = (...list: string[]) => list.map(name => ({ name }))
+
+/** Waits for the only problem that affects an object, and compares it with the maps of the affected objects. */
+function expectProblem(affected: RegExp, expected: object): Promise<ClusterProblem> {
+  return vi.waitFor(async () => {
+    const found = (stream.value?.problems ?? []).filter(problem =>
+      problem.affected.some(({ kind, namespace, name }) => affected.test(`${kind} ${namespace}/${name}`)),
+    )
+    expect(found).toMatchObject([expected])
+    const { id, title, code, responsible } = found[0]!
+    for (const ref of found[0]!.affected.flatMap(each => each.ref ?? [])) {
+      const map = product.client.open('graph.map', {
+        context,
+        scope: { type: 'object', ref, isBrief: true },
+        options: mapOptions,
+      })
+      const { groups } = await map.until(({ complete }) => complete, wait.timeout).finally(() => map.close())
+      expect(groups[0]?.nodes.find(node => node.isSubject)?.cause).toMatchObject({
+        id,
+        title,
+        code,
+        responsible,
+      })
+    }
+    return found[0]!
+  }, wait)
+}
+
+describe.concurrent('incidents', { timeout: 180_000 }, () => {
+  it('names the webhooks that make Pod creation time out', async () => {
+    await apply('incidents/slow-webhooks.yaml')
+    await probePod('slowtest', 'imeout')
+    await kubectl('create deploy web -n slowtest --image=app:1')
+    await expectProblem(/^Deployment slowtest/, { chain: names('slow-1', 'slow-2'), blocksRequests: true })
+  })
+
+  it('blames the policy that denies the removal of a finalizer', async () => {
+    await apply('incidents/job.yaml')
+    await kubectl('get pods -n batch', { until: 'Running' })
+    await apply('incidents/job-policy.yaml')
+    await probePod('batch', 'require-team')
+    await kubectl('delete job export -n batch')
+    await expectProblem(/^Pod batch/, {
+      code: 'policy',
+      responsible: { name: 'require-team' },
+      detail: expect.stringContaining('Add a team label.'),
+    })
+  })
+
+  it('blames a dead UPDATE webhook for a terminating PVC', async () => {
+    await apply('incidents/namespace-webhook.yaml', text =>
+      text
+        .replaceAll('retired', 'claims')
+        .replace('delete.', 'update.')
+        .replace('configmaps', 'persistentvolumeclaims')
+        .replace('DELETE', 'UPDATE'),
+    )
+    const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+    await kubectl('create -n claims -f -', {
+      input: JSON.stringify({
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        metadata: { name: 'data' },
+        spec,
+      }),
+    })
+    await kubectl('label pvc data a=b -n claims --dry-run=server', { until: 'failed calling' })
+    await kubectl('delete pvc data -n claims --wait=false')
+    await expectProblem(/^PersistentVolumeClaim claims/, { chain: names('claims-operator', 'operator') })
+  })
+
+  it('blames a dead DELETE webhook for a terminating namespace', async () => {
+    await apply('incidents/namespace-webhook.yaml')
+    await kubectl('delete cm settings -n retired --dry-run=server', { until: 'failed calling' })
+    await kubectl('delete ns retired --wait=false')
+    await expectProblem(/^Namespace \/retired/, {
+      title: 'ConfigMap deletions are blocked in retired',
+      chain: names('retired-operator', 'operator'),
+      evidence: expect.arrayContaining([
+        expect.objectContaining({ text: expect.stringContaining('Failed to delete all resource types') }),
+      ]),
+    })
+  })
+
+  it.each([
+    ['mutating-policy.yaml', 'maptest', names('add-proxy')],
+    ['two-injectors.yaml', 'mesh', names('injector', 'injector-old')],
+  ])('names the mutations that make Pods invalid: %s', async (file, namespace, chain) => {
+    const patch = [{ op: 'add', path: '/spec/containers/-', value: { name: 'proxy', image: 'proxy:1' } }]
+    await cluster.webhook.answer('/add', { allowed: true, patch })
+    await apply(`incidents/${file}`)
+    await probePod(namespace, 'Duplicate value')
+    await kubectl(`create deploy web -n ${namespace} --image=example.test/app:1`)
+    await expectProblem(new RegExp(`^Deployment ${namespace}`), {
+      chain,
+      detail: expect.stringContaining('Duplicate value'),
+    })
+  })
+
+  it.skipIf(!canInstallRealistic)(
+    'names the policy that failed a Helm upgrade, also on the map',
+    async () => {
+      const chart = join(cases, 'window/failed-release')
+      await apply('window/policy-parameter.yaml')
+      await kubectl('create deploy big --image=a --replicas=5 --dry-run=server', {
+        until: 'failed expression',
+      })
+      await runHelm(cluster, ['install', 'web', chart])
+      await expect(runHelm(cluster, ['upgrade', 'web', chart, '--set', 'replicas=5'])).rejects.toThrow(
+        'replica-limit',
+      )
+      const { id } = await expectProblem(/^HelmRelease default/, {
+        code: 'releaseFailed',
+        responsible: { name: 'replica-limit' },
+        blocksRequests: false,
+      })
+      const scope = { type: 'namespace', namespace: 'default' } as const
+      const map = product.client.open('graph.map', {
+        context,
+        scope,
+        options: { ...mapOptions, find: 'web' },
+      })
+      const { groups } = await map.until(({ complete }) => complete, wait.timeout)
+      expect(groups).toMatchObject([{ title: 'web', state: 'degraded' }])
+      expect(groups[0]?.nodes.find(({ kind }) => kind === 'HelmRelease')?.cause?.id).toBe(id)
+      map.close()
+    },
+  )
+})
+
+async function gatehouse(command: string) {
+  const { code, stdout } = await runCli(
+    [...command.split(' '), '-o=json', '--kubeconfig', cluster.kubeconfig],
+    { home: cluster.dir },
+  )
+  return { code, ...JSON.parse(stdout) }
+}
+
+it('shows whatever a built-in object owns in `gatehouse tree`', async () => {
+  const uid = await kubectl('get node node-1 -o jsonpath={.metadata.uid}')
+  await apply('incidents/owned.yaml', text => text.replace('@UID@', uid))
+  const { nodes } = await gatehouse('tree node/node-1')
+  expect(nodes.map(({ object }: { object: { name: string } }) => object.name)).toContain('node-notes')
+})
+
+it('filters `gatehouse problems` by namespace', async () => {
+  expect(await gatehouse('problems -n retired')).toMatchObject({
+    ...{ code: 1, version: 1, incomplete: [] },
+    problems: [
+      {
+        cause: { apiVersion: 'v1', kind: 'Service', namespace: 'retired', name: 'operator' },
+        blocksRequests: true,
+      },
+    ],
+  })
+  expect(await gatehouse('problems -n kube-public')).toMatchObject({ code: 0, problems: [] })
+})
+
+// Last, because a broken conversion also stalls the garbage collector and namespace deletion.
+it('names the CRD and the Service of a missing conversion webhook', { timeout: 120_000 }, async () => {
+  for (const file of ['conversion-1', 'pool', 'conversion-2']) await apply(`incidents/${file}.yaml`)
+  await apply('window/crd-conversion-missing.yaml')
+  await expectProblem(/\/pools\./, { code: 'conversion', chain: names('pools.example.test', 'converter') })
+  await expectProblem(/\/widgets\./, { blocksRequests: true, chain: names('widgets.example.com', 'absent') })
+})
