@@ -290,7 +290,7 @@ function viewHandlers(
   const takenAt = (context: ContextId): number | null => dumps.takenAt(context)
   const setup = { contexts, watches, clock, takenAt, ...snapshotChecks(dumps) }
   const helm = createHelm({ ...setup, isSnapshot: id => dumps.has(id) })
-  const admission = createAdmission({ ...setup, traces, openPort, opa })
+  const admission = createAdmission({ ...setup, releaseReader: helm.releaseReader, traces, openPort, opa })
   const overview = createOverview({
     ...setup,
     decode: bundleDecoder(),

@@ -14,6 +14,7 @@ import type {
 } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
+import type { Helm } from '../helm/index.ts'
 import { briefView, liveView, mapState, type OpenFor, type Sources, sharedState } from '../live/index.ts'
 import type { Opa } from '../opa/index.ts'
 import type { Watches } from '../watch/index.ts'
@@ -51,6 +52,7 @@ export interface AdmissionSetup extends SnapshotChecks {
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
   readonly traces: Traces
+  readonly releaseReader: Helm['releaseReader']
   /** A TCP connection to a pod, for the certificates of servers that somebody agreed to ask. */
   readonly openPort: OpenPort
   readonly opa: Pick<Opa, 'evaluate'>
@@ -69,6 +71,7 @@ export function createAdmission({
   isDump,
   sourcesFor,
   traces,
+  releaseReader,
   openPort,
   opa,
 }: AdmissionSetup): Admission {
@@ -117,8 +120,12 @@ export function createAdmission({
       const clients = ids.map(context => ({ context, api: contexts.get(context) }))
       return combineContexts(
         clients.map(({ context, api }) => {
-          const compute = (sources: Sources) => ({ context, causes: read(sourcesFor(context, sources)) })
-          return liveView({ api, watches, clock, notify, compute })
+          const releases = releaseReader(context)
+          const compute = (sources: Sources) => ({
+            context,
+            causes: read(sourcesFor(context, sources), releases),
+          })
+          return liveView({ api, watches, clock, notify, compute, attach: releases.attach })
         }),
       )
     },

@@ -129,6 +129,9 @@ function harness(resources: readonly ResourceInfo[] = everything) {
     isDump,
     sourcesFor,
     traces,
+    releaseReader: () => {
+      throw new Error('these views read no releases')
+    },
     openPort,
   })
   return { discovery, watches, clock, handlers }

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander'
 import { namesInWords } from '../../shared/admission/index.ts'
-import { affectsNamespace, type ClusterProblem } from '../../shared/ipc/index.ts'
+import { affectsNamespace, type ClusterProblem, type ClusterProblems } from '../../shared/ipc/index.ts'
 import type { LinkedObject } from '../../shared/kinds/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { EndWith } from './ending.ts'
@@ -28,35 +28,28 @@ export function addProblems(
     })
 }
 
-/** Returns the exit code. */
-async function printProblems(
-  { engine, entry, api, ended }: OpenedSource,
-  { namespace, output }: ProblemsOptions,
-): Promise<0 | 1 | 3> {
-  const result = await settledValue(
+export function readProblems({ engine, entry, ended }: OpenedSource): Promise<ClusterProblems> {
+  return settledValue(
     notify =>
       engine.handlers['graph.problems']({ context: entry.id, isBackground: false, listsAll: true }, notify),
     ({ complete }) => complete,
     ended,
   )
+}
+
+/** Returns the exit code. */
+async function printProblems(
+  source: OpenedSource,
+  { namespace, output }: ProblemsOptions,
+): Promise<0 | 1 | 3> {
+  const result = await readProblems(source)
   const problems = result.problems.filter(problem => !namespace || affectsNamespace(problem, namespace))
   const incomplete = [
     ...result.unreadable.map(({ kind, error }) => `${kind}: ${error.message}`),
     ...(result.complete ? [] : ['Timed out before all checks finished.']),
     ...(result.staleSince === null ? [] : ['A watch was interrupted, so some objects may be out of date.']),
   ]
-  const reference = (object: LinkedObject): object => objectReference(api, object)
-  const items = problems.map(({ id, code, state, title, detail, remedy, blocksRequests, ...problem }) => ({
-    ...{ id, code, state, title, detail, remedy, blocksRequests },
-    cause: reference(problem.responsible),
-    chain: problem.chain.map(reference),
-    affects: problem.affected.map(reference),
-    since: timestamp(problem.since),
-    evidence: [{ text: detail || title, at: 0 }, ...problem.evidence].map(({ text, at }) => ({
-      text,
-      at: timestamp(at),
-    })),
-  }))
+  const items = problems.map(problem => problemJson(source.api, problem))
   const summary = `${problems.length === 0 ? 'No problems found' : counted(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
   console.log(
     output === 'json'
@@ -67,11 +60,27 @@ async function printProblems(
   return problems.length > 0 ? 1 : incomplete.length > 0 ? 3 : 0
 }
 
+export function problemJson(api: OpenedSource['api'], problem: ClusterProblem): object {
+  const { id, code, state, title, detail, remedy, blocksRequests } = problem
+  const reference = (object: LinkedObject): object => objectReference(api, object)
+  return {
+    ...{ id, code, state, title, detail, remedy, blocksRequests },
+    cause: reference(problem.responsible),
+    chain: problem.chain.map(reference),
+    affects: problem.affected.map(reference),
+    since: timestamp(problem.since),
+    evidence: [{ text: detail || title, at: 0 }, ...problem.evidence].map(({ text, at }) => ({
+      text,
+      at: timestamp(at),
+    })),
+  }
+}
+
 function timestamp(ms: number): string | null {
   return ms === 0 ? null : new Date(ms).toISOString()
 }
 
-function problemLines({
+export function problemLines({
   title,
   code,
   detail,

@@ -20,6 +20,7 @@ import { addTest } from './testCommand.ts'
 import { addTrace } from './trace.ts'
 import { addTree } from './tree.ts'
 import { addWhoCan } from './whoCan.ts'
+import { addWhy } from './why.ts'
 
 const assumeCompleteHelp = 'with --snapshot, treat the files as the whole cluster'
 
@@ -43,6 +44,7 @@ export function createProgram(): Command {
   addHealth(program, version, withSourceOptions)
   addTree(program, version, withSourceOptions)
   addSearch(program, version)
+  addWhy(program, version, withSourceOptions)
   addWhoCan(program, version, withSourceOptions)
   addNetwork(program, version, withSourceOptions)
   addDiff(program, version, withSourceOptions)

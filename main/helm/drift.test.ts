@@ -38,6 +38,11 @@ it.each([
     role({ verbs: ['get', 'list'] }, { verbs: ['get', 'list'], resources: ['pods'] }),
     role({ verbs: ['list', 'get'], resources: ['pods'] }, { verbs: ['get', 'list'] }),
   ],
+  [
+    'an empty selector and list',
+    custom({ selector: { matchLabels: {} }, ingress: [] }),
+    custom({ selector: {} }),
+  ],
   ['stringData', secret({ stringData: { a: 'é' } }), secret({ data: { a: 'w6k=' } })],
   [
     'a custom resource written back by its operator',
@@ -57,6 +62,9 @@ it.each([
   ['reordered arguments', pod({ args: ['a', 'b'] }), pod({ args: ['b', 'a'] })],
   ['an added verb', role({ verbs: ['get'] }), role({ verbs: ['get', 'delete'] })],
   ['an added rule', role({ verbs: ['get'] }), role({ verbs: ['get'] }, { verbs: ['*'] })],
+  ['a first rule', role(), role({ verbs: ['*'] })],
+  ['a first subject', binding(), binding('a')],
+  ['a narrowed empty selector', custom({ selector: {} }), custom({ selector: { matchLabels: { a: 'b' } } })],
   ['an added subject', binding('a'), binding('a', 'b')],
   ['text that looks like a quantity', configMap({ size: '1' }), configMap({ size: '1000m' })],
   ['a changed custom resource', custom({ paused: false }), custom({ paused: true })],

@@ -21,6 +21,8 @@ import { maskSecrets } from './mask.ts'
 const orderedLists = ['args', 'command']
 /** Lists with named items, to which no controller or webhook is expected to add. */
 const closedLists = ['subjects']
+/** Fields whose empty value selects everything or allows nothing. */
+const meaningfulIfEmpty = /^(?!nodeSelector)(\w*[sS]elector|ingress|egress|rules|subjects)$/
 const quantityMaps = ['requests', 'limits', 'hard']
 
 /** A written `false` that the API server stores as an absent field. */
@@ -31,8 +33,14 @@ const isZero = (value: unknown): boolean => value === '' || value === 0 || value
 export function driftOf(manifest: KubeObject, live: KubeObject, reveal: boolean): HelmDrift {
   const kind = { ...parseApiVersion(manifest.apiVersion), kind: manifest.kind }
   const written = writtenFields(manifest)
-  const expected = storedForm(written, withDefaults(kind, objectOf(written)).object)
-  const actual = new Projection(!isBuiltIn(kind)).value(expected, live, '', '')
+  const decoded = withDefaults(kind, objectOf(written)).object
+  let expected = storedForm(written, decoded)
+  let actual = new Projection(!isBuiltIn(kind)).value(expected, live, '', '')
+  // An added field can open a NetworkPolicy, so its whole spec counts.
+  if (kind.group === 'networking.k8s.io' && kind.kind === 'NetworkPolicy') {
+    expected = { ...fieldsOf(expected), spec: decoded.spec }
+    actual = { ...fieldsOf(actual), spec: withDefaults(kind, objectOf(live)).object.spec }
+  }
   if (isEqual(expected, actual)) return { state: 'inSync' }
   const [before, after] = [expected, actual].map(restoreFalse)
   const node = reveal ? compare(before, after) : compare(maskSecrets(before), maskSecrets(after, before))
@@ -47,8 +55,11 @@ function restoreFalse(value: unknown): unknown {
 
 /** Without the fields that a client cannot set, and with a Secret's `stringData` merged into `data`. */
 function writtenFields({ status: _status, metadata, ...rest }: KubeObject): Fields {
-  const { name, labels, annotations, finalizers } = metadata
+  const { name, annotations, finalizers } = metadata
+  // Helm overwrites this label.
+  const labels = { ...fieldsOf(metadata.labels), 'app.kubernetes.io/managed-by': null }
   const written = { ...rest, metadata: { name, labels, annotations, finalizers } }
+  if (rest.kind === 'ClusterRole' && rest.aggregationRule) return { ...written, rules: null }
   if (rest.kind !== 'Secret' || rest.apiVersion !== 'v1') return written
   const encoded = Object.entries(fieldsOf(rest.stringData)).map(([key, text]) => [
     key,
@@ -61,16 +72,17 @@ function writtenFields({ status: _status, metadata, ...rest }: KubeObject): Fiel
  * A written value as the API server stores it, but without defaults. Undefined if it sets nothing.
  * @param decoded the same value after the API server's decoding, with canonical quantities and defaults
  */
-function storedForm(written: unknown, decoded: unknown): unknown {
+function storedForm(written: unknown, decoded: unknown, field = ''): unknown {
+  const keepsEmpty = meaningfulIfEmpty.test(field)
   if (isMapping(written)) {
     const entries = Object.entries(written)
-      .map(([key, value]) => [key, storedForm(value, at(decoded, key))])
+      .map(([key, value]) => [key, storedForm(value, at(decoded, key), key)])
       .filter(([, value]) => value !== undefined)
-    return entries.length === 0 ? undefined : Object.fromEntries(entries)
+    return entries.length === 0 && !(keepsEmpty && decoded) ? undefined : Object.fromEntries(entries)
   }
   if (Array.isArray(written)) {
     const items = written.map((item, index) => storedForm(item, listOf(decoded)[index]) ?? {})
-    return items.length === 0 ? undefined : items
+    return items.length === 0 && !keepsEmpty ? undefined : items
   }
   if (written === null) return undefined
   // The API server drops or defaults the zero value of most fields. Only `false` then keeps a meaning.
@@ -89,6 +101,9 @@ class Projection {
   }
 
   value(expected: unknown, live: unknown, field: string, parent: string): unknown {
+    if (isEqual(expected, [])) return live ?? expected
+    if (isEqual(expected, {}) && /selector$/i.test(field))
+      return (live || this.#isCustom) && storedForm(live, live) === undefined ? expected : live
     if (isMapping(expected) && (isMapping(live) || live === undefined || live === null)) {
       const entries = Object.entries(expected)
         .map(([key, value]) => [key, this.value(value, at(live, key), key, field)])
@@ -111,6 +126,7 @@ class Projection {
   /** Webhooks and controllers add items such as sidecars to lists with keys, so extra items are ignored there. */
   #list(expected: readonly unknown[], live: readonly unknown[], field: string): readonly unknown[] {
     if (orderedLists.includes(field)) return live
+    if (field === 'finalizers') return expected.filter(item => live.includes(item))
     const { pairs, isKeyed } = pairItems(expected, live, null)
     if (!isKeyed || closedLists.includes(field)) return this.#unkeyedList(expected, live, field)
     const places = new Map(pairs.map(({ from, to }) => [from, to]))

@@ -1,12 +1,14 @@
 /** The one rule for whether a release is failing. */
+import type { Served } from '../../shared/admission/index.ts'
 import type { HelmFailure, HelmRevision } from '../../shared/ipc/index.ts'
+import { apiVersionOf, parseApiVersion } from '../../shared/kube/index.ts'
 
 /** Twice Helm's default timeout. */
 const maxPendingMs = 10 * 60_000
 
 export const mayBeFailing = (status: string): boolean => /^(failed|pending|uninstalling)/.test(status)
 
-type Release = Pick<HelmRevision, 'namespace' | 'name' | 'revision' | 'status' | 'description'>
+type Release = Pick<HelmRevision, 'namespace' | 'name' | 'revision' | 'status' | 'description' | 'apis'>
 
 /** @param since when the revision got its status */
 export function failureOf(release: Release, since: number, now: number): HelmFailure | null {
@@ -21,7 +23,20 @@ export function failureOf(release: Release, since: number, now: number): HelmFai
   return { ...common, code: 'releasePending', title, remedy: pendingRemedy(release) }
 }
 
-export function pendingRemedy({ namespace, name, status }: Release): string {
+function pendingRemedy({ namespace, name, status }: Release): string {
   const command = status === 'pending-install' || status === 'uninstalling' ? 'uninstall' : 'rollback'
   return `Upgrades fail while the release has this status. If Helm is no longer running, run: helm ${command} ${name} -n ${namespace}`
+}
+
+/** @param served null for a snapshot, which does not show which versions the cluster serves */
+export function upgradeBlockerOf(release: Release, served: Served | null): string {
+  if (/^(pending|uninstalling)/.test(release.status)) return pendingRemedy(release)
+  if (served === null || release.status === 'uninstalled') return ''
+  const removed = release.apis.filter(api => {
+    const [apiVersion = '', kind] = api.split(' ')
+    const isServed = served.resources.some(each => each.kind === kind && apiVersionOf(each) === apiVersion)
+    return !isServed && !served.failedGroups.has(parseApiVersion(apiVersion).group)
+  })
+  if (removed.length === 0) return ''
+  return `Upgrades fail because the cluster does not serve ${removed.join(', ')}. Restore the API, or update the stored manifest with the mapkubeapis plugin: helm mapkubeapis ${release.name} -n ${release.namespace}`
 }

@@ -29,7 +29,15 @@ export function detailsOf(release: Fields): HelmDetails {
     appVersion: chart('appVersion'),
     description: descriptionOf(release).slice(0, maxDescriptionLength),
     updated: Math.max(0, timeAt(release, 'info', 'last_deployed')),
+    apis: [...new Set(textAt(release, 'manifest').split(/^---/m).flatMap(apiOf))].slice(0, 500),
   }
+}
+
+/** Reads two lines of the document, because parsing every manifest would slow down the release list. */
+function apiOf(document: string): readonly string[] {
+  const apiVersion = /^apiVersion: +["']?([\w./-]{1,317})/m.exec(document)?.[1]
+  const kind = /^kind: +["']?(\w{1,63})/m.exec(document)?.[1]
+  return apiVersion && kind && !kind.endsWith('List') ? [`${apiVersion} ${kind}`] : []
 }
 
 /** The error of a failed upgrade can quote the Secret that the API server rejected. */
@@ -92,6 +100,8 @@ function changeOf(title: string, before: unknown, after: unknown, mask: Mask): r
   if (isEqual(before, after)) return []
   if (before === undefined)
     return [{ title, change: 'added', rows: diffLines({ type: 'added', after: mask(after) }) }]
+  const policy = textAt(before, 'metadata', 'annotations', 'helm.sh/resource-policy')
+  if (after === undefined && policy === 'keep') return [{ title, change: 'kept', rows: [] }]
   if (after === undefined)
     return [{ title, change: 'removed', rows: diffLines({ type: 'removed', before: mask(before) }) }]
   return [{ title, change: 'changed', rows: diffLines(compare(mask(before), mask(after, before))) }]

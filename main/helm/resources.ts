@@ -1,7 +1,14 @@
 /** The objects of a revision with their health and drift. Watches metadata, and reads an object when it changes. */
 import type { HelmResource, HelmResources, OpenState } from '../../shared/ipc/index.ts'
 import { healthOf } from '../../shared/kinds/index.ts'
-import { itemsOf, type KubeObject, type ObjectRef, parseApiVersion, textAt } from '../../shared/kube/index.ts'
+import {
+  gapOf,
+  itemsOf,
+  type KubeObject,
+  type ObjectRef,
+  parseApiVersion,
+  textAt,
+} from '../../shared/kube/index.ts'
 import { liveView, type Sources } from '../live/index.ts'
 import { Loader } from './loader.ts'
 import type { ManifestObjects } from './manifest.ts'
@@ -53,7 +60,8 @@ export function watchResources(
       if (list.state === 'known' && list.staleSince !== null)
         return unknown('The connection to the cluster was lost. Gatehouse is reconnecting.')
       const listed = itemsOf(list).find(item => item.metadata.name === name)
-      if (listed === undefined || ref === undefined) return missing
+      const gap = gapOf(list)
+      if (listed === undefined || ref === undefined) return gap ? unknown(gap.message) : missing
       const loaded = states.read(String(index), listed.metadata.resourceVersion ?? '', signal =>
         loadState(manifest, ref, signal),
       )

@@ -18,7 +18,7 @@ import {
 } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { liveView, type Sources } from '../live/index.ts'
-import { failureOf, mayBeFailing } from './failure.ts'
+import { failureOf, mayBeFailing, upgradeBlockerOf } from './failure.ts'
 import { Loader } from './loader.ts'
 import { readStored, type ViewSetup } from './storage.ts'
 
@@ -87,7 +87,7 @@ export function revisionReader(setup: ViewSetup): RevisionReader {
     const details = loaded !== undefined && 'value' in loaded ? loaded.value : null
     const revision = {
       ...stored,
-      ...(details ?? { chart: '', appVersion: '', description: '' }),
+      ...(details ?? { chart: '', appVersion: '', description: '', apis: [] }),
       updated: details?.updated || timeAt(object, 'metadata', 'creationTimestamp'),
       isLoaded: loaded !== undefined,
       error: loaded !== undefined && 'error' in loaded ? loaded.error : null,
@@ -95,7 +95,12 @@ export function revisionReader(setup: ViewSetup): RevisionReader {
     // Uninstalling changes the status of an old revision instead of creating a new one.
     const modified = Number(textAt(object, 'metadata', 'labels', 'modifiedAt')) * 1000
     const since = (stored.status === 'uninstalling' && modified) || revision.updated
-    return { ...revision, failure: failureOf(revision, since, setup.takenAt() ?? sources.now) }
+    const upgradeBlocker = upgradeBlockerOf(revision, setup.isSnapshot ? null : sources.served)
+    return {
+      ...revision,
+      upgradeBlocker,
+      failure: failureOf(revision, since, setup.takenAt() ?? sources.now),
+    }
   }
   return {
     attach: changed => loader.attach(changed),

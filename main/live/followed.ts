@@ -157,6 +157,7 @@ function stateOf(phase: SourcePhase, isSynced: boolean): Standing {
         ? { state: 'live' }
         : { state: 'stale', since: phase.since, error: phase.reason }
     case 'stale':
+      if (!isSynced && phase.reason.status !== undefined) return unreadable(phase.reason, false)
       return { state: 'stale', since: phase.since, error: phase.reason }
     case 'kindGone':
       return isNotInDump(phase.error) ? { state: 'unreadable', error: phase.error } : { state: 'notServed' }

@@ -13,12 +13,14 @@ const maxDelayMs = 30_000
 /** Milliseconds to wait before sending a failed request again, or null if it must not be retried. */
 export function retryDelay(
   request: ApiRequest,
-  { status = 0, retryAfterSeconds }: AppErrorBody,
+  { status = 0, retryAfterSeconds, message }: AppErrorBody,
   retries: number,
 ): number | null {
   // For an eviction, 429 is the verdict of a PodDisruptionBudget, which the caller shows.
   const isEviction = request.method === 'POST' && request.path.endsWith('/eviction')
   if (request.whenThrottled === 'fail' || isEviction) return null
+  // The watch cache returns 429 for as long as a conversion webhook fails.
+  if (message.includes('conversion webhook for ')) return null
   if (retryAfterSeconds === undefined) {
     return status === 429 && isRepeatable(request) && retries < maxRetriesWithoutHeader ? 1000 : null
   }

@@ -39,6 +39,8 @@ export class Trouble {
 
   /** An answer that was an error. @param path of the request */
   answered(error: AppErrorBody, path: string): void {
+    // These concern one kind, whose list reports the error.
+    if (/storage is \(re\)initializing|conversion webhook for /.test(error.message)) return
     // A budget refuses an eviction with 429 too, which says nothing of the server.
     const isThrottled = error.kind === 'throttled' && !/disruption budget/.test(error.message)
     if (!isThrottled && !(error.kind === 'serverFault' && (error.status ?? 0) >= 500)) return

@@ -229,9 +229,11 @@ function retry(memory: Memory, step: Step, error: AppErrorBody): Decision {
   const seconds = error.retryAfterSeconds
   // A server that fails on the streamed list may well serve pages: try them in turn.
   const tryPages = step === 'stream' && error.kind === 'serverFault' && memory.failures % 2 === 1
+  // A watch cache starts on first use. If it cannot start, the message goes on to say why.
+  const isStarting = error.message === 'storage is (re)initializing' && !hasVersion && memory.failures < 2
   return {
     memory: next,
-    show: { type: 'stale', error },
+    show: isStarting ? keep : { type: 'stale', error },
     step: tryPages ? 'pages' : resume(next),
     wait:
       seconds === undefined

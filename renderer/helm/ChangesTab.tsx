@@ -66,7 +66,9 @@ interface ChangesProps {
 function Changes({ diff, ...labels }: ChangesProps): ReactNode {
   const entries = diff.changes.map(({ title, change, rows }) => ({
     title,
-    rows,
+    rows: change === 'kept' ? null : rows,
+    note:
+      change === 'kept' ? 'Left the release, but stays in the cluster (helm.sh/resource-policy: keep).' : '',
     chip: <Chip>{statusText(change)}</Chip>,
   }))
   return (

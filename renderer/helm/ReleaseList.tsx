@@ -31,7 +31,12 @@ const byName = { column: 'Name', descending: false }
 
 function rowOf(release: HelmRevision): LocalRow {
   const { namespace, name, status, revision, chart, appVersion, updated, description, error } = release
-  const state = status.startsWith('pending') ? 'Pending' : statusText(status)
+  const state =
+    release.failure?.code === 'releasePending'
+      ? 'Stuck'
+      : status.startsWith('pending')
+        ? 'Pending'
+        : statusText(status)
   return {
     key: `${namespace}/${name}`,
     namespace,
@@ -44,7 +49,7 @@ function rowOf(release: HelmRevision): LocalRow {
       chart,
       appVersion,
       updated || null,
-      error?.message ?? description,
+      error?.message ?? (release.upgradeBlocker || description),
     ],
     figures: {},
   }

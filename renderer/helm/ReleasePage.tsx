@@ -1,9 +1,10 @@
 import { type ReactNode, useState } from 'react'
-import type { HelmResource, HelmRevision } from '../../shared/ipc/index.ts'
+import { type HelmResource, type HelmRevision, problemsOf } from '../../shared/ipc/index.ts'
 import { applicationGroupId } from '../../shared/kinds/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { useContextEntry, useIsViewActive, useStream } from '../live/index.ts'
 import { Pending } from '../parts/index.ts'
+import { CauseNotice, LinkedMessage, useProblems } from '../problems/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
 import { Age, Banner, Button, Chip, EmptyState, Tabs } from '../ui/index.ts'
 import { ChangesTab } from './ChangesTab.tsx'
@@ -70,6 +71,10 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
   const selected = items.some(({ id }) => id === tab) ? tab : revisions.length > 1 ? 'changes' : 'resources'
   const select = (id: string): void =>
     navigate(addressOf.helm(context, namespace, name, id), { replace: true })
+  // The header already shows a failure that has no further cause.
+  const cause = problemsOf(useProblems(context), { kind: 'HelmRelease', namespace, name }).find(
+    ({ responsible }) => responsible.kind !== 'HelmRelease',
+  )
   const shown = { context, revision, reveal }
   const showChanges = (number: number): void => {
     choose(number)
@@ -81,6 +86,14 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
         <RevisionSelect label="Revision" revisions={revisions} value={revision} onChange={choose} />
         <Button onPress={() => setReveal(!reveal)}>{reveal ? 'Hide values' : 'Reveal values'}</Button>
       </Header>
+      {cause && (
+        <div className={styles.cause}>
+          <CauseNotice context={context} cause={cause} />
+        </div>
+      )}
+      {latest.upgradeBlocker !== '' && (
+        <Banner meaning={latest.failure ? 'bad' : 'warning'}>{latest.upgradeBlocker}</Banner>
+      )}
       {revision !== latest && (
         <Banner meaning="unknown" actions={<Button onPress={() => setChosen(null)}>Show latest</Button>}>
           {`Showing revision ${revision.revision}. The latest revision is ${latest.revision}.`}
@@ -135,8 +148,10 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
       </p>
       <div className={styles.line}>
         <h1 className={styles.title}>{name}</h1>
-        <StatusChip status={status} />
-        <span className={styles.description}>{description}</span>
+        <StatusChip status={status} isFailing={latest.failure !== null} />
+        <span className={styles.description}>
+          <LinkedMessage context={context} namespace={namespace} text={description} />
+        </span>
         <a href={addressOf.map(context, namespace, group)}>Show in map</a>
         {children}
       </div>

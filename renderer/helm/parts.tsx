@@ -23,8 +23,8 @@ function statusMeaning(status: string): Meaning | undefined {
 export const statusText = (status: string): string =>
   status.charAt(0).toUpperCase() + status.slice(1).replace('-', ' ')
 
-export function StatusChip({ status }: { readonly status: string }): ReactNode {
-  return <Chip meaning={statusMeaning(status)}>{statusText(status)}</Chip>
+export function StatusChip({ status, isFailing }: { status: string; isFailing?: boolean }): ReactNode {
+  return <Chip meaning={isFailing ? 'bad' : statusMeaning(status)}>{statusText(status)}</Chip>
 }
 
 export function gapText(gap: AppErrorBody): string {

@@ -116,6 +116,8 @@ function accessTarget({ resource, namespace, name }: ObjectRef): Partial<AccessP
 /** The address that shows the cause of a denial. */
 function causeAddress(context: ContextId, target: CauseTarget): string {
   switch (target.type) {
+    case 'release':
+      return addressOf.helm(context, target.object.namespace, target.object.name)
     case 'policy':
       return formatAddress({ view: 'policies', context, selection: target.selection })
     case 'webhook':

@@ -1,5 +1,6 @@
-import { type KeyboardEvent, useEffect, useId } from 'react'
+import { type KeyboardEvent, type SyntheticEvent, useEffect, useId } from 'react'
 import { Dialog, Modal, ModalOverlay } from 'react-aria-components'
+import { findDenials } from '../../shared/admission/index.ts'
 import { currentAddress } from '../routing/index.ts'
 import { Icon, KeyHint, overlayPlace } from '../ui/index.ts'
 import styles from './Palette.module.css'
@@ -52,6 +53,13 @@ function Search({ onClose, ...source }: PaletteProps) {
     else return
     event.preventDefault()
   }
+  // An input drops line breaks, which the error parser needs to find line prefixes.
+  const insert = (event: SyntheticEvent<HTMLInputElement>, data: string) => {
+    if (!data.includes('\n') || findDenials(data).length === 0) return
+    event.preventDefault()
+    event.currentTarget.setRangeText(data.trim().replace(/\r?\n/g, '↵'))
+    palette.type(event.currentTarget.value)
+  }
   return (
     <>
       <div className={styles.field}>
@@ -70,6 +78,8 @@ function Search({ onClose, ...source }: PaletteProps) {
           // biome-ignore lint/a11y/noAutofocus: the one field of a dialog that was asked for
           autoFocus
           value={text}
+          onPaste={event => insert(event, event.clipboardData.getData('text'))}
+          onBeforeInput={event => insert(event, event.data)}
           onChange={event => palette.type(event.target.value)}
           onKeyDown={onKeyDown}
         />

@@ -36,7 +36,7 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
   const [{ text, typedAt }, setInput] = useState({ text: '', typedAt: 0 })
   const [selection, setSelection] = useState<Selection | null>(null)
   const [isWaiting, setIsWaiting] = useState(false)
-  const pasted = usePastedError(source.context, text)
+  const pasted = usePastedError(source.context, text.replaceAll('↵', '\n'))
   const commands = usePaletteItems(source, text)
   const isCommand = text.length <= maxCommandLength
   const best = useMemo(

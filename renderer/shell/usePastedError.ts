@@ -1,8 +1,9 @@
 import { useMemo } from 'react'
-import { findDenials, looksLikeError, maxErrorLength } from '../../shared/admission/index.ts'
-import type { ContextCauses } from '../../shared/ipc/index.ts'
+import { findDenials, isMalfunction, looksLikeError, maxErrorLength } from '../../shared/admission/index.ts'
+import { type ContextCauses, problemsOf } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { fullName, useContextList, useSessions, useStream, useTwins } from '../live/index.ts'
+import { useProblems } from '../problems/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
 import type { PaletteItem } from './palette.ts'
 
@@ -21,6 +22,7 @@ const isPending = (value: readonly ContextCauses[] | null): boolean =>
 export function usePastedError(context: ContextId | null, text: string): PastedError | null {
   const denials = useMemo(() => findDenials(text), [text])
   const list = useContextList()
+  const problems = useProblems(context ?? '')
   const twins = useTwins()
   const ready = (useSessions() ?? []).filter(({ phase }) => phase === 'ready').map(each => each.context)
   const paramsFor = (contexts: ContextId[]) =>
@@ -56,7 +58,14 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   const isLoadingOthers = otherParams !== null && others.error === null && isPending(others.value)
   if (isLoadingHere) return { items: [], notes: ['Looking up the cause…'], hasOwnCause: false }
   const elsewhere = (others.value ?? []).flatMap(each => itemsOf(each, order.filter(isAbsent)))
-  const items = [...(here.value ?? []).flatMap(each => itemsOf(each, order)), ...elsewhere]
+  const roots = denials
+    .flatMap((denial, index) => (isMalfunction(denial) && own[index]?.targets) || [])
+    .flatMap(({ object }) => problemsOf(problems, object))
+    .map(({ id, title, detail }): PaletteItem => {
+      const run = (): void => navigate(addressOf.overview(context ?? ''))
+      return { id, group: 'Causes', title: `Problem: ${title}`, detail, aliases: [], run }
+    })
+  const items = [...(here.value ?? []).flatMap(each => itemsOf(each, order)), ...roots, ...elsewhere]
   const notes = [
     here.error?.message,
     ...order.map(index => own[index]?.note),
@@ -77,5 +86,5 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
 function unrecognized(text: string): string {
   return text.length > maxErrorLength
     ? `The text is longer than ${maxErrorLength.toLocaleString('en-US')} characters. Paste only the error.`
-    : 'Error not recognized. Paste a complete denial from a policy, webhook, quota, LimitRange, Pod Security or RBAC.'
+    : 'Error not recognized. Paste a complete admission, RBAC, conversion, discovery, timeout or Helm error.'
 }

@@ -47,7 +47,7 @@ export {
   whoWarned,
 } from './trace/attribution.ts'
 export { causeOfStep, originSelection, originTitle, originType, withChildren } from './trace/children.ts'
-export { type Denial, findDenials } from './trace/denials.ts'
+export { type Denial, findDenials, isMalfunction } from './trace/denials.ts'
 export { looksLikeError, maxErrorLength } from './trace/errorText.ts'
 export {
   type PodOutlook,
@@ -70,7 +70,7 @@ export type {
 } from './trace/index.ts'
 export { findMentions } from './trace/mentions.ts'
 // From its file: the page tells a trace and does not make one.
-export { openRefusal, templateStepKind } from './trace/refusal.ts'
+export { openRefusal, templateStepKind, unknownMutators } from './trace/refusal.ts'
 export { matchRules } from './trace/ruleMatch.ts'
 export { complaintsOf, type TypeChecking, type TypeComplaint, type TypeWarning } from './type-checking.ts'
 export {

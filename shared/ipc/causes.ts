@@ -1,6 +1,8 @@
+import type { LinkedObject } from '../kinds/index.ts'
 import { type ContextId, longest, type ObjectRef } from '../kube/index.ts'
 import type { AccessQuery } from './access.ts'
 import { stateStream } from './define.ts'
+import type { ClusterProblem, ClusterProblems } from './map.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
 /** A policy or binding is identified as `validating/<name>` or `mutating/<name>`. */
@@ -26,7 +28,12 @@ export interface PodSecurityViolation {
 }
 
 /** The place that shows the cause of a denial. */
-export type CauseTarget = { readonly title: string; readonly detail: string } & (
+export type CauseTarget = {
+  readonly title: string
+  readonly detail: string
+  readonly object: LinkedObject
+} & (
+  | { readonly type: 'release' }
   | { readonly type: 'policy'; readonly selection: PolicySelection }
   | { readonly type: 'webhook'; readonly selection: WebhookSelection }
   | { readonly type: 'object'; readonly ref: ObjectRef; readonly violation?: PodSecurityViolation }
@@ -40,12 +47,26 @@ export interface DenialCause {
   readonly targets: readonly CauseTarget[]
   /** Why there is no target, or more than one. */
   readonly note: string
+  /** Why there may be more targets than were found. */
+  readonly gap?: string
 }
 
 export interface ContextCauses {
   readonly context: ContextId
   /** One for each result of `findDenials`, in the same order. */
   readonly causes: readonly DenialCause[]
+}
+
+/** The problems that an object is part of. */
+export function problemsOf(
+  report: ClusterProblems | null,
+  { kind, namespace, name }: Omit<LinkedObject, 'ref'>,
+): readonly ClusterProblem[] {
+  return (report?.problems ?? []).filter(({ chain, affected }) =>
+    [...chain, ...affected].some(
+      each => each.kind === kind && each.namespace === namespace && each.name === name,
+    ),
+  )
 }
 
 export const causes = {

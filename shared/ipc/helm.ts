@@ -13,6 +13,8 @@ export interface HelmDetails {
   readonly description: string
   /** Milliseconds since the epoch, or 0. */
   readonly updated: number
+  /** The APIs that the manifest uses, such as `apps/v1 Deployment`. */
+  readonly apis: readonly string[]
 }
 
 /** A revision that failed, or that has been pending or uninstalling for long. */
@@ -38,6 +40,8 @@ export interface HelmRevision extends HelmDetails {
   /** Why the details could not be read. */
   readonly error: AppErrorBody | null
   readonly failure: HelmFailure | null
+  /** Why `helm upgrade` would fail from this revision, with the remedy. Otherwise empty. */
+  readonly upgradeBlocker: string
 }
 
 export interface HelmRevisions {
@@ -62,7 +66,7 @@ export interface HelmContent {
 export interface HelmChange {
   /** For example `Deployment web`, or `User-supplied values`. */
   readonly title: string
-  readonly change: 'added' | 'removed' | 'changed'
+  readonly change: 'added' | 'removed' | 'kept' | 'changed'
   readonly rows: readonly DiffRow[]
 }
 

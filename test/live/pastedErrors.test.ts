@@ -75,7 +75,7 @@ function summaryOf(target: CauseTarget): string {
     return [policy, binding, ...rules].join(' ').trim()
   }
   if (target.type === 'webhook') return `${target.selection.configuration} ${target.selection.webhook}`
-  if (target.type === 'access') return target.detail
+  if (target.type === 'access' || target.type === 'release') return target.detail
   const { resource, namespace, name } = target.ref
   const checks = target.violation?.checks.map(check => check.split(' (')[0]) ?? []
   return [`${resource.resource} ${namespace}/${name}`, ...checks].join(', ')
@@ -92,12 +92,13 @@ async function causesOf(text: string, { client } = product, id = context): Promi
 
 async function expectCauses(text: string, expected: readonly string[]): Promise<void> {
   const wrapped = text.replace(/.{60}/g, '$&\n')
-  for (const form of [text, JSON.stringify({ message: text }), wrapped]) {
+  const prefixed = wrapped.replace(/^/gm, '2026-01-01T10:00:00.1234567Z ')
+  for (const form of [text, JSON.stringify({ message: text }), wrapped, prefixed]) {
     const targets = (await causesOf(form)).flatMap(cause => cause.targets)
     const summaries = [...new Set(targets.map(summaryOf))]
     // A line break inside the name of a Pod Security check becomes a space.
     const comparable = (all: readonly string[]) =>
-      form === wrapped ? all.map(each => each.replaceAll(' ', '')) : all
+      form === wrapped || form === prefixed ? all.map(each => each.replaceAll(' ', '')) : all
     expect(comparable(summaries), form).toEqual(comparable(expected))
   }
 }

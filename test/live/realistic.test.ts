@@ -9,6 +9,8 @@ describe.skipIf(!canInstallRealistic)('realistic cluster', () => {
     health: () => import('./health.suite.ts'),
     problems: () => import('./problems.suite.ts'),
     helm: () => import('./helm.suite.ts'),
+    // Last, because it leaves APIs broken.
+    why: () => import('./why.suite.ts'),
   })
   beforeAll(() => installRealistic(sharedCluster(), isSoak ? 'full' : 'small'))
 })

@@ -11,7 +11,7 @@ import {
   textAt,
 } from '../../../shared/kube/index.ts'
 import type { Sources } from '../../live/index.ts'
-import { joinDetails, lookupResult, shortMessage } from './lookup.ts'
+import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
 
 /** The whole denial without whitespace, because a wrapped line can split any word. */
 const compactOf = ({ phrase, message }: Denial): string => phrase + message.replaceAll(' ', '')
@@ -37,20 +37,19 @@ export function quotaCause(denial: Denial, sources: Sources): DenialCause {
   const named = itemsOf(quotas).filter(({ metadata }) => metadata.name === name)
   const reports = (quota: KubeObject, label: string, field: string): boolean => {
     const [, resource = '', value = ''] =
-      new RegExp(`${label}: ?([\\w./-]+)=([\\d.]*\\d[A-Za-z]{0,2})`).exec(denial.message) ?? []
+      new RegExp(`${label}:([\\w./-]+)=([\\d.]*\\d(?:[KMGTPE]i|[mkMGT])?)`).exec(compactOf(denial)) ?? []
     return isSameQuantity(at(quota, 'status', field, resource), value)
   }
   // Namespaces often have quotas of the same name. Usage changes quickly, so it only sets the order.
   const sameLimit = named.filter(quota => reports(quota, 'limited', 'hard'))
   const targets = (sameLimit.length > 0 ? sameLimit : named)
     .toSorted((a, b) => Number(reports(b, 'used', 'used')) - Number(reports(a, 'used', 'used')))
-    .map(
-      (quota): CauseTarget => ({
-        type: 'object',
-        title: `ResourceQuota ${quota.metadata.namespace}/${name}`,
-        detail: shortMessage(denial).replace(/^, ?/, ''),
-        ref: coreRef('resourcequotas', quota),
-      }),
+    .map(quota =>
+      objectTarget(
+        'ResourceQuota',
+        coreRef('resourcequotas', quota),
+        shortMessage(denial).replace(/^, ?/, ''),
+      ),
     )
   return lookupResult(inNamespace(`ResourceQuota ${name}`, denial), [quotas], targets)
 }
@@ -71,14 +70,7 @@ export function limitRangeCause(denial: Denial, sources: Sources): DenialCause {
   const limit = [field, resource, value, 'per', type].filter(Boolean).join(' ')
   const targets = itemsOf(ranges)
     .filter(range => listAt(range, 'spec', 'limits').some(hasLimit))
-    .map(
-      (range): CauseTarget => ({
-        type: 'object',
-        title: `LimitRange ${range.metadata.namespace}/${range.metadata.name}`,
-        detail: limit,
-        ref: coreRef('limitranges', range),
-      }),
-    )
+    .map(range => objectTarget('LimitRange', coreRef('limitranges', range), limit))
   const subject = type === '' ? 'LimitRange' : `LimitRange with ${limit}`
   return lookupResult(inNamespace(subject, denial), [ranges], targets)
 }
@@ -87,14 +79,12 @@ export function podSecurityCause(denial: Denial, sources: Sources): DenialCause 
   const [, quoted = '', rest = ''] = /^([^"]{0,64})" ?:? ?(.*)$/.exec(denial.message) ?? []
   const level = quoted.replaceAll(' ', '')
   const checks = [...rest.matchAll(/(?:^|, ?)([^(),]{1,64}\([^()]*\))/gy)].map(([, check = '']) => check)
+  const names = checks.map(check => check.slice(0, check.indexOf('(')).trim())
+  const detail = joinDetails(denial.isWarning ? 'Warning' : '', names.join(', '))
+  const resource = { group: '', version: 'v1', resource: 'namespaces' }
   const target = (name: string): CauseTarget => ({
-    type: 'object',
+    ...objectTarget('Namespace', { resource, namespace: '', name }, detail),
     title: `Pod Security ${level} in namespace ${name}`,
-    detail: joinDetails(
-      denial.isWarning ? 'Warning' : '',
-      checks.map(check => check.slice(0, check.indexOf('(')).trim()).join(', '),
-    ),
-    ref: { resource: { group: '', version: 'v1', resource: 'namespaces' }, namespace: '', name },
     violation: { level, checks },
   })
   const hasLevel = ({ metadata: { labels } }: KubeObject): boolean =>
@@ -125,8 +115,10 @@ export function rbacCause(denial: Denial): DenialCause {
   const what = group ? resource.replace(/^[^/]*/, plural => `${plural}.${group}`) : resource
   const { name } = denial
   const action = name === '' ? `${verb} ${what}` : `${verb} ${what} "${name}"`
+  const [, home = '', account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? []
   const target: CauseTarget = {
     type: 'access',
+    object: { kind: account ? 'ServiceAccount' : 'User', namespace: home, name: account ?? user, ref: null },
     title: 'Forbidden by RBAC',
     detail:
       namespace === ''

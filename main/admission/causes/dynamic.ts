@@ -1,11 +1,12 @@
 /** Causes in admission policies and webhooks. */
 import { type Denial, matchRules, namesInWords } from '../../../shared/admission/index.ts'
 import type { CauseTarget, DenialCause } from '../../../shared/ipc/index.ts'
-import { itemsOf, listAt, textAt } from '../../../shared/kube/index.ts'
+import { at, itemsOf, listAt, textAt } from '../../../shared/kube/index.ts'
 import type { Sources } from '../../live/index.ts'
 import { joinDetails, lookupResult, shortMessage } from './lookup.ts'
 
 const group = 'admissionregistration.k8s.io'
+const linked = (kind: string, name: string) => ({ kind, group, namespace: '', name, ref: null })
 
 export function policyCause(denial: Denial, sources: Sources): DenialCause {
   const { kind, name, phase, binding = '' } = denial.who
@@ -21,6 +22,7 @@ export function policyCause(denial: Denial, sources: Sources): DenialCause {
   const isBindingFault = faultyPart === 'binding' && binding !== ''
   const target: CauseTarget = {
     type: 'policy',
+    object: isBindingFault ? linked(`${kind}Binding`, binding) : linked(kind, name),
     title: isBindingFault ? `Binding ${binding}` : `Policy ${name}`,
     detail: joinDetails(
       denial.isWarning ? 'Warning' : '',
@@ -38,27 +40,51 @@ export function policyCause(denial: Denial, sources: Sources): DenialCause {
   return lookupResult(subject, [policies], [target])
 }
 
+function readWebhooks(sources: Sources) {
+  const phases = ['Mutating', 'Validating']
+  const lists = phases.map(phase => sources.readKind(group, `${phase}WebhookConfiguration`))
+  const webhooks = lists.flatMap((list, index) =>
+    itemsOf(list).flatMap(object =>
+      listAt(object, 'webhooks').map(each => ({
+        phase: phases[index] ?? '',
+        name: object.metadata.name,
+        webhook: textAt(each, 'name'),
+        timeout: Number(at(each, 'timeoutSeconds') ?? 10),
+      })),
+    ),
+  )
+  return { lists, webhooks }
+}
+
+function webhookTarget(
+  { phase, name, webhook }: Record<'phase' | 'name' | 'webhook', string>,
+  detail: string,
+): CauseTarget {
+  return {
+    type: 'webhook',
+    object: linked(`${phase}WebhookConfiguration`, name),
+    title: `Webhook ${webhook}`,
+    detail: joinDetails(`${phase}WebhookConfiguration ${name}`, detail),
+    selection: { webhook, configuration: `${phase.toLowerCase()}/${name}` },
+  }
+}
+
 export function webhookCause(denial: Denial, sources: Sources): DenialCause {
-  const { webhook = '' } = denial.who
-  const lists = (['Mutating', 'Validating'] as const).map(phase => ({
-    phase,
-    known: sources.readKind(group, `${phase}WebhookConfiguration`),
-  }))
-  const targets = lists.flatMap(({ phase, known }) =>
-    itemsOf(known)
-      .filter(object => listAt(object, 'webhooks').some(each => textAt(each, 'name') === webhook))
-      .map(
-        ({ metadata: { name } }): CauseTarget => ({
-          type: 'webhook',
-          title: `Webhook ${webhook}`,
-          detail: joinDetails(`${phase}WebhookConfiguration ${name}`, shortMessage(denial)),
-          selection: { webhook, configuration: `${phase.toLowerCase()}/${name}` },
-        }),
-      ),
-  )
-  return lookupResult(
-    `Webhook ${webhook}`,
-    lists.map(({ known }) => known),
-    targets,
-  )
+  const { lists, webhooks } = readWebhooks(sources)
+  const named = webhooks.filter(({ webhook }) => webhook === denial.who.webhook)
+  const targets = named.map(each => webhookTarget(each, shortMessage(denial)))
+  return lookupResult(`Webhook ${denial.who.webhook}`, lists, targets)
+}
+
+/** The API server ends a write after 34 s. Mutating webhooks run in sequence, so four default timeouts exceed that. */
+export function timeoutCause(sources: Sources): DenialCause {
+  const { lists, webhooks } = readWebhooks(sources)
+  const long = webhooks.filter(({ timeout }) => timeout > 10)
+  const mutating = webhooks.filter(({ phase }) => phase === 'Mutating')
+  const targets = (long.length > 0 || mutating.length < 4 ? long : mutating)
+    .sort((a, b) => b.timeout - a.timeout)
+    .map(each => webhookTarget(each, `Can delay a request by ${each.timeout} s`))
+  const cause = lookupResult('Webhook with a long timeout', lists, targets)
+  const note = 'A timeout does not name its cause. Trace the request to see which webhooks it calls.'
+  return cause.state === 'found' ? { ...cause, note } : cause
 }

@@ -39,8 +39,13 @@ function readState(sources: Sources): { readonly state: EngineState; readonly li
 
 function targetOf(origin: PolicyOrigin, denial: Denial, note = ''): CauseTarget {
   const template = origin.constraint === undefined ? '' : `Template ${origin.name}`
+  const { kind, name } = origin.constraint ?? origin
+  const kyvernoGroup = /^(Cluster)?Policy$/.test(kind) ? 'kyverno.io' : 'policies.kyverno.io'
+  const group =
+    origin.engine === 'kyverno' ? kyvernoGroup : `${template ? 'constraints' : 'templates'}.gatekeeper.sh`
   return {
     type: 'policy',
+    object: { kind, group, namespace: origin.namespace, name, ref: null },
     title: `${originType(origin)} ${originTitle(origin)}`,
     detail: joinDetails(denial.isWarning ? 'Warning' : '', template, note, shortMessage(denial)),
     selection: originSelection(origin),

@@ -1,15 +1,21 @@
 /** Leads from the text of an error to the policy, webhook, quota or other object that caused it. */
 import { type Denial, engineRuleKind, findDenials } from '../../../shared/admission/index.ts'
 import type { ContextCauses, DenialCause, OpenState } from '../../../shared/ipc/index.ts'
+import type { RevisionReader } from '../../helm/index.ts'
 import type { Sources } from '../../live/index.ts'
 import { limitRangeCause, pluginCause, podSecurityCause, quotaCause, rbacCause } from './builtIn.ts'
 import { policyCause, webhookCause } from './dynamic.ts'
 import { engineDenialCause, engineWarningCause, generatedPolicyCause } from './engines.ts'
+import { failureCause } from './failures.ts'
 
 /** Parses the text once, and returns the function that looks up its causes in a context. */
-export function causeReader(text: string, namespace: string): (sources: Sources) => readonly DenialCause[] {
+export function causeReader(
+  text: string,
+  namespace: string,
+): (sources: Sources, releases: RevisionReader) => readonly DenialCause[] {
   const denials = findDenials(text).map(denial => ({ ...denial, namespace: denial.namespace || namespace }))
-  return sources => denials.map(denial => causeOf(denial, sources))
+  return (sources, releases) =>
+    denials.map(denial => failureCause(denial, sources, releases) ?? causeOf(denial, sources))
 }
 
 function causeOf(denial: Denial, sources: Sources): DenialCause {

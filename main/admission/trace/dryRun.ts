@@ -1,4 +1,4 @@
-import { type TraceRequest, whoRefused } from '../../../shared/admission/index.ts'
+import { findDenials, type TraceRequest, whoRefused } from '../../../shared/admission/index.ts'
 import type { JsonObject } from '../../../shared/cel/kubernetes/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
 import type { TraceQuestion } from '../../../shared/ipc/index.ts'
@@ -67,14 +67,17 @@ export async function dryRun(
   }
 }
 
+export const isTimeout = (message: string): boolean =>
+  findDenials(message)[0]?.who.failure?.type === 'timeout'
+
 /**
- * A server error is an admission result only if it names a step, such as a webhook that cannot be called.
+ * A server error is an admission result only if it is a timeout or names a step, such as a failing webhook.
  * @throws AppError for any other failure
  */
 function refused(error: AppError, took: number): Observation {
   const { status = 0, reason = '', message, causes = [], warnings = [], kind } = error.body
   if (status < 400 || kind === 'loginNeeded' || kind === 'throttled') throw error
-  if (status >= 500 && whoRefused(message, status) === null) throw error
+  if (status >= 500 && whoRefused(message, status) === null && !isTimeout(message)) throw error
   return { allowed: false, code: status, reason, message, causes, warnings, object: null, took }
 }
 

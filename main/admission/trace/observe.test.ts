@@ -372,3 +372,10 @@ describe('a warning of a policy in the answer to a refused request', () => {
     expect(next.steps[0]).toMatchObject({ outcome: 'passed', certainty: 'observed' })
   })
 })
+
+it('attributes a timeout to the called webhooks, and has no verdict without any', () => {
+  const timeout = refused('Timeout: request did not complete within requested timeout', 504)
+  const { steps } = observe(trace([{ ...hook('slow'), timeoutSeconds: 30 }]), timeout).trace
+  expect(steps.at(-1)?.reason).toContain('slow (timeout 30 s)')
+  expect(observe(trace([step({})]), timeout).trace.verdict).toBe('unknown')
+})

@@ -2,9 +2,9 @@ import type { Trace, TraceStep } from '../../../shared/admission/index.ts'
 import type { JsonObject } from '../../../shared/cel/kubernetes/index.ts'
 import { changesOf, compare, withoutServerFields } from '../../../shared/diff/index.ts'
 import { formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
-import type { Observation } from './dryRun.ts'
+import { isTimeout, type Observation } from './dryRun.ts'
 import { withObservedRules } from './observedRules.ts'
-import { observed, stepsOfAllowed, stepsOfDenied } from './observedSteps.ts'
+import { observed, stepsOfAllowed, stepsOfDenied, timedOut } from './observedSteps.ts'
 import { withWarnings } from './observedWarnings.ts'
 
 export interface Observed {
@@ -20,6 +20,8 @@ const maxFields = 6
 export function observe(trace: Trace, observation: Observation): Observed {
   const differences: string[] = []
   const { allowed, code, reason, message } = observation
+  if (isTimeout(message))
+    return { trace: timedOut(trace, observation), differences: ['The dry run timed out.'] }
   const steps = allowed
     ? stepsOfAllowed(trace, observation, differences)
     : stepsOfDenied(trace, observation, differences)

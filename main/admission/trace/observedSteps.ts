@@ -5,6 +5,7 @@ import {
   isBy,
   type Trace,
   type TraceStep,
+  unknownMutators,
   whoRefused,
 } from '../../../shared/admission/index.ts'
 import type { Observation } from './dryRun.ts'
@@ -46,14 +47,21 @@ export function stepsOfDenied(
       )
     return [...trace.steps, unattributed(observation)]
   }
-  const at = refusing(trace.steps, who, message)
+  const at = refusing(trace.steps, who, observation)
   recordDifference(trace, { who, refused: trace.steps[at] ?? null, message }, differences)
   // If the denying step is ambiguous, the steps before the candidates still passed.
   const near = at >= 0 ? at : trace.steps.findIndex(step => isBy(step, who) && mayRefuse(step))
   const from = trace.steps[near]
   if (from === undefined) return [...trace.steps, addedStep(who, status)]
+  const wasValid = code === 422 && from.phase === 'schema' && from.outcome === 'passed'
+  const suspects = wasValid ? unknownMutators(trace.steps.slice(0, near)) : []
+  const hint =
+    suspects.length === 0
+      ? ''
+      : `The manifest passes the validation that Gatehouse checks, so a change by ${suspects.join(' or ')} may have made the object invalid.`
+  if (hint !== '') differences.push(hint)
   const steps = trace.steps.map((step, index) => {
-    if (index === at) return { ...observed(step, 'denied', deniedReason(step, message)), status }
+    if (index === at) return { ...observed(step, 'denied', `${hint} ${deniedReason(step, message)}`), status }
     if (isConcurrent(step, from)) return beside(step)
     if (index < near) return passedBy(step, 'A later step denied the request.')
     return step.outcome === 'notMatched'
@@ -61,6 +69,18 @@ export function stepsOfDenied(
       : { ...step, reason: step.matchReason ?? step.reason, isNotReached: true }
   })
   return at >= 0 ? steps : [...steps, addedStep(who, status)]
+}
+
+/** A timeout does not show which steps ran. If no webhook is called, it says nothing about admission. */
+export function timedOut({ pods: _pods, ...trace }: Trace, { code, reason, message }: Observation): Trace {
+  const called = trace.steps
+    .filter(step => step.webhook && !step.isNotReached && mayRefuse(step) && step.round === 0)
+    .map(step => `${step.webhook} (timeout ${step.timeoutSeconds} s)`)
+  const status = { code, reason, message }
+  if (called.length === 0) return { ...trace, verdict: 'unknown', status }
+  const step = addedStep({ phase: 'builtIn', kind: 'Timeout', name: '' }, status)
+  const cause = `The request timed out. These webhooks can delay it, even with failurePolicy Ignore: ${called.join(', ')}.`
+  return { ...trace, verdict: 'denied', status, steps: [...trace.steps, { ...step, reason: cause }] }
 }
 
 function deniedReason({ outcome, isNotReached, reason }: TraceStep, message: string): string {
@@ -72,12 +92,15 @@ function deniedReason({ outcome, isNotReached, reason }: TraceStep, message: str
  * with an unknown result, then the only candidate. Messages do not name the parameter, so the result is -1
  * if several steps remain.
  */
-function refusing(steps: readonly TraceStep[], who: Attribution, message: string): number {
+function refusing(steps: readonly TraceStep[], who: Attribution, { message, code }: Observation): number {
   const own = steps.flatMap((step, at) => (isBy(step, who) && mayRefuse(step) ? [{ step, at }] : []))
   const reached = own.filter(({ step }) => step.isNotReached !== true)
   const denied = reached.filter(({ step }) => step.outcome === 'denied')
   const said = denied.find(({ step }) => step.status?.message === message) ?? denied[0]
   if (said !== undefined) return said.at
+  // Decoding (400) comes before mutation, and validation (422) after it.
+  const validation = reached.findLast(({ step }) => step.outcome === 'passed' || step.outcome === 'unknown')
+  if (who.phase === 'schema' && code === 422 && validation !== undefined) return validation.at
   const open = reached.filter(({ step }) => step.outcome === 'called' || step.outcome === 'unknown')
   const candidates = open.length > 0 ? open : own
   const places = new Set(candidates.map(({ step }) => placeOf(step)))

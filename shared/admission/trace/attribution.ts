@@ -131,6 +131,7 @@ function firstMatch(patterns: readonly MessagePattern[], message: string): Attri
 export function whoRefused(message: string, code: number): Attribution | null {
   const who = firstMatch(denialPatterns, message)
   if (who !== null) return who
+  if (code === 500 && message.includes('conversion webhook for ')) return builtIn('ConversionWebhook')
   // What is left with this code is the validation of the object itself.
   const isObject =
     code === 422 || (code === 400 && /strict decoding|cannot be handled as|cannot unmarshal/.test(message))

@@ -28,6 +28,7 @@ const flux = (text: string): string => `Deployment/shop/web dry-run failed (Inva
 const wrappers: Readonly<Record<string, (text: string) => string>> = {
   'a narrow terminal': text => wrap(text, 17),
   'colors and a frame': text => `\x1b[31m│\x1b[0m ${text.replaceAll(' ', '\r\n│ ')}`,
+  'a log prefix': text => wrap(text, 40).replace(/^/gm, 'deploy-1  | '),
   JSON: goJson,
   'JSON inside JSON': text => goJson(goJson(text)),
   'folded YAML': text => `message: '${text.replaceAll("'", "''").replaceAll(': ', ':\n    ')}'`,
@@ -101,6 +102,21 @@ describe('findDenials', () => {
     [quotaDenial, ''],
   ])('reads the namespace of %s', (text, namespace) => {
     expect(findDenials(text)[0]?.namespace).toBe(namespace)
+  })
+
+  it('keeps the start that similar errors share', () => {
+    const found = findDenials(flux(quotaDenial) + flux(quotaDenial))
+    expect(found.map(({ namespace }) => namespace)).toEqual(['shop', 'shop'])
+    expect(findDenials(`${webhookDenial}\n[c1] a\n[c2] b`)[0]?.message).toBe('no [c1] a [c2] b')
+  })
+
+  it('finds every group in a discovery failure', () => {
+    const text =
+      'Discovery failed for some groups, 2 failing: unable to retrieve the complete list of server APIs: a.io/v1: stale GroupVersion discovery: a.io/v1, b.io/v1beta1: the server is currently unable to handle the request'
+    expect(findDenials(text).map(({ who }) => who.failure)).toEqual([
+      { type: 'discovery', group: 'a.io', version: 'v1' },
+      { type: 'discovery', group: 'b.io', version: 'v1beta1' },
+    ])
   })
 
   it('keeps to its limits', () => {

@@ -8,6 +8,7 @@ import {
 } from './attribution.ts'
 import { type CompactText, compactText, maxErrorLength, readableText } from './errorText.ts'
 import { failurePatterns, helmPattern } from './failurePatterns.ts'
+import { withoutLinePrefix } from './linePrefix.ts'
 
 /** A range of the original text. */
 interface Span {
@@ -50,6 +51,23 @@ const maxPhraseLength = 640
  */
 export function findDenials(original: string): readonly Denial[] {
   if (original.length > maxErrorLength) return []
+  const plain = parse(original)
+  const stripped = withoutLinePrefix(original)
+  const found = stripped === original ? plain : parse(stripped)
+  // Similar errors on consecutive lines also start alike. Removing that start loses information.
+  const score = (denials: readonly Denial[]): number =>
+    denials.length + denials.filter(each => each.namespace).length
+  return score(found) >= score(plain) ? found : plain
+}
+
+/** Whether something is broken, as opposed to a rule that denies as intended. */
+export function isMalfunction({ who: { failure }, phrase }: Denial): boolean {
+  return failure
+    ? !['storedVersions', 'helmRemovedApi'].includes(failure.type)
+    : phrase.startsWith('failedcalling')
+}
+
+function parse(original: string): readonly Denial[] {
   const compact = compactText(original)
   const errors = matchesOf(compact.text, [...pastedPatterns, ...failurePatterns], false)
   const matches = outermost(compact.text, [
@@ -68,7 +86,7 @@ export function findDenials(original: string): readonly Denial[] {
       isWarning: match.isWarning,
       phrase: compact.text.slice(match.start, match.end),
       message: readableText(after).replace(/^: ?/, ''),
-      namespace: lastCapture(before, objectNamespace) || commandNamespace,
+      namespace: lastCapture(before.replaceAll(' ', ''), objectNamespace) || commandNamespace,
       name:
         objectName.exec(compact.text.slice(Math.max(0, match.start - maxPhraseLength), match.start))?.[1] ??
         '',
@@ -119,14 +137,16 @@ function originalSpan({ offsets }: CompactText, { start, end }: Span): Span {
 
 /** In wrapped text, a space in the name cannot be distinguished from indentation. */
 function userIn(phrase: string): string {
-  return /\n|\\n/.test(phrase) ? '' : (/^User "([^"]*)" cannot /.exec(readableText(phrase))?.[1] ?? '')
+  return /\n|\\n|"system:/.test(phrase)
+    ? ''
+    : (/^User "([^"]*)" cannot /.exec(readableText(phrase))?.[1] ?? '')
 }
 
 /** The start of a Forbidden error, such as `secrets "db" is forbidden:`, without whitespace. */
 const objectName = /"([^"]{1,253})"isforbidden:$/
-/** How `kubectl apply`, Flux and Helm name the object of a failed request. */
+/** How `kubectl apply`, Flux and Helm name the object of a failed request, without whitespace. */
 const objectNamespace =
-  /Namespace: "([a-z\d-]{1,63})"|\b[A-Z]\w{1,63}\/([a-z\d-]{1,63})\/[\w.:-]{1,253} (?:dry-run|apply) failed|object ([a-z\d-]{1,63})\/[\w.:-]{1,253} \S{1,320}, Kind=/g
+  /Namespace:"([a-z\d-]{1,63})"|[A-Z]\w{1,63}\/([a-z\d-]{1,63})\/[\w.:-]{1,253}(?:dry-run|apply)failed|object([a-z\d-]{1,63})\/[\w.:/-]{1,573},Kind=/g
 /** A command line that was pasted with its output. */
 const namespaceFlag = / (?:-n|--namespace)[ =]([a-z\d-]{1,63})(?= |$)/g
 

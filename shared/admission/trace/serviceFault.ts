@@ -15,7 +15,10 @@ export interface ServiceFault {
  * What keeps a webhook from being called: its Service is not there, lacks the port, or has nothing ready behind
  * it. Null where nothing does, or where it cannot be told. Source: apiserver, pkg/util/proxy.
  */
-export function serviceFault(webhook: Webhook, world: World): ServiceFault | null {
+export function serviceFault(
+  webhook: Pick<Webhook, 'name' | 'client' | 'timeoutSeconds'>,
+  world: World,
+): ServiceFault | null {
   const target = webhook.client.type === 'service' ? serviceOf(webhook) : null
   if (target === null) return null
   // A kind that is not served is none of which there are no objects: nothing follows from it.

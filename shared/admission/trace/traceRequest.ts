@@ -1,5 +1,6 @@
 import { assumedPlugins, lastGates, mutatingGates, validatingGates } from '../gates/index.ts'
 import { CompiledPolicies } from './compiled.ts'
+import { runConversion } from './conversionStep.ts'
 import { finishWithOrigins } from './engineSteps.ts'
 import { runAuthorization, runGates } from './gateSteps.ts'
 import { runMutatingPolicies } from './mutatingPolicies.ts'
@@ -44,6 +45,7 @@ export function traceRequest(request: TraceRequest, world: World, options: Trace
   runValidatingPolicies(run)
   runValidatingWebhooks(run)
   runGates(lastGates, run, 0)
+  runConversion(run)
   storeObject(run)
   for (const assumption of assumedPlugins(request)) run.assume(assumption)
   run.assume(

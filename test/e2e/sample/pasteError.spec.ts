@@ -57,11 +57,15 @@ test('pasted errors', async ({ page, open }) => {
     )
     await expect(firstResult(page)).toContainText('allowed dev to list secrets in namespace shop')
     const input = page.getByRole('combobox', { name: /paste an error/ })
+    await input.fill(
+      '> pods is forbidden: User "dev" cannot\n> get resource "pods" in API group "" in the\n> namespace "blog"',
+    )
+    await expect(firstResult(page)).toContainText('allowed dev to get pods in namespace blog')
     await input.fill(denial.replace('no-latest-tag', 'gone'))
     await expect(paletteStatus(page)).toContainText(
       'ValidatingAdmissionPolicy gone was not found in this context.',
     )
-    await input.fill('Error: UPGRADE FAILED: context deadline exceeded')
+    await input.fill('error: the path "web.yaml" does not exist')
     await expect(paletteStatus(page)).toHaveText(/^Error not recognized/)
     await input.fill(denial.padEnd(70_000, ' x'))
     await expect(paletteStatus(page)).toContainText('longer than 65,536 characters')

@@ -1,0 +1,88 @@
+import { type Command, Option } from 'commander'
+import { findDenials, isMalfunction, maxErrorLength } from '../../shared/admission/index.ts'
+import { type CauseTarget, problemsOf } from '../../shared/ipc/index.ts'
+import { EndWith, WrongCommand } from './ending.ts'
+import { objectReference } from './objectReference.ts'
+import { problemJson, problemLines, readProblems } from './problems.ts'
+import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { settledValue } from './settled.ts'
+import { indented, oneLine } from './terminal.ts'
+
+interface WhyOptions extends SourceOptions {
+  readonly namespace?: string
+  readonly output: 'text' | 'json'
+}
+
+export function addWhy(
+  program: Command,
+  version: string,
+  withSourceOptions: (command: Command) => Command,
+): void {
+  withSourceOptions(program.command('why').description('find the cause of an error from kubectl or Helm'))
+    .argument('[text]', 'the error (default: standard input)')
+    .option('-n, --namespace <namespace>', 'namespace of the request, if the error does not name it')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
+    .action(async (argument: string | undefined, options: WhyOptions) => {
+      const text = await readError(argument)
+      if (!(await withSource(options, version, source => printCauses(source, text, options))))
+        throw new EndWith(3)
+    })
+}
+
+async function readError(argument = '-'): Promise<string> {
+  let text = argument === '-' ? '' : argument
+  if (argument === '-' && !process.stdin.isTTY)
+    for await (const chunk of process.stdin.setEncoding('utf8')) {
+      text += chunk
+      if (text.length > maxErrorLength) break
+    }
+  if (text.length > maxErrorLength)
+    throw new WrongCommand(`The text is longer than ${maxErrorLength} characters. Pass only the error.`)
+  if (text.trim() === '')
+    throw new WrongCommand('No error was given. Pass it as an argument, or pipe it in with 2>&1.')
+  return text
+}
+
+function ruleOf(target: CauseTarget): string {
+  if (target.type === 'policy') return target.selection.rules.join(', ')
+  return target.type === 'webhook' ? target.selection.webhook : ''
+}
+
+/** Returns whether the answer is complete. */
+async function printCauses(source: OpenedSource, text: string, options: WhyOptions): Promise<boolean> {
+  const { engine, entry, api, ended } = source
+  const params = { contexts: [entry.id], text, namespace: options.namespace ?? '' }
+  const [{ causes: results = [] } = {}] = await settledValue(
+    notify => engine.handlers['admission.causes'](params, notify),
+    ([own]) => own?.causes.every(({ state }) => state !== 'loading') === true,
+    ended,
+  )
+  const denials = findDenials(text)
+  const malfunctions = denials.map(isMalfunction)
+  const problems = malfunctions.includes(true) ? await readProblems(source) : null
+  const incomplete = new Set(denials.length === 0 ? ['Error not recognized.'] : [])
+  // Keyed by the text output, because kubectl repeats an error for each object.
+  const causes = new Map<string, object>()
+  const notes = new Set<string>()
+  for (const [index, { state, targets, note, gap }] of results.entries()) {
+    if (state !== 'found' || gap) incomplete.add(gap || note || 'The lookup timed out.')
+    else if (targets.length === 0) causes.set(note, { object: null, rule: '', reason: note })
+    else if (note !== '') notes.add(oneLine(note))
+    for (const target of targets) {
+      const roots = malfunctions[index] ? problemsOf(problems, target.object) : []
+      const lines = [target.title, ...indented(target.detail), ...roots.flatMap(problemLines)]
+      causes.set(lines.map(oneLine).join('\n'), {
+        object: objectReference(api, target.object),
+        rule: ruleOf(target),
+        reason: target.detail,
+        isWarning: denials[index]?.isWarning,
+        problems: roots.map(problem => problemJson(api, problem)),
+      })
+    }
+  }
+  const json = { version: 1, causes: [...causes.values()], notes: [...notes], incomplete: [...incomplete] }
+  const report = [...causes.keys(), ...notes].join('\n\n') || 'No cause found.'
+  console.log(options.output === 'json' ? JSON.stringify(json, null, 2) : report)
+  for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
+  return incomplete.size === 0
+}

@@ -1,0 +1,296 @@
+/** Incidents from public reports: the real error leads to its cause, and trace agrees with the API server. */
+import { cp, readFile, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { gunzipSync, gzipSync } from 'node:zlib'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import type { TraceStep } from '../../shared/admission/index.ts'
+import type { HelmResources, HelmRevision } from '../../shared/ipc/index.ts'
+import { runHelm } from '../support/realistic/index.ts'
+import { isSoak } from '../support/soak.ts'
+import { warmCli } from '../support/warmCli.ts'
+import { type Running, startProduct } from './running.ts'
+import { sharedCluster } from './sharedCluster.ts'
+
+const runCli = warmCli()
+const wait = { timeout: 40_000, interval: 200 }
+const cases = join(import.meta.dirname, '../cases')
+let product: Running
+let context: string
+
+beforeAll(async () => {
+  product = await startProduct({ kubeconfig: sharedCluster().kubeconfig })
+  context = (await product.ready()).id
+})
+afterAll(() => product?.stop())
+
+const home = (): string => join(dirname(sharedCluster().kubeconfig), 'why')
+const kubectl = (command: string, input = '') => sharedCluster().kubectl(command.split(' '), { input })
+const apply = async (text: string): Promise<void> =>
+  expect(await kubectl('apply -f -', text)).toMatchObject({ code: 0 })
+const errorOf = (command: string, expected: string, input = ''): Promise<string> =>
+  vi.waitFor(async () => {
+    const { stderr } = await kubectl(command, input)
+    expect(stderr).toContain(expected)
+    return stderr
+  }, wait)
+
+async function incident(file: string): Promise<string> {
+  const { url = '', caBundle = '' } = sharedCluster().webhook.clientConfig('/')
+  const text = await readFile(join(cases, 'incidents', file), 'utf8')
+  return text.replaceAll('@URL@/', url).replaceAll('@CA@', caBundle)
+}
+
+async function gatehouse(command: string, input: string) {
+  const args = [...command.split(' '), '-o=json', `--kubeconfig=${sharedCluster().kubeconfig}`]
+  const { code, stdout, stderr } = await runCli(args, { home: home(), input })
+  expect(stdout, stderr).not.toBe('')
+  return { code, ...JSON.parse(stdout) }
+}
+
+async function expectCauses(error: string, kind: string, ...names: readonly string[]): Promise<void> {
+  expect(await gatehouse('why', error), error).toMatchObject({
+    code: 0,
+    incomplete: [],
+    causes: names.map(name => ({ object: { kind, name } })),
+  })
+}
+
+it('names the webhooks that made a valid Pod invalid', async () => {
+  const patch = [{ op: 'add', path: '/spec/containers/-', value: { name: 'proxy', image: 'proxy:1' } }]
+  await sharedCluster().webhook.answer('/add', { allowed: true, patch })
+  await apply(await incident('two-injectors.yaml'))
+  const pod = await incident('pod.yaml')
+  await errorOf('create -n mesh --dry-run=server -f -', 'Duplicate value', pod)
+  const deployment = (await kubectl('create deployment web --image=app:1 --dry-run=client -o=json')).stdout
+  for (const manifest of [pod, deployment]) {
+    const trace = await gatehouse('trace -n mesh --dry-run -f -', manifest)
+    const steps: readonly TraceStep[] = (trace.pods ?? trace).steps
+    const at = steps.findIndex(({ outcome }) => outcome === 'denied')
+    expect(steps[at]?.reason).toContain('sidecar.example.test or namespace.sidecar.example.test')
+    expect(steps.slice(0, at).filter(step => step.webhook && step.outcome === 'passed')).toHaveLength(2)
+  }
+})
+
+it.each([
+  ['empty input', '', 2, 'No error was given'],
+  ['oversized input', 'x'.repeat(70_000), 2, 'longer than'],
+  ['other text', 'pod/a created', 3, 'not recognized'],
+  ['a missing webhook', 'admission webhook "gone" denied the request', 3, 'was not found'],
+])('has no answer for %s', async (_, input, code, message) => {
+  const result = await runCli(['why', `--kubeconfig=${sharedCluster().kubeconfig}`], { home: home(), input })
+  expect(result).toMatchObject({ code, stderr: expect.stringContaining(message) })
+})
+
+it('finds the slow webhooks for a timeout', async () => {
+  await apply(await incident('slow-webhooks.yaml'))
+  const error = (await incident('pasted-errors.txt')).trim().split('\n').at(-1) ?? ''
+  await expectCauses(error, 'MutatingWebhookConfiguration', 'slow-1', 'slow-2')
+})
+
+// The API server responds after 34 seconds.
+it.runIf(isSoak)('keeps the trace when a dry run times out', { timeout: 120_000 }, async () => {
+  const trace = await gatehouse('trace -n slowtest --dry-run -f -', await incident('pod.yaml'))
+  expect(trace).toMatchObject({ code: 1, status: { code: 504 } })
+  expect(trace.steps.at(-1).reason).toMatch(/slow1\.example\.test.*slow2\.example\.test/)
+})
+
+it('finds the CRD for a storedVersions error', async () => {
+  for (const file of ['crd-1.yaml', 'crd-2.yaml']) await apply(await incident(file))
+  const error = await errorOf('apply -f -', 'storedVersions', await incident('crd-3.yaml'))
+  await expectCauses(error, 'CustomResourceDefinition', 'gadgets.example.test')
+})
+
+describe('a Helm release', () => {
+  const release = { namespace: 'rel', name: 'probe' }
+  const chart = join(cases, 'engines/helm/chart')
+  const upgrade = (path = chart): Promise<string> =>
+    runHelm(sharedCluster(), [
+      'upgrade',
+      '-i',
+      'probe',
+      path,
+      '-n=rel',
+      '--create-namespace',
+      '--no-hooks',
+    ]).then(
+      () => '',
+      (error: { readonly stderr: string }) => error.stderr,
+    )
+  const storage = (revision: number) => ({
+    resource: { group: '', version: 'v1', resource: 'secrets' },
+    namespace: 'rel',
+    name: `sh.helm.release.v1.probe.v${revision}`,
+  })
+  async function latest(): Promise<HelmRevision | undefined> {
+    const stream = product.client.open('helm.history', { context, ...release })
+    const { revisions } = await stream.until(value => value.revisions[0]?.isLoaded === true)
+    stream.close()
+    return revisions[0]
+  }
+  /** Rewrites revision 2, as a killed or an older Helm would have left it. */
+  async function store(status: string, ageMinutes: number, manifest = ''): Promise<void> {
+    const secret = JSON.parse((await kubectl(`get secret -n rel ${storage(2).name} -o=json`)).stdout)
+    const stored = JSON.parse(gunzipSync(Buffer.from(atob(secret.data.release), 'base64')).toString())
+    const info = { ...stored.info, status, last_deployed: new Date(Date.now() - ageMinutes * 60_000) }
+    secret.data.release = btoa(gzipSync(JSON.stringify({ ...stored, info, manifest })).toString('base64'))
+    secret.metadata.labels.status = status
+    expect((await kubectl('replace -f -', JSON.stringify(secret))).stderr).toBe('')
+  }
+
+  it('drifts only after its network policies are opened', async () => {
+    expect(await upgrade()).toBe('')
+    const stream = product.client.open('helm.resources', { context, storage: storage(1), reveal: false })
+    const drifted = ({ resources }: HelmResources) =>
+      resources.filter(({ drift }) => drift.state !== 'inSync').map(({ name }) => name)
+    const first = await stream.until(
+      value => !value.isLoading && value.resources.every(({ drift }) => drift.state !== 'loading'),
+    )
+    expect(drifted(first)).toEqual([])
+    await kubectl(
+      'patch -n rel netpol same-namespace --type=merge -p={"spec":{"ingress":[{"from":[{"namespaceSelector":{}}]}]}}',
+    )
+    await kubectl('patch -n rel netpol deny-all --type=merge -p={"spec":{"ingress":[{}]}}')
+    expect(drifted(await stream.until(value => drifted(value).length === 2))).toEqual([
+      'same-namespace',
+      'deny-all',
+    ])
+    stream.close()
+  })
+
+  it('shows an object with resource-policy keep as kept', async () => {
+    const smaller = join(home(), 'chart')
+    await cp(chart, smaller, { recursive: true })
+    await writeFile(join(smaller, 'templates/all.yaml'), '')
+    expect(await upgrade(smaller)).toBe('')
+    const { changes } = await product.client.call('helm.diff', {
+      context,
+      before: storage(1),
+      after: storage(2),
+      reveal: false,
+    })
+    expect(changes.filter(({ change }) => change === 'kept')).toMatchObject([
+      { title: 'PersistentVolumeClaim data' },
+    ])
+    expect(await kubectl('get pvc data -n rel -o=jsonpath={.metadata.deletionTimestamp}')).toMatchObject({
+      code: 0,
+      stdout: '',
+    })
+  })
+
+  it('blocks upgrades while it is pending, and is a failure after ten minutes', async () => {
+    await store('pending-upgrade', 1)
+    await expect
+      .poll(latest, wait)
+      .toMatchObject({ failure: null, upgradeBlocker: expect.stringContaining('helm rollback probe -n rel') })
+    await expectCauses(await upgrade(), 'HelmRelease', 'probe')
+    await store('pending-upgrade', 13)
+    await expect.poll(latest, wait).toMatchObject({ failure: { code: 'releasePending' } })
+  })
+
+  it('blocks upgrades while its manifest uses a removed API', async () => {
+    await store(
+      'deployed',
+      1,
+      'apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: old}\n',
+    )
+    await expect
+      .poll(latest, wait)
+      .toMatchObject({ upgradeBlocker: expect.stringContaining('policy/v1beta1 PodDisruptionBudget') })
+    await expectCauses(await upgrade(), 'HelmRelease', 'probe')
+  })
+
+  it('is found by the error in its description', async () => {
+    await store('deployed', 1)
+    await writeFile(
+      join(home(), 'chart/templates/all.yaml'),
+      'apiVersion: v1\nkind: Service\nmetadata: {name: no-ports}\n',
+    )
+    await expectCauses(await upgrade(join(home(), 'chart')), 'HelmRelease', 'probe')
+    await expect.poll(latest, wait).toMatchObject({ failure: { code: 'releaseFailed' }, upgradeBlocker: '' })
+  })
+})
+
+describe('a conversion webhook without a Service', () => {
+  let pool: string
+  let error: string
+  beforeAll(async () => {
+    await apply(await incident('conversion-1.yaml'))
+    await vi.waitFor(async () => apply(await incident('pool.yaml')), wait)
+    await apply(await incident('conversion-2.yaml'))
+    pool = (await incident('pool.yaml')).replace('name: a', 'name: b')
+    error = await errorOf('create --dry-run=server -f -', 'conversion webhook', pool)
+  })
+
+  it('is found from the error, with its root cause', async () => {
+    expect(await gatehouse('why', error)).toMatchObject({
+      code: 0,
+      causes: [
+        {
+          object: { apiVersion: 'apiextensions.k8s.io/v1', name: 'pools.example.test' },
+          problems: [{ cause: { kind: 'Service', name: 'converter' } }],
+        },
+      ],
+    })
+  })
+
+  it('denies only a request that needs conversion', async () => {
+    const predicted = await gatehouse('trace -f -', pool)
+    expect(predicted.verdict).toBe('denied')
+    expect(error).toContain(predicted.status.message)
+    expect((await gatehouse('trace --dry-run -f -', pool)).check).toMatchObject({
+      code: 500,
+      differences: [],
+    })
+    const stored = pool.replace('v1beta1', 'v1')
+    expect((await gatehouse('trace -f -', stored)).verdict).toBe('allowed')
+    expect((await kubectl('create --dry-run=server -f -', stored)).code).toBe(0)
+  })
+
+  it('makes the kind unreadable, and is not reported as throttling', async () => {
+    const ref = {
+      resource: { group: 'example.test', version: 'v1', resource: 'pools' },
+      namespace: 'pools',
+      name: 'a',
+    }
+    const options = {
+      groupBy: 'application' as const,
+      expanded: [],
+      collapsed: [],
+      find: '',
+      problemsOnly: false,
+      group: '',
+    }
+    const stream = product.client.open('graph.map', {
+      context,
+      scope: { type: 'object', ref, isFlat: true },
+      options,
+    })
+    const map = await stream.until(
+      ({ complete, unreadable }) =>
+        complete && unreadable.some(each => each.error.message.includes('service "converter" not found')),
+    )
+    stream.close()
+    expect(map.staleSince).toBeNull()
+    const [session] = await product.client.open('contexts.sessions', {}).until(() => true)
+    expect(session?.trouble ?? null).toBeNull()
+  })
+})
+
+it('finds the APIService for a discovery error', async () => {
+  const name = 'v1.down.example.test'
+  const service = { namespace: 'default', name: 'down' }
+  const spec = {
+    group: 'down.example.test',
+    version: 'v1',
+    groupPriorityMinimum: 1,
+    versionPriority: 1,
+    service,
+  }
+  await apply(
+    JSON.stringify({ apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name }, spec }),
+  )
+  await kubectl('delete namespace slowtest --wait=false')
+  const query =
+    'get namespace slowtest -o=jsonpath={.status.conditions[?(@.reason=="DiscoveryFailed")].message}'
+  await expectCauses(await vi.waitUntil(async () => (await kubectl(query)).stdout, wait), 'APIService', name)
+})
