@@ -14,7 +14,6 @@ import type {
 } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import type { ApiClient, OpenContexts } from '../api/index.ts'
-import type { Helm } from '../helm/index.ts'
 import { briefView, liveView, mapState, type OpenFor, type Sources, sharedState } from '../live/index.ts'
 import type { Opa } from '../opa/index.ts'
 import type { Watches } from '../watch/index.ts'
@@ -22,7 +21,7 @@ import { auditHandlers, OpenAudits } from './audit/index.ts'
 import { readBackends } from './backends.ts'
 import { bundleDecoder } from './bundle.ts'
 import { readCatalog } from './catalog.ts'
-import { causeReader, combineContexts } from './causes/index.ts'
+import { causeReader, combineContexts, type RevisionReader } from './causes/index.ts'
 import { openFindings } from './findings/index.ts'
 import type { OpenPort } from './health/index.ts'
 import { readPolicies } from './policies.ts'
@@ -52,7 +51,7 @@ export interface AdmissionSetup extends SnapshotChecks {
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
   readonly traces: Traces
-  readonly releaseReader: Helm['releaseReader']
+  readonly releaseReader: (context: ContextId) => RevisionReader
   /** A TCP connection to a pod, for the certificates of servers that somebody agreed to ask. */
   readonly openPort: OpenPort
   readonly opa: Pick<Opa, 'evaluate'>

@@ -13,8 +13,6 @@ import { watchResources } from './resources.ts'
 import { type RevisionReader, revisionReader, watchFailures, watchRevisions } from './revisions.ts'
 import { readStored, type ViewSetup } from './storage.ts'
 
-export type { RevisionReader }
-
 interface HelmSetup {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects'>

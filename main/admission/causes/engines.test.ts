@@ -23,10 +23,10 @@ const sources = {
 } as unknown as Sources
 
 const selections = (text: string): readonly string[] =>
-  causeReader(
-    text,
-    '',
-  )(sources).flatMap(({ targets }) =>
+  causeReader(text, '')(sources, {
+    attach: () => () => undefined,
+    read: () => ({ lists: [], revisions: [] }),
+  }).flatMap(({ targets }) =>
     targets.map(target =>
       target.type === 'policy'
         ? [target.selection.policy, target.selection.binding, ...target.selection.rules]

@@ -1,11 +1,17 @@
 /** Causes of errors that are not admission denials. */
 import type { Denial } from '../../../shared/admission/index.ts'
 import type { CauseTarget, DenialCause, HelmRevision } from '../../../shared/ipc/index.ts'
-import { itemsOf } from '../../../shared/kube/index.ts'
-import type { RevisionReader } from '../../helm/index.ts'
+import { itemsOf, type Known } from '../../../shared/kube/index.ts'
 import type { Sources } from '../../live/index.ts'
 import { timeoutCause } from './dynamic.ts'
 import { joinDetails, lookupResult, objectTarget, shortMessage } from './lookup.ts'
+
+/** Reads the latest revisions of Helm releases inside a `liveView`. */
+export interface RevisionReader {
+  readonly attach: (changed: () => void) => () => void
+  read(sources: Sources, query: { namespace: string; hasStatus: (status: string) => boolean }): Revisions
+}
+type Revisions = { readonly lists: readonly Known[]; readonly revisions: readonly HelmRevision[] }
 
 const crds = { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' }
 const apiServices = { group: 'apiregistration.k8s.io', kind: 'APIService' }

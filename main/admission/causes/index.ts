@@ -1,12 +1,13 @@
 /** Leads from the text of an error to the policy, webhook, quota or other object that caused it. */
 import { type Denial, engineRuleKind, findDenials } from '../../../shared/admission/index.ts'
 import type { ContextCauses, DenialCause, OpenState } from '../../../shared/ipc/index.ts'
-import type { RevisionReader } from '../../helm/index.ts'
 import type { Sources } from '../../live/index.ts'
 import { limitRangeCause, pluginCause, podSecurityCause, quotaCause, rbacCause } from './builtIn.ts'
 import { policyCause, webhookCause } from './dynamic.ts'
 import { engineDenialCause, engineWarningCause, generatedPolicyCause } from './engines.ts'
-import { failureCause } from './failures.ts'
+import { failureCause, type RevisionReader } from './failures.ts'
+
+export type { RevisionReader }
 
 /** Parses the text once, and returns the function that looks up its causes in a context. */
 export function causeReader(
