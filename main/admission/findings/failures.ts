@@ -40,7 +40,12 @@ export function admissionFailures(view: FindingsView, scene: Scene): FailureRepo
         error: { kind: 'gone', message } as const,
       })),
       ...(needsMetrics && measures.state === 'unreadable'
-        ? [{ kind: 'Webhook calls', error: measures.error }]
+        ? [
+            {
+              kind: 'Webhook calls',
+              error: { ...measures.error, message: `Could not read /metrics: ${measures.error.message}` },
+            },
+          ]
         : []),
     ],
     staleSince: sources.find(({ state }) => state === 'stale')?.since ?? null,

@@ -92,13 +92,15 @@ test('problems and certificates on Overview', async ({ page, open }) => {
     await expect(
       problems.getByRole('link', { name: /\d+ risks in the admission configuration/ }),
     ).toBeVisible()
-    await expect(problems).not.toContainText(/checking|Not fully checked/)
-    await expect(rows.first()).toContainText('Failing')
+    await expect(problems).not.toContainText('checking')
+    // The sample cluster has no API server metrics.
+    await expect(problems.getByText(/^Not fully checked/)).toHaveText('Not fully checked: Webhook calls')
+    await expect(rows.first()).toContainText(/Pod changes are blocked in all namespaces.*Cannot pull image/)
     await expect(page.getByRole('region', { name: 'CPU of all nodes' })).toBeVisible()
 
     const showAll = problems.getByRole('button', { name: 'Show all' })
     if (await showAll.isVisible()) await showAll.click()
-    await expect(rows.filter({ hasText: 'Parameter not found' })).toHaveCount(1)
+    await expect(rows.filter({ hasText: 'Deployment changes are blocked in payments' })).toHaveCount(1)
     await expect(rows.filter({ hasText: /WebhookConfiguration image-/ })).toHaveCount(1)
     await expect(rows.filter({ hasText: 'CA bundle expires soon' })).toHaveCount(1)
     const count = `${await rows.count()} problems`
@@ -108,10 +110,15 @@ test('problems and certificates on Overview', async ({ page, open }) => {
       .getByRole('button', { name: 'Sample cluster' })
     await expect(tile).toHaveAttribute('aria-description', count)
 
+    await rows.first().getByRole('link', { name: 'Finding', exact: true }).click()
+    await expect(page).toHaveURL(/findings/)
+    await page.goBack()
+    await expect(tile).toHaveAttribute('aria-description', count)
+    await page.reload()
+    await expect(tile).toHaveAttribute('aria-description', count)
+
     await denied.getByRole('button').press('Enter')
-    await expect(denied.getByRole('paragraph').last()).toContainText(
-      'images must have a tag other than latest',
-    )
+    await expect(denied).toContainText('images must have a tag other than latest')
     await expectAccessible(page)
     await denied.getByRole('link', { name: 'ValidatingAdmissionPolicy no-latest-tag' }).click()
     await expect(page).toHaveURL(/validatingadmissionpolicies.*no-latest-tag/)
