@@ -12,6 +12,7 @@ import { parse } from 'yaml'
 import type { SnapshotStore } from '../../main/simulator/store/index.ts'
 import { startBench } from '../../main/snapshot/bench.ts'
 import type { KubeObject } from '../../shared/kube/index.ts'
+import { admissionObjects } from './admissionObjects.ts'
 import { applicationObjects } from './applications.ts'
 import { definitionsIn, ownedObjects, podBelow, podMetrics } from './objects.ts'
 
@@ -23,6 +24,7 @@ const { values } = parseArgs({
     owned: { type: 'string', default: '0' },
     /** Objects of many applications in one namespace. */
     applications: { type: 'string', default: '0' },
+    admission: { type: 'string', default: '0' },
     /** With 1 the pods have figures of use, as of a metrics server. */
     metrics: { type: 'string', default: '0' },
     /** Kinds served besides those that there always are. */
@@ -39,6 +41,7 @@ const bench = await startBench({
   prepare: store => {
     stored = store
     const placed = [...ownedObjects(Number(values.owned)), ...applicationObjects(Number(values.applications))]
+    if (values.admission === '1') placed.push(...admissionObjects())
     for (const { resource, object } of placed) store.load(resource, object)
     const measured = values.metrics === '1' ? store.collection(pods).list() : []
     for (const { resource, object } of podMetrics(measured)) store.load(resource, object)

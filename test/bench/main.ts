@@ -145,7 +145,7 @@ async function measureObjects(folder: Folder): Promise<void> {
   })
 }
 
-async function onCrowd(
+export async function onCrowd(
   folder: Folder,
   count: number,
   options: CrowdOptions,

@@ -67,6 +67,8 @@ export interface CrowdOptions {
   readonly owned?: number
   /** Objects of many applications in one namespace. */
   readonly applications?: number
+  /** 1 adds 200 webhooks and 300 policies. */
+  readonly admission?: 0 | 1
   /** 1: the pods have figures of use, as of a metrics server. */
   readonly metrics?: 0 | 1
   /** Kinds served besides those that there always are. */

@@ -33,6 +33,7 @@ import { benchOversized } from './oversized.ts'
 import { benchPods } from './pods.ts'
 import { benchPolicies } from './policies.ts'
 import { benchPolicyTests } from './policyTests.ts'
+import { benchProblems } from './problems.ts'
 import { benchRecovery } from './recovery.ts'
 import { benchScenarios } from './scenarios.ts'
 import { benchScroll } from './scroll.ts'
@@ -57,6 +58,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   traceBatch: benchTraceBatch,
   policyTests: benchPolicyTests,
   map: benchMap,
+  problems: benchProblems,
   policies: benchPolicies,
   violations: () => benchViolations(),
   network: benchNetwork,

@@ -1,0 +1,64 @@
+import { Authority } from '../../main/session/fixture/certificates.ts'
+import type { KubeObject } from '../../shared/kube/index.ts'
+import type { Placed } from './objects.ts'
+
+const group = 'admissionregistration.k8s.io'
+const targets = [
+  ['', 'pods'],
+  ['', 'services'],
+  ['', 'configmaps'],
+  ['apps', 'deployments'],
+  ['batch', 'jobs'],
+]
+
+function placed(kind: string, resource: string, name: string, fields: object): Placed {
+  const metadata = { name, uid: `${kind}-${name}`, creationTimestamp: '2026-01-01T00:00:00Z' }
+  return {
+    resource: { group, resource },
+    object: { apiVersion: `${group}/v1`, kind, metadata, ...fields } as KubeObject,
+  }
+}
+
+function rulesFor(index: number): readonly object[] {
+  const [apiGroup, resource] = targets[index % targets.length] ?? []
+  return [
+    { apiGroups: [apiGroup], apiVersions: ['v1'], resources: [resource], operations: ['CREATE', 'UPDATE'] },
+  ]
+}
+
+/** 200 webhooks, of which 10 call a missing Service, and 300 different policies with bindings. */
+export function admissionObjects(): readonly Placed[] {
+  const caBundle = Buffer.from(new Authority('bench').pair.cert).toString('base64')
+  const configurations = Array.from({ length: 40 }, (_, at) => {
+    const kind = `${at % 2 === 0 ? 'Validating' : 'Mutating'}WebhookConfiguration`
+    const target =
+      at < 2
+        ? { service: { namespace: 'hooks', name: `hook-${at}` } }
+        : { url: `https://hook-${at}.example.test` }
+    const webhooks = targets.map((_target, index) => ({
+      name: `w${index}.hook-${at}.example.test`,
+      clientConfig: { ...target, caBundle },
+      rules: rulesFor(index),
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
+    }))
+    return placed(kind, `${kind.toLowerCase()}s`, `hook-${at}`, { webhooks })
+  })
+  const policies = Array.from({ length: 300 }, (_, at) => {
+    const name = `policy-${at}`
+    const validations = [
+      {
+        expression: `!has(object.metadata.labels) || object.metadata.labels.all(key, key != 'banned-${at}')`,
+      },
+    ]
+    return [
+      placed('ValidatingAdmissionPolicy', 'validatingadmissionpolicies', name, {
+        spec: { matchConstraints: { resourceRules: rulesFor(at) }, validations },
+      }),
+      placed('ValidatingAdmissionPolicyBinding', 'validatingadmissionpolicybindings', name, {
+        spec: { policyName: name, validationActions: ['Deny'] },
+      }),
+    ]
+  })
+  return [...configurations, ...policies.flat()]
+}
