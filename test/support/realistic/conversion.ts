@@ -14,7 +14,7 @@ export interface KeyPair {
   readonly key: string
 }
 
-interface Review {
+export interface Review {
   readonly request: {
     readonly uid: string
     readonly desiredAPIVersion: string
@@ -25,15 +25,18 @@ interface Review {
 const service = { namespace: 'data', name: 'database-operator' }
 
 /** A self-signed certificate, valid for ten years, for the webhook and the Gateway. */
-export async function createKeyPair(folder: string): Promise<KeyPair> {
-  const names = `DNS:${service.name}.${service.namespace}.svc,DNS:shop.example.com,IP:127.0.0.1`
+export async function createKeyPair(
+  folder: string,
+  hosts: readonly string[] = [`${service.name}.${service.namespace}.svc`, 'shop.example.com'],
+): Promise<KeyPair> {
+  const names = [...hosts.map(host => `DNS:${host}`), 'IP:127.0.0.1'].join(',')
   const args = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 -subj /CN=shop.example.com -addext subjectAltName=${names} -keyout tls.key -out tls.crt`
   await promisify(execFile)('openssl', args.split(' '), { cwd: folder })
   const read = (name: string): Promise<string> => readFile(join(folder, name), 'utf8')
   return { cert: await read('tls.crt'), key: await read('tls.key') }
 }
 
-function convert({ request, ...review }: Review): object {
+export function convert({ request, ...review }: Review): object {
   const apiVersion = request.desiredAPIVersion
   const convertedObjects = request.objects.map(object => {
     const { size, replicas, ...spec } = object.spec ?? {}

@@ -1,0 +1,101 @@
+/**
+ * The Pod network of the platform fixture. The API server resolves a Service to a ready Pod by itself, then
+ * connects through this egress proxy, which responds in the Pod's place. No connection leaves the process.
+ */
+import { once } from 'node:events'
+import { writeFile } from 'node:fs/promises'
+import { createServer, type IncomingMessage } from 'node:http'
+import { createServer as createTlsServer } from 'node:https'
+import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
+import { json } from 'node:stream/consumers'
+import { createSecureContext } from 'node:tls'
+import { convert, createKeyPair, type KeyPair, type Review } from '../realistic/conversion.ts'
+
+export const hosts = {
+  ingress: 'ingress-nginx-controller-admission.ingress-nginx.svc',
+  gatekeeper: 'gatekeeper-webhook-service.gatekeeper-system.svc',
+  injector: 'injector.mesh-system.svc',
+  conversion: 'database-operator.data.svc',
+} as const
+
+export type Malfunction = 'http500' | 'invalidResponse' | 'untrustedCertificate'
+
+export interface Backends {
+  readonly apiServerFlag: string
+  readonly tls: KeyPair
+  /** A valid certificate that did not sign the serving certificate. */
+  readonly otherCa: string
+  /** Closes every connection. */
+  readonly deadUrl: string
+  /** By host name. */
+  readonly malfunctions: Map<string, Malfunction>
+  close(): void
+}
+
+const listeningPorts = /:(8443|6443)$/
+const groupVersion = 'metrics.k8s.io/v1beta1'
+const metricsKinds = [
+  { name: 'nodes', kind: 'NodeMetrics', namespaced: false, verbs: ['get', 'list'] },
+  { name: 'pods', kind: 'PodMetrics', namespaced: true, verbs: ['get', 'list'] },
+]
+
+async function respond(request: IncomingMessage): Promise<object | undefined> {
+  const [path = ''] = (request.url ?? '').split('?')
+  if (path === `/apis/${groupVersion}`)
+    return { apiVersion: 'v1', kind: 'APIResourceList', groupVersion, resources: metricsKinds }
+  if (request.method === 'GET') {
+    const listed = metricsKinds.find(({ name }) => path.endsWith(`/${name}`))
+    return listed && { apiVersion: groupVersion, kind: `${listed.kind}List`, metadata: {}, items: [] }
+  }
+  const review = (await json(request)) as Review
+  if (path === '/convert') return convert(review)
+  return { ...review, request: undefined, response: { uid: review.request.uid, allowed: true } }
+}
+
+export async function startBackends(folder: string): Promise<Backends> {
+  const other = await createKeyPair(folder, Object.values(hosts))
+  const tls = await createKeyPair(folder, Object.values(hosts))
+  const malfunctions = new Map<string, Malfunction>()
+  const pods = createTlsServer({
+    ...tls,
+    SNICallback: (host, done) =>
+      done(null, malfunctions.get(host) === 'untrustedCertificate' ? createSecureContext(other) : undefined),
+  })
+  pods.on('request', async (request, response) => {
+    const malfunction = malfunctions.get(request.headers.host?.split(':')[0] ?? '')
+    const body = await respond(request).catch(() => undefined)
+    const code = malfunction === 'http500' ? 500 : body ? 200 : 404
+    // A reused connection would outlive its Pod.
+    response.writeHead(code, { 'content-type': 'application/json', connection: 'close' })
+    response.end(malfunction ? 'unavailable' : JSON.stringify(body))
+  })
+  const proxy = createServer().on('connect', (request, socket) => {
+    socket.on('error', () => socket.destroy())
+    if (listeningPorts.test(request.url ?? ''))
+      socket.write('HTTP/1.1 200 OK\r\n\r\n', () => pods.emit('connection', socket))
+    else socket.end('HTTP/1.1 502 connection refused\r\n\r\n')
+  })
+  const dead = createServer().on('connection', socket => socket.destroy())
+  await once(dead.listen(0, '127.0.0.1'), 'listening')
+  const udsName = join(folder, 'egress')
+  await once(proxy.listen(udsName), 'listening')
+  const connection = { proxyProtocol: 'HTTPConnect', transport: { uds: { udsName } } }
+  const configuration = {
+    apiVersion: 'apiserver.k8s.io/v1beta1',
+    kind: 'EgressSelectorConfiguration',
+    egressSelections: [{ name: 'cluster', connection }],
+  }
+  await writeFile(`${udsName}.json`, JSON.stringify(configuration))
+  return {
+    apiServerFlag: `--egress-selector-config-file=${udsName}.json`,
+    tls,
+    otherCa: other.cert,
+    malfunctions,
+    deadUrl: `https://127.0.0.1:${(dead.address() as AddressInfo).port}`,
+    close: () => {
+      proxy.close()
+      dead.close()
+    },
+  }
+}

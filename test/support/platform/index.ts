@@ -1,0 +1,89 @@
+/** A healthy cluster whose webhooks and APIService depend on their Pods. test/cluster/README.md describes it. */
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { at, fieldsOf, type KubeObject, listAt } from '../../../shared/kube/index.ts'
+import { type Cluster, type ClusterOptions, startCluster } from '../../cluster/harness/index.ts'
+import { upgradeRelease } from '../realistic/index.ts'
+import { Api, pathOf, retry } from './api.ts'
+import { type Backends, startBackends } from './backends.ts'
+import { commonObjects, substitutes } from './objects.ts'
+import { untilBlocked } from './oracle.ts'
+import { archive, upstreamObjects } from './upstream.ts'
+
+export interface Platform {
+  readonly cluster: Cluster
+  readonly api: Api
+  readonly backends: Backends
+  stop(): Promise<void>
+}
+
+export const release = { namespace: 'shop', name: 'checkout' }
+
+function withCaBundle(original: KubeObject, caBundle: string): KubeObject {
+  const object = structuredClone(original)
+  const webhooks = listAt(object, 'webhooks')
+  // Gatekeeper's timeout of one second would fail calls on a busy machine.
+  for (const webhook of webhooks) Object.assign(fieldsOf(webhook), { timeoutSeconds: 10 })
+  for (const webhook of [...webhooks, at(object, 'spec', 'conversion', 'webhook')])
+    if (webhook) Object.assign(fieldsOf(at(webhook, 'clientConfig')), { caBundle })
+  return object
+}
+
+async function untilRolledOut(api: Api): Promise<void> {
+  await retry(async () => {
+    for (const { metadata, spec, status } of await api.list('/apis/apps/v1/deployments'))
+      assert.equal(at(status, 'availableReplicas'), at(spec, 'replicas'), `${metadata.name} is not available`)
+  })
+}
+
+/** Installation order. Other kinds are in stage 1. */
+const stages = [
+  /^(Namespace|CustomResourceDefinition)$/,
+  /^$/,
+  /^(Deployment|StatefulSet|DaemonSet|Job)$/,
+  /WebhookConfiguration$|^(APIService|Database)$/,
+]
+
+async function install({ api, backends, cluster }: Platform, objects: readonly KubeObject[]): Promise<void> {
+  const stageOf = ({ kind }: KubeObject): RegExp | undefined =>
+    stages.find(each => each.test(kind)) ?? stages[1]
+  for (const stage of stages) {
+    const staged = objects.filter(each => stageOf(each) === stage)
+    await Promise.all(
+      staged.map(each => retry(() => api.create(withCaBundle(each, btoa(backends.tls.cert))))),
+    )
+    await untilRolledOut(api)
+  }
+  for (const service of objects.filter(each => at(each, 'spec', 'type') === 'LoadBalancer'))
+    await api.send('PATCH', `${pathOf(service)}/status`, [
+      { op: 'add', path: '/status/loadBalancer', value: { ingress: [{ ip: '203.0.113.11' }] } },
+    ])
+  await untilBlocked(api, [])
+  await upgradeRelease(cluster, release, 'webapp', { replicas: 1 })
+  await untilRolledOut(api)
+}
+
+/** Uses the upstream manifests if the shared folder has them. Needs Helm and openssl. */
+export async function startPlatform(options: ClusterOptions = {}): Promise<Platform> {
+  const folder = await mkdtemp(join(tmpdir(), 'platform-'))
+  const backends = await startBackends(folder)
+  let cluster: Cluster | undefined
+  const stop = async (): Promise<void> => {
+    await cluster?.stop()
+    backends.close()
+    await rm(folder, { recursive: true, force: true })
+  }
+  try {
+    const objects = existsSync(archive) ? upstreamObjects(folder, backends.tls) : substitutes
+    cluster = await startCluster({ ...options, apiServerFlags: [backends.apiServerFlag] })
+    const platform = { cluster, api: new Api(cluster), backends, stop }
+    await install(platform, [...commonObjects, ...objects])
+    return platform
+  } catch (error) {
+    await stop()
+    throw error
+  }
+}

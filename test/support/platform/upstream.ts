@@ -1,0 +1,63 @@
+/** Reads the manifests of ingress-nginx, Argo CD, Gatekeeper, kube-prometheus and Online Boutique. */
+import { execFileSync } from 'node:child_process'
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseAllDocuments } from 'yaml'
+import { at, fieldsOf, type KubeObject, listAt, textAt } from '../../../shared/kube/index.ts'
+import type { KeyPair } from '../realistic/conversion.ts'
+import { sharedFolder } from '../sharedFolder.ts'
+import { deployment, object } from './objects.ts'
+
+export const archive: string = join(sharedFolder, 'data/platform.tar.gz')
+
+/** The test cluster would run the upstream commands on this machine. */
+function replaceCommands(workload: KubeObject): void {
+  for (const list of ['initContainers', 'containers']) {
+    const command = list === 'initContainers' || workload.kind === 'Job' ? ['true'] : undefined
+    for (const container of listAt(workload, 'spec', 'template', 'spec', list))
+      Object.assign(fieldsOf(container), { command, args: undefined, lifecycle: undefined })
+  }
+}
+
+function read(file: string): readonly KubeObject[] {
+  const namespace = file.includes('/argo-cd/') ? 'argocd' : 'boutique'
+  const needsNamespace = /\/(argo-cd|online-boutique)\//.test(file)
+  return parseAllDocuments(readFileSync(file, 'utf8'))
+    .map(document => document.toJS())
+    .flatMap(each => each?.items ?? each ?? [])
+    .map(each => {
+      replaceCommands(each)
+      if (needsNamespace && !/^(Cluster|Custom)/.test(each.kind)) each.metadata.namespace = namespace
+      return each
+    })
+}
+
+/** Includes what the projects' Jobs and operators would create, and the dashboards that the archive omits. */
+export function upstreamObjects(folder: string, tls: KeyPair): readonly KubeObject[] {
+  execFileSync('tar', ['-xzf', archive, '-C', folder])
+  const objects = globSync(join(folder, 'platform/**/*.yaml')).sort().flatMap(read)
+  const specOf = (kind: string, name: string): unknown =>
+    objects.find(each => each.kind === kind && each.metadata.name === name)?.spec
+  const ports = [
+    { name: 'web', containerPort: 9090 },
+    { name: 'reloader-web', containerPort: 8080 },
+  ]
+  return [
+    ...objects,
+    object('v1', 'Namespace', 'argocd'),
+    object('v1', 'Secret', 'argocd/argocd-redis', { stringData: { auth: 'test' } }),
+    object('v1', 'Secret', 'ingress-nginx/ingress-nginx-admission', { stringData: { ...tls, ca: tls.cert } }),
+    ...listAt(specOf('Deployment', 'grafana'), 'template', 'spec', 'volumes')
+      .map(volume => textAt(volume, 'configMap', 'name'))
+      .filter(name => name.startsWith('grafana-dashboard-'))
+      .map(name => object('v1', 'ConfigMap', `monitoring/${name}`)),
+    ...['alertmanager-main', 'prometheus-k8s'].map(name => {
+      const workload = deployment(
+        `monitoring/${name}`,
+        { ports },
+        fieldsOf(at(specOf('Service', name), 'selector')),
+      )
+      return { ...workload, spec: { ...fieldsOf(workload.spec), replicas: 2 } }
+    }),
+  ]
+}
