@@ -131,7 +131,13 @@ export function isUnhealthy({ health, symptom }: Fact): boolean {
   return symptom !== null || isProblem(health.state)
 }
 
-export function factOf(api: ApiClient, info: ResourceInfo, item: Received): Fact | null {
+/** @param previous replicas arrive one after another, and share their equal links to save memory */
+export function factOf(
+  api: ApiClient,
+  info: ResourceInfo,
+  item: Received,
+  previous: Fact | null = null,
+): Fact | null {
   if (item.object === null) return null
   // PartialObjectMetadata and list items lack the real kind.
   const object = { ...item.object, apiVersion: apiVersionOf(info), kind: info.kind }
@@ -157,7 +163,7 @@ export function factOf(api: ApiClient, info: ResourceInfo, item: Received): Fact
         ? ''
         : printLabelSelector(selectorAt(object, 'spec', 'selector') ?? []),
     owners: ownerLinks(api, kind, object),
-    links: referenceLinks(api, object),
+    links: referenceLinks(api, object, previous?.links ?? none),
     application:
       applicationOf(object) ??
       (podLabels && applicationOf({ ...object, metadata: { name, namespace, labels: podLabels } })),
@@ -199,13 +205,21 @@ function ownerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Li
     .map(owner => linkByName(api, owner.kind, namespace, owner.name, owner.uid))
 }
 
-function referenceLinks(api: ApiClient, object: KubeObject): readonly Link[] {
+function referenceLinks(api: ApiClient, object: KubeObject, reusable: readonly Link[]): readonly Link[] {
   const links = new Map<string, Link>()
   for (const reference of referencesOf(object)) {
-    const link = linkTo(api, reference)
+    const same = reusable[links.size]
+    const link = same !== undefined && isSameReference(same, reference) ? same : linkTo(api, reference)
     if (links.get(link.id)?.isOptional !== false) links.set(link.id, link)
   }
   return links.size === 0 ? none : [...links.values()]
+}
+
+function isSameReference(a: Reference, b: Reference): boolean {
+  const fields = ['name', 'namespace', 'relation', 'selector', 'isOptional'] as const
+  return (
+    a.kind.kind === b.kind.kind && a.kind.group === b.kind.group && fields.every(key => a[key] === b[key])
+  )
 }
 
 function detailOf(kind: Kind, object: KubeObject): string {
@@ -222,7 +236,11 @@ function storeKind(form: 'objects' | 'metadata'): StoreKind<FactStore<Fact>> {
     form,
     create: (api, { resource }) => {
       const info = api.find(resource)
-      return new FactStore(item => (info === null ? null : factOf(api, info, item)))
+      let previous: Fact | null = null
+      return new FactStore(item => {
+        previous = info && factOf(api, info, item, previous)
+        return previous
+      })
     },
   }
 }

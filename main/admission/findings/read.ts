@@ -62,7 +62,7 @@ export function* findingSteps(
   yield
   around.look(scene)
   yield
-  const engines = isWhole ? enginesIn(sources, input) : []
+  const engines = isWhole ? yield* enginesIn(sources, input) : []
   const view: FindingsView = {
     depth: around.depth,
     readsSecrets: around.mayReadSecrets,
@@ -140,7 +140,7 @@ function healthOfPolicies(scene: Scene, around: Surroundings): FindingsView['pol
   }))
 }
 
-function enginesIn(sources: Sources, input: FindingSources): readonly Engine[] {
+function enginesIn(sources: Sources, input: FindingSources): Steps<readonly Engine[]> {
   const kinds = [input.configurations, input.policies, input.bindings].flatMap(each => Object.values(each))
   return enginesOf({
     objects: kinds.flatMap(itemsOf),

@@ -9,6 +9,7 @@ import {
 } from '../../../shared/admission/findings/index.ts'
 import { isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import type { AdmissionWorker } from '../trace/index.ts'
+import { batched, type RunBatched } from './batches.ts'
 import type { FindingAnswers, FindingJob } from './messages.ts'
 
 type Policy = Parameters<typeof textsOfPolicy>[0]
@@ -26,7 +27,7 @@ const nothing: SeenExpressions = { expressions: [], tooLong: [] }
  * for the first time is not known yet; `changed` is called when it is.
  */
 export class ThreadExpressions implements Expressions {
-  readonly #thread: AdmissionWorker
+  readonly #send: RunBatched
   readonly #changed: () => void
   readonly #ended = new AbortController()
   readonly #seen = new LRUCache<string, SeenExpressions>({ max: kept })
@@ -38,7 +39,7 @@ export class ThreadExpressions implements Expressions {
   #toldAt = performance.now()
 
   constructor(thread: AdmissionWorker, changed: () => void) {
-    this.#thread = thread
+    this.#send = batched(thread, { signal: this.#ended.signal })
     this.#changed = changed
   }
 
@@ -95,7 +96,7 @@ export class ThreadExpressions implements Expressions {
   ): Promise<void> {
     this.#asked.add(key)
     try {
-      const answer = await this.#thread.run({ job, world }, { signal: this.#ended.signal })
+      const answer = await this.#send({ job, world })
       known.set(key, answer as FindingAnswers[J['type']])
     } catch (error) {
       if (isCancelled(error)) return

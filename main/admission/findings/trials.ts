@@ -12,7 +12,7 @@ import {
 } from '../../../shared/admission/findings/index.ts'
 import { type BindingEntry, type PolicyEntry, resourceMatches } from '../../../shared/admission/index.ts'
 import { isAppError, isCancelled } from '../../../shared/errors/index.ts'
-import type { Clock, Timer } from '../../../shared/flow/index.ts'
+import { type Clock, mapAtOnce, type Timer } from '../../../shared/flow/index.ts'
 import {
   itemsOf,
   type KubeObject,
@@ -23,6 +23,7 @@ import {
 import { counted } from '../../../shared/words/index.ts'
 import { type ApiClient, budgetOf } from '../../api/index.ts'
 import { type AdmissionWorker, newStateKey, type StateUpdate, wantedKey } from '../trace/index.ts'
+import { batched, batchSize, type RunBatched } from './batches.ts'
 import { allOfKind, objectsOfKind, type Tried } from './messages.ts'
 
 /** Namespaces that are read; what is in others is not tried where expressions read its namespace. */
@@ -36,7 +37,7 @@ const bindingsOfPolicy = 3
 /** Milliseconds after which the thread is ended in the middle of an expression; it gives up far earlier itself. */
 const longest = 10_000
 /** One list of sample objects is read again this often, within the request budget. */
-const refreshMs = 60_000
+const refreshMs = 120_000
 
 interface Outcome extends Tried {
   isCurrent: boolean
@@ -63,6 +64,7 @@ interface Work {
 export class Trials {
   readonly #api: ApiClient
   readonly #thread: AdmissionWorker
+  readonly #send: RunBatched
   readonly #world: string
   readonly #clock: Clock
   readonly #changed: () => void
@@ -80,6 +82,7 @@ export class Trials {
   constructor(api: ApiClient, thread: AdmissionWorker, clock: Clock, changed: () => void) {
     this.#api = api
     this.#thread = thread
+    this.#send = batched(thread, { signal: this.#ended.signal, limit: longest })
     this.#world = newStateKey(api.context)
     this.#clock = clock
     this.#changed = changed
@@ -91,7 +94,7 @@ export class Trials {
     this.#wanted = workOf(scene)
     const keys = new Set(this.#wanted.map(({ key }) => key))
     for (const key of this.#results.keys()) if (!keys.has(key)) this.#results.delete(key)
-    if (!this.#isRunning && this.#next() !== undefined) void this.#run()
+    if (!this.#isRunning) void this.#run()
   }
 
   get results(): readonly Trial[] {
@@ -130,8 +133,8 @@ export class Trials {
     this.#thread.forget(this.#world)
   }
 
-  #next(): Work | undefined {
-    return this.#wanted.find(({ key }) => this.#results.get(key)?.isCurrent !== true)
+  #next(): readonly Work[] {
+    return this.#wanted.filter(({ key }) => this.#results.get(key)?.isCurrent !== true).slice(0, batchSize)
   }
 
   /** Drops the oldest list, and repeats the trials that use it. */
@@ -150,12 +153,10 @@ export class Trials {
 
   async #run(): Promise<void> {
     this.#isRunning = true
-    for (let work = this.#next(); work !== undefined && !this.#ended.signal.aborted; work = this.#next()) {
-      const outcome = await this.#try(work)
-      this.#results.set(work.key, {
-        isCurrent: true,
-        isGivenUp: outcome === null,
-        ...(outcome ?? none),
+    for (let works = this.#next(); works.length > 0 && !this.#ended.signal.aborted; works = this.#next()) {
+      await mapAtOnce(works, batchSize, async work => {
+        const outcome = await this.#try(work)
+        this.#results.set(work.key, { isCurrent: true, isGivenUp: outcome === null, ...(outcome ?? none) })
       })
       this.#changed()
     }
@@ -173,10 +174,7 @@ export class Trials {
     const { texts, minor, owner, matchers, infos } = work
     const job = { type: 'try', texts, minor, owner, matchers, params, infos } as const
     try {
-      return await this.#thread.run(
-        { job, world: this.#world, facts: generation => this.#news(lists, generation) },
-        { signal: this.#ended.signal, limit: longest },
-      )
+      return await this.#send({ job, world: this.#world, facts: generation => this.#news(lists, generation) })
     } catch (error) {
       if (!isAppError(error)) throw error
       return isCancelled(error) ? none : null

@@ -94,6 +94,7 @@ export type Job =
       readonly remarks: AuditRemarks
     }
   | FindingJob
+  | { readonly type: 'findings'; readonly jobs: readonly FindingJob[] }
 
 export type AuditJob = Extract<Job, { type: 'beginAudit' | 'audit' }>
 
@@ -104,6 +105,7 @@ export interface Dependencies {
 }
 
 export interface Answers extends FindingAnswers {
+  readonly findings: readonly FindingAnswers[FindingJob['type']][]
   readonly parse: Manifest
   readonly trace: Dependencies & {
     readonly trace: Trace

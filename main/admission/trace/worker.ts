@@ -71,6 +71,8 @@ function answerTo(job: Job, name: string, isCancelled: () => boolean): Answers[J
       return begun(audit).notEvaluatedFor(job.object)
     case 'exportAudit':
       return begun(audit).file(job.format, job.remarks)
+    case 'findings':
+      return job.jobs.map(each => answerFinding(each, () => worldOf(name)))
     case 'compile':
     case 'holds':
     case 'try':

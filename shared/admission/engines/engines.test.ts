@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { runSteps } from '../../flow/index.ts'
 import type { Known, KubeObject, ResourceInfo } from '../../kube/index.ts'
 import { resourceOfKind } from '../../kube/index.ts'
 import { denied, known, served, webhooks } from '../cluster.fixture.ts'
@@ -20,7 +21,9 @@ function named(name: string, over: object = {}, webhook: object = {}): KubeObjec
 }
 
 function engines(objects: readonly KubeObject[], read: (info: ResourceInfo) => Known = () => known()) {
-  return enginesOf({ objects, served: { resources: [kyverno, constraint], failedGroups: new Set() }, read })
+  return runSteps(
+    enginesOf({ objects, served: { resources: [kyverno, constraint], failedGroups: new Set() }, read }),
+  )
 }
 
 it.each([

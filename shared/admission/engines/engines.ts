@@ -1,3 +1,4 @@
+import type { Steps } from '../../flow/index.ts'
 import type { KubeObject, ResourceInfo } from '../../kube/index.ts'
 import {
   fieldsOf,
@@ -28,12 +29,15 @@ export interface EngineInput {
   readonly read: (info: ResourceInfo) => Known
 }
 
+const signs = new WeakMap<KubeObject, Sign | null>()
+
 /** The products behind a configuration, sorted by name, each with what is its own. */
-export function enginesOf({ objects, served, read }: EngineInput): readonly Engine[] {
+export function* enginesOf({ objects, served, read }: EngineInput): Steps<readonly Engine[]> {
   const found = new Map<Signature, { recognisedBy: string; objects: EngineObject[] }>()
   for (const object of objects) {
-    const sign = signOf(object)
-    if (sign === null) continue
+    if (!signs.has(object)) yield void signs.set(object, signOf(object))
+    const sign = signs.get(object)
+    if (!sign) continue
     const known = found.get(sign.signature) ?? { recognisedBy: sign.by, objects: [] }
     known.objects.push(referenceTo(object, served))
     found.set(sign.signature, known)

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
+import { runSteps } from '../../flow/index.ts'
 import type { Known, KubeObject } from '../../kube/index.ts'
 import { enginesOf } from '../engines/index.ts'
 import { ExpressionCache } from './cache.ts'
@@ -117,6 +118,8 @@ describe.skipIf(!isThere)('findings of manifests of public projects', () => {
       String(apiVersion).startsWith('admissionregistration'),
     )
     const served = { resources: [], failedGroups: new Set<string>() }
-    expect(enginesOf({ objects, served, read: () => partial }).map(({ id }) => id)).toEqual(expected)
+    expect(runSteps(enginesOf({ objects, served, read: () => partial })).map(({ id }) => id)).toEqual(
+      expected,
+    )
   })
 })
