@@ -70,6 +70,8 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     else if (note !== '') notes.add(oneLine(note))
     for (const target of targets) {
       const roots = malfunctions[index] ? problemsOf(problems, target.object) : []
+      if (malfunctions[index] && (!problems?.complete || problems.unreadable.length > 0))
+        notes.add('The search for a root cause was incomplete. Run gatehouse problems for details.')
       const lines = [target.title, ...indented(target.detail), ...roots.flatMap(problemLines)]
       causes.set(lines.map(oneLine).join('\n'), {
         object: objectReference(api, target.object),

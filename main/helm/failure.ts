@@ -1,6 +1,7 @@
 /** The one rule for whether a release is failing. */
 import type { Served } from '../../shared/admission/index.ts'
-import type { HelmFailure, HelmRevision } from '../../shared/ipc/index.ts'
+import type { HelmRevision } from '../../shared/ipc/index.ts'
+import type { Failure } from '../../shared/kinds/index.ts'
 import { apiVersionOf, parseApiVersion } from '../../shared/kube/index.ts'
 
 /** Twice Helm's default timeout. */
@@ -8,19 +9,32 @@ const maxPendingMs = 10 * 60_000
 
 export const mayBeFailing = (status: string): boolean => /^(failed|pending|uninstalling)/.test(status)
 
-type Release = Pick<HelmRevision, 'namespace' | 'name' | 'revision' | 'status' | 'description' | 'apis'>
+type Release = Pick<HelmRevision, 'namespace' | 'name' | 'status' | 'description' | 'apis'>
 
 /** @param since when the revision got its status */
-export function failureOf(release: Release, since: number, now: number): HelmFailure | null {
-  const { namespace, name, revision, status, description: detail } = release
-  const common = { namespace, name, revision, detail, since }
+export function failureOf(release: Release, since: number, now: number): Failure | null {
+  const { namespace, name, status, description: detail } = release
+  const responsible = { kind: 'HelmRelease', group: '', namespace, name, ref: null }
+  const common = {
+    id: `release|${namespace}/${name}`,
+    state: 'degraded',
+    responsible,
+    detail,
+    since,
+  } as const
   if (status === 'failed') {
     const remedy = 'Fix the cause of the error, then run helm upgrade again.'
-    return { ...common, code: 'releaseFailed', title: `Helm release ${name} failed`, remedy }
+    return {
+      ...common,
+      code: 'releaseFailed',
+      effect: 'failing',
+      title: `Helm release ${name} failed`,
+      remedy,
+    }
   }
   if (!mayBeFailing(status) || now - since < maxPendingMs) return null
   const title = `Helm release ${name} is stuck in ${status}`
-  return { ...common, code: 'releasePending', title, remedy: pendingRemedy(release) }
+  return { ...common, code: 'releasePending', effect: 'stuck', title, remedy: pendingRemedy(release) }
 }
 
 function pendingRemedy({ namespace, name, status }: Release): string {

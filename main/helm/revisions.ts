@@ -146,15 +146,7 @@ export function watchFailures(setup: ViewSetup): OpenState<unknown, FailureRepor
       { kind: 'HelmRelease', error: revisions.find(({ error }) => error !== null)?.error },
     ]
     return {
-      failures: revisions
-        .flatMap(({ failure, isLoaded }) => (isLoaded && failure) || [])
-        .map(({ namespace, name, ...failure }) => ({
-          ...failure,
-          id: `release|${namespace}/${name}`,
-          state: 'degraded',
-          effect: failure.code === 'releaseFailed' ? 'failing' : 'stuck',
-          responsible: { kind: 'HelmRelease', group: '', namespace, name, ref: null },
-        })),
+      failures: revisions.flatMap(({ failure, isLoaded }) => (isLoaded && failure) || []),
       complete: lists.every(({ state }) => state !== 'loading') && revisions.every(each => each.isLoaded),
       unreadable: gaps.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
       staleSince: staleSinceOf(lists),

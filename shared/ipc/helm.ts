@@ -1,6 +1,6 @@
 import type { DiffRow } from '../diff/index.ts'
 import type { AppErrorBody } from '../errors/index.ts'
-import type { Health } from '../kinds/index.ts'
+import type { Failure, Health } from '../kinds/index.ts'
 import { longest, type ObjectRef } from '../kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
@@ -17,16 +17,6 @@ export interface HelmDetails {
   readonly apis: readonly string[]
 }
 
-/** A revision that failed, or that has been pending or uninstalling for long. */
-export interface HelmFailure extends Pick<HelmRevision, 'namespace' | 'name' | 'revision'> {
-  readonly code: 'releaseFailed' | 'releasePending'
-  readonly title: string
-  /** The release's description, without Secret values. */
-  readonly detail: string
-  readonly remedy: string
-  readonly since: number
-}
-
 export interface HelmRevision extends HelmDetails {
   readonly namespace: string
   readonly name: string
@@ -39,7 +29,7 @@ export interface HelmRevision extends HelmDetails {
   readonly isLoaded: boolean
   /** Why the details could not be read. */
   readonly error: AppErrorBody | null
-  readonly failure: HelmFailure | null
+  readonly failure: Failure | null
   /** Why `helm upgrade` would fail from this revision, with the remedy. Otherwise empty. */
   readonly upgradeBlocker: string
 }
