@@ -289,6 +289,10 @@ it('finds the APIService for a discovery error', async () => {
   await apply(
     JSON.stringify({ apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name }, spec }),
   )
+  const error = 'unable to retrieve the complete list of server APIs: down.example.test/v1: stale'
+  await expectCauses(error, 'APIService', name)
+  // The namespace controller takes about 25 seconds to report the real error.
+  if (!isSoak) return
   await kubectl('delete namespace slowtest --wait=false')
   const query =
     'get namespace slowtest -o=jsonpath={.status.conditions[?(@.reason=="DiscoveryFailed")].message}'
