@@ -401,7 +401,10 @@ describe('problems', () => {
       phase: 'Failed',
       containerStatuses: [{ name: 'app', state: { terminated: { exitCode: 1 } } }],
     }
-    const optional = podSpec({ volumes: [{ name: 'a', configMap: { name: 'extra', optional: true } }] })
+    const optional = podSpec({
+      containers: [{ name: 'app', volumeMounts: [{ name: 'a' }] }],
+      volumes: [{ name: 'a', configMap: { name: 'extra', optional: true } }],
+    })
     const history = [
       ...deployment('web', [running], { spec: optional }),
       ...deployment('off', [], { spec: reads('lost') }),

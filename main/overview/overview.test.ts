@@ -66,7 +66,14 @@ class ManualWatches implements Pick<Watches, 'share'> {
     const { store } = this.of(key)
     store.setColumns(columns.map(name => ({ name, type: 'string', description: '', priority: 0 })))
     store.begin()
-    for (const [name, ...cells] of rows) store.put(received({ name, cells: [name, ...cells] }))
+    for (const [name, ...cells] of rows)
+      store.put(
+        received({
+          name,
+          cells: [name, ...cells],
+          finalPhase: cells.includes('Completed') ? 'Succeeded' : '',
+        }),
+      )
     this.live(key)
   }
 

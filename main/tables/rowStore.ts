@@ -28,7 +28,7 @@ export interface StoredRow {
   readonly cells: readonly Cell[]
   /** Milliseconds since the epoch of the last change after the first list; 0 when unchanged. */
   readonly changed: number
-  /** Stored only if it comes from the full object. Use `RowStore.healthOf`. */
+  /** Stored only if the cells do not determine it. Use `RowStore.healthOf`. */
   readonly health: Health | undefined
 }
 
@@ -148,7 +148,8 @@ export class RowStore implements WatchStore {
 
   /** Rows share equal values and drop the message, so that health adds almost no memory. */
   #storedHealth(item: Received): Health | undefined {
-    const full = needsObjectForHealth(this.#info) ? rowHealthOf(this.#info, item, () => '') : undefined
+    if (!item.finalPhase && !needsObjectForHealth(this.#info)) return undefined
+    const full = rowHealthOf(this.#info, item, name => String(item.cells[this.#cells.names.indexOf(name)]))
     if (full === undefined) return undefined
     const { state, reason, ready } = full
     const key = `${state} ${ready} ${reason}`

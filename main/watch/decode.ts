@@ -148,12 +148,14 @@ export class Decoder {
   /** Some aggregated API servers and proxies ignore `includeObject`. */
   #rowOf(row: unknown): Received | null {
     if (!isFields(row)) return null
-    const { object } = row
+    const { object, conditions } = row
     const cells: readonly unknown[] = Array.isArray(row.cells) ? row.cells : []
-    if (isFields(object) && isFields(object.metadata))
-      return itemOf(object.metadata, cells, this.#keepsRowObjects ? (object as KubeObject) : null)
     const namespace = this.#bareNamespace
-    return namespace === null ? null : itemOf({ namespace, name: cells[this.#nameColumn] }, cells, null)
+    let item: Received | null = null
+    if (isFields(object) && isFields(object.metadata))
+      item = itemOf(object.metadata, cells, this.#keepsRowObjects ? (object as KubeObject) : null)
+    else if (namespace !== null) item = itemOf({ namespace, name: cells[this.#nameColumn] }, cells, null)
+    return item && Array.isArray(conditions) ? { ...item, finalPhase: stringOf(conditions[0]?.reason) } : item
   }
 
   #printedColumns(): readonly ReceivedColumn[] | null {

@@ -71,6 +71,8 @@ export interface Received {
   readonly deleting: boolean
   /** Cells in the order of the columns; empty unless the form is `table`. */
   readonly cells: readonly unknown[]
+  /** The phase of a finished Pod, from its Table row. The cells can say `Completed` in any phase. */
+  readonly finalPhase?: string
   /** Null in the form `table`, unless `keepsRowObjects` is set. */
   readonly object: KubeObject | null
 }

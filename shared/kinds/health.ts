@@ -38,10 +38,10 @@ export function needsObjectForHealth(info: KindInfo): boolean {
 /** The health of a Table row, or undefined if the row does not determine it. */
 export function rowHealthOf(
   info: KindInfo,
-  row: { readonly deleting: boolean; readonly object?: KubeObject | null },
+  row: { readonly deleting: boolean; readonly object?: KubeObject | null; readonly finalPhase?: string },
   cell: CellText,
 ): Health | undefined {
-  if (info.rowHealth !== undefined) return row.deleting ? terminating : info.rowHealth(cell)
+  if (info.rowHealth !== undefined) return row.deleting ? terminating : info.rowHealth(cell, row.finalPhase)
   return row.object && canHaveHealth(info) ? healthOf(row.object) : undefined
 }
 

@@ -65,7 +65,14 @@ function withRollout(object: KubeObject, base: Health, updated: number, desired:
   const observed = numberAt(object, 'status', 'observedGeneration')
   if (observed !== null && observed < (numberAt(object, 'metadata', 'generation') ?? 0))
     return health('progressing', 'Updating', base.ready)
-  return updated >= desired ? base : health('progressing', `${updated} updated`, base.ready)
+  if (updated < desired)
+    return base.state === 'healthy' && at(object, 'spec', 'updateStrategy', 'type') === 'OnDelete'
+      ? health('suspended', 'Pods update when deleted', base.ready)
+      : health('progressing', `${updated} updated`, base.ready)
+  const unavailable = count(object, 'unavailableReplicas') + count(object, 'numberUnavailable')
+  return base.state === 'healthy' && unavailable > 0
+    ? health('progressing', `${unavailable} unavailable`, base.ready)
+    : base
 }
 
 function replicaFailure(object: KubeObject, { ready }: Health): Health | undefined {
@@ -84,11 +91,7 @@ export function deploymentHealth(object: KubeObject): Health {
     return explained(health('degraded', progress.reason || 'Stalled', base.ready), progress.source)
   if (base.state === 'degraded') return explained(base, conditionOf(object, 'Available').source)
   if (at(object, 'spec', 'paused') === true) return health('suspended', 'Paused', base.ready)
-  const rollout = withRollout(object, base, count(object, 'updatedReplicas'), desired)
-  const unavailable = count(object, 'unavailableReplicas')
-  return rollout.state === 'healthy' && unavailable > 0
-    ? health('progressing', `${unavailable} unavailable`, base.ready)
-    : rollout
+  return withRollout(object, base, count(object, 'updatedReplicas'), desired)
 }
 
 export function statefulSetHealth(object: KubeObject): Health {
@@ -116,7 +119,7 @@ export function podHealth(pod: KubeObject): Health {
   const scheduled = conditionOf(pod, 'PodScheduled')
   if (status === 'Pending' && scheduled.status === 'False')
     return explained(health('progressing', scheduled.reason || status), scheduled.source)
-  const base = podStatusHealth(status, ready, readinessGates)
+  const base = podStatusHealth(status, ready, readinessGates, textAt(pod, 'status', 'phase'))
   if (base.state === 'healthy') return base
   const waiting = [
     ...listAt(pod, 'status', 'initContainerStatuses'),
@@ -129,13 +132,15 @@ export function podHealth(pod: KubeObject): Health {
   return explained(base, { message, lastTransitionTime: at(condition, 'lastTransitionTime') })
 }
 
-export function podRowHealth(cell: CellText): Health {
-  return podStatusHealth(cell('status'), cell('ready'), cell('readiness gates'))
+export function podRowHealth(cell: CellText, finalPhase = ''): Health {
+  return podStatusHealth(cell('status'), cell('ready'), cell('readiness gates'), finalPhase)
 }
 
 const startingPod = /^(Pending|ContainerCreating|PodInitializing|Terminating|NotReady|Init:\d+\/\d+)$/
 
-function podStatusHealth(status: string, ready: string, readinessGates: string): Health {
+function podStatusHealth(status: string, ready: string, readinessGates: string, phase: string): Health {
+  if (phase === 'Succeeded' || status === 'Succeeded') return health('healthy', 'Completed')
+  if (phase === 'Failed') return health('degraded', status === 'Completed' ? phase : status)
   if (status === 'Running') {
     const [have, want] = ready.split('/')
     const [open, gates = open] = readinessGates.split('/')
@@ -144,7 +149,7 @@ function podStatusHealth(status: string, ready: string, readinessGates: string):
       ? health('healthy', '', ready)
       : health('progressing', 'ReadinessGatesNotReady', ready)
   }
-  if (status === 'Completed' || status === 'Succeeded') return health('healthy', 'Completed')
+  if (status === 'Completed') return health('progressing', 'Exited', ready)
   if (status === 'SchedulingGated') return health('suspended', status)
   if (status === 'Unknown' || status === '') return health('unknown', 'Unknown')
   return health(startingPod.test(status) ? 'progressing' : 'degraded', status)

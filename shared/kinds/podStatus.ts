@@ -84,10 +84,12 @@ function addContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: 
   for (const status of listAt(pod, 'status', 'initContainerStatuses'))
     if (sidecars.has(textAt(status, 'name'))) addRestarts(summary, status)
   let isAnyRunning = false
+  let errorReason = ''
   for (const status of listAt(pod, 'status', 'containerStatuses').toReversed()) {
     addRestarts(summary, status)
     const waiting = textAt(status, 'state', 'waiting', 'reason')
     const terminated = at(status, 'state', 'terminated')
+    if (numberAt(terminated, 'exitCode')) errorReason = endReason(terminated)
     if (waiting !== '') summary.reason = waiting
     else if (terminated !== undefined) summary.reason = endReason(terminated)
     else if (at(status, 'ready') === true && at(status, 'state', 'running') !== undefined) {
@@ -95,8 +97,9 @@ function addContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: 
       summary.ready++
     }
   }
-  if (summary.reason === 'Completed' && isAnyRunning)
-    summary.reason = hasCondition(pod, 'Ready') ? 'Running' : 'NotReady'
+  if (summary.reason !== 'Completed') return
+  if (isAnyRunning) summary.reason = hasCondition(pod, 'Ready') ? 'Running' : errorReason || 'NotReady'
+  else summary.reason = errorReason || 'Completed'
 }
 
 function endReason(terminated: unknown): string {

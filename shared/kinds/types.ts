@@ -60,7 +60,7 @@ export interface KindEntry {
    * Gets the same state as `health` from the Table cells. Use it for kinds with many objects. Without it,
    * lists request the full object with each row.
    */
-  readonly rowHealth?: (cell: CellText) => Health
+  readonly rowHealth?: (cell: CellText, finalPhase?: string) => Health
   /** Condition types that should be True (positive) or False (negative), if their names do not show it. */
   readonly conditions?: { readonly positive?: readonly string[]; readonly negative?: readonly string[] }
   /** The starter manifest below `metadata`. See `starters.ts`. */

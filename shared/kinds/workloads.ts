@@ -54,23 +54,26 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
   const replaced = listAt(object, 'spec', 'volumeClaimTemplates').map(each =>
     textAt(each, 'metadata', 'name'),
   )
+  const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(key => listAt(spec, key))
+  const mounts = containers.flatMap(container => listAt(container, 'volumeMounts'))
+  const mounted = new Set(mounts.map(mount => textAt(mount, 'name')))
   for (const volume of listAt(spec, 'volumes')) {
     if (replaced.includes(textAt(volume, 'name'))) continue
-    add('mounts', kinds.configMap, at(volume, 'configMap'))
-    add('mounts', kinds.secret, at(volume, 'secret'), 'secretName')
+    // The kubelet skips a volume that no container mounts. The scheduler still needs its PVC.
+    const isUnused = !mounted.has(textAt(volume, 'name'))
+    add('mounts', kinds.configMap, at(volume, 'configMap'), 'name', isUnused)
+    add('mounts', kinds.secret, at(volume, 'secret'), 'secretName', isUnused)
     add('mounts', kinds.volumeClaim, at(volume, 'persistentVolumeClaim'), 'claimName')
     if (object.kind === 'Pod' && at(volume, 'ephemeral') !== undefined)
       add('mounts', kinds.volumeClaim, { name: `${object.metadata.name}-${textAt(volume, 'name')}` })
     // Every Pod gets this volume for its ServiceAccount token.
     if (textAt(volume, 'name').startsWith('kube-api-access-')) continue
     for (const source of listAt(volume, 'projected', 'sources')) {
-      add('mounts', kinds.configMap, at(source, 'configMap'))
-      add('mounts', kinds.secret, at(source, 'secret'))
+      add('mounts', kinds.configMap, at(source, 'configMap'), 'name', isUnused)
+      add('mounts', kinds.secret, at(source, 'secret'), 'name', isUnused)
     }
   }
-  for (const container of ['initContainers', 'containers', 'ephemeralContainers'].flatMap(list =>
-    listAt(spec, list),
-  )) {
+  for (const container of containers) {
     for (const source of listAt(container, 'envFrom')) {
       add('reads', kinds.configMap, at(source, 'configMapRef'))
       add('reads', kinds.secret, at(source, 'secretRef'))

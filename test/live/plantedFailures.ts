@@ -217,7 +217,7 @@ const podFailures: readonly Planted[] = [
   plant('missing ConfigMap', 'missing', 'ConfigMap settings not found', 'ConfigMap/settings', [
     workload(
       'unset',
-      {},
+      { volumeMounts: [{ name: 'a', mountPath: '/etc/app' }] },
       { volumes: [{ name: 'a', configMap: { name: 'settings' } }] },
       { labels: unmanaged },
     ),
