@@ -161,6 +161,7 @@ function clientOf(base: string, kinds: readonly ResourceInfo[]): ApiClient {
     }
   }
   const session = {
+    lastError: new Observable(null),
     wakeups: new Observable(0),
     state: new Observable({ phase: 'ready' }),
     lastResponseAt: 0,

@@ -57,6 +57,7 @@ class Session implements OpenedSession {
   readonly context: string
   readonly state: Observable<SessionState>
   readonly wakeups = new Observable(0)
+  readonly lastError = new Observable<AppErrorBody | null>(null)
   lastResponseAt = Number.NEGATIVE_INFINITY
   readonly #options: SessionOptions
   readonly #figures = new RequestFigures()
@@ -164,6 +165,7 @@ class Session implements OpenedSession {
       return await work()
     } catch (error) {
       if (error instanceof AppError && link === this.#link) this.#take(error)
+      if (error instanceof AppError) this.lastError.set(error.body)
       throw error
     }
   }

@@ -139,6 +139,8 @@ export interface ClusterSession {
   suspect(reason: AppErrorBody, lostAt?: number): void
   /** Counts up on every `wake` and on every return to `ready`; watchers retry at once on a change. */
   readonly wakeups: ReadonlyObservable<number>
+  /** The error of the last request that failed. */
+  readonly lastError: ReadonlyObservable<AppErrorBody | null>
   /** When a request last succeeded, by `Clock.elapsed`. */
   readonly lastResponseAt: number
   figures(): ConnectionFigures

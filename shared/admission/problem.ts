@@ -46,6 +46,8 @@ export interface Problem {
   readonly title: string
   /** What follows from it, in one to three sentences. */
   readonly detail: string
+  /** Set if no call can succeed: the reason, as one clause. */
+  readonly failure?: string
   /** For `notServed`: no rule at all can match a request. */
   readonly matchesNothing?: true
 }

@@ -23,7 +23,8 @@ function whenCallsFail(webhook: Callee): string {
 
 function failing(webhook: Callee, code: ProblemCode, label: string, title: string, what: string): Problem {
   const severity: Severity = webhook.failurePolicy.value === 'Ignore' ? 'warning' : 'bad'
-  return { code, severity, label, title, detail: `${what} ${whenCallsFail(webhook)}` }
+  const failure = title.replace(/^(Webhook|No) /, word => word.toLowerCase())
+  return { code, severity, label, title, failure, detail: `${what} ${whenCallsFail(webhook)}` }
 }
 
 /** Problems on the way to the webhook. */

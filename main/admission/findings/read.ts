@@ -6,7 +6,6 @@ import {
   type FindingsView,
   type Scene,
 } from '../../../shared/admission/findings/index.ts'
-import { eventsOf, webhookHealth } from '../../../shared/admission/health/index.ts'
 import type { CertificateBundle } from '../../../shared/admission/index.ts'
 import { runSteps, type Steps } from '../../../shared/flow/index.ts'
 import { itemsOf, type Known, noteOf, type ResourceInfo } from '../../../shared/kube/index.ts'
@@ -55,8 +54,8 @@ export function* findingSteps(
     ...(isWhole && { engines: engineSnapshot(sources).state }),
     expressions: setup.expressions,
     trials: around.tried,
-    serving: id => around.servingOf(id),
-    measures: (phase, name) => around.metrics?.webhook(phase, name) ?? null,
+    serving: entry => around.serving(entry),
+    calls: around.calls,
   }
   const { findings: list, omitted, notes, engineGaps, scene } = yield* checkSteps(input)
   yield
@@ -85,15 +84,7 @@ export function* findingSteps(
     trials: around.progress,
     loading: loading() + around.loading + setup.expressions.pending,
     engines,
-    webhooks: scene.webhooks.webhooks.map(entry =>
-      webhookHealth(
-        entry,
-        around.serving(entry),
-        input.measures(entry.webhook.phase, entry.webhook.name),
-        eventsOf(entry, around.events),
-        sources.now,
-      ),
-    ),
+    webhooks: scene.health,
     policies: healthOfPolicies(scene, around),
     measures: around.measuresNote,
   }
@@ -136,7 +127,7 @@ const mostNotes = 100
 function healthOfPolicies(scene: Scene, around: Surroundings): FindingsView['policies'] {
   return scene.policies.policies.map(({ id, policy }) => ({
     id,
-    measures: around.metrics?.policy(policy.flavour, policy.name) ?? null,
+    counts: around.calls?.measures.metrics?.series.get(`policy/${policy.flavour}/${policy.name}`) ?? null,
   }))
 }
 

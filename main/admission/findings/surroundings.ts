@@ -1,20 +1,9 @@
 import type { FindingsDepth, Scene, Trial } from '../../../shared/admission/findings/index.ts'
-import type {
-  AdmissionMetrics,
-  MeasuresNote,
-  ServingCertificate,
-} from '../../../shared/admission/health/index.ts'
+import type { MeasuresNote, ServingCertificate } from '../../../shared/admission/health/index.ts'
 import type { WebhookEntry } from '../../../shared/admission/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
-import {
-  Measures,
-  type OpenPort,
-  PresentedCertificates,
-  ServingCertificates,
-  Warnings,
-} from '../health/index.ts'
+import { ObservedCalls, type OpenPort, PresentedCertificates, ServingCertificates } from '../health/index.ts'
 import type { AdmissionWorker } from '../trace/index.ts'
 import { Trials } from './trials.ts'
 
@@ -31,8 +20,8 @@ export interface Agreed {
 
 /** What is read beside watched objects for all but the configuration. */
 interface Wide {
-  readonly measures: Measures
-  readonly warnings: Warnings
+  readonly calls: ObservedCalls
+  readonly release: () => void
   readonly trials: Trials
 }
 
@@ -50,7 +39,6 @@ export class Surroundings {
   #serving: ServingCertificates | null = null
   #presented: PresentedCertificates | null = null
   #may: Agreed = { readSecrets: false, askServers: false }
-  #entries: ReadonlyMap<string, WebhookEntry> = new Map()
 
   constructor(
     api: ApiClient,
@@ -75,8 +63,7 @@ export class Surroundings {
       return
     }
     this.#wide ??= {
-      measures: new Measures(api.session, clock, changed),
-      warnings: new Warnings(api, clock, changed),
+      ...ObservedCalls.acquire(api, clock, changed),
       trials: new Trials(api, this.#thread, clock, changed),
     }
     if (may.readSecrets) this.#serving ??= new ServingCertificates(api, clock, changed)
@@ -98,7 +85,6 @@ export class Surroundings {
   /** Takes over what is there now, and begins to read what that needs. */
   look(scene: Scene): void {
     const { webhooks } = scene.webhooks
-    this.#entries = new Map(webhooks.map(entry => [entry.id, entry]))
     this.#serving?.look(webhooks, ({ webhook }) =>
       scene.content(
         webhook.phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration',
@@ -109,14 +95,6 @@ export class Surroundings {
     this.#wide?.trials.look(scene)
   }
 
-  /** Of a webhook as it was at the last look. */
-  servingOf(id: string): ServingCertificate {
-    const entry = this.#entries.get(id)
-    return entry === undefined
-      ? { state: 'unknown', why: 'Looking for the webhook’s serving certificate…' }
-      : this.serving(entry)
-  }
-
   serving(entry: WebhookEntry): ServingCertificate {
     const presented = this.#presented?.of(entry)
     if (presented?.state === 'known') return presented
@@ -125,18 +103,17 @@ export class Surroundings {
     return stored?.state === 'known' ? stored : (presented ?? stored ?? { state: 'notAsked' })
   }
 
-  get metrics(): AdmissionMetrics | null {
-    return this.#wide?.measures.metrics ?? null
+  get calls(): ObservedCalls | undefined {
+    return this.#wide?.calls
   }
 
   get measuresNote(): MeasuresNote {
     return (
-      this.#wide?.measures.note ?? { state: 'notRead', why: 'Metrics are loaded when you open Findings.' }
+      this.#wide?.calls.measures.note ?? {
+        state: 'notRead',
+        why: 'Metrics are loaded when you open Findings.',
+      }
     )
-  }
-
-  get events(): readonly KubeObject[] {
-    return this.#wide?.warnings.events ?? []
   }
 
   get tried(): readonly Trial[] {
@@ -151,7 +128,7 @@ export class Surroundings {
   /** Readings that are not answered yet. */
   get loading(): number {
     if (this.#wide === null) return 0
-    const { measures, warnings } = this.#wide
+    const { measures, warnings } = this.#wide.calls
     return (
       (measures.note.state === 'notRead' ? 1 : 0) +
       (warnings.isRead ? 0 : 1) +
@@ -164,12 +141,13 @@ export class Surroundings {
     if (this.#wide === null) return []
     const certificates = this.#serving === null ? notLookedAt : serversNotAsked
     const ofServers = this.#presented === null ? [certificates] : this.#presented.notes
-    return [...ofServers, this.#wide.warnings.gap, ...this.#wide.trials.notes].filter(note => note !== '')
+    return [...ofServers, this.#wide.calls.warnings.gap, ...this.#wide.trials.notes].filter(
+      note => note !== '',
+    )
   }
 
   close(): void {
-    this.#wide?.measures.close()
-    this.#wide?.warnings.close()
+    this.#wide?.release()
     this.#wide?.trials.close()
     this.#wide = null
     this.#serving?.close()

@@ -44,13 +44,13 @@ it('a line that comes in two parts is one, and the last needs no end', async () 
   const text = `# HELP x\n${line(3)}other_metric 1\n${line(4).trim()}`
   answerWith(text.slice(0, 30), text.slice(30, 61), text.slice(61))
   const metrics = await readMeasures(session, new AbortController().signal)
-  expect(metrics.webhook('mutating', 'a.b.c')?.failedOpen).toBe(7)
+  expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(7)
 })
 
 it('a line without end is cut and does not grow without bound', async () => {
   answerWith('x'.repeat(300_000), 'y'.repeat(300_000), `\n${line(1)}`)
   const metrics = await readMeasures(session, new AbortController().signal)
-  expect(metrics.webhook('mutating', 'a.b.c')?.failedOpen).toBe(1)
+  expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(1)
 })
 
 it('one who may not read them is told so, and asked no more often', async () => {
@@ -66,4 +66,28 @@ it('one who may not read them is told so, and asked no more often', async () => 
   expect(measures.metrics).toBeNull()
   measures.close()
   expect(server.to('/metrics').length - before).toBe(1)
+})
+
+it('subtracts only readings of the same process, and omits intervals without calls', async () => {
+  const serve = (process: number, calls: number): void =>
+    answerWith(
+      `apiserver_admission_webhook_admission_duration_seconds_count{name="a",type="admit"} ${calls}\n`,
+      `process_start_time_seconds ${process}\n`,
+    )
+  serve(1, 10)
+  const measures = new Measures(session, systemClock, () => undefined)
+  for (const [process, calls] of [
+    [1, 10],
+    [2, 500],
+    [1, 13],
+    [1, 13],
+    [2, 501],
+  ] as const) {
+    serve(process, calls)
+    await measures.read()
+  }
+  measures.close()
+  expect(
+    measures.observations.get('mutating/a')?.map(({ source, counts }) => `${source} ${counts.calls}`),
+  ).toEqual(['totals 10', 'totals 500', 'metrics 3', 'metrics 1'])
 })

@@ -2,7 +2,6 @@ import type { Clock, Timer } from '../../../shared/flow/index.ts'
 import { budgetOf } from '../../api/index.ts'
 import type { ClusterSession } from '../../session/index.ts'
 
-/** `soon`: there was no answer at all, as of a server that is not reached yet. */
 export type Next = 'soon' | 'later'
 
 const soonMillis = 5000
@@ -39,9 +38,10 @@ export class Poll {
     const next = await this.#ask(this.#ended.signal)
     if (this.#ended.signal.aborted) return
     const run = (): void => void this.#run()
-    this.#timer =
-      next === 'soon'
-        ? this.#clock.after(soonMillis, run)
-        : budgetOf(this.#session, this.#clock).after(this.#every, 1, run)
+    this.#timer = budgetOf(this.#session, this.#clock).after(
+      next === 'soon' ? soonMillis : this.#every,
+      1,
+      run,
+    )
   }
 }

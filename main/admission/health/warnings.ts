@@ -1,6 +1,6 @@
+import { type EventIndex, indexEvents } from '../../../shared/admission/health/index.ts'
 import { isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { Poll } from './poll.ts'
 
@@ -11,7 +11,7 @@ const looked = 1000
 /** Warnings of the cluster's last hour, read while somebody looks. */
 export class Warnings {
   readonly #poll: Poll
-  #events: readonly KubeObject[] = []
+  #events: EventIndex = new Map()
   /** Why there are none, in a sentence; empty where they were read. */
   #gap = ''
   #isRead = false
@@ -25,7 +25,7 @@ export class Warnings {
       }
       try {
         const page = await api.list(kind, { fieldSelector: 'type=Warning', limit: looked, signal })
-        this.#events = page.items
+        this.#events = indexEvents(page.items)
         this.#read(page.continue === '' ? '' : `Only ${looked} Warning events were checked.`)
       } catch (error) {
         if (isCancelled(error)) return 'later'
@@ -47,7 +47,7 @@ export class Warnings {
     return this.#isRead
   }
 
-  get events(): readonly KubeObject[] {
+  get events(): EventIndex {
     return this.#events
   }
 

@@ -10,7 +10,6 @@ import { Engines } from './Engines.tsx'
 import { FindingDetail } from './FindingDetail.tsx'
 import { FindingList } from './FindingList.tsx'
 import styles from './Findings.module.css'
-import { Health } from './Health.tsx'
 import { ReadSecrets } from './ReadSecrets.tsx'
 import {
   countsOf,
@@ -31,9 +30,9 @@ export interface FindingsViewProps {
   readonly finding: string
 }
 
-type Part = 'findings' | 'health' | 'engines'
+type Part = 'findings' | 'engines'
 
-/** What is wrong or risky in how admission is set up, how webhooks and policies do, and which engines stand behind them. */
+/** What is wrong or risky in how admission is set up, and which policy engines are installed. */
 export function FindingsView({ context, finding }: FindingsViewProps) {
   const { value, error } = useFindings(context, { depth: 'whole', isInFront: useIsViewActive() })
   const [part, setPart] = useState<Part>('findings')
@@ -55,18 +54,12 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
         label="Findings sections"
         items={[
           { id: 'findings', title: 'Findings', badge: <Count count={value.findings.length} /> },
-          {
-            id: 'health',
-            title: 'Health',
-            badge: <Count count={value.webhooks.length + value.policies.length} />,
-          },
           { id: 'engines', title: 'Engines', badge: <Count count={value.engines.length} /> },
         ]}
         selected={part}
-        onSelect={id => setPart(id === 'health' || id === 'engines' ? id : 'findings')}
+        onSelect={id => setPart(id === 'engines' ? id : 'findings')}
       >
         {part === 'findings' && <FindingsPart context={context} view={value} chosen={finding} />}
-        {part === 'health' && <Health context={context} view={value} />}
         {part === 'engines' && (
           <Engines
             context={context}

@@ -64,7 +64,6 @@ function found(file: string) {
     expressions,
     trials: [],
     serving: () => ({ state: 'unknown', why: '' }),
-    measures: () => null,
   }).findings
 }
 

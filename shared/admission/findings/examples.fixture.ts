@@ -3,7 +3,7 @@ import { type Example, now, serving, writer } from './findings.fixture.ts'
 import type { FindingId } from './ids.ts'
 
 const day = 86_400_000
-const measures = { calls: 100, rejections: 0, rejectionsByErrorType: {}, failedOpen: 0, p50: 0.005, p99: 0.1 }
+const measures = { calls: 100, 'le2.5': 100, 'le+Inf': 100 }
 const trial = {
   expression: {
     kind: 'ValidatingAdmissionPolicy',
@@ -198,20 +198,20 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
   'webhook-failing': {
     fires: 'hook: {}',
     quiet: 'hook: {}',
-    around: { measures: { ...measures, rejectionsByErrorType: { calling_webhook_error: 3 } } },
-    quietAround: { measures: { ...measures, rejectionsByErrorType: { no_error: 3 } } },
+    around: { measures: { ...measures, failed: 30 } },
+    quietAround: { measures: { ...measures, denied: 30 } },
   },
   'webhook-failing-open': {
     fires: 'hook: {failurePolicy: Ignore}',
     quiet: 'hook: {failurePolicy: Ignore}',
-    around: { measures: { ...measures, failedOpen: 2 } },
+    around: { measures: { ...measures, failed: 20 } },
     quietAround: { measures },
   },
   'webhook-slow': {
     fires: 'hook: {timeoutSeconds: 5}',
     quiet: 'hook: {timeoutSeconds: 5}',
-    around: { measures: { ...measures, p99: 3 } },
-    quietAround: { measures: { ...measures, calls: 3, p99: 3 } },
+    around: { measures: { ...measures, 'le2.5': 90 } },
+    quietAround: { measures: { calls: 3, 'le2.5': 2, 'le+Inf': 3 } },
   },
   'no-rules': { fires: 'hook: {rules: []}', quiet: 'hook: {}' },
   'rules-not-served': {

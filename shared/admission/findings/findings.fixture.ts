@@ -4,7 +4,7 @@ import type { CertificateBundle } from '../certificates.ts'
 import { served as few, known, namespace, service, slice } from '../cluster.fixture.ts'
 import { clusterOf } from '../engines/engines.fixture.ts'
 import { readEngines } from '../engines/index.ts'
-import type { CallMeasures, ServingCertificate } from '../health/index.ts'
+import type { Counts, ServingCertificate } from '../health/index.ts'
 import { ExpressionCache } from './cache.ts'
 import { findings } from './find.ts'
 import type { FindingSources } from './scene.ts'
@@ -176,7 +176,7 @@ const bundles: Readonly<Record<string, CertificateBundle>> = {
 
 export interface Around {
   readonly serving?: ServingCertificate
-  readonly measures?: CallMeasures
+  readonly measures?: Counts
   readonly trials?: readonly Trial[]
   readonly endpoints?: readonly boolean[]
 }
@@ -218,7 +218,14 @@ export function sourcesOf(yaml: string, around: Around = {}): FindingSources {
     expressions: new ExpressionCache(),
     trials: around.trials ?? [],
     serving: () => around.serving ?? { state: 'unknown', why: 'nobody looked' },
-    measures: () => around.measures ?? null,
+    calls: around.measures && {
+      events: new Map(),
+      of: () => ({
+        observations: [{ source: 'metrics', from: now - 1, at: now, counts: around.measures ?? {} }],
+        changedAt: 0,
+        isChangeObserved: false,
+      }),
+    },
   }
 }
 

@@ -1,7 +1,8 @@
-import type { Steps } from '../../flow/index.ts'
+import { mapSteps, type Steps } from '../../flow/index.ts'
 import { identityOf, itemsOf, type Known, type KubeObject, type ObjectRef } from '../../kube/index.ts'
 import type { EngineState } from '../engines/index.ts'
-import type { CallMeasures, ServingCertificate } from '../health/types.ts'
+import { type HealthSources, webhookHealth } from '../health/health.ts'
+import type { WebhookHealth } from '../health/types.ts'
 import type { PolicyFlavour } from '../policies.ts'
 import {
   type BindingEntry,
@@ -25,7 +26,7 @@ import type { Trial } from './trials.ts'
 import type { Finding, FindingObject, FindingSeverity, FixOperation } from './types.ts'
 
 /** What the checks are made from. What is unreadable yields no finding, never one of absence. */
-export interface FindingSources extends WebhookSnapshot, PolicySnapshot {
+export interface FindingSources extends WebhookSnapshot, PolicySnapshot, HealthSources {
   /** Minor of the server's release. */
   readonly minor: number
   /** CustomResourceDefinitions, with their conversions. */
@@ -38,10 +39,6 @@ export interface FindingSources extends WebhookSnapshot, PolicySnapshot {
   readonly expressions: Expressions
   /** Expressions as tried on existing objects. */
   readonly trials: readonly Trial[]
-  /** Certificate of a webhook's server, by `WebhookEntry.id`. */
-  readonly serving: (id: string) => ServingCertificate
-  /** Measures of a webhook; null where there are none. */
-  readonly measures: (phase: WebhookPhase, webhook: string) => CallMeasures | null
 }
 
 /** What every check looks at: the inventories, and the objects they were read from. */
@@ -49,6 +46,8 @@ export interface Scene {
   readonly sources: FindingSources
   readonly webhooks: WebhookInventory
   readonly policies: PolicyInventory
+  /** In the order of `webhooks`. */
+  readonly health: readonly WebhookHealth[]
   /** The object of a webhook, policy or binding as the cluster has it. */
   readonly content: (kind: string, name: string) => KubeObject | null
   readonly policyOf: (binding: BindingEntry) => PolicyEntry | null
@@ -83,11 +82,15 @@ export function* sceneSteps(sources: FindingSources): Steps<Scene> {
     for (const object of itemsOf(known)) contents.set(`${object.kind}/${identityOf(object).name}`, object)
   }
   const byId = new Map(policies.policies.map(entry => [entry.id, entry]))
+  const byName = Map.groupBy(webhooks.webhooks, entry => entry.webhook.name)
   const byPolicy = Map.groupBy(policies.bindings, entry => entry.policy)
   return {
     sources,
     webhooks,
     policies,
+    health: yield* mapSteps(webhooks.webhooks, entry =>
+      webhookHealth(entry, byName.get(entry.webhook.name) ?? [], sources),
+    ),
     content: (kind, name) => contents.get(`${kind}/${name}`) ?? null,
     policyOf: binding => (binding.policy === null ? null : (byId.get(binding.policy) ?? null)),
     bindingsOf: policy => byPolicy.get(policy.id) ?? [],

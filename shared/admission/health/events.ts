@@ -10,33 +10,32 @@ import {
 import type { WebhookEntry } from '../webhook-inventory.ts'
 import type { HealthEvent } from './types.ts'
 
-/** Most events that are told of one webhook. */
-const told = 10
+const maxEvents = 10
 
-/**
- * Events about a webhook, the latest first: of its Service and Pods, and those in which another object
- * tells that the webhook refused it or could not be called.
- */
-export function eventsOf(entry: WebhookEntry, events: readonly KubeObject[]): readonly HealthEvent[] {
-  const service = entry.path.service
-  const near = new Set(
-    service === null
-      ? []
-      : [
-          `Service/${service.ref.namespace}/${service.ref.name}`,
-          ...service.pods.map(({ ref }) => `Pod/${ref.namespace}/${ref.name}`),
-        ],
-  )
-  const mark = `webhook "${entry.webhook.name}"`
-  return events
-    .filter(event => {
-      const about = fieldsOf(event.involvedObject ?? event.regarding)
-      const key = `${stringOf(about.kind)}/${stringOf(about.namespace)}/${stringOf(about.name)}`
-      return near.has(key) || (entry.webhook.name !== '' && messageOf(event).includes(mark))
-    })
-    .map(readEvent)
+/** Events by `KIND/NAMESPACE/NAME` of their object, and by the name of the webhook in their message. */
+export type EventIndex = ReadonlyMap<string, readonly HealthEvent[]>
+
+export function indexEvents(events: readonly KubeObject[]): EventIndex {
+  const all = events.map(readEvent).sort((a, b) => b.at - a.at)
+  return new Map([
+    ...Map.groupBy(all, ({ message }) => /webhook "([^"]+)"/.exec(message)?.[1] ?? '/'),
+    ...Map.groupBy(all, ({ about: { kind, ref } }) => `${kind}/${ref.namespace}/${ref.name}`),
+  ])
+}
+
+/** Events that name a webhook or are about its Service or Pods, newest first. */
+export function eventsOf(
+  { webhook, path: { service } }: WebhookEntry,
+  index: EventIndex,
+): readonly HealthEvent[] {
+  const keys = [
+    webhook.name,
+    `Service/${service?.ref.namespace}/${service?.ref.name}`,
+    ...(service?.pods ?? []).map(({ ref }) => `Pod/${ref.namespace}/${ref.name}`),
+  ]
+  return [...new Set(keys.flatMap(key => index.get(key) ?? []))]
     .sort((a, b) => b.at - a.at)
-    .slice(0, told)
+    .slice(0, maxEvents)
 }
 
 function messageOf(event: KubeObject): string {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { known, namespace, served, service, slice, webhooks } from '../cluster.fixture.ts'
 import { webhookInventory } from '../webhook-inventory.ts'
-import { eventsOf } from './events.ts'
+import { eventsOf, indexEvents } from './events.ts'
 import { webhookHealth } from './health.ts'
-import { AdmissionMetrics } from './metrics.ts'
+import { AdmissionMetrics, formatLatency, quantile } from './metrics.ts'
 import { isNameFor, servingFaults } from './serving.ts'
-import type { ServingCertificate } from './types.ts'
+import type { CallEvidence, Observation, ServingCertificate } from './types.ts'
 
 const text = `
 # HELP apiserver_admission_webhook_admission_duration_seconds [STABLE] Admission webhook latency histogram
@@ -26,6 +26,9 @@ apiserver_validating_admission_policy_check_total{enforcement_action="allow",err
 apiserver_validating_admission_policy_check_duration_seconds_bucket{enforcement_action="allow",error_type="no_error",policy="p",policy_binding="b",le="5e-07"} 0
 apiserver_validating_admission_policy_check_duration_seconds_bucket{enforcement_action="allow",error_type="no_error",policy="p",policy_binding="b",le="0.001"} 16
 apiserver_validating_admission_policy_check_duration_seconds_bucket{enforcement_action="allow",error_type="no_error",policy="p",policy_binding="b",le="+Inf"} 16
+apiserver_mutating_admission_policy_check_total{error_type="no_error",policy="m",policy_binding="b"} 3
+apiserver_mutating_admission_policy_check_total{error_type="invalid_error",policy="m",policy_binding="b"} 1
+apiserver_crd_conversion_webhook_duration_seconds_count{crd_name="a.b.c",from_version="v1",succeeded="false",to_version="v2"} 2
 apiserver_request_total{code="200"} 99
 `
 
@@ -36,32 +39,27 @@ function read(lines: string): AdmissionMetrics {
 }
 
 describe('measures of the API server', () => {
-  it('add up over operations and codes, errors apart by type', () => {
-    expect(read(text).webhook('mutating', 'a.acme.io')).toEqual({
-      calls: 102,
-      rejections: 5,
-      rejectionsByErrorType: { calling_webhook_error: 3, no_error: 2 },
-      failedOpen: 7,
-      p50: 0.005,
-      p99: 1,
-    })
+  const { series } = read(text)
+
+  it('separate failed calls from denials', () => {
+    expect(series.get('mutating/a.acme.io')).toMatchObject({ calls: 100, failed: 10, denied: 2 })
+    expect(series.has('validating/a.acme.io')).toBe(false)
+    expect(series.get('conversion/a.b.c')).toEqual({ calls: 2, failed: 2 })
   })
 
-  it('tell a webhook of one phase from one of the same name of the other', () => {
-    expect(read(text).webhook('validating', 'a.acme.io')).toBeNull()
+  it.each([
+    ['mutating/a.acme.io', 0.5, '≤ 5 ms'],
+    ['mutating/a.acme.io', 0.99, '0.1–1 s'],
+    ['validating/slow.acme.io', 0.5, '> 1 s'],
+    ['policy/validating/p', 0.5, '0.0005–1 ms'],
+  ])('give the latency of %s at %d as the range %s', (key, share, expected) => {
+    const range = quantile(series.get(key) ?? {}, share)
+    expect(range && formatLatency(range)).toBe(expected)
   })
 
-  it('have no bound for what is slower than the last one', () => {
-    expect(read(text).webhook('validating', 'slow.acme.io')).toMatchObject({ p50: null, p99: null })
-  })
-
-  it('count the checks of a policy by what was done', () => {
-    expect(read(text).policy('validating', 'p')).toEqual({
-      checks: { deny: 5, allow: 11 },
-      p50: 0.001,
-      p99: 0.001,
-    })
-    expect(read(text).policy('mutating', 'p')).toBeNull()
+  it('do not count successful policy checks as errors', () => {
+    expect(series.get('policy/validating/p')).toMatchObject({ deny: 5, succeeded: 11 })
+    expect(series.get('policy/mutating/m')).toEqual({ succeeded: 3, errors: 1 })
   })
 
   it.each([
@@ -73,13 +71,13 @@ describe('measures of the API server', () => {
     '}{',
   ])('are read past lines that are none (%s)', line => {
     expect(() => read(line)).not.toThrow()
-    expect(read(line).webhook('mutating', 'x')).toBeNull()
+    expect(read(line).series.get('mutating/x')).toBeUndefined()
   })
 
   it('keep a name such as constructor apart', () => {
     const line =
       'apiserver_admission_webhook_rejection_count{error_type="constructor",name="__proto__",type="admit"} 1'
-    expect(read(line).webhook('mutating', '__proto__')?.rejectionsByErrorType).toEqual({ constructor: 1 })
+    expect(read(line).series.get('mutating/__proto__')).toEqual({ failed: 1 })
   })
 })
 
@@ -136,32 +134,93 @@ function entryWith(ready: readonly boolean[]) {
   return entry
 }
 
-const unknown: ServingCertificate = { state: 'unknown', why: '' }
-const measures = { calls: 10, rejections: 0, rejectionsByErrorType: {}, failedOpen: 0, p50: 0.1, p99: 0.1 }
+describe('webhook status', () => {
+  const now = 1e12
+  const ago = (seconds: number): number => now - seconds * 1000
+  const entry = entryWith([true])
+  const interval = (start: number, calls: number, failed: number, buckets = {}): Observation => ({
+    source: 'metrics',
+    from: ago(start),
+    at: ago(start - 45),
+    counts: { calls, failed, ...buckets },
+  })
+  const totals = (calls: number, failed: number): Observation => ({
+    source: 'totals',
+    from: 0,
+    at: ago(100),
+    counts: { calls, failed },
+  })
+  const error = (seconds: number): Observation => ({
+    source: 'error',
+    from: ago(seconds),
+    at: ago(seconds),
+    counts: { calls: 1, failed: 1 },
+    error: `Internal error occurred: failed calling webhook "a.acme.io": failed to call webhook: Post "${entry.path.address}?timeout=10s": tls: failed to verify certificate: x509: certificate signed by unknown authority`,
+  })
+  const status = (
+    evidence: Partial<CallEvidence>,
+    subject = entry,
+    all = [subject],
+    serving: object = { state: 'notAsked' },
+  ): string => {
+    const health = webhookHealth(subject, all, {
+      now,
+      services: () => known(),
+      slices: () => known(),
+      serving: () => serving as ServingCertificate,
+      calls: {
+        events: new Map(),
+        of: () => ({ observations: [], changedAt: 0, isChangeObserved: false, ...evidence }),
+      },
+    })
+    return `${health.status}: ${health.reason}`
+  }
 
-describe('the health of a webhook', () => {
   it.each([
-    ['good where nothing speaks against it', [true, true], unknown, null, 'good', '2/2 hook'],
-    ['bad without a ready endpoint', [false], unknown, measures, 'bad', '0/1 hook'],
+    ['notVerified: no calls observed', []],
+    ['failing: 6 of 7 calls failed since the API server started', [totals(7, 6)]],
+    ['notVerified: 6 of 70 calls failed since the API server started', [totals(70, 6)]],
+    ['working: 7 calls succeeded since the API server started', [totals(7, 0)]],
+    ['working: 1 recent call succeeded', [totals(7, 6), error(200), interval(90, 1, 0)]],
+    ['failing: 6 of 7 recent calls failed', [interval(9000, 7, 6)]],
+    ['notVerified: no calls observed in the last hour', [interval(9000, 7, 0)]],
+    ['failing: certificate signed by unknown authority', [totals(70, 1), error(200)]],
+    ['failing: certificate signed by unknown authority', [error(200), interval(90, 2, 2)]],
     [
-      'a warning where calls failed',
-      [true],
-      unknown,
-      { ...measures, failedOpen: 2 },
-      'warning',
-      '2 of 10 calls failed',
+      'slow: median latency is 2.5–10 s, and the timeout is 10 s',
+      [interval(90, 2, 0, { 'le2.5': 0, le10: 2, 'le+Inf': 2 })],
     ],
-    [
-      'bad where its certificate has another name',
-      [true],
-      { state: 'known', certificate, source: null, foundBy: '', faults: [{ type: 'name', text: '' }] },
-      null,
-      'bad',
-      'wrong DNS name',
-    ],
-  ] as const)('is %s', (_rule, ready, serving, counts, meaning, label) => {
-    const health = webhookHealth(entryWith(ready), serving as unknown as ServingCertificate, counts, [], 1e12)
-    expect([health.meaning, health.label]).toEqual([meaning, label])
+  ])('is %s', (expected, observations) => {
+    expect(status({ observations })).toBe(expected)
+  })
+
+  it('ignores calls that may precede a change', () => {
+    const change = { changedAt: ago(70), isChangeObserved: true }
+    const observations = [totals(7, 6), error(80), interval(90, 3, 3)]
+    expect(status({ ...change, observations })).toMatch(/^notVerified/)
+    expect(status({ ...change, observations: [...observations, interval(45, 1, 1)] })).toMatch(/^failing/)
+  })
+
+  it('dates the failures in totals by events and managedFields', () => {
+    expect(status({ changedAt: ago(200), observations: [totals(7, 6), error(300)] })).toMatch(/^notVerified/)
+    expect(status({ changedAt: ago(200), observations: [totals(7, 6)] })).toMatch(/^failing/)
+    expect(status({ changedAt: ago(200), observations: [totals(7, 0)] })).toMatch(/^notVerified/)
+  })
+
+  it('attributes errors by address, and no metrics, if webhooks share a name', () => {
+    const twin = { ...entry, path: { ...entry.path, address: 'https://other.acme.svc:443' } }
+    const observations = [interval(90, 3, 3), error(80)]
+    expect(status({ observations }, entry, [entry, twin])).toMatch(/^failing/)
+    expect(status({ observations }, twin, [entry, twin])).toMatch(/^notVerified.*same name/)
+  })
+
+  it('is failing if the configuration cannot work', () => {
+    expect(status({ observations: [interval(90, 3, 0)] }, entryWith([false]))).toBe(
+      'failing: Service has no ready endpoints',
+    )
+    expect(status({}, entry, [], { state: 'known', certificate, faults: [{ type: 'name' }] })).toMatch(
+      /^failing.*wrong DNS name/,
+    )
   })
 })
 
@@ -195,7 +254,11 @@ describe('events of a webhook', () => {
       event({}),
     ]
     expect(
-      eventsOf(entryWith([true]), events).map(each => [each.about.kind, each.reason, each.count]),
+      eventsOf(entryWith([true]), indexEvents(events)).map(each => [
+        each.about.kind,
+        each.reason,
+        each.count,
+      ]),
     ).toEqual([
       ['ReplicaSet', 'FailedCreate', 4],
       ['Pod', 'BackOff', 1],

@@ -1,48 +1,110 @@
-import { spanInWords } from '../certificates.ts'
+import { endpointsOfSlice, slicesOfService } from '../../kinds/index.ts'
+import { itemsOf, type Writer, writersOf } from '../../kube/index.ts'
+import type { CallPath, ServiceSources } from '../call-path.ts'
 import type { WebhookEntry } from '../webhook-inventory.ts'
-import type { CallMeasures, HealthEvent, ServingCertificate, WebhookHealth } from './types.ts'
+import type { Webhook } from '../webhooks.ts'
+import { type EventIndex, eventsOf } from './events.ts'
+import { addCounts } from './metrics.ts'
+import type { CallEvidence, CallTarget, CallVerdict, ServingCertificate, WebhookHealth } from './types.ts'
+import { callVerdict, describeCalls, notVerified, recentMs } from './verdict.ts'
 
-const day = 86_400_000
+export interface HealthSources extends ServiceSources {
+  readonly now: number
+  readonly serving: (entry: WebhookEntry) => ServingCertificate
+  /** Absent if only the configuration is checked. */
+  readonly calls?: { readonly events: EventIndex; of(target: CallTarget): CallEvidence } | undefined
+}
 
-/** How a webhook does, from all that is known: the worst thing names it. */
+const noEvidence: CallEvidence = { observations: [], changedAt: 0, isChangeObserved: false }
+
+/** The only verdict on a webhook. */
 export function webhookHealth(
   entry: WebhookEntry,
-  serving: ServingCertificate,
-  measures: CallMeasures | null,
-  events: readonly HealthEvent[],
-  now: number,
+  all: readonly WebhookEntry[],
+  sources: HealthSources,
 ): WebhookHealth {
-  const verdicts = [
-    entry.endpoint,
-    entry.certificate,
-    ...servingVerdicts(serving, now),
-    ...(measures === null ? [] : [measured(measures)]),
-  ]
-  const worst =
-    verdicts.find(each => each.meaning === 'bad') ??
-    verdicts.find(each => each.meaning === 'warning') ??
-    (verdicts.every(each => each.meaning === 'unknown') ? verdicts[0] : undefined)
-  const { meaning, label } = worst ?? { meaning: 'good' as const, label: entry.endpoint.label }
-  return { id: entry.id, meaning, label, serving, measures, events }
+  const { webhook, path } = entry
+  const { calls, now } = sources
+  const revision = revisionOf([webhook.caBundle, webhook.timeoutSeconds], webhook.writers, path, sources)
+  const evidence = calls?.of({ ...callNames(webhook), ...revision }) ?? noEvidence
+  const serving = sources.serving(entry)
+  const fault = entry.problems.find(each => each.failure)?.failure ?? servingFault(serving, now)
+  const intervals = evidence.observations.filter(({ source }) => source === 'metrics')
+  const totals =
+    intervals.length > 0 ? undefined : evidence.observations.find(each => each.source === 'totals')
+  const recent = intervals.filter(({ at }) => now - at < recentMs)
+  return {
+    id: entry.id,
+    ...(fault === undefined
+      ? attributedVerdict(entry, namesakesOf(entry, all), evidence, now)
+      : { status: 'failing', reason: fault, observedAt: 0 }),
+    serving,
+    counts: totals?.counts ?? recent.reduce((sum, { counts }) => addCounts(sum, counts), {}),
+    isTotal: totals !== undefined,
+    events: calls === undefined ? [] : eventsOf(entry, calls.events),
+  }
 }
 
-type Verdict = Pick<WebhookHealth, 'meaning' | 'label'>
-
-function servingVerdicts(serving: ServingCertificate, now: number): readonly Verdict[] {
-  if (serving.state !== 'known') return []
-  const [fault] = serving.faults
-  if (fault !== undefined)
-    return [{ meaning: 'bad', label: fault.type === 'name' ? 'wrong DNS name' : 'not trusted' }]
-  const { notAfter } = serving.certificate
-  if (notAfter <= now) return [{ meaning: 'bad', label: `certificate expired ${spanInWords(notAfter, now)}` }]
-  return notAfter - now < 7 * day
-    ? [{ meaning: 'warning', label: `certificate expires in ${spanInWords(notAfter, now)}` }]
-    : []
+export function callNames({
+  phase,
+  configuration,
+  name,
+}: Webhook): Pick<CallTarget, 'id' | 'series' | 'name'> {
+  return { id: `${phase}/${configuration}/${name}`, series: `${phase}/${name}`, name }
 }
 
-function measured({ failedOpen, rejectionsByErrorType, calls }: CallMeasures): Verdict {
-  const failed = failedOpen + (rejectionsByErrorType.calling_webhook_error ?? 0)
-  return failed === 0
-    ? { meaning: 'good', label: '' }
-    : { meaning: 'warning', label: `${failed} of ${calls} calls failed` }
+/** Webhooks with the same name that can fail independently. Metrics and errors omit the configuration. */
+function namesakesOf({ webhook, path }: WebhookEntry, all: readonly WebhookEntry[]): readonly WebhookEntry[] {
+  return all.filter(
+    other =>
+      other.webhook.name === webhook.name &&
+      (other.path.address !== path.address || other.webhook.caBundle !== webhook.caBundle),
+  )
+}
+
+function attributedVerdict(
+  { webhook, path }: WebhookEntry,
+  namesakes: readonly WebhookEntry[],
+  evidence: CallEvidence,
+  now: number,
+): CallVerdict {
+  const twin = namesakes.find(other => other.webhook.phase === webhook.phase)
+  const hasOwnAddress = namesakes.every(other => other.path.address !== path.address)
+  const observations = evidence.observations.filter(({ source, error }) => {
+    if (source === 'test' || namesakes.length === 0) return true
+    if (error === undefined) return twin === undefined
+    return hasOwnAddress && /Post "([^"?]*?)\/?[?"]/.exec(error)?.[1] === path.address.replace(/\/$/, '')
+  })
+  const verdict = callVerdict({ ...evidence, observations }, webhook.timeoutSeconds.value, now)
+  const shared = evidence.observations.findLast(({ source }) => source === 'metrics' || source === 'totals')
+  if (twin === undefined || shared === undefined || shared.from < verdict.observedAt) return verdict
+  // Newer shared metrics cannot set a status, but they can put it in doubt.
+  if (verdict.status === (shared.counts.failed ? 'failing' : 'working')) return verdict
+  return notVerified(`${describeCalls(shared)}, but a webhook in ${twin.ref.name} has the same name`)
+}
+
+/** @param settings the fields besides the address that affect whether a call succeeds */
+export function revisionOf(
+  settings: unknown,
+  writers: readonly Writer[],
+  { address, service }: CallPath,
+  sources: ServiceSources,
+): Pick<CallTarget, 'fingerprint' | 'modifiedAt'> {
+  const { namespace = '', name = '' } = service?.ref ?? {}
+  const named = { group: '', kind: 'Service', namespace, name }
+  const slices = service === null ? [] : slicesOfService(named, itemsOf(sources.slices(namespace)))
+  const endpoints = slices.map(slice => [slice.ports, endpointsOfSlice(slice).filter(each => each.isReady)])
+  const parts = [settings, address, service?.servicePort, service?.externalName, endpoints]
+  return {
+    fingerprint: [service?.state, service?.slicesState].includes('loading') ? null : JSON.stringify(parts),
+    modifiedAt: Math.max(0, ...[...writers, ...slices.flatMap(writersOf)].map(({ at }) => at)),
+  }
+}
+
+function servingFault(serving: ServingCertificate, now: number): string | undefined {
+  if (serving.state !== 'known') return undefined
+  const type = serving.faults[0]?.type
+  if (type === 'name') return 'the serving certificate has the wrong DNS name'
+  if (type === 'untrusted') return 'certificate signed by unknown authority'
+  return serving.certificate.notAfter <= now ? 'the serving certificate has expired' : undefined
 }

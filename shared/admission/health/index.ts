@@ -1,9 +1,16 @@
-/**
- * How webhooks and policies do, from what can be read: the API server’s own measures (`AdmissionMetrics`
- * reads their text), the serving certificate against the bundle and the name that is called, and events.
- */
-export { eventsOf } from './events.ts'
-export { webhookHealth } from './health.ts'
-export { AdmissionMetrics } from './metrics.ts'
+/** The status of webhooks, from their configuration, certificates, API server metrics, errors and tests. */
+export { type EventIndex, indexEvents } from './events.ts'
+export { callNames } from './health.ts'
+export { AdmissionMetrics, addCounts, formatLatency, quantile } from './metrics.ts'
 export { servingFaults } from './serving.ts'
-export type { CallMeasures, MeasuresNote, PolicyHealth, ServingCertificate, WebhookHealth } from './types.ts'
+export type {
+  CallEvidence,
+  CallTarget,
+  Counts,
+  MeasuresNote,
+  Observation,
+  PolicyHealth,
+  ServingCertificate,
+  WebhookHealth,
+} from './types.ts'
+export { callError, failedWebhook } from './verdict.ts'

@@ -1,151 +1,73 @@
-import type { WebhookPhase } from '../webhooks.ts'
-import type { CallMeasures, PolicyHealth } from './types.ts'
+import type { Counts, LatencyRange } from './types.ts'
 
-/** What is read of the API server’s `/metrics`, which is one line to a sample. */
-const families = {
-  duration: 'apiserver_admission_webhook_admission_duration_seconds',
-  rejections: 'apiserver_admission_webhook_rejection_count',
-  failedOpen: 'apiserver_admission_webhook_fail_open_count',
-  requests: 'apiserver_admission_webhook_request_total',
-} as const
-const policyFamilies = {
-  validating: 'apiserver_validating_admission_policy_check',
-  mutating: 'apiserver_mutating_admission_policy_check',
-} as const
-const prefix = /^apiserver_(admission_webhook|validating_admission_policy|mutating_admission_policy)_/
+const family =
+  /^apiserver_(admission_webhook|(?:validating|mutating)_admission_policy|crd_conversion_webhook)_/
+const maxSeries = 20_000
 
-interface Histogram {
-  /** Cumulative counts by upper bound in seconds. */
-  readonly buckets: Map<number, number>
-  count: number
-}
-
-interface WebhookCounts {
-  readonly duration: Histogram
-  readonly errors: Map<string, number>
-  rejections: number
-  failedOpen: number
-  requests: number
-}
-
-interface PolicyCounts {
-  readonly duration: Histogram
-  readonly checks: Map<string, number>
-}
-
-/** Most webhooks and policies that are kept. */
-const most = 20_000
-
-/**
- * Reads the text format of metrics line by line, and keeps what it says of admission: nothing else of
- * the tens of megabytes that a server may send. Lines that are none are left out.
- */
+/** One reading of the API server's `/metrics`. Keeps only the admission and conversion series. */
 export class AdmissionMetrics {
-  readonly #webhooks = new Map<string, WebhookCounts>()
-  readonly #policies = new Map<string, PolicyCounts>()
+  /** By `PHASE/WEBHOOK`, `conversion/CRD` or `policy/PHASE/POLICY`. */
+  readonly series = new Map<string, Record<string, number>>()
+  /** Identifies the API server process. Milliseconds since the epoch, or 0 if not reported. */
+  startedAt = 0
 
   addLine(line: string): void {
-    if (!prefix.test(line)) return
-    const sample = readSample(line)
+    if (line.startsWith('process_start_time_seconds '))
+      this.startedAt = Number(line.split(' ')[1]) * 1000 || 0
+    const sample = family.test(line) ? readSample(line) : null
     if (sample === null) return
-    this.#addWebhook(sample)
-    this.#addPolicy(sample)
-  }
-
-  webhook(phase: WebhookPhase, name: string): CallMeasures | null {
-    const counts = this.#webhooks.get(webhookKey(phase === 'mutating' ? 'admit' : 'validating', name))
-    if (counts === undefined) return null
-    return {
-      // Older servers have no total; then the histogram counts the calls.
-      calls: Math.max(counts.requests, counts.duration.count),
-      rejections: counts.rejections,
-      rejectionsByErrorType: recordOf(counts.errors),
-      failedOpen: counts.failedOpen,
-      p50: quantile(counts.duration, 0.5),
-      p99: quantile(counts.duration, 0.99),
-    }
-  }
-
-  policy(flavour: 'validating' | 'mutating', name: string): PolicyHealth['measures'] {
-    const counts = this.#policies.get(`${flavour}/${name}`)
-    if (counts === undefined) return null
-    return {
-      checks: recordOf(counts.checks),
-      p50: quantile(counts.duration, 0.5),
-      p99: quantile(counts.duration, 0.99),
-    }
-  }
-
-  #addWebhook({ name, labels, value }: Sample): void {
-    const webhook = labels.get('name')
-    const type = labels.get('type')
-    if (webhook === undefined || type === undefined) return
-    const key = webhookKey(type, webhook)
-    const known = this.#webhooks.get(key)
-    if (known === undefined && this.#webhooks.size >= most) return
-    const counts = known ?? {
-      duration: { buckets: new Map(), count: 0 },
-      errors: new Map<string, number>(),
-      rejections: 0,
-      failedOpen: 0,
-      requests: 0,
-    }
-    this.#webhooks.set(key, counts)
-    if (name.startsWith(`${families.duration}_`)) addDuration(counts.duration, name, labels, value)
-    else if (name === families.failedOpen) counts.failedOpen += value
-    else if (name === families.requests) counts.requests += value
-    else if (name === families.rejections) {
-      counts.rejections += value
-      const type = labels.get('error_type') ?? 'no_error'
-      counts.errors.set(type, (counts.errors.get(type) ?? 0) + value)
-    }
-  }
-
-  #addPolicy({ name, labels, value }: Sample): void {
-    const policy = labels.get('policy')
-    const flavour = name.startsWith(policyFamilies.validating) ? 'validating' : 'mutating'
-    if (policy === undefined || !name.startsWith(policyFamilies[flavour])) return
-    const key = `${flavour}/${policy}`
-    const known = this.#policies.get(key)
-    if (known === undefined && this.#policies.size >= most) return
-    const counts = known ?? { duration: { buckets: new Map(), count: 0 }, checks: new Map<string, number>() }
-    this.#policies.set(key, counts)
-    if (name === `${policyFamilies[flavour]}_total`) {
-      const action = labels.get('enforcement_action') ?? 'allow'
-      counts.checks.set(action, (counts.checks.get(action) ?? 0) + value)
-    } else addDuration(counts.duration, name, labels, value)
+    const key = seriesOf(sample)
+    if (!this.series.has(key) && this.series.size >= maxSeries) return
+    const counts: Record<string, number> = this.series.get(key) ?? Object.create(null)
+    this.series.set(key, counts)
+    for (const counter of countersOf(sample)) counts[counter] = (counts[counter] ?? 0) + sample.value
   }
 }
 
-function webhookKey(type: string, name: string): string {
-  return `${type}/${name}`
+function seriesOf({ name, labels }: Sample): string {
+  if (labels.has('crd_name')) return `conversion/${labels.get('crd_name')}`
+  if (labels.has('policy')) return `policy/${name.split('_')[1]}/${labels.get('policy')}`
+  return `${labels.get('type') === 'admit' ? 'mutating' : 'validating'}/${labels.get('name')}`
 }
 
-function recordOf(counts: ReadonlyMap<string, number>): Readonly<Record<string, number>> {
-  const record: Record<string, number> = Object.create(null)
-  for (const [key, value] of counts) if (value > 0) record[key] = value
-  return record
+function countersOf({ name, labels }: Sample): readonly string[] {
+  const isError = (labels.get('error_type') ?? 'no_error') !== 'no_error'
+  if (name.endsWith('_bucket')) return [`le${labels.get('le')}`]
+  if (name.endsWith('_seconds_count'))
+    return labels.get('succeeded') === 'false' ? ['calls', 'failed'] : ['calls']
+  if (name.endsWith('_fail_open_count')) return ['failed']
+  if (name.endsWith('_rejection_count')) return [isError ? 'failed' : 'denied']
+  if (!name.endsWith('_check_total')) return []
+  // Mutating policies have no enforcement_action, and also count their successes.
+  const action = labels.get('enforcement_action') ?? 'allow'
+  return [action !== 'allow' ? action : isError ? 'errors' : 'succeeded']
 }
 
-function addDuration(
-  histogram: Histogram,
-  name: string,
-  labels: ReadonlyMap<string, string>,
-  value: number,
-): void {
-  if (name.endsWith('_count')) histogram.count += value
-  if (!name.endsWith('_bucket')) return
-  const bound = labels.get('le') === '+Inf' ? Number.POSITIVE_INFINITY : Number(labels.get('le'))
-  if (!Number.isNaN(bound)) histogram.buckets.set(bound, (histogram.buckets.get(bound) ?? 0) + value)
+export function addCounts(left: Counts, right: Counts, sign: 1 | -1 = 1): Counts {
+  const sum = { ...left }
+  for (const [key, value] of Object.entries(right)) sum[key] = (sum[key] ?? 0) + sign * value
+  return sum
 }
 
-/** Upper bound of the bucket that a share of all fall into; null without any, or beyond the last bound. */
-function quantile({ buckets, count }: Histogram, share: number): number | null {
-  const total = buckets.get(Number.POSITIVE_INFINITY) ?? count
+/** The histogram bucket that contains a quantile, or null without calls. */
+export function quantile(counts: Counts, share: number): LatencyRange | null {
+  const total = counts['le+Inf'] ?? 0
   if (total === 0) return null
-  for (const [bound, below] of [...buckets].sort(([a], [b]) => a - b))
-    if (below >= total * share) return Number.isFinite(bound) ? bound : null
-  return null
+  let min = 0
+  let max: number | null = null
+  for (const [key, count] of Object.entries(counts)) {
+    const bound = Number(key.slice(2))
+    if (Number.isNaN(bound)) continue
+    if (count < total * share) min = Math.max(min, bound)
+    else max = Math.min(max ?? bound, bound)
+  }
+  return { min, max }
+}
+
+export function formatLatency({ min, max }: LatencyRange): string {
+  const [scale, unit] = (max ?? min) < 1 ? [1000, 'ms'] : [1, 's']
+  const [low, high] = [min, max ?? 0].map(seconds => Number((seconds * scale).toPrecision(3)))
+  return `${max === null ? `> ${low}` : min === 0 ? `≤ ${high}` : `${low}–${high}`} ${unit}`
 }
 
 interface Sample {

@@ -28,17 +28,55 @@ export interface ServingFault {
   readonly text: string
 }
 
-/** Observations of one server replica since it started. Times are seconds. */
-export interface CallMeasures {
-  readonly calls: number
-  readonly rejections: number
-  /** By error type of the server: `calling_webhook_error`, `apiserver_internal_error`, `no_error`. */
-  readonly rejectionsByErrorType: Readonly<Record<string, number>>
-  /** Calls that failed and were let through. */
-  readonly failedOpen: number
-  /** Upper bounds of the histogram’s buckets; null: slower than the last one, or no call. */
-  readonly p50: number | null
-  readonly p99: number | null
+/**
+ * Counters of one series. Webhooks have `calls`, `failed` and `denied`. Policies have `deny`, `warn`, `audit`,
+ * `errors` and `succeeded`. Both have cumulative latency buckets, such as `le0.5`.
+ */
+export type Counts = Readonly<Record<string, number>>
+
+/** The bounds of a histogram bucket in seconds. The last bucket has no upper bound. */
+export interface LatencyRange {
+  readonly min: number
+  readonly max: number | null
+}
+
+/** Calls that were made between `from` and `at`, in milliseconds since the epoch. */
+export interface Observation {
+  /** `totals` is a first metrics reading. Its calls have no date, so `from` is 0. */
+  readonly source: 'totals' | 'metrics' | 'error' | 'test'
+  readonly from: number
+  readonly at: number
+  readonly counts: Counts
+  /** The API server's error message. */
+  readonly error?: string
+}
+
+/** An admission or conversion webhook. */
+export interface CallTarget {
+  readonly id: string
+  /** A key of `AdmissionMetrics.series`. */
+  readonly series: string
+  /** The name in `failed calling webhook` errors. */
+  readonly name: string
+  /** Changes with the client configuration and the ready endpoints. Null while they are loading. */
+  readonly fingerprint: string | null
+  /** The last write to the configuration or its EndpointSlices, by the API server's clock. */
+  readonly modifiedAt: number
+}
+
+export interface CallEvidence {
+  readonly observations: readonly Observation[]
+  readonly changedAt: number
+  /** False if `changedAt` comes from managedFields, which do not say what changed. */
+  readonly isChangeObserved: boolean
+}
+
+export interface CallVerdict {
+  readonly status: 'failing' | 'slow' | 'working' | 'notVerified'
+  /** One clause without a final period. */
+  readonly reason: string
+  /** Milliseconds since the epoch, or 0 if the status comes from the configuration. */
+  readonly observedAt: number
 }
 
 /** Something the cluster told of an object lately. */
@@ -52,16 +90,14 @@ export interface HealthEvent {
   readonly at: number
 }
 
-export interface WebhookHealth {
+export interface WebhookHealth extends CallVerdict {
   /** As in `WebhookEntry`. */
   readonly id: string
-  /** In a word: `good`, `warning`, `bad`, `unknown`. */
-  readonly meaning: 'good' | 'warning' | 'bad' | 'unknown'
-  /** What makes it so, in a few words. */
-  readonly label: string
   readonly serving: ServingCertificate
-  /** Null where there are no measures, or none of it. */
-  readonly measures: CallMeasures | null
+  /** The calls of the last 10 minutes. */
+  readonly counts: Counts
+  /** `counts` has the totals since the API server started, because no later call was observed. */
+  readonly isTotal: boolean
   /** The latest first. */
   readonly events: readonly HealthEvent[]
 }
@@ -69,17 +105,12 @@ export interface WebhookHealth {
 export interface PolicyHealth {
   /** As in `PolicyEntry`. */
   readonly id: string
-  /** Checks of one server replica by what was done: `allow`, `deny`, `warn`, `audit`; null where there are no measures. */
-  readonly measures: {
-    readonly checks: Readonly<Record<string, number>>
-    readonly p50: number | null
-    readonly p99: number | null
-  } | null
+  /** Totals since the API server started, or null without metrics for this policy. */
+  readonly counts: Counts | null
 }
 
 /** How the server’s own measures were read. */
 export type MeasuresNote =
   | { readonly state: 'notRead'; readonly why: string }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
-  /** `at`: milliseconds since the epoch. They are of the one replica that answered, since it started. */
-  | { readonly state: 'read'; readonly at: number; readonly note: string }
+  | { readonly state: 'read'; readonly at: number }

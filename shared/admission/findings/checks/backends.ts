@@ -7,8 +7,11 @@ import {
   listOf,
   stringOf,
   stringsOf,
+  writersOf,
 } from '../../../kube/index.ts'
 import { callPathOf } from '../../call-path.ts'
+import { revisionOf } from '../../health/health.ts'
+import { callVerdict } from '../../health/verdict.ts'
 import { type Callee, problemsOfBundle, problemsOfPath, problemsOfVersions } from '../../webhook-problems.ts'
 import { readClient } from '../../webhooks.ts'
 import { pointer } from '../change.ts'
@@ -66,12 +69,20 @@ function conversion(scene: Scene, object: KubeObject): readonly Draft[] {
   }
   // With one version nothing is ever converted.
   if (versions.length < 2) return []
-  return [
+  const found = [
     ...called(scene, callee, stringOf(client.caBundle), crd, object),
     ...problemsOfVersions(callee, 'ConversionReview').flatMap(
       problem => draftOfProblem(problem, [crd]) ?? [],
     ),
   ]
+  const { sources } = scene
+  const id = `conversion/${name}`
+  const revision = revisionOf(client.caBundle, writersOf(object), callPathOf(callee, sources), sources)
+  const calls = sources.calls?.of({ id, series: id, name: id, ...revision })
+  const verdict = calls && callVerdict(calls, 30, sources.now)
+  if (verdict?.status !== 'failing' || found.some(({ severity }) => severity === 'high')) return found
+  const evidence = [`Conversion webhook of ${name}: ${verdict.reason}.`]
+  return [...found, { id: 'webhook-failing', objects: [crd], evidence }]
 }
 
 function aggregated(scene: Scene, object: KubeObject): readonly Draft[] {

@@ -137,7 +137,7 @@ function oldReviews(scene: Scene, entry: WebhookEntry): readonly Draft[] {
 const week = 7 * 86_400_000
 
 function serving(scene: Scene, entry: WebhookEntry): readonly Draft[] {
-  const serving = scene.sources.serving(entry.id)
+  const serving = scene.sources.serving(entry)
   if (serving.state !== 'known') return []
   const { now } = scene.sources
   const { certificate, source, faults, foundBy } = serving

@@ -63,21 +63,22 @@ export const reachTexts = {
   'webhook-failing': {
     severity: 'high',
     title: 'Failed webhook calls are blocking requests',
-    means: 'API server metrics show requests that were rejected because the webhook call failed.',
+    means:
+      'The most recent calls to an admission or conversion webhook failed, so the requests were rejected.',
     why: 'While calls to the webhook fail, the API server rejects valid requests from users and controllers.',
-    fix: 'Check the webhook’s endpoints, certificate and logs. The failure count is cumulative for one API server replica, so check whether the count is still increasing.',
+    fix: 'Check the webhook’s endpoints, certificate and logs.',
   },
   'webhook-failing-open': {
     severity: 'medium',
     title: 'Failed webhook calls are being ignored',
-    means: 'API server metrics show requests that were allowed after the webhook call failed.',
+    means: 'The most recent calls to a webhook with `failurePolicy: Ignore` failed.',
     why: 'Requests were allowed without being validated or mutated by the webhook.',
-    fix: 'Check the webhook’s endpoints, certificate and logs. The failure count is cumulative for one API server replica, so check whether the count is still increasing.',
+    fix: 'Check the webhook’s endpoints, certificate and logs.',
   },
   'webhook-slow': {
     severity: 'low',
     title: 'Webhook is slow',
-    means: 'The webhook’s p99 latency is more than half of its `timeoutSeconds`.',
+    means: 'Recent calls take more than a quarter of `timeoutSeconds`, or more than 2.5 seconds.',
     why: 'Every matching request waits for the webhook, and more load could cause timeouts.',
     fix: 'Give the webhook more CPU or replicas, or reduce its load with narrower rules and match conditions.',
   },

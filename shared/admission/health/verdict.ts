@@ -1,0 +1,70 @@
+import { counted } from '../../words/index.ts'
+import { formatLatency, quantile } from './metrics.ts'
+import type { CallEvidence, CallVerdict, Observation } from './types.ts'
+
+export const recentMs = 600_000
+/** A success expires. A failure stays until a repair. */
+const successExpiryMs = 3_600_000
+/** With fewer calls, p99 is a single outlier, so the median decides. */
+const minCallsForP99 = 20
+
+export function notVerified(reason: string): CallVerdict {
+  return { status: 'notVerified', reason, observedAt: 0 }
+}
+
+/** The status that the newest calls since the webhook's last change show. */
+export function callVerdict(evidence: CallEvidence, timeoutSeconds: number, now: number): CallVerdict {
+  const current = sinceChange(evidence).toSorted((a, b) => a.from - b.from)
+  const newest = current.at(-1)
+  if (newest === undefined)
+    return notVerified(
+      evidence.observations.length > 0 ? 'no calls observed since the last change' : 'no calls observed',
+    )
+  const { source, at: observedAt } = newest
+  const { calls = 0, failed = 0 } = newest.counts
+  if (failed > 0) {
+    const lastSuccess = current.findLastIndex(({ counts }) => !counts.failed)
+    const error = current.slice(lastSuccess + 1).findLast(each => each.error !== undefined)?.error
+    if (failed < calls * (source === 'totals' ? 0.5 : 0.1)) return notVerified(describeCalls(newest))
+    return { status: 'failing', reason: error ? callError(error) : describeCalls(newest), observedAt }
+  }
+  if (now - observedAt > successExpiryMs) return notVerified('no calls observed in the last hour')
+  // The duration of a test includes the rest of the request, so only metrics give a latency.
+  const counts = current.findLast(each => each.source !== 'test')?.counts ?? {}
+  const hasP99 = (counts.calls ?? 0) >= minCallsForP99
+  const latency = counts.failed ? null : quantile(counts, hasP99 ? 0.99 : 0.5)
+  if (latency === null || latency.min < Math.min(timeoutSeconds / 4, 2.5))
+    return { status: 'working', reason: describeCalls(newest), observedAt }
+  const reason = `${hasP99 ? 'p99' : 'median'} latency is ${formatLatency(latency)}, and the timeout is ${timeoutSeconds} s`
+  return { status: 'slow', reason, observedAt }
+}
+
+function sinceChange({ observations, changedAt, isChangeObserved }: CallEvidence): readonly Observation[] {
+  if (isChangeObserved) return observations.filter(({ from }) => from >= changedAt)
+  const hasEarlierError = observations.some(({ source, at }) => source === 'error' && at < changedAt)
+  return observations.filter(({ source, at, counts }) => {
+    if (at < changedAt || source !== 'totals') return at >= changedAt
+    // An error from before the change dates the failures. Undated successes cannot vouch for a new change.
+    return counts.failed ? !hasEarlierError : at - changedAt > recentMs
+  })
+}
+
+export function describeCalls({ source, counts: { calls = 0, failed = 0 } }: Observation): string {
+  if (source === 'test') return 'a test call succeeded'
+  const total = counted(Math.max(calls, failed), source === 'totals' ? 'call' : 'recent call')
+  const outcome = failed > 0 ? `${failed.toLocaleString('en')} of ${total} failed` : `${total} succeeded`
+  return source === 'totals' ? `${outcome} since the API server started` : outcome
+}
+
+/** The name in a `failed calling webhook` error. A denial that quotes such an error does not count. */
+export function failedWebhook(message: string): string | undefined {
+  return /denied (?:the )?request|failed calling webhook "([^"]+)"/.exec(message)?.[1]
+}
+
+/** The cause in a `failed calling webhook` error, without the wrappers that Go adds. */
+export function callError(message: string): string {
+  return message
+    .replace(/^.*?failed calling webhook "[^"]*": (failed to call webhook: )?(Post "[^"]*": )?/s, '')
+    .replace(/^(tls: failed to verify certificate: )?x509: | \(possibly because of .*|\.$/gs, '')
+    .slice(0, 300)
+}
