@@ -209,7 +209,7 @@ describe('the findings of the sample cluster', () => {
     for (const id of ['webhook-deadlock', 'ca-bundle-expired', 'parameter-missing', 'binding-without-policy'])
       expect(ids).toContain(id)
     expect(view.engines.map(({ id }) => id)).toContain('cert-manager')
-    expect(view.webhooks.find(({ id }) => id.includes('image-signatures'))?.meaning).toBe('bad')
+    expect(view.webhooks.find(({ id }) => id.includes('image-signatures'))?.status).toBe('failing')
     expect(view.measures.state).toBe('unreadable')
     expect(await quiet()).toBe(before)
     // What the navigation counts is part of what the view tells.

@@ -28,7 +28,7 @@ export function admissionFailures(view: FindingsView, scene: Scene): FailureRepo
   }
   const { sources, measures, trials, engineGaps = [] } = view
   const needsMetrics =
-    !scene.sources.served.isPartial && view.webhooks.some(({ meaning }) => meaning !== 'bad')
+    !scene.sources.served.isPartial && view.webhooks.some(({ status }) => status === 'notVerified')
   return {
     failures,
     risks,

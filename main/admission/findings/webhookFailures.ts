@@ -21,7 +21,7 @@ export function webhookFailures(
   scene: Scene,
 ): { readonly failures: readonly Failure[]; readonly covered: ReadonlySet<Finding> } {
   const failing = new Map(
-    view.webhooks.filter(({ meaning }) => meaning === 'bad').map(each => [each.id, each]),
+    view.webhooks.filter(({ status }) => status === 'failing').map(each => [each.id, each]),
   )
   const covered = new Set(view.findings.filter(({ id }) => id === 'engine-fails-open'))
   const errors = view.findings.filter(({ id }) => callErrors.test(id))
@@ -42,7 +42,7 @@ export function webhookFailures(
 
 function webhookFailure(
   entry: WebhookEntry,
-  { label: reason }: WebhookHealth,
+  { reason, observedAt }: WebhookHealth,
   findings: readonly Finding[],
   bypassed: readonly LinkedObject[],
   scene: Scene,
@@ -66,7 +66,7 @@ function webhookFailure(
     effect: isBlocking ? 'blocked' : 'bypassed',
     title: isBlocking ? blockedTitle(webhook.rules, reach, namespaces, scene) : `${skipped} bypassed`,
     detail: `Webhook ${webhook.name} is failing: ${reason}.`,
-    evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, at: 0 })),
+    evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, at: observedAt })),
     errorKey: `webhook|${webhook.name}`,
     dependency: serviceDependency(findings),
     affected: isBlocking ? [] : bypassed,

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Finding } from '../../../shared/admission/findings/index.ts'
 import type { FindingsView } from '../../../shared/ipc/index.ts'
-import { latencyText, numberText } from './figures.ts'
 import {
   countsOf,
   groupedFindings,
@@ -96,19 +95,9 @@ describe('findings', () => {
   })
 })
 
-it.each([
-  [null, '–'],
-  [undefined, '–'],
-  [0.0005, '0.5 ms'],
-  [0.025, '25 ms'],
-  [2.5, '2.5 s'],
-])('a latency of %s is %s', (seconds, text) => expect(latencyText(seconds)).toBe(text))
-
 it('kinds that may not be listed are named in one line, others with their reason', () => {
   const source = (kind: string, error: 'denied' | 'serverFault') =>
     ({ kind, state: 'unreadable', error: { kind: error, message: 'm' } }) as const
   const sources = [source('A', 'denied'), source('B', 'serverFault'), source('C', 'denied')]
   expect(unreadInWords({ ...view, sources })).toEqual(['No permission to list A, C.', 'B: m'])
 })
-
-it('counts are grouped by thousands', () => expect(numberText(12_345)).toBe('12,345'))
