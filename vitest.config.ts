@@ -15,6 +15,7 @@ const longestFiles = [
     'compat',
   ],
   // These mostly wait, so they run beside the browser tests.
+  ...live('diagnosis/diagnosis'),
   ...live('life', 'faults', 'writing', 'podOutput', 'realistic', 'podTraffic', 'connect/connect', 'equal'),
   ...live(
     'applyInterop',

@@ -259,7 +259,7 @@ export const faults: readonly Fault[] = [
   }),
   ...group('helm', undefined, {
     'failed-upgrade': {
-      broken: object('', 'Helm release', `${release.namespace}/${release.name}`),
+      broken: object('', 'HelmRelease', `${release.namespace}/${release.name}`),
       steps: [failUpgrade],
     },
   }),

@@ -1,0 +1,208 @@
+/** Collects what each view and command says about objects, and finds the statements that differ. */
+import type { ClusterProblem, ResourceMap } from '../../../shared/ipc/index.ts'
+import { healthOf } from '../../../shared/kinds/index.ts'
+import { type KubeObject, type ObjectRef, parseApiVersion } from '../../../shared/kube/index.ts'
+import { collectionOf } from '../../support/platform/api.ts'
+import { release } from '../../support/platform/index.ts'
+import {
+  apiService,
+  costCenter,
+  databaseCrd,
+  gatekeeperWebhook,
+  ingressWebhook,
+  injectorWebhook,
+  replicaLimit,
+} from '../../support/platform/objects.ts'
+import { mapOptions, viewOf } from '../running.ts'
+import { idOf, type Named } from './expectations.ts'
+import type { Session } from './session.ts'
+
+/** A question such as `health of Pod shop/web`, and the answer. */
+export type Statement = readonly [question: string, answer: unknown]
+export type Sources = Readonly<Record<string, () => Promise<readonly Statement[]>>>
+
+const configurations = [ingressWebhook, injectorWebhook, gatekeeperWebhook]
+const dependencies = [...configurations, apiService, databaseCrd].map(idOf)
+const policies = [replicaLimit, costCenter].map(({ policy }) => policy.metadata.name)
+const releaseId = idOf({ kind: 'HelmRelease', ...release })
+
+const failing = (id: string, isFailing: boolean): Statement => [`is ${id} failing`, isFailing]
+const cause = (object: Named, title = 'none'): Statement => [`cause of ${idOf(object)}`, title]
+
+function health(object: KubeObject | Named, state: string | null | undefined): readonly Statement[] {
+  // A view that shows no state makes no statement.
+  if (!state || state === 'none') return []
+  const id = idOf(object)
+  const stated: Statement = [`health of ${id}`, state]
+  const isVerdict = dependencies.includes(id) && (state === 'healthy' || state === 'degraded')
+  return isVerdict ? [stated, failing(id, state === 'degraded')] : [stated]
+}
+
+function refOf(object: KubeObject): ObjectRef {
+  const resource = {
+    ...parseApiVersion(object.apiVersion),
+    resource: collectionOf(object).split('/').at(-1) ?? '',
+  }
+  return { resource, namespace: object.metadata.namespace ?? '', name: object.metadata.name }
+}
+
+export function problemStatements(problems: readonly ClusterProblem[]): readonly Statement[] {
+  const chains = problems.flatMap(({ chain }) => chain)
+  return [
+    ['problems', problems.map(({ id, title, blocksRequests }) => [id, title, blocksRequests]).sort()],
+    ...[...dependencies, releaseId].map(id => failing(id, chains.map(idOf).includes(id))),
+    ...policies.map(name =>
+      failing(
+        `policy ${name}`,
+        chains.some(each => each.name === name),
+      ),
+    ),
+    ...problems.flatMap(({ responsible, affected, title }) =>
+      [responsible, ...affected].map(each => cause(each, title)),
+    ),
+  ]
+}
+
+const mapStatements = ({ groups }: ResourceMap): readonly Statement[] =>
+  groups
+    .flatMap(({ nodes }) => nodes)
+    .flatMap(node =>
+      node.type === 'object' && node.object
+        ? [...health(node.object, node.health.state), cause(node.object, node.cause?.title)]
+        : [],
+    )
+
+const severeFindings = (findings: readonly { key: string; severity: string }[]): Statement => [
+  'high-severity findings',
+  findings
+    .filter(({ severity }) => severity === 'high')
+    .map(({ key }) => key)
+    .sort(),
+]
+
+export function views({ context, open }: Session, subjects: readonly KubeObject[]): Sources {
+  const problems = (isBackground: boolean) => async () => {
+    using stream = open('graph.problems', { context, isBackground })
+    return problemStatements((await stream.loaded()).problems)
+  }
+  const ofSubject = (subject: KubeObject, ref = refOf(subject)): Sources => ({
+    [`map of ${ref.name}`]: async () => {
+      using map = open('graph.map', {
+        context,
+        scope: { type: 'object', ref, isBrief: true },
+        options: mapOptions,
+      })
+      return mapStatements(await map.loaded())
+    },
+    [`page of ${ref.name}`]: async () => {
+      using page = open('objects.watch', { context, ref })
+      const { object } = await page.loaded()
+      return object ? health(object, healthOf(object).state) : []
+    },
+    [`${subject.kind} list`]: async () => {
+      using list = open('tables.view', viewOf(context, ref.resource))
+      const { rows } = await list.loaded()
+      return rows.flatMap(row => (row.health ? health({ ...row, kind: subject.kind }, row.health.state) : []))
+    },
+  })
+  return {
+    ...Object.assign({}, ...subjects.map(each => ofSubject(each))),
+    Overview: problems(false),
+    badge: problems(true),
+    'cluster map': async () => {
+      using map = open('graph.map', {
+        context,
+        scope: { type: 'namespace', namespace: '' },
+        options: mapOptions,
+      })
+      return mapStatements(await map.loaded())
+    },
+    releases: async () => {
+      using releases = open('helm.releases', { context })
+      return (await releases.loaded()).revisions.map(({ failure }) => failing(releaseId, failure !== null))
+    },
+    ...admissionViews({ context, open }),
+  }
+}
+
+function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): Sources {
+  return {
+    'Webhooks and Findings': async () => {
+      using inventory = open('admission.webhooks', { context })
+      using findings = open('admission.findings', { context, depth: 'whole' })
+      const [{ webhooks }, view] = await Promise.all([inventory.loaded(), findings.loaded()])
+      const failed = webhooks.filter(({ id }) =>
+        view.webhooks.some(each => each.id === id && each.meaning === 'bad'),
+      )
+      return [
+        severeFindings(view.findings),
+        ...configurations.map(each =>
+          failing(
+            idOf(each),
+            failed.some(({ ref }) => ref.name === each.metadata.name),
+          ),
+        ),
+      ]
+    },
+    backends: async () => {
+      using stream = open('admission.backends', { context })
+      return (await stream.loaded()).backends.map(({ type, endpoint, certificate, unavailable }) =>
+        failing(
+          idOf(type === 'APIService' ? apiService : databaseCrd),
+          unavailable !== null || [endpoint, certificate].some(({ meaning }) => meaning === 'bad'),
+        ),
+      )
+    },
+  }
+}
+
+interface Item {
+  readonly object: Named
+  readonly health: string
+  readonly exists?: boolean
+  readonly cause?: { readonly title: string }
+}
+
+/** @param run returns a command's standard output, which is empty for an object that does not exist */
+export function commands(run: (args: string[]) => Promise<string>, subjects: readonly KubeObject[]): Sources {
+  const json = async (command: string) => JSON.parse((await run(`${command} -o json`.split(' '))) || '{}')
+  const ofSubject = ({ kind, metadata: { name, namespace = 'default' } }: KubeObject): Sources => ({
+    [`gatehouse tree ${name}`]: async () => {
+      const nodes: Item[] = (await json(`tree ${kind}/${name} -n ${namespace}`)).nodes ?? []
+      return nodes
+        .filter(({ exists }) => exists)
+        .flatMap(node => [...health(node.object, node.health), cause(node.object, node.cause?.title)])
+    },
+  })
+  return {
+    ...Object.assign({}, ...subjects.map(ofSubject)),
+    'gatehouse health': async () =>
+      (await json('health -A')).items.flatMap((item: Item) => health(item.object, item.health)),
+    'gatehouse findings': async () => [severeFindings((await json('findings')).findings)],
+    'gatehouse problems': async () =>
+      problemStatements(
+        (await json('problems')).problems.map((each: Record<string, unknown>) => ({
+          ...each,
+          responsible: each.cause,
+          affected: each.affects,
+        })),
+      ),
+  }
+}
+
+/** Reads the sources one after another. Throws if two of them answer a question differently. */
+export async function assertAgreement(
+  sources: readonly (readonly [string, Sources[string]])[],
+): Promise<void> {
+  const answers = []
+  for (const [source, read] of sources)
+    for (const [question, answer] of await read())
+      answers.push({ source, question, answer: JSON.stringify(answer) })
+  const conflicts = [...Map.groupBy(answers, ({ question }) => question)].flatMap(([question, given]) => {
+    const sides = [...Map.groupBy(given, ({ answer }) => answer)].map(
+      ([answer, side]) => `${answer} (${[...new Set(side.map(({ source }) => source))].join(', ')})`,
+    )
+    return sides.length > 1 ? `${question}: ${sides.join(' or ')}` : []
+  })
+  if (conflicts.length > 0) throw new Error(['Views disagree.', ...conflicts].join('\n  '))
+}

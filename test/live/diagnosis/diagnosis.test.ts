@@ -1,0 +1,144 @@
+/** Seeded faults on the platform fixture, with the API server as the oracle. See test/cluster/README.md. */
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { seededRandom } from '../../../main/sample/life.ts'
+import type { ClusterProblems } from '../../../shared/ipc/index.ts'
+import { retry } from '../../support/platform/api.ts'
+import { type Fault, inject, type Repair } from '../../support/platform/faults.ts'
+import { type Platform, startPlatform } from '../../support/platform/index.ts'
+import { untilBlocked } from '../../support/platform/oracle.ts'
+import { isSoak } from '../../support/soak.ts'
+import { findTool } from '../../support/tools.ts'
+import { warmCli } from '../../support/warmCli.ts'
+import { figure } from '../figures.ts'
+import { assertAgreement, commands, problemStatements, views } from './agreement.ts'
+import { assertDiagnosis, bystander, formatProblem } from './expectations.ts'
+import { drawRuns, parseRuns, shuffled } from './runs.ts'
+import { controlPolling, openSession, type Session, type Stream } from './session.ts'
+
+const { GATEHOUSE_SEED, GATEHOUSE_RUNS, GATEHOUSE_WAIT_SECONDS } = process.env
+const seed = Number(GATEHOUSE_SEED ?? 1)
+const runs = GATEHOUSE_RUNS ? parseRuns(GATEHOUSE_RUNS) : drawRuns(isSoak ? 300 : 30, seededRandom(seed))
+const timeoutMs = Number(GATEHOUSE_WAIT_SECONDS ?? (isSoak ? 200 : 60)) * 1000
+const goalSeconds = { state: 5, metrics: 70 }
+
+type Run = readonly Fault[]
+const nameOf = (run: Run): string => run.map(({ name }) => name).join('+')
+const needsMetrics = (run: Run): boolean => run.some(fault => fault.needsMetrics)
+/** These wait for the real metrics interval. */
+const realTimeRuns = isSoak ? runs.filter(needsMetrics).slice(0, 5) : []
+/** A new process has only the totals since the API server started, so it cannot see a recent call failure. */
+const newProcessRuns = runs
+  .filter(run => !needsMetrics(run))
+  .filter((_, index) => index % (isSoak ? 1 : 8) === 0)
+
+const runCli = warmCli()
+const times: { readonly id: string; readonly goal: number; readonly seconds: number }[] = []
+let platform: Platform
+let session: Session
+let stream: Stream<ClusterProblems>
+let skipMinute: () => void
+
+/** Waits for the API server, then for the open stream. Records the time between the two. */
+async function untilDiagnosed(run: Run, phase: 'detect' | 'clear'): Promise<void> {
+  const active = phase === 'detect' ? run : []
+  const blocked = active.flatMap(({ blocks }) => blocks ?? [])
+  const source = needsMetrics(run) ? 'metrics' : 'state'
+  await untilBlocked(platform.api, blocked)
+  const start = performance.now()
+  let seconds = 0
+  // A fault in object state gets no help from metrics until it has missed its goal.
+  let trafficAt = start + (source === 'state' ? goalSeconds.state * 1000 : 0)
+  await retry(
+    async () => {
+      if (performance.now() >= trafficAt) {
+        await untilBlocked(platform.api, blocked)
+        if (!realTimeRuns.includes(run)) skipMinute()
+        trafficAt = performance.now() + 1000
+      }
+      const { problems, unreadable } = await stream.loaded()
+      assertDiagnosis(
+        problems,
+        active.map(({ victim, ...fault }) => fault),
+      )
+      // A deletion counts as stuck only after a delay, which is not part of the detection time.
+      seconds ||= (performance.now() - start) / 1000
+      assertDiagnosis(problems, active)
+      if (phase === 'clear') expect(unreadable).toEqual([])
+    },
+    timeoutMs,
+    50,
+  )
+  if (source === 'state' || realTimeRuns.includes(run))
+    times.push({ id: `${phase}.${source}`, goal: goalSeconds[source], seconds })
+  if (seconds > goalSeconds[source])
+    figure(`diagnosis.${phase}.${nameOf(run)}`, seconds.toFixed(1), 's', String(goalSeconds[source]))
+}
+
+async function untilAgreed(run: Run): Promise<void> {
+  const { dir: home, kubeconfig } = platform.cluster
+  const random = seededRandom(seed + runs.indexOf(run))
+  const subjects = run
+    .flatMap(({ broken, victim }) => [broken, victim ?? []].flat())
+    .filter(({ apiVersion }) => apiVersion !== '')
+  const sources = Object.entries(views(session, subjects))
+  await using other = newProcessRuns.includes(run) ? await openSession(platform.cluster) : undefined
+  if (other) {
+    session.wake()
+    const cli = async (args: string[]) =>
+      (await runCli(args, { home, env: { KUBECONFIG: kubeconfig } })).stdout
+    sources.push(...Object.entries(commands(cli, subjects)))
+    for (const [name, read] of Object.entries(views(other, subjects)))
+      sources.push([`${name} opened alone`, read])
+  }
+  const open = ['open stream', async () => problemStatements((await stream.loaded()).problems)] as const
+  const order = [open, ...shuffled(sources, random), open]
+  // Controllers may still be reacting to the fault.
+  await retry(() => assertAgreement(order), timeoutMs, 1000)
+}
+
+describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, () => {
+  beforeAll(async () => {
+    skipMinute = controlPolling()
+    platform = await startPlatform()
+    session = await openSession(platform.cluster)
+    stream = session.open('graph.problems', { context: session.context, isBackground: false })
+  })
+  afterAll(async () => {
+    for (const [id, group] of Map.groupBy(times, each => each.id)) {
+      const sorted = group.toSorted((a, b) => a.seconds - b.seconds)
+      for (const [name, time] of Object.entries({ p50: sorted[sorted.length >> 1], max: sorted.at(-1) }))
+        if (time) figure(`diagnosis.${id}.${name}`, time.seconds.toFixed(1), 's', String(time.goal))
+    }
+    stream?.[Symbol.dispose]()
+    await session?.[Symbol.asyncDispose]()
+    await platform?.stop()
+    vi.restoreAllMocks()
+  })
+
+  it('reports no problems and no gaps while the platform is healthy', async () => {
+    const { problems, unreadable, staleSince } = await stream.loaded()
+    expect(problems.map(formatProblem)).toEqual([])
+    expect({ unreadable, staleSince }).toEqual({ unreadable: [], staleSince: null })
+  })
+
+  describe('with faults', () => {
+    beforeAll(async () => {
+      await platform.api.create(bystander)
+    })
+
+    describe.each(runs.map(run => [nameOf(run), run] as const))('%s', (_, run) => {
+      const repairs: Repair[] = []
+      const repair = async (): Promise<void> => {
+        for (const step of repairs.splice(0)) await step()
+      }
+      beforeAll(async () => {
+        for (const fault of run) await inject(platform, fault, repairs)
+      })
+      afterAll(repair)
+
+      it('is one problem that names the broken object', () => untilDiagnosed(run, 'detect'))
+      it('has the same status everywhere', () => untilAgreed(run))
+      it('clears after the repair', () => repair().then(() => untilDiagnosed(run, 'clear')))
+    })
+  })
+})

@@ -1,0 +1,59 @@
+/** What the problem list must say, once the oracle has confirmed which requests fail. */
+import type { ClusterProblem } from '../../../shared/ipc/index.ts'
+import type { KubeObject } from '../../../shared/kube/index.ts'
+import type { Fault } from '../../support/platform/faults.ts'
+import { deployment } from '../../support/platform/objects.ts'
+
+/** Fails during all runs, so that there is always an older workload failure to outrank. */
+export const bystander: KubeObject = deployment('default/bystander', {
+  image: 'registry.invalid/bystander:1',
+})
+
+export interface Named {
+  readonly kind: string
+  readonly namespace?: string | undefined
+  readonly name: string
+}
+
+export function idOf(object: KubeObject | Named): string {
+  const { namespace = '', name } = 'metadata' in object ? object.metadata : object
+  return `${object.kind} ${namespace}/${name}`
+}
+
+const names = ({ responsible, chain }: ClusterProblem, object: KubeObject): boolean =>
+  [responsible, ...chain].map(idOf).includes(idOf(object))
+
+export const formatProblem = ({ blocksRequests, title, detail, chain, affected }: ClusterProblem): string =>
+  `${blocksRequests ? '[blocks] ' : ''}${title} | ${detail.slice(0, 200)} | ${chain.map(idOf).join(' → ')} | affects ${affected.map(idOf)}`
+
+function* faultErrors(
+  problems: readonly ClusterProblem[],
+  { broken, blocks, isIntended, victim }: Fault,
+): Generator<string> {
+  const [problem, ...duplicates] = problems.filter(each => names(each, broken))
+  const id = idOf(broken)
+  if (problem === undefined) {
+    yield `No problem names ${id}.`
+    return
+  }
+  if (duplicates.length > 0) yield `Several problems name ${id}.`
+  const isBlocking = blocks !== undefined && !isIntended
+  if (problem.blocksRequests !== isBlocking) yield `blocksRequests must be ${isBlocking} for ${id}.`
+  const above = problems.slice(0, problems.indexOf(problem))
+  if (isBlocking && above.some(({ blocksRequests, code }) => !blocksRequests && code !== 'quota'))
+    yield `${id} ranks below a problem that blocks nothing.`
+  if (victim && !problem.affected.map(idOf).includes(idOf(victim)))
+    yield `${id} does not explain ${idOf(victim)}.`
+}
+
+/** Requires one problem for each fault and for the bystander, and no others. */
+export function assertDiagnosis(problems: readonly ClusterProblem[], active: readonly Fault[]): void {
+  const all = [...active, { name: 'bystander', components: [], broken: bystander, steps: [] }]
+  const errors = [
+    ...all.flatMap(fault => [...faultErrors(problems, fault)]),
+    ...problems
+      .filter(each => !all.some(({ broken }) => names(each, broken)))
+      .map(({ title }) => `Unexpected problem: ${title}.`),
+  ]
+  if (errors.length > 0) throw new Error([errors.join(' '), ...problems.map(formatProblem)].join('\n  '))
+}

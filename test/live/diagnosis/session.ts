@@ -1,0 +1,105 @@
+/** An engine in the test process, with one open context. */
+import { mkdtempSync } from 'node:fs'
+import { join } from 'node:path'
+import { vi } from 'vitest'
+import { RequestBudget } from '../../../main/api/budget.ts'
+import { untilReady } from '../../../main/cli/ready.ts'
+import { createEngine, type Engine } from '../../../main/engine.ts'
+import type { Contract, OpenState, ParamsOf, ValueOf } from '../../../shared/ipc/index.ts'
+import type { Cluster } from '../../cluster/harness/index.ts'
+import { retry } from '../../support/platform/api.ts'
+
+export interface Stream<Value> extends Disposable {
+  /** The latest value, as soon as it has finished loading. */
+  loaded(): Promise<Value>
+}
+
+export interface Session extends AsyncDisposable {
+  readonly context: string
+  open<Name extends keyof Engine['handlers']>(
+    name: Name,
+    params: ParamsOf<Contract[Name]>,
+  ): Stream<ValueOf<Contract[Name]>>
+  /** Reconnects, as after a network change. */
+  wake(): void
+}
+
+const loading =
+  /"(complete":false|isLoading":true|loading":[1-9]|label":"[^"]*…"|(\w*[sS]tate|phase)":"(loading|waiting)")/
+
+/** Takes a value only when notified, as the window does, so that a missed notification fails the test. */
+function follow<Value>(name: string, open: (notify: () => void) => OpenState<never, Value>): Stream<Value> {
+  let value: Value | undefined
+  let isPending = false
+  let isClosed = false
+  const notify = (): void => {
+    if (isPending) return
+    isPending = true
+    setImmediate(() => {
+      isPending = false
+      if (!isClosed) value = state.take() ?? value
+    })
+  }
+  const state = open(notify)
+  const read = (): Value => {
+    if (value === undefined || loading.test(JSON.stringify(value)))
+      throw new Error(`${name} is still loading: ${JSON.stringify(value)?.slice(0, 2000)}`)
+    return value
+  }
+  notify()
+  return {
+    loaded: () => retry(read, 60_000, 25),
+    [Symbol.dispose]: () => {
+      isClosed = true
+      state.close()
+    },
+  }
+}
+
+export async function openSession({ dir, kubeconfig }: Cluster): Promise<Session> {
+  const env = { HOME: mkdtempSync(join(dir, 'home-')) }
+  const engine = await createEngine({ host: 'serve', version: '0', env, kubeconfig })
+  const context =
+    engine.kubeconfig.list.get().contexts.find(({ origin }) => origin === 'kubeconfig')?.id ?? ''
+  await untilReady(await engine.contexts.open(context))
+  return {
+    context,
+    open: (name, params) =>
+      follow(name, notify => Reflect.apply(engine.handlers[name], undefined, [params, notify])),
+    wake: () => engine.wake(),
+    [Symbol.asyncDispose]: () => engine.close(),
+  }
+}
+
+/** Returns a function that brings periodic requests, such as the one for `/metrics`, forward by a minute. */
+export function controlPolling(): () => void {
+  const { after } = RequestBudget.prototype
+  const waiting = new Set<() => void>()
+  vi.spyOn(RequestBudget.prototype, 'after').mockImplementation(function (
+    this: RequestBudget,
+    delayMs,
+    requests,
+    run,
+    group,
+  ) {
+    let remainingMs = delayMs
+    const cancel = (): void => {
+      waiting.delete(skip)
+      timer.cancel()
+    }
+    const start = (): void => {
+      cancel()
+      run()
+    }
+    const skip = (): void => {
+      remainingMs -= 60_000
+      if (remainingMs <= 0) start()
+    }
+    const timer = after.call(this, delayMs, requests, start, group)
+    waiting.add(skip)
+    return { cancel }
+  })
+  return () => {
+    for (const skip of [...waiting]) if (waiting.has(skip)) skip()
+  }
+}
