@@ -149,7 +149,7 @@ function problemOf(
     finding: failures[0]?.finding ?? '',
     affected: [...roots.keys()]
       .sort()
-      .slice(0, limit)
+      .filter((id, index) => limit === undefined || index < limit || id.startsWith('/HelmRelease|'))
       .flatMap(id => roots.get(id) ?? []),
     affectedCount: roots.size,
     podCount: pods,

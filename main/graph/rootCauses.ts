@@ -36,6 +36,8 @@ export class RootCauses {
   readonly #context: RuleContext
   readonly #blockers: ReadonlyMap<string | undefined, Failure>
   readonly #paths = new Map<Failure, Path | null>()
+  /** Causes that are faults only because the API server depends on them, by object ID. */
+  readonly #roots = new Map<string, Cause>()
   readonly #byObject = new Map<string, Failure>()
 
   constructor(failures: readonly Failure[], context: RuleContext) {
@@ -52,12 +54,16 @@ export class RootCauses {
       for (const object of [failure.responsible, ...(failure.affected ?? [])])
         this.#byObject.set(idOfObject(object), failure)
     const paths = sorted.flatMap(failure => this.#follow(failure) ?? [])
+    for (const { root } of paths)
+      if (/^(scaledToZero|endpoints)$/.test(root.code)) this.#roots.set(idOfObject(root.responsible), root)
     for (const [id, [first, ...others]] of Map.groupBy(paths, ({ root }) => root.id))
       if (first !== undefined) this.outages.set(id, outageOf(first, others))
   }
 
   get failingFacts(): readonly Fact[] {
-    return [...this.#byObject.keys()].flatMap(id => this.#context.reader.graph.get(id) ?? [])
+    return [...this.#byObject.keys(), ...this.#roots.keys()].flatMap(
+      id => this.#context.reader.graph.get(id) ?? [],
+    )
   }
 
   /** The worst failure of an object. */
@@ -68,7 +74,7 @@ export class RootCauses {
   /** The problem that an object is part of, given the cause that its own symptoms lead to. */
   causeOf(id: string, found: Explanation | null): Cause | null {
     const failure = this.failureOf(id) ?? this.#blockerOf(found)
-    const root = (failure && this.#follow(failure)?.root) ?? found?.cause
+    const root = (failure && this.#follow(failure)?.root) ?? found?.cause ?? this.#roots.get(id)
     return root === undefined ? null : (this.outages.get(root.id)?.cause ?? root)
   }
 
@@ -131,14 +137,16 @@ function serviceCause(service: Fact, context: RuleContext): Explanation | null {
         title: `${name} is scaled to zero`,
         detail: `Scale up ${name}.`,
       })
-    : explanation('endpoints', service, { title: `Service ${service.name} has no ready Pod of ${name}` })
+    : explanation('endpoints', service, { title: `Service ${service.name} has no ready endpoint in ${name}` })
 }
 
 function outageOf({ failure, root, chain }: Path, others: readonly Path[]): Outage {
   const { state, title, effect, remedy = '' } = failure
   const { id, responsible } = root
   const failures = [failure, ...others.map(each => each.failure)]
-  const callers = failures.filter(each => each.errorKey !== undefined).map(each => each.responsible)
+  const callers = failures
+    .filter(each => each.errorKey !== undefined)
+    .flatMap(each => [...(each.effect === 'blocked' ? (each.affected ?? []) : []), each.responsible])
   const objects = new Map([...callers, ...chain, responsible].map(each => [idOfObject(each), each]))
   // The failure's own text already names a missing dependency, or the policy that denied a release.
   const isOwn = root === failure || failure.dependency?.ref === null || failure.code === 'releaseFailed'

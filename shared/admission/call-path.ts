@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '../errors/index.ts'
 import { endpointsOfSlice, isNamed, portsOfService, slicesOfService } from '../kinds/index.ts'
 import type { KubeObject, ObjectRef } from '../kube/index.ts'
-import { fieldsOf, gapOf, identityOf, itemsOf, type Known, stringOf } from '../kube/index.ts'
+import { fieldsOf, gapOf, identityOf, itemsOf, type Known, listAt, stringOf, textAt } from '../kube/index.ts'
 import { callAddress, type ServiceTarget, serviceOf, type Webhook } from './webhooks.ts'
 
 /** State of one station on the way of a call. */
@@ -76,9 +76,14 @@ function servicePathOf(target: ServiceTarget, sources: ServiceSources): ServiceP
   const service = itemsOf(known).find(object => isNamed(object, named)) ?? null
   const knownSlices = sources.slices(target.namespace)
   const slices = slicesOfService(named, itemsOf(knownSlices))
-  const endpoints = slices.flatMap(slice => endpointsOfSlice(slice))
   const port =
     service === null ? undefined : portsOfService(service).find(each => each.port === target.port.value)
+  // If the Pods lack the named targetPort, their slice omits the port.
+  const hasPort = (slice: KubeObject): boolean =>
+    port === undefined ||
+    !Number.isNaN(Number(port.targetPort)) ||
+    listAt(slice, 'ports').some(each => textAt(each, 'name') === port.name)
+  const endpoints = slices.filter(hasPort).flatMap(slice => endpointsOfSlice(slice))
   const spec = fieldsOf(service?.spec)
   return {
     ref: refOf('', 'v1', 'services', target.namespace, target.name),

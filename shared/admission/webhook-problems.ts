@@ -93,7 +93,9 @@ function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string
   if (service.slicesState !== 'exists' || service.ready > 0) return []
   const what =
     service.total === 0
-      ? `Service ${name} has no endpoints.`
+      ? service.pods.length > 0
+        ? `No Pod of Service ${name} has a port named ${service.servicePort?.target}.`
+        : `Service ${name} has no endpoints.`
       : `None of the ${service.total} endpoints of Service ${name} is ready.`
   return [failing(webhook, 'noReadyEndpoint', 'no ready endpoints', 'Service has no ready endpoints', what)]
 }

@@ -1,10 +1,16 @@
 /** Separates the findings that are failures now from risks, and states the effect of each. */
-import type { Finding, FindingObject, FindingsView, Scene } from '../../../shared/admission/findings/index.ts'
+import {
+  type Finding,
+  type FindingObject,
+  type FindingsView,
+  objectOfPolicy,
+  type Scene,
+} from '../../../shared/admission/findings/index.ts'
 import type { BindingEntry } from '../../../shared/admission/index.ts'
 import type { FailureReport } from '../../../shared/ipc/index.ts'
 import type { Failure } from '../../../shared/kinds/index.ts'
 import { itemsOf, textAt } from '../../../shared/kube/index.ts'
-import { blockedTitle, failureOf, isReached, scopeOf, serviceDependency } from './failureParts.ts'
+import { blockedTitle, failureOf, isReached, linked, scopeOf, serviceDependency } from './failureParts.ts'
 import { webhookFailures } from './webhookFailures.ts'
 
 /** With high severity, the API server cannot evaluate the policy. */
@@ -35,8 +41,13 @@ export function admissionFailures(view: FindingsView, scene: Scene): FailureRepo
     complete: view.loading === 0 && trials.done === trials.wanted,
     unreadable: [
       ...sources.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
-      ...(view.loading > 0 ? [] : engineGaps).map(message => ({
-        kind: 'Policy engines',
+      ...(view.loading > 0
+        ? []
+        : view.omitted > 0
+          ? ['There are too many findings to check them all.']
+          : engineGaps
+      ).map(message => ({
+        kind: 'Policies',
         error: { kind: 'gone', message } as const,
       })),
       ...(needsMetrics && measures.state === 'unreadable'
@@ -100,8 +111,9 @@ function policyFailure(
   scene: Scene,
 ): Failure | null {
   const { binding, params, reach } = entry
-  const policy = scene.policyOf(entry)?.policy
-  if (policy === undefined || reach === null || !isReached(reach)) return null
+  const owner = scene.policyOf(entry)
+  if (owner === null || reach === null || !isReached(reach)) return null
+  const { policy } = owner
   const isEnforcing = binding.flavour === 'mutating' || binding.validationActions.includes('Deny')
   const isParameter = id.startsWith('parameter-')
   const isBlocking =
@@ -114,6 +126,7 @@ function policyFailure(
   const rules = binding.match?.rules.length ? binding.match.rules : policy.match.rules
   return {
     ...base,
+    affected: [linked(objectOfPolicy(owner))],
     effect: isBlocking ? 'blocked' : 'bypassed',
     title: isBlocking ? blockedTitle(rules, reach, namespaces, scene) : `Policy ${policy.name} is bypassed`,
     detail: `Policy ${policy.name} cannot be evaluated: ${base.detail}`,

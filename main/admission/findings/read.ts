@@ -7,8 +7,9 @@ import {
   type Scene,
 } from '../../../shared/admission/findings/index.ts'
 import type { CertificateBundle } from '../../../shared/admission/index.ts'
+import { isNotInDump } from '../../../shared/errors/index.ts'
 import { runSteps, type Steps } from '../../../shared/flow/index.ts'
-import { itemsOf, type Known, noteOf, type ResourceInfo } from '../../../shared/kube/index.ts'
+import { itemsOf, type Known, noteOf, type SourceNote } from '../../../shared/kube/index.ts'
 import type { Sources } from '../../live/index.ts'
 import { nameSelector } from '../../watch/index.ts'
 import { engineSnapshot } from '../engines.ts'
@@ -39,11 +40,18 @@ export function* findingSteps(
     : notAskedFor
   const apiServices = isWhole ? sources.readKind('apiregistration.k8s.io', 'APIService') : notAskedFor
   const policies = policySnapshot(sources)
+  const webhooks = webhookSnapshot(sources, setup.decode)
+  const unreadable: SourceNote[] = []
+  const noted = (kind: string, known: Known): Known => {
+    if (known.state === 'unreadable' && !isNotInDump(known.error)) unreadable.push(noteOf(kind, known))
+    return known
+  }
   const input: FindingSources = {
     ...policies,
-    parameters: lookup =>
-      isSecret(lookup.resource) && !around.mayReadSecrets ? secretsNotRead : policies.parameters(lookup),
-    ...webhookSnapshot(sources, setup.decode),
+    ...webhooks,
+    parameters: lookup => noted(lookup.resource.kind, policies.parameters(lookup)),
+    services: namespace => noted('Service', webhooks.services(namespace)),
+    slices: namespace => noted('EndpointSlice', webhooks.slices(namespace)),
     minor: setup.minor,
     definitions,
     schemaOf: name =>
@@ -73,6 +81,7 @@ export function* findingSteps(
         [
           ...scene.webhooks.sources,
           ...scene.policies.sources,
+          ...unreadable,
           ...(isWhole
             ? [noteOf('CustomResourceDefinition', definitions), noteOf('APIService', apiServices)]
             : []),
@@ -93,16 +102,6 @@ export function* findingSteps(
 
 /** What is not looked at is not known, and yields no finding. */
 const notAskedFor: Known = { state: 'loading' }
-
-/** Not even the names of Secrets are read by themselves: that alone alarms whoever watches for it. */
-const secretsNotRead: Known = {
-  state: 'unreadable',
-  error: { kind: 'denied', message: 'Gatehouse reads Secrets only when you ask it to.' },
-}
-
-function isSecret({ group, resource }: ResourceInfo): boolean {
-  return group === '' && resource === 'secrets'
-}
 
 /** The sources, with how many of their answers are still to come. */
 function counted(sources: Sources): { readonly sources: Sources; readonly loading: () => number } {

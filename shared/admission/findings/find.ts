@@ -69,11 +69,12 @@ export function* checkSteps(sources: FindingSources): Steps<Found> {
   const byRank = (list: readonly Draft[]): readonly Draft[] => list.toSorted((a, b) => rankOf(a) - rankOf(b))
   // Engine findings are omitted first, so that they cannot hide a finding that sets the exit code.
   const sorted = [...byRank(drafts), ...byRank(once(engines(scene)))]
-  const unread = engineGaps(scene)
+  // Two API groups can have a kind of the same name. Views use each note as its own key.
+  const unread = [...new Set(engineGaps(scene))]
   return {
     findings: yield* mapSteps(byRank(sorted.slice(0, mostFindings)), finished),
     omitted: Math.max(0, sorted.length - mostFindings),
-    notes: [...notes, ...unknowns(scene), ...notLookedAt(scene), ...unread],
+    notes: [...new Set([...notes, ...unknowns(scene), ...notLookedAt(scene), ...unread])],
     engineGaps: unread,
     scene: whole,
   }
