@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest'
+import { traceRequest } from './traceRequest.ts'
+import { namespaceNamed, requestOf, worldOf } from './world.fixture.ts'
+
+const backend = [
+  {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'convert', namespace: 'ops' },
+    spec: { ports: [{ port: 443 }] },
+  },
+  {
+    apiVersion: 'discovery.k8s.io/v1',
+    kind: 'EndpointSlice',
+    metadata: { name: 'convert-1', namespace: 'ops', labels: { 'kubernetes.io/service-name': 'convert' } },
+    endpoints: [{ addresses: ['10.0.0.1'], conditions: { ready: true } }],
+  },
+]
+const service = { service: { namespace: 'ops', name: 'convert' } }
+
+function createV2(storageVersion: string, clientConfig: object) {
+  const schema = { openAPIV3Schema: { type: 'object' } }
+  const crd = {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'things.example.com' },
+    spec: {
+      group: 'example.com',
+      scope: 'Namespaced',
+      names: { kind: 'Thing', plural: 'things' },
+      versions: ['v1', 'v2'].map(name => ({ name, served: true, storage: name === storageVersion, schema })),
+      conversion: { strategy: 'Webhook', webhook: { clientConfig } },
+    },
+  }
+  const request = requestOf({
+    resource: { group: 'example.com', version: 'v2', resource: 'things' },
+    kind: { group: 'example.com', version: 'v2', kind: 'Thing' },
+    object: { apiVersion: 'example.com/v2', kind: 'Thing', metadata: { name: 'a', namespace: 'shop' } },
+  })
+  const { verdict, steps } = traceRequest(
+    request,
+    worldOf({ objects: [namespaceNamed('shop'), crd, ...backend] }),
+  )
+  return { verdict, steps: steps.filter(({ kind }) => kind === 'ConversionWebhook') }
+}
+
+it.each([
+  ['a ready Service', service],
+  ['a URL', { url: 'https://convert.example.com/' }],
+])('is Unknown if the request needs a conversion webhook with %s', (_name, clientConfig) => {
+  expect(createV2('v1', clientConfig)).toMatchObject({
+    verdict: 'unknown',
+    steps: [{ name: 'things.example.com', outcome: 'called', certainty: 'unknown' }],
+  })
+})
+
+it('allows the same request in the storage version', () => {
+  expect(createV2('v2', service)).toEqual({ verdict: 'allowed', steps: [] })
+})
