@@ -1,5 +1,6 @@
 import { mostUsedNamespaces } from '../../shared/ipc/index.ts'
 import { type ContextId, ownValue } from '../../shared/kube/index.ts'
+import { decodeUrlPart } from '../../shared/words/index.ts'
 import type { ApiRequest } from '../session/index.ts'
 import type { SettingsStore } from '../settings/index.ts'
 
@@ -9,12 +10,7 @@ const ofNamespace = /^\/(?:api\/[^/]+|apis\/[^/]+\/[^/]+)\/namespaces\/([^/]+)\/
 /** The namespace that a read was about; null when it was about none. */
 export function namespaceOf({ method, path }: Pick<ApiRequest, 'method' | 'path'>): string | null {
   const segment = method === 'GET' ? ofNamespace.exec(path)?.[1] : undefined
-  if (segment === undefined) return null
-  try {
-    return decodeURIComponent(segment)
-  } catch {
-    return null
-  }
+  return segment === undefined ? null : decodeUrlPart(segment)
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Unsubscribe } from '../../shared/flow/index.ts'
 import type { LogFrame, LogLevel, LogLine } from '../../shared/ipc/index.ts'
+import { tryParseJson } from '../../shared/kube/index.ts'
 import type { LineSink } from './rotation.ts'
 
 /** Enough for an hour of trouble, at a few hundred kilobytes. */
@@ -48,12 +49,7 @@ const levels: ReadonlyMap<unknown, LogLevel> = new Map([
 
 /** A line of the log as it is shown. A line that is no JSON is a message as a whole. */
 export function logLine(id: number, text: string): LogLine {
-  let parsed: unknown
-  try {
-    parsed = JSON.parse(text)
-  } catch {
-    parsed = null
-  }
+  const parsed = tryParseJson(text)
   if (typeof parsed !== 'object' || parsed === null)
     return { id, time: 0, level: 'info', message: text.trimEnd(), context: '', fields: '' }
   const { level, time, msg, context, ...rest } = parsed as Readonly<Record<string, unknown>>

@@ -1,3 +1,4 @@
+import { decodeUrlPart } from '../../shared/words/index.ts'
 import { isSecretName, looksSecret, secretsOfArguments } from './looksSecret.ts'
 
 /** Fields of a resolved context whose text is a credential, whatever it looks like. */
@@ -68,13 +69,5 @@ function secretsOfAddress(text: string): readonly string[] {
   const parameters = [...url.searchParams].flatMap(([name, value]) =>
     isSecretName(name) || looksSecret(value) ? [value] : [],
   )
-  return [...written, ...written.map(safeDecode), ...parameters]
-}
-
-function safeDecode(text: string): string {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return text
-  }
+  return [...written, ...written.map(part => decodeUrlPart(part) ?? part), ...parameters]
 }

@@ -2,13 +2,10 @@ import type { OperationSummary, RequestTiming } from '../../shared/ipc/index.ts'
 
 /** Sums up what is alike, the slowest first. Requests that were cancelled tell nothing of the server. */
 export function summarize(requests: readonly RequestTiming[]): readonly OperationSummary[] {
-  const alike = new Map<string, RequestTiming[]>()
-  for (const request of requests) {
-    if (request.failure === 'cancelled' && request.headMillis === null) continue
-    const known = alike.get(request.operation)
-    if (known === undefined) alike.set(request.operation, [request])
-    else known.push(request)
-  }
+  const measured = requests.filter(
+    ({ failure, headMillis }) => failure !== 'cancelled' || headMillis !== null,
+  )
+  const alike = Map.groupBy(measured, ({ operation }) => operation)
   return [...alike].map(([operation, group]) => summaryOf(operation, group)).sort((a, b) => b.p95 - a.p95)
 }
 

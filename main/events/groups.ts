@@ -6,6 +6,7 @@ import {
   mostEventGroups,
 } from '../../shared/ipc/index.ts'
 import { type ObjectRef, parseApiVersion } from '../../shared/kube/index.ts'
+import { filterWords } from '../../shared/words/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { familyOf } from './family.ts'
 import type { EventFact } from './record.ts'
@@ -56,10 +57,7 @@ export function shownGroups(
   filter: EventFilter,
   api: ApiClient,
 ): Omit<EventGroups, 'source' | 'events' | 'omitted'> {
-  const words = filter.text
-    .toLowerCase()
-    .split(/\s+/)
-    .filter(word => word !== '')
+  const words = filterWords(filter.text)
   const fits = (values: readonly string[], value: string): boolean =>
     values.length === 0 || values.includes(value)
   const matching = groups.filter(

@@ -1,6 +1,6 @@
 import { isAppError } from '../../shared/errors/index.ts'
 import type { ApiAnswer } from '../../shared/ipc/index.ts'
-import { fieldsOf, parseExact } from '../../shared/kube/index.ts'
+import { fieldsOf, tryParseExact } from '../../shared/kube/index.ts'
 import { hexDump } from '../../shared/words/index.ts'
 import { type ApiResponse, type ClusterSession, dryRunDeletion } from '../session/index.ts'
 import { answersSecrets, type Mask, maskedValue } from './masking.ts'
@@ -58,7 +58,7 @@ export function sentOf(request: BuiltRequest, signal: AbortSignal) {
     ...(body === null ? {} : { body, contentType }),
     // In the one form in which the session knows it for a dry run.
     ...(isDryDelete
-      ? { body: dryRunDeletion(fieldsOf(parsed(String(body)))), contentType: 'application/json' }
+      ? { body: dryRunDeletion(fieldsOf(tryParseExact(String(body)))), contentType: 'application/json' }
       : {}),
     whenThrottled: 'fail',
     purpose: `${operation.method} ${path}${queryText(query)}`.slice(0, 300),
@@ -106,7 +106,7 @@ function shownOf(
   const isBinary = isBinaryForm(contentType) || (bytes.byteLength > 0 && looksBinary(bytes))
   if (!isBinary && /json/.test(contentType) && !isCut) {
     const text = bytes.toString('utf8')
-    const value = parsed(text)
+    const value = tryParseExact(text)
     if (value !== undefined) {
       if (reveal) return { contentType, body: text, form: 'json', isMasked: false }
       const masked = JSON.stringify(maskedValue(value, mask, isSecret))
@@ -118,14 +118,6 @@ function shownOf(
   return isBinary
     ? { contentType, body: hexDump(bytes.subarray(0, mostDumped)), form: 'binary', isMasked: false }
     : { contentType, body: bytes.toString('utf8'), form: 'text', isMasked: false }
-}
-
-function parsed(text: string): unknown {
-  try {
-    return parseExact(text)
-  } catch {
-    return undefined
-  }
 }
 
 function looksBinary(bytes: Buffer): boolean {

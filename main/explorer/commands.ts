@@ -1,3 +1,4 @@
+import { decodeUrlPart } from '../../shared/words/index.ts'
 import { answersSecrets } from './masking.ts'
 import { type BuiltRequest, queryText } from './request.ts'
 
@@ -211,18 +212,13 @@ interface Place {
 
 /** Namespace and name of a path of the API. */
 function placeOf(path: string): Place {
-  const segments = path.split('/').slice(1).map(decoded)
+  const segments = path
+    .split('/')
+    .slice(1)
+    .map(part => decodeUrlPart(part) ?? part)
   const rest = segments.slice(segments[0] === 'api' ? 2 : 3)
   const isInside =
     rest[0] === 'namespaces' && rest.length > 2 && !['finalize', 'status'].includes(rest[2] ?? '')
   const [, name = ''] = isInside ? rest.slice(2) : rest
   return { namespace: isInside ? (rest[1] ?? '') : '', name }
-}
-
-function decoded(segment: string): string {
-  try {
-    return decodeURIComponent(segment)
-  } catch {
-    return segment
-  }
 }

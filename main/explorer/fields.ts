@@ -6,6 +6,7 @@ import type {
   SchemaPlace,
   VersionDifference,
 } from '../../shared/ipc/index.ts'
+import { filterWords } from '../../shared/words/index.ts'
 import { childrenOf, describeNode, isRecursive, nodeAt, rootNode, type SchemaNode } from './schemaNode.ts'
 
 const mostFound = 300
@@ -52,10 +53,7 @@ export function* everyField(set: KindSchema): Generator<SchemaNode> {
 
 /** Fields whose name or documentation has every word; names come before documentation. */
 export function searchFields(set: KindSchema, text: string): readonly SchemaField[] {
-  const words = text
-    .toLowerCase()
-    .split(/\s+/)
-    .filter(word => word !== '')
+  const words = filterWords(text)
   if (words.length === 0) return []
   const byName: SchemaField[] = []
   const byText: SchemaField[] = []

@@ -38,13 +38,6 @@ export class WatchSet {
     this.#onChange = onChange
   }
 
-  /** Why a watch is stale, if any is. */
-  get staleReason(): AppErrorBody | undefined {
-    return [...this.#entries.values()]
-      .map(({ watch }) => watch.phase.get())
-      .find(phase => phase.phase === 'stale')?.reason
-  }
-
   /** Returns the current result, and starts a watch on first use. */
   read(wanted: Wanted): Known {
     const { info, namespace = '', labelSelector = '', fieldSelector = '', form = 'objects' } = wanted

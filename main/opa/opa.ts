@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { LRUCache } from 'lru-cache'
 import type { RegoAnswer, RegoProgram, RegoQuery } from '../../shared/admission/index.ts'
 import { mapAtOnce } from '../../shared/flow/index.ts'
-import { at, fieldsOf, listAt, stringsOf, textAt } from '../../shared/kube/index.ts'
+import { at, fieldsOf, listAt, stringsOf, textAt, tryParseJson } from '../../shared/kube/index.ts'
 import { findOpa, runOpa } from './program.ts'
 
 export interface OpaOptions {
@@ -30,14 +30,6 @@ interface Job {
 }
 
 type Batch = readonly RegoQuery[]
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined // The caller reports unexpected output.
-  }
-}
 
 /** On standard error, the output of a shim or of the Go runtime can surround opa's JSON. */
 function jsonPart(text: string): string {
@@ -128,7 +120,7 @@ export class Opa {
           `Rego needs opa 1.0 or later, and ${program} exited with code ${result.code} (${output}).`,
         )
       }
-      const all = fieldsOf(parseJson(result.stdout))
+      const all = fieldsOf(tryParseJson(result.stdout))
       const builtins = listAt(all, 'builtins').filter(each => !disabledBuiltIns.test(textAt(each, 'name')))
       if (builtins.length === 0) return missing(`${program} is not opa 1.0 or later.`)
       capabilities = JSON.stringify({ ...all, builtins, allow_net: [] })
@@ -172,7 +164,7 @@ export class Opa {
       signal: job.signal,
     })
     if (result.type === 'failed') return batch.map(() => ({ type: 'unavailable', why: result.why }))
-    const output = parseJson(result.stdout) ?? parseJson(jsonPart(result.stderr))
+    const output = tryParseJson(result.stdout) ?? tryParseJson(jsonPart(result.stderr))
     const values = listAt(listAt(listAt(output, 'result')[0], 'expressions')[0], 'value')
     if (values.length === batch.length)
       return values.map(value =>

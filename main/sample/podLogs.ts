@@ -1,6 +1,7 @@
 import { type Clock, pause } from '../../shared/flow/index.ts'
 import { isMapping, type KubeObject } from '../../shared/kube/index.ts'
 import { containerStatusOf, type LogRequest, type PodLogs } from '../simulator/server/index.ts'
+import { seededRandom } from './life.ts'
 import { type Voice, voiceOf } from './voices.ts'
 
 interface Line {
@@ -93,10 +94,5 @@ function textOf({ at, text }: Line, hasTimes: boolean): string {
 function numbers(seed: string): () => number {
   let state = 0x811c9dc5
   for (let at = 0; at < seed.length; at++) state = Math.imul(state ^ seed.charCodeAt(at), 0x01000193)
-  return () => {
-    state = (state + 0x6d2b79f5) | 0
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1)
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61)
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 4_294_967_296
-  }
+  return seededRandom(state)
 }

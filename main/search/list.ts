@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 import { AppError } from '../../shared/errors/index.ts'
-import { at, listAt, type ResourceInfo, textAt, textsAt } from '../../shared/kube/index.ts'
+import { at, listAt, type ResourceInfo, textAt, textsAt, tryParseJson } from '../../shared/kube/index.ts'
 import type { ApiClient } from '../api/index.ts'
 import { listRequest, Slicer } from '../watch/index.ts'
 import { decodeMetadataList, isProtobuf, type MetadataPage, type ObjectEntry } from './protobuf.ts'
@@ -52,12 +52,7 @@ export async function* listMetadata(
 }
 
 function decodeJsonList(body: Buffer): MetadataPage {
-  let list: unknown
-  try {
-    list = JSON.parse(body.toString('utf8'))
-  } catch {
-    throw notAList()
-  }
+  const list = tryParseJson(body.toString('utf8'))
   if (!textAt(list, 'kind').endsWith('List') && !Array.isArray(at(list, 'items'))) throw notAList()
   return {
     entries: listAt(list, 'items').map(item => ({

@@ -1,7 +1,7 @@
 import { createSecureContext } from 'node:tls'
 import type { Dispatcher } from 'undici'
 import { AppError } from '../../shared/errors/index.ts'
-import { textAt } from '../../shared/kube/index.ts'
+import { textAt, tryParseJson } from '../../shared/kube/index.ts'
 import { redactText } from '../diagnostics/index.ts'
 import type { OidcProvider, OidcTokens, ResolvedContext } from '../kubeconfig/index.ts'
 import type { Environment } from './command.ts'
@@ -120,7 +120,7 @@ export class OidcIssuer {
         headersTimeout: timeoutMs,
         bodyTimeout: timeoutMs,
       })
-      return { ...response, value: jsonOrNull(await limitedText(response)) }
+      return { ...response, value: tryParseJson(await limitedText(response)) }
     } catch (error) {
       const destination = {
         context: id,
@@ -134,13 +134,5 @@ export class OidcIssuer {
     } finally {
       void transport.destroy()
     }
-  }
-}
-
-function jsonOrNull(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return null
   }
 }

@@ -1,3 +1,5 @@
+import { decodeUrlPart } from '../../shared/words/index.ts'
+
 /** What an API server takes a path for. Source of the rule: apiserver, pkg/endpoints/request/requestinfo.go. */
 export interface ResourcePlace {
   /** Empty: the core group. */
@@ -25,7 +27,7 @@ export function segmentsOf(path: string): readonly string[] | null {
   if (!path.startsWith('/')) return null
   const segments: string[] = []
   for (const encoded of path.slice(1).split('/')) {
-    const segment = decoded(encoded)
+    const segment = decodeUrlPart(encoded)
     if (segment === null || segment === '' || segment === '.' || segment === '..') return null
     if (encodeURIComponent(segment) !== encoded || unclear.test(segment)) return null
     segments.push(segment)
@@ -51,7 +53,7 @@ export function placeOf(segments: readonly string[]): ResourcePlace | null {
 
 /** Whether a path leads through the server to something else. However it is encoded: the server decodes it. */
 export function isConnection(path: string): boolean {
-  const whole = decoded(path.split(/[?#]/)[0] ?? '')
+  const whole = decodeUrlPart(path.split(/[?#]/)[0] ?? '')
   if (whole === null) return true
   const segments = whole.split('/').filter(segment => segment !== '' && segment !== '.')
   if (segments.includes('..')) return true
@@ -66,12 +68,4 @@ export function isVerb({ resource }: ResourcePlace): boolean {
 
 function firstOf(subresource: string): string {
   return subresource.split('/')[0] ?? ''
-}
-
-function decoded(text: string): string | null {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return null
-  }
 }

@@ -1,5 +1,5 @@
 import { AppError, type AppErrorBody, type AppErrorKind } from '../../shared/errors/index.ts'
-import { at, textAt } from '../../shared/kube/index.ts'
+import { at, textAt, tryParseJson } from '../../shared/kube/index.ts'
 import { parseWarnings } from './warnings.ts'
 
 export interface FailedAnswer {
@@ -75,12 +75,8 @@ function failedChecks(body: string): readonly string[] {
 }
 
 function parseStatus(body: string): unknown {
-  try {
-    const value: unknown = JSON.parse(body)
-    return textAt(value, 'kind') === 'Status' ? value : null
-  } catch {
-    return null
-  }
+  const value = tryParseJson(body)
+  return textAt(value, 'kind') === 'Status' ? value : null
 }
 
 function causesOf(details: unknown): readonly string[] {

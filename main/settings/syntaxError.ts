@@ -1,4 +1,5 @@
 import { errorMessage } from '../../shared/errors/index.ts'
+import { bisect } from '../../shared/flow/index.ts'
 
 /** Adds the line to a JSON.parse message. Node 20 never reports it, and later versions only for some errors. */
 export function describeSyntaxError(text: string, message: string): string {
@@ -10,13 +11,7 @@ export function describeSyntaxError(text: string, message: string): string {
 
 /** Finds the shortest prefix with an unexpected token. Without one, this is the last character. */
 function unexpectedTokenOffset(text: string): number {
-  let [low, high] = [0, text.trimEnd().length - 1]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (hasUnexpectedToken(text.slice(0, middle + 1))) high = middle
-    else low = middle + 1
-  }
-  return low
+  return bisect(text.trimEnd().length - 1, index => hasUnexpectedToken(text.slice(0, index + 1)))
 }
 
 function hasUnexpectedToken(text: string): boolean {

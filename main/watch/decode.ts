@@ -2,6 +2,7 @@ import type { Buffer } from 'node:buffer'
 import type { AppErrorBody } from '../../shared/errors/index.ts'
 import {
   apiVersionOf,
+  isMapping,
   type KubeObject,
   type ObjectMeta,
   parseExact,
@@ -63,7 +64,7 @@ export class Decoder {
   /** The events of one line, in order. */
   *events(line: Buffer): Generator<WatchEvent> {
     const event = this.#parse(line)
-    if (!isFields(event) || typeof event.type !== 'string' || !isFields(event.object)) {
+    if (!isMapping(event) || typeof event.type !== 'string' || !isMapping(event.object)) {
       yield { type: 'malformed', why: `a line of ${line.length} bytes is not a watch event` }
       return
     }
@@ -90,12 +91,12 @@ export class Decoder {
 
   /** @returns null when the answer is no list. */
   page(answer: unknown): ListPage | null {
-    if (!isFields(answer)) return null
+    if (!isMapping(answer)) return null
     const hasRows = isTable(answer)
     const entries = hasRows ? answer.rows : answer.items
     // An empty list is `null` in the JSON of some servers.
     if (!Array.isArray(entries) && entries !== null && !(hasRows && entries === undefined)) return null
-    const metadata = isFields(answer.metadata) ? answer.metadata : {}
+    const metadata = isMapping(answer.metadata) ? answer.metadata : {}
     const columns = hasRows ? this.#columnsOf(answer) : this.#printedColumns()
     const items: Received[] = []
     for (const entry of entries ?? []) {
@@ -147,12 +148,12 @@ export class Decoder {
 
   /** Some aggregated API servers and proxies ignore `includeObject`. */
   #rowOf(row: unknown): Received | null {
-    if (!isFields(row)) return null
+    if (!isMapping(row)) return null
     const { object, conditions } = row
     const cells: readonly unknown[] = Array.isArray(row.cells) ? row.cells : []
     const namespace = this.#bareNamespace
     let item: Received | null = null
-    if (isFields(object) && isFields(object.metadata))
+    if (isMapping(object) && isMapping(object.metadata))
       item = itemOf(object.metadata, cells, this.#keepsRowObjects ? (object as KubeObject) : null)
     else if (namespace !== null) item = itemOf({ namespace, name: cells[this.#nameColumn] }, cells, null)
     return item && Array.isArray(conditions) ? { ...item, finalPhase: stringOf(conditions[0]?.reason) } : item
@@ -165,7 +166,7 @@ export class Decoder {
   }
 
   #objectItem(value: unknown): Received | null {
-    if (!isFields(value) || !isFields(value.metadata)) return null
+    if (!isMapping(value) || !isMapping(value.metadata)) return null
     const item = itemOf(value.metadata, [], null)
     if (item === null) return null
     const object = {
@@ -191,7 +192,7 @@ export class Decoder {
   #metadataOf(metadata: Fields): ObjectMeta {
     if (this.#form === 'objects') return metadata as unknown as ObjectMeta
     const { managedFields: _, ...kept } = metadata
-    if (!isFields(kept.annotations)) return kept as unknown as ObjectMeta
+    if (!isMapping(kept.annotations)) return kept as unknown as ObjectMeta
     const { 'kubectl.kubernetes.io/last-applied-configuration': __, ...annotations } = kept.annotations
     return { ...kept, annotations } as unknown as ObjectMeta
   }
@@ -211,9 +212,9 @@ function changeOf(type: 'put' | 'remove', item: Received | null): WatchEvent {
 /** A bookmark of a Table watch is a Table whose row carries the version. */
 function bookmarkOf(object: Fields): WatchEvent {
   const row: unknown = isTable(object) && Array.isArray(object.rows) ? object.rows[0] : undefined
-  const carrier = isFields(row) && isFields(row.object) ? row.object : object
-  const metadata = isFields(carrier.metadata) ? carrier.metadata : {}
-  const annotations = isFields(metadata.annotations) ? metadata.annotations : {}
+  const carrier = isMapping(row) && isMapping(row.object) ? row.object : object
+  const metadata = isMapping(carrier.metadata) ? carrier.metadata : {}
+  const annotations = isMapping(metadata.annotations) ? metadata.annotations : {}
   return {
     type: 'bookmark',
     version: stringOf(metadata.resourceVersion),
@@ -237,7 +238,7 @@ function itemOf(metadata: Fields, cells: readonly unknown[], object: KubeObject 
 
 function columnsOf(definitions: unknown): readonly ReceivedColumn[] | null {
   if (!Array.isArray(definitions) || definitions.length === 0) return null
-  return definitions.filter(isFields).map(({ name, type, description, priority }) => ({
+  return definitions.filter(isMapping).map(({ name, type, description, priority }) => ({
     name: stringOf(name),
     type: stringOf(type),
     description: stringOf(description),
@@ -248,8 +249,4 @@ function columnsOf(definitions: unknown): readonly ReceivedColumn[] | null {
 function timeOf(text: unknown): number {
   const time = typeof text === 'string' ? Date.parse(text) : Number.NaN
   return Number.isNaN(time) ? 0 : time
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

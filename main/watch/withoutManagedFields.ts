@@ -1,4 +1,5 @@
 import { Buffer } from 'node:buffer'
+import { tryParseJson } from '../../shared/kube/index.ts'
 
 const key = Buffer.from(',"managedFields":[')
 /** Ends of managedFields, metadata, object, row, rows, Table and event, in this order. */
@@ -21,7 +22,7 @@ const endOfOtherArray = Buffer.from('],"')
 export function withoutManagedFields(line: Buffer): unknown {
   const from = line.indexOf(key)
   if (from >= 0 && endsWith(line, end) && line.indexOf(endOfOtherArray, from) < 0) {
-    const parsed = tryParse(
+    const parsed = tryParseJson(
       line.toString('utf8', 0, from) + line.toString('utf8', line.length - end.length + 1),
     )
     if (hasName(parsed)) return parsed
@@ -33,14 +34,6 @@ function endsWith(line: Buffer, suffix: Buffer): boolean {
   return (
     line.length >= suffix.length && line.compare(suffix, 0, suffix.length, line.length - suffix.length) === 0
   )
-}
-
-function tryParse(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return null
-  }
 }
 
 function hasName(event: unknown): boolean {

@@ -4,13 +4,6 @@ import type { ContextId } from '../../shared/kube/index.ts'
 import { filteredRows, type LocalRow, LocalTable } from '../table/index.ts'
 import { SplitPane } from '../ui/index.ts'
 
-export const column = (name: string, type: Column['type'] = 'string'): Column => ({
-  name,
-  description: '',
-  type,
-  priority: 0,
-})
-
 export interface RowsAndDetailProps {
   readonly label: string
   readonly context: ContextId

@@ -1,4 +1,5 @@
 import type { Snapshot, SnapshotProblem } from '../../shared/ipc/index.ts'
+import { filterWords } from '../../shared/words/index.ts'
 
 const one = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 })
 const whole = new Intl.NumberFormat()
@@ -41,7 +42,7 @@ export function matchingProblems(
   problems: readonly SnapshotProblem[],
   filter: string,
 ): readonly SnapshotProblem[] {
-  const words = filter.toLowerCase().split(/\s+/).filter(Boolean)
+  const words = filterWords(filter)
   return problems.filter(problem => {
     const text = `${placeOf(problem)} ${problem.message}`.toLowerCase()
     return words.every(word => text.includes(word))

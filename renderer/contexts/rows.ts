@@ -1,4 +1,5 @@
 import type { ContextEntry, Row, SessionState } from '../../shared/ipc/index.ts'
+import { filterWords } from '../../shared/words/index.ts'
 import type { ShownColumn, Sort, TableSnapshot } from '../table/index.ts'
 import type { Meaning } from '../ui/index.ts'
 
@@ -112,7 +113,7 @@ export function contextRows(
   filter: string,
   sort: Sort,
 ): TableSnapshot {
-  const words = filter.toLowerCase().split(/\s+/).filter(Boolean)
+  const words = filterWords(filter)
   const sessionOf = new Map(sessions.map(session => [session.context, session]))
   const rows = entries.flatMap(entry => {
     const row = rowOf(entry, sessionOf.get(entry.id))

@@ -1,4 +1,5 @@
 import type { LogFrame, LogLevel, LogLine } from '../../shared/ipc/index.ts'
+import { filterWords } from '../../shared/words/index.ts'
 
 /** What is known of the log here. */
 export interface KnownLog {
@@ -30,10 +31,7 @@ const order: readonly LogLevel[] = ['debug', 'info', 'warn', 'error']
 
 /** Lines that fit: every word of the text occurs in the line. */
 export function fitting(lines: readonly LogLine[], filter: LogFilter): readonly LogLine[] {
-  const words = filter.text
-    .toLowerCase()
-    .split(/\s+/)
-    .filter(word => word !== '')
+  const words = filterWords(filter.text)
   const least = order.indexOf(filter.level)
   return lines.filter(line => {
     if (order.indexOf(line.level) < least) return false

@@ -1,18 +1,18 @@
 import { printYaml } from '../../shared/diff/index.ts'
-import { isMapping, parseExact } from '../../shared/kube/index.ts'
+import { isMapping, tryParseExact } from '../../shared/kube/index.ts'
 
 /** Characters of a body that are drawn; what is longer is copied, not read. */
 export const mostDrawn = 400_000
 
 /** JSON as YAML; null where it is none. */
 export function yamlOf(text: string): string | null {
-  const value = parsed(text)
+  const value = tryParseExact(text)
   return value === undefined ? null : printYaml(value)
 }
 
 /** JSON indented; as it came where it is none. */
 export function jsonOf(text: string): string {
-  const value = parsed(text)
+  const value = tryParseExact(text)
   return value === undefined ? text : JSON.stringify(value, null, 2)
 }
 
@@ -23,7 +23,7 @@ export interface AnswerTable {
 
 /** Rows of a Table of the server; null for everything else. */
 export function tableOf(text: string): AnswerTable | null {
-  const value = parsed(text)
+  const value = tryParseExact(text)
   if (!isMapping(value) || value.kind !== 'Table' || !Array.isArray(value.columnDefinitions)) return null
   const columns = value.columnDefinitions.map(column => (isMapping(column) ? String(column.name) : ''))
   const rows = (Array.isArray(value.rows) ? value.rows : []).map(row =>
@@ -38,14 +38,6 @@ function cellText(value: unknown): string {
     : typeof value === 'string'
       ? value
       : JSON.stringify(value)
-}
-
-function parsed(text: string): unknown {
-  try {
-    return parseExact(text)
-  } catch {
-    return undefined
-  }
 }
 
 /** Text that can be drawn, and whether it is all of it. */

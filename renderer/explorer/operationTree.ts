@@ -1,4 +1,5 @@
 import type { ApiOperationSummary } from '../../shared/ipc/index.ts'
+import { filterWords } from '../../shared/words/index.ts'
 
 /** Rows drawn for a search; typing narrows them. */
 export const mostFound = 300
@@ -115,10 +116,7 @@ export function matchingOperations(
   operations: readonly ApiOperationSummary[],
   filter: string,
 ): readonly ApiOperationSummary[] {
-  const words = filter
-    .toLowerCase()
-    .split(/\s+/)
-    .filter(word => word !== '')
+  const words = filterWords(filter)
   return operations.filter(({ id, kind, action, group, version }) => {
     const text = `${id} ${kind} ${action} ${group}/${version}`.toLowerCase()
     return words.every(word => text.includes(word))

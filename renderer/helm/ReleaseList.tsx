@@ -1,21 +1,14 @@
 import { type ReactNode, useMemo, useState } from 'react'
-import type { Column, HelmRevision, HelmRevisions } from '../../shared/ipc/index.ts'
+import type { HelmRevision, HelmRevisions } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { useStream } from '../live/index.ts'
 import { Pending } from '../parts/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
-import { filteredRows, focusRows, type LocalRow, LocalTable } from '../table/index.ts'
+import { column, filteredRows, focusRows, type LocalRow, LocalTable } from '../table/index.ts'
 import { Banner, Button, EmptyState, FilterField } from '../ui/index.ts'
 import styles from './Helm.module.css'
 import { gapText, StaleBanner, statusText } from './parts.tsx'
-
-const column = (name: string, type: Column['type'] = 'string'): Column => ({
-  name,
-  type,
-  description: '',
-  priority: 0,
-})
 
 const columns = [
   column('Namespace'),

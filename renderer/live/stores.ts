@@ -19,16 +19,12 @@ import type {
 } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { type EngineConnection, engine } from '../bridge/index.ts'
+import type { StreamState } from './stream.ts'
 
-/** A stream that lasts as long as the page, as a store. */
-interface Lasting<Value> {
-  readonly value: Value | null
-  readonly error: AppErrorBody | null
-}
-type Store<Value> = UseBoundStore<StoreApi<Lasting<Value>>>
+type Store<Value> = UseBoundStore<StoreApi<StreamState<Value>>>
 
 function lasting<S extends StreamName>(): Store<ValueOf<Contract[S]>> {
-  return create<Lasting<ValueOf<Contract[S]>>>()(() => ({ value: null, error: null }))
+  return create<StreamState<ValueOf<Contract[S]>>>()(() => ({ value: null, error: null }))
 }
 
 const contextList: Store<ContextList> = lasting<'contexts.list'>()

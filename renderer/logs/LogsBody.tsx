@@ -54,7 +54,6 @@ export function LogsBody({ context, place, isActive, change, elsewhere }: LogsBo
     place,
     hidden,
     setHidden,
-    elsewhere,
     setIsSaving,
     isDetailed,
     setIsDetailed,

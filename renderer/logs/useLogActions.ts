@@ -22,7 +22,6 @@ export interface LogActions {
   clear(): void
   copySelected(): void
   save(): void
-  openElsewhere(): void
   openDetail(): void
   closeDetail(): void
   hideSource(id: number): void
@@ -44,7 +43,6 @@ export interface ActionParts {
   readonly place: LogPlace
   readonly hidden: readonly number[]
   readonly setHidden: (hidden: readonly number[]) => void
-  readonly elsewhere: { readonly open: () => void }
   readonly setIsSaving: (isSaving: boolean) => void
   readonly isDetailed: boolean
   readonly setIsDetailed: (isDetailed: boolean) => void
@@ -86,7 +84,6 @@ function actionsOn(parts: () => ActionParts): LogActions {
     clear: () => parts().grid.current?.clear(),
     copySelected: () => void copySelected(parts()),
     save: () => parts().setIsSaving(true),
-    openElsewhere: () => parts().elsewhere.open(),
     openDetail: () => parts().setIsDetailed(true),
     closeDetail: () => {
       parts().setIsDetailed(false)

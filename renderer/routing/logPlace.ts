@@ -1,5 +1,6 @@
 import type { LogFilter, LogLevelName, LogOptions, LogSearch, LogTarget } from '../../shared/ipc/index.ts'
 import { parseResource } from '../../shared/kube/index.ts'
+import { decodeUrlPart } from '../../shared/words/index.ts'
 
 /** A filter as an address carries it: what is left out by source holds for one reading alone. */
 export type LogPlaceFilter = Omit<LogFilter, 'hidden'>
@@ -155,21 +156,13 @@ const fieldWays = ['is', 'differs', 'contains', 'exists'] as const
 function fieldOf(text: string): LogPlaceFilter['fields'][number] | null {
   const [way, key = '', value = '', ...more] = text.split(':')
   const how = fieldWays.find(one => one === way)
-  const parts = [decodePart(key), decodePart(value)]
+  const parts = [decodeUrlPart(key), decodeUrlPart(value)]
   if (how === undefined || more.length > 0 || parts[0] == null || parts[1] == null) return null
   return { key: parts[0], how, value: parts[1] }
 }
 
 function encodePart(text: string): string {
   return encodeURIComponent(text.toWellFormed())
-}
-
-function decodePart(text: string): string | null {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return null
-  }
 }
 
 const levels: Readonly<Record<LogLevelName | 'none', true>> = {

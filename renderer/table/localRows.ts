@@ -1,4 +1,5 @@
 import type { Cell, Column } from '../../shared/ipc/index.ts'
+import { filterWords } from '../../shared/words/index.ts'
 import type { CellFigure } from './figures.ts'
 import type { Sort } from './TableHead.tsx'
 
@@ -47,13 +48,17 @@ function compared(a: Cell, b: Cell, sign: number): number {
 
 /** Rows of which some text holds all words of a filter. */
 export function filteredRows(rows: readonly LocalRow[], filter: string): readonly LocalRow[] {
-  const wanted = filter
-    .toLowerCase()
-    .split(/\s+/)
-    .filter(word => word !== '')
+  const wanted = filterWords(filter)
   if (wanted.length === 0) return rows
   return rows.filter(({ namespace, name, cells }) => {
     const text = [namespace, name, ...cells.filter(cell => typeof cell === 'string')].join('\n').toLowerCase()
     return wanted.every(word => text.includes(word))
   })
 }
+
+export const column = (name: string, type: Column['type'] = 'string', description = ''): Column => ({
+  name,
+  description,
+  type,
+  priority: 0,
+})

@@ -1,20 +1,6 @@
-import type {
-  Column,
-  Figures,
-  NamespaceUsage,
-  NodeUsage,
-  PodUsage,
-  QuotaLine,
-} from '../../shared/ipc/index.ts'
+import type { Figures, NamespaceUsage, NodeUsage, PodUsage, QuotaLine } from '../../shared/ipc/index.ts'
 import { amountText, type BoundWord, drawnFigure, shareText, type Unit } from '../charts/index.ts'
-import type { CellFigure, LocalRow } from '../table/index.ts'
-
-const column = (name: string, type: Column['type'] = 'string', description = ''): Column => ({
-  name,
-  description,
-  type,
-  priority: 0,
-})
+import { type CellFigure, column, type LocalRow } from '../table/index.ts'
 
 export const nodeColumns = [
   column('Name'),

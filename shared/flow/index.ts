@@ -4,6 +4,7 @@
  */
 export { mapAtOnce } from './atOnce.ts'
 export { type Backoff, backoffDelays } from './backoff.ts'
+export { bisect } from './bisect.ts'
 export { type Clock, systemClock, type Timer } from './clock.ts'
 export { Observable, type ReadonlyObservable, type Unsubscribe } from './observable.ts'
 export { once } from './once.ts'

@@ -1,5 +1,5 @@
 import { isMapping } from './access.ts'
-import { parseExact } from './json.ts'
+import { tryParseExact } from './json.ts'
 import type { KubeObject, ManagedFieldsEntry } from './object.ts'
 import { type FieldPath, isScalar, type PathElement, type Scalar } from './path.ts'
 
@@ -89,19 +89,11 @@ function parseElement(text: string): PathElement | null {
   if (text.startsWith('f:')) return body
   if (text.startsWith('i:')) return /^\d+$/.test(body) ? Number(body) : null
   if (!text.startsWith('k:') && !text.startsWith('v:')) return null
-  const parsed = parseJson(body)
+  const parsed = tryParseExact(body)
   if (text.startsWith('v:')) return isScalar(parsed) ? { value: parsed } : null
   if (!isMapping(parsed)) return null
   const key = Object.entries(parsed).filter((pair): pair is [string, Scalar] => isScalar(pair[1]))
   return { key: key.sort(([a], [b]) => (a < b ? -1 : 1)) }
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return parseExact(text)
-  } catch {
-    return undefined
-  }
 }
 
 function collectPaths(set: unknown, path: FieldPath, paths: FieldPath[]): void {

@@ -30,3 +30,14 @@ function exact(_key: string, value: unknown, { source = '' } = {}): unknown {
   const whole = BigInt(source)
   return whole >= -(2n ** 63n) && whole < 2n ** 64n ? whole : value
 }
+
+/** Returns undefined for invalid JSON. */
+export function tryParseJson(text: string, parse: (text: string) => unknown = JSON.parse): unknown {
+  try {
+    return parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+export const tryParseExact = (text: string): unknown => tryParseJson(text, parseExact)

@@ -9,7 +9,6 @@ export interface PathRange {
   readonly to: number
   /** Of the value; empty where nothing is written. */
   readonly valueFrom: number
-  readonly valueTo: number
   /** Of `from`, from 1. */
   readonly line: number
   readonly column: number
@@ -31,7 +30,6 @@ export function rangeOf(text: string, document: number, path: ManifestPath): Pat
     from: place.from,
     to: place.to,
     valueFrom: node?.from ?? place.to,
-    valueTo: node?.to ?? place.to,
     ...lines.at(place.from),
   }
 }

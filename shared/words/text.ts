@@ -28,3 +28,17 @@ export function hexDump(bytes: Uint8Array): string {
   }
   return lines.join('\n')
 }
+
+/** Decodes percent-encoding. Returns null for invalid input. */
+export function decodeUrlPart(text: string): string | null {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return null
+  }
+}
+
+/** The lowercase words of a text filter. */
+export function filterWords(text: string): readonly string[] {
+  return text.toLowerCase().split(/\s+/).filter(Boolean)
+}

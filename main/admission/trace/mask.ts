@@ -1,5 +1,5 @@
 import type { Trace } from '../../../shared/admission/index.ts'
-import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { isMapping, type KubeObject, tryParseJson } from '../../../shared/kube/index.ts'
 import { ValueParts } from './valueParts.ts'
 
 /** Masking shorter values would hide ordinary words. */
@@ -107,11 +107,7 @@ function appliedTo({ metadata }: Readonly<Record<string, unknown>>): unknown {
   const annotations = isMapping(metadata) ? metadata.annotations : undefined
   const text = isMapping(annotations) ? annotations[lastApplied] : undefined
   if (typeof text !== 'string') return null
-  try {
-    return JSON.parse(text)
-  } catch {
-    return null
-  }
+  return tryParseJson(text) ?? null
 }
 
 function collectValues(object: unknown, into: Set<string>): void {

@@ -1,4 +1,5 @@
 /** Merges, filters, sorts, groups and counts results. Pure. */
+
 import {
   type AuditFinding,
   isViolation,
@@ -17,6 +18,7 @@ import type {
   ViolationScope,
 } from '../../../shared/ipc/index.ts'
 import { compareNames, parseApiVersion } from '../../../shared/kube/index.ts'
+import { filterWords } from '../../../shared/words/index.ts'
 
 export interface Results {
   readonly rows: readonly Violation[]
@@ -132,7 +134,7 @@ export function filterRows(
   rows: readonly Violation[],
   { text = '', effect, change, groupBy, group }: ViolationQuery,
 ): readonly Violation[] {
-  const words = text.toLowerCase().split(/\s+/).filter(Boolean)
+  const words = filterWords(text)
   return rows.filter(row => {
     if ((effect ?? row.effect) !== row.effect || (change ?? row.change) !== row.change) return false
     if (groupBy !== undefined && group !== undefined && groupOf(row, groupBy).key !== group) return false

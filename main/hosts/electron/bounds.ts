@@ -1,3 +1,5 @@
+import { tryParseJson } from '../../../shared/kube/index.ts'
+
 /** A rectangle in the device-independent pixels of the whole desktop. */
 export interface Rectangle {
   readonly x: number
@@ -76,15 +78,11 @@ function isInReach(bounds: Rectangle, area: Rectangle): boolean {
 
 /** The state that the text of a file holds; null when it holds none. */
 export function parseWindowState(text: string): WindowState | null {
-  try {
-    const value: unknown = JSON.parse(text)
-    if (typeof value !== 'object' || value === null || !('bounds' in value)) return null
-    const bounds = parseRectangle(value.bounds)
-    if (bounds === null) return null
-    return { bounds, isMaximised: 'isMaximised' in value && value.isMaximised === true }
-  } catch {
-    return null
-  }
+  const value = tryParseJson(text)
+  if (typeof value !== 'object' || value === null || !('bounds' in value)) return null
+  const bounds = parseRectangle(value.bounds)
+  if (bounds === null) return null
+  return { bounds, isMaximised: 'isMaximised' in value && value.isMaximised === true }
 }
 
 function parseRectangle(value: unknown): Rectangle | null {

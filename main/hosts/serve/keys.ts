@@ -1,4 +1,5 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
+import { tryParseJson } from '../../../shared/kube/index.ts'
 
 /** What a renderer shows as its first message, and what it keeps for the next connection. */
 export class Keys {
@@ -21,15 +22,11 @@ export class Keys {
 }
 
 function parse(text: string): { readonly token: string } | { readonly session: string } | null {
-  try {
-    const value: unknown = JSON.parse(text)
-    if (typeof value !== 'object' || value === null) return null
-    if ('session' in value && typeof value.session === 'string') return { session: value.session }
-    if ('token' in value && typeof value.token === 'string') return { token: value.token }
-    return null
-  } catch {
-    return null
-  }
+  const value = tryParseJson(text)
+  if (typeof value !== 'object' || value === null) return null
+  if ('session' in value && typeof value.session === 'string') return { session: value.session }
+  if ('token' in value && typeof value.token === 'string') return { token: value.token }
+  return null
 }
 
 function equal(a: string, b: string): boolean {

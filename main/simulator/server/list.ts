@@ -1,3 +1,4 @@
+import { bisect } from '../../../shared/flow/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import type { ServedResource } from '../catalog/index.ts'
 import { type Collection, keyOf, type Stored, unpacked } from '../store/index.ts'
@@ -95,15 +96,7 @@ function resume({ collection, namespace, version }: ListRequest, place: Place): 
 }
 
 function firstAfter(objects: readonly Stored[], key: string): number {
-  let low = 0
-  let high = objects.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    const object = objects[middle]
-    if (object !== undefined && keyOf(object) <= key) low = middle + 1
-    else high = middle
-  }
-  return low
+  return bisect(objects.length, index => objects[index] === undefined || keyOf(objects[index]) > key)
 }
 
 function writeToken({ version, after }: Place): string {

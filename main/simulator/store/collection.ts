@@ -1,3 +1,4 @@
+import { bisect } from '../../../shared/flow/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 import { type Change, History } from './history.ts'
 import { PackedObject, type Stored, unpacked } from './packed.ts'
@@ -165,12 +166,5 @@ export class Collection {
 }
 
 function firstAtOrAfter(ordered: readonly Entry[], key: string): number {
-  let low = 0
-  let high = ordered.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((ordered[middle]?.key ?? '') < key) low = middle + 1
-    else high = middle
-  }
-  return low
+  return bisect(ordered.length, index => (ordered[index]?.key ?? '') >= key)
 }

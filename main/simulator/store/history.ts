@@ -1,3 +1,4 @@
+import { bisect } from '../../../shared/flow/index.ts'
 import type { KubeObject } from '../../../shared/kube/index.ts'
 
 /** One change of an object. A deletion's `object` carries the version of the deletion. */
@@ -43,15 +44,9 @@ export class History {
   since(version: number): Change[] | null {
     if (version < this.#floor) return null
     const length = this.#changes.length
-    let low = 0
-    let high = length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if ((this.#at(middle)?.version ?? 0) <= version) low = middle + 1
-      else high = middle
-    }
+    const first = bisect(length, index => (this.#at(index)?.version ?? 0) > version)
     const changes: Change[] = []
-    for (let index = low; index < length; index++) {
+    for (let index = first; index < length; index++) {
       const change = this.#at(index)
       if (change !== undefined) changes.push(change)
     }

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { AppError, type AppErrorBody } from '../../../shared/errors/index.ts'
+import { tryParseJson } from '../../../shared/kube/index.ts'
 
 /** Whose process it is, for errors. */
 export interface ProcessPlace {
@@ -25,7 +26,7 @@ const status = z.object({
  * @param text a `Status` object as JSON (k8s.io/client-go, tools/remotecommand/v4.go)
  */
 export function outcomeOf(text: string, place: ProcessPlace): { readonly code: number } | AppError {
-  const read = status.safeParse(parsed(text))
+  const read = status.safeParse(tryParseJson(text))
   if (!read.success) return unknownOutcome(place, 'The API server sent an invalid exit status.')
   const { status: word, message, reason, details } = read.data
   if (word === 'Success') return { code: 0 }
@@ -99,12 +100,4 @@ const usual: readonly Usual[] = [
 
 function where({ context, namespace, pod }: ProcessPlace): Pick<AppErrorBody, 'context' | 'resource'> {
   return { context, resource: `pod ${pod} in namespace ${namespace}` }
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return null
-  }
 }

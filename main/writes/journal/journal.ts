@@ -6,6 +6,7 @@ import { AppError } from '../../../shared/errors/index.ts'
 import { Observable } from '../../../shared/flow/index.ts'
 import type { JournalEntry } from '../../../shared/ipc/index.ts'
 import { type KubeObject, parseExact } from '../../../shared/kube/index.ts'
+import { filterWords } from '../../../shared/words/index.ts'
 
 /** What an entry keeps so that it can be undone. */
 export interface Before {
@@ -75,10 +76,7 @@ export class Journal {
     readonly from: number
     readonly count: number
   }): Promise<{ readonly entries: readonly JournalEntry[]; readonly total: number }> {
-    const words = asked.search
-      .toLowerCase()
-      .split(/\s+/)
-      .filter(word => word !== '')
+    const words = filterWords(asked.search)
     const found = (await this.#all()).filter(entry => {
       if (asked.context !== '' && entry.context !== asked.context) return false
       const text = textOf(entry)

@@ -1,9 +1,16 @@
 import { kubectlManager, lastAppliedOf, lastAppliedPath } from '../../../shared/apply/index.ts'
-import { formatPath, formatPointer, isMapping, type KubeObject, textsAt } from '../../../shared/kube/index.ts'
+import {
+  formatPath,
+  formatPointer,
+  isMapping,
+  type KubeObject,
+  textsAt,
+  tryParseExact,
+} from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { isSame } from './changes.ts'
 import { valueAt, withValue } from './fields.ts'
-import { applyBody, applyType, jsonPatchType, parsed } from './place.ts'
+import { applyBody, applyType, jsonPatchType } from './place.ts'
 import { changedSince } from './update.ts'
 
 /** Whether the API server will copy the request body into the last-applied annotation. */
@@ -37,7 +44,7 @@ export function withoutOldSecretValues(
   const annotation = JSON.stringify(withCurrentValues(manifest, textsAt(result, 'data') ?? {}))
   if (annotation === JSON.stringify(manifest)) return request
   const extend = (text: string): string => {
-    const value = parsed(text)
+    const value = tryParseExact(text)
     return applyBody(
       contentType === jsonPatchType && Array.isArray(value)
         ? [...value, { op: 'add', path: formatPointer(lastAppliedPath), value: annotation }]
@@ -61,7 +68,7 @@ export function withoutOldSecretValues(
 }
 
 function isExtensible(body: string): boolean {
-  const value = parsed(body)
+  const value = tryParseExact(body)
   return isMapping(value) || Array.isArray(value)
 }
 

@@ -1,4 +1,4 @@
-import { isMapping, type ObjectRef, parseExact, type Resource } from '../../../shared/kube/index.ts'
+import { isMapping, type ObjectRef, type Resource, tryParseExact } from '../../../shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** The field manager under which Gatehouse writes. */
@@ -42,15 +42,6 @@ export function placeOfRequest({ path }: Pick<PlannedRequest, 'path'>): RequestP
 
 /** The body as an object; null for one that is none. */
 export function bodyOf({ body }: Pick<PlannedRequest, 'body'>): Readonly<Record<string, unknown>> | null {
-  const value = typeof body === 'string' ? parsed(body) : null
+  const value = typeof body === 'string' ? tryParseExact(body) : null
   return isMapping(value) ? value : null
-}
-
-/** Undefined for a text that is no JSON: bodies of the explorer, and answers of what stands behind a server. */
-export function parsed(text: string): unknown {
-  try {
-    return parseExact(text)
-  } catch {
-    return undefined
-  }
 }

@@ -1,7 +1,6 @@
 import { printYaml } from '../../../shared/diff/index.ts'
-import { isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { isMapping, type KubeObject, tryParseExact } from '../../../shared/kube/index.ts'
 import type { PlannedRequest, WritesSources } from '../types.ts'
-import { parsed } from './place.ts'
 
 type Masking = Pick<WritesSources, 'isSecret' | 'maskSecret'>
 
@@ -31,7 +30,7 @@ export function shownBody(request: PlannedRequest, masking: Masking): string {
   const { body } = request
   if (body === undefined) return ''
   if (typeof body !== 'string') return `(${body.length} bytes)`
-  const value = parsed(body)
+  const value = tryParseExact(body)
   if (value === undefined) return isOfSecret(request, masking) ? '(hidden)' : body.slice(0, mostShown)
   const shown = isOfSecret(request, masking) ? maskedBody(value, masking) : value
   return printYaml(shown).slice(0, mostShown)

@@ -9,7 +9,7 @@ import {
 } from '../../../shared/diff/index.ts'
 import { type AppErrorBody, isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import type { FieldConflict, PlanStep } from '../../../shared/ipc/index.ts'
-import { formatPath, isMapping, type KubeObject } from '../../../shared/kube/index.ts'
+import { formatPath, isMapping, type KubeObject, tryParseExact } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { AdmissionChange, PlannedRequest, WritesSources } from '../types.ts'
 import { isLargeValue, shapeFor, type Work } from '../work/index.ts'
@@ -19,7 +19,7 @@ import { conflictsOf, isOwnConflict, isVersionConflict, maxVersionRetries, sides
 import { valueAt } from './fields.ts'
 import { immutableChanges, refusedChanges } from './immutable.ts'
 import { expectedSecret, withoutOldSecretValues } from './lastApplied.ts'
-import { bodyOf, parsed, placeOfRequest } from './place.ts'
+import { bodyOf, placeOfRequest } from './place.ts'
 import type { SchemaOf } from './schemas.ts'
 import { isOfSecret, shownBody, shownObject } from './shown.ts'
 
@@ -298,7 +298,7 @@ function askedFor(live: KubeObject, result: KubeObject, intent: unknown, shape: 
 function intentOf(request: PlannedRequest, live: KubeObject | null): unknown {
   const { body, contentType, intent } = request
   if (contentType === 'application/json-patch+json' && live !== null && typeof body === 'string') {
-    const steps = parsed(body)
+    const steps = tryParseExact(body)
     const patched = Array.isArray(steps) ? applyJsonPatch(live as unknown as Json, steps) : null
     if (patched?.type === 'patched') return patched.document
   }

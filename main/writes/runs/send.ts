@@ -1,12 +1,12 @@
 import { AppError, type AppErrorBody, isAppError } from '../../../shared/errors/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
-import type { KubeObject } from '../../../shared/kube/index.ts'
+import { type KubeObject, tryParseExact } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { type ConsentedRequest, consentTo } from '../../session/index.ts'
 import { readLive } from '../plan/ask.ts'
 import { isVersionConflict, maxVersionRetries } from '../plan/conflicts.ts'
 import { replacesLastApplied } from '../plan/lastApplied.ts'
-import { applyType, parsed } from '../plan/place.ts'
+import { applyType } from '../plan/place.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import { canBeFoundOut, marksOf, mayBeDone, type Outcome, outcomeOf } from './outcome.ts'
 import { type Binding, boundTo, refuseOvertaken } from './overtaken.ts'
@@ -106,7 +106,7 @@ async function send(
     })
     const text = await answer.text()
     return {
-      answer: parsed(text) ?? text,
+      answer: tryParseExact(text) ?? text,
       warnings: answer.warnings,
       before,
       receipt: `Status ${answer.status} in ${Math.round(clock.elapsed() - began)} ms, audit ID ${answer.headers['audit-id'] ?? 'none'}`,

@@ -2,7 +2,13 @@ import { released } from '../../../shared/apply/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import { mapAtOnce } from '../../../shared/flow/index.ts'
 import type { Consequence, HandlersOf, Plan } from '../../../shared/ipc/index.ts'
-import { isMapping, type KubeObject, type ObjectRef, refKey } from '../../../shared/kube/index.ts'
+import {
+  isMapping,
+  type KubeObject,
+  type ObjectRef,
+  refKey,
+  tryParseExact,
+} from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { type ApiClient, resourcePath } from '../../api/index.ts'
 import type { DraftHead } from '../drafts/disk.ts'
@@ -10,7 +16,7 @@ import type { Drafts } from '../drafts/drafts.ts'
 import { readIfAllowed } from '../plan/ask.ts'
 import { asNew } from '../plan/asNew.ts'
 import { isContained } from '../plan/changes.ts'
-import { nameOf, ownManager, parsed } from '../plan/place.ts'
+import { nameOf, ownManager } from '../plan/place.ts'
 import type { Plans, Wanted } from '../plan/plans.ts'
 import { type SchemaOf, schemasOf } from '../plan/schemas.ts'
 import type { PlannedRequest, WritesSources } from '../types.ts'
@@ -62,7 +68,7 @@ export async function planPatch(
   signal: AbortSignal,
 ): Promise<Plan> {
   const { metadata } = await sources.contexts.get(context).get(ref, signal)
-  const operations = parsed(patch)
+  const operations = tryParseExact(patch)
   const precondition = { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion }
   const values = Array.isArray(operations) ? [[precondition, ...operations]] : []
   const request = patchRequest({ ref, kind }, 'json', values, 'Strict')

@@ -16,7 +16,7 @@ export interface AuditRun {
 
 interface Held {
   run: AuditRun
-  readonly stream: ReturnType<typeof openAudit>
+  readonly stream: ReturnType<typeof engine.openStream<'admission.audit'>>
 }
 
 /** Results are kept of so many places; the oldest goes first. */
@@ -45,7 +45,7 @@ export function startAudit(place: string, request: AuditRequest): void {
     notify()
   }
   const endedAt = () => held.get(place)?.run.endedAt ?? Date.now()
-  const stream = openAudit(request, {
+  const stream = engine.openStream('admission.audit', request, {
     value: view => tell({ view, error: null, endedAt: isUnderWay(view.state) ? null : endedAt() }),
     end: error =>
       tell({ error: error ?? { kind: 'gone', message: 'The audit stopped unexpectedly. Run it again.' } }),
@@ -66,14 +66,4 @@ function drop(place: string): void {
 
 function notify(): void {
   for (const listener of [...listeners]) listener()
-}
-
-function openAudit(
-  request: AuditRequest,
-  listener: {
-    readonly value: (view: AuditView) => void
-    readonly end: (error?: AppErrorBody) => void
-  },
-) {
-  return engine.openStream('admission.audit', request, listener)
 }

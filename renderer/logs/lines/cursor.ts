@@ -1,3 +1,5 @@
+import { targetOf } from '../../table/index.ts'
+
 /** A line of the list, by its place and by what it keeps when places move. */
 export interface Marked {
   readonly place: number
@@ -32,26 +34,7 @@ export function shifted(cursor: LineCursor, by: number): LineCursor {
  * @param page lines of a page
  */
 export function keyTarget(key: string, place: number, page: number, total: number): number | null {
-  switch (key) {
-    case 'ArrowDown':
-    case 'nextRow':
-    case 'J':
-      return place + 1
-    case 'ArrowUp':
-    case 'previousRow':
-    case 'K':
-      return place - 1
-    case 'PageDown':
-      return place + page
-    case 'PageUp':
-      return place - page
-    case 'Home':
-    case 'firstRow':
-      return 0
-    case 'End':
-    case 'lastRow':
-      return total - 1
-    default:
-      return null
-  }
+  if (key === 'J') return place + 1
+  if (key === 'K') return place - 1
+  return targetOf(key, place, page, total)
 }

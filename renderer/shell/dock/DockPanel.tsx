@@ -3,8 +3,9 @@ import type { ContextId } from '../../../shared/kube/index.ts'
 import { useContextEntry, useSession, useTerminals, ViewActiveContext } from '../../live/index.ts'
 import { type DockItem, dockKey, useDock } from '../../panels/index.ts'
 import { useContextOpener } from '../../routing/index.ts'
-import { Button, EmptyState, useLater } from '../../ui/index.ts'
+import { Button, EmptyState } from '../../ui/index.ts'
 import { Fault } from '../Fault.tsx'
+import { Loading } from '../lazyView.tsx'
 import styles from './Dock.module.css'
 import { panelId, tabId } from './DockTabs.tsx'
 
@@ -124,8 +125,4 @@ function WhenConnected({
       actions={<Button onPress={() => open(entry)}>{`Open ${entry.name}`}</Button>}
     />
   )
-}
-
-function Loading() {
-  return useLater(200) ? <EmptyState title="Loading…" /> : null
 }

@@ -1,23 +1,16 @@
 import { useMemo, useState } from 'react'
 import { isNotInDump } from '../../../shared/errors/index.ts'
-import type { Column, EventFilter, EventGroup, EventGroups } from '../../../shared/ipc/index.ts'
+import type { EventFilter, EventGroup, EventGroups } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { useContextEntry } from '../../live/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
-import { type LocalRow, LocalTable } from '../../table/index.ts'
+import { column, type LocalRow, LocalTable } from '../../table/index.ts'
 import { Banner, Chip, EmptyState, SplitPane, useIsWider, useLater } from '../../ui/index.ts'
 import { SourceNotes } from '../SourceNotes.tsx'
 import styles from '../Usage.module.css'
 import { EventDetail } from './EventDetail.tsx'
 import { EventFilters, noFilter } from './EventFilters.tsx'
 import { useEventGroups } from './useEventGroups.ts'
-
-const column = (name: string, type: Column['type'] = 'string', description = ''): Column => ({
-  name,
-  description,
-  type,
-  priority: 0,
-})
 
 const columns = [
   column('Last seen', 'date'),

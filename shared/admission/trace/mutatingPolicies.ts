@@ -13,7 +13,7 @@ import {
 } from './invocations.ts'
 import { mutate } from './mutation.ts'
 import type { Passes } from './reinvocation.ts'
-import type { Run } from './run.ts'
+import type { Rejection, Run } from './run.ts'
 import { internalError, kindText } from './statuses.ts'
 import {
   forConditions,
@@ -24,13 +24,6 @@ import {
 } from './surroundings.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from './types.ts'
 import { convertedTo, redecoded } from './versions.ts'
-
-/** An error that ends the request after all policies ran, unless the failure policy ignores it. */
-interface PolicyError {
-  readonly status: TraceStatus
-  readonly by: string
-  readonly isCertain: boolean
-}
 
 /** One pass through the mutating policies. Source: apiserver, policy/mutating/dispatcher.go. */
 export function runMutatingPolicies(run: Run, passes: Passes, round: 0 | 1): void {
@@ -79,7 +72,7 @@ class Pass {
   #last: View | null = null
   readonly #passes: Passes
   readonly #round: 0 | 1
-  readonly #errors: PolicyError[] = []
+  readonly #errors: Rejection[] = []
 
   constructor(run: Run, passes: Passes, round: 0 | 1) {
     this.#run = run

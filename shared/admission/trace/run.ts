@@ -242,3 +242,10 @@ export function unlessChanged(
 
 /** What may follow from a webhook whose answer is not known. */
 export const branch = (when: string, then: string): Branch => ({ when, then })
+
+/** A denial by a policy or webhook. The API server reports the first one. */
+export interface Rejection {
+  readonly status: TraceStatus
+  readonly by: string
+  readonly isCertain: boolean
+}

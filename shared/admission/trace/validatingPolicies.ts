@@ -8,7 +8,7 @@ import {
   matchPolicies,
   policyStep,
 } from './invocations.ts'
-import type { Run } from './run.ts'
+import type { Rejection, Run } from './run.ts'
 import { forbidden, structJson } from './statuses.ts'
 import { requestNamespace, surroundingsOf, withNamespace } from './surroundings.ts'
 import type { Certainty, TraceStatus, TraceStep } from './types.ts'
@@ -20,19 +20,12 @@ const codes: ReadonlyMap<string, number> = new Map([
   ['Invalid', 422],
 ])
 
-/** A denial; the server reports the first of them. */
-interface Denial {
-  readonly status: TraceStatus
-  readonly by: string
-  readonly isCertain: boolean
-}
-
 /**
  * Evaluates all validating policies. None keeps another from being evaluated; the request ends after all of
  * them. Source: apiserver, policy/validating/dispatcher.go.
  */
 export function runValidatingPolicies(run: Run): void {
-  const denials: Denial[] = []
+  const denials: Rejection[] = []
   const annotations = new Map<string, Map<string, Set<string>>>()
   for (const item of matchPolicies('validating', run)) {
     if (item.type === 'step') run.add(item.step)
@@ -52,7 +45,7 @@ export function runValidatingPolicies(run: Run): void {
   end(denials, run)
 }
 
-function end(denials: readonly Denial[], run: Run): void {
+function end(denials: readonly Rejection[], run: Run): void {
   const [first] = denials
   if (first === undefined || run.ended !== null) return
   const messages = new Set(denials.map(each => each.status.message))
@@ -67,7 +60,7 @@ function end(denials: readonly Denial[], run: Run): void {
 
 const byPolicy = (policy: Policy): string => `ValidatingAdmissionPolicy ${policy.name}`
 
-function configurationDenial(error: ConfigurationError, run: Run): Denial | null {
+function configurationDenial(error: ConfigurationError, run: Run): Rejection | null {
   const { policy, binding } = error
   const text = configurationText(error)
   const field = binding === null ? 'spec.paramKind' : 'spec.paramRef'
@@ -108,7 +101,7 @@ function evaluateInvocation(
   invocation: Invocation,
   run: Run,
   annotations: Map<string, Map<string, Set<string>>>,
-): readonly Denial[] {
+): readonly Rejection[] {
   const { policy: compiled, binding, param } = invocation
   const { policy } = compiled
   const found = requestNamespace(run.request, run.world)

@@ -1,17 +1,11 @@
 import type { CompiledWebhook } from './compiled.ts'
-import type { Run } from './run.ts'
+import type { Rejection, Run } from './run.ts'
 import { internalError } from './statuses.ts'
 import type { Certainty, TraceStatus, TraceStep } from './types.ts'
 import { branchesOf, call, unknownResponse } from './webhookCall.ts'
 import { asOf, type Selection, select, webhookStep, webhooksOf, wordsOf } from './webhookSteps.ts'
 
 type Chosen = Extract<Selection, { type: 'call' }>
-
-interface Rejection {
-  readonly status: TraceStatus
-  readonly by: string
-  readonly isCertain: boolean
-}
 
 /**
  * Selects all validating webhooks before any is called, then calls them side by side. Which of several

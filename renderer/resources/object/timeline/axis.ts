@@ -74,14 +74,8 @@ export function lanesOf(
   entries: readonly Entry[],
   { start }: Axis,
 ): { readonly lanes: readonly Lane[]; readonly hidden: number } {
-  const lanes = new Map<string, Entry[]>()
-  for (const entry of entries) {
-    if (entry.to !== null && entry.to < start) continue
-    const key = `${order.indexOf(entry.type)} ${entry.lane}`
-    const lane = lanes.get(key)
-    if (lane === undefined) lanes.set(key, [entry])
-    else lane.push(entry)
-  }
+  const visible = entries.filter(({ to }) => to === null || to >= start)
+  const lanes = Map.groupBy(visible, ({ type, lane }) => `${order.indexOf(type)} ${lane}`)
   const sorted = [...lanes.values()]
     .flatMap((inLane): readonly Lane[] => {
       const [first] = inLane

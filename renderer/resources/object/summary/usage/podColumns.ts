@@ -1,11 +1,5 @@
 import type { Column } from '../../../../../shared/ipc/index.ts'
-
-const column = (name: string, type: Column['type'] = 'string'): Column => ({
-  name,
-  description: '',
-  type,
-  priority: 0,
-})
+import { column } from '../../../../table/index.ts'
 
 /** Pods of a node, beside their figures. */
 export const podColumns: readonly Column[] = [
