@@ -113,11 +113,14 @@ export function apiServiceHealth(service: unknown): Health {
 }
 
 export function definitionHealth(definition: unknown): Health {
+  // A CRD stays Established while its conversion webhook fails, so that is not a sign of health.
+  const hasWebhook = textAt(definition, 'spec', 'conversion', 'strategy') === 'Webhook'
+  const established = when(definition, 'Established', 'True', 'healthy')
   return (
     when(definition, 'NamesAccepted', 'False', 'degraded') ??
     when(definition, 'NonStructuralSchema', 'True', 'degraded') ??
     when(definition, 'Established', 'False', 'progressing') ??
-    when(definition, 'Established', 'True', 'healthy') ??
+    (established && hasWebhook ? health(null, 'Established') : established) ??
     noStatus
   )
 }

@@ -74,6 +74,12 @@ it.each<Case>([
     'degraded MissingEndpoints',
   ],
   [crd, conditions('NamesAccepted=True', 'Established=True'), 'healthy Established'],
+  [
+    crd,
+    conditions('Established=True'),
+    'null Established',
+    { spec: { conversion: { strategy: 'Webhook' } } },
+  ],
   [crd, conditions('NamesAccepted=True', 'Established=False:Installing'), 'progressing Installing'],
   [crd, conditions('NamesAccepted=False:KindConflict', 'Established=False'), 'degraded KindConflict'],
   [csr, {}, 'progressing Pending'],

@@ -1,4 +1,5 @@
 /** Collects what each view and command says about objects, and finds the statements that differ. */
+import { statusOf } from '../../../shared/admission/catalog/index.ts'
 import type { ClusterProblem, ResourceMap } from '../../../shared/ipc/index.ts'
 import { healthOf } from '../../../shared/kinds/index.ts'
 import { type KubeObject, type ObjectRef, parseApiVersion } from '../../../shared/kube/index.ts'
@@ -27,7 +28,11 @@ const policies = [replicaLimit, costCenter].map(({ policy }) => policy.metadata.
 const releaseId = idOf({ kind: 'HelmRelease', ...release })
 
 const failing = (id: string, isFailing: boolean): Statement => [`is ${id} failing`, isFailing]
-const cause = (object: Named, title = 'none'): Statement => [`cause of ${idOf(object)}`, title]
+/** A quota that denies as intended causes a problem, but has no cause of its own. */
+const cause = (object: Named, title = 'none'): Statement => [
+  `cause of ${idOf(object)}`,
+  object.kind === 'ResourceQuota' ? 'none' : title,
+]
 
 function health(object: KubeObject | Named, state: string | null | undefined): readonly Statement[] {
   // A view that shows no state makes no statement.
@@ -132,7 +137,7 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
       using findings = open('admission.findings', { context, depth: 'whole' })
       const [{ webhooks }, view] = await Promise.all([inventory.loaded(), findings.loaded()])
       const failed = webhooks.filter(({ id }) =>
-        view.webhooks.some(each => each.id === id && each.meaning === 'bad'),
+        view.webhooks.some(each => each.id === id && each.status === 'failing'),
       )
       return [
         severeFindings(view.findings),
@@ -143,6 +148,12 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
           ),
         ),
       ]
+    },
+    policies: async () => {
+      using catalog = open('admission.catalog', { context })
+      return (await catalog.loaded()).policies.map(each =>
+        failing(`policy ${each.name}`, statusOf(each).meaning === 'bad'),
+      )
     },
     backends: async () => {
       using stream = open('admission.backends', { context })

@@ -5,7 +5,7 @@ import type { ClusterProblems } from '../../../shared/ipc/index.ts'
 import { retry } from '../../support/platform/api.ts'
 import { type Fault, inject, type Repair } from '../../support/platform/faults.ts'
 import { type Platform, startPlatform } from '../../support/platform/index.ts'
-import { untilBlocked } from '../../support/platform/oracle.ts'
+import { send, untilBlocked } from '../../support/platform/oracle.ts'
 import { isSoak } from '../../support/soak.ts'
 import { findTool } from '../../support/tools.ts'
 import { warmCli } from '../../support/warmCli.ts'
@@ -26,10 +26,8 @@ const nameOf = (run: Run): string => run.map(({ name }) => name).join('+')
 const needsMetrics = (run: Run): boolean => run.some(fault => fault.needsMetrics)
 /** These wait for the real metrics interval. */
 const realTimeRuns = isSoak ? runs.filter(needsMetrics).slice(0, 5) : []
-/** A new process has only the totals since the API server started, so it cannot see a recent call failure. */
-const newProcessRuns = runs
-  .filter(run => !needsMetrics(run))
-  .filter((_, index) => index % (isSoak ? 1 : 8) === 0)
+/** These also reconnect, and compare a new session and the CLI. */
+const newProcessRuns = GATEHOUSE_RUNS ? runs : runs.filter((_, index) => index % (isSoak ? 3 : 11) === 1)
 
 const runCli = warmCli()
 const times: { readonly id: string; readonly goal: number; readonly seconds: number }[] = []
@@ -92,8 +90,13 @@ async function untilAgreed(run: Run): Promise<void> {
   }
   const open = ['open stream', async () => problemStatements((await stream.loaded()).problems)] as const
   const order = [open, ...shuffled(sources, random), open]
+  // A new process cannot date the failures in its first metrics reading, so it needs calls that fail now.
+  const traffic = setInterval(() => {
+    for (const fault of run)
+      if (fault.needsMetrics) void send(platform.api, fault.blocks ?? 'limitedPod').catch(() => undefined)
+  }, 200)
   // Controllers may still be reacting to the fault.
-  await retry(() => assertAgreement(order), timeoutMs, 1000)
+  await retry(() => assertAgreement(order), timeoutMs, 1000).finally(() => clearInterval(traffic))
 }
 
 describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, () => {

@@ -27,7 +27,7 @@ import {
   validating,
   webhook,
 } from './objects.ts'
-import { probeFails, type RequestName } from './oracle.ts'
+import { type RequestName, send } from './oracle.ts'
 
 export type Repair = () => Promise<unknown>
 type Step = (platform: Platform) => Promise<Repair | undefined>
@@ -94,7 +94,7 @@ const wrongCa =
 const untilFails =
   (request: RequestName): Step =>
   async ({ api }) => {
-    await retry(() => probeFails(api, request))
+    await retry(() => assert.rejects(send(api, request)))
   }
 
 /** Deletes the first object while a dead webhook blocks a request that the deletion needs. */
@@ -102,7 +102,7 @@ const blockDeletion =
   (blocker: KubeObject, request: RequestName, deleted: KubeObject, ...content: KubeObject[]): Step =>
   async ({ api }) => {
     for (const each of [deleted, ...content, blocker]) await api.create(each)
-    await retry(() => probeFails(api, request))
+    await retry(() => assert.rejects(send(api, request)))
     await api.send('DELETE', pathOf(deleted))
     return async () => {
       await api.send('DELETE', pathOf(blocker))

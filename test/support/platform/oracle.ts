@@ -59,6 +59,6 @@ export function untilBlocked(api: Api, expected: readonly RequestName[]): Promis
   return retry(() => assertBlocked(api, expected), 90_000, 400)
 }
 
-export function probeFails(api: Api, request: RequestName): Promise<void> {
-  return assert.rejects(probes[request](api))
+export function send(api: Api, request: RequestName): Promise<unknown> {
+  return probes[request](api)
 }
