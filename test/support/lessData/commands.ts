@@ -2,7 +2,7 @@
 import { at, listAt } from '../../../shared/kube/index.ts'
 import type { CliResult } from '../cli.ts'
 import { type Answer, factsOf } from './answers.ts'
-import { change, deniedPod } from './streams.ts'
+import { change, deniedPod, pastedError } from './streams.ts'
 
 export const exemptCommands: Readonly<Record<string, string>> = {
   contexts: 'reads no cluster',
@@ -53,6 +53,14 @@ const list = (field: string, keys: readonly string[], verdict?: string) => (outp
   )
 const verdict = (output: unknown) => ({ verdict: at(output, 'verdict') })
 
+const causes = (output: unknown) =>
+  factsOf(listAt(output, 'causes'), cause => [
+    at(cause, 'object'),
+    listAt(cause, 'problems').map(problem => at(problem, 'id')),
+  ])
+const webhookError =
+  'Error from server (InternalError): failed calling webhook "signatures.images.lanternfish.example": no endpoints available for service "image-verifier"'
+
 export const commandProbes: readonly CommandProbe[] = [
   text('get all -A -o name', [1, 3]),
   text('explain deployment.spec.replicas', [3]),
@@ -63,6 +71,8 @@ export const commandProbes: readonly CommandProbe[] = [
   json('who-can get secrets -A', 'incomplete', list('subjects', ['kind', 'namespace', 'name'])),
   json('network --from shop/cart --to payments/ledger --port 80', 'incomplete', verdict),
   { ...json('trace -f -', 'gaps', verdict), input: deniedPod },
+  json('problems', 'incomplete', list('problems', ['id', 'blocksRequests'])),
+  { ...json('why', 'incomplete', causes), input: `${pastedError}\n${webhookError}` },
   json('audit', 'gaps engines.gaps', list('findings', ['policy', 'binding', 'object'], 'effect')),
   json('findings', 'gaps notes', list('findings', ['key'])),
 ]
