@@ -8,3 +8,4 @@ export {
   useProblems,
 } from './ProblemWatchers.tsx'
 export { effectLooks, sourceLabel, ViolationLine, violationRef } from './ViolationLine.tsx'
+export { statusLook, useWebhookStatuses, type WebhookStatuses } from './webhookStatus.ts'

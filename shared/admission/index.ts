@@ -34,7 +34,13 @@ export type { Setting } from './setting.ts'
 
 export type { Reach } from './reach.ts'
 export type { Rule } from './rules.ts'
-export { isEmptySelector, namespacesInWords, objectsInWords, selectorQuery } from './selectors.ts'
+export {
+  isEmptySelector,
+  namespacesInWords,
+  objectsInWords,
+  selectorMatches,
+  selectorQuery,
+} from './selectors.ts'
 export type { Served } from './served.ts'
 export { createsOnUpdate, scaleOf, subresourceKind } from './subresources.ts'
 export {
@@ -80,4 +86,5 @@ export {
   webhookInventory,
 } from './webhook-inventory.ts'
 export type { WebhookPhase } from './webhooks.ts'
+export { readWebhooks, type Webhook } from './webhooks.ts'
 export { type MatrixRow, namesInWords, resourcesInWords, ruleMatrix, rulesInWords } from './words.ts'

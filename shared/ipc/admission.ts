@@ -1,6 +1,7 @@
 import type { AuditGroup, AuditTotals, EngineAudit } from '../admission/audit/index.ts'
 import type { PolicyCatalog } from '../admission/catalog/index.ts'
 import type { FindingsDepth, FindingsView } from '../admission/findings/index.ts'
+import type { WebhookTest } from '../admission/health/index.ts'
 import type {
   BackendHealth,
   BackendInventory,
@@ -12,7 +13,7 @@ import type { EvaluatedExpression } from '../admission/scratch/index.ts'
 import type { KnownFunction } from '../cel/kubernetes/index.ts'
 import type { AppErrorBody } from '../errors/index.ts'
 import { method, stateStream } from './define.ts'
-import { contextId, nothing, resource, z } from './schemas.ts'
+import { contextId, nothing, objectRef, resource, z } from './schemas.ts'
 
 export type {
   AuditGroup,
@@ -223,6 +224,10 @@ export const admission = {
       /** True once the user agreed that webhooks are called: a protected context asks for it. */
       consented: z.boolean().optional(),
     }),
+  ),
+  /** Sends dry runs that a webhook matches. A read-only context requires `consented`. */
+  'admission.testWebhook': method<WebhookTest>()(
+    z.strictObject({ context: contextId, ref: objectRef, name: z.string().max(253), consented: z.boolean() }),
   ),
   /** Writes a request, its policies and its predicted verdict to a new PolicyTest file. */
   'admission.saveTest': method<{ readonly path: string }>()(

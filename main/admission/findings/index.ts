@@ -55,6 +55,7 @@ export function openFindings(
   const want = ({ readsSecrets, asksServers }: FindingsWanted): void => {
     if (readsSecrets === true) mayReadSecrets.add(api)
     if (asksServers === true) mayAskServers.add(api)
+    if (asksServers === true) around.repeatHandshakes()
     around.want('whole', { readSecrets: mayReadSecrets.has(api), askServers: mayAskServers.has(api) })
   }
   want({})

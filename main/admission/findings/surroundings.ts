@@ -74,6 +74,10 @@ export class Surroundings {
     return this.#wide === null ? 'configuration' : 'whole'
   }
 
+  repeatHandshakes(): void {
+    this.#presented?.forget()
+  }
+
   get mayReadSecrets(): boolean {
     return this.#may.readSecrets
   }

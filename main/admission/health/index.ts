@@ -5,3 +5,4 @@
 export { ObservedCalls } from './calls.ts'
 export { type OpenPort, PresentedCertificates } from './presented.ts'
 export { ServingCertificates } from './serving.ts'
+export { testWebhook } from './testWebhook.ts'

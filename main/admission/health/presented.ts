@@ -95,6 +95,11 @@ export class PresentedCertificates {
     )
   }
 
+  /** The next `look` repeats every handshake. */
+  forget(): void {
+    this.#known.clear()
+  }
+
   close(): void {
     this.#ended.abort()
   }

@@ -4,16 +4,29 @@ import type { CheckAnswer, HandlersOf, TraceQuestion, TraceView } from '../../..
 import type { ContextId } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { writeNewFile } from '../../diagnostics/index.ts'
+import { testWebhook } from '../health/index.ts'
 import { AdmissionWorker } from './admissionWorker.ts'
 import { type BatchOptions, TraceBatch, traceSeries } from './batch.ts'
 import { type MaskSecret, maskTexts, maskTrace } from './mask.ts'
-import { dryRunOnce, openSession, runOnce, type TraceSetup, traceOnce } from './runTrace.ts'
+import {
+  dryRunOnce,
+  openSession,
+  runOnce,
+  snapshotDryRunError,
+  type TraceSetup,
+  traceOnce,
+} from './runTrace.ts'
 import { testOf } from './saveTest.ts'
 import type { Traced, TraceSession } from './traceSession.ts'
 
 type Handlers = Pick<
   HandlersOf<'admission'>,
-  'admission.trace' | 'admission.check' | 'admission.evaluate' | 'admission.functions' | 'admission.saveTest'
+  | 'admission.trace'
+  | 'admission.check'
+  | 'admission.evaluate'
+  | 'admission.functions'
+  | 'admission.saveTest'
+  | 'admission.testWebhook'
 >
 
 interface StreamOptions {
@@ -62,6 +75,12 @@ export function createTraces(setup: TraceSetup): Traces {
         const api = setup.contexts.get(context)
         if (api.session.isProtected && !consented) throw consentNeeded(context)
         return dryRunOnce(setup, api, question, { thread, signal })
+      },
+      'admission.testWebhook': async ({ context, consented, ...webhook }, signal) => {
+        const api = setup.contexts.get(context)
+        if (setup.isDump(context)) throw snapshotDryRunError(context)
+        if (api.session.isProtected && !consented) throw consentNeeded(context)
+        return testWebhook(setup, api, webhook, { thread, signal })
       },
       'admission.saveTest': async ({ context, question, folder }, signal) => {
         const { name, text } = await testOf(setup, setup.contexts.get(context), question, { thread, signal })

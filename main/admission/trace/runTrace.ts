@@ -173,7 +173,7 @@ async function predictionOnly(
   return { allowed, code, reason, message, warnings, trace, differences, took }
 }
 
-function snapshotDryRunError(context: ContextId): AppError {
+export function snapshotDryRunError(context: ContextId): AppError {
   return new AppError({
     kind: 'invalid',
     context,

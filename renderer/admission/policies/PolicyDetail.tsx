@@ -13,6 +13,7 @@ import { ruleRequests } from '../trace/ruleRequests.ts'
 import { BindingGraph } from './BindingGraph.tsx'
 import { BindingList, definitionsOf, ResourceRules } from './BindingList.tsx'
 import styles from './Policies.module.css'
+import { PolicyCounts } from './PolicyCounts.tsx'
 import { PolicyRules } from './PolicyRules.tsx'
 import { PolicyViolations } from './PolicyViolations.tsx'
 import type { PolicyResults } from './violations.ts'
@@ -83,6 +84,7 @@ export function PolicyDetail({ context, policy, namespaces, run, marked }: Polic
           </div>
           <div className={detail.part}>
             <PolicyViolations context={context} policy={policy} run={run} />
+            <PolicyCounts context={context} id={policy.id} />
             <Related context={context} policy={policy} />
             <BindingList
               {...{ context, namespaces }}

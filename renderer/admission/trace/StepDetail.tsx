@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { TraceStep } from '../../../shared/admission/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { useStream } from '../../live/index.ts'
+import { statusLook, useWebhookStatuses } from '../../problems/index.ts'
 import { Chip, DefinitionList } from '../../ui/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import { Expression } from './Expression.tsx'
@@ -101,12 +102,12 @@ function WebhookHealth({ context, step }: { readonly context: ContextId; readonl
       webhook.configuration === step.name &&
       webhook.name === step.webhook,
   )
-  if (entry === undefined) return null
-  const { certificate, endpoint } = entry
+  const health = useWebhookStatuses(context).get(entry?.id ?? '')
+  if (health === undefined) return null
+  const { meaning, label } = statusLook(health)
   return (
     <p className={styles.line}>
-      <Chip meaning={endpoint.meaning}>{`Endpoints: ${endpoint.label}`}</Chip>
-      <Chip meaning={certificate.meaning}>{`Certificate: ${certificate.label}`}</Chip>
+      <Chip meaning={meaning}>{label}</Chip> {visibleText(health.reason)}
     </p>
   )
 }

@@ -7,7 +7,6 @@ import {
 } from '../../../shared/admission/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { ObjectLink } from '../../parts/index.ts'
-import { addressOf } from '../../routing/index.ts'
 import { type Definition, DefinitionList, Section } from '../../ui/index.ts'
 import styles from '../parts/Detail.module.css'
 import { MatchConditions, Names, SettingValue, Writers } from '../parts/facts.tsx'
@@ -16,6 +15,7 @@ import { RuleMatrix } from '../parts/RuleMatrix.tsx'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
 import { CallStations } from './CallStations.tsx'
 import { ServedPolicies } from './ServedPolicies.tsx'
+import { WebhookStatus } from './WebhookStatus.tsx'
 
 export interface WebhookDetailProps {
   readonly context: ContextId
@@ -28,6 +28,10 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
   return (
     <div className={styles.detail}>
       <div className={styles.part}>
+        <WebhookStatus key={entry.id} context={context} entry={entry} />
+        <ProblemList problems={entry.problems} />
+      </div>
+      <div className={styles.part}>
         <Section title={`${webhook.name} · rules`}>
           <RuleMatrix label={`Rules of ${webhook.name}`} rows={ruleMatrix(webhook.rules)} />
           <DefinitionList items={factsOf(context, entry)} />
@@ -38,13 +42,6 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
         <Section title="Connection path">
           <CallStations context={context} entry={entry} />
         </Section>
-      </div>
-      <div className={`${styles.part} ${entry.problems.length > 0 ? styles.urgent : ''}`}>
-        <ProblemList problems={entry.problems} />
-        <p>
-          This page does not check whether calls to the webhook succeed. See{' '}
-          <a href={addressOf.findings(context)}>Findings</a> for failed and slow calls.
-        </p>
       </div>
     </div>
   )

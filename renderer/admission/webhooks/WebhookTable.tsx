@@ -1,7 +1,9 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react'
+import { formatLatency, quantile, type WebhookHealth } from '../../../shared/admission/health/index.ts'
 import type { WebhookEntry, WebhookPhase } from '../../../shared/admission/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { commandOf } from '../../keys/index.ts'
+import { statusLook, type WebhookStatuses } from '../../problems/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { Chip } from '../../ui/index.ts'
 import { ProblemChips } from '../parts/ProblemList.tsx'
@@ -9,6 +11,7 @@ import styles from './WebhookTable.module.css'
 
 export interface WebhookTableProps {
   readonly webhooks: readonly WebhookEntry[]
+  readonly statuses: WebhookStatuses
   readonly selected: string | null
   /** The row that the address selects. It is scrolled into view. */
   readonly linked: string | null
@@ -16,25 +19,16 @@ export interface WebhookTableProps {
   readonly onOpen: (entry: WebhookEntry) => void
 }
 
-interface Column {
-  readonly title: string
-  /** Where it also holds what has a column of its own otherwise. */
-  readonly titleIfNarrow?: string
-  readonly look: string | undefined
-}
-
-const columns: readonly Column[] = [
+const columns = [
   { title: '#', look: styles.numberColumn },
   { title: 'Webhook', look: styles.configurationColumn },
+  { title: 'Status', look: styles.statusColumn },
+  { title: 'Recent calls', look: styles.callsColumn },
+  { title: 'Latency', look: styles.callsColumn },
   { title: 'Rules and scope', look: styles.wordsColumn },
-  { title: 'Failure policy', titleIfNarrow: 'On failure', look: styles.failureColumn },
-  { title: 'Certificate', titleIfNarrow: 'Certificate, endpoint', look: styles.certificateColumn },
-  { title: 'Endpoint', look: styles.endpointColumn },
+  { title: 'On failure', look: styles.failureColumn },
   { title: 'Problems', look: styles.problemsColumn },
 ]
-
-/** Columns that stay where it is narrow; a title over more would make columns of its own. */
-const alwaysShown = columns.length - 1
 
 const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[] = [
   { phase: 'mutating', title: 'Mutating · called in sequence' },
@@ -42,7 +36,7 @@ const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[
 ]
 
 /** One row a webhook, in calling order. Arrow keys and `j` `k` `g` `G` walk through the rows. */
-export function WebhookTable({ webhooks, selected, linked, onSelect, onOpen }: WebhookTableProps) {
+export function WebhookTable({ webhooks, statuses, selected, linked, onSelect, onOpen }: WebhookTableProps) {
   const place = useRef<HTMLTableElement>(null)
   const hasMoved = useRef(false)
   useEffect(() => {
@@ -82,18 +76,9 @@ export function WebhookTable({ webhooks, selected, linked, onSelect, onOpen }: W
       >
         <thead>
           <tr>
-            {columns.map(({ title, titleIfNarrow, look }) => (
+            {columns.map(({ title, look }) => (
               <th key={title} scope="col" className={look}>
-                {title === '#' ? (
-                  <abbr title="Position in call order">#</abbr>
-                ) : titleIfNarrow === undefined ? (
-                  title
-                ) : (
-                  <>
-                    <span className={styles.ifWide}>{title}</span>
-                    <span className={styles.ifNarrow}>{titleIfNarrow}</span>
-                  </>
-                )}
+                {title === '#' ? <abbr title="Position in call order">#</abbr> : title}
               </th>
             ))}
           </tr>
@@ -104,15 +89,15 @@ export function WebhookTable({ webhooks, selected, linked, onSelect, onOpen }: W
           return (
             <tbody key={phase}>
               <tr className={styles.group}>
-                <th colSpan={alwaysShown} scope="colgroup">
+                <th colSpan={columns.length} scope="colgroup">
                   {title}
                 </th>
-                <td className={styles.ifWide} colSpan={columns.length - alwaysShown} />
               </tr>
               {rows.map(entry => (
                 <WebhookRow
                   key={entry.id}
                   entry={entry}
+                  health={statuses.get(entry.id)}
                   isSelected={entry.id === selected}
                   onSelect={onSelect}
                   onOpen={onOpen}
@@ -147,6 +132,7 @@ function movedRow(key: string, at: number, count: number): number {
 
 interface WebhookRowProps {
   readonly entry: WebhookEntry
+  readonly health: WebhookHealth | undefined
   readonly isSelected: boolean
   readonly onSelect: (id: string) => void
   readonly onOpen: (entry: WebhookEntry) => void
@@ -154,8 +140,11 @@ interface WebhookRowProps {
 
 const maxProblems = 2
 
-function WebhookRow({ entry, isSelected, onSelect, onOpen }: WebhookRowProps) {
-  const { webhook, certificate, endpoint } = entry
+function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowProps) {
+  const { webhook } = entry
+  const { meaning, label } = statusLook(health)
+  const { counts = {}, reason = '', isTotal = false } = health ?? {}
+  const [median, p99] = [quantile(counts, 0.5), quantile(counts, 0.99)]
   const blocks = entry.problems.some(problem => problem.code === 'deadlock')
   return (
     <tr
@@ -174,6 +163,19 @@ function WebhookRow({ entry, isSelected, onSelect, onOpen }: WebhookRowProps) {
           {visibleText(webhook.name)}
         </span>
       </td>
+      <td title={reason}>
+        <Chip meaning={meaning}>{label}</Chip>
+        <span className={styles.second}>{visibleText(reason)}</span>
+      </td>
+      <td title={isTotal ? 'Since the API server started' : 'In the last 10 minutes'}>
+        {counts.calls?.toLocaleString('en') ?? '–'}
+        {isTotal && ' in total'}
+        {median && <span className={styles.second}>{(counts.failed ?? 0).toLocaleString('en')} failed</span>}
+      </td>
+      <td title="Median and p99">
+        {median ? formatLatency(median) : '–'}
+        {p99 && <span className={styles.second}>p99 {formatLatency(p99)}</span>}
+      </td>
       <td className={styles.words}>
         <span className={styles.first} title={entry.actsOn}>
           {visibleText(entry.actsOn)}
@@ -185,17 +187,6 @@ function WebhookRow({ entry, isSelected, onSelect, onOpen }: WebhookRowProps) {
       <td className={styles.failure}>
         <span className={styles.failurePolicy}>{webhook.failurePolicy.value}</span>{' '}
         {webhook.timeoutSeconds.value} s
-      </td>
-      <td className={styles.chips}>
-        <Chip meaning={certificate.meaning}>{certificate.label}</Chip>
-        {!entry.problems.slice(0, maxProblems).some(({ label }) => label === endpoint.label) && (
-          <span className={styles.ifNarrow}>
-            <Chip meaning={endpoint.meaning}>{endpoint.label}</Chip>
-          </span>
-        )}
-      </td>
-      <td className={styles.ifWide}>
-        <Chip meaning={endpoint.meaning}>{endpoint.label}</Chip>
       </td>
       <td className={styles.problems}>
         <ProblemChips problems={entry.problems} most={maxProblems} />

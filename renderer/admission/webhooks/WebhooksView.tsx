@@ -5,6 +5,7 @@ import type { ContextId } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { useStream } from '../../live/index.ts'
 import { FilterText, Pending, SourceBanners, viewStyles as styles, WholeState } from '../../parts/index.ts'
+import { useWebhookStatuses, type WebhookStatuses } from '../../problems/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '../../ui/index.ts'
 import { NotFoundBanner } from '../parts/NotFoundBanner.tsx'
@@ -96,14 +97,18 @@ function WebhookBody({
   const linked = selection && (inventory.webhooks.find(entry => isSelected(entry, selection))?.id ?? null)
   const [{ filter, chosen }, change] = useLinkedSelection(linked, noFilter, addressOf.webhooks(context))
   const setFilter = (next: WebhookFilter) => change({ filter: next })
-  const shown = useMemo(() => shownWebhooks(inventory.webhooks, filter), [inventory, filter])
+  const statuses = useWebhookStatuses(context)
+  const shown = useMemo(
+    () => shownWebhooks(inventory.webhooks, filter, statuses),
+    [inventory, filter, statuses],
+  )
   const selected = shown.find(entry => entry.id === chosen) ?? shown[0] ?? null
   return (
     <>
       {selection && linked === null && (
         <NotFoundBanner subject={`Webhook ${selection.webhook}`} sources={inventory.sources} />
       )}
-      <WebhookToolbar inventory={inventory} filter={filter} onChange={setFilter} shown={shown} />
+      <WebhookToolbar {...{ inventory, filter, shown, statuses }} onChange={setFilter} />
       {selected === null ? (
         <EmptyState
           title="No matching webhooks"
@@ -118,6 +123,7 @@ function WebhookBody({
           first={
             <WebhookTable
               webhooks={shown}
+              statuses={statuses}
               selected={selected.id}
               linked={linked ?? null}
               onSelect={id => change({ chosen: id })}
@@ -135,6 +141,7 @@ interface WebhookToolbarProps {
   readonly inventory: WebhookInventory
   readonly filter: WebhookFilter
   readonly onChange: (filter: WebhookFilter) => void
+  readonly statuses: WebhookStatuses
   readonly shown: readonly WebhookEntry[]
 }
 
@@ -146,12 +153,12 @@ const operationOptions = [
   { id: 'CONNECT', label: 'connect' },
 ]
 
-function WebhookToolbar({ inventory, filter, onChange, shown }: WebhookToolbarProps) {
+function WebhookToolbar({ inventory, filter, onChange, shown, statuses }: WebhookToolbarProps) {
   const { webhooks, namespaces } = inventory
   // The figures follow all that is chosen beside them.
   const fitting = shownWebhooks(webhooks, { ...filter, only: 'all' })
-  const broken = fitting.filter(entry => severityOf(entry) === 'broken').length
-  const atRisk = fitting.filter(entry => severityOf(entry) === 'atRisk').length
+  const broken = fitting.filter(entry => severityOf(entry, statuses) === 'broken').length
+  const atRisk = fitting.filter(entry => severityOf(entry, statuses) === 'atRisk').length
   const configurations = new Set(shown.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`)).size
   const resources = useMemo(() => resourceChoices(webhooks).map(id => ({ id, label: id })), [webhooks])
   const toggle = (only: WebhookFilter['only']) =>
@@ -185,7 +192,7 @@ function WebhookToolbar({ inventory, filter, onChange, shown }: WebhookToolbarPr
       )}
       {(broken > 0 || filter.only === 'broken') && (
         <Button look="quiet" isPressed={filter.only === 'broken'} onPress={() => toggle('broken')}>
-          <Chip meaning="bad">{broken} broken</Chip>
+          <Chip meaning="bad">{broken} failing</Chip>
         </Button>
       )}
       {(atRisk > 0 || filter.only === 'atRisk') && (

@@ -61,8 +61,6 @@ describe('webhooks acting on', () => {
     [{ operation: 'UPDATE' }, ['scale', 'all']],
     [{ resource: 'pods', namespace: 'pay' }, ['pods', 'all']],
     [{ text: 'role create' }, ['roles']],
-    // `roles` only skips its calls; the wildcard of `all` takes clusterroles in.
-    [{ only: 'broken' as const, text: 'clusterroles' }, ['all']],
     [{ text: 'deploy' }, ['scale', 'all']],
     [{ text: 'no Service or URL' }, ['pods', 'scale', 'all', 'roles', 'shop']],
   ])('%j', (over, expected) => {
@@ -101,4 +99,13 @@ it.each([
   ],
 ])('says why none is shown: %j', (over, words) => {
   expect(nothingInWords(webhooks, { ...noFilter, ...over })).toBe(words)
+})
+
+it('filters failing webhooks by their status', () => {
+  const all = shown({})
+  const statuses = new Map(
+    all.map(({ id, webhook }) => [id, { status: webhook.name === 'roles' ? 'working' : 'failing' } as never]),
+  )
+  const filter = { ...noFilter, only: 'broken', text: 'clusterroles' } as const
+  expect(shownWebhooks(all, filter, statuses).map(entry => entry.webhook.name)).toEqual(['all'])
 })

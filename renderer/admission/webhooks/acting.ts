@@ -1,5 +1,6 @@
 import { actsOn, requestLimitSeconds, secondsOf, type WebhookEntry } from '../../../shared/admission/index.ts'
 import { counted } from '../../../shared/words/index.ts'
+import type { WebhookStatuses } from '../../problems/index.ts'
 
 /** What the list of webhooks is narrowed to. */
 export interface WebhookFilter {
@@ -53,6 +54,7 @@ function partsOf(choice: string): {
 export function shownWebhooks(
   webhooks: readonly WebhookEntry[],
   filter: WebhookFilter,
+  statuses: WebhookStatuses = new Map(),
 ): readonly WebhookEntry[] {
   const words = wordsOf(filter.text)
   return webhooks.filter(entry => {
@@ -61,7 +63,7 @@ export function shownWebhooks(
       words.every(word => text.includes(word)) &&
       takesRequest(entry, filter) &&
       reaches(entry, filter.namespace) &&
-      (filter.only === 'all' || severityOf(entry) === filter.only)
+      (filter.only === 'all' || severityOf(entry, statuses) === filter.only)
     )
   })
 }
@@ -132,9 +134,12 @@ export function nothingInWords(webhooks: readonly WebhookEntry[], filter: Webhoo
   return `No webhook${choice} has “${text}” in its name, rules, address or problems.`
 }
 
-export function severityOf(entry: WebhookEntry): 'broken' | 'atRisk' | 'fine' {
-  if (entry.problems.some(problem => problem.severity === 'bad')) return 'broken'
-  return entry.problems.some(problem => problem.severity === 'warning') ? 'atRisk' : 'fine'
+export function severityOf(entry: WebhookEntry, statuses: WebhookStatuses): 'broken' | 'atRisk' | 'fine' {
+  const status = statuses.get(entry.id)?.status
+  if (status === 'failing') return 'broken'
+  return status === 'slow' || entry.problems.some(({ severity }) => severity !== 'unknown')
+    ? 'atRisk'
+    : 'fine'
 }
 
 /** What the mutating webhooks shown may cost a request, once one is chosen; else empty. */

@@ -9,8 +9,8 @@ export type {
   Counts,
   MeasuresNote,
   Observation,
-  PolicyHealth,
   ServingCertificate,
   WebhookHealth,
+  WebhookTest,
 } from './types.ts'
 export { callError, failedWebhook } from './verdict.ts'

@@ -114,3 +114,12 @@ export type MeasuresNote =
   | { readonly state: 'notRead'; readonly why: string }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
   | { readonly state: 'read'; readonly at: number }
+
+export interface WebhookTest {
+  /** A denial by the webhook is a successful call. */
+  readonly outcome: 'passed' | 'failed' | 'unknown'
+  readonly message: string
+  /** Absent if no request could be built. */
+  readonly request?: string
+  readonly tookMs?: number
+}

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { rootCertificates } from 'node:tls'
 import type { Page } from '@playwright/test'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../cluster/harness/index.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
@@ -60,6 +62,13 @@ async function openFindings(page: Page): Promise<void> {
   await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Findings' }).click()
 }
 
+const openView = (page: Page, name: string): Promise<void> =>
+  page
+    .getByRole('navigation', { name: 'Cluster' })
+    .getByRole('link', { name: new RegExp(`^${name}`) })
+    .first()
+    .click()
+
 test('measures of the server are told, and what a lost connection left says how old it is', async ({
   page,
   open,
@@ -67,17 +76,18 @@ test('measures of the server are told, and what a lost connection left says how 
   await open({ kubeconfig: proxy.kubeconfig })
   await openFindings(page)
   const list = page.getByRole('listbox', { name: 'Findings' })
-  await expect(list.getByRole('option', { name: /calls are being ignored/ })).toBeVisible()
-  await page.getByRole('tab', { name: /Health/ }).click()
-  const webhook = page.getByRole('region', { name: 'Webhook health' }).getByRole('row', { name: /nowhere/ })
-  await expect(webhook.getByRole('cell').nth(4)).toHaveText(/^[1-9]/)
-  await expect(
-    page.getByRole('region', { name: 'Policy health' }).getByRole('row', { name: /refused-names.*[1-9]/ }),
-  ).toBeVisible()
+  await openView(page, 'Policies')
+  await page
+    .getByRole('row', { name: /refused-names/ })
+    .first()
+    .click()
+  await expect(page.getByRole('region', { name: /^Checks since/ })).toContainText(/Denied[1-9]/)
+  await openView(page, 'Webhooks')
+  await expect(page.getByRole('row', { name: /nowhere.*Failing.*[1-9]\d* failed/ })).toBeVisible()
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Read serving certificates' }).click()
   await expect(page.getByRole('button', { name: 'Read serving certificates' })).toHaveCount(0)
-  await page.getByRole('tab', { name: /Findings/ }).click()
+  await openView(page, 'Findings')
   const refused = await proxy.addFault({ action: 'status', status: 503 })
   await proxy.cut()
   const outage = /(Connection lost.*Last updated|Live updates stopped) .* ago/
@@ -99,8 +109,43 @@ test('one who may read nothing of admission is told that nothing is known, not t
   await expect(main).not.toContainText('No findings')
   await expect(main).not.toContainText(/Checked webhooks, policies/)
   await expectAccessible(page)
-  await page.getByRole('tab', { name: /Health/ }).click()
-  await expect(main).not.toContainText(/No webhooks or policies/)
-  await expect(main).toContainText(/Could not load webhooks and policies/)
+  await openView(page, 'Webhooks')
+  await expect(main).not.toContainText(/has no mutating or validating webhooks/)
+  await expect(main).toContainText(/permission|Could not load/)
   await expectAccessible(page)
+})
+
+test('job 12: shows whether a webhook works, and how slow it is', async ({ page, open }) => {
+  const { caBundle } = await cluster.webhook.serviceFor('default', 'hook', '/')
+  await cluster.webhook.answer('/slow', { allowed: true, delayMillis: 1100 })
+  const manifest = readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8')
+    .replace('namespace: hooks', 'namespace: default, path: /slow')
+    .replace('sideEffects:', 'timeoutSeconds: 4\n    sideEffects:')
+  await cluster.apply(manifest.replaceAll('CA_BUNDLE', btoa(rootCertificates.slice(-3).join('\n'))))
+  await open({ kubeconfig: cluster.kubeconfig })
+  await openFindings(page)
+  await openView(page, 'Webhooks')
+  const row = page
+    .getByRole('grid', { name: 'Webhooks in call order' })
+    .getByRole('row', { name: /wrong-ca/ })
+  const status = page.getByRole('region', { name: 'Status', exact: true })
+  await row.click()
+  await expect(row).toContainText('Not verified')
+  await status.getByRole('button', { name: 'Test' }).click()
+  await expect(row).toContainText(/Failing.*certificate signed by unknown authority.*1 failed/)
+  await expect(status.getByRole('note', { name: 'Cause' })).toContainText(/Ingress.*blocked/)
+  await status.getByRole('button', { name: 'Check TLS' }).click()
+  await expect(status).toContainText('No Pods were found')
+  await expect(status.getByRole('button', { name: 'Check TLS' })).toBeEnabled()
+  await expectAccessible(page)
+  await page.setViewportSize({ width: 1440, height: 900 }) //SHOT
+  await page.screenshot({ path: '/tmp/hk-a.png' }) //SHOT
+  await cluster.apply(manifest.replaceAll('CA_BUNDLE', caBundle))
+  await expect(row).toContainText('Not verified')
+  await status.getByRole('button', { name: 'Test' }).click()
+  await expect(status).toContainText(/Test passed.*create Ingress default\/gatehouse-test · \d+ ms/)
+  await expect(row).toContainText(/Slow.*1–2\.5 s/)
+  await page.emulateMedia({ colorScheme: 'dark' }) //SHOT
+  await page.setViewportSize({ width: 1024, height: 700 }) //SHOT
+  await page.screenshot({ path: '/tmp/hk-b.png' }) //SHOT
 })

@@ -32,11 +32,7 @@ test('Findings', async ({ page, open, context }) => {
     expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('+  namespaceSelector:')
   })
 
-  await test.step('shows webhook health and the detected engines', async () => {
-    await page.getByRole('tab', { name: /Health/ }).click()
-    const webhooks = page.getByRole('region', { name: 'Webhook health' })
-    await expect(webhooks.getByRole('row', { name: /image-signatures.*0\/2/ })).toBeVisible()
-    await expectAccessible(page)
+  await test.step('shows the detected engines', async () => {
     await page.getByRole('tab', { name: /Engines/ }).click()
     await expect(page.getByText(/Detected by .*cert-manager/)).toBeVisible()
     await expectAccessible(page)

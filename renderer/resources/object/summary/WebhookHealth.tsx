@@ -1,4 +1,5 @@
 import { useStream } from '../../../live/index.ts'
+import { useWebhookStatuses } from '../../../problems/index.ts'
 import { addressOf } from '../../../routing/index.ts'
 import { useSubject } from '../subject.ts'
 import { FactTableView } from './FactView.tsx'
@@ -8,10 +9,11 @@ import { healthTable } from './webhookHealth.ts'
 export function WebhookHealth() {
   const { context, ref } = useSubject()
   const { value } = useStream('admission.webhooks', { context })
+  const statuses = useWebhookStatuses(context)
   if (value === null) return null
   return (
     <FactTableView
-      table={healthTable(value.webhooks, ref)}
+      table={healthTable(value.webhooks, ref, statuses)}
       actions={<a href={addressOf.webhooks(context)}>All webhooks</a>}
     />
   )

@@ -9,6 +9,7 @@ const ref = (resource: string, name: string) => ({
 })
 const entry = (resource: string, name: string, problems: readonly string[] = []) =>
   ({
+    id: resource,
     ref: ref(resource, name),
     webhook: { name: `hook.${name}` },
     certificate: { meaning: 'good', label: '20 y' },
@@ -22,16 +23,19 @@ test('the page of a configuration tells of its own webhooks what their rows tell
     entry('mutatingwebhookconfigurations', 'guard'),
     entry('validatingwebhookconfigurations', 'other'),
   ]
-  expect(healthTable(all, ref('validatingwebhookconfigurations', 'guard')).rows).toEqual([
+  const statuses = new Map([
+    ['validatingwebhookconfigurations', { status: 'failing', reason: 'EOF' } as never],
+  ])
+  expect(healthTable(all, ref('validatingwebhookconfigurations', 'guard'), statuses).rows).toEqual([
     [
       [{ type: 'code', text: 'hook.guard' }],
-      [{ type: 'chip', text: '20 y', meaning: 'good' }],
-      [{ type: 'chip', text: 'no Service', meaning: 'warning' }],
+      [{ type: 'chip', text: 'Failing', meaning: 'bad' }],
+      [{ type: 'text', text: 'EOF' }],
       [{ type: 'chip', text: 'Webhook blocks its own Pods', meaning: 'bad' }],
     ],
   ])
-  expect(healthTable(all, ref('mutatingwebhookconfigurations', 'guard')).rows[0]?.[3]).toEqual([
-    { type: 'chip', text: 'none found', meaning: 'good' },
+  expect(healthTable(all, ref('mutatingwebhookconfigurations', 'guard'), statuses).rows[0]?.[1]).toEqual([
+    { type: 'chip', text: 'Checking…', meaning: 'unknown' },
   ])
 })
 
