@@ -161,7 +161,6 @@ function clientOf(base: string, kinds: readonly ResourceInfo[]): ApiClient {
     }
   }
   const session = {
-    lastError: new Observable(null),
     wakeups: new Observable(0),
     state: new Observable({ phase: 'ready' }),
     lastResponseAt: 0,

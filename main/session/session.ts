@@ -39,10 +39,7 @@ import { dateText, validityText } from './validity.ts'
 import { goesBehind } from './writes.ts'
 
 const reconnect: Backoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
-/**
- * A session that is out of reach and sees another request answered tries again early, but not
- * earlier than this after its last attempt: whoever answers may not be the server.
- */
+/** Minimum delay before a response triggers an early reconnect. The response may come from a proxy. */
 const hintGapMillis = 1000
 const sameWakeMillis = 1000
 /** How often a refused session looks whether its files hold other credentials by now. */

@@ -11,6 +11,7 @@ import type { ObjectRef } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { dryRun, type Observation } from '../trace/dryRun.ts'
+import { mayHaveChanged } from '../trace/observe.ts'
 import { requireTrace, runOnce, type TraceSetup } from '../trace/runTrace.ts'
 import { ObservedCalls, singleCall } from './calls.ts'
 import { testRequests } from './testRequests.ts'
@@ -51,7 +52,7 @@ export async function testWebhook(
       const interval = (await calls.measures.read()).get(series)
       const counts = interval?.source === 'metrics' ? interval.counts : {}
       result = {
-        ...resultOf(webhook, steps, response, counts),
+        ...resultOf(webhook, steps, response, counts, trace.steps),
         request: `${request.verb} ${request.kind.kind} ${[question.namespace, request.name].filter(Boolean).join('/')}`,
         tookMs: Math.round(response.took),
       }
@@ -66,10 +67,11 @@ export async function testWebhook(
 }
 
 function resultOf(
-  { name, failurePolicy }: Webhook,
+  { name, failurePolicy, matchConditions, objectSelector }: Webhook,
   steps: readonly TraceStep[],
   { allowed, message }: Observation,
   { calls = 0, failed = 0 }: Counts,
+  chain: readonly TraceStep[],
 ): Result {
   const isIgnored = failurePolicy.value === 'Ignore'
   const isShared = new Set(steps.map(step => `${step.phase}/${step.name}`)).size > 1
@@ -81,7 +83,12 @@ function resultOf(
   if (failed > 0 && failed >= calls)
     return { outcome: 'failed', message: 'API server metrics show that the test call failed' }
   if (!allowed) return unknown(`Another step rejected the request: ${message}`)
-  const isCertain = steps.every(({ outcome }) => outcome === 'called')
+  // An earlier mutation can change the fields that selectors and match conditions read.
+  const readsObject = matchConditions.length + objectSelector.requirements.length > 0
+  const isCertain = steps.some(
+    step =>
+      step.outcome === 'called' && !(readsObject && chain.slice(0, chain.indexOf(step)).some(mayHaveChanged)),
+  )
   if ((calls > 0 && failed === 0) || (isCertain && !isIgnored))
     return { outcome: 'passed', message: 'The webhook allowed the request.' }
   return unknown(

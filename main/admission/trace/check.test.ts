@@ -102,3 +102,14 @@ it('a webhook that takes no dry runs is explained, and the prediction of the req
     trace: { status: { code: 404 } },
   })
 })
+
+it('requires consent to test a webhook in a read-only context', async () => {
+  const { writes } = harness({ isProtected: true })
+  const ref = { resource: question.resource, namespace: '', name: 'a' }
+  const test = opened[0]?.handlers['admission.testWebhook'](
+    { context: 'c', ref, name: 'a', consented: false },
+    none,
+  )
+  await expect(test).rejects.toMatchObject({ body: { reason: 'ConsentNeeded' } })
+  expect(writes).toEqual([])
+})

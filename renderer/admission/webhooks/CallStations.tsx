@@ -85,7 +85,9 @@ function BundleStation({ entry }: { readonly entry: WebhookEntry }) {
               {bundle.rejected > 0 && `, ${counted(bundle.rejected, 'invalid PEM block')}`}{' '}
             </span>
           </span>
-          <Chip meaning={certificate.meaning}>{certificate.label}</Chip>
+          <Chip meaning={certificate.meaning === 'good' ? undefined : certificate.meaning}>
+            {certificate.label}
+          </Chip>
         </div>
         {certificates.slice(0, 5).map(each => (
           <CertificateLine key={each.fingerprint} certificate={each} now={now} />
@@ -130,7 +132,12 @@ function wordsOf(state: keyof typeof stateWords, error: AppErrorBody | null): st
   return state === 'unreadable' && isNotInDump(error) ? 'not in snapshot' : stateWords[state]
 }
 
-const stateMeanings = { exists: 'good', missing: 'bad', unreadable: 'unknown', loading: undefined } as const
+const stateMeanings = {
+  exists: undefined,
+  missing: 'bad',
+  unreadable: 'unknown',
+  loading: undefined,
+} as const
 
 function ServiceStations({
   context,
@@ -186,7 +193,7 @@ function Slices({ context, service }: { readonly context: ContextId; readonly se
         <Station
           key={ref.name}
           state={`${ready}/${total} ready`}
-          meaning={ready === 0 ? 'bad' : ready < total ? 'warning' : 'good'}
+          meaning={ready === 0 ? 'bad' : ready < total ? 'warning' : undefined}
         >
           EndpointSlice{' '}
           <ObjectLink context={context} target={ref}>
@@ -198,7 +205,7 @@ function Slices({ context, service }: { readonly context: ContextId; readonly se
         <Station
           key={pod.ref.name}
           state={pod.isTerminating ? 'terminating' : pod.isReady ? 'ready' : 'not ready'}
-          meaning={pod.isReady && !pod.isTerminating ? 'good' : 'bad'}
+          meaning={pod.isReady && !pod.isTerminating ? undefined : 'bad'}
         >
           Pod{' '}
           <ObjectLink context={context} target={pod.ref}>

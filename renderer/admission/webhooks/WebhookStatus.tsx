@@ -32,7 +32,7 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
   const { meaning, label } = statusLook(health)
   const facts = Object.entries({
     [outcomes[test?.outcome ?? 'unknown']]: test?.message,
-    'Dry run': test?.request && `${test.request} · ${test.tookMs} ms`,
+    'Dry run': test?.request && `${test.request} · ${test.tookMs}\u00a0ms`,
     'Denied calls': health.counts.denied ? health.counts.denied.toLocaleString('en') : '',
     'Serving certificate': describeServing(health.serving),
     'Latest warning': health.events[0]?.message,

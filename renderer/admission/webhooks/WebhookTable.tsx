@@ -25,7 +25,7 @@ const columns = [
   { title: 'Status', look: styles.statusColumn },
   { title: 'Recent calls', look: styles.callsColumn },
   { title: 'Latency', look: styles.callsColumn },
-  { title: 'Rules and scope', look: styles.wordsColumn },
+  { title: 'Rules', look: styles.wordsColumn },
   { title: 'On failure', look: styles.failureColumn },
   { title: 'Problems', look: styles.problemsColumn },
 ]
@@ -167,7 +167,11 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
         <Chip meaning={meaning}>{label}</Chip>
         <span className={styles.second}>{visibleText(reason)}</span>
       </td>
-      <td title={isTotal ? 'Since the API server started' : 'In the last 10 minutes'}>
+      <td
+        title={
+          isTotal ? 'Since the API server started' : 'In the last 10 minutes, since the webhook last changed'
+        }
+      >
         {counts.calls?.toLocaleString('en') ?? '–'}
         {isTotal && ' in total'}
         {median && <span className={styles.second}>{(counts.failed ?? 0).toLocaleString('en')} failed</span>}

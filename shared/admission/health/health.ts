@@ -32,7 +32,7 @@ export function webhookHealth(
   const intervals = evidence.observations.filter(({ source }) => source === 'metrics')
   const totals =
     intervals.length > 0 ? undefined : evidence.observations.find(each => each.source === 'totals')
-  const recent = intervals.filter(({ at }) => now - at < recentMs)
+  const recent = intervals.filter(({ at }) => at > Math.max(now - recentMs, evidence.changedAt))
   return {
     id: entry.id,
     ...(fault === undefined

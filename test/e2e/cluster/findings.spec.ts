@@ -138,14 +138,9 @@ test('job 12: shows whether a webhook works, and how slow it is', async ({ page,
   await expect(status).toContainText('No Pods were found')
   await expect(status.getByRole('button', { name: 'Check TLS' })).toBeEnabled()
   await expectAccessible(page)
-  await page.setViewportSize({ width: 1440, height: 900 }) //SHOT
-  await page.screenshot({ path: '/tmp/hk-a.png' }) //SHOT
   await cluster.apply(manifest.replaceAll('CA_BUNDLE', caBundle))
   await expect(row).toContainText('Not verified')
   await status.getByRole('button', { name: 'Test' }).click()
   await expect(status).toContainText(/Test passed.*create Ingress default\/gatehouse-test · \d+ ms/)
   await expect(row).toContainText(/Slow.*1–2\.5 s/)
-  await page.emulateMedia({ colorScheme: 'dark' }) //SHOT
-  await page.setViewportSize({ width: 1024, height: 700 }) //SHOT
-  await page.screenshot({ path: '/tmp/hk-b.png' }) //SHOT
 })

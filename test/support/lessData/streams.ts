@@ -188,7 +188,7 @@ export const streamProbes: readonly Probe[] = [
       value.trials.done === value.trials.wanted && {
         facts: {
           ...factsOf(value.findings, each => each.key),
-          ...factsOf(value.webhooks, byId, each => each.meaning === 'good' || undefined),
+          ...factsOf(value.webhooks, byId, each => each.status === 'working' || undefined),
         },
         gaps: [...gapsOf(value.sources), ...value.notes],
       },
