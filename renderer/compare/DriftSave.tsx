@@ -1,8 +1,7 @@
 import { useState } from 'react'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
 import { savingInFolder } from '../panels/index.ts'
-import { announce, Button, copyText, Icon, Menu, SaveInFolder } from '../ui/index.ts'
+import { announceError, Button, copyText, Icon, Menu, SaveInFolder } from '../ui/index.ts'
 
 const formats = [
   { id: 'csv', label: 'CSV…' },
@@ -19,7 +18,7 @@ export function DriftSave({ id }: { readonly id: string }) {
       const { text } = await engine.call('compare.exportDrift', { id, format: 'patch' })
       await copyText(text, 'the diff')
     } catch (error) {
-      announce(errorBody(error).message)
+      announceError(error)
     }
   }
   return (

@@ -4,9 +4,9 @@ import type { Drift, DriftRow } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { engine, isDesktop } from '../bridge/index.ts'
-import { errorBody, useCall, useContextEntry, usePathCompletions, useStream } from '../live/index.ts'
+import { useCall, useContextEntry, usePathCompletions, useStream } from '../live/index.ts'
 import { column, type LocalRow } from '../table/index.ts'
-import { announce, Button, EmptyState, FilterField, PathField, useLater } from '../ui/index.ts'
+import { announceError, Button, EmptyState, FilterField, PathField, useLater } from '../ui/index.ts'
 import styles from './Compare.module.css'
 import { Comparison } from './Comparison.tsx'
 import { DriftSave } from './DriftSave.tsx'
@@ -29,7 +29,7 @@ export function ManifestsTab({ context, place, onChange }: CompareTabProps) {
       const paths = await engine.call('host.pickPaths', { title: 'Manifests to compare', what: 'folder' })
       if (paths?.[0] !== undefined) setTyped(paths[0])
     } catch (error) {
-      announce(errorBody(error).message)
+      announceError(error)
     }
   }
   return (

@@ -1,8 +1,7 @@
 import { useState } from 'react'
 import { parseIgnored } from '../../shared/diff/index.ts'
 import { ownValue } from '../../shared/kube/index.ts'
-import { errorBody } from '../live/index.ts'
-import { announce, Button, Dialog, TextField } from '../ui/index.ts'
+import { announceError, Button, Dialog, TextField } from '../ui/index.ts'
 import styles from './Compare.module.css'
 import { choose, setPaths, useOverlooked, useRules } from './overlooked.ts'
 
@@ -27,7 +26,7 @@ export function OverlookedBar({ kind }: { readonly kind: string }) {
 }
 
 export function save(saving: Promise<unknown>): void {
-  saving.catch((error: unknown) => announce(errorBody(error).message))
+  saving.catch(announceError)
 }
 
 interface PathsDialogProps {
@@ -38,16 +37,7 @@ interface PathsDialogProps {
 function PathsDialog({ kind, onClose }: PathsDialogProps) {
   const { paths } = useRules()
   return (
-    <Dialog
-      title="Ignored fields"
-      isOpen
-      onClose={onClose}
-      actions={
-        <Button look="primary" onPress={onClose}>
-          Close
-        </Button>
-      }
-    >
+    <Dialog title="Ignored fields" onClose={onClose} primary={{ text: 'Close', onPress: onClose }}>
       <p className={styles.quiet}>
         These fields are ignored in all comparisons. Examples: spec.replicas, metadata.annotations["a/b"],
         spec.containers[*].image.

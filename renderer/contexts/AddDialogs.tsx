@@ -1,7 +1,7 @@
 import { useId, useState } from 'react'
 import { engine } from '../bridge/index.ts'
 import { errorBody } from '../live/index.ts'
-import { announce, Button, Dialog, TextField } from '../ui/index.ts'
+import { announce, ConfirmDialog, TextField } from '../ui/index.ts'
 import styles from './Contexts.module.css'
 
 interface DialogProps {
@@ -24,18 +24,10 @@ export function AddPathDialog({ onClose }: DialogProps) {
     }
   }
   return (
-    <Dialog
+    <ConfirmDialog
       title="Add kubeconfig"
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" onPress={() => void add()}>
-            Add
-          </Button>
-        </>
-      }
+      primary={{ text: 'Add', onPress: () => void add() }}
     >
       <TextField
         label="Kubeconfig file or folder"
@@ -51,7 +43,7 @@ export function AddPathDialog({ onClose }: DialogProps) {
         isMono
         autoFocus
       />
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 
@@ -71,19 +63,11 @@ export function PasteDialog({ onClose }: DialogProps) {
     }
   }
   return (
-    <Dialog
+    <ConfirmDialog
       title="Paste kubeconfig"
-      isOpen
       isWide
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" onPress={() => void add()}>
-            Add
-          </Button>
-        </>
-      }
+      primary={{ text: 'Add', onPress: () => void add() }}
     >
       <label htmlFor={id} className={styles.note}>
         Kubeconfig YAML (saved to a file that only you can read)
@@ -93,6 +77,7 @@ export function PasteDialog({ onClose }: DialogProps) {
         className={styles.paste}
         rows={14}
         spellCheck={false}
+        // biome-ignore lint/a11y/noAutofocus: the field is in a modal dialog
         autoFocus
         value={text}
         aria-invalid={error !== undefined}
@@ -104,6 +89,6 @@ export function PasteDialog({ onClose }: DialogProps) {
           {error}
         </p>
       )}
-    </Dialog>
+    </ConfirmDialog>
   )
 }

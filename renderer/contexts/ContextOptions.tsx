@@ -139,16 +139,7 @@ interface ContextOptionsDialogProps {
 
 export function ContextOptionsDialog({ entry, onClose }: ContextOptionsDialogProps) {
   return (
-    <Dialog
-      title={visibleText(entry.name)}
-      isOpen
-      onClose={onClose}
-      actions={
-        <Button look="primary" onPress={onClose}>
-          Done
-        </Button>
-      }
-    >
+    <Dialog title={visibleText(entry.name)} onClose={onClose} primary={{ text: 'Done', onPress: onClose }}>
       <ContextOptions entry={entry} />
     </Dialog>
   )

@@ -4,7 +4,7 @@ import { engine } from '../bridge/index.ts'
 import { errorBody, usePathCompletions, whenListed } from '../live/index.ts'
 import { openFilesToApply } from '../panels/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
-import { announce, Button, Dialog, Icon, PathField } from '../ui/index.ts'
+import { announce, Button, ConfirmDialog, Icon, PathField } from '../ui/index.ts'
 import { ApplyFiles } from './ApplyFiles.tsx'
 import styles from './Dump.module.css'
 
@@ -46,28 +46,22 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
     void open()
   }
   return (
-    <Dialog
+    <ConfirmDialog
       title="Open snapshot or YAML"
-      isOpen
       isWide
       onClose={onClose}
       actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <ApplyFiles
-            isDisabled={isBusy}
-            onApply={context => void go(chosen => openFilesToApply(context, chosen))}
-          />
-          <Button
-            look="primary"
-            keys="Mod ↵"
-            isDisabled={isBusy || all.length === 0}
-            onPress={() => void open()}
-          >
-            {all.length > 1 ? `Open ${all.length} files and folders` : 'Open'}
-          </Button>
-        </>
+        <ApplyFiles
+          isDisabled={isBusy}
+          onApply={context => void go(chosen => openFilesToApply(context, chosen))}
+        />
       }
+      primary={{
+        text: all.length > 1 ? `Open ${all.length} files and folders` : 'Open',
+        keys: 'Mod ↵',
+        isDisabled: isBusy || all.length === 0,
+        onPress: () => void open(),
+      }}
     >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for the button below, not a control of its own */}
       <div className={styles.form} onKeyDown={onKeyDown}>
@@ -119,7 +113,7 @@ export function DumpDialog({ paths: first, onClose }: DumpDialogProps) {
           </Button>
         </div>
       </div>
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 

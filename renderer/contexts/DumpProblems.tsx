@@ -68,19 +68,14 @@ function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
           ? `Duplicate objects in ${visibleText(snapshot.name)}`
           : `Read errors in ${visibleText(snapshot.name)}`
       }
-      isOpen
       isWide
       onClose={onClose}
       actions={
-        <>
-          <Button isDisabled={shown.length === 0} onPress={copy}>
-            {`Copy ${shown.length === problems.length ? 'all' : shown.length}`}
-          </Button>
-          <Button look="primary" onPress={onClose}>
-            Close
-          </Button>
-        </>
+        <Button isDisabled={shown.length === 0} onPress={copy}>
+          {`Copy ${shown.length === problems.length ? 'all' : shown.length}`}
+        </Button>
       }
+      primary={{ text: 'Close', onPress: onClose }}
     >
       <div className={styles.problemTools}>
         <div className={styles.problemFilter}>

@@ -2,9 +2,9 @@ import { create } from 'zustand'
 import { assertNever } from '../../shared/errors/index.ts'
 import type { ContextEntry, EntryChange, SessionState } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody, useContextEntry } from '../live/index.ts'
+import { useContextEntry } from '../live/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
-import { announce, Banner, Button } from '../ui/index.ts'
+import { announceError, Banner, Button } from '../ui/index.ts'
 import { entryChangeText } from './entryChangeText.ts'
 import { OpenDialog, useOpenContext } from './opening.tsx'
 
@@ -67,7 +67,7 @@ function Reconnect({ entry }: { readonly entry: ContextEntry }) {
       await engine.call('contexts.close', { context: entry.id })
       opening.open(entry)
     } catch (error) {
-      announce(errorBody(error).message)
+      announceError(error)
     }
   }
   return (

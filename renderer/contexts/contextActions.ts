@@ -6,10 +6,10 @@ import {
 } from '../../shared/ipc/index.ts'
 import { type ContextId, matchesContextName } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { changeSettings, currentSettings, errorBody } from '../live/index.ts'
+import { changeSettings, currentSettings } from '../live/index.ts'
 import { requestClose } from '../panels/index.ts'
 import { addressOf, copyLink } from '../routing/index.ts'
-import { announce, copyText, type MenuEntry } from '../ui/index.ts'
+import { announce, announceError, copyText, type MenuEntry } from '../ui/index.ts'
 
 export interface ContextActionSources {
   readonly entry: ContextEntry
@@ -72,13 +72,13 @@ export function contextActions(sources: ContextActionSources): readonly MenuEntr
 }
 
 export function closeContext(context: ContextId): void {
-  engine.call('contexts.close', { context }).catch(tell)
+  engine.call('contexts.close', { context }).catch(announceError)
 }
 
 export function removeDump(entry: ContextEntry): void {
   engine
     .call('snapshots.remove', { context: entry.id })
-    .then(() => announce(`Removed ${entry.name} from the list. Its files were not deleted.`), tell)
+    .then(() => announce(`Removed ${entry.name} from the list. Its files were not deleted.`), announceError)
 }
 
 /** Changing the assumption closes the snapshot, so an open snapshot is opened again. */
@@ -86,7 +86,7 @@ export function assumeComplete(context: ContextId, isComplete: boolean, isOpen: 
   engine
     .call('snapshots.assumeComplete', { context, assumeComplete: isComplete })
     .then(() => (isOpen ? engine.call('contexts.open', { context }) : null))
-    .catch(tell)
+    .catch(announceError)
 }
 
 export function protect(entry: ContextEntry, isProtected: boolean): void {
@@ -111,9 +111,5 @@ export function chooseNamespaces(context: ContextId, namespaces: readonly string
 }
 
 export function save(change: Partial<Settings>): void {
-  changeSettings(change).catch(tell)
-}
-
-function tell(error: unknown): void {
-  announce(errorBody(error).message)
+  changeSettings(change).catch(announceError)
 }

@@ -1,7 +1,6 @@
 import { create } from 'zustand'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
-import { announce } from '../ui/index.ts'
+import { announceError } from '../ui/index.ts'
 
 /** A way to more contexts: a kubeconfig by path, one that is pasted, a dump. */
 export type Door = 'path' | 'paste' | 'dump'
@@ -43,6 +42,6 @@ async function chooseDump(): Promise<void> {
     // What was chosen is shown once more, where further paths can be added to it.
     if (paths !== null && paths.length > 0) openDoor.setState({ door: 'dump', paths })
   } catch (error) {
-    announce(errorBody(error).message)
+    announceError(error)
   }
 }

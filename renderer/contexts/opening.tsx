@@ -5,7 +5,7 @@ import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody } from '../live/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
-import { announce, Button, CodeBlock, Dialog } from '../ui/index.ts'
+import { announce, CodeBlock, ConfirmDialog, Dialog } from '../ui/index.ts'
 import styles from './Contexts.module.css'
 
 export interface Opening {
@@ -67,18 +67,10 @@ interface ConsentProps {
 function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
   const mixes = entry.borrowed.length > 0
   return (
-    <Dialog
+    <ConfirmDialog
       title={mixes ? 'Use credentials from another file?' : 'Run the credential plugin in this kubeconfig?'}
-      isOpen
       onClose={onCancel}
-      actions={
-        <>
-          <Button onPress={onCancel}>Cancel</Button>
-          <Button look="primary" onPress={onAgree}>
-            Allow and open
-          </Button>
-        </>
-      }
+      primary={{ text: 'Allow and open', onPress: onAgree }}
     >
       <p>
         Context <strong>{visibleText(entry.name)}</strong> is defined in{' '}
@@ -96,7 +88,7 @@ function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
         Select “Allow and open” only if you trust the kubeconfig file. If someone sent you the file, select
         Cancel. Gatehouse saves your confirmation. You can revoke it in the context details or in Settings.
       </p>
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 
@@ -110,13 +102,8 @@ function ProblemDialog({ entry, problem, onClose }: ProblemProps) {
   return (
     <Dialog
       title={`Cannot open ${entry.name}`}
-      isOpen
       onClose={onClose}
-      actions={
-        <Button look="primary" onPress={onClose}>
-          Close
-        </Button>
-      }
+      primary={{ text: 'Close', onPress: onClose }}
     >
       <p>{visibleText(problem.message)}</p>
       {problem.causes !== undefined && <CodeBlock label="Details">{problem.causes.join('\n')}</CodeBlock>}

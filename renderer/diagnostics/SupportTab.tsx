@@ -3,7 +3,16 @@ import type { BundlePreview } from '../../shared/ipc/index.ts'
 import { bytesText } from '../../shared/words/index.ts'
 import { engine, isDesktop } from '../bridge/index.ts'
 import { errorBody, useCall } from '../live/index.ts'
-import { announce, Banner, Button, Checkbox, copyText, EmptyState, TextField } from '../ui/index.ts'
+import {
+  announce,
+  announceError,
+  Banner,
+  Button,
+  Checkbox,
+  copyText,
+  EmptyState,
+  TextField,
+} from '../ui/index.ts'
 import styles from './Diagnostics.module.css'
 
 /** What goes into a support bundle, exactly, and where it is written. */
@@ -103,7 +112,7 @@ async function choose(set: (folder: string) => void): Promise<void> {
     const [first] = paths ?? []
     if (first !== undefined) set(first)
   } catch (error) {
-    announce(errorBody(error).message)
+    announceError(error)
   }
 }
 

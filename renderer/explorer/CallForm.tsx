@@ -3,8 +3,7 @@ import type { ApiOperation, ApiParameter } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
-import { announce, Button, Section, Select } from '../ui/index.ts'
+import { announceError, Button, Section, Select } from '../ui/index.ts'
 import styles from './Explorer.module.css'
 import { ParameterField } from './ParameterField.tsx'
 import { RequestText } from './RequestText.tsx'
@@ -103,10 +102,9 @@ function Body({ context, operation, draft }: CallFormProps) {
   const { body } = operation
   if (body === null) return null
   const begin = () => {
-    engine.call('explorer.template', { context, operation: operation.id }).then(
-      text => draft.change({ body: text, contentType: 'application/yaml' }),
-      (error: unknown) => announce(errorBody(error).message),
-    )
+    engine
+      .call('explorer.template', { context, operation: operation.id })
+      .then(text => draft.change({ body: text, contentType: 'application/yaml' }), announceError)
   }
   const canBegin = body.kind !== '' && operation.method !== 'DELETE' && operation.method !== 'PATCH'
   const kind = body.kind !== '' ? body.kind : operation.method === 'PATCH' ? 'patch' : 'any content type'

@@ -1,8 +1,7 @@
 import { useState } from 'react'
 import type { Forward } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
-import { announce, Button, copyText } from '../ui/index.ts'
+import { announce, announceError, Button, copyText } from '../ui/index.ts'
 import { hostOf, mayStop, pageOf } from './words.ts'
 
 export interface ForwardActionsProps {
@@ -20,7 +19,7 @@ export function ForwardActions({ forward }: ForwardActionsProps) {
       await engine.call(method, { id })
       announce(done)
     } catch (error) {
-      announce(errorBody(error).message)
+      announceError(error)
     } finally {
       if (method !== 'forwards.restart') setIsEnding(false)
     }

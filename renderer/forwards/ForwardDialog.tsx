@@ -5,7 +5,16 @@ import { type ContextId, type ObjectRef, visibleText } from '../../shared/kube/i
 import { engine } from '../bridge/index.ts'
 import { errorBody, useCall, useContextEntry } from '../live/index.ts'
 import { openInDock } from '../panels/index.ts'
-import { announce, Banner, Button, ContextName, Dialog, EmptyState, Select } from '../ui/index.ts'
+import {
+  announce,
+  Banner,
+  Button,
+  ConfirmDialog,
+  ContextName,
+  Dialog,
+  EmptyState,
+  Select,
+} from '../ui/index.ts'
 import { initialDraft, isReady, problemsOf, wantedPorts } from './draft.ts'
 import styles from './Forwards.module.css'
 import { PortFields } from './PortFields.tsx'
@@ -26,7 +35,7 @@ export function ForwardDialog({ context, objectRef, onClose }: ForwardDialogProp
   const title = `Port forward to ${visibleText(name)}`
   if (value === null)
     return (
-      <Dialog title={title} isOpen onClose={onClose} actions={<Button onPress={onClose}>Close</Button>}>
+      <Dialog title={title} onClose={onClose} actions={<Button onPress={onClose}>Close</Button>}>
         {error === null ? (
           <EmptyState title="Loading ports…" />
         ) : (
@@ -80,18 +89,10 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
     }
   }
   return (
-    <Dialog
+    <ConfirmDialog
       title={title}
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" isDisabled={!mayStart} onPress={() => void start()}>
-            Forward
-          </Button>
-        </>
-      }
+      primary={{ text: 'Forward', isDisabled: !mayStart, onPress: () => void start() }}
     >
       <Where context={context} namespace={objectRef.namespace} choices={choices} />
       <PortFields
@@ -127,7 +128,7 @@ function Form({ context, objectRef, choices, title, onClose }: FormProps) {
           ))}
         </div>
       )}
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 

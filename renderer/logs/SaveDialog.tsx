@@ -3,7 +3,7 @@ import type { AppErrorBody } from '../../shared/errors/index.ts'
 import { bytesText, counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody } from '../live/index.ts'
-import { Banner, Button, Checkbox, copyText, Dialog, TextField } from '../ui/index.ts'
+import { Banner, Button, Checkbox, ConfirmDialog, copyText, Dialog, TextField } from '../ui/index.ts'
 
 export interface SaveDialogProps {
   readonly session: string
@@ -43,18 +43,10 @@ export function SaveDialog(props: SaveDialogProps) {
   }
   if (saved !== null) return <Done saved={saved} onClose={onClose} />
   return (
-    <Dialog
+    <ConfirmDialog
       title="Save logs"
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" isDisabled={isBusy} onPress={() => void save()}>
-            Save
-          </Button>
-        </>
-      }
+      primary={{ text: 'Save', isDisabled: isBusy, onPress: () => void save() }}
     >
       {error !== null && <Banner meaning="bad">{error.message}</Banner>}
       <Checkbox
@@ -80,7 +72,7 @@ export function SaveDialog(props: SaveDialogProps) {
         placeholder="New file in Downloads"
         description="The file must not exist yet. If older lines were dropped from the buffer, the first line of the file shows how many."
       />
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 
@@ -89,16 +81,9 @@ function Done({ saved, onClose }: { readonly saved: Saved; readonly onClose: () 
   return (
     <Dialog
       title="Saved"
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={() => void copyText(path, 'the path')}>Copy path</Button>
-          <Button look="primary" autoFocus onPress={onClose}>
-            Close
-          </Button>
-        </>
-      }
+      actions={<Button onPress={() => void copyText(path, 'the path')}>Copy path</Button>}
+      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
     >
       <p>{`Saved ${counted(lines, 'line')} (${bytesText(bytes)}) to`}</p>
       <code>{path}</code>

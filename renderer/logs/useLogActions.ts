@@ -2,9 +2,8 @@ import { type KeyboardEvent, type RefObject, useMemo, useRef } from 'react'
 import { counted } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
 import { commandOf, shortcutKey } from '../keys/index.ts'
-import { errorBody } from '../live/index.ts'
 import { type LogPlace, type LogPlaceFilter, logTimes } from '../routing/index.ts'
-import { announce, copyText } from '../ui/index.ts'
+import { announce, announceError, copyText } from '../ui/index.ts'
 import type { LogFeed } from './feed/LogFeed.ts'
 import type { LogGrid } from './lines/LogGrid.ts'
 
@@ -175,7 +174,7 @@ async function find({ grid, place }: ActionParts, isBackward: boolean): Promise<
     const isFound = await grid.current?.find(isBackward)
     if (isFound === false) announce(`No ${isBackward ? 'earlier' : 'later'} line with “${text}”`)
   } catch (error) {
-    announce(errorBody(error).message)
+    announceError(error)
   }
 }
 
@@ -190,6 +189,6 @@ async function copySelected({ feed, grid }: ActionParts): Promise<void> {
       grid.current?.strandedText ?? (await engine.call('logs.copy', { session: feed.session, ...selection }))
     await copyText(text, counted(selection.count, 'line'))
   } catch (error) {
-    announce(errorBody(error).message)
+    announceError(error)
   }
 }

@@ -5,7 +5,7 @@ import { type KubeObject, visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody, useCall, useContextEntry, useStream } from '../live/index.ts'
 import { type OperationQuestion, openReview, useFollowedRun, useReview } from '../panels/index.ts'
-import { Banner, Button, ContextName, Dialog, EmptyState } from '../ui/index.ts'
+import { Banner, Button, ConfirmDialog, ContextName, Dialog, EmptyState } from '../ui/index.ts'
 import { initialOperation, missingOf, plainTypes } from './draft.ts'
 import { OperationForm } from './OperationForm.tsx'
 import styles from './Operations.module.css'
@@ -31,9 +31,9 @@ export function OperationDialog({ asked, onClose }: OperationDialogProps) {
   const object = value?.object ?? null
   if (object === null && failure === null)
     return (
-      <Dialog title={title} isOpen onClose={onClose} actions={<Button onPress={onClose}>Cancel</Button>}>
+      <ConfirmDialog title={title} onClose={onClose}>
         <EmptyState title="Loading…" />
-      </Dialog>
+      </ConfirmDialog>
     )
   return <PlanDialog {...{ asked, title, onClose, object }} isReadable={failure === null} isPlain={false} />
 }
@@ -87,18 +87,20 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
   return (
     <Dialog
       title={title}
-      isOpen
       isWide={wideTypes.has(asked.type)}
       onClose={dismiss}
       actions={
         <>
           {missing !== null && !isPlain && <span className={styles.missing}>{missing}</span>}
           <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" isDisabled={!mayPlan} keys="Mod ↵" onPress={submit}>
-            {failure === null ? 'Review' : 'Retry'}
-          </Button>
         </>
       }
+      primary={{
+        text: failure === null ? 'Review' : 'Retry',
+        isDisabled: !mayPlan,
+        keys: 'Mod ↵',
+        onPress: submit,
+      }}
     >
       <div
         ref={focusUnlessInside}

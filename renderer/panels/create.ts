@@ -1,8 +1,8 @@
 import { type PolicyTemplate, templateManifest } from '../../shared/admission/authoring/index.ts'
 import { type CreatableKind, starterManifest } from '../../shared/kinds/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { currentContexts, errorBody } from '../live/index.ts'
-import { announce } from '../ui/index.ts'
+import { currentContexts } from '../live/index.ts'
+import { announceError } from '../ui/index.ts'
 import { openEditor } from './review.ts'
 
 /** Opens a starter manifest with the create method, which never overwrites an object. The namespace defaults to the context's. */
@@ -15,9 +15,7 @@ export function createObject(context: ContextId, kind: CreatableKind, namespace?
     fieldValidation: 'Strict',
     namespace: kind.namespaced ? target : '',
   } as const
-  openEditor({ context, ref: null, text, choices, title: `New ${kind.kind}` }).catch((error: unknown) =>
-    announce(errorBody(error).message),
-  )
+  openEditor({ context, ref: null, text, choices, title: `New ${kind.kind}` }).catch(announceError)
 }
 
 /** Opens a policy template and its binding with the create method. */
@@ -29,5 +27,5 @@ export function createPolicy(context: ContextId, template: PolicyTemplate): void
     text: templateManifest(template),
     choices,
     title: `New policy ${template.name}`,
-  }).catch((error: unknown) => announce(errorBody(error).message))
+  }).catch(announceError)
 }

@@ -2,9 +2,9 @@ import { create } from 'zustand'
 import type { DraftChoices, Plan } from '../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { currentContexts, errorBody } from '../live/index.ts'
+import { currentContexts } from '../live/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
-import { announce } from '../ui/index.ts'
+import { announce, announceError } from '../ui/index.ts'
 import { openInDock } from './dock.ts'
 
 /** What is reviewed, and which run is shown in the dock. */
@@ -55,7 +55,7 @@ export interface EditorPlace {
 export function editObject(context: ContextId, ref: ObjectRef): void {
   const entry = currentContexts().find(({ id }) => id === context)
   if (entry?.origin === 'snapshot') announce('Snapshots are read-only.')
-  else openEditor({ context, ref }).catch((error: unknown) => announce(errorBody(error).message))
+  else openEditor({ context, ref }).catch(announceError)
 }
 
 /** Opens manifests of files and folders as one text, to be applied after a review. @throws AppError */

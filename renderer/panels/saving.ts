@@ -1,6 +1,6 @@
 import { engine, isDesktop } from '../bridge/index.ts'
 import { errorBody } from '../live/index.ts'
-import { announce, copyText } from '../ui/index.ts'
+import { announce, announceError, copyText } from '../ui/index.ts'
 
 /** The folder that something was saved in last, for as long as the page. */
 let lastFolder = '~/'
@@ -29,7 +29,7 @@ async function choose(): Promise<string | null> {
     const paths = await engine.call('host.pickPaths', { title: 'Select a folder', what: 'folder' })
     return paths?.[0] ?? null
   } catch (error) {
-    announce(errorBody(error).message)
+    announceError(error)
     return null
   }
 }

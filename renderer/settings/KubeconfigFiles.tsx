@@ -2,10 +2,9 @@ import type { KubeconfigFile } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { useContextList, useSettings } from '../live/index.ts'
-import { Button, Chip, copyText, Icon, Section } from '../ui/index.ts'
+import { announceError, Button, Chip, copyText, Icon, Section } from '../ui/index.ts'
 import { Line, Lines, Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
-import { tell } from './save.ts'
 
 /** The dialogs by which kubeconfigs are added. */
 export type AddDoor = 'path' | 'paste'
@@ -65,7 +64,7 @@ export function KubeconfigFiles({ onDoor }: { readonly onDoor: (door: AddDoor) =
 }
 
 function remove(path: string): void {
-  engine.call('contexts.removePath', { path }).catch(tell)
+  engine.call('contexts.removePath', { path }).catch(announceError)
 }
 
 function FileLine({ file }: { readonly file: KubeconfigFile }) {

@@ -2,11 +2,11 @@ import type { Settings } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { useSettings, useSnapshots } from '../live/index.ts'
-import { announce, Button, Section } from '../ui/index.ts'
+import { announce, announceError, Button, Section } from '../ui/index.ts'
 import { Line, Lines, Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
 import { StoredFiles } from './StoredFiles.tsx'
-import { save, tell } from './save.ts'
+import { save } from './save.ts'
 import { Transfer } from './Transfer.tsx'
 
 /** What is kept on this machine, how much it is, and how to be rid of it. */
@@ -36,7 +36,9 @@ function Dumps() {
       aside={String(dumps.length)}
       actions={
         dumps.length > 1 ? (
-          <Button onPress={() => void Promise.all(dumps.map(({ context }) => remove(context))).catch(tell)}>
+          <Button
+            onPress={() => void Promise.all(dumps.map(({ context }) => remove(context))).catch(announceError)}
+          >
             Remove all
           </Button>
         ) : undefined
@@ -48,7 +50,7 @@ function Dumps() {
           <Line
             key={context}
             action={
-              <Button label={`Remove ${name}`} onPress={() => void remove(context).catch(tell)}>
+              <Button label={`Remove ${name}`} onPress={() => void remove(context).catch(announceError)}>
                 Remove
               </Button>
             }

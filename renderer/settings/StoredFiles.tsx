@@ -2,7 +2,7 @@ import { useState } from 'react'
 import type { StoredItem, StoredWhat } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { useCall, useContextList, useSettingsProblem, useStream } from '../live/index.ts'
-import { Button, copyText, Dialog, Icon, Section } from '../ui/index.ts'
+import { Button, ConfirmDialog, copyText, Icon, Section } from '../ui/index.ts'
 import { Line, Lines } from './parts.tsx'
 import styles from './SettingsView.module.css'
 import { clear } from './save.ts'
@@ -117,21 +117,13 @@ function StoredLine({ item, counts, onCleared }: StoredLineProps) {
       </Button>
       <span className={styles.note}>{storedText(item, counts)}</span>
       {isAsking && ask !== null && (
-        <Dialog
+        <ConfirmDialog
           title={ask}
-          isOpen
           onClose={() => setIsAsking(false)}
-          actions={
-            <>
-              <Button onPress={() => setIsAsking(false)}>Cancel</Button>
-              <Button look="primary" onPress={() => void run()}>
-                {verb.replace('…', '')}
-              </Button>
-            </>
-          }
+          primary={{ text: verb.replace('…', ''), onPress: () => void run() }}
         >
           <p>{consequence}</p>
-        </Dialog>
+        </ConfirmDialog>
       )}
     </Line>
   )

@@ -1,7 +1,7 @@
 import { useId, useState } from 'react'
 import type { Settings } from '../../shared/ipc/index.ts'
 import { changeSettings, errorBody } from '../live/index.ts'
-import { announce, Button, copyText, Dialog, Section } from '../ui/index.ts'
+import { announce, Button, ConfirmDialog, copyText, Section } from '../ui/index.ts'
 import { Note } from './parts.tsx'
 import styles from './SettingsView.module.css'
 import { exportedText, parseImport } from './transferText.ts'
@@ -40,19 +40,11 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
     }
   }
   return (
-    <Dialog
+    <ConfirmDialog
       title="Import settings"
-      isOpen
       isWide
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" onPress={() => void take()}>
-            Import
-          </Button>
-        </>
-      }
+      primary={{ text: 'Import', onPress: () => void take() }}
     >
       <label htmlFor={id} className={styles.note}>
         Paste the settings as JSON. Settings that are not included keep their current values.
@@ -62,6 +54,7 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
         className={styles.text}
         rows={12}
         spellCheck={false}
+        // biome-ignore lint/a11y/noAutofocus: the field is in a modal dialog
         autoFocus
         value={text}
         aria-invalid={error !== undefined}
@@ -76,6 +69,6 @@ function ImportDialog({ onClose }: { readonly onClose: () => void }) {
           {error}
         </p>
       )}
-    </Dialog>
+    </ConfirmDialog>
   )
 }

@@ -1,11 +1,11 @@
 import type { Settings, StoredWhat } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { changeSettings, errorBody } from '../live/index.ts'
-import { announce } from '../ui/index.ts'
+import { changeSettings } from '../live/index.ts'
+import { announce, announceError } from '../ui/index.ts'
 
 /** Writes some of the settings; a failure is said on the status line. */
 export function save(change: Partial<Settings>): void {
-  changeSettings(change).catch(tell)
+  changeSettings(change).catch(announceError)
 }
 
 /** Empties something that is kept, and says so. */
@@ -14,12 +14,8 @@ export async function clear(what: StoredWhat, done: string): Promise<void> {
     await engine.call('settings.clear', { what })
     announce(done)
   } catch (error) {
-    tell(error)
+    announceError(error)
   }
-}
-
-export function tell(error: unknown): void {
-  announce(errorBody(error).message)
 }
 
 /** A record without some of its keys. */

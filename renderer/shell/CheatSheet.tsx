@@ -13,17 +13,10 @@ export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog
       title="Keyboard shortcuts"
-      isOpen
       isWide
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={change}>Customize</Button>
-          <Button look="primary" autoFocus onPress={onClose}>
-            Close
-          </Button>
-        </>
-      }
+      actions={<Button onPress={change}>Customize</Button>}
+      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
     >
       <div className={styles.columns}>
         {shortcutGroups.map(({ title, shortcuts }) => (

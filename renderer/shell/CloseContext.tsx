@@ -4,7 +4,7 @@ import type { ContextId } from '../../shared/kube/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { useContextEntry, useForwards, useRuns, useTerminals, useTransfers } from '../live/index.ts'
 import { endClosing, useClosing } from '../panels/index.ts'
-import { Button, Dialog } from '../ui/index.ts'
+import { ConfirmDialog } from '../ui/index.ts'
 import { closeContext } from './actions.ts'
 
 /** Closes the context that somebody wants closed, after a question where something ends with it. */
@@ -27,23 +27,14 @@ function Question({ context }: { readonly context: ContextId }) {
   }, [isQuiet])
   if (running === null || isQuiet) return null
   return (
-    <Dialog
+    <ConfirmDialog
       title={`Close ${name}?`}
-      isOpen
       onClose={endClosing}
-      actions={
-        <>
-          <Button autoFocus onPress={endClosing}>
-            Cancel
-          </Button>
-          <Button look="primary" onPress={close}>
-            Close context
-          </Button>
-        </>
-      }
+      focusCancel
+      primary={{ text: 'Close context', onPress: close }}
     >
       <p>{`Closing the context stops ${running.join(', ')}.`}</p>
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 

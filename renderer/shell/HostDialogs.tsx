@@ -4,7 +4,7 @@ import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody } from '../live/index.ts'
 import { formatAddress, navigate } from '../routing/index.ts'
-import { announce, Button, DefinitionList, Dialog, Select } from '../ui/index.ts'
+import { announceError, ConfirmDialog, DefinitionList, Dialog, Select } from '../ui/index.ts'
 import type { LinkOutcome } from './deepLinks.ts'
 import styles from './HostRequests.module.css'
 import { addKubeconfigs } from './openFiles.ts'
@@ -29,20 +29,11 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
     else openQuietly(entry)
   }
   return (
-    <Dialog
+    <ConfirmDialog
       title="Open context from link?"
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button autoFocus onPress={onClose}>
-            Cancel
-          </Button>
-          <Button look="primary" onPress={accept}>
-            {`Open ${visibleText(entry.name)}`}
-          </Button>
-        </>
-      }
+      focusCancel
+      primary={{ text: `Open ${visibleText(entry.name)}`, onPress: accept }}
     >
       <div className={styles.body}>
         <p>
@@ -65,7 +56,7 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
         <DefinitionList items={factsOf(entry, placeWords(address))} />
         <p className={styles.note}>If you did not open this link yourself, select Cancel.</p>
       </div>
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 
@@ -100,9 +91,7 @@ function placeWords(address: LinkDialogProps['outcome']['address']): string {
 }
 
 function openQuietly(entry: ContextEntry): void {
-  engine
-    .call('contexts.open', { context: entry.id })
-    .catch((error: unknown) => announce(errorBody(error).message))
+  engine.call('contexts.open', { context: entry.id }).catch(announceError)
 }
 
 /** A link that names nothing that is here. */
@@ -114,7 +103,11 @@ export function NowhereDialog({
   readonly onClose: () => void
 }) {
   return (
-    <Dialog title="Cannot open link" isOpen onClose={onClose} actions={<CloseButton {...{ onClose }} />}>
+    <Dialog
+      title="Cannot open link"
+      onClose={onClose}
+      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
+    >
       <p>
         {name === null ? (
           'This version of Gatehouse does not have the linked view.'
@@ -147,18 +140,10 @@ export function AddFilesDialog({
     }
   }
   return (
-    <Dialog
+    <ConfirmDialog
       title={paths.length === 1 ? 'Add this kubeconfig?' : `Add ${paths.length} kubeconfigs?`}
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" onPress={() => void add()}>
-            Add
-          </Button>
-        </>
-      }
+      primary={{ text: 'Add', onPress: () => void add() }}
     >
       <div className={styles.body}>
         <ul className={styles.paths}>
@@ -179,7 +164,7 @@ export function AddFilesDialog({
           </p>
         )}
       </div>
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 
@@ -194,19 +179,10 @@ export function OpenFailedDialog({
   return (
     <Dialog
       title="Could not open the file"
-      isOpen
       onClose={onClose}
-      actions={<CloseButton {...{ onClose }} />}
+      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
     >
       <p>{visibleText(message)}</p>
     </Dialog>
-  )
-}
-
-function CloseButton({ onClose }: { readonly onClose: () => void }) {
-  return (
-    <Button look="primary" autoFocus onPress={onClose}>
-      Close
-    </Button>
   )
 }

@@ -4,7 +4,7 @@ import { engine, isDesktop } from '../bridge/index.ts'
 import { openDump } from '../contexts/index.ts'
 import { errorBody, useContextList, useSessions, useStream } from '../live/index.ts'
 import { navigate } from '../routing/index.ts'
-import { announce } from '../ui/index.ts'
+import { announceError } from '../ui/index.ts'
 import { followLink, type LinkOutcome } from './deepLinks.ts'
 import { AddFilesDialog, LinkDialog, NowhereDialog, OpenFailedDialog } from './HostDialogs.tsx'
 import { type CommandTargets, useCommands } from './useCommands.ts'
@@ -42,7 +42,7 @@ export function HostRequests(props: HostRequestsProps) {
 }
 
 function answered(id: number): void {
-  engine.call('host.answered', { id }).catch((error: unknown) => announce(errorBody(error).message))
+  engine.call('host.answered', { id }).catch(announceError)
 }
 
 /** Tells main that the machine has a network again: connections come back at once, not at their next try. */

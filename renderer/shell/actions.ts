@@ -3,11 +3,11 @@ import type { Settings } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine, isDesktop } from '../bridge/index.ts'
 import { showDoor } from '../contexts/index.ts'
-import { changeSettings, currentSettings, errorBody } from '../live/index.ts'
+import { changeSettings, currentSettings } from '../live/index.ts'
 import { createPolicy, openEditor, requestClose } from '../panels/index.ts'
 import { kindKey, listActions } from '../resources/index.ts'
 import { addressOf, copyLink, currentAddress, formatAddress, navigate } from '../routing/index.ts'
-import { announce } from '../ui/index.ts'
+import { announce, announceError } from '../ui/index.ts'
 import { maximiseDock, toggleDock } from './dock/dockFocus.ts'
 import { showInDock } from './dock/useDockKeeping.ts'
 import type { PaletteItem } from './palette.ts'
@@ -89,9 +89,7 @@ export function viewItem(view: View, context: ContextId): PaletteItem {
 }
 
 function write(context: ContextId, title: string): void {
-  openEditor({ context, ref: null, text: '', title }).catch((error: unknown) =>
-    announce(errorBody(error).message),
-  )
+  openEditor({ context, ref: null, text: '', title }).catch(announceError)
 }
 
 /** Compare, with the current object or kind as one side. */
@@ -122,7 +120,7 @@ export function ask(
   method: 'contexts.retry' | 'contexts.close' | 'resources.refresh',
   context: ContextId,
 ): void {
-  engine.call(method, { context }).catch((error: unknown) => announce(errorBody(error).message))
+  engine.call(method, { context }).catch(announceError)
 }
 
 export function togglePin(key: string): void {
@@ -136,8 +134,7 @@ function togglePinOfView(): void {
 }
 
 function openWindow(): void {
-  if (isDesktop())
-    engine.call('host.newWindow', {}).catch((error: unknown) => announce(errorBody(error).message))
+  if (isDesktop()) engine.call('host.newWindow', {}).catch(announceError)
   // Without `noopener`, the new tab gets a copy of sessionStorage, which holds the session key.
   else if (window.open(`${location.pathname}${addressOf.contexts()}`) === null)
     announce('The browser blocked the new tab. Allow pop-ups for this page.')
@@ -148,7 +145,7 @@ export function copyAddress(): void {
 }
 
 function save(change: Partial<Settings>): void {
-  changeSettings(change).catch((error: unknown) => announce(errorBody(error).message))
+  changeSettings(change).catch(announceError)
 }
 
 function action(title: string, aliases: readonly string[], run: () => void): PaletteItem {

@@ -1,7 +1,6 @@
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
-import { announce } from '../ui/index.ts'
+import { announce, announceError } from '../ui/index.ts'
 
 /** Lists the contexts of kubeconfig files. @throws AppError of the first that cannot be added */
 export async function addKubeconfigs(paths: readonly string[]): Promise<void> {
@@ -19,5 +18,5 @@ export function pickAnd(
   engine
     .call('host.pickPaths', { title, what })
     .then(paths => (paths === null ? undefined : run(paths)))
-    .catch((error: unknown) => announce(errorBody(error).message))
+    .catch(announceError)
 }

@@ -1,15 +1,8 @@
 import { useEffect, useMemo, useRef } from 'react'
 import type { ContextEntry, SessionState } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import {
-  changeSettings,
-  currentSettings,
-  errorBody,
-  useContextList,
-  useSessions,
-  useSettings,
-} from '../live/index.ts'
-import { announce } from '../ui/index.ts'
+import { changeSettings, currentSettings, useContextList, useSessions, useSettings } from '../live/index.ts'
+import { announceError } from '../ui/index.ts'
 import { afterChange, keptOrder, moved } from './order.ts'
 
 /** A context that stands on the rail. */
@@ -73,5 +66,5 @@ export function leaveRail(context: ContextId): void {
 }
 
 function keep(rail: readonly ContextId[]): void {
-  changeSettings({ rail: [...rail] }).catch((error: unknown) => announce(errorBody(error).message))
+  changeSettings({ rail: [...rail] }).catch(announceError)
 }

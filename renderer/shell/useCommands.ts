@@ -3,9 +3,9 @@ import type { HostCommand, Settings } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine, isDesktop } from '../bridge/index.ts'
 import { showDoor } from '../contexts/index.ts'
-import { changeSettings, errorBody, useContextEntry } from '../live/index.ts'
+import { changeSettings, useContextEntry } from '../live/index.ts'
 import { addressOf, goBack, historyReach, navigate, useAddress } from '../routing/index.ts'
-import { announce } from '../ui/index.ts'
+import { announce, announceError } from '../ui/index.ts'
 import { copyAddress } from './actions.ts'
 import { addKubeconfigs, pickAnd } from './openFiles.ts'
 import { closeActiveTab, stepTab, useTabs } from './tabStore.ts'
@@ -90,7 +90,7 @@ function useOffer(context: ContextId | null): void {
           commands: offered(tabs),
           context: context === null ? null : { id: context, name },
         })
-        .catch((error: unknown) => announce(errorBody(error).message))
+        .catch(announceError)
     }
     tell()
     window.addEventListener('popstate', tell)
@@ -109,5 +109,5 @@ function offered(tabs: number): HostCommand[] {
 }
 
 function chooseTheme(theme: Settings['theme']): void {
-  changeSettings({ theme }).catch((error: unknown) => announce(errorBody(error).message))
+  changeSettings({ theme }).catch(announceError)
 }

@@ -2,8 +2,8 @@ import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
 import { layoutOf, type WindowLayout } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody, useSettings, useSettingsProblem, useStream } from '../live/index.ts'
-import { announce } from '../ui/index.ts'
+import { useSettings, useSettingsProblem, useStream } from '../live/index.ts'
+import { announceError } from '../ui/index.ts'
 import { LayoutGuard } from './layoutGuard.ts'
 
 const windowIndex = create<number | null>()(() => null)
@@ -67,7 +67,5 @@ export function useSavedLayout(): WindowLayout | null {
 export function saveLayout(layout: Partial<WindowLayout>): void {
   const index = windowIndex.getState()
   if (index === null || !guard.canSave) return
-  engine
-    .call('settings.saveLayout', { window: index, ...layout })
-    .catch((error: unknown) => announce(errorBody(error).message))
+  engine.call('settings.saveLayout', { window: index, ...layout }).catch(announceError)
 }

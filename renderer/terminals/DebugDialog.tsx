@@ -11,7 +11,7 @@ import {
   useStream,
 } from '../live/index.ts'
 import { streamRefusal } from '../panels/index.ts'
-import { announce, Banner, Button, Dialog } from '../ui/index.ts'
+import { announceError, Banner, Button, ConfirmDialog } from '../ui/index.ts'
 import { DebugFields, type DebugWish } from './DebugFields.tsx'
 import { DebugPlanView } from './DebugPlanView.tsx'
 import { LeftPods } from './LeftPods.tsx'
@@ -60,9 +60,7 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
   const makePlan = () =>
     run(async () => {
       const { image, profile } = wish
-      changeSettings({ debug: { image, profile } }).catch((error: unknown) =>
-        announce(errorBody(error).message),
-      )
+      changeSettings({ debug: { image, profile } }).catch(announceError)
       setPlan(await engine.call('terminals.planDebug', { context, target: targetOf(objectRef, wish) }))
     })
   const carryOut = (made: DebugPlan) =>
@@ -73,14 +71,12 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
   const name = entry?.name ?? context
   const canWrite = plan !== null && plan.problem === undefined
   return (
-    <Dialog
+    <ConfirmDialog
       title={visibleText(`Debug ${isNode ? 'node' : 'Pod'} ${objectRef.name}`)}
-      isOpen
       isWide
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>Cancel</Button>
           {plan !== null && (
             <Button autoFocus onPress={() => setPlan(null)}>
               Back
@@ -116,7 +112,7 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
         )}
         {plan !== null && <DebugPlanView plan={plan} />}
       </div>
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 

@@ -2,9 +2,8 @@ import { useState } from 'react'
 import type { Terminal } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
 import { openDebug } from '../panels/index.ts'
-import { announce, Button, MeaningMark } from '../ui/index.ts'
+import { announceError, Button, MeaningMark } from '../ui/index.ts'
 import { canConnectAgain, endWords } from './endWords.ts'
 import styles from './Terminal.module.css'
 
@@ -54,7 +53,7 @@ function RemoveLeft({ terminal }: { readonly terminal: Terminal }) {
     try {
       await engine.call('terminals.removeLeft', { id: terminal.id })
     } catch (error) {
-      announce(errorBody(error).message)
+      announceError(error)
     }
     setIsRemoving(false)
   }

@@ -2,8 +2,8 @@ import { useState } from 'react'
 import type { LeftPod } from '../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody, useLeftPods } from '../live/index.ts'
-import { announce, Banner, Button } from '../ui/index.ts'
+import { useLeftPods } from '../live/index.ts'
+import { announce, announceError, Banner, Button } from '../ui/index.ts'
 
 export interface LeftPodsProps {
   readonly context: ContextId
@@ -25,7 +25,7 @@ function Left({ left }: { readonly left: LeftPod }) {
       await engine.call('terminals.removeLeft', { id: left.id })
       announce(`Deleted Pod ${place}`)
     } catch (error) {
-      announce(errorBody(error).message)
+      announceError(error)
       setIsRemoving(false)
     }
   }

@@ -1,4 +1,4 @@
-import { Button, CodeBlock, copyText, Dialog } from '../ui/index.ts'
+import { Button, CodeBlock, ConfirmDialog, copyText } from '../ui/index.ts'
 import styles from './Terminal.module.css'
 
 export interface LinkDialogProps {
@@ -17,21 +17,12 @@ export function LinkDialog({ address, onClose }: LinkDialogProps) {
     onClose()
   }
   return (
-    <Dialog
+    <ConfirmDialog
       title="Open this link?"
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button autoFocus onPress={onClose}>
-            Cancel
-          </Button>
-          <Button onPress={copy}>Copy link</Button>
-          <Button look="primary" onPress={open}>
-            Open link
-          </Button>
-        </>
-      }
+      focusCancel
+      actions={<Button onPress={copy}>Copy link</Button>}
+      primary={{ text: 'Open link', onPress: open }}
     >
       <div className={styles.body}>
         <p>
@@ -40,6 +31,6 @@ export function LinkDialog({ address, onClose }: LinkDialogProps) {
         </p>
         <CodeBlock label="URL">{address}</CodeBlock>
       </div>
-    </Dialog>
+    </ConfirmDialog>
   )
 }

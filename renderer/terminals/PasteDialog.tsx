@@ -2,7 +2,7 @@ import type { Terminal } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { bytesText, counted } from '../../shared/words/index.ts'
 import { useContextEntry } from '../live/index.ts'
-import { Button, CodeBlock, Dialog } from '../ui/index.ts'
+import { Button, CodeBlock, ConfirmDialog } from '../ui/index.ts'
 import type { PasteQuestion } from './paste.ts'
 import styles from './Terminal.module.css'
 
@@ -22,20 +22,12 @@ export function PasteDialog({ question, terminal, onPaste, onClose }: PasteDialo
   const entry = useContextEntry(terminal.context)
   const rest = text.length - mostShown
   return (
-    <Dialog
+    <ConfirmDialog
       title={lines > 1 ? `Paste ${lines} lines?` : 'Paste this text?'}
-      isOpen
       isWide
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          {hasBreak && <Button onPress={() => onPaste(true)}>Paste as one line</Button>}
-          <Button look="primary" autoFocus onPress={() => onPaste(false)}>
-            Paste
-          </Button>
-        </>
-      }
+      actions={hasBreak && <Button onPress={() => onPaste(true)}>Paste as one line</Button>}
+      primary={{ text: 'Paste', autoFocus: true, onPress: () => onPaste(false) }}
     >
       <div className={styles.body}>
         <p>
@@ -49,6 +41,6 @@ export function PasteDialog({ question, terminal, onPaste, onClose }: PasteDialo
         <CodeBlock label="Text to paste">{text.slice(0, mostShown)}</CodeBlock>
         {rest > 0 && <p className={styles.quiet}>{`And ${bytesText(rest)} more.`}</p>}
       </div>
-    </Dialog>
+    </ConfirmDialog>
   )
 }

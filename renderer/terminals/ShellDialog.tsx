@@ -1,15 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
 import { type ContextId, type ObjectRef, visibleText } from '../../shared/kube/index.ts'
-import {
-  containersOf,
-  errorBody,
-  type PodContainer,
-  useCall,
-  useContextEntry,
-  useStream,
-} from '../live/index.ts'
+import { containersOf, type PodContainer, useCall, useContextEntry, useStream } from '../live/index.ts'
 import { streamRefusal } from '../panels/index.ts'
-import { announce, Button, Chip, Dialog, Select, useLater } from '../ui/index.ts'
+import { announce, announceError, Chip, ConfirmDialog, Dialog, Select, useLater } from '../ui/index.ts'
 import { openTerminal } from './opening.ts'
 import styles from './Terminal.module.css'
 
@@ -86,7 +79,7 @@ function InPod({
       kind === 'shell' || to.isTty,
     ).then(
       () => announce(`${kind === 'shell' ? 'Opened a shell in' : 'Attached to'} ${pod}, ${to.name}`),
-      (failure: unknown) => announce(errorBody(failure).message),
+      announceError,
     )
   }
   const isClear =
@@ -102,18 +95,10 @@ function InPod({
   if (one === undefined)
     return <Refused title={title} problem={`No container in ${pod} is running.`} onClose={onClose} />
   return (
-    <Dialog
+    <ConfirmDialog
       title={title}
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" autoFocus onPress={() => open(one)}>
-            {verbs[kind]}
-          </Button>
-        </>
-      }
+      primary={{ text: verbs[kind], autoFocus: true, onPress: () => open(one) }}
     >
       <div className={styles.body}>
         <p className={styles.where} data-context-colour={entry?.colour ?? 0}>
@@ -148,7 +133,7 @@ function InPod({
           </p>
         )}
       </div>
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 
@@ -169,13 +154,8 @@ function Refused({
   return (
     <Dialog
       title={visibleText(title)}
-      isOpen
       onClose={onClose}
-      actions={
-        <Button look="primary" autoFocus onPress={onClose}>
-          Close
-        </Button>
-      }
+      primary={{ text: 'Close', autoFocus: true, onPress: onClose }}
     >
       <p>{visibleText(problem)}</p>
     </Dialog>
@@ -186,13 +166,8 @@ function Reading({ title, onClose }: { readonly title: string; readonly onClose:
   const isLate = useLater(200)
   if (!isLate) return null
   return (
-    <Dialog
-      title={visibleText(title)}
-      isOpen
-      onClose={onClose}
-      actions={<Button onPress={onClose}>Cancel</Button>}
-    >
+    <ConfirmDialog title={visibleText(title)} onClose={onClose}>
       <p>Loading Pod…</p>
-    </Dialog>
+    </ConfirmDialog>
   )
 }

@@ -2,8 +2,7 @@ import { useEffect, useRef } from 'react'
 import type { Terminal } from '../../shared/ipc/index.ts'
 import { bytesText } from '../../shared/words/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
-import { announce, Button } from '../ui/index.ts'
+import { announceError, Button } from '../ui/index.ts'
 import { EndBar } from './EndBar.tsx'
 import { LinkDialog } from './LinkDialog.tsx'
 import { PasteDialog } from './PasteDialog.tsx'
@@ -31,9 +30,7 @@ export function TerminalPanel({ terminal, isActive, onClose }: TerminalPanelProp
   const isOver = terminal.phase !== 'open' && terminal.phase !== 'connecting'
   const reopen = () => {
     handle.focus()
-    engine
-      .call('terminals.reopen', { id: terminal.id, ...state.size })
-      .catch((error: unknown) => announce(errorBody(error).message))
+    engine.call('terminals.reopen', { id: terminal.id, ...state.size }).catch(announceError)
   }
   const back = (part: Parameters<ScreenHandle['change']>[0]) => {
     change(part)

@@ -1,8 +1,8 @@
 import type { Terminal } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody, useContextEntry } from '../live/index.ts'
-import { announce, Button, Icon, KeyHint } from '../ui/index.ts'
+import { useContextEntry } from '../live/index.ts'
+import { announceError, Button, Icon, KeyHint } from '../ui/index.ts'
 import styles from './Terminal.module.css'
 
 export interface TerminalTitleProps {
@@ -20,10 +20,7 @@ const kinds = { shell: 'Shell', attach: 'Attached', debug: 'Debug container', no
 export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onClose }: TerminalTitleProps) {
   const entry = useContextEntry(terminal.context)
   const { kind, namespace, pod, container, node, command, isTty, phase } = terminal
-  const endInput = () =>
-    engine
-      .call('terminals.endInput', { id: terminal.id })
-      .catch((error: unknown) => announce(errorBody(error).message))
+  const endInput = () => engine.call('terminals.endInput', { id: terminal.id }).catch(announceError)
   return (
     <header className={styles.title} data-context-colour={entry?.colour ?? 0}>
       <span className={styles.context}>

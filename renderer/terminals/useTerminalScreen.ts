@@ -1,9 +1,9 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { defaultSettings, type Terminal } from '../../shared/ipc/index.ts'
 import { engine, isDesktop } from '../bridge/index.ts'
-import { errorBody, useSettings } from '../live/index.ts'
+import { useSettings } from '../live/index.ts'
 import { dockKey, noteNews } from '../panels/index.ts'
-import { announce, copyText } from '../ui/index.ts'
+import { announceError, copyText } from '../ui/index.ts'
 import { TerminalControl } from './control.ts'
 import { canConnectAgain } from './endWords.ts'
 import { type InputProgress, InputQueue } from './inputQueue.ts'
@@ -110,17 +110,16 @@ interface MakeOptions {
 /** Ties a screen to its terminal: output to it, input and size from it. */
 function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOptions): MadeScreen {
   const { id, isTty } = terminal()
-  const tell = (error: unknown) => announce(errorBody(error).message)
   const queue = new InputQueue({
     send: bytes => engine.call('terminals.input', { id, bytes }),
-    onFailed: tell,
+    onFailed: announceError,
     onProgress: progress => change({ progress }),
   })
   const line = isTty ? null : new LineInput()
   const sendSize = () => {
     // A hidden screen has no real size, and another window may be showing the terminal.
     if (isOpen() && place.clientHeight > 0) {
-      engine.call('terminals.resize', { id, ...screen.size }).catch(tell)
+      engine.call('terminals.resize', { id, ...screen.size }).catch(announceError)
       control.resized()
     }
   }
@@ -136,7 +135,7 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
       const { echo, input: text, isEnd } = line.type(input)
       if (echo !== '') screen.write(echo)
       queue.push(text)
-      if (isEnd) engine.call('terminals.endInput', { id }).catch(tell)
+      if (isEnd) engine.call('terminals.endInput', { id }).catch(announceError)
     }
   }
   const paste = (text: string, way: Omit<PasteWay, 'isBracketed'>) =>
@@ -161,11 +160,13 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
         rememberSize({ columns, rows })
         sendSize()
       },
-      link: url => (isDesktop() ? engine.call('host.openLink', { url }).catch(tell) : change({ link: url })),
+      link: url =>
+        isDesktop() ? engine.call('host.openLink', { url }).catch(announceError) : change({ link: url }),
       find: () => change({ isFinding: true }),
       isOver: () => !isOpen(),
       again: () => {
-        if (canConnectAgain(terminal())) engine.call('terminals.reopen', { id, ...screen.size }).catch(tell)
+        if (canConnectAgain(terminal()))
+          engine.call('terminals.reopen', { id, ...screen.size }).catch(announceError)
       },
       found: (at, count) => change({ found: { place: at, count } }),
     },
@@ -186,7 +187,7 @@ function makeScreen(place: HTMLElement, { fontSize, terminal, change }: MakeOpti
         if (output.isOver) screen.settle()
       },
       end: error => {
-        if (error !== undefined) tell(error)
+        if (error !== undefined) announceError(error)
       },
     },
   )

@@ -24,7 +24,7 @@ export function FilesDialog({ context, objectRef, container, onClose }: FilesDia
   const pod = value?.object ?? null
   if (pod !== null && refusal === null)
     return (
-      <Dialog title={title} isOpen isWide onClose={onClose}>
+      <Dialog title={title} isWide onClose={onClose}>
         <InPod
           {...{ context, objectRef, container, onClose }}
           containers={containersOf(pod).filter(hasFiles)}
@@ -33,7 +33,7 @@ export function FilesDialog({ context, objectRef, container, onClose }: FilesDia
       </Dialog>
     )
   return (
-    <Dialog title={title} isOpen onClose={onClose} actions={<Button onPress={onClose}>Close</Button>}>
+    <Dialog title={title} onClose={onClose} actions={<Button onPress={onClose}>Close</Button>}>
       <Reading problem={refusal ?? failure?.message ?? null} isRefused={refusal !== null} />
     </Dialog>
   )

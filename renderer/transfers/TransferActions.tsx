@@ -1,8 +1,7 @@
 import { useState } from 'react'
 import type { Transfer } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
-import { announce, Button, copyText } from '../ui/index.ts'
+import { announce, announceError, Button, copyText } from '../ui/index.ts'
 import { nameOf } from './paths.ts'
 
 export interface TransferActionsProps {
@@ -20,7 +19,7 @@ export function TransferActions({ transfer }: TransferActionsProps) {
       await work()
       announce(done)
     } catch (error) {
-      announce(errorBody(error).message)
+      announceError(error)
     } finally {
       setIsBusy(false)
     }

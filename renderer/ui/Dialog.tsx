@@ -1,25 +1,27 @@
 import type { ReactNode } from 'react'
 import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from 'react-aria-components'
+import { Button, type ButtonProps } from './Button.tsx'
 import styles from './Overlay.module.css'
 import { overlayPlace } from './overlayPlace.ts'
 
 export interface DialogProps {
   readonly title: string
-  readonly isOpen: boolean
   readonly onClose: () => void
   readonly children: ReactNode
-  /** Buttons at the foot, the one that confirms last. */
+  /** Footer content before the primary button. */
   readonly actions?: ReactNode
+  readonly primary?: Omit<ButtonProps, 'children' | 'look'> & { readonly text: string }
   readonly isWide?: boolean
 }
 
 /** A modal dialog: focus stays inside, Escape closes it, focus goes back to where it was. */
-export function Dialog({ title, isOpen, onClose, children, actions, isWide = false }: DialogProps) {
+export function Dialog({ title, onClose, children, actions, primary, isWide = false }: DialogProps) {
+  const { text, ...button } = primary ?? {}
   return (
     <ModalOverlay
       {...overlayPlace()}
       className={styles.backdrop ?? ''}
-      isOpen={isOpen}
+      isOpen
       isDismissable
       onOpenChange={open => {
         if (!open) onClose()
@@ -31,9 +33,39 @@ export function Dialog({ title, isOpen, onClose, children, actions, isWide = fal
             {title}
           </Heading>
           {children}
-          {actions !== undefined && <div className={styles.dialogActions}>{actions}</div>}
+          {(actions !== undefined || primary !== undefined) && (
+            <div className={styles.dialogActions}>
+              {actions}
+              {primary !== undefined && (
+                <Button look="primary" {...button}>
+                  {text}
+                </Button>
+              )}
+            </div>
+          )}
         </AriaDialog>
       </Modal>
     </ModalOverlay>
+  )
+}
+
+/** A dialog whose footer starts with Cancel. Use `focusCancel` if confirming by accident would do harm. */
+export function ConfirmDialog({
+  focusCancel = false,
+  actions,
+  ...props
+}: DialogProps & { readonly focusCancel?: boolean }) {
+  return (
+    <Dialog
+      {...props}
+      actions={
+        <>
+          <Button autoFocus={focusCancel} onPress={props.onClose}>
+            Cancel
+          </Button>
+          {actions}
+        </>
+      }
+    />
   )
 }

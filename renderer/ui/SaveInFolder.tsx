@@ -30,7 +30,6 @@ export function SaveInFolder({ title, folder: first, save, choose, onCopy, onClo
   return (
     <Dialog
       title={title}
-      isOpen
       onClose={onClose}
       actions={
         isSaved ? (

@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import { errorBody } from '../../shared/errors/index.ts'
 
 interface Announcement {
   readonly text: string
@@ -21,4 +22,8 @@ export function announce(text: string): void {
 
 export function useAnnouncement(): string {
   return announcement(state => state.text)
+}
+
+export function announceError(error: unknown): void {
+  announce(errorBody(error).message)
 }

@@ -1,8 +1,7 @@
 import { useState } from 'react'
 import type { DraftSummary } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
-import { announce, Button, Dialog } from '../ui/index.ts'
+import { announceError, Button, ConfirmDialog } from '../ui/index.ts'
 
 export interface DiscardButtonProps {
   readonly draft: DraftSummary
@@ -16,30 +15,23 @@ export function DiscardButton({ draft: { id, title }, isUntouched = false }: Dis
   const close = () => setIsAsking(false)
   const discard = () => {
     close()
-    engine.call('writes.discardDraft', { id }).catch((error: unknown) => announce(errorBody(error).message))
+    engine.call('writes.discardDraft', { id }).catch(announceError)
   }
   return (
     <>
       <Button label={`Discard ${title}`} onPress={isUntouched ? discard : () => setIsAsking(true)}>
         {isUntouched ? 'Discard' : 'Discard…'}
       </Button>
-      <Dialog
-        title={`Discard ${title}?`}
-        isOpen={isAsking}
-        onClose={close}
-        actions={
-          <>
-            <Button autoFocus onPress={close}>
-              Cancel
-            </Button>
-            <Button look="primary" onPress={discard}>
-              Discard draft
-            </Button>
-          </>
-        }
-      >
-        <p>Your edits will be lost. The cluster is not affected.</p>
-      </Dialog>
+      {isAsking && (
+        <ConfirmDialog
+          title={`Discard ${title}?`}
+          onClose={close}
+          focusCancel
+          primary={{ text: 'Discard draft', onPress: discard }}
+        >
+          <p>Your edits will be lost. The cluster is not affected.</p>
+        </ConfirmDialog>
+      )}
     </>
   )
 }

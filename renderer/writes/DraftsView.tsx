@@ -1,7 +1,7 @@
 import type { ContextId } from '../../shared/kube/index.ts'
-import { errorBody, useContextEntry, useStream } from '../live/index.ts'
+import { useContextEntry, useStream } from '../live/index.ts'
 import { editPlaceOf, openEditor } from '../panels/index.ts'
-import { Age, announce, Button, Chip, DockTable, EmptyState } from '../ui/index.ts'
+import { Age, announceError, Button, Chip, DockTable, EmptyState } from '../ui/index.ts'
 import { DiscardButton } from './DiscardButton.tsx'
 import styles from './Writes.module.css'
 
@@ -15,9 +15,7 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
     )
   const drafts = value.filter(draft => draft.context === context)
   const begin = () => {
-    openEditor({ context, ref: null, text: '', title: 'Apply YAML' }).catch((problem: unknown) =>
-      announce(errorBody(problem).message),
-    )
+    openEditor({ context, ref: null, text: '', title: 'Apply YAML' }).catch(announceError)
   }
   return (
     <div className={styles.view}>

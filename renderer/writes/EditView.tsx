@@ -3,9 +3,9 @@ import type { Plan } from '../../shared/ipc/index.ts'
 import { type ContextId, parseApiVersion } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { shortcutKey } from '../keys/index.ts'
-import { errorBody, useContextEntry, useIsViewActive } from '../live/index.ts'
+import { useContextEntry, useIsViewActive } from '../live/index.ts'
 import { addressOf, goBack, historyReach, navigate } from '../routing/index.ts'
-import { announce, Button, EmptyState, SplitPane } from '../ui/index.ts'
+import { announce, announceError, Button, EmptyState, SplitPane } from '../ui/index.ts'
 import { ManifestEditor, type ManifestEditorHandle } from '../yaml/index.ts'
 import { ConflictList } from './ConflictList.tsx'
 import { EditDiff } from './EditDiff.tsx'
@@ -65,8 +65,7 @@ function Editing({ context, open }: EditingProps) {
   const { review, conflicts } = useReviewing(planning, setReviewed)
   const recreation = useRecreation(plan, () => review('create'))
   const isSending = draft?.isSending === true
-  const updateStatus = (): void =>
-    void planning.planStatus().then(setReviewed, (error: unknown) => announce(errorBody(error).message))
+  const updateStatus = (): void => void planning.planStatus().then(setReviewed, announceError)
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: shortcuts for the buttons within, not a control of its own
     <div

@@ -51,7 +51,6 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
   return (
     <Dialog
       title={plan.title}
-      isOpen
       isWide
       onClose={onClose}
       actions={
@@ -61,11 +60,14 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
             Context: <ContextName entry={entry} />
           </span>
           <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" keys="Mod ↵" isDisabled={!isReady} onPress={() => void send()}>
-            {isDeletion ? `Delete from ${name}` : `Apply to ${name}`}
-          </Button>
         </>
       }
+      primary={{
+        text: isDeletion ? `Delete from ${name}` : `Apply to ${name}`,
+        keys: 'Mod ↵',
+        isDisabled: !isReady,
+        onPress: () => void send(),
+      }}
     >
       <div ref={content} className={styles.review} tabIndex={-1}>
         {isReadOnly && (

@@ -3,7 +3,7 @@ import type { Plan } from '../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody, useCall } from '../live/index.ts'
-import { Banner, Button, Dialog } from '../ui/index.ts'
+import { Banner, Button, ConfirmDialog } from '../ui/index.ts'
 import { PlanReview } from './PlanReview.tsx'
 import type { OpenDraft } from './useDraft.ts'
 import styles from './Writes.module.css'
@@ -51,25 +51,17 @@ export function Recreation({ context, plan, open, onCreate, onClose }: Recreatio
     )
   const { ref } = step ?? { ref: null }
   return (
-    <Dialog
+    <ConfirmDialog
       title={`Delete and recreate ${ref?.name ?? 'the object'}`}
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <Button
-            look="primary"
-            isDisabled={ref === null || !isPossible}
-            onPress={() => {
-              if (ref !== null)
-                deletionOf(context, ref).then(setDeletion, problem => setError(errorBody(problem).message))
-            }}
-          >
-            Review deletion
-          </Button>
-        </>
-      }
+      primary={{
+        text: 'Review deletion',
+        isDisabled: ref === null || !isPossible,
+        onPress: () => {
+          if (ref !== null)
+            deletionOf(context, ref).then(setDeletion, problem => setError(errorBody(problem).message))
+        },
+      }}
     >
       <div className={styles.detail}>
         {doubt !== null && <Banner meaning="bad">{doubt}</Banner>}
@@ -83,7 +75,7 @@ export function Recreation({ context, plan, open, onCreate, onClose }: Recreatio
         </ol>
         <p>The object's status, UID and revision history will be lost. Your draft is kept.</p>
       </div>
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 

@@ -1,18 +1,16 @@
 import { useState } from 'react'
 import type { RunStep } from '../../shared/ipc/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
-import { announce, Button, CodeBlock, copyText } from '../ui/index.ts'
+import { announceError, Button, CodeBlock, copyText } from '../ui/index.ts'
 import styles from './Writes.module.css'
 
 /** What the server answered, in clear on the reader's wish, and once: main forgets it as it hands it out. */
 export function RunAnswer({ run, step }: { readonly run: string; readonly step: RunStep }) {
   const [text, setText] = useState<string | null>(null)
   const show = () => {
-    engine.call('writes.answer', { run, step: step.index }).then(
-      answer => setText(tokenOf(answer) ?? JSON.stringify(answer, null, 2)),
-      (error: unknown) => announce(errorBody(error).message),
-    )
+    engine
+      .call('writes.answer', { run, step: step.index })
+      .then(answer => setText(tokenOf(answer) ?? JSON.stringify(answer, null, 2)), announceError)
   }
   if (text === null)
     return step.hasAnswer ? (

@@ -1,10 +1,9 @@
 import type { Plan, Run, RunStep } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody } from '../live/index.ts'
 import { openReview } from '../panels/index.ts'
 import { addressOf } from '../routing/index.ts'
-import { announce, Button, Chip } from '../ui/index.ts'
+import { announceError, Button, Chip } from '../ui/index.ts'
 import { RunAnswer } from './RunAnswer.tsx'
 import styles from './Writes.module.css'
 import { phaseWords, problemText } from './words.ts'
@@ -48,6 +47,6 @@ export async function review(plan: Promise<Plan>): Promise<void> {
   try {
     openReview(await plan)
   } catch (error) {
-    announce(errorBody(error).message)
+    announceError(error)
   }
 }

@@ -1,9 +1,9 @@
 import type { Run, RunSummary } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
-import { errorBody, useContextEntry, useStream } from '../live/index.ts'
+import { useContextEntry, useStream } from '../live/index.ts'
 import { followRun, useFollowedRun } from '../panels/index.ts'
-import { announce, Button, ContextName, EmptyState, Select } from '../ui/index.ts'
+import { announceError, Button, ContextName, EmptyState, Select } from '../ui/index.ts'
 import { RunResult, review, undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
@@ -110,5 +110,5 @@ function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly
 function ask(
   ...call: Parameters<typeof engine.call<'writes.cancelRun' | 'writes.resumeRun' | 'writes.forgetRun'>>
 ): void {
-  engine.call(...call).catch((error: unknown) => announce(errorBody(error).message))
+  engine.call(...call).catch(announceError)
 }

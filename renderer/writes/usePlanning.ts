@@ -3,7 +3,7 @@ import type { DraftChoices, Plan } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { engine } from '../bridge/index.ts'
 import { errorBody } from '../live/index.ts'
-import { announce } from '../ui/index.ts'
+import { announceError } from '../ui/index.ts'
 import type { EditorProblem } from '../yaml/index.ts'
 import { type Contested, contestedIn, type Decision } from './contested.ts'
 import { methodOf } from './methods.ts'
@@ -70,9 +70,7 @@ export function usePlanning(context: ContextId, { draft, latest, typings, save }
       const chosen = { ...choices, ...change }
       setChoices(chosen)
       if (draft === null) return
-      engine
-        .call('writes.saveChoices', { id: draft.id, choices: chosen })
-        .catch((error: unknown) => announce(errorBody(error).message))
+      engine.call('writes.saveChoices', { id: draft.id, choices: chosen }).catch(announceError)
     },
     /** Null where the server could not be asked, or the text is another one by now. */
     ask: (name = choices.name) => askWith({ ...choices, name }, contested),

@@ -4,12 +4,12 @@
  * are, with problems, completion and documentation. Large: import it when it is shown.
  */
 export type { CelSetup } from './cel/targets.ts'
-export { completionStyles, lookOf } from './look.ts'
+export { completionStyles } from './look.ts'
 export { ManifestEditor, type ManifestEditorHandle, type ManifestEditorProps } from './ManifestEditor.tsx'
 export type { EditorProblem } from './manifestView.ts'
 export type { SchemaOf } from './reader.ts'
 export type { TextForm } from './reading.ts'
-export { replacementOf } from './replacement.ts'
+export { TextEditor } from './textEditor.ts'
 export { viewportDecorations } from './viewportDecorations.ts'
 export { YamlEditor, type YamlEditorProps } from './YamlEditor.tsx'
 export { yamlLook } from './yamlLook.ts'

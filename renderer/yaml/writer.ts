@@ -1,11 +1,9 @@
 import { defaultKeymap, historyKeymap } from '@codemirror/commands'
 import { foldKeymap } from '@codemirror/language'
 import { searchKeymap } from '@codemirror/search'
-import { Compartment, EditorState, StateEffect, StateField } from '@codemirror/state'
+import { EditorState, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet, EditorView, keymap, placeholder } from '@codemirror/view'
-import type { EditorSettings } from '../../shared/ipc/index.ts'
-import { lookOf } from './look.ts'
-import { replacementOf } from './replacement.ts'
+import { TextEditor } from './textEditor.ts'
 import { writing } from './writing.ts'
 import { yamlLook } from './yamlLook.ts'
 
@@ -24,56 +22,22 @@ interface LineProblem {
 }
 
 /** The editor as a writer of YAML, with the line that cannot be read marked. */
-export class YamlWriter {
-  readonly #view: EditorView
-  readonly #look = new Compartment()
-  /** Set while the text comes from outside, so that it is not told as written. */
-  #isSetting = false
-
+export class YamlWriter extends TextEditor {
   constructor(parent: HTMLElement, { label, text, placeholder: hint, isReadOnly, onChange }: WriterSources) {
-    this.#view = new EditorView({
-      parent,
-      state: EditorState.create({
-        doc: text,
-        extensions: [
-          this.#look.of([]),
-          yamlLook,
-          EditorState.readOnly.of(isReadOnly),
-          EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-          writing,
-          placeholder(hint),
-          problemField,
-          EditorView.updateListener.of(update => {
-            if (update.docChanged && !this.#isSetting) onChange(update.state.doc.toString())
-          }),
-          keymap.of([...historyKeymap, ...searchKeymap, ...foldKeymap, ...defaultKeymap]),
-        ],
-      }),
-    })
-  }
-
-  setText(text: string): void {
-    const change = replacementOf(this.#view.state.doc.toString(), text)
-    if (change === null) return
-    this.#isSetting = true
-    this.#view.dispatch({ changes: change, scrollIntoView: false })
-    this.#isSetting = false
-  }
-
-  setLook(settings: EditorSettings): void {
-    this.#view.dispatch({ effects: this.#look.reconfigure(lookOf(settings)) })
+    const extensions = [
+      yamlLook,
+      EditorState.readOnly.of(isReadOnly),
+      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      writing,
+      placeholder(hint),
+      problemField,
+      keymap.of([...historyKeymap, ...searchKeymap, ...foldKeymap, ...defaultKeymap]),
+    ]
+    super(parent, text, extensions, onChange)
   }
 
   setProblem(problem: LineProblem | null): void {
-    this.#view.dispatch({ effects: setProblem.of(problem) })
-  }
-
-  focus(): void {
-    this.#view.focus()
-  }
-
-  destroy(): void {
-    this.#view.destroy()
+    this.view.dispatch({ effects: setProblem.of(problem) })
   }
 }
 

@@ -1,8 +1,7 @@
 import { useState } from 'react'
 import { engine } from '../../bridge/index.ts'
-import { errorBody } from '../../live/index.ts'
 import { savingInFolder } from '../../panels/index.ts'
-import { announce, Button, copyText, Icon, Menu, SaveInFolder } from '../../ui/index.ts'
+import { announceError, Button, copyText, Icon, Menu, SaveInFolder } from '../../ui/index.ts'
 
 const formats = [
   { id: 'csv', title: 'CSV', what: 'one row per listed violation' },
@@ -61,6 +60,6 @@ async function copy(id: string): Promise<void> {
     const text = await engine.call('violations.export', { id })
     await copyText(text, 'the results')
   } catch (error) {
-    announce(errorBody(error).message)
+    announceError(error)
   }
 }

@@ -6,7 +6,7 @@ import {
 } from '@codemirror/autocomplete'
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
 import { bracketMatching } from '@codemirror/language'
-import { Compartment, EditorState, type Extension, Prec, StateEffect, StateField } from '@codemirror/state'
+import { type EditorState, type Extension, Prec, StateEffect, StateField } from '@codemirror/state'
 import {
   Decoration,
   type DecorationSet,
@@ -19,7 +19,6 @@ import {
   WidgetType,
 } from '@codemirror/view'
 import { celTokens } from '../../../shared/admission/index.ts'
-import type { EditorSettings } from '../../../shared/ipc/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import {
   type CompletionSources,
@@ -29,7 +28,7 @@ import {
   placeAtCursor,
   wholePlace,
 } from '../../yaml/cel/index.ts'
-import { completionStyles, lookOf, replacementOf, yamlLook } from '../../yaml/index.ts'
+import { completionStyles, TextEditor, yamlLook } from '../../yaml/index.ts'
 import { type IssueMark, partAround, type ValuePart } from './hints.ts'
 
 /** What is shown over the text. */
@@ -63,58 +62,43 @@ export interface CursorValue {
 const setOverlay = StateEffect.define<Overlay>()
 
 /** An editor of an expression, or of a policy with its expressions, that shows what they evaluate to. */
-export class CelEditor {
-  readonly #view: EditorView
-  readonly #look = new Compartment()
+export class CelEditor extends TextEditor {
   readonly #type: CelEditorSources['type']
-  /** Set while the text comes from outside, so that it is not told as written. */
-  #isSetting = false
 
   constructor(parent: HTMLElement, sources: CelEditorSources) {
     const { label, type, text, placeholder: hint, onChange, onValue } = sources
-    this.#type = type
-    this.#view = new EditorView({
-      parent,
-      state: EditorState.create({
-        doc: text,
-        extensions: [
-          this.#look.of([]),
-          yamlLook,
-          celTheme,
-          EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-          type === 'policy' ? lineNumbers() : roomy,
-          history(),
-          drawSelection(),
-          bracketMatching(),
-          placeholder(hint),
-          EditorView.lineWrapping,
-          // The innermost mark has the last word on the colour: the language of the file knows no expressions.
-          Prec.highest(wordsOf(type)),
-          overlayField,
-          valueTooltip,
-          autocompletion({
-            override: [context => complete(context, type, sources.completions())],
-            icons: false,
-            activateOnTyping: true,
-          }),
-          EditorView.updateListener.of(update => {
-            if (update.docChanged && !this.#isSetting) onChange(update.state.doc.toString())
-            if (update.docChanged || update.selectionSet || hasOverlay(update.transactions))
-              onValue(valueAtCursor(update.state))
-          }),
-          keymap.of([...completionKeymap, ...historyKeymap, ...defaultKeymap]),
-        ],
+    const extensions = [
+      yamlLook,
+      celTheme,
+      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      type === 'policy' ? lineNumbers() : roomy,
+      history(),
+      drawSelection(),
+      bracketMatching(),
+      placeholder(hint),
+      EditorView.lineWrapping,
+      // The innermost mark has the last word on the colour: the language of the file knows no expressions.
+      Prec.highest(wordsOf(type)),
+      overlayField,
+      valueTooltip,
+      autocompletion({
+        override: [context => complete(context, type, sources.completions())],
+        icons: false,
+        activateOnTyping: true,
       }),
-    })
+      EditorView.updateListener.of(update => {
+        if (update.docChanged || update.selectionSet || hasOverlay(update.transactions))
+          onValue(valueAtCursor(update.state))
+      }),
+      keymap.of([...completionKeymap, ...historyKeymap, ...defaultKeymap]),
+    ]
+    super(parent, text, extensions, onChange)
+    this.#type = type
   }
 
-  setText(text: string): void {
-    const change = replacementOf(this.#view.state.doc.toString(), text)
-    if (change === null) return
-    const isFirst = this.#view.state.doc.length === 0
-    this.#isSetting = true
-    this.#view.dispatch({ changes: change, scrollIntoView: false })
-    this.#isSetting = false
+  override setText(text: string): void {
+    const isFirst = this.view.state.doc.length === 0 && text !== ''
+    super.setText(text)
     if (isFirst) this.#showFirst(text)
   }
 
@@ -122,26 +106,14 @@ export class CelEditor {
   #showFirst(text: string): void {
     const [first] = placesOf(this.#type, text)
     if (this.#type === 'expression' || first === undefined) return
-    this.#view.dispatch({
+    this.view.dispatch({
       selection: { anchor: first.at(0) },
       effects: EditorView.scrollIntoView(first.start, { y: 'start', yMargin: 40 }),
     })
   }
 
-  setLook(settings: EditorSettings): void {
-    this.#view.dispatch({ effects: this.#look.reconfigure(lookOf(settings)) })
-  }
-
   setOverlay(overlay: Overlay): void {
-    this.#view.dispatch({ effects: setOverlay.of(overlay) })
-  }
-
-  focus(): void {
-    this.#view.focus()
-  }
-
-  destroy(): void {
-    this.#view.destroy()
+    this.view.dispatch({ effects: setOverlay.of(overlay) })
   }
 }
 

@@ -1,7 +1,7 @@
 import type { TraceQuestion } from '../../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { useContextEntry, useSession } from '../../live/index.ts'
-import { Button, Dialog, Icon } from '../../ui/index.ts'
+import { ConfirmDialog, Icon } from '../../ui/index.ts'
 import styles from './DryRunConsent.module.css'
 import { dryRunSummary } from './dryRunSummary.ts'
 
@@ -19,18 +19,10 @@ export function DryRunConsent({ context, question, kind, hasPods, onAgree, onClo
   const entry = useContextEntry(context)
   const me = useSession(context)?.userName ?? ''
   return (
-    <Dialog
+    <ConfirmDialog
       title="Send a dry-run request to a read-only context?"
-      isOpen
       onClose={onClose}
-      actions={
-        <>
-          <Button onPress={onClose}>Cancel</Button>
-          <Button look="primary" autoFocus onPress={onAgree}>
-            Run dry run
-          </Button>
-        </>
-      }
+      primary={{ text: 'Run dry run', autoFocus: true, onPress: onAgree }}
     >
       <p className={styles.context}>
         <span className={styles.dot} data-context-colour={entry?.colour ?? 0} />
@@ -47,6 +39,6 @@ export function DryRunConsent({ context, question, kind, hasPods, onAgree, onClo
         )}
       </ul>
       <p className={styles.faint}>This confirmation applies to one dry run only.</p>
-    </Dialog>
+    </ConfirmDialog>
   )
 }

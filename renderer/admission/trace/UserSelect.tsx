@@ -63,18 +63,11 @@ function UserDialog({ me, user, onChoose, onClose }: UserDialogProps) {
   return (
     <Dialog
       title="Trace as user"
-      isOpen
       onClose={onClose}
       actions={
-        <>
-          <Button onPress={() => onChoose(null)}>
-            {me === '' ? 'Current user' : `Current user (${me})`}
-          </Button>
-          <Button look="primary" onPress={submit}>
-            Set user
-          </Button>
-        </>
+        <Button onPress={() => onChoose(null)}>{me === '' ? 'Current user' : `Current user (${me})`}</Button>
       }
+      primary={{ text: 'Set user', onPress: submit }}
     >
       <TextField
         label="Username"

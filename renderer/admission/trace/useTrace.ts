@@ -21,18 +21,7 @@ const initialState: TraceState = { view: null, traced: null, isOutdated: false, 
 
 const typingDebounceMs = 150
 
-type TraceStream = ReturnType<typeof openTrace>
-
-function openTrace(
-  context: ContextId,
-  question: TraceQuestion,
-  listener: {
-    readonly value: (view: TraceView, isOutdated: boolean) => void
-    readonly end: (error?: AppErrorBody) => void
-  },
-) {
-  return engine.openStream('admission.trace', { context, question }, listener)
-}
+type TraceStream = ReturnType<typeof engine.openStream<'admission.trace'>>
 
 /** Whether the manifest was edited. Other changes are sent without a debounce. */
 function isTyped(before: TraceQuestion | null, { object, user }: TraceQuestion): boolean {
@@ -65,25 +54,29 @@ export function useTrace(context: ContextId, question: TraceQuestion | null): Tr
     if (!hasRequest || first === null) return
     setState(initialState)
     sent.current = first
-    const stream = openTrace(context, first, {
-      value: (received, isOutdated) => {
-        if (isOutdated) return
-        const view = withObjects(received)
-        const traced = sent.current ?? first
-        const isOther = latest.current !== sent.current || view.state !== 'traced'
-        setState(last => ({
-          view,
-          traced: view.state === 'traced' ? { ...view, question: traced } : last.traced,
-          isOutdated: isOther,
-          error: null,
-        }))
+    const stream = engine.openStream(
+      'admission.trace',
+      { context, question: first },
+      {
+        value: (received, isOutdated) => {
+          if (isOutdated) return
+          const view = withObjects(received)
+          const traced = sent.current ?? first
+          const isOther = latest.current !== sent.current || view.state !== 'traced'
+          setState(last => ({
+            view,
+            traced: view.state === 'traced' ? { ...view, question: traced } : last.traced,
+            isOutdated: isOther,
+            error: null,
+          }))
+        },
+        end: error => {
+          opened.current = null
+          // An outdated trace belongs to another request, and no new one will replace it.
+          setState(last => ({ ...(last.isOutdated ? initialState : last), error: error ?? null }))
+        },
       },
-      end: error => {
-        opened.current = null
-        // An outdated trace belongs to another request, and no new one will replace it.
-        setState(last => ({ ...(last.isOutdated ? initialState : last), error: error ?? null }))
-      },
-    })
+    )
     opened.current = stream
     return () => {
       opened.current = null

@@ -1,7 +1,7 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { PodLogLine } from '../../../shared/ipc/index.ts'
 import { bytesText } from '../../../shared/words/index.ts'
-import { Button, Chip, copyText, EmptyState, Icon, Menu, Section } from '../../ui/index.ts'
+import { Button, Chip, copyText, EmptyState, Icon, Menu, Section, useNow } from '../../ui/index.ts'
 import { levelWords } from '../lines/cells.ts'
 import { timeText } from '../lines/times.ts'
 import type { LogParts } from '../parts.ts'
@@ -94,11 +94,7 @@ function Line({ line, logs, place, actions }: LogParts & { readonly line: PodLog
 }
 
 function Ago({ time }: { readonly time: string }) {
-  const [now, setNow] = useState(() => Date.now())
-  useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), 1000)
-    return () => clearInterval(timer)
-  }, [])
+  const now = useNow(1000)
   return `(${timeText(time, 'relative', now)} ago)`
 }
 

@@ -84,17 +84,10 @@ function Failures({ yaml, contextName }: Pick<CopyMenuProps, 'yaml' | 'contextNa
   return (
     <Dialog
       title={copied === 0 ? 'Copy failed' : `Copied ${copied} of ${state.total} as YAML`}
-      isOpen
       isWide
       onClose={yaml.end}
-      actions={
-        <>
-          {copied > 0 && <Button onPress={again}>Copy again</Button>}
-          <Button look="primary" onPress={yaml.end}>
-            Close
-          </Button>
-        </>
-      }
+      actions={copied > 0 && <Button onPress={again}>Copy again</Button>}
+      primary={{ text: 'Close', onPress: yaml.end }}
     >
       <p>Could not load these objects:</p>
       <ul className={styles.failures}>

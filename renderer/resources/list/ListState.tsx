@@ -1,4 +1,3 @@
-import { useEffect, useState } from 'react'
 import type { ContextId, Resource } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
 import { useContextEntry, useIsDisconnected } from '../../live/index.ts'
@@ -11,7 +10,7 @@ import {
   progressText,
   type TableSnapshot,
 } from '../../table/index.ts'
-import { Age, Banner, Button, EmptyState, useLater } from '../../ui/index.ts'
+import { Age, Banner, Button, EmptyState, useLater, useNow } from '../../ui/index.ts'
 import { emptyReason } from './emptyReason.ts'
 
 export interface ListStateProps {
@@ -207,11 +206,7 @@ function RetryButton({ contexts }: { readonly contexts: readonly ContextId[] }) 
 }
 
 function RetryCountdown({ at }: { readonly at: number }) {
-  const [now, setNow] = useState(() => Date.now())
-  useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), 1000)
-    return () => clearInterval(timer)
-  }, [])
+  const now = useNow(1000)
   return at > now ? ` Retrying in ${Math.ceil((at - now) / 1000)} s.` : ' Retrying…'
 }
 

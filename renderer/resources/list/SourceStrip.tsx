@@ -1,10 +1,10 @@
 import { useState } from 'react'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
-import { errorBody, useContextList, useSessions } from '../../live/index.ts'
+import { useContextList, useSessions } from '../../live/index.ts'
 import { type ListQuery, useContextOpener } from '../../routing/index.ts'
 import type { TableSnapshot } from '../../table/index.ts'
-import { announce, Button, Icon, MeaningMark, meaningColour } from '../../ui/index.ts'
+import { announceError, Button, Icon, MeaningMark, meaningColour } from '../../ui/index.ts'
 import styles from './SourceStrip.module.css'
 import { type ContextWords, contextWords, summaryText } from './sourceWords.ts'
 import type { ContextLooks } from './useContextLooks.ts'
@@ -114,8 +114,7 @@ function Context({ words, query, change }: ContextProps) {
   const act = () => {
     const entry = list?.contexts.find(({ id }) => id === context)
     if (action === 'open' && entry !== undefined) open(entry)
-    if (action === 'retry')
-      engine.call('contexts.retry', { context }).catch((error: unknown) => announce(errorBody(error).message))
+    if (action === 'retry') engine.call('contexts.retry', { context }).catch(announceError)
   }
   return (
     <li className={styles.context} data-context-colour={words.colour}>

@@ -1,9 +1,8 @@
 import { mostYamlObjects, type Row, type YamlCopy } from '../../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
-import { errorBody } from '../../live/index.ts'
 import type { ViewParams } from '../../table/index.ts'
-import { announce, copyText } from '../../ui/index.ts'
+import { announceError, copyText } from '../../ui/index.ts'
 
 /** `1 pod`-like words for the rows that are copied. */
 export function countedRows(selected: number, matching: number): string {
@@ -22,7 +21,7 @@ export async function copyTable(
     const text = await engine.call('tables.copy', { ...params, format, keys: [...selected] })
     await copyText(text, format === 'names' ? `names (${many})` : `${many} as CSV`)
   } catch (error) {
-    announce(errorBody(error).message)
+    announceError(error)
   }
 }
 

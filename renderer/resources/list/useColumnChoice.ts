@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { Settings } from '../../../shared/ipc/index.ts'
-import { changeSettings, currentSettings, errorBody, useSettings } from '../../live/index.ts'
+import { changeSettings, currentSettings, useSettings } from '../../live/index.ts'
 import type { ListQuery } from '../../routing/index.ts'
-import { announce } from '../../ui/index.ts'
+import { announceError } from '../../ui/index.ts'
 
 /** How the columns of a kind stand. */
 export interface ColumnChoice {
@@ -40,7 +40,7 @@ export function keepColumns(kind: string, part: Partial<ColumnChoice>): void {
   pending.set(kind, choice)
   changeSettings({ lists: { ...settings.lists, [kind]: choice } }).catch((error: unknown) => {
     pending.delete(kind)
-    announce(errorBody(error).message)
+    announceError(error)
   })
 }
 

@@ -4,7 +4,7 @@ import { visibleText } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
 import { errorBody, useContextEntry } from '../../live/index.ts'
 import { closeInDock, dockKey } from '../../panels/index.ts'
-import { announce, Banner, Button, Dialog } from '../../ui/index.ts'
+import { announceError, Banner, Button, ConfirmDialog } from '../../ui/index.ts'
 
 export interface CloseTerminalProps {
   readonly terminal: Terminal
@@ -25,7 +25,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
     isClosed.current = true
     onDone()
     closeInDock(dockKey({ kind: 'terminal', terminal: id }))
-    engine.call('terminals.close', { id }).catch((error: unknown) => announce(errorBody(error).message))
+    engine.call('terminals.close', { id }).catch(announceError)
   }
   const closeAndDelete = async () => {
     setIsRemoving(true)
@@ -44,15 +44,12 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
   }, [isOver])
   if (isOver) return null
   return (
-    <Dialog
+    <ConfirmDialog
       title={runs ? 'Close this running terminal?' : 'Close this terminal?'}
-      isOpen
       onClose={onDone}
+      focusCancel
       actions={
         <>
-          <Button autoFocus onPress={onDone}>
-            Cancel
-          </Button>
           <Button
             look={leftBehind === undefined ? 'primary' : 'plain'}
             isDisabled={isRemoving}
@@ -81,7 +78,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
         </p>
       )}
       {leftBehind !== undefined && <p>{visibleText(leftWords(leftBehind, terminal.node, name))}</p>}
-    </Dialog>
+    </ConfirmDialog>
   )
 }
 

@@ -1,6 +1,6 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { visibleText } from '../../../../shared/kube/index.ts'
-import { momentText, Select } from '../../../ui/index.ts'
+import { momentText, Select, useNow } from '../../../ui/index.ts'
 import {
   type Axis,
   axisOf,
@@ -21,7 +21,7 @@ const pace = 5000
 /** What happened to the object on one axis of time: rollouts, restarts and probes at a glance. */
 export function Timeline({ entries }: { readonly entries: readonly Entry[] }) {
   const [chosen, setChosen] = useState<Span | null>(null)
-  const now = useNow()
+  const now = useNow(pace)
   const span = chosen ?? fittingSpan(entries, now)
   const axis = axisOf(span, entries, now)
   const { lanes, hidden } = lanesOf(entries, axis)
@@ -54,15 +54,6 @@ export function Timeline({ entries }: { readonly entries: readonly Entry[] }) {
       )}
     </section>
   )
-}
-
-function useNow(): number {
-  const [now, setNow] = useState(() => Date.now())
-  useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), pace)
-    return () => clearInterval(timer)
-  }, [])
-  return now
 }
 
 function Legend() {

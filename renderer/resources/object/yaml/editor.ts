@@ -16,9 +16,8 @@ import {
   lineNumbers,
   WidgetType,
 } from '@codemirror/view'
-import type { EditorSettings } from '../../../../shared/ipc/index.ts'
 import { visibleText } from '../../../../shared/kube/index.ts'
-import { lookOf, replacementOf, viewportDecorations, yamlLook } from '../../../yaml/index.ts'
+import { TextEditor, viewportDecorations, yamlLook } from '../../../yaml/index.ts'
 import type { FieldNote } from './fieldNotes.ts'
 
 export interface ViewerSources {
@@ -30,45 +29,24 @@ export interface ViewerSources {
   readonly onLine: (line: number) => void
 }
 
+const blameSlot = new Compartment()
+
 /** The editor as a reader of YAML: folds, finds, explains, changes nothing. */
-export class YamlViewer {
-  readonly #view: EditorView
-  readonly #blame = new Compartment()
-  readonly #look = new Compartment()
+export class YamlViewer extends TextEditor {
   readonly #sources: ViewerSources
 
   constructor(parent: HTMLElement, text: string, sources: ViewerSources) {
+    super(parent, text, [blameSlot.of([]), extensionsFor(sources)])
     this.#sources = sources
-    this.#view = new EditorView({
-      parent,
-      state: EditorState.create({
-        doc: text,
-        extensions: [this.#blame.of([]), this.#look.of([]), extensionsFor(sources)],
-      }),
-    })
-  }
-
-  setText(text: string): void {
-    const change = replacementOf(this.#view.state.doc.toString(), text)
-    if (change !== null) this.#view.dispatch({ changes: change, scrollIntoView: false })
   }
 
   setBlame(isShown: boolean): void {
-    this.#view.dispatch({ effects: this.#blame.reconfigure(isShown ? blameGutter(this.#sources) : []) })
-  }
-
-  /** How the text is shown, as the settings have it. */
-  setLook(settings: EditorSettings): void {
-    this.#view.dispatch({ effects: this.#look.reconfigure(lookOf(settings)) })
+    this.view.dispatch({ effects: blameSlot.reconfigure(isShown ? blameGutter(this.#sources) : []) })
   }
 
   find(): void {
-    this.#view.focus()
-    openSearchPanel(this.#view)
-  }
-
-  destroy(): void {
-    this.#view.destroy()
+    this.view.focus()
+    openSearchPanel(this.view)
   }
 }
 

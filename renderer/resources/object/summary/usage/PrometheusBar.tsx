@@ -6,8 +6,8 @@ import {
   type PrometheusState,
 } from '../../../../../shared/ipc/index.ts'
 import { visibleText } from '../../../../../shared/kube/index.ts'
-import { errorBody, useContextEntry } from '../../../../live/index.ts'
-import { announce, Button, Panel, Select } from '../../../../ui/index.ts'
+import { useContextEntry } from '../../../../live/index.ts'
+import { announceError, Button, Panel, Select } from '../../../../ui/index.ts'
 import objectStyles from '../../Object.module.css'
 import { useSubject } from '../../subject.ts'
 import { agree } from './agree.ts'
@@ -72,8 +72,7 @@ type Found = Extract<PrometheusState, { readonly state: 'found' }>
 
 function FoundBar({ prometheus: { services, agreed, isProtected } }: { readonly prometheus: Found }) {
   const { context } = useSubject()
-  const change = (service: string | null) =>
-    agree(context, service).catch((error: unknown) => announce(errorBody(error).message))
+  const change = (service: string | null) => agree(context, service).catch(announceError)
   const used = services.find(({ id }) => id === agreed)
   if (isProtected)
     return (
