@@ -1,5 +1,6 @@
 import { engineCluster, withEnginePolicies } from '../../shared/admission/catalog/engines/index.ts'
 import { nativePolicies, type PolicyCatalog, policyCatalog } from '../../shared/admission/catalog/index.ts'
+import type { WebhookHealth } from '../../shared/admission/health/index.ts'
 import { type CertificateBundle, webhookInventory } from '../../shared/admission/index.ts'
 import type { Sources } from '../live/index.ts'
 import { engineSnapshot } from './engines.ts'
@@ -10,6 +11,7 @@ import { webhookSnapshot } from './webhooks.ts'
 export function readCatalog(
   sources: Sources,
   decode: (caBundle: string) => CertificateBundle,
+  health: () => readonly WebhookHealth[] | undefined,
 ): PolicyCatalog {
   const snapshot = policySnapshot(sources)
   const native = nativePolicies(snapshot)
@@ -18,6 +20,6 @@ export function readCatalog(
   if (state.policies.length === 0)
     return { ...policyCatalog(snapshot.namespaces, [native, { sources: notes, policies: [] }]), isPartial }
   const hooks = webhookSnapshot(sources, decode)
-  const cluster = engineCluster(state, { ...snapshot, ...hooks }, webhookInventory(hooks).webhooks)
+  const cluster = engineCluster(state, { ...snapshot, ...hooks }, webhookInventory(hooks).webhooks, health())
   return { ...policyCatalog(snapshot.namespaces, [withEnginePolicies(native, cluster, notes)]), isPartial }
 }

@@ -4,6 +4,7 @@
  * not be read or is not served is named and never counts as empty.
  */
 
+import type { WebhookHealth } from '../../shared/admission/health/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import type {
   FailureReport,
@@ -99,8 +100,25 @@ export function createAdmission({
     ...auditHandlers({ contexts, watches, clock, opa, audits, isDump, sourcesFor }),
     ...violationHandlers({ contexts, watches, clock, audits }),
     'admission.policies': ({ context }, notify) => view(context, notify, readPolicies),
-    'admission.catalog': ({ context }, notify) =>
-      view(context, notify, sources => readCatalog(sources, decode)),
+    'admission.catalog': ({ context }, notify) => {
+      const api = contexts.get(context)
+      let changed = (): void => undefined
+      let state: ReturnType<typeof findings> | undefined
+      let latest: readonly WebhookHealth[] | undefined
+      const health = (): typeof latest => {
+        state ??= findings(api, () => queueMicrotask(changed))
+        latest = state.take()?.view.webhooks ?? latest
+        return latest
+      }
+      return liveView({
+        ...{ api, watches, clock, notify },
+        compute: sources => readCatalog(sourcesFor(context, sources), decode, health),
+        attach: recompute => {
+          changed = recompute
+          return () => state?.close()
+        },
+      })
+    },
     'admission.webhooks': ({ context }, notify) =>
       view(context, notify, sources => readWebhooks(sources, decode)),
     'admission.backend': ({ context, backend }, notify) =>

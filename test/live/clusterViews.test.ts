@@ -3,5 +3,6 @@ import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster({
   usage: () => import('./usage.suite.ts'),
+  webhookStatus: () => import('./webhookStatus.suite.ts'),
   admission: () => import('./admission.suite.ts'),
 })

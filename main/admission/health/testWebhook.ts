@@ -43,7 +43,10 @@ export async function testWebhook(
       if (state.state === 'invalid') continue
       const { trace, request } = requireTrace(state)
       const steps = trace.steps.filter(
-        step => step.webhook === name && !['notMatched', 'skipped'].includes(step.outcome),
+        step =>
+          step.webhook === name &&
+          step.outcome !== 'notMatched' &&
+          (step.outcome !== 'skipped' || step.isNotReached),
       )
       if (!steps.some(step => step.name === ref.name && step.phase.startsWith(webhook.phase))) continue
       if (sent === 0) await calls.measures.read()

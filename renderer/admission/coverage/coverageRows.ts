@@ -9,6 +9,7 @@ import {
 } from '../../../shared/admission/catalog/index.ts'
 import { resourcesInWords, type WebhookInventory } from '../../../shared/admission/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
+import type { WebhookStatuses } from '../../problems/index.ts'
 import { addressOf, formatAddress } from '../../routing/index.ts'
 
 /** A policy, a webhook, or all of Pod Security. */
@@ -38,6 +39,7 @@ export function coverageRows(
   context: ContextId,
   catalog: PolicyCatalog,
   { webhooks }: WebhookInventory,
+  statuses: WebhookStatuses,
 ): readonly CoverageRow[] {
   const podSecurity = podSecurityIn({ name: '', labels: null })
   return [
@@ -61,7 +63,10 @@ export function coverageRows(
     ...webhooks.map(entry => {
       const { name, phase, configuration } = entry.webhook
       const selection = { webhook: name, configuration: `${phase}/${configuration}` }
-      return row(webhookAsPolicy(entry), formatAddress({ view: 'webhooks', context, selection }))
+      return row(
+        webhookAsPolicy(entry, statuses.get(entry.id)),
+        formatAddress({ view: 'webhooks', context, selection }),
+      )
     }),
   ]
 }

@@ -3,6 +3,7 @@ import type { PolicyCatalog } from '../../../shared/admission/catalog/index.ts'
 import type { AppErrorBody } from '../../../shared/errors/index.ts'
 import type { ContextId, SourceNote } from '../../../shared/kube/index.ts'
 import { useStream } from '../../live/index.ts'
+import { useWebhookStatuses } from '../../problems/index.ts'
 import { type CoverageRow, coverageRows } from './coverageRows.ts'
 
 interface CoverageState {
@@ -16,6 +17,7 @@ interface CoverageState {
 export function useCoverage(context: ContextId): CoverageState {
   const { value: catalog, error: catalogError } = useStream('admission.catalog', { context })
   const { value: webhooks, error: webhookError } = useStream('admission.webhooks', { context })
+  const statuses = useWebhookStatuses(context)
   const error = catalogError ?? webhookError
   return useMemo(() => {
     if (catalog === null || webhooks === null) return { rows: null, namespaces: null, sources: [], error }
@@ -23,7 +25,7 @@ export function useCoverage(context: ContextId): CoverageState {
     const notes = [...catalog.sources, ...webhooks.sources].filter(({ state }) => state !== 'notServed')
     const sources = [...new Map(notes.map(note => [note.kind, note])).values()]
     const isLoading = notes.some(({ kind, state }) => state === 'loading' && kind !== 'Parameter')
-    const rows = isLoading ? null : coverageRows(context, catalog, webhooks)
+    const rows = isLoading ? null : coverageRows(context, catalog, webhooks, statuses)
     return { rows, namespaces: catalog.namespaces, sources, error }
-  }, [context, catalog, webhooks, error])
+  }, [context, catalog, webhooks, statuses, error])
 }

@@ -1,8 +1,9 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
+import type { Finding } from '../../../shared/admission/findings/index.ts'
 import type { BackendEntry } from '../../../shared/admission/index.ts'
 import type { Column } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
-import { useStream } from '../../live/index.ts'
+import { useFindings, useStream } from '../../live/index.ts'
 import {
   FilterText,
   ObjectLink,
@@ -29,20 +30,26 @@ const columns: readonly Column[] = Object.entries({
 
 const firstSort = { column: 'Status', descending: false }
 
-function statusOf({ problems, endpoint, unavailable }: BackendEntry, isOld: boolean): StatusProps {
+function statusOf({ type, problems, endpoint, unavailable }: BackendEntry, isOld: boolean): StatusProps {
   const worst = problems.find(({ severity }) => severity === 'bad') ?? problems[0]
   if (unavailable !== null && worst?.severity !== 'bad') return { meaning: 'bad', label: 'Unavailable' }
   if (worst !== undefined) return { meaning: worst.severity, label: worst.title }
   if (isOld || endpoint.meaning === 'unknown') return { meaning: 'unknown', label: 'Unknown' }
+  if (type !== 'APIService' && endpoint.meaning === 'good')
+    return { meaning: 'unknown', label: 'Not verified' }
   return {
     meaning: endpoint.meaning,
     label: endpoint.meaning === 'good' ? 'Endpoints ready' : 'Endpoints not ready',
   }
 }
 
-function rowOf(entry: BackendEntry, isOld: boolean) {
+function rowOf(entry: BackendEntry, isOld: boolean, findings: readonly Finding[] = []) {
   const { type, ref, endpoint, certificate } = entry
-  const status = statusOf(entry, isOld)
+  const isFailing = findings.some(
+    ({ id, objects: [first] }) =>
+      id === 'webhook-failing' && first?.kind === 'CustomResourceDefinition' && first.ref.name === ref.name,
+  )
+  const status: StatusProps = isFailing ? { meaning: 'bad', label: 'Failing' } : statusOf(entry, isOld)
   const cells = [ref.name, type, endpoint.label, certificate.label, statusCell(status)]
   return { key: `${type} ${ref.name}`, namespace: '', name: ref.name, cells, figures: {}, entry, status }
 }
@@ -50,11 +57,12 @@ function rowOf(entry: BackendEntry, isOld: boolean) {
 /** CRD conversion webhooks and aggregated APIs, with the health of the servers behind them. */
 export function Backends({ context }: { readonly context: ContextId }): ReactNode {
   const { value, error } = useStream('admission.backends', { context })
+  const findings = useFindings(context, { depth: 'whole', isInFront: false }).value?.findings
   const [text, setText] = useState('')
   const [chosen, setChosen] = useState<string | null>(null)
   const all = useMemo(
-    () => value?.backends.map(entry => rowOf(entry, isStale(value.sources, error))) ?? [],
-    [value, error],
+    () => value?.backends.map(entry => rowOf(entry, isStale(value.sources, error), findings)) ?? [],
+    [value, error, findings],
   )
   const rows = useMemo(() => filteredRows(all, text), [all, text])
   const find = useCallback((key: string | null) => all.find(row => row.key === key), [all])

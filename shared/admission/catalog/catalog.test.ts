@@ -11,6 +11,7 @@ import {
   slice,
   webhooks,
 } from '../cluster.fixture.ts'
+import { sourcesOf } from '../findings/findings.fixture.ts'
 import { webhookInventory } from '../webhook-inventory.ts'
 import {
   actionsOf,
@@ -149,7 +150,7 @@ it.each([
   [false, 'Fail', 'enforced'],
   [false, 'Ignore', 'exempt'],
 ])('covers a webhook with ready=%s and failurePolicy %s', (isReady, failurePolicy, state) => {
-  const clientConfig = { service: { namespace: 'acme', name: 'hook', port: 443 } }
+  const clientConfig = { service: { namespace: 'acme', name: 'hook', port: 443 }, caBundle: 'good' }
   const hook = { name: 'a.example.com', failurePolicy, clientConfig, ...tier('prod').matchResources }
   const inventory = webhookInventory({
     configurations: { mutating: known(), validating: known(webhooks('Validating', 'acme', hook)) },
@@ -157,8 +158,14 @@ it.each([
     served,
     services: () => known(service('acme', 'hook')),
     slices: () => known(slice('acme', 'hook', [isReady])),
-    decode: () => ({ certificates: [], rejected: 0, failure: 'notPem' }),
-    now: 0,
+    decode: sourcesOf('').decode,
+    now: sourcesOf('').now,
   })
-  expect(inventory.webhooks.map(webhookAsPolicy).map(states)).toEqual([['exempt', 'exempt', state]])
+  expect(inventory.webhooks.map(each => states(webhookAsPolicy(each)))).toEqual([['exempt', 'exempt', state]])
+  const failing = inventory.webhooks.map(each =>
+    webhookAsPolicy(each, { status: 'failing', reason: 'EOF' } as never),
+  )
+  expect(failing.map(states)).toEqual([
+    ['exempt', 'exempt', failurePolicy === 'Ignore' ? 'exempt' : 'enforced'],
+  ])
 })

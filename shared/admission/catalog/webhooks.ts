@@ -1,17 +1,13 @@
+import { failureReason, type WebhookHealth } from '../health/index.ts'
 import type { WebhookEntry } from '../webhook-inventory.ts'
 import { matchLimits, selectorCondition } from './match.ts'
 import type { CatalogPolicy, Outcome } from './types.ts'
 
-const callFailures = new Set([
-  ...['noTarget', 'serviceMissing', 'portMissing', 'noEndpointSlice', 'noReadyEndpoint'],
-  ...['bundleUndecodable', 'bundleExpired', 'bundleNotYetValid'],
-])
-
 /** A webhook in the form of a policy, for Coverage. */
-export function webhookAsPolicy(entry: WebhookEntry): CatalogPolicy {
+export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): CatalogPolicy {
   const { id, ref, webhook, reach, problems } = entry
   const kind = webhook.phase === 'mutating' ? 'Mutating webhook' : 'Validating webhook'
-  const override = overrideOf(entry)
+  const override = overrideOf(entry, failureReason(entry, health))
   return {
     id: `webhook/${id}`,
     engine: kind,
@@ -46,18 +42,17 @@ export function webhookAsPolicy(entry: WebhookEntry): CatalogPolicy {
   }
 }
 
-function overrideOf({ webhook, problems }: WebhookEntry): Outcome | null {
+function overrideOf({ webhook, problems }: WebhookEntry, failure: string | undefined): Outcome | null {
   if (webhook.rules.length === 0 || problems.some(({ matchesNothing }) => matchesNothing))
     return { state: 'inactive', reason: 'The webhook’s rules match no served resource.' }
-  const failure = problems.find(({ code }) => callFailures.has(code))
   if (failure === undefined) return null
   return webhook.failurePolicy.value === 'Ignore'
     ? {
         state: 'exempt',
-        reason: `${failure.title}. With failurePolicy Ignore, requests are allowed unchecked.`,
+        reason: `The webhook is failing: ${failure}. With failurePolicy Ignore, requests are allowed unchecked.`,
       }
     : {
         state: 'enforced',
-        reason: `${failure.title}. With failurePolicy Fail, matching requests are denied.`,
+        reason: `The webhook is failing: ${failure}. With failurePolicy Fail, matching requests are denied.`,
       }
 }

@@ -62,7 +62,7 @@ const webhook = (configuration: string, name: string, path: string, resource: st
     'admissionregistration.k8s.io/v1',
     'ValidatingWebhookConfiguration',
     configuration,
-    `webhooks: [{name: ${name}, rules: ${rules(resource)}, clientConfig: {caBundle: good, service: {namespace: acme, name: hook, port: 443, path: ${path}}}, ${more}}]`,
+    `webhooks: [{name: ${name}, admissionReviewVersions: [v1], rules: ${rules(resource)}, clientConfig: {caBundle: good, service: {namespace: acme, name: hook, port: 443, path: ${path}}}, ${more}}]`,
   )
 export const kyvernoWebhook = (path = '/vpol/v', resource = 'configmaps') =>
   webhook('kyverno-resource-validating-webhook-cfg', 'validate.kyverno.svc', path, resource, '')
@@ -97,6 +97,7 @@ export const engineCases = {
   ],
   'engine-fails-open': [
     { fires: enforcing, around: down, quiet: enforcing },
+    { fires: enforcing, around: { measures: { calls: 2, failed: 2 } }, quiet: enforcing },
     {
       fires: enforcing,
       around: down,

@@ -28,7 +28,7 @@ export function webhookHealth(
   const revision = revisionOf([webhook.caBundle, webhook.timeoutSeconds], webhook.writers, path, sources)
   const evidence = calls?.of({ ...callNames(webhook), ...revision }) ?? noEvidence
   const serving = sources.serving(entry)
-  const fault = entry.problems.find(each => each.failure)?.failure ?? servingFault(serving, now)
+  const fault = failureReason(entry) ?? servingFault(serving, now)
   const intervals = evidence.observations.filter(({ source }) => source === 'metrics')
   const totals =
     intervals.length > 0 ? undefined : evidence.observations.find(each => each.source === 'totals')
@@ -43,6 +43,11 @@ export function webhookHealth(
     isTotal: totals !== undefined,
     events: calls === undefined ? [] : eventsOf(entry, calls.events),
   }
+}
+
+/** Why a webhook is failing, if it is. Until its status has loaded, the configuration decides. */
+export function failureReason({ problems }: WebhookEntry, health?: WebhookHealth): string | undefined {
+  return health?.status === 'failing' ? health.reason : problems.find(each => each.failure)?.failure
 }
 
 export function callNames({

@@ -1,6 +1,6 @@
 /** The status of webhooks, from their configuration, certificates, API server metrics, errors and tests. */
 export { type EventIndex, indexEvents } from './events.ts'
-export { callNames } from './health.ts'
+export { callNames, failureReason } from './health.ts'
 export { AdmissionMetrics, addCounts, formatLatency, quantile } from './metrics.ts'
 export { servingFaults } from './serving.ts'
 export type {

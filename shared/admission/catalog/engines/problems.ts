@@ -11,8 +11,9 @@ import {
 } from '../../engines/index.ts'
 import { targetsFor } from '../../engines/kyverno/exceptions.ts'
 import { matchesWildcard } from '../../engines/matcher.ts'
+import { failureReason, type WebhookHealth } from '../../health/index.ts'
 import type { PolicySnapshot } from '../../policy-inventory.ts'
-import type { Problem, ProblemCode } from '../../problem.ts'
+import type { Problem } from '../../problem.ts'
 import type { Rule } from '../../rules.ts'
 import type { Served } from '../../served.ts'
 import type { WebhookEntry, WebhookSnapshot } from '../../webhook-inventory.ts'
@@ -25,6 +26,7 @@ export interface EngineCluster {
   readonly isPartial: boolean
   /** The webhooks that run a check. Null if there are none and some webhook configurations are unknown. */
   webhooksOf(policy: EnginePolicy, check: EngineCheck): readonly WebhookEntry[] | null
+  failureOf(entry: WebhookEntry): string | undefined
   /** Whether the native policy that the engine generates from this policy exists. */
   isGenerated(policy: EnginePolicy): boolean
 }
@@ -33,6 +35,7 @@ export function engineCluster(
   state: EngineState,
   { served, now, policies, configurations }: Pick<PolicySnapshot, 'policies'> & WebhookSnapshot,
   webhooks: readonly WebhookEntry[],
+  health: readonly WebhookHealth[] = [],
 ): EngineCluster {
   const hasAllWebhooks = Object.values(configurations).every(
     known => known.state === 'known' && gapOf(known) === null,
@@ -58,6 +61,11 @@ export function engineCluster(
       const isKnown = hasAllWebhooks && policy.object.metadata.creationTimestamp !== undefined
       return found.length > 0 || isKnown ? found : null
     },
+    failureOf: entry =>
+      failureReason(
+        entry,
+        health.find(({ id }) => id === entry.id),
+      ),
     isGenerated: policy =>
       policy.generated !== null &&
       (policy.generated.replacesWebhook ||
@@ -156,16 +164,6 @@ function statusProblems(policy: EnginePolicy, cluster: EngineCluster): readonly 
   ]
 }
 
-const outageCodes: readonly ProblemCode[] = [
-  'serviceMissing',
-  'portMissing',
-  'noEndpointSlice',
-  'noReadyEndpoint',
-  'bundleUndecodable',
-  'bundleExpired',
-  'bundleNotYetValid',
-]
-
 /** Why a check has no effect during admission, if that is known. */
 export function deliveryProblem(
   policy: EnginePolicy,
@@ -188,15 +186,13 @@ export function deliveryProblem(
       `No ${engine} webhook receives the requests that ${name} matches.`,
     )
   }
-  const outageOf = ({ webhook, problems }: WebhookEntry): Problem | undefined =>
-    webhook.failurePolicy.value === 'Ignore'
-      ? problems.find(({ code }) => outageCodes.includes(code))
-      : undefined
+  const outageOf = (entry: WebhookEntry): string | undefined =>
+    entry.webhook.failurePolicy.value === 'Ignore' ? cluster.failureOf(entry) : undefined
   if (!check.actions.includes('Deny') || !webhooks.every(outageOf)) return null
   return problemOf(
     'engine-fails-open',
     subject,
-    `Webhook ${first.webhook.name} is down (${outageOf(first)?.label}) and has failurePolicy Ignore, so ${name} denies nothing.`,
+    `Webhook ${first.webhook.name} is down (${outageOf(first)}) and has failurePolicy Ignore, so ${name} denies nothing.`,
   )
 }
 

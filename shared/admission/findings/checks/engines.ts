@@ -1,10 +1,10 @@
 import { engineCluster, engineProblems } from '../../catalog/engines/index.ts'
 import type { Draft, Scene } from '../scene.ts'
 
-export function engines({ sources, webhooks }: Scene): readonly Draft[] {
+export function engines({ sources, webhooks, health }: Scene): readonly Draft[] {
   if (sources.engines === undefined) return []
   const { policies, exceptions } = sources.engines
-  const problems = engineProblems(engineCluster(sources.engines, sources, webhooks.webhooks))
+  const problems = engineProblems(engineCluster(sources.engines, sources, webhooks.webhooks, health))
   const deprecated = [...policies, ...exceptions].filter(({ ref }) => ref.resource.group === 'kyverno.io')
   return [
     ...problems.map(({ id, subject: { kind, ref }, problem }) => ({

@@ -1,0 +1,157 @@
+/** Webhook status and Test on a real API server, with and without access to /metrics. */
+import { readFileSync } from 'node:fs'
+import { rootCertificates } from 'node:tls'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import type { WebhookTest } from '../../shared/admission/health/index.ts'
+import { type Running, startProduct } from './running.ts'
+import { sharedCluster } from './sharedCluster.ts'
+
+const resource = {
+  group: 'admissionregistration.k8s.io',
+  version: 'v1',
+  resource: 'validatingwebhookconfigurations',
+}
+const wrongCa = btoa(rootCertificates.slice(-3).join('\n'))
+const products = new Map<string, { product: Running; context: string }>()
+const kubectl = (command: string) => sharedCluster().kubectl(command.split(' '))
+const wrongCaCase = (ca: string): string =>
+  readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8').replaceAll('CA_BUNDLE', ca)
+const createIngress = async (): Promise<string> =>
+  (await kubectl('create ingress x --rule=/=x:80 --dry-run=server')).stderr
+
+const objects = `---
+{apiVersion: v1, kind: Namespace, metadata: {name: hooks}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: hooks, labels: {delete: a}}, data: {key: a}}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: probes.hooks.example.com}
+spec:
+  group: hooks.example.com
+  scope: Namespaced
+  names: {plural: probes, kind: Probe}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, required: [size], properties: {size: {type: integer}}}}}]
+---
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: no-metrics}, rules: [{apiGroups: ['*'], resources: ['*'], verbs: ['*']}]}
+`
+
+function webhook(name: string, operation: string, target: string, fields: object = {}): object {
+  return {
+    name: `${name}.example.com`,
+    admissionReviewVersions: ['v1'],
+    sideEffects: 'None',
+    clientConfig: sharedCluster().webhook.clientConfig(`/allow/${name}`),
+    namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'hooks' } },
+    objectSelector: { matchLabels: { [name]: 'a' } },
+    rules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: [operation], resources: [target] }],
+    ...fields,
+  }
+}
+
+beforeAll(async () => {
+  const cluster = sharedCluster()
+  await cluster.apply(objects)
+  await kubectl('create clusterrolebinding no-metrics --clusterrole=no-metrics --user=viewer')
+  await cluster.webhook.serviceFor('hooks', 'hook', '/')
+  await cluster.webhook.answer('/', { allowed: true })
+  const condition = (expression: string): object => ({ matchConditions: [{ name: 'c', expression }] })
+  const webhooks = [
+    webhook('wildcard', '*', '*'),
+    webhook('update', 'UPDATE', 'configmaps', condition('has(object.data.key)')),
+    webhook('delete', 'DELETE', 'configmaps'),
+    webhook('deny', 'CREATE', 'deployments', { clientConfig: cluster.webhook.clientConfig('/deny') }),
+    webhook('never', 'CREATE', 'configmaps', condition('object.metadata.name == "other"')),
+    webhook('custom', 'CREATE', 'probes'),
+    webhook('ignored', 'CREATE', 'secrets', { failurePolicy: 'Ignore' }),
+    webhook('open', 'CREATE', 'secrets', {
+      failurePolicy: 'Ignore',
+      clientConfig: { ...cluster.webhook.clientConfig('/allow'), caBundle: wrongCa },
+    }),
+  ]
+  await cluster.apply(
+    JSON.stringify({
+      apiVersion: `${resource.group}/v1`,
+      kind: 'ValidatingWebhookConfiguration',
+      metadata: { name: 'tested' },
+      webhooks,
+    }),
+  )
+  await cluster.apply(wrongCaCase(wrongCa))
+  await vi.waitFor(async () => expect(await createIngress()).toContain('x509'), { timeout: 10_000 })
+  for (const user of ['admin', 'viewer'] as const) {
+    const product = await startProduct({ kubeconfig: cluster.userKubeconfig(user) })
+    products.set(user, { product, context: (await product.ready()).id })
+  }
+})
+afterAll(async () => {
+  for (const { product } of products.values()) await product.stop()
+  await kubectl('delete validatingwebhookconfiguration tested wrong-ca')
+  await kubectl(
+    'delete clusterrolebinding/no-metrics clusterrole/no-metrics crd/probes.hooks.example.com namespace/hooks --wait=false',
+  )
+})
+
+function sessionOf(user: string): { client: Running['client']; context: string } {
+  const found = products.get(user)
+  if (found === undefined) throw new Error(`No session for ${user}.`)
+  return { client: found.product.client, context: found.context }
+}
+
+function runTest(user: string, name: string, configuration = 'tested'): Promise<WebhookTest> {
+  const { client, context } = sessionOf(user)
+  const ref = { resource, namespace: '', name: configuration }
+  return client.call('admission.testWebhook', { context, ref, name: `${name}.example.com`, consented: false })
+}
+
+it('follows a wrong CA through its repair, with and without metrics', async () => {
+  const statusFor = (user: string): ((expected: RegExp) => Promise<unknown>) => {
+    const { client, context } = sessionOf(user)
+    const stream = client.open('admission.findings', { context, depth: 'whole' })
+    return expected =>
+      stream.until(
+        ({ webhooks, loading }) =>
+          loading === 0 &&
+          webhooks.some(
+            ({ id, status, reason }) => id.includes('wrong-ca') && expected.test(`${status} ${reason}`),
+          ),
+      )
+  }
+  const [admin, viewer] = [statusFor('admin'), statusFor('viewer')]
+  await admin(/^failing .* since the API server started/)
+  await viewer(/^notVerified/)
+  expect(await runTest('viewer', 'wrong-ca', 'wrong-ca')).toMatchObject({ outcome: 'failed' })
+  await viewer(/^failing certificate signed by unknown authority$/)
+  await sharedCluster().apply(wrongCaCase(btoa(sharedCluster().webhook.caPem)))
+  await Promise.all([admin(/^notVerified/), viewer(/^notVerified/)])
+  await expect.poll(createIngress).toBe('')
+  for (const user of products.keys()) await runTest(user, 'wrong-ca', 'wrong-ca')
+  await Promise.all([admin(/^working/), viewer(/^working/)])
+})
+
+it.each([
+  ['viewer', 'wildcard', /^passed create ConfigMap hooks/],
+  ['viewer', 'update', /^passed update ConfigMap hooks\/a/],
+  ['viewer', 'delete', /^passed delete ConfigMap hooks\/a/],
+  ['viewer', 'deny', /^passed create Deployment .*denied the request/],
+  ['viewer', 'never', /^unknown .*Could not build a request/],
+  ['viewer', 'custom', /^unknown .*Another step rejected.*size/],
+  ['viewer', 'ignored', /^unknown .*failurePolicy Ignore/],
+  ['viewer', 'open', /^unknown .*failurePolicy Ignore/],
+  ['admin', 'ignored', /^passed/],
+  ['admin', 'open', /^failed/],
+])('tests as %s the webhook %s', async (user, name, expected) => {
+  const { outcome, request, message } = await runTest(user, name)
+  expect(`${outcome} ${request} ${message}`).toMatch(expected)
+})
+
+it('copies an existing custom resource, and sends only dry runs', async () => {
+  await sharedCluster().apply(
+    '{"apiVersion": "hooks.example.com/v1", "kind": "Probe", "metadata": {"name": "a", "namespace": "hooks"}, "size": 1}',
+  )
+  expect(await runTest('viewer', 'custom')).toMatchObject({ outcome: 'passed' })
+  for (const name of ['custom', 'update', 'delete']) {
+    const calls = await sharedCluster().webhook.requests(`/allow/${name}`)
+    expect(calls.map(({ review }) => review.request.dryRun)).toEqual([true])
+  }
+})
