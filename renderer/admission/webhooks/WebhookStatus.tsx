@@ -93,22 +93,23 @@ function TestButton({
       <Button onPress={cluster?.isProtected && state === 'idle' ? () => setState('confirming') : run}>
         {state === 'running' ? 'Testing…' : 'Test'}
       </Button>
-      <Dialog
-        title="Test a webhook in a read-only context?"
-        isOpen={state === 'confirming'}
-        onClose={reset}
-        actions={
-          <>
-            <Button onPress={reset}>Cancel</Button>
-            <Button look="primary" autoFocus onPress={run}>
-              Run dry run
-            </Button>
-          </>
-        }
-      >
-        Gatehouse sends up to four dry-run create, update or delete requests to{' '}
-        {visibleText(cluster?.name ?? '')}. A dry run stores nothing, but it calls the cluster’s webhooks.
-      </Dialog>
+      {state === 'confirming' && (
+        <Dialog
+          title="Test a webhook in a read-only context?"
+          onClose={reset}
+          actions={
+            <>
+              <Button onPress={reset}>Cancel</Button>
+              <Button look="primary" autoFocus onPress={run}>
+                Run dry run
+              </Button>
+            </>
+          }
+        >
+          Gatehouse sends up to four dry-run create, update or delete requests to{' '}
+          {visibleText(cluster?.name ?? '')}. A dry run stores nothing, but it calls the cluster’s webhooks.
+        </Dialog>
+      )}
     </>
   )
 }
