@@ -67,7 +67,7 @@ export function Comparison({
   return (
     <section className={styles.filled} aria-label="Comparison">
       <div className={styles.toolbar}>
-        <span className={styles.quiet}>
+        <span className="hint-text">
           {changes.length === 0 ? 'No differences' : counted(changes.length, 'difference')}
         </span>
         {changes.length > 0 && (
@@ -99,7 +99,7 @@ export function Comparison({
             />
           </>
         )}
-        <span className={styles.gap} />
+        <span className="spacer" />
         {children}
       </div>
       {listed.length > 0 ? (

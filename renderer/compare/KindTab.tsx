@@ -44,7 +44,7 @@ export function KindTab({ context, place, onChange }: CompareTabProps) {
           />
         )}
         {isReady && <Button onPress={() => setRound(round + 1)}>Refresh</Button>}
-        <span className={styles.gap} />
+        <span className="spacer" />
         <OverlookedBar kind={resource === null ? '' : kindKey(resource)} />
       </div>
       {isReady ? (
@@ -140,7 +140,7 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
         <div className={styles.filter}>
           <FilterField label="Filter differences" value={filter} onChange={setFilter} />
         </div>
-        <span className={styles.quiet}>
+        <span className="hint-text">
           {`${counts.different} different · ${counts.onlyBefore} only in ${names[0]} · ${counts.onlyAfter} only in ${names[1]} · ${counts.same} equal`}
         </span>
       </div>

@@ -51,7 +51,7 @@ export function ManifestsTab({ context, place, onChange }: CompareTabProps) {
         <Button look="primary" isDisabled={typed.trim() === ''} onPress={go}>
           Compare
         </Button>
-        <span className={styles.gap} />
+        <span className="spacer" />
         <OverlookedBar kind="" />
       </div>
       {place.path === '' ? (
@@ -116,13 +116,13 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
             Hide unchanged
           </Button>
         )}
-        <span className={styles.quiet}>
+        <span className="hint-text">
           {(Object.keys(words) as DriftRow['state'][])
             .filter(state => counts[state] > 0)
             .map(state => `${counts[state]} ${words[state]}`)
             .join(' · ')}
         </span>
-        <span className={styles.gap} />
+        <span className="spacer" />
         <DriftSave id={drift.id} />
       </div>
       <RowsAndDetail

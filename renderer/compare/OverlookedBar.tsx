@@ -38,7 +38,7 @@ function PathsDialog({ kind, onClose }: PathsDialogProps) {
   const { paths } = useRules()
   return (
     <Dialog title="Ignored fields" onClose={onClose} primary={{ text: 'Close', onPress: onClose }}>
-      <p className={styles.quiet}>
+      <p className="hint-text">
         These fields are ignored in all comparisons. Examples: spec.replicas, metadata.annotations["a/b"],
         spec.containers[*].image.
       </p>

@@ -69,7 +69,7 @@ export function PasteDialog({ onClose }: DialogProps) {
       onClose={onClose}
       primary={{ text: 'Add', onPress: () => void add() }}
     >
-      <label htmlFor={id} className={styles.note}>
+      <label htmlFor={id} className="hint-text">
         Kubeconfig YAML (saved to a file that only you can read)
       </label>
       <textarea

@@ -32,7 +32,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
   if (entry === undefined) {
     return (
       <aside className={styles.details} aria-label="Context details">
-        <p className={styles.hint}>Select a context to see its details.</p>
+        <p className="hint-text">Select a context to see its details.</p>
       </aside>
     )
   }

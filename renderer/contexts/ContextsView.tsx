@@ -83,7 +83,7 @@ function Head({ list, filter, onFilter, hasDetails, onDetails, opening }: PartPr
     <header className={styles.head}>
       <div className={styles.titles}>
         <h1 className={styles.title}>Contexts</h1>
-        <p className={styles.promise}>
+        <p className="hint-text">
           {`${new Intl.ListFormat('en-GB').format(counts)}. Gatehouse connects and runs credential plugins only when you open a context.`}
         </p>
       </div>
@@ -103,7 +103,7 @@ function Head({ list, filter, onFilter, hasDetails, onDetails, opening }: PartPr
         <div className={styles.filter}>
           <FilterField label="Filter contexts" value={filter} onChange={onFilter} onSubmit={focusRows} />
         </div>
-        <span className={styles.gap} />
+        <span className="spacer" />
         <Button isPressed={hasDetails} onPress={onDetails} keys="i">
           Details
         </Button>

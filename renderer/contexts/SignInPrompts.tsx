@@ -48,7 +48,7 @@ function Prompt({
   return (
     <section ref={panel} role="dialog" aria-label={title} tabIndex={-1} className={styles.panel}>
       <h2 className={styles.title}>{title}</h2>
-      <p className={styles.command}>
+      <p className="secondary-text">
         Waiting for <code>{command}</code>
       </p>
       {output.length > 0 && <Output parts={output} />}

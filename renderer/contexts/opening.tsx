@@ -84,7 +84,7 @@ function ConsentDialog({ entry, onCancel, onAgree }: ConsentProps) {
           ))}
         </ul>
       )}
-      <p className={styles.note}>
+      <p className="hint-text">
         Select “Allow and open” only if you trust the kubeconfig file. If someone sent you the file, select
         Cancel. Gatehouse saves your confirmation. You can revoke it in the context details or in Settings.
       </p>
@@ -107,7 +107,7 @@ function ProblemDialog({ entry, problem, onClose }: ProblemProps) {
     >
       <p>{visibleText(problem.message)}</p>
       {problem.causes !== undefined && <CodeBlock label="Details">{problem.causes.join('\n')}</CodeBlock>}
-      <p className={styles.note}>
+      <p className="hint-text">
         Fix the context in <code>{visibleText(entry.source)}</code>, then open it again. The file is reloaded
         automatically.
       </p>

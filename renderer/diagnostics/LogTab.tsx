@@ -93,7 +93,7 @@ function LogToolbar({ lines, filter, onFilter, waiting, onHold, onCopy }: LogToo
         value={filter.context}
         onChange={context => onFilter({ ...filter, context })}
       />
-      <span className={styles.gap} />
+      <span className="spacer" />
       <Button isPressed={waiting !== null} onPress={onHold}>
         {waiting === null ? 'Pause' : waiting === 0 ? 'Resume' : `Resume (${waiting} new)`}
       </Button>

@@ -12,7 +12,7 @@ const operationsAtFirst = 12
 export function Operations({ operations }: { readonly operations: readonly OperationSummary[] }) {
   const [isWhole, setIsWhole] = useState(false)
   const shown = isWhole ? operations : operations.slice(0, operationsAtFirst)
-  if (operations.length === 0) return <p className={styles.quiet}>No completed requests yet.</p>
+  if (operations.length === 0) return <p className="hint-text">No completed requests yet.</p>
   return (
     <>
       <Table
@@ -46,7 +46,7 @@ export function Operations({ operations }: { readonly operations: readonly Opera
 }
 
 export function Streams({ streams }: { readonly streams: readonly RequestTiming[] }) {
-  if (streams.length === 0) return <p className={styles.quiet}>No open streams.</p>
+  if (streams.length === 0) return <p className="hint-text">No open streams.</p>
   return (
     <Table label="Open streams" columns={['Stream', 'Age', 'Last event', 'Bytes', 'Retries']}>
       {streams.map(stream => (
@@ -89,7 +89,7 @@ export function Requests({ requests }: { readonly requests: readonly RequestTimi
         Failed only
       </Checkbox>
       {shown.length === 0 ? (
-        <p className={styles.quiet}>No failed requests.</p>
+        <p className="hint-text">No failed requests.</p>
       ) : (
         <Table
           label="Recent requests"

@@ -81,7 +81,7 @@ function Detail({ timings, context, onChoose }: DetailProps) {
     <>
       <div className={styles.choice}>
         <Select label="Context" options={options} value={context} onChange={onChoose} />
-        {detail !== null && <span className={styles.quiet}>{totalsInWords(detail)}</span>}
+        {detail !== null && <span className="hint-text">{totalsInWords(detail)}</span>}
       </div>
       {detail !== null && detail.context === context && (
         <>

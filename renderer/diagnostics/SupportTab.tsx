@@ -133,9 +133,9 @@ function Contents({ preview }: { readonly preview: BundlePreview }) {
             >
               <span className={styles.fileName}>
                 <code>{name}</code>
-                <span className={styles.quiet}>{bytesText(bytes)}</span>
+                <span className="hint-text">{bytesText(bytes)}</span>
               </span>
-              <span className={styles.quiet}>{what}</span>
+              <span className="hint-text">{what}</span>
             </button>
           </li>
         ))}

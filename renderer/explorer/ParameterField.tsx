@@ -54,7 +54,7 @@ function Field({ parameter, values, problem, onChange }: ParameterFieldProps) {
   if (choices.length > 0 && problem === undefined)
     return (
       <label className={styles.lines}>
-        <span className={styles.linesLabel}>{name}</span>
+        <span className="hint-text">{name}</span>
         <select
           aria-label={name}
           className={styles.area}
@@ -71,7 +71,7 @@ function Field({ parameter, values, problem, onChange }: ParameterFieldProps) {
   if (isRepeated)
     return (
       <label className={styles.lines}>
-        <span className={styles.linesLabel}>{name}</span>
+        <span className="hint-text">{name}</span>
         <textarea
           aria-label={name}
           className={styles.area}

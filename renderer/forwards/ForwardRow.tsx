@@ -22,7 +22,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
       <tr>
         <th scope="row" className={styles.target} title={`${kind} ${ref.namespace}/${ref.name}`}>
           <a href={addressOf.object(context, ref)}>{visibleText(ref.name)}</a>{' '}
-          <span className={styles.quiet}>
+          <span className="secondary-text">
             {visibleText(kind)} in {visibleText(ref.namespace)}
           </span>
         </th>
@@ -39,7 +39,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
         </td>
         <td className={`${styles.pod} ${styles.mono}`} title={pod}>
           {visibleText(pod)}
-          {moves > 0 && <span className={styles.quiet}>{counted(moves, 'failover')}</span>}
+          {moves > 0 && <span className="secondary-text">{counted(moves, 'failover')}</span>}
         </td>
         <td className={styles.number}>
           {connections.open} open, {connections.total} total
@@ -76,7 +76,7 @@ function Place({ address, port, isOpen }: PlaceProps) {
           <span className="visually-hidden"> opens in the browser</span>
         </a>
       )}
-      <span className={styles.quiet}>→ {visibleText(remoteText(port))}</span>
+      <span className="secondary-text">→ {visibleText(remoteText(port))}</span>
     </div>
   )
 }

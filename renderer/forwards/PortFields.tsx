@@ -24,10 +24,10 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
     <fieldset className={styles.ports}>
       <legend className="visually-hidden">Ports</legend>
       <div className={styles.port} aria-hidden="true">
-        <span className={styles.quiet}>{mayTypeOther ? 'Pod port' : 'Service port'}</span>
-        <span className={styles.quiet}>Local port</span>
+        <span className="secondary-text">{mayTypeOther ? 'Pod port' : 'Service port'}</span>
+        <span className="secondary-text">Local port</span>
       </div>
-      {choices.ports.length === 0 && <p className={styles.quiet}>The containers declare no ports.</p>}
+      {choices.ports.length === 0 && <p className="secondary-text">The containers declare no ports.</p>}
       {choices.ports.map((port, index) => {
         const { isChosen = false, local = '' } = draft.ports[index] ?? {}
         const name = portName(port)
@@ -39,7 +39,7 @@ export function PortFields({ choices, draft, problems, mayTypeOther, onChange, o
               onChange={next => change(index, { isChosen: next })}
             >
               <span className={styles.mono}>{visibleText(name)}</span>{' '}
-              <span className={styles.quiet}>{visibleText(detailOf(port))}</span>
+              <span className="secondary-text">{visibleText(detailOf(port))}</span>
             </Checkbox>
             {port.protocol === 'TCP' && (
               <TextField

@@ -1,7 +1,6 @@
 import { Banner, Select, TextField } from '../ui/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField } from './NumberField.tsx'
-import styles from './Operations.module.css'
 import { propagations } from './propagations.ts'
 
 /** Which objects one request deletes, and how; the review counts them. */
@@ -64,9 +63,7 @@ export function DeleteCollectionForm({
         onChange={grace => onChange({ ...operation, grace })}
         {...{ onProblem, onSubmit }}
       />
-      <p className={styles.quiet}>
-        The next step shows the number of matching objects and asks you to confirm.
-      </p>
+      <p className="hint-text">The next step shows the number of matching objects and asks you to confirm.</p>
     </>
   )
 }

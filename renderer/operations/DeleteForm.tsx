@@ -63,7 +63,7 @@ function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'o
     )
   if (value === null)
     return (
-      <p className={styles.quiet} role="status">
+      <p className="hint-text" role="status">
         Checking dependents…
       </p>
     )
@@ -75,7 +75,7 @@ function Dependents({ asked, operation }: Pick<FormProps<'delete'>, 'asked' | 'o
         </Banner>
       )}
       <Consequences consequences={value.consequences} />
-      {value.consequences.length === 0 && <p className={styles.quiet}>No dependents found.</p>}
+      {value.consequences.length === 0 && <p className="hint-text">No dependents found.</p>}
     </>
   )
 }

@@ -7,7 +7,7 @@ import styles from './Operations.module.css'
 export function DrainForm({ operation, onChange, onProblem, onSubmit }: FormProps<'drain'>) {
   return (
     <>
-      <p className={styles.quiet}>
+      <p className="hint-text">
         Draining cordons the node and evicts its Pods, respecting PodDisruptionBudgets. DaemonSet Pods are
         skipped. The next step lists the affected Pods.
       </p>

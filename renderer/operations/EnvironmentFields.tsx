@@ -30,7 +30,7 @@ export function EnvironmentFields({ container, changes, onChange, onProblem }: E
       <summary>{`Environment (${known.length + added.length})`}</summary>
       <div className={styles.form}>
         {from.length > 0 && (
-          <p className={styles.quiet}>{`Also imports all keys from ${visibleText(from.join(', '))}.`}</p>
+          <p className="hint-text">{`Also imports all keys from ${visibleText(from.join(', '))}.`}</p>
         )}
         {[...new Set(known), ...added].map(name => (
           <Variable
@@ -75,7 +75,7 @@ function Variable({ name, variable, changed, onSet, onRemove, onTakeBack }: Vari
         <span className={`${styles.name} ${styles.gone}`}>{visibleText(name)}</span>
       ) : isSource ? (
         <span className={styles.name}>
-          {visibleText(name)} <span className={styles.quiet}>{visibleText(source)}</span>
+          {visibleText(name)} <span className="hint-text">{visibleText(source)}</span>
         </span>
       ) : before !== null && /[\r\n]/.test(before) ? (
         // A field of one line would drop the line ends.

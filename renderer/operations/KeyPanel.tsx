@@ -75,7 +75,7 @@ export function KeyPanel({
     return (
       <fieldset className={styles.form}>
         <legend>{visibleText(key)}</legend>
-        <p className={styles.quiet}>This key will be removed.</p>
+        <p className="hint-text">This key will be removed.</p>
         <div className={styles.row}>
           <Button label={`Revert ${key}`} onPress={back}>
             Revert
@@ -146,7 +146,7 @@ function KeyText({ name, bytes, onSet }: KeyTextProps) {
           {hexDump(bytes.subarray(0, mostHex))}
         </pre>
         {bytes.length > mostHex && (
-          <p className={styles.quiet}>
+          <p className="hint-text">
             {`Showing the first ${mostHex.toLocaleString()} of ${bytes.length.toLocaleString()} bytes. Save the value as a file to see the rest.`}
           </p>
         )}
@@ -165,7 +165,7 @@ function KeyText({ name, bytes, onSet }: KeyTextProps) {
         onChange={({ target }) => onSet(new TextEncoder().encode(keepLineEnds(text, target.value)))}
       />
       {kinds.size > 1 && (
-        <span className={styles.quiet}>
+        <span className="hint-text">
           This value has mixed line endings. Unedited lines keep their endings.
         </span>
       )}

@@ -53,7 +53,7 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
       <AddKey problemOf={nameProblem} onAdd={add} />
       {all.length > manyKeys && <FilterField label="Filter keys" value={filter} onChange={setFilter} />}
       {shown.length === 0 ? (
-        <p className={styles.quiet}>{all.length === 0 ? 'No keys.' : 'No matching keys.'}</p>
+        <p className="hint-text">{all.length === 0 ? 'No keys.' : 'No matching keys.'}</p>
       ) : (
         <KeyList
           keys={shown.map(line => ({
@@ -67,7 +67,7 @@ export function KeysForm({ asked, operation, onChange }: FormProps<'keys'>) {
           className={keyStyles.keys}
         />
       )}
-      <p className={styles.quiet}>
+      <p className="hint-text">
         {`${shown.length.toLocaleString()} of ${all.length.toLocaleString()} keys. Select a key to view or edit its value.`}
       </p>
       {line !== undefined && (

@@ -128,7 +128,7 @@ function PlanDialog({ asked, title, object, isReadable, isPlain, onClose }: Plan
         <Banner meaning="warning">You have unapplied changes. Select Cancel to discard them.</Banner>
       )}
       {isPlanning && (
-        <p className={styles.quiet} role="status">
+        <p className="hint-text" role="status">
           Preparing review…
         </p>
       )}

@@ -26,7 +26,7 @@ export function PairsForm({
   return (
     <>
       {isBulk && (
-        <p className={styles.quiet}>
+        <p className="hint-text">
           Changes apply to all {asked.targets.length} objects. The next step shows their current values.
         </p>
       )}

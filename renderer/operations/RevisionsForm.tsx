@@ -43,7 +43,7 @@ export function RevisionsForm({ asked, object, operation, onChange }: FormProps<
             />
             <span>{revision}</span>
             <span className={styles.name}>{visibleText(images.join(', '))}</span>
-            <span className={styles.quiet}>
+            <span className="hint-text">
               {isCurrent ? 'current,' : visibleText(cause)} <Age since={at} />
             </span>
           </label>

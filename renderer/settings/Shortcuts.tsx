@@ -75,7 +75,7 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
     <li className={styles.line}>
       <span className={styles.what}>{what}</span>
       <span className={styles.keys}>
-        {keys.length === 0 && <span className={styles.none}>Unassigned</span>}
+        {keys.length === 0 && <span className="secondary-text">Unassigned</span>}
         <span className="visually-hidden">{keys.map(keyLabel).join(' or ')}</span>
         {keys.map(key => (
           <KeyHint key={key} keys={key} isLiteral />
@@ -83,7 +83,7 @@ function ShortcutLine({ shortcut, chosen, attempt, onRecord }: ShortcutLineProps
       </span>
       <span className={styles.actions}>
         {id === null ? (
-          <span className={styles.none}>Fixed</span>
+          <span className="secondary-text">Fixed</span>
         ) : (
           <>
             <Button

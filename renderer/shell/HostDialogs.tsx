@@ -54,7 +54,7 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
           />
         )}
         <DefinitionList items={factsOf(entry, placeWords(address))} />
-        <p className={styles.note}>If you did not open this link yourself, select Cancel.</p>
+        <p className="hint-text">If you did not open this link yourself, select Cancel.</p>
       </div>
     </ConfirmDialog>
   )

@@ -43,7 +43,7 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
       {phase === 'open' && kind !== 'shell' && !hasOutput && (
         <span role="status">If you don't see a prompt, press Enter.</span>
       )}
-      <span className={styles.gap} />
+      <span className="spacer" />
       <span className={styles.leave}>
         <KeyHint keys="Mod Shift ↑" /> to leave terminal
       </span>

@@ -61,7 +61,7 @@ export function FileList({ open, files }: FileListProps) {
         {isCut
           ? `Showing the first ${counted(files.length, 'entry', 'entries')}. To open an entry that is not shown, type its path.`
           : counted(files.length, 'entry', 'entries')}{' '}
-        <span className={styles.gap} /> Enter: open, Backspace: parent folder
+        <span className="spacer" /> Enter: open, Backspace: parent folder
       </p>
     </>
   )

@@ -76,7 +76,7 @@ function InPod({ context, objectRef, container, containers, isGone, onClose }: I
       <div className={styles.where}>
         <ContextName entry={entry} />
         <span className={styles.quiet}>namespace {visibleText(namespace)}</span>
-        <span className={styles.gap} />
+        <span className="spacer" />
         <Select
           label="Container"
           options={containers.map(({ name, isRunning }) => ({

@@ -6,6 +6,7 @@ import { overlayPlace } from './overlayPlace.ts'
 
 export interface DialogProps {
   readonly title: string
+  readonly isOpen?: boolean
   readonly onClose: () => void
   readonly children: ReactNode
   /** Footer content before the primary button. */
@@ -15,13 +16,21 @@ export interface DialogProps {
 }
 
 /** A modal dialog: focus stays inside, Escape closes it, focus goes back to where it was. */
-export function Dialog({ title, onClose, children, actions, primary, isWide = false }: DialogProps) {
+export function Dialog({
+  title,
+  isOpen = true,
+  onClose,
+  children,
+  actions,
+  primary,
+  isWide = false,
+}: DialogProps) {
   const { text, ...button } = primary ?? {}
   return (
     <ModalOverlay
       {...overlayPlace()}
       className={styles.backdrop ?? ''}
-      isOpen
+      isOpen={isOpen}
       isDismissable
       onOpenChange={open => {
         if (!open) onClose()

@@ -73,7 +73,7 @@ export function KeyList({ keys, chosen, onChoose, rowHeight, className = '' }: K
               <span className={`${styles.name} ${line.isGone === true ? styles.gone : ''}`}>
                 {line.key === '' ? '(empty key)' : visibleText(line.key)}
               </span>
-              <span className={styles.detail}>{line.detail}</span>
+              <span className="secondary-text">{line.detail}</span>
             </div>
           )
         })}

@@ -44,7 +44,7 @@ export function Section({ title, aside, actions, children }: SectionProps) {
           {visibleNode(title)}
         </h2>
         {aside !== undefined && <span className={styles.aside}>{aside}</span>}
-        <span className={styles.gap} />
+        <span className="spacer" />
         {actions}
       </div>
       {children}

@@ -81,7 +81,7 @@ export function TextField(props: TextFieldProps) {
         </p>
       )}
       {description && (
-        <p id={`${id}d`} className={styles.description}>
+        <p id={`${id}d`} className="hint-text">
           {description}
         </p>
       )}

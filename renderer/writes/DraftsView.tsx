@@ -22,7 +22,7 @@ export function DraftsView({ context }: { readonly context: ContextId }) {
       <h1 className="visually-hidden">Drafts</h1>
       <div className={styles.bar}>
         <span className={styles.quiet}>{`Unapplied edits for ${name}`}</span>
-        <span className={styles.gap} />
+        <span className="spacer" />
         <Button onPress={begin}>Apply YAML…</Button>
       </div>
       {drafts.length === 0 ? (

@@ -64,7 +64,7 @@ function Planned({ plan, isReviewing, onRecreate, onUpdateStatus }: PlannedProps
     <>
       <div className={styles.sideHead}>
         <span>Dry run result</span>
-        <span className={styles.gap} />
+        <span className="spacer" />
         {[...states].map(([text, all]) => (
           <Chip key={text} meaning={all[0]?.meaning}>
             {main === null ? `${text}: ${all.length}` : text}
@@ -104,7 +104,7 @@ function Typed({ open: { draft, text, opened: base } }: { readonly open: OpenDra
     <>
       <div className={styles.sideHead}>
         <span>Your changes</span>
-        <span className={styles.gap} />
+        <span className="spacer" />
         {rows.length > 0 && (
           <PatchMenu
             rows={rows}

@@ -29,7 +29,7 @@ export function EditFoot({ context, open: { draft, text, opened }, planning, onR
       <span>
         Context: <ContextName entry={entry} />
       </span>
-      <span className={styles.gap} />
+      <span className="spacer" />
       <Button look="quiet" onPress={() => setIsSaving(true)}>
         Save as file…
       </Button>

@@ -18,7 +18,7 @@ export function EditHead({ open, planning }: EditHeadProps) {
     <div className={styles.bar}>
       <h1 className={styles.title}>{visibleText(draft?.title ?? 'Draft')}</h1>
       <Kept open={open} />
-      <span className={styles.gap} />
+      <span className="spacer" />
       <Select
         label="Method"
         value={choices.name}

@@ -38,7 +38,7 @@ export function JournalView({ context }: { readonly context: ContextId }) {
         <Checkbox isChecked={isEverywhere} onChange={setIsEverywhere}>
           All contexts
         </Checkbox>
-        <span className={styles.gap} />
+        <span className="spacer" />
         <Pages from={from} total={total} onGo={setFrom} />
       </div>
       {error !== null && (

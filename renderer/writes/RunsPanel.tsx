@@ -59,7 +59,7 @@ function RunDetail({
         {run.phase === 'running' && (
           <progress className={styles.progress} aria-label="Progress" max={run.steps.length} value={ended} />
         )}
-        <span className={styles.gap} />
+        <span className="spacer" />
         <RunActions run={run} />
         {runs.length > 1 && (
           <Select

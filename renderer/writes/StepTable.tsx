@@ -65,7 +65,7 @@ function StepTable({ steps, links, choice }: StepsProps) {
         <div className={styles.search}>
           <FilterField label="Filter requests" value={filter} onChange={setFilter} takesSlash={false} />
         </div>
-        <span className={styles.gap} />
+        <span className="spacer" />
         {choice !== null && (
           <>
             <span

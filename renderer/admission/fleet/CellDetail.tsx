@@ -37,7 +37,7 @@ export function CellDetail({ row, context, nameOf, onClose }: CellDetailProps) {
         </span>
         <SideLink cell={reference} nameOf={nameOf} />
         <SideLink cell={other} nameOf={nameOf} />
-        <span className={styles.gap} />
+        <span className="spacer" />
         <Button look="quiet" label="Close comparison" onPress={onClose}>
           <Icon name="close" />
         </Button>

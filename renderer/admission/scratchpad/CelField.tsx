@@ -72,7 +72,7 @@ export function CelField(props: CelFieldProps) {
       <div ref={place} className={styles.editor} />
       <p className={styles.cursorValue} aria-label="Value at the cursor" role="note">
         {value === null ? (
-          <span className={styles.quiet}>
+          <span className="secondary-text">
             {overlay === noOverlay
               ? 'Press Ctrl+Space for suggestions'
               : 'Move the cursor onto an expression to see its value'}
@@ -80,7 +80,7 @@ export function CelField(props: CelFieldProps) {
         ) : (
           <>
             <code>{visibleText(value.name)}</code>
-            <span className={styles.quiet}>{value.isError ? 'fails:' : '='}</span>
+            <span className="secondary-text">{value.isError ? 'fails:' : '='}</span>
             <code className={value.isError ? styles.shownError : styles.shownValue}>
               {visibleText(value.isError ? failureOf(value, expressions, props.schema) : value.value)}
             </code>

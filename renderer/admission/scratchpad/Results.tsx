@@ -102,7 +102,7 @@ function Expression({ expression, schema }: ExpressionProps) {
       <header className={styles.expressionHead}>
         <h2 className={styles.expressionTitle}>{title}</h2>
         <ResultChip expression={expression} />
-        <span className={styles.gap} />
+        <span className="spacer" />
         {type !== '' && <code className={styles.type}>{type}</code>}
       </header>
       <ResultText expression={expression} schema={schema} />
@@ -114,7 +114,7 @@ function Expression({ expression, schema }: ExpressionProps) {
           <MeaningMark meaning="bad" />
           <span>
             {visibleText(describeIssue(message, source))}
-            {offset >= 0 && <span className={styles.quiet}>{` · line ${line}, column ${column}`}</span>}
+            {offset >= 0 && <span className="secondary-text">{` · line ${line}, column ${column}`}</span>}
           </span>
         </p>
       ))}

@@ -28,7 +28,7 @@ export function DryRunConsent({ context, question, kind, hasPods, onAgree, onClo
         <span className={styles.dot} data-context-colour={entry?.colour ?? 0} />
         <span className={styles.name}>{visibleText(entry?.name ?? '')}</span>
         <Icon name="lock" />
-        <span className={styles.faint}>read-only</span>
+        <span className="hint-text">read-only</span>
       </p>
       <ul className={styles.lines}>
         {dryRunSummary(question, { kind, me }).map(line => (
@@ -38,7 +38,7 @@ export function DryRunConsent({ context, question, kind, hasPods, onAgree, onClo
           <li>If the workload is allowed, its Pod is also sent as a dry run, as the controller.</li>
         )}
       </ul>
-      <p className={styles.faint}>This confirmation applies to one dry run only.</p>
+      <p className="hint-text">This confirmation applies to one dry run only.</p>
     </ConfirmDialog>
   )
 }

@@ -30,7 +30,7 @@ export function UserSelect({ context, user, onChange }: UserSelectProps) {
         >
           {visibleText(name)}
         </span>
-        {groups !== '' && <span className={styles.groups}>{`+${user?.groups.length}`}</span>}
+        {groups !== '' && <span className="secondary-text">{`+${user?.groups.length}`}</span>}
         <Icon name="chevronDown" />
       </Button>
       {isOpen && (

@@ -115,7 +115,7 @@ function Row({ row, top, height, activeId, actions }: RowProps): ReactNode {
         <>
           {relation !== '' && <span className={styles.relation}>{relation}</span>}
           <content.icon className={styles.icon} aria-hidden="true" />
-          <span className={styles.caption}>{content.caption}</span>
+          <span className="secondary-text">{content.caption}</span>
           <span className={content.isHighlighted ? styles.highlighted : styles.title}>{content.title}</span>
           <Status status={content.status} />
           {content.below !== undefined && <Status status={content.below} />}
@@ -123,9 +123,9 @@ function Row({ row, top, height, activeId, actions }: RowProps): ReactNode {
       ) : (
         <>
           <strong>{content.title}</strong>
-          <span className={styles.caption}>{content.caption}</span>
+          <span className="secondary-text">{content.caption}</span>
           <Status status={content.status} />
-          <span className={styles.caption}>{content.summary}</span>
+          <span className="secondary-text">{content.summary}</span>
         </>
       )}
     </div>

@@ -48,7 +48,7 @@ export function Inspector({ row, columns, kind, usage, looks, onOpen, refOf }: I
             {visibleText(looks.nameOf(row))}
           </p>
         )}
-        <p className={styles.hint}>{[kind?.kind, row.namespace].filter(Boolean).join(' · ')}</p>
+        <p className="hint-text">{[kind?.kind, row.namespace].filter(Boolean).join(' · ')}</p>
         <h2 className={styles.inspectorTitle}>{visibleText(row.name)}</h2>
         <div className={styles.chips}>
           {health !== undefined && healthLabel(health) !== '' ? (

@@ -57,7 +57,7 @@ export function SourceStrip({ contexts, snapshot, plural, query, change, looks }
           {summaryText(all)}
         </button>
         {!isOpen && <Named all={troubled} />}
-        {passing.length > 0 && <span className={styles.passing}>{passingText(passing)}</span>}
+        {passing.length > 0 && <span className="secondary-text">{passingText(passing)}</span>}
         {wish !== true && isOpen && (
           <span className={styles.all}>
             <Button look="quiet" onPress={() => setWish(true)}>
@@ -87,7 +87,7 @@ function Named({ all }: { readonly all: readonly ContextWords[] }) {
           <State words={words} />
         </span>
       ))}
-      {all.length > mostNamed && <span className={styles.passing}>{`+${all.length - mostNamed} more`}</span>}
+      {all.length > mostNamed && <span className="secondary-text">{`+${all.length - mostNamed} more`}</span>}
     </>
   )
 }

@@ -55,11 +55,11 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
         )}
         <PhaseChip phase={state.status} />
         {!Number.isNaN(created) && (
-          <span className={styles.quiet}>
+          <span className="hint-text">
             <Age since={created} /> old
           </span>
         )}
-        <span className={styles.gap} />
+        <span className="spacer" />
         <Actions />
         <AccessButton />
         <CopyMenu />

@@ -26,7 +26,7 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
         <div className={styles.filter}>
           <FilterField label="Filter paths and managers" value={filter} onChange={setFilter} />
         </div>
-        <span className={styles.quiet}>{managersText(entries)}</span>
+        <span className="hint-text">{managersText(entries)}</span>
       </div>
       {/* biome-ignore lint/a11y/useSemanticElements: a group that scrolls, no set of fields */}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}

@@ -90,9 +90,9 @@ function Comparison({ before, after, newest }: ComparisonProps) {
   return (
     <div className={styles.filled}>
       <div className={styles.toolbar}>
-        <span className={styles.quiet}>{result === null ? '' : changeText(result.changes)}</span>
-        {isTemplate && <span className={styles.quiet}>Pod template only</span>}
-        <span className={styles.gap} />
+        <span className="hint-text">{result === null ? '' : changeText(result.changes)}</span>
+        {isTemplate && <span className="hint-text">Pod template only</span>}
+        <span className="spacer" />
         {!isTemplate && (
           <Button
             isPressed={withoutServerFields}

@@ -29,7 +29,7 @@ export function ConditionList({ conditions }: { readonly conditions: readonly Co
                 {condition.reason !== '' && condition.reason !== condition.type && (
                   <span className={styles.mono}>{visibleText(condition.reason)}</span>
                 )}
-                {condition.part !== '' && <span className={styles.quiet}>{condition.part}</span>}
+                {condition.part !== '' && <span className="hint-text">{condition.part}</span>}
               </span>
               {condition.message !== '' && (
                 <span className={styles.message}>

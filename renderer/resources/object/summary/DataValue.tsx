@@ -43,8 +43,8 @@ function MaskedValue({ entry }: { readonly entry: DataEntry }) {
     <div className={styles.value}>
       <div className={styles.valueHead}>
         <Chip>hidden</Chip>
-        <span className={styles.quiet}>{maskedSize(entry.text)}</span>
-        <span className={styles.gap} />
+        <span className="hint-text">{maskedSize(entry.text)}</span>
+        <span className="spacer" />
         <Button onPress={reveal}>{`Reveal ${entry.key}`}</Button>
       </div>
       {error !== null && <Banner meaning="bad">{error.message}</Banner>}
@@ -100,7 +100,7 @@ function Value({ name, text, copied, children }: ValueProps) {
     <div className={styles.value}>
       <div className={styles.valueHead}>
         {children}
-        <span className={styles.gap} />
+        <span className="spacer" />
         <Button onPress={() => void copyText(copied ?? text, name)}>
           {copied === undefined ? 'Copy' : 'Copy as base64'}
         </Button>

@@ -38,7 +38,7 @@ function Label({ name, value }: { readonly name: string; readonly value: string 
       <span className={styles.labelKey}>{visibleText(name)}</span>
       {(isOpen || !isFolded) && (
         <span className={styles.labelValue} data-long={isLong || undefined}>
-          {shown === '' ? <i className={styles.quiet}>empty</i> : visibleText(shown)}
+          {shown === '' ? <i className="hint-text">empty</i> : visibleText(shown)}
         </span>
       )}
       {isLong && (

@@ -60,7 +60,7 @@ function RelatedLink({ node, coverage }: { readonly node: MapNode; readonly cove
         <a href={addressOf.object(context, ref, 'tree')}>{node.title}</a>
       ) : (
         <>
-          <span className={styles.quiet}>{node.kind}</span>
+          <span className="hint-text">{node.kind}</span>
           {target ? (
             <a className={styles.mono} href={addressOf.object(context, target)}>
               {node.title}

@@ -61,7 +61,7 @@ function Times({ entry: { count, from, to } }: { readonly entry: Entry }) {
     <>
       {count.toLocaleString()}
       {to !== null && to > from && (
-        <span className={styles.quiet}>
+        <span className="hint-text">
           {' '}
           in <Age since={from} />
         </span>

@@ -49,8 +49,8 @@ export function YamlTab() {
             managedFields and last-applied-configuration
           </Button>
         )}
-        <span className={styles.gap} />
-        <span className={styles.quiet}>{`${document.text.length.toLocaleString()} characters`}</span>
+        <span className="spacer" />
+        <span className="hint-text">{`${document.text.length.toLocaleString()} characters`}</span>
         <Button onPress={() => void copyText(document.text, 'the YAML')}>Copy</Button>
       </div>
       <div ref={viewer.place} className={yamlStyles.editor} />
@@ -123,10 +123,10 @@ function Note({ note }: { readonly note: FieldNote | null }) {
     <section className={yamlStyles.note} aria-label="Field under the cursor">
       <p className={yamlStyles.noteHead}>
         <span className={styles.mono}>{visibleText(note.path)}</span>
-        {note.type !== '' && <span className={styles.quiet}>{note.type}</span>}
-        <span className={styles.gap} />
+        {note.type !== '' && <span className="hint-text">{note.type}</span>}
+        <span className="spacer" />
         {note.owners.map(owner => (
-          <span key={`${owner.manager} ${owner.subresource} ${owner.operation}`} className={styles.quiet}>
+          <span key={`${owner.manager} ${owner.subresource} ${owner.operation}`} className="hint-text">
             set by <strong>{visibleText(owner.manager)}</strong>
             {owner.subresource !== '' && ` (${owner.subresource})`}
             {owner.time !== null && (

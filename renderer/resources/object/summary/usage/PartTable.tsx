@@ -80,6 +80,6 @@ function FigureCell({ unit, figures, hasUse }: FigureCellProps) {
 }
 
 function wordOf(unit: Unit, value: number | null) {
-  if (value === null) return <span className={objectStyles.quiet}>none</span>
+  if (value === null) return <span className="hint-text">none</span>
   return <span className={objectStyles.mono}>{amountText(unit, value)}</span>
 }
