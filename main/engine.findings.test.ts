@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import type { FindingsDepth, FindingsView } from '../shared/ipc/index.ts'
+import type { FindingsView } from '../shared/ipc/index.ts'
 import { createEngine, type Engine } from './engine.ts'
 import { Authority } from './session/fixture/certificates.ts'
 
@@ -28,13 +28,10 @@ afterAll(async () => {
 })
 
 /** The findings of a context once nothing is being read any more. */
-async function settled(context: string, depth: FindingsDepth = 'whole'): Promise<FindingsView> {
+async function settled(context: string): Promise<FindingsView> {
   await engine.contexts.open(context)
   let wake: () => void = () => undefined
-  const state = engine.handlers['admission.findings'](
-    depth === 'whole' ? { context, depth, readsSecrets: true } : { context, depth },
-    () => wake(),
-  )
+  const state = engine.handlers['admission.findings']({ context, readsSecrets: true }, () => wake())
   try {
     for (let view = state.take(); ; view = state.take()) {
       if (view !== undefined && view.loading === 0 && view.trials.done === view.trials.wanted) return view
@@ -212,11 +209,6 @@ describe('the findings of the sample cluster', () => {
     expect(view.webhooks.find(({ id }) => id.includes('image-signatures'))?.status).toBe('failing')
     expect(view.measures.state).toBe('unreadable')
     expect(await quiet()).toBe(before)
-    // What the navigation counts is part of what the view tells.
-    const keyed = ({ findings }: FindingsView) => findings.map(({ key, severity }) => `${severity} ${key}`)
-    const { findings } = await settled('sample', 'configuration')
-    expect(findings.length).toBeGreaterThan(5)
-    expect(keyed(view)).toEqual(expect.arrayContaining(keyed({ ...view, findings })))
   })
 })
 
@@ -243,9 +235,8 @@ describe('what findings read', () => {
   it('includes metrics, but no Secret until the user asks', async () => {
     const context = await dump('reads', cluster(authority.issue('DNS:hook.acme.svc').cert))
     await engine.contexts.open(context)
-    const openState = (depth: FindingsDepth) =>
-      engine.handlers['admission.findings']({ context, depth }, () => undefined)
-    const state = openState('configuration')
+    const openState = () => engine.handlers['admission.findings']({ context }, () => undefined)
+    const state = openState()
     await expect
       .poll(() => asked(context))
       .toEqual(expect.arrayContaining(['/metrics', '/api/v1/configmaps?limit=50']))
@@ -257,12 +248,12 @@ describe('what findings read', () => {
     expect((await asked(context)).filter(path => path.includes('/secrets'))).toHaveLength(1)
     state.close()
     // Remembered for as long as the context is open, and no longer.
-    const again = openState('configuration')
+    const again = openState()
     await expect.poll(() => again.take()?.readsSecrets).toBe(true)
     again.close()
     await engine.contexts.close(context)
     await engine.contexts.open(context)
-    const anew = openState('configuration')
+    const anew = openState()
     await expect.poll(() => anew.take()?.readsSecrets).toBe(false)
     anew.close()
   }, 60_000)

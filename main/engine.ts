@@ -178,7 +178,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...objects.handlers,
       ...changes.handlers,
       ...viewHandlers(parts, contexts, traces, streams.openPort),
-      ...predictImpact(parts, contexts, changes.writes, streams.openPort),
+      ...predictImpact(parts, contexts, changes.writes),
       ...streams.handlers,
       ...snapshotHandlers(dumps, home),
       ...settingsHandlers(settings, {
@@ -323,19 +323,14 @@ function viewHandlers(
 }
 
 /** Predicts what planned writes would do to the rest of the cluster. */
-function predictImpact(
-  { dumps, watches, opa }: Parts,
-  contexts: Contexts,
-  writes: Writes,
-  openPort: Forwards['openPort'],
-) {
+function predictImpact({ dumps, watches, opa }: Parts, contexts: Contexts, writes: Writes) {
   const setup = { contexts, watches, clock, ...snapshotChecks(dumps) }
   const setupFor = (planned: PlannedChanges): typeof setup => ({
     ...setup,
     sourcesFor: (context, sources) => setup.sourcesFor(context, withPlanNamespaces(sources, planned)),
   })
   return impactHandlers(writes, [
-    admissionImpact({ ...setup, openPort, opa }),
+    admissionImpact({ ...setup, opa }),
     (planned, notify) => accessImpact(setupFor(planned), planned, notify),
     (planned, notify) => networkImpact(setupFor(planned), planned, notify),
   ])

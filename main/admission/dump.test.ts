@@ -79,26 +79,26 @@ function webhookOf(...objects: readonly KubeObject[]) {
   )
   const [entry] = webhooks
   if (entry === undefined) throw new Error('there is no webhook')
-  return { ...entry, codes: entry.problems.map(({ code, severity }) => `${severity} ${code}`) }
+  return { ...entry, codes: entry.problems.map(({ id, severity }) => `${severity} ${id}`) }
 }
 
 const system = object('Namespace', 'kube-system')
 
 describe('that the Service of a webhook does not exist', () => {
   test.each([
-    ['holds no Services at all', [hook()], 'unknown serviceUnreadable'],
-    ['holds manifests', [hook(), object('Service', 'other', 'guard', {}, '')], 'unknown serviceUnreadable'],
+    ['holds no Services at all', [hook()], 'info unchecked'],
+    ['holds manifests', [hook(), object('Service', 'other', 'guard', {}, '')], 'info unchecked'],
     [
       'mixes manifests with what is from a server',
       [hook(), object('Service', 'a', 'guard'), object('Service', 'b', 'guard', {}, '')],
-      'unknown serviceUnreadable',
+      'info unchecked',
     ],
-    ['holds other namespaces', [hook(), object('Service', 'a', 'shop')], 'unknown serviceUnreadable'],
-    ['has the Services of the namespace', [hook(), object('Service', 'a', 'guard')], 'bad serviceMissing'],
+    ['holds other namespaces', [hook(), object('Service', 'a', 'shop')], 'info unchecked'],
+    ['has the Services of the namespace', [hook(), object('Service', 'a', 'guard')], 'high service-missing'],
     [
       'has all namespaces, and this is none of them',
       [hook(), object('Service', 'a', 'shop'), system],
-      'bad serviceMissing',
+      'high service-missing',
     ],
   ])('is told as it deserves where a dump %s', (_case, objects, expected) => {
     expect(webhookOf(...objects).codes).toContain(expected)
@@ -112,8 +112,8 @@ it('a dump claims of no kind that it is not served', () => {
 })
 
 test.each([
-  [taken, 'bad bundleMissing'],
-  ['', 'unknown bundleMissing'],
+  [taken, 'high ca-bundle-missing'],
+  ['', 'info unchecked'],
 ])('a manifest may get its CA bundle yet, an object of %j had none', (created, expected) => {
   expect(webhookOf(hook(created)).codes).toContain(expected)
 })
@@ -151,21 +151,21 @@ const binding = (policyName: string) =>
   })
 
 test.each([
-  ['no bindings', [policy(taken)], 'unknown bindingsUnreadable'],
-  ['bindings of others', [policy(taken), binding('other')], 'warning notBound'],
-  ['a binding alone', [binding('p')], 'unknown policyUnreadable'],
-  ['a binding and no ConfigMaps', [policy(taken), binding('p')], 'unknown parameterUnreadable'],
+  ['no bindings', [policy(taken)], 'info unchecked'],
+  ['bindings of others', [policy(taken), binding('other')], 'medium policy-not-bound'],
+  ['a binding alone', [binding('p')], 'info unchecked'],
+  ['a binding and no ConfigMaps', [policy(taken), binding('p')], 'info unchecked'],
   [
     'a binding and other ConfigMaps of its namespace',
     [policy(taken), binding('p'), object('ConfigMap', 'x', 'shop')],
-    'bad parameterMissing',
+    'high parameter-missing',
   ],
 ])('policies of a dump with %s', (_case, objects, expected) => {
   const { policies, bindings } = readPolicies(sourcesOfDump(dumpOf(...objects)))
   const problems = [...policies, ...bindings].flatMap(entry => entry.problems)
-  expect(problems.map(({ code, severity }) => `${severity} ${code}`)).toContain(expected)
+  expect(problems.map(({ id, severity }) => `${severity} ${id}`)).toContain(expected)
   for (const problem of problems)
-    if (problem.severity === 'unknown') expect(problem.detail).not.toMatch(/You may/)
+    if (problem.id === 'unchecked') expect(problem.detail).not.toMatch(/You may/)
 })
 
 it('lists that nothing was said of are told as not in the dump', () => {

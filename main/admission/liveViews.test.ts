@@ -202,7 +202,7 @@ describe('the policy view', () => {
     watches.set(bindingKey, bindingTo('two'))
     clock.advance(50)
     expect(watches.opened.at(-1)).toBe('/v1/configmaps shop  metadata.name=two')
-    expect(take()?.bindings[0]?.problems[0]?.code).toBe('parameterMissing')
+    expect(take()?.bindings[0]?.problems[0]?.id).toBe('parameter-missing')
     expect(watches.open.size).toBe(count)
     state.close()
   })
@@ -218,7 +218,7 @@ describe('the policy view', () => {
       state: 'unreadable',
       error,
     })
-    expect(value?.policies[0]?.problems.map(each => each.code)).toContain('bindingsUnreadable')
+    expect(value?.policies[0]?.problems.map(each => each.id)).toContain('unchecked')
   })
 
   it('says what the server does not offer, and follows discovery', () => {

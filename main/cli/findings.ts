@@ -81,7 +81,6 @@ function settledView(
 ): Promise<FindingsView> {
   const params = {
     context: entry.id,
-    depth: 'whole',
     readsSecrets: readSecrets,
     asksServers: handshake,
   } as const

@@ -2,11 +2,10 @@
 
 export { errorBody } from '../../shared/errors/index.ts'
 export { useCall } from './call.ts'
-export { useDiscovery } from './discovery.ts'
-export { askServersForFindings, readSecretsForFindings, useFindings } from './findings.ts'
 export { useNamespaces } from './namespaces.ts'
 export { usePathCompletions } from './pathCompletions.ts'
 export { containersOf, type PodContainer } from './podContainers.ts'
+export { askServersForFindings, readSecretsForFindings, useDiscovery, useFindings } from './sharedStreams.ts'
 export {
   changeSettings,
   currentContexts,

@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
 import type { WebhookHealth } from '../../shared/admission/health/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { useFindings, useIsViewActive } from '../live/index.ts'
+import { useFindings } from '../live/index.ts'
 import type { Meaning } from '../ui/index.ts'
 
 /** By `WebhookEntry.id`. */
 export type WebhookStatuses = ReadonlyMap<string, WebhookHealth>
 
 export function useWebhookStatuses(context: ContextId): WebhookStatuses {
-  const { value } = useFindings(context, { depth: 'whole', isInFront: useIsViewActive() })
+  const { value } = useFindings(context)
   return useMemo(() => new Map(value?.webhooks.map(each => [each.id, each])), [value])
 }
 

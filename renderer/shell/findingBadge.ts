@@ -1,4 +1,3 @@
-import type { FindingsDepth, SessionPhase } from '../../shared/ipc/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import type { Meaning } from '../ui/index.ts'
 
@@ -10,22 +9,15 @@ export interface FindingBadge {
   readonly text: string
 }
 
-/** Closing a context ends its findings stream, which would keep showing the last count. */
-export function watchesFindings(phase: SessionPhase | undefined, isWanted: boolean): boolean {
-  return isWanted && phase !== undefined && phase !== 'closed'
-}
-
 const order = ['high', 'medium', 'low', 'info'] as const
 
-/** What is good to know is no reason to look. @param depth how much was looked at */
+/** What is good to know is no reason to look. */
 export function worstOf(
   findings: readonly { readonly severity: (typeof order)[number] }[],
-  depth: FindingsDepth,
 ): FindingBadge | null {
   const worst = order.find(severity => findings.some(finding => finding.severity === severity))
   if (worst === undefined || worst === 'info') return null
   const count = findings.filter(({ severity }) => severity === worst).length
   const meaning = worst === 'high' ? 'bad' : worst === 'medium' ? 'warning' : undefined
-  const noun = depth === 'configuration' ? 'configuration finding' : 'finding'
-  return { meaning, count, text: counted(count, `${worst}-severity ${noun}`) }
+  return { meaning, count, text: counted(count, `${worst}-severity finding`) }
 }

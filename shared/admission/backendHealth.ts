@@ -8,7 +8,7 @@ import {
 } from '../kube/index.ts'
 import { callPathOf } from './call-path.ts'
 import type { Certificate } from './certificates.ts'
-import type { Problem } from './problem.ts'
+import type { EntryFinding } from './findings/types.ts'
 import {
   certificateVerdict,
   endpointVerdict,
@@ -34,7 +34,7 @@ export interface BackendHealth {
   readonly endpoint: Verdict
   readonly certificate: Verdict
   readonly certificates: readonly Certificate[]
-  readonly problems: readonly Problem[]
+  readonly problems: readonly EntryFinding[]
 }
 
 /** Checks the configuration and the endpoints. It does not call the backend. */

@@ -140,16 +140,16 @@ describe.skipIf(!isThere)('manifests of public projects', () => {
 
   const problemsOf = (...names: string[]) => {
     const all = policiesOf(names.flatMap(objectsOf))
-    return [...all.policies, ...all.bindings].flatMap(each => each.problems.map(problem => problem.code))
+    return [...all.policies, ...all.bindings].flatMap(each => each.problems.map(problem => problem.id))
   }
   it.each([
-    [['kubernetes-website/static-protect-admission-resources.yaml'], 'objectNullOnDelete'],
-    [['kubescape-cel-library/binding-placeholder.yaml'], 'bindsNothing'],
-    [['kubescape-cel-library/c-0001.yaml'], 'notBound'],
-    [['kubernetes-website/vap-policy-with-param.yaml'], 'notBound'],
+    [['kubernetes-website/static-protect-admission-resources.yaml'], 'object-null-on-delete'],
+    [['kubescape-cel-library/binding-placeholder.yaml'], 'binding-without-policy'],
+    [['kubescape-cel-library/c-0001.yaml'], 'policy-not-bound'],
+    [['kubernetes-website/vap-policy-with-param.yaml'], 'policy-not-bound'],
     [
       ['kubernetes-website/csr-delegation-policy.yaml', 'kubernetes-website/csr-delegation-binding.yaml'],
-      'parameterMissing',
+      'parameter-missing',
     ],
   ])('%j has %s', (names, code) => {
     expect(problemsOf(...names)).toContain(code)

@@ -17,6 +17,7 @@ export { type Certificate, type CertificateBundle, commonName, spanInWords } fro
 export { actsOn, requestLimitSeconds, secondsOf } from './chains.ts'
 export type { MatchCondition } from './conditions.ts'
 export type { RegoAnswer, RegoProgram, RegoQuery } from './engines/index.ts'
+export { type EntryFinding, meaningOfFinding } from './findings/types.ts'
 export type { ParamLookup, ParamResolution } from './params.ts'
 export type { Policy } from './policies.ts'
 export {
@@ -26,7 +27,6 @@ export {
   type PolicySnapshot,
   policyInventory,
 } from './policy-inventory.ts'
-export type { Problem } from './problem.ts'
 export { operations, patternInWords, resourceMatches } from './rules.ts'
 export type { Setting } from './setting.ts'
 

@@ -24,7 +24,7 @@ function inventory(over: Partial<PolicySnapshot> & { list?: KubeObject[]; bound?
     ...rest,
   })
 }
-const codes = (problems: readonly { code: string }[] | undefined) => problems?.map(each => each.code)
+const codes = (problems: readonly { id: string }[] | undefined) => problems?.map(each => each.id)
 const team = (...values: string[]) => ({ matchExpressions: [{ key: 'team', operator: 'In', values }] })
 const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' }
 
@@ -36,7 +36,7 @@ describe('bindings of a policy', () => {
     })
     expect(policies[0]?.bindings).toEqual(['validating/a', 'validating/b'])
     expect(bindings[0]?.policy).toBe('validating/p')
-    expect(codes(policies[1]?.problems)).toEqual(['notBound'])
+    expect(codes(policies[1]?.problems)).toEqual(['policy-not-bound'])
   })
 
   it('that may not be read never mean "not bound"', () => {
@@ -44,7 +44,7 @@ describe('bindings of a policy', () => {
       list: [policy('p')],
       bindings: { validating: denied, mutating: known() },
     })
-    expect(codes(policies[0]?.problems)).toEqual(['bindingsUnreadable'])
+    expect(codes(policies[0]?.problems)).toEqual(['unchecked'])
     expect(sources.find(each => each.kind === 'ValidatingAdmissionPolicyBinding')).toMatchObject({
       state: 'unreadable',
     })
@@ -60,13 +60,13 @@ describe('bindings of a policy', () => {
 
   it('without their policy bind nothing, unless policies may not be read', () => {
     expect(codes(inventory({ bound: [binding('a', 'gone')] }).bindings[0]?.problems)).toEqual([
-      'bindsNothing',
+      'binding-without-policy',
     ])
     const unread = inventory({
       bound: [binding('a', 'gone')],
       policies: { validating: denied, mutating: known() },
     })
-    expect(codes(unread.bindings[0]?.problems)).toEqual(['policyUnreadable'])
+    expect(codes(unread.bindings[0]?.problems)).toEqual(['unchecked'])
   })
 
   it('of one flavour never bind a policy of the other', () => {
@@ -110,7 +110,7 @@ describe('reach', () => {
       list: [policy('p')],
       bound: [binding('a', 'p', { matchResources: { namespaceSelector: team('nobody') } })],
     })
-    expect(codes(bindings[0]?.problems)).toEqual(['reachesNothing'])
+    expect(codes(bindings[0]?.problems)).toEqual(['reaches-nothing'])
   })
 
   it('of cluster-scoped kinds is not told in namespaces', () => {
@@ -156,12 +156,12 @@ describe('parameters', () => {
   }
 
   it.each([
-    ['Deny and Fail', {}, {}, 'bad', 'denied, regardless of validationActions'],
-    ['Deny and Ignore', { failurePolicy: 'Ignore' }, {}, 'warning', 'skipped'],
-    ['Allow and Fail', {}, { parameterNotFoundAction: 'Allow' }, 'warning', 'allowed unchecked'],
+    ['Deny and Fail', {}, {}, 'high', 'denied, regardless of validationActions'],
+    ['Deny and Ignore', { failurePolicy: 'Ignore' }, {}, 'medium', 'skipped'],
+    ['Allow and Fail', {}, { parameterNotFoundAction: 'Allow' }, 'medium', 'allowed unchecked'],
   ])('missing under %s', (_name, spec, ref, severity, words) => {
     const { entry, params } = one(spec, { name: 'limits', namespace: 'shop', ...ref })
-    expect(entry?.problems[0]).toMatchObject({ code: 'parameterMissing', severity })
+    expect(entry?.problems[0]).toMatchObject({ id: 'parameter-missing', severity })
     expect(entry?.problems[0]?.detail).toContain('ConfigMap limits was not found in namespace shop.')
     expect(entry?.problems[0]?.detail).toContain(words)
     expect(params).toMatchObject({ found: [], lookup: { namespace: 'shop', name: 'limits' } })
@@ -169,12 +169,12 @@ describe('parameters', () => {
 
   it('of the same name in another namespace do not count', () => {
     const { entry } = one({}, { name: 'limits', namespace: 'shop' }, () => known(configMap('pay', 'limits')))
-    expect(codes(entry?.problems)).toEqual(['parameterMissing'])
+    expect(codes(entry?.problems)).toEqual(['parameter-missing'])
   })
 
   it('that may not be read are unknown, not missing', () => {
     const { entry, params } = one({}, { name: 'limits', namespace: 'shop' }, () => denied)
-    expect(entry?.problems).toMatchObject([{ code: 'parameterUnreadable', severity: 'unknown' }])
+    expect(entry?.problems).toMatchObject([{ id: 'unchecked', severity: 'info' }])
     expect(params?.type).toBe('unreadable')
   })
 
@@ -199,34 +199,34 @@ describe('parameters', () => {
   })
 
   it.each([
-    ['neither name nor selector', {}, { namespace: 'shop' }, 'parameterInvalid'],
-    ['both', {}, { name: 'a', selector: {} }, 'parameterInvalid'],
+    ['neither name nor selector', {}, { namespace: 'shop' }, 'parameter-invalid'],
+    ['both', {}, { name: 'a', selector: {} }, 'parameter-invalid'],
     [
       'namespace for a cluster-scoped kind',
       { paramKind: { apiVersion: 'example.com/v1', kind: 'Limit' } },
       { name: 'a', namespace: 'shop' },
-      'parameterInvalid',
+      'parameter-invalid',
     ],
     [
       'kind not served',
       { paramKind: { apiVersion: 'gone.example.com/v1', kind: 'Gone' } },
       { name: 'a' },
-      'parameterKindNotServed',
+      'parameter-kind-not-served',
     ],
     [
       'version not served',
       { paramKind: { apiVersion: 'example.com/v2', kind: 'Limit' } },
       { name: 'a' },
-      'parameterKindNotServed',
+      'parameter-kind-not-served',
     ],
-    ['reference without paramKind', { paramKind: undefined }, { name: 'a' }, 'parameterIgnored'],
+    ['reference without paramKind', { paramKind: undefined }, { name: 'a' }, 'parameter-ignored'],
   ])('%s', (_name, spec, ref, code) => {
     expect(codes(one(spec, ref).entry?.problems)).toEqual([code])
   })
 
   it('that the binding leaves out are null', () => {
     const { bindings } = inventory({ list: [policy('p', { paramKind })], bound: [binding('a', 'p')] })
-    expect(codes(bindings[0]?.problems)).toEqual(['parameterNull'])
+    expect(codes(bindings[0]?.problems)).toEqual(['parameter-null'])
   })
 
   it('without parameterNotFoundAction are told so', () => {
@@ -235,14 +235,14 @@ describe('parameters', () => {
       bound: [binding('a', 'p', { paramRef: { name: 'limits', namespace: 'shop' } })],
       parameters: () => known(configMap('shop', 'limits')),
     })
-    expect(codes(bindings[0]?.problems)).toEqual(['parameterActionUnset'])
+    expect(codes(bindings[0]?.problems)).toEqual(['parameter-action-unset'])
   })
 })
 
 describe('expressions', () => {
   it.each([
-    ['DELETE', ['objectNullOnDelete']],
-    ['*', ['objectNullOnDelete']],
+    ['DELETE', ['object-null-on-delete']],
+    ['*', ['object-null-on-delete']],
     ['UPDATE', []],
   ])('that read object are named when %s is matched', (operation, expected) => {
     const rules = [{ operations: [operation], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }]

@@ -1,5 +1,6 @@
 import { mapSteps, runSteps, type Steps } from '../flow/index.ts'
 import { gapOf, itemsOf, type Known, noteOf, type ObjectRef, type SourceNote } from '../kube/index.ts'
+import { bySeverity, type EntryFinding } from './findings/types.ts'
 import { type ParamLookup, type ParamResolution, paramQuery, resolveParams } from './params.ts'
 import {
   type Binding,
@@ -18,7 +19,6 @@ import {
   problemsOfPolicy,
   reachesNothing,
 } from './policy-problems.ts'
-import { bySeverity, type Problem } from './problem.ts'
 import { type Reach, reachOf, type Surroundings, surroundingsOf } from './reach.ts'
 import { expandRule, type Rule } from './rules.ts'
 import { isEmptySelector, namespacesInWords, objectsInWords } from './selectors.ts'
@@ -34,7 +34,7 @@ export interface PolicyEntry {
   /** Served resources that wildcards of its rules stand for; empty without wildcards. */
   readonly covers: readonly string[]
   readonly bindings: readonly string[]
-  readonly problems: readonly Problem[]
+  readonly problems: readonly EntryFinding[]
 }
 
 export interface BindingEntry {
@@ -48,7 +48,7 @@ export interface BindingEntry {
   readonly params: ParamResolution
   /** `null` without a policy. */
   readonly reach: Reach | null
-  readonly problems: readonly Problem[]
+  readonly problems: readonly EntryFinding[]
 }
 
 export interface PolicyInventory {

@@ -1,39 +1,42 @@
 import { type AppErrorBody, isNotInDump } from '../errors/index.ts'
 import { counted } from '../words/index.ts'
 import { readsObjectUnguarded } from './cel-tokens.ts'
+import { entryFinding, unchecked } from './findings/entryFinding.ts'
+import type { FindingId } from './findings/ids.ts'
+import type { EntryFinding } from './findings/types.ts'
 import type { ParamResolution } from './params.ts'
 import type { Binding, Policy } from './policies.ts'
-import type { Problem } from './problem.ts'
 import { selectorQuery } from './selectors.ts'
 import { namesInWords } from './words.ts'
 
 /** Problems of a policy taken by itself. */
-export function problemsOfPolicy(policy: Policy): readonly Problem[] {
-  const problems: Problem[] = []
+export function problemsOfPolicy(policy: Policy): readonly EntryFinding[] {
+  const problems: EntryFinding[] = []
   if (policy.match.rules.length === 0) {
-    problems.push({
-      code: 'noRules',
-      severity: 'warning',
-      label: 'no rules',
-      title: 'No rules defined',
-      detail: 'matchConstraints lists no resources, so the policy never matches.',
-    })
+    problems.push(
+      entryFinding(
+        'no-rules',
+        'no rules',
+        'matchConstraints lists no resources, so the policy never matches.',
+      ),
+    )
   }
   if (policy.typeChecking.state === 'warnings') {
     const count = policy.typeChecking.warnings.length
-    problems.push({
-      code: 'typeWarnings',
-      severity: 'warning',
-      label: counted(count, 'type-check warning'),
-      title: `Policy has ${counted(count, 'type-check warning')}`,
-      detail: `The API server accepted the policy, but an expression has a type error for at least one matched kind. The expression may fail at run time unless a guard, such as a check of object.kind, skips that part. If the expression fails, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
-    })
+    problems.push(
+      entryFinding(
+        'type-warnings',
+        counted(count, 'type-check warning'),
+        `The API server accepted the policy, but an expression has a type error for at least one matched kind. The expression may fail at run time unless a guard, such as a check of object.kind, skips that part. If the expression fails, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
+        { title: `Policy has ${counted(count, 'type-check warning')}` },
+      ),
+    )
   }
   const deleteProblem = objectOnDelete(policy)
   return deleteProblem === null ? problems : [...problems, deleteProblem]
 }
 
-function objectOnDelete(policy: Policy): Problem | null {
+function objectOnDelete(policy: Policy): EntryFinding | null {
   if (policy.flavour === 'mutating') return null
   const deletes = policy.match.rules.some(
     rule => rule.operations.includes('DELETE') || rule.operations.includes('*'),
@@ -48,126 +51,102 @@ function objectOnDelete(policy: Policy): Problem | null {
     policy.failurePolicy.value === 'Ignore'
       ? 'With failurePolicy Ignore, every DELETE is allowed unchecked.'
       : 'With failurePolicy Fail, every matching DELETE counts as a violation.'
-  return {
-    code: 'objectNullOnDelete',
-    severity: 'warning',
-    label: 'fails on DELETE',
-    title: 'Expression reads object on DELETE',
-    detail: `The rules match DELETE requests, in which object is null. An expression that reads fields of object then fails. ${outcome}`,
-  }
+  return entryFinding(
+    'object-null-on-delete',
+    'fails on DELETE',
+    `The rules match DELETE requests, in which object is null. An expression that reads fields of object then fails. ${outcome}`,
+  )
 }
 
-export const notBound: Problem = {
-  code: 'notBound',
-  severity: 'warning',
-  label: 'not bound',
-  title: 'Policy has no binding',
-  detail: 'A policy without a binding has no effect.',
-}
+export const notBound: EntryFinding = entryFinding(
+  'policy-not-bound',
+  'not bound',
+  'A policy without a binding has no effect.',
+)
 
 /** @param gap why the bindings are not all known; null where no more is known of it */
-export function bindingsUnreadable(gap: AppErrorBody | null): Problem {
+export function bindingsUnreadable(gap: AppErrorBody | null): EntryFinding {
   const away = isNotInDump(gap)
-  return {
-    code: 'bindingsUnreadable',
-    severity: 'unknown',
-    label: away ? 'bindings not in snapshot' : 'bindings unknown',
-    title: 'Bindings are unknown',
-    detail: away
+  return unchecked(
+    away ? 'bindings not in snapshot' : 'bindings unknown',
+    'Bindings are unknown',
+    away
       ? 'The snapshot has no binding for this policy. The policy may still be enforced in the cluster.'
       : 'No permission to list bindings. The policy may still be enforced.',
-  }
+  )
 }
 
-export function bindsNothing(binding: Binding): Problem {
+export function bindsNothing(binding: Binding): EntryFinding {
   const named =
     binding.policyName === ''
       ? 'The binding has no policyName.'
       : `Policy ${binding.policyName} does not exist.`
-  return {
-    code: 'bindsNothing',
-    severity: 'bad',
-    label: 'policy missing',
-    title: 'Binding references a missing policy',
-    detail: `${named} A binding without a policy has no effect.`,
-  }
+  return entryFinding(
+    'binding-without-policy',
+    'policy missing',
+    `${named} A binding without a policy has no effect.`,
+    { severity: 'high' },
+  )
 }
 
-export function policyUnreadable(gap: AppErrorBody): Problem {
+export function policyUnreadable(gap: AppErrorBody): EntryFinding {
   const away = isNotInDump(gap)
-  return {
-    code: 'policyUnreadable',
-    severity: 'unknown',
-    label: away ? 'policy not in snapshot' : 'policy unknown',
-    title: 'Cannot check that the policy exists',
-    detail: away ? 'The policy is not in the snapshot.' : 'No permission to list policies.',
-  }
+  return unchecked(
+    away ? 'policy not in snapshot' : 'policy unknown',
+    'Cannot check that the policy exists',
+    away ? 'The policy is not in the snapshot.' : 'No permission to list policies.',
+  )
 }
 
-export const reachesNothing: Problem = {
-  code: 'reachesNothing',
-  severity: 'warning',
-  label: 'no matching namespace',
-  title: 'Selector matches no namespace',
-  detail: 'No existing namespace has the labels that namespaceSelector requires.',
-}
+export const reachesNothing: EntryFinding = entryFinding(
+  'reaches-nothing',
+  'no matching namespace',
+  'No existing namespace has the labels that namespaceSelector requires.',
+)
 
 /** What the state of its parameters means for a binding. */
 export function problemsOfParams(
   policy: Policy,
   binding: Binding,
   params: ParamResolution,
-): readonly Problem[] {
+): readonly EntryFinding[] {
   const unset = actionUnset(binding, params)
   const problem = paramProblem(policy, binding, params)
   return [...(problem === null ? [] : [problem]), ...(unset === null ? [] : [unset])]
 }
 
-function paramProblem(policy: Policy, binding: Binding, params: ParamResolution): Problem | null {
+function paramProblem(policy: Policy, binding: Binding, params: ParamResolution): EntryFinding | null {
   switch (params.type) {
     case 'none':
     case 'loading':
       return null
     case 'ignored':
-      return {
-        code: 'parameterIgnored',
-        severity: 'warning',
-        label: 'parameter ignored',
-        title: 'Parameter is ignored',
-        detail: 'The binding has a paramRef, but the policy has no paramKind.',
-      }
+      return entryFinding(
+        'parameter-ignored',
+        'parameter ignored',
+        'The binding has a paramRef, but the policy has no paramKind.',
+      )
     case 'null':
-      return {
-        code: 'parameterNull',
-        severity: 'warning',
-        label: 'params is null',
-        title: 'Binding has no paramRef',
-        detail: `The policy expects a ${policy.paramKind?.kind ?? 'parameter'}, but the binding has no paramRef, so params is null. Expressions that read params fail.`,
-      }
+      return entryFinding(
+        'parameter-null',
+        'params is null',
+        `The policy expects a ${policy.paramKind?.kind ?? 'parameter'}, but the binding has no paramRef, so params is null. Expressions that read params fail.`,
+      )
     case 'kindNotServed':
       return configurationError(
         policy,
-        'parameterKindNotServed',
+        'parameter-kind-not-served',
         'kind not served',
-        'Parameter kind is not served',
         `The API server does not serve ${params.kind.kind} in ${params.kind.apiVersion || '(no apiVersion)'}.`,
       )
     case 'invalid':
-      return configurationError(
-        policy,
-        'parameterInvalid',
-        'invalid paramRef',
-        'Invalid parameter reference',
-        params.reason,
-      )
+      return configurationError(policy, 'parameter-invalid', 'invalid paramRef', params.reason)
     case 'unreadable':
-      return {
-        code: 'parameterUnreadable',
-        severity: 'unknown',
-        label: 'parameter unknown',
-        title: 'Cannot check whether the parameter object exists',
-        detail: params.error.message,
-      }
+      return unchecked(
+        'parameter unknown',
+        'Cannot check whether the parameter object exists',
+        params.error.message,
+      )
     case 'resolved':
       return missingProblem(policy, binding, params)
   }
@@ -177,7 +156,7 @@ function missingProblem(
   policy: Policy,
   binding: Binding,
   params: Extract<ParamResolution, { type: 'resolved' }>,
-): Problem | null {
+): EntryFinding | null {
   const missingIn = params.missingIn ?? []
   const isMissing = params.missingIn === null ? params.found.length === 0 : missingIn.length > 0
   if (!isMissing) return null
@@ -193,24 +172,21 @@ function missingProblem(
   if (binding.paramRef?.notFoundAction === 'Deny') {
     return configurationError(
       policy,
-      'parameterMissing',
+      'parameter-missing',
       'parameter missing',
-      'Parameter not found',
       text,
       'parameterNotFoundAction is Deny. ',
     )
   }
-  return {
-    code: 'parameterMissing',
-    severity: 'warning',
-    label: 'parameter missing',
-    title: 'Parameter not found',
-    detail: `${text} ${
+  return entryFinding(
+    'parameter-missing',
+    'parameter missing',
+    `${text} ${
       binding.paramRef?.notFoundAction === 'Allow'
         ? 'parameterNotFoundAction is Allow'
         : 'parameterNotFoundAction is not set and defaults to Allow'
     }, so requests are allowed unchecked.`,
-  }
+  )
 }
 
 function selectedInWords(selector: Parameters<typeof selectorQuery>[0] | null): string {
@@ -221,40 +197,25 @@ function selectedInWords(selector: Parameters<typeof selectorQuery>[0] | null): 
 // A configuration error goes by failurePolicy alone; validationActions do not soften it.
 function configurationError(
   policy: Policy,
-  code: Problem['code'],
+  id: FindingId,
   label: string,
-  title: string,
   what: string,
   because = '',
-): Problem {
-  if (policy.failurePolicy.value === 'Ignore') {
-    return {
-      code,
-      severity: 'warning',
-      label,
-      title,
-      detail: `${what} ${because}With failurePolicy Ignore, the policy is skipped and nothing is checked.`,
-    }
-  }
+): EntryFinding {
+  const isIgnored = policy.failurePolicy.value === 'Ignore'
   const softened = policy.flavour === 'validating' ? ', regardless of validationActions' : ''
-  return {
-    code,
-    severity: 'bad',
-    label,
-    title,
-    detail: `${what} ${because}With failurePolicy Fail, every matching request is denied${softened}.`,
-  }
+  const effect = isIgnored
+    ? 'With failurePolicy Ignore, the policy is skipped and nothing is checked.'
+    : `With failurePolicy Fail, every matching request is denied${softened}.`
+  return entryFinding(id, label, `${what} ${because}${effect}`, { severity: isIgnored ? 'medium' : 'high' })
 }
 
-function actionUnset(binding: Binding, params: ParamResolution): Problem | null {
+function actionUnset(binding: Binding, params: ParamResolution): EntryFinding | null {
   if (binding.paramRef === null || binding.paramRef.notFoundAction !== '' || params.type === 'ignored')
     return null
-  return {
-    code: 'parameterActionUnset',
-    severity: 'warning',
-    label: 'no parameterNotFoundAction',
-    title: 'parameterNotFoundAction is not set',
-    detail:
-      'Recent Kubernetes versions reject a binding without parameterNotFoundAction. Older versions default to Allow.',
-  }
+  return entryFinding(
+    'parameter-action-unset',
+    'no parameterNotFoundAction',
+    'Recent Kubernetes versions reject a binding without parameterNotFoundAction. Older versions default to Allow.',
+  )
 }

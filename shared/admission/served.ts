@@ -1,5 +1,6 @@
 import type { ResourceInfo } from '../kube/index.ts'
-import type { Problem } from './problem.ts'
+import { entryFinding } from './findings/entryFinding.ts'
+import type { EntryFinding } from './findings/types.ts'
 import { type Rule, resourceMatches } from './rules.ts'
 import { namesInWords } from './words.ts'
 
@@ -23,7 +24,7 @@ export function notServedProblem(
   rules: readonly Rule[],
   matchPolicy: string,
   served: Served,
-): Problem | null {
+): EntryFinding | null {
   if (served.resources.length === 0 || served.isPartial) return null
   const missing = new Set<string>()
   // Groups that are not installed at all: ordinary beside rules that do act.
@@ -45,21 +46,18 @@ export function notServedProblem(
   if (missing.size === 0) return null
   const names = namesInWords([...missing])
   return live === 0
-    ? {
-        code: 'notServed',
-        severity: 'warning',
-        matchesNothing: true,
-        label: 'never matches',
-        title: 'Rules list only resources that are not served',
-        detail: `The API server does not serve ${names}. No request can match.`,
-      }
-    : {
-        code: 'notServed',
-        severity: 'warning',
-        label: 'not served',
-        title: 'Some rules list resources that are not served',
-        detail: `The API server does not serve ${names}. Those rules never match.`,
-      }
+    ? entryFinding(
+        'rules-not-served',
+        'never matches',
+        `The API server does not serve ${names}. No request can match.`,
+        { title: 'Rules list only resources that are not served', matchesNothing: true },
+      )
+    : entryFinding(
+        'rules-not-served',
+        'not served',
+        `The API server does not serve ${names}. Those rules never match.`,
+        { title: 'Some rules list resources that are not served' },
+      )
 }
 
 function servesGroup(group: string, served: Served): boolean {

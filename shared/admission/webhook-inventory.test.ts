@@ -38,7 +38,7 @@ function inventory(configurations: KubeObject[], over: Partial<WebhookSnapshot> 
 const outside = { namespaceSelector: { matchLabels: { team: 'shop' } } }
 const one = (entry: object, over: Partial<WebhookSnapshot> = {}) =>
   inventory([webhooks('Validating', 'v', { name: 'w', ...outside, ...entry })], over).webhooks[0]
-const codes = (entry: ReturnType<typeof one>) => entry?.problems.map(each => each.code)
+const codes = (entry: ReturnType<typeof one>) => entry?.problems.map(each => each.id)
 
 it('a healthy webhook has no problem and says where its calls go', () => {
   const entry = one({})
@@ -66,25 +66,25 @@ describe('Service', () => {
       { services: () => known(...decoy), slices: () => known(slice('shop', 'hook', [true])) },
     )
     expect(entry?.path.service).toMatchObject({ state: 'missing', total: 0 })
-    expect(codes(entry)).toEqual(['serviceMissing'])
+    expect(codes(entry)).toEqual(['service-missing'])
   })
 
   it.each([
     [
       'no port of that number',
       { services: () => known(service('acme', 'hook', { ports: [{ port: 80 }] })) },
-      ['portMissing'],
+      ['service-port-missing'],
     ],
-    ['no slice', { slices: () => known() }, ['noEndpointSlice']],
+    ['no slice', { slices: () => known() }, ['service-no-endpoints']],
     [
       'slice of another Service',
       { slices: () => known(slice('acme', 'hook2', [true])) },
-      ['noEndpointSlice'],
+      ['service-no-endpoints'],
     ],
-    ['no endpoint', { slices: () => known(slice('acme', 'hook', [])) }, ['noReadyEndpoint']],
-    ['none ready', { slices: () => known(slice('acme', 'hook', [false, false])) }, ['noReadyEndpoint']],
+    ['no endpoint', { slices: () => known(slice('acme', 'hook', [])) }, ['service-not-ready']],
+    ['none ready', { slices: () => known(slice('acme', 'hook', [false, false])) }, ['service-not-ready']],
     ['some ready', { slices: () => known(slice('acme', 'hook', [false, true])) }, []],
-    ['may not be read', { services: () => denied }, ['serviceUnreadable']],
+    ['may not be read', { services: () => denied }, ['unchecked']],
     ['slices may not be read', { slices: () => denied }, []],
     [
       'loading',
@@ -105,22 +105,22 @@ describe('Service', () => {
 
   it('breaks requests under Fail and only the webhook under Ignore', () => {
     const missing = { services: () => known() }
-    expect(one({}, missing)?.problems[0]).toMatchObject({ severity: 'bad' })
-    expect(one({ failurePolicy: 'Ignore' }, missing)?.problems[0]).toMatchObject({ severity: 'warning' })
+    expect(one({}, missing)?.problems[0]).toMatchObject({ severity: 'high' })
+    expect(one({ failurePolicy: 'Ignore' }, missing)?.problems[0]).toMatchObject({ severity: 'medium' })
   })
 })
 
 describe('CA bundle', () => {
   it.each([
     ['valid', bundle(300), [], 'good', '300 d'],
-    ['within a month', bundle(20), ['bundleExpires'], 'warning', '20 d'],
-    ['within a week', bundle(3), ['bundleExpires'], 'bad', '3 d'],
-    ['expired', bundle(-2), ['bundleExpired'], 'bad', 'expired 2 d'],
-    ['not yet valid', bundle(300, {}, 5), ['bundleNotYetValid'], 'bad', 'not yet valid'],
+    ['within a month', bundle(20), ['ca-bundle-expires'], 'warning', '20 d'],
+    ['within a week', bundle(3), ['ca-bundle-expires'], 'bad', '3 d'],
+    ['expired', bundle(-2), ['ca-bundle-expired'], 'bad', 'expired 2 d'],
+    ['not yet valid', bundle(300, {}, 5), ['ca-bundle-not-yet-valid'], 'bad', 'not yet valid'],
     [
       'not a CA',
       bundle(300, { isCertificateAuthority: false }),
-      ['bundleNotAuthority'],
+      ['ca-bundle-no-authority'],
       'warning',
       'not a CA · 300 d',
     ],
@@ -134,7 +134,7 @@ describe('CA bundle', () => {
     [
       'undecodable',
       { certificates: [], rejected: 1, failure: 'noCertificate' } as const,
-      ['bundleUndecodable'],
+      ['ca-bundle-unreadable'],
       'bad',
       'invalid',
     ],
@@ -153,37 +153,37 @@ describe('CA bundle', () => {
 
   it('is needed for a Service, not for a URL', () => {
     const target = { namespace: 'acme', name: 'hook' }
-    expect(codes(one({ clientConfig: { service: target } }))).toEqual(['bundleMissing'])
+    expect(codes(one({ clientConfig: { service: target } }))).toEqual(['ca-bundle-missing'])
     expect(codes(one({ clientConfig: { url: 'https://x.test' } }))).toEqual([])
   })
 })
 
-describe('deadlock', () => {
+describe('webhook-deadlock', () => {
   const down = { slices: () => known(slice('acme', 'hook', [false])) }
   it.each([
-    ['Fail, every namespace, nothing ready', {}, down, ['deadlock', 'noReadyEndpoint']],
-    ['Fail, every namespace, ready', {}, {}, ['blocksItself']],
-    ['Ignore', { failurePolicy: 'Ignore' }, down, ['noReadyEndpoint']],
-    ['its namespace is left out', outside, down, ['noReadyEndpoint']],
+    ['Fail, every namespace, nothing ready', {}, down, ['webhook-deadlock', 'service-not-ready']],
+    ['Fail, every namespace, ready', {}, {}, ['blocks-own-namespace']],
+    ['Ignore', { failurePolicy: 'Ignore' }, down, ['service-not-ready']],
+    ['its namespace is left out', outside, down, ['service-not-ready']],
     [
       'no Pods in the rules',
       { rules: [{ operations: ['CREATE'], apiGroups: ['apps'], apiVersions: ['v1'], resources: ['*'] }] },
       down,
-      ['noReadyEndpoint'],
+      ['service-not-ready'],
     ],
     [
       'its Pods are left out',
       { objectSelector: { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['hook'] }] } },
       down,
-      ['noReadyEndpoint'],
+      ['service-not-ready'],
     ],
     [
       'everything',
       { rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] }] },
       down,
-      ['deadlock', 'noReadyEndpoint'],
+      ['webhook-deadlock', 'service-not-ready'],
     ],
-    ['namespaces not readable', {}, { ...down, namespaces: denied }, ['noReadyEndpoint']],
+    ['namespaces not readable', {}, { ...down, namespaces: denied }, ['service-not-ready']],
   ])('%s', (_name, entry, over, expected) => {
     const [found] = inventory([webhooks('Validating', 'v', { name: 'w', ...entry })], over).webhooks
     expect(codes(found)).toEqual(expected)
@@ -192,17 +192,17 @@ describe('deadlock', () => {
 
 describe('declaration', () => {
   it.each([
-    ['sideEffects Unknown', { sideEffects: 'Unknown' }, ['blocksDryRun']],
-    ['sideEffects Some', { sideEffects: 'Some' }, ['blocksDryRun']],
+    ['sideEffects Unknown', { sideEffects: 'Unknown' }, ['blocks-dry-run']],
+    ['sideEffects Some', { sideEffects: 'Some' }, ['blocks-dry-run']],
     ['sideEffects NoneOnDryRun', { sideEffects: 'NoneOnDryRun' }, []],
-    ['no rules', { rules: [] }, ['noRules']],
-    ['no version in common', { admissionReviewVersions: ['v2'] }, ['reviewVersions']],
+    ['no rules', { rules: [] }, ['no-rules']],
+    ['no version in common', { admissionReviewVersions: ['v2'] }, ['review-versions']],
     ['v1beta1 alone', { admissionReviewVersions: ['v1beta1'] }, []],
-    ['no target', { clientConfig: {} }, ['noTarget']],
+    ['no target', { clientConfig: {} }, ['no-target']],
     [
       'group not served',
       { rules: [{ operations: ['*'], apiGroups: ['none.io'], apiVersions: ['v1'], resources: ['x'] }] },
-      ['notServed'],
+      ['rules-not-served'],
     ],
     [
       'group whose discovery failed',
@@ -220,7 +220,7 @@ describe('declaration', () => {
           { operations: ['*'], apiGroups: ['apps'], apiVersions: ['v1beta1'], resources: ['deployments'] },
         ],
       },
-      ['notServed'],
+      ['rules-not-served'],
     ],
     [
       'one of two versions not served',
@@ -229,7 +229,7 @@ describe('declaration', () => {
           { operations: ['*'], apiGroups: ['apps'], apiVersions: ['v1', 'v2'], resources: ['deployments'] },
         ],
       },
-      ['notServed'],
+      ['rules-not-served'],
     ],
     [
       'custom kind, Equivalent',
@@ -248,7 +248,7 @@ describe('declaration', () => {
           { operations: ['*'], apiGroups: ['example.com'], apiVersions: ['v9'], resources: ['limits'] },
         ],
       },
-      ['notServed'],
+      ['rules-not-served'],
     ],
   ])('%s', (_name, entry, expected) => {
     expect(codes(one(entry))).toEqual(expected)
@@ -260,7 +260,7 @@ describe('timeouts in a row', () => {
     webhooks('Mutating', name, { name, timeoutSeconds: 15, ...outside, ...over })
   const chainOf = (...list: KubeObject[]) =>
     inventory(list).webhooks.map(
-      each => each.problems.find(problem => problem.code === 'slowChain')?.label ?? '',
+      each => each.problems.find(problem => problem.id === 'slow-chain')?.label ?? '',
     )
 
   it('are summed where webhooks take the same request', () => {

@@ -17,8 +17,8 @@ import {
   spanInWords,
 } from './certificates.ts'
 import { slowChains } from './chains.ts'
+import { bySeverity, type EntryFinding } from './findings/types.ts'
 import { coversOf } from './policy-inventory.ts'
-import { bySeverity, type Problem } from './problem.ts'
 import { type Reach, reachOf, type Surroundings, surroundingsOf } from './reach.ts'
 import { isEmptySelector, type Labels } from './selectors.ts'
 import { notServedProblem, type Served } from './served.ts'
@@ -55,7 +55,7 @@ export interface WebhookEntry {
   readonly certificate: Verdict
   readonly path: CallPath
   readonly endpoint: Verdict
-  readonly problems: readonly Problem[]
+  readonly problems: readonly EntryFinding[]
 }
 
 export interface WebhookInventory {
@@ -122,7 +122,7 @@ function webhookEntry(
   snapshot: WebhookSnapshot,
   cluster: Surroundings,
   labels: ReadonlyMap<string, Labels>,
-  slow: Problem | null,
+  slow: EntryFinding | null,
 ): WebhookEntry {
   const reach = reachOf([webhook], cluster)
   const canBeFilled = snapshot.served.isPartial === true && webhook.isManifest
@@ -159,14 +159,14 @@ function webhookEntry(
 }
 
 // A call that fails and is ignored, or never made, refuses nothing: its chip says no more than its problem.
-function asGrave(verdict: Verdict, problems: readonly Problem[]): Verdict {
-  const isGrave = verdict.meaning !== 'bad' || problems.some(({ severity }) => severity === 'bad')
+function asGrave(verdict: Verdict, problems: readonly EntryFinding[]): Verdict {
+  const isGrave = verdict.meaning !== 'bad' || problems.some(({ severity }) => severity === 'high')
   return isGrave ? verdict : { ...verdict, meaning: 'warning' }
 }
 
 // What no request reaches breaks nothing today.
-function harmless(problem: Problem): Problem {
-  return problem.severity === 'bad' ? { ...problem, severity: 'warning' } : problem
+function harmless(problem: EntryFinding): EntryFinding {
+  return problem.severity === 'high' ? { ...problem, severity: 'medium' } : problem
 }
 
 function refOf(webhook: Webhook): ObjectRef {
@@ -175,7 +175,7 @@ function refOf(webhook: Webhook): ObjectRef {
   return { resource: { group, version, resource }, namespace: '', name: webhook.configuration }
 }
 
-function whereInWords(webhook: Webhook, reach: Reach, blocking: Problem | null): string {
+function whereInWords(webhook: Webhook, reach: Reach, blocking: EntryFinding | null): string {
   const { rules, namespaceSelector, objectSelector } = webhook
   const isEverywhere = reach.namespacedKinds && [namespaceSelector, objectSelector].every(isEmptySelector)
   const where = blocking !== null && isEverywhere ? 'all namespaces, including its own' : reach.where

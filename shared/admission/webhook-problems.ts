@@ -2,7 +2,9 @@ import { isNotInDump } from '../errors/index.ts'
 import type { CallPath, ServicePath } from './call-path.ts'
 import { bundleEnd, bundleState, type CertificateBundle, commonName, spanInWords } from './certificates.ts'
 import { actsOn, requestLimitSeconds, type SlowChain } from './chains.ts'
-import type { Problem, ProblemCode, Severity } from './problem.ts'
+import { entryFinding, unchecked } from './findings/entryFinding.ts'
+import type { FindingId } from './findings/ids.ts'
+import type { EntryFinding } from './findings/types.ts'
 import { isEmptySelector, type Labels, selectorMatches } from './selectors.ts'
 import { serviceOf, type Webhook } from './webhooks.ts'
 import { namesInWords } from './words.ts'
@@ -21,52 +23,34 @@ function whenCallsFail(webhook: Callee): string {
     : 'With failurePolicy Fail, every matching request is denied.'
 }
 
-function failing(webhook: Callee, code: ProblemCode, label: string, title: string, what: string): Problem {
-  const severity: Severity = webhook.failurePolicy.value === 'Ignore' ? 'warning' : 'bad'
-  const failure = title.replace(/^(Webhook|No) /, word => word.toLowerCase())
-  return { code, severity, label, title, failure, detail: `${what} ${whenCallsFail(webhook)}` }
+function failing(webhook: Callee, id: FindingId, label: string, what: string): EntryFinding {
+  const severity = webhook.failurePolicy.value === 'Ignore' ? 'medium' : 'high'
+  const finding = entryFinding(id, label, `${what} ${whenCallsFail(webhook)}`, { severity })
+  return { ...finding, failure: finding.title.replace(/^(Webhook|No) /, word => word.toLowerCase()) }
 }
 
 /** Problems on the way to the webhook. */
-export function problemsOfPath(webhook: Callee, path: CallPath): readonly Problem[] {
+export function problemsOfPath(webhook: Callee, path: CallPath): readonly EntryFinding[] {
   if (webhook.client.type === 'neither') {
-    return [
-      failing(
-        webhook,
-        'noTarget',
-        'no Service or URL',
-        'Webhook has no Service or URL',
-        'clientConfig has neither service nor url.',
-      ),
-    ]
+    return [failing(webhook, 'no-target', 'no Service or URL', 'clientConfig has neither service nor url.')]
   }
   return path.service === null ? [] : problemsOfService(webhook, path.service)
 }
 
-function problemsOfService(webhook: Callee, service: ServicePath): readonly Problem[] {
+function problemsOfService(webhook: Callee, service: ServicePath): readonly EntryFinding[] {
   const name = `${service.ref.namespace}/${service.ref.name}`
   if (service.state === 'unreadable') {
     const detail = service.error?.message ?? ''
     return [
-      {
-        code: 'serviceUnreadable',
-        severity: 'unknown',
-        label: isNotInDump(service.error) ? 'not in snapshot' : 'Service unknown',
-        title: 'Cannot check that the Service exists',
+      unchecked(
+        isNotInDump(service.error) ? 'not in snapshot' : 'Service unknown',
+        'Cannot check that the Service exists',
         detail,
-      },
+      ),
     ]
   }
   if (service.state === 'missing') {
-    return [
-      failing(
-        webhook,
-        'serviceMissing',
-        'no Service',
-        'Service not found',
-        `Service ${name} does not exist.`,
-      ),
-    ]
+    return [failing(webhook, 'service-missing', 'no Service', `Service ${name} does not exist.`)]
   }
   if (service.state === 'loading') return []
   const port =
@@ -74,9 +58,8 @@ function problemsOfService(webhook: Callee, service: ServicePath): readonly Prob
       ? [
           failing(
             webhook,
-            'portMissing',
+            'service-port-missing',
             'port not found',
-            'Service port not found',
             `Service ${name} does not expose port ${service.port}${service.portGiven ? '' : ' (the default)'}.`,
           ),
         ]
@@ -84,11 +67,11 @@ function problemsOfService(webhook: Callee, service: ServicePath): readonly Prob
   return [...port, ...problemsOfEndpoints(webhook, service, name)]
 }
 
-function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string): readonly Problem[] {
+function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string): readonly EntryFinding[] {
   if (service.externalName !== '') return []
   if (service.slicesState === 'missing') {
     const what = `Service ${service.ref.name} has no EndpointSlice in namespace ${service.ref.namespace}.`
-    return [failing(webhook, 'noEndpointSlice', 'no endpoints', 'Service has no endpoints', what)]
+    return [failing(webhook, 'service-no-endpoints', 'no endpoints', what)]
   }
   if (service.slicesState !== 'exists' || service.ready > 0) return []
   const what =
@@ -97,7 +80,7 @@ function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string
         ? `No Pod of Service ${name} has a port named ${service.servicePort?.target}.`
         : `Service ${name} has no endpoints.`
       : `None of the ${service.total} endpoints of Service ${name} is ready.`
-  return [failing(webhook, 'noReadyEndpoint', 'no ready endpoints', 'Service has no ready endpoints', what)]
+  return [failing(webhook, 'service-not-ready', 'no ready endpoints', what)]
 }
 
 /**
@@ -110,7 +93,7 @@ export function problemsOfBundle(
   bundle: CertificateBundle | null,
   now: number,
   canBeFilled = false,
-): readonly Problem[] {
+): readonly EntryFinding[] {
   const end = bundleEnd(bundle)
   const subject = commonName(bundle?.certificates.find(each => each.notAfter === end)?.subject ?? '')
   switch (bundleState(bundle, now)) {
@@ -119,16 +102,13 @@ export function problemsOfBundle(
     case 'missing':
       return missingBundle(webhook, canBeFilled)
     case 'undecodable':
-      return [
-        failing(webhook, 'bundleUndecodable', 'CA invalid', 'CA bundle is invalid', undecodable(bundle)),
-      ]
+      return [failing(webhook, 'ca-bundle-unreadable', 'CA invalid', undecodable(bundle))]
     case 'expired':
       return [
         failing(
           webhook,
-          'bundleExpired',
+          'ca-bundle-expired',
           'CA expired',
-          'CA bundle has expired',
           `${subject} expired ${spanInWords(end, now)}. Certificates that it signed are no longer trusted.`,
         ),
       ]
@@ -136,21 +116,18 @@ export function problemsOfBundle(
       return [
         failing(
           webhook,
-          'bundleNotYetValid',
+          'ca-bundle-not-yet-valid',
           'CA not yet valid',
-          'CA bundle is not valid yet',
           `${subject} is not valid yet according to this computer’s clock.`,
         ),
       ]
     case 'notAuthority':
       return [
-        {
-          code: 'bundleNotAuthority',
-          severity: 'warning',
-          label: 'not a CA',
-          title: 'CA bundle contains no CA certificate',
-          detail: `${subject} is not a CA. The webhook is trusted only if it presents this exact certificate.`,
-        },
+        entryFinding(
+          'ca-bundle-no-authority',
+          'not a CA',
+          `${subject} is not a CA. The webhook is trusted only if it presents this exact certificate.`,
+        ),
       ]
     case 'expiresWithinWeek':
     case 'expiresWithinMonth':
@@ -169,63 +146,62 @@ function undecodable(bundle: CertificateBundle | null): string {
   }
 }
 
-function expiring(webhook: Callee, subject: string, end: number, now: number): Problem {
+function expiring(webhook: Callee, subject: string, end: number, now: number): EntryFinding {
   const isSoon = end - now < 7 * 86_400_000
-  return {
-    code: 'bundleExpires',
-    severity: isSoon && webhook.failurePolicy.value !== 'Ignore' ? 'bad' : 'warning',
-    label: `expires in ${spanInWords(end, now)}`,
-    title: 'CA bundle expires soon',
-    detail: `${subject} expires in ${spanInWords(end, now)}. After that, calls to the webhook will fail. ${whenCallsFail(webhook)}`,
-  }
+  return entryFinding(
+    'ca-bundle-expires',
+    `expires in ${spanInWords(end, now)}`,
+    `${subject} expires in ${spanInWords(end, now)}. After that, calls to the webhook will fail. ${whenCallsFail(webhook)}`,
+    { severity: isSoon && webhook.failurePolicy.value !== 'Ignore' ? 'high' : 'medium' },
+  )
 }
 
-function missingBundle(webhook: Callee, canBeFilled: boolean): readonly Problem[] {
+function missingBundle(webhook: Callee, canBeFilled: boolean): readonly EntryFinding[] {
   if (canBeFilled && webhook.client.type === 'service') {
     const detail =
       'The manifest has no caBundle. A controller may inject the CA bundle after the manifest is applied.'
-    const title = 'CA bundle is unknown'
-    return [{ code: 'bundleMissing', severity: 'unknown', label: 'CA not in snapshot', title, detail }]
+    return [unchecked('CA not in snapshot', 'CA bundle is unknown', detail)]
   }
   // A URL may well be served with a certificate of a public authority; a Service's name cannot.
   if (webhook.client.type !== 'service') return []
   const awaited =
     webhook.caInjector === '' ? '' : ` ${webhook.caInjector} has not injected the CA bundle yet.`
   const what = `caBundle is not set, and public CAs do not issue certificates for Service names.${awaited}`
-  return [failing(webhook, 'bundleMissing', 'no CA', 'CA bundle is missing', what)]
+  return [failing(webhook, 'ca-bundle-missing', 'no CA', what)]
 }
 
 /** Problems of the declaration itself. */
-export function problemsOfDeclaration(webhook: Webhook): readonly Problem[] {
-  const problems: Problem[] = []
+export function problemsOfDeclaration(webhook: Webhook): readonly EntryFinding[] {
+  const problems: EntryFinding[] = []
   if (webhook.rules.length === 0) {
-    problems.push({
-      code: 'noRules',
-      severity: 'warning',
-      label: 'no rules',
-      title: 'No rules defined',
-      detail: 'The webhook has no rules. Some controllers add them at startup.',
-    })
+    problems.push(
+      entryFinding('no-rules', 'no rules', 'The webhook has no rules. Some controllers add them at startup.'),
+    )
   }
   if (webhook.sideEffects.value !== 'None' && webhook.sideEffects.value !== 'NoneOnDryRun') {
     const said = webhook.sideEffects.value === '' ? 'not set' : webhook.sideEffects.value
-    problems.push({
-      code: 'blocksDryRun',
-      severity: 'warning',
-      label: 'blocks dry runs',
-      title: 'Webhook blocks dry runs',
-      detail: `sideEffects is ${said}. The API server rejects every matching dry run regardless of failurePolicy.`,
-    })
+    problems.push(
+      entryFinding(
+        'blocks-dry-run',
+        'blocks dry runs',
+        `sideEffects is ${said}. The API server rejects every matching dry run regardless of failurePolicy.`,
+      ),
+    )
   }
   return [...problems, ...problemsOfVersions(webhook)]
 }
 
 /** @param reviews what the server sends, e.g. `AdmissionReview` */
-export function problemsOfVersions(webhook: Callee, reviews = 'AdmissionReview'): readonly Problem[] {
+export function problemsOfVersions(webhook: Callee, reviews = 'AdmissionReview'): readonly EntryFinding[] {
   const versions = webhook.reviewVersions.value
   if (versions.includes('v1') || versions.includes('v1beta1')) return []
   const what = `The API server sends ${reviews} v1 or v1beta1, but the webhook accepts ${versions.join(', ') || 'no version'}.`
-  return [failing(webhook, 'reviewVersions', 'unsupported version', `No supported ${reviews} version`, what)]
+  return [
+    {
+      ...failing(webhook, 'review-versions', 'unsupported version', what),
+      title: `No supported ${reviews} version`,
+    },
+  ]
 }
 
 /**
@@ -237,7 +213,7 @@ export function selfBlocking(
   webhook: Webhook,
   path: CallPath,
   labelsOf: (namespace: string) => Labels | null,
-): Problem | null {
+): EntryFinding | null {
   const service = serviceOf(webhook)
   if (service === null || path.service === null || webhook.failurePolicy.value === 'Ignore') return null
   const pods = {
@@ -262,37 +238,33 @@ export function selfBlocking(
     path.service.slicesState === 'missing' ||
     (path.service.slicesState === 'exists' && path.service.ready === 0)
   if (isDown && path.service.externalName === '') {
-    return {
-      code: 'deadlock',
-      severity: 'bad',
-      label: 'deadlock',
-      title: 'Webhook blocks its own Pods',
-      detail: `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail, and has no ready endpoints. Matching Pods, including its own, cannot be created${conditions}.`,
-    }
+    return entryFinding(
+      'webhook-deadlock',
+      'webhook-deadlock',
+      `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail, and has no ready endpoints. Matching Pods, including its own, cannot be created${conditions}.`,
+      { severity: 'high' },
+    )
   }
-  return {
-    code: 'blocksItself',
-    severity: 'warning',
-    label: 'deadlock risk',
-    title: 'Webhook could block its own Pods',
-    detail: `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail. If all its Pods stop, they cannot be recreated${conditions}.`,
-  }
+  return entryFinding(
+    'blocks-own-namespace',
+    'deadlock risk',
+    `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail. If all its Pods stop, they cannot be recreated${conditions}.`,
+  )
 }
 
 /** Timeouts of a chain that are written out as a sum. */
 const writtenOut = 20
 
-export function slowChainProblem(chain: SlowChain): Problem {
+export function slowChainProblem(chain: SlowChain): EntryFinding {
   const summed = chain.webhooks.slice(0, writtenOut).map(each => each.timeoutSeconds.value)
   const sum = [...summed, ...(chain.webhooks.length > writtenOut ? ['…'] : [])].join(' + ')
-  return {
-    code: 'slowChain',
-    severity: 'warning',
-    label: `up to ${chain.seconds} s`,
-    title: `Requests can wait up to ${chain.seconds} s`,
-    detail: `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${sum}), but the request times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${namesInWords(
+  return entryFinding(
+    'slow-chain',
+    `up to ${chain.seconds} s`,
+    `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${sum}), but the request times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${namesInWords(
       chain.webhooks.map(each => each.name),
       6,
     )}.`,
-  }
+    { title: `Requests can wait up to ${chain.seconds} s` },
+  )
 }

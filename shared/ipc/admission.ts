@@ -1,6 +1,6 @@
 import type { AuditGroup, AuditTotals, EngineAudit } from '../admission/audit/index.ts'
 import type { PolicyCatalog } from '../admission/catalog/index.ts'
-import type { FindingsDepth, FindingsView } from '../admission/findings/index.ts'
+import type { FindingsView } from '../admission/findings/index.ts'
 import type { WebhookTest } from '../admission/health/index.ts'
 import type {
   BackendHealth,
@@ -100,7 +100,7 @@ export interface CheckAnswer {
   readonly took: number
 }
 
-export type { FindingsDepth, FindingsView }
+export type { FindingsView }
 
 /** A run over the objects of a cluster. */
 const auditRequest = z.strictObject({
@@ -177,7 +177,6 @@ export type ScratchAnswer =
       readonly column?: number
     }
 
-const findingsDepth = z.enum(['configuration', 'whole'])
 const agreements = { readsSecrets: z.literal(true).optional(), asksServers: z.literal(true).optional() }
 
 export const admission = {
@@ -208,8 +207,8 @@ export const admission = {
    * for as long as the context is open.
    */
   'admission.findings': stateStream<FindingsView>()(
-    z.strictObject({ context: contextId, depth: findingsDepth, ...agreements }),
-    z.strictObject({ depth: findingsDepth.optional(), ...agreements }),
+    z.strictObject({ context: contextId, ...agreements }),
+    z.strictObject(agreements),
   ),
   /** What admission does with a request, live: computed again as the cluster changes. */
   'admission.trace': stateStream<TraceView>()(

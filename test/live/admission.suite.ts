@@ -267,7 +267,7 @@ it('lists an aggregated APIService with its problems, and no local one', async (
     value.backends.some(({ unavailable, problems }) => unavailable !== null && problems.length > 0),
   )
   expect(backends).toMatchObject([
-    { type: 'APIService', ref: { name }, problems: [{ code: 'serviceMissing' }] },
+    { type: 'APIService', ref: { name }, problems: [{ id: 'service-missing' }] },
   ])
   await cluster.kubectl(['delete', 'apiservice', name])
   await stream.until(value => value.backends.length === 0)

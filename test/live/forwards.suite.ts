@@ -351,7 +351,7 @@ describe('the certificate that a webhook’s server presents', () => {
     ]
     await expect.poll(async () => (await cluster.kubectl(slices)).stdout).toBe('true')
     await ready(direct)
-    const findings = product.client.open('admission.findings', { context: direct, depth: 'whole' })
+    const findings = product.client.open('admission.findings', { context: direct })
     const serving = ({
       webhooks,
     }: {

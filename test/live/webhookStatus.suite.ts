@@ -107,7 +107,7 @@ function runTest(user: string, name: string, configuration = 'tested'): Promise<
 it('follows a wrong CA through its repair, with and without metrics', async () => {
   const statusFor = (user: string): ((expected: RegExp) => Promise<unknown>) => {
     const { client, context } = sessionOf(user)
-    const stream = client.open('admission.findings', { context, depth: 'whole' })
+    const stream = client.open('admission.findings', { context })
     return expected =>
       stream.until(
         ({ webhooks, loading }) =>

@@ -13,11 +13,11 @@ import { Slicer, type Watches } from '../../watch/index.ts'
 import type { OpenPort } from '../health/index.ts'
 import type { AdmissionWorker } from '../trace/index.ts'
 import { admissionFailures } from './failures.ts'
-import { findingSteps, readFindings } from './read.ts'
+import { type Checked, findingSteps } from './read.ts'
 import { Surroundings } from './surroundings.ts'
 import { ThreadExpressions } from './threadExpressions.ts'
 
-export { readFindings, Surroundings, ThreadExpressions }
+export { type Checked, findingSteps, ThreadExpressions }
 
 export interface FindingsStream {
   readonly api: ApiClient
@@ -37,8 +37,8 @@ export interface FindingsStream {
 }
 
 export interface FindingsWanted {
-  readonly readsSecrets?: true | undefined
-  readonly asksServers?: true | undefined
+  readonly readsSecrets?: boolean | undefined
+  readonly asksServers?: boolean | undefined
 }
 
 /** Many checks look at everything: milliseconds that changes are gathered before they do so again. */
@@ -51,14 +51,14 @@ export function openFindings(
   const { api, watches, clock, thread, notify, decode, told, mayReadSecrets, mayAskServers } = stream
   let changed: () => void = () => undefined
   const expressions = new ThreadExpressions(thread, () => changed())
-  const around = new Surroundings(api, thread, clock, stream.openPort, () => changed())
+  const around = new Surroundings(api, thread, clock, () => changed())
   const want = ({ readsSecrets, asksServers }: FindingsWanted): void => {
     if (readsSecrets === true) mayReadSecrets.add(api)
     if (asksServers === true) mayAskServers.add(api)
-    if (asksServers === true) around.repeatHandshakes()
-    around.want('whole', { readSecrets: mayReadSecrets.has(api), askServers: mayAskServers.has(api) })
+    if (readsSecrets) around.readSecrets()
+    if (asksServers) around.shakeHands(stream.openPort)
   }
-  want({})
+  want({ readsSecrets: mayReadSecrets.has(api), asksServers: mayAskServers.has(api) })
   const view = briefView({
     api,
     watches,
@@ -74,16 +74,29 @@ export function openFindings(
     },
     async compute(sources) {
       const minor = minorOf(api.session.state.get().serverVersion)
-      const before = { loading: around.loading, done: around.progress.done, answered: expressions.answered }
-      const { view: found, scene } = await slicer.run(
-        findingSteps(told(sources), around, { decode, expressions, minor }),
+      const before = {
+        loading: around.loading,
+        done: around.trials.progress.done,
+        answered: expressions.answered,
+      }
+      const { scene, ...found } = await slicer.run(
+        findingSteps(told(sources), { decode, expressions, minor }, around),
       )
-      // Data that arrived during a pause is not part of this result.
-      const loading = found.loading || before.loading || expressions.answered - before.answered
-      const view = {
+      const { done, wanted } = around.trials.progress
+      const { metrics, note } = around.calls.measures
+      const view: FindingsView = {
         ...found,
-        loading,
-        trials: { ...found.trials, done: Math.min(found.trials.done, before.done) },
+        // Data that arrived during a pause is not part of this result.
+        loading: found.loading || before.loading || expressions.answered - before.answered,
+        trials: { wanted, done: Math.min(done, before.done) },
+        readsSecrets: mayReadSecrets.has(api),
+        asksServers: mayAskServers.has(api),
+        webhooks: scene.health,
+        policies: scene.policies.policies.map(({ id }) => ({
+          id,
+          counts: metrics?.series.get(`policy/${id}`) ?? null,
+        })),
+        measures: note,
       }
       await slicer.pause()
       return { view, report: admissionFailures(view, scene) }

@@ -8,7 +8,7 @@ import {
 } from '../../../shared/admission/findings/index.ts'
 import type { CertificateBundle } from '../../../shared/admission/index.ts'
 import { isNotInDump } from '../../../shared/errors/index.ts'
-import { runSteps, type Steps } from '../../../shared/flow/index.ts'
+import type { Steps } from '../../../shared/flow/index.ts'
 import { itemsOf, type Known, noteOf, type SourceNote } from '../../../shared/kube/index.ts'
 import type { Sources } from '../../live/index.ts'
 import { nameSelector } from '../../watch/index.ts'
@@ -23,18 +23,15 @@ export interface FindingsSetup {
   readonly minor: number
 }
 
-/** The findings of what the sources and the surroundings hold now. */
-export function readFindings(told: Sources, around: Surroundings, setup: FindingsSetup): FindingsView {
-  return runSteps(findingSteps(told, around, setup)).view
-}
+export type Checked = Pick<
+  FindingsView,
+  'findings' | 'omitted' | 'sources' | 'notes' | 'engineGaps' | 'engines' | 'loading'
+> & { readonly scene: Scene }
 
-export function* findingSteps(
-  told: Sources,
-  around: Surroundings,
-  setup: FindingsSetup,
-): Steps<{ readonly view: FindingsView; readonly scene: Scene }> {
+/** @param around without it, only webhooks and native policies are checked, and only their configuration */
+export function* findingSteps(told: Sources, setup: FindingsSetup, around?: Surroundings): Steps<Checked> {
   const { sources, loading } = counted(told)
-  const isWhole = around.depth === 'whole'
+  const isWhole = around !== undefined
   const definitions = isWhole
     ? sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition')
     : notAskedFor
@@ -61,43 +58,24 @@ export function* findingSteps(
     apiServices,
     ...(isWhole && { engines: engineSnapshot(sources).state }),
     expressions: setup.expressions,
-    trials: around.tried,
-    serving: entry => around.serving(entry),
-    calls: around.calls,
+    trials: around?.trials.results ?? [],
+    serving: entry => around?.serving(entry) ?? { state: 'notAsked' },
+    calls: around?.calls,
   }
-  const { findings: list, omitted, notes, engineGaps, scene } = yield* checkSteps(input)
-  yield
-  around.look(scene)
-  yield
-  const engines = isWhole ? yield* enginesIn(sources, input) : []
-  const view: FindingsView = {
-    depth: around.depth,
-    readsSecrets: around.mayReadSecrets,
-    asksServers: around.mayAskServers,
-    findings: list,
-    omitted,
-    sources: [
-      ...new Map(
-        [
-          ...scene.webhooks.sources,
-          ...scene.policies.sources,
-          ...unreadable,
-          ...(isWhole
-            ? [noteOf('CustomResourceDefinition', definitions), noteOf('APIService', apiServices)]
-            : []),
-        ].map(note => [note.kind, note]),
-      ).values(),
-    ],
-    notes: [...around.notes, ...notes].slice(0, mostNotes),
-    engineGaps,
-    trials: around.progress,
-    loading: loading() + around.loading + setup.expressions.pending,
-    engines,
-    webhooks: scene.health,
-    policies: healthOfPolicies(scene, around),
-    measures: around.measuresNote,
+  const found = yield* checkSteps(input)
+  const { scene } = found
+  yield around?.look(scene)
+  const backends = isWhole
+    ? [noteOf('CustomResourceDefinition', definitions), noteOf('APIService', apiServices)]
+    : []
+  const notes = [...scene.webhooks.sources, ...scene.policies.sources, ...unreadable, ...backends]
+  return {
+    ...found,
+    engines: isWhole ? yield* enginesIn(sources, input) : [],
+    sources: [...new Map(notes.map(note => [note.kind, note])).values()],
+    notes: [...(around?.notes ?? []), ...found.notes].slice(0, mostNotes),
+    loading: loading() + (around?.loading ?? 0) + setup.expressions.pending,
   }
-  return { view, scene }
 }
 
 /** What is not looked at is not known, and yields no finding. */
@@ -122,13 +100,6 @@ function counted(sources: Sources): { readonly sources: Sources; readonly loadin
 
 /** What cannot be told fills no more than a screen or two. */
 const mostNotes = 100
-
-function healthOfPolicies(scene: Scene, around: Surroundings): FindingsView['policies'] {
-  return scene.policies.policies.map(({ id, policy }) => ({
-    id,
-    counts: around.calls?.measures.metrics?.series.get(`policy/${policy.flavour}/${policy.name}`) ?? null,
-  }))
-}
 
 function enginesIn(sources: Sources, input: FindingSources): Steps<readonly Engine[]> {
   const kinds = [input.configurations, input.policies, input.bindings].flatMap(each => Object.values(each))

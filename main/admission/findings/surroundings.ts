@@ -1,5 +1,5 @@
-import type { FindingsDepth, Scene, Trial } from '../../../shared/admission/findings/index.ts'
-import type { MeasuresNote, ServingCertificate } from '../../../shared/admission/health/index.ts'
+import type { Scene } from '../../../shared/admission/findings/index.ts'
+import type { ServingCertificate } from '../../../shared/admission/health/index.ts'
 import type { WebhookEntry } from '../../../shared/admission/index.ts'
 import type { Clock } from '../../../shared/flow/index.ts'
 import type { ApiClient } from '../../api/index.ts'
@@ -12,78 +12,35 @@ const serversNotAsked =
 const notLookedAt =
   'Serving certificates were not checked. The check requires reading Secrets, or a TLS handshake with each webhook over a port forward.'
 
-/** What somebody agreed to in this context. */
-export interface Agreed {
-  readonly readSecrets: boolean
-  readonly askServers: boolean
-}
-
-/** What is read beside watched objects for all but the configuration. */
-interface Wide {
-  readonly calls: ObservedCalls
-  readonly release: () => void
-  readonly trials: Trials
-}
-
-/**
- * What findings need beside watched objects, read in the background as long as somebody looks: nothing
- * for the configuration alone, and Secrets only when they were asked for.
- */
+/** The inputs of the checks besides watched objects. Certificates are read only with the user's consent. */
 export class Surroundings {
+  readonly calls: ObservedCalls
+  readonly trials: Trials
   readonly #api: ApiClient
   readonly #clock: Clock
   readonly #changed: () => void
-  readonly #thread: AdmissionWorker
-  readonly #openPort: OpenPort
-  #wide: Wide | null = null
+  readonly #release: () => void
   #serving: ServingCertificates | null = null
   #presented: PresentedCertificates | null = null
-  #may: Agreed = { readSecrets: false, askServers: false }
 
-  constructor(
-    api: ApiClient,
-    thread: AdmissionWorker,
-    clock: Clock,
-    openPort: OpenPort,
-    changed: () => void,
-  ) {
+  constructor(api: ApiClient, thread: AdmissionWorker, clock: Clock, changed: () => void) {
+    const { calls, release } = ObservedCalls.acquire(api, clock, changed)
+    this.calls = calls
+    this.trials = new Trials(api, thread, clock, changed)
     this.#api = api
     this.#clock = clock
     this.#changed = changed
-    this.#thread = thread
-    this.#openPort = openPort
+    this.#release = release
   }
 
-  /** Begins to read what is wanted now, and ends what is not any more. */
-  want(depth: FindingsDepth, may: Agreed): void {
-    const [api, clock, changed] = [this.#api, this.#clock, this.#changed]
-    this.#may = may
-    if (depth === 'configuration') {
-      this.close()
-      return
-    }
-    this.#wide ??= {
-      ...ObservedCalls.acquire(api, clock, changed),
-      trials: new Trials(api, this.#thread, clock, changed),
-    }
-    if (may.readSecrets) this.#serving ??= new ServingCertificates(api, clock, changed)
-    if (may.askServers) this.#presented ??= new PresentedCertificates(api, this.#openPort, clock, changed)
+  readSecrets(): void {
+    this.#serving ??= new ServingCertificates(this.#api, this.#clock, this.#changed)
   }
 
-  get depth(): FindingsDepth {
-    return this.#wide === null ? 'configuration' : 'whole'
-  }
-
-  repeatHandshakes(): void {
-    this.#presented?.forget()
-  }
-
-  get mayReadSecrets(): boolean {
-    return this.#may.readSecrets
-  }
-
-  get mayAskServers(): boolean {
-    return this.#may.askServers
+  /** Starts the TLS handshakes, or repeats them. */
+  shakeHands(openPort: OpenPort): void {
+    this.#presented?.close()
+    this.#presented = new PresentedCertificates(this.#api, openPort, this.#clock, this.#changed)
   }
 
   /** Takes over what is there now, and begins to read what that needs. */
@@ -96,7 +53,7 @@ export class Surroundings {
       ),
     )
     this.#presented?.look(webhooks)
-    this.#wide?.trials.look(scene)
+    this.trials.look(scene)
   }
 
   serving(entry: WebhookEntry): ServingCertificate {
@@ -107,56 +64,20 @@ export class Surroundings {
     return stored?.state === 'known' ? stored : (presented ?? stored ?? { state: 'notAsked' })
   }
 
-  get calls(): ObservedCalls | undefined {
-    return this.#wide?.calls
-  }
-
-  get measuresNote(): MeasuresNote {
-    return (
-      this.#wide?.calls.measures.note ?? {
-        state: 'notRead',
-        why: 'Metrics are loaded when you open Findings.',
-      }
-    )
-  }
-
-  get tried(): readonly Trial[] {
-    return this.#wide?.trials.results ?? []
-  }
-
-  /** Expressions tried, of those that are to be. */
-  get progress(): { readonly done: number; readonly wanted: number } {
-    return this.#wide?.trials.progress ?? { done: 0, wanted: 0 }
-  }
-
-  /** Readings that are not answered yet. */
+  /** The number of pending reads. */
   get loading(): number {
-    if (this.#wide === null) return 0
-    const { measures, warnings } = this.#wide.calls
-    return (
-      (measures.note.state === 'notRead' ? 1 : 0) +
-      (warnings.isRead ? 0 : 1) +
-      (this.#serving?.asking ?? 0) +
-      (this.#presented?.asking ?? 0)
-    )
+    const { measures, warnings } = this.calls
+    const certificates = (this.#serving?.asking ?? 0) + (this.#presented?.asking ?? 0)
+    return Number(measures.note.state === 'notRead') + Number(!warnings.isRead) + certificates
   }
 
   get notes(): readonly string[] {
-    if (this.#wide === null) return []
-    const certificates = this.#serving === null ? notLookedAt : serversNotAsked
-    const ofServers = this.#presented === null ? [certificates] : this.#presented.notes
-    return [...ofServers, this.#wide.calls.warnings.gap, ...this.#wide.trials.notes].filter(
-      note => note !== '',
-    )
+    const certificates = this.#presented?.notes ?? [this.#serving === null ? notLookedAt : serversNotAsked]
+    return [...certificates, this.calls.warnings.gap, ...this.trials.notes].filter(note => note !== '')
   }
 
   close(): void {
-    this.#wide?.release()
-    this.#wide?.trials.close()
-    this.#wide = null
-    this.#serving?.close()
-    this.#serving = null
-    this.#presented?.close()
-    this.#presented = null
+    this.#release()
+    for (const source of [this.trials, this.#serving, this.#presented]) source?.close()
   }
 }

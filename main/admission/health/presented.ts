@@ -95,11 +95,6 @@ export class PresentedCertificates {
     )
   }
 
-  /** The next `look` repeats every handshake. */
-  forget(): void {
-    this.#known.clear()
-  }
-
   close(): void {
     this.#ended.abort()
   }

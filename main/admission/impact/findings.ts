@@ -1,13 +1,8 @@
 import { applyChanges, type ObjectChange } from '../../../shared/admission/audit/index.ts'
-import {
-  type Expressions,
-  type Finding,
-  type FindingsView,
-  severities,
-} from '../../../shared/admission/findings/index.ts'
+import { type Expressions, type Finding, severities } from '../../../shared/admission/findings/index.ts'
 import { type Known, matchesLabels, parseLabelSelector } from '../../../shared/kube/index.ts'
 import type { Sources, Wanted } from '../../live/index.ts'
-import type { ThreadExpressions } from '../findings/index.ts'
+import type { Checked, ThreadExpressions } from '../findings/index.ts'
 import type { Scope } from './scope.ts'
 
 export interface FindingChanges {
@@ -22,7 +17,7 @@ export interface FindingChanges {
 export function findingChanges(
   sources: Sources,
   changes: readonly ObjectChange[],
-  check: (sources: Sources) => FindingsView,
+  check: (sources: Sources) => Checked,
 ): FindingChanges {
   const before = check(sources)
   const after = check(changedSources(sources, changes))

@@ -4,7 +4,7 @@
  */
 
 import { isEngineObject, type PlannedChanges } from '../../../shared/admission/audit/index.ts'
-import type { Clock } from '../../../shared/flow/index.ts'
+import { type Clock, runSteps } from '../../../shared/flow/index.ts'
 import type { Impact, OpenState } from '../../../shared/ipc/index.ts'
 import { minorOf } from '../../../shared/kube/index.ts'
 import type { OpenContexts } from '../../api/index.ts'
@@ -13,8 +13,7 @@ import type { Opa } from '../../opa/index.ts'
 import type { Watches } from '../../watch/index.ts'
 import { Auditing, asDraft } from '../audit/index.ts'
 import { bundleDecoder } from '../bundle.ts'
-import { readFindings, Surroundings, ThreadExpressions } from '../findings/index.ts'
-import type { OpenPort } from '../health/index.ts'
+import { findingSteps, ThreadExpressions } from '../findings/index.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AdmissionWorker } from '../trace/index.ts'
 import { configurationEffects, findingEffects, objectEffects } from './effects.ts'
@@ -25,7 +24,6 @@ interface ImpactSetup extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
-  readonly openPort: OpenPort
   readonly opa: Pick<Opa, 'evaluate'>
 }
 
@@ -60,7 +58,6 @@ function openImpact(
   let recompute: () => void = () => undefined
   const onChange = (): void => recompute()
   const expressions = new ThreadExpressions(thread, onChange)
-  const surroundings = new Surroundings(api, thread, clock, setup.openPort, onChange)
   const decode = bundleDecoder()
   const minor = minorOf(api.session.state.get().serverVersion)
   let scope: Scope | null = null
@@ -100,7 +97,7 @@ function openImpact(
       )
       const checks = { decode, minor, expressions: expressionsIn(scope, expressions) }
       if (findings === null || findings.isLoading)
-        findings = findingChanges(sources, changes, each => readFindings(each, surroundings, checks))
+        findings = findingChanges(sources, changes, each => runSteps(findingSteps(each, checks)))
       return impactOf({ ...scope, gaps }, audit, findings)
     },
   })

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { FindingsView as Found } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
-import { useFindings, useIsViewActive } from '../../live/index.ts'
+import { useFindings } from '../../live/index.ts'
 import { FilterText, Pending, SourceBanners, viewStyles } from '../../parts/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import { Button, Chip, EmptyState, Select, SplitPane, Tabs } from '../../ui/index.ts'
@@ -34,7 +34,7 @@ type Part = 'findings' | 'engines'
 
 /** What is wrong or risky in how admission is set up, and which policy engines are installed. */
 export function FindingsView({ context, finding }: FindingsViewProps) {
-  const { value, error } = useFindings(context, { depth: 'whole', isInFront: useIsViewActive() })
+  const { value, error } = useFindings(context)
   const [part, setPart] = useState<Part>('findings')
   if (value === null) {
     return <Pending what="findings" loadingTitle="Checking admission configuration…" error={error} />
@@ -64,7 +64,7 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
           <Engines
             context={context}
             engines={value.engines}
-            isReading={value.depth === 'configuration' || value.loading > 0}
+            isReading={value.loading > 0}
             unread={unreadInWords(value)}
           />
         )}
@@ -179,11 +179,7 @@ function notLookedAt(view: Found): readonly string[] {
 /** Healthy, or not known to be: the two are never confused. */
 function NoFindings({ context, view }: { readonly context: ContextId; readonly view: Found }) {
   const unreadable = view.sources.filter(({ state }) => state === 'unreadable')
-  if (
-    view.depth === 'configuration' ||
-    view.loading > 0 ||
-    view.sources.some(({ state }) => state === 'loading')
-  )
+  if (view.loading > 0 || view.sources.some(({ state }) => state === 'loading'))
     return <EmptyState title="Checking admission configuration…" detail={progressInWords(view)} />
   if (unreadable.length > 0)
     return (

@@ -33,7 +33,6 @@ const finding = (key: string, severity: Finding['severity'], name: string): Find
 })
 
 const view: FindingsView = {
-  depth: 'whole',
   readsSecrets: false,
   asksServers: false,
   findings: [finding('a', 'high', 'kyverno'), finding('b', 'low', 'images'), finding('c', 'high', 'images')],
@@ -84,11 +83,9 @@ describe('findings', () => {
     expect(progressInWords(view)).toBe('')
     expect(progressInWords({ ...view, loading: 3 })).toBe('Loading 3 more resources…')
     expect(progressInWords({ ...view, trials: { done: 4, wanted: 9 } })).toContain('4 of 9')
-    expect(progressInWords({ ...view, depth: 'configuration' })).toContain('configuration')
   })
 
   it('say what was looked at beyond the configuration, and what was not', () => {
-    expect(lookedAtInWords({ ...view, depth: 'configuration' })).toBe('')
     const denied = { state: 'unreadable', error: { kind: 'denied', message: 'You may not.' } } as const
     const text = lookedAtInWords({ ...view, measures: denied, readsSecrets: true })
     expect(text).toMatch(/last hour and serving certificates\. Metrics unavailable: You may not\.$/)

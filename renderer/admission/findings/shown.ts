@@ -90,17 +90,15 @@ export function countsOf(findings: readonly Finding[]): Readonly<Record<FindingS
 }
 
 /** What is still under way or was left out, in a few words; empty when all is told. */
-export function progressInWords({ depth, loading, trials }: FindingsView): string {
-  if (depth === 'configuration') return 'Checking configuration…'
+export function progressInWords({ loading, trials }: FindingsView): string {
   if (loading > 0) return `Loading ${loading} more ${loading === 1 ? 'resource' : 'resources'}…`
   return trials.done < trials.wanted
     ? `Testing expressions on existing objects: ${trials.done} of ${trials.wanted}`
     : ''
 }
 
-/** What was looked at beyond the configuration, which is what the number in the navigation is of. */
-export function lookedAtInWords({ depth, measures, sources, trials, ...agreed }: FindingsView): string {
-  if (depth === 'configuration') return ''
+/** What was checked besides the configuration. */
+export function lookedAtInWords({ measures, sources, trials, ...agreed }: FindingsView): string {
   const isRead = (kind: string): boolean =>
     sources.some(source => source.kind === kind && (source.state === 'live' || source.state === 'stale'))
   const parts = [

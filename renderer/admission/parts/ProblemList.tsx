@@ -1,19 +1,19 @@
-import type { Problem } from '../../../shared/admission/index.ts'
+import { type EntryFinding, meaningOfFinding } from '../../../shared/admission/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { Chip, MeaningMark, Panel, Section } from '../../ui/index.ts'
 import styles from './ProblemList.module.css'
 
 /** The Problems card, worst first. Hidden when there are none. */
-export function ProblemList({ problems }: { readonly problems: readonly Problem[] }) {
+export function ProblemList({ problems }: { readonly problems: readonly EntryFinding[] }) {
   if (problems.length === 0) return null
   return (
     <Section title="Problems" aside={problems.length}>
       <ul className={styles.list}>
         {problems.map(problem => (
-          <li key={problem.code}>
-            <Panel meaning={problem.severity}>
+          <li key={problem.label}>
+            <Panel meaning={meaningOfFinding(problem)}>
               <p className={styles.title}>
-                <MeaningMark meaning={problem.severity} />
+                <MeaningMark meaning={meaningOfFinding(problem)} />
                 {visibleText(problem.title)}
               </p>
               <p className={styles.detail}>{visibleText(problem.detail)}</p>
@@ -30,13 +30,13 @@ export function ProblemChips({
   problems,
   most,
 }: {
-  readonly problems: readonly Problem[]
+  readonly problems: readonly EntryFinding[]
   readonly most: number
 }) {
   return (
     <>
       {problems.slice(0, most).map(problem => (
-        <Chip key={problem.code} meaning={problem.severity} title={problem.detail}>
+        <Chip key={problem.label} meaning={meaningOfFinding(problem)} title={problem.detail}>
           {problem.label}
         </Chip>
       ))}

@@ -14,7 +14,7 @@ export function PolicyCounts({
   readonly context: ContextId
   readonly id: string
 }): ReactNode {
-  const { value } = useFindings(context, { depth: 'whole', isInFront: false })
+  const { value } = useFindings(context)
   const counts = value?.policies.find(each => each.id === id)?.counts
   if (!counts) return null
   const items = Object.entries(labels).flatMap(([key, term]) =>

@@ -1,5 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import type { CatalogPolicy, PolicyCatalog } from '../../../shared/admission/catalog/index.ts'
+import { meaningOfFinding } from '../../../shared/admission/index.ts'
 import type { PolicySelection } from '../../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { useContextEntry, useDiscovery } from '../../live/index.ts'
@@ -38,11 +39,11 @@ export function PolicyDetail({ context, policy, namespaces, run, marked }: Polic
     scroller.current?.querySelector('[data-marked-rule]')?.scrollIntoView({ block: 'nearest' })
   }, [view])
   const problems = [
-    ...policy.problems.map(problem => ({ ...problem, key: `${problem.code} ${problem.detail}` })),
+    ...policy.problems.map(problem => ({ ...problem, key: `${problem.id} ${problem.detail}` })),
     ...policy.bindings.flatMap(({ id, name, role, problems }) =>
       problems.map(each => ({
         ...each,
-        key: `${id} ${each.code} ${each.label}`,
+        key: `${id} ${each.id} ${each.label}`,
         title: `${role} ${name}: ${each.title}`,
       })),
     ),
@@ -52,8 +53,8 @@ export function PolicyDetail({ context, policy, namespaces, run, marked }: Polic
       <Header context={context} policy={policy} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
       <section ref={scroller} className={styles.scroller} aria-label="Policy details" tabIndex={0}>
-        {problems.map(({ key, severity, title, detail }) => (
-          <Banner key={key} meaning={severity}>
+        {problems.map(({ key, title, detail, ...finding }) => (
+          <Banner key={key} meaning={meaningOfFinding(finding)}>
             {visibleText(`${title}. ${detail}`)}
           </Banner>
         ))}

@@ -1,4 +1,5 @@
 /** The graph of one policy. A node ID is a type, a space and the ID of the binding. */
+
 import { Folder, Layers, Link, ScrollText } from 'lucide-react'
 import {
   type CatalogBinding,
@@ -8,8 +9,9 @@ import {
   type PolicyCatalog,
 } from '../../../shared/admission/catalog/index.ts'
 import {
+  type EntryFinding,
+  meaningOfFinding,
   namesInWords,
-  type Problem,
   resourcesInWords,
   rulesInWords,
 } from '../../../shared/admission/index.ts'
@@ -20,8 +22,8 @@ import type { Violations } from './violations.ts'
 
 const neutral = (text: string): GraphStatus => ({ text, meaning: null })
 
-function problemStatus([worst]: readonly Problem[], otherwise: string): GraphStatus {
-  return worst === undefined ? neutral(otherwise) : { text: worst.label, meaning: worst.severity }
+function problemStatus([worst]: readonly EntryFinding[], otherwise: string): GraphStatus {
+  return worst === undefined ? neutral(otherwise) : { text: worst.label, meaning: meaningOfFinding(worst) }
 }
 
 export function scopeTitle({ namespaces }: CatalogBinding): string {

@@ -1,6 +1,7 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import type { Finding } from '../../../shared/admission/findings/index.ts'
 import type { BackendEntry } from '../../../shared/admission/index.ts'
+import { meaningOfFinding } from '../../../shared/admission/index.ts'
 import type { Column } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { useFindings, useStream } from '../../live/index.ts'
@@ -31,9 +32,9 @@ const columns: readonly Column[] = Object.entries({
 const firstSort = { column: 'Status', descending: false }
 
 function statusOf({ type, problems, endpoint, unavailable }: BackendEntry, isOld: boolean): StatusProps {
-  const worst = problems.find(({ severity }) => severity === 'bad') ?? problems[0]
-  if (unavailable !== null && worst?.severity !== 'bad') return { meaning: 'bad', label: 'Unavailable' }
-  if (worst !== undefined) return { meaning: worst.severity, label: worst.title }
+  const worst = problems.find(({ severity }) => severity === 'high') ?? problems[0]
+  if (unavailable !== null && worst?.severity !== 'high') return { meaning: 'bad', label: 'Unavailable' }
+  if (worst !== undefined) return { meaning: meaningOfFinding(worst), label: worst.title }
   if (isOld || endpoint.meaning === 'unknown') return { meaning: 'unknown', label: 'Unknown' }
   if (type !== 'APIService' && endpoint.meaning === 'good')
     return { meaning: 'unknown', label: 'Not verified' }
@@ -57,7 +58,7 @@ function rowOf(entry: BackendEntry, isOld: boolean, findings: readonly Finding[]
 /** CRD conversion webhooks and aggregated APIs, with the health of the servers behind them. */
 export function Backends({ context }: { readonly context: ContextId }): ReactNode {
   const { value, error } = useStream('admission.backends', { context })
-  const findings = useFindings(context, { depth: 'whole', isInFront: false }).value?.findings
+  const findings = useFindings(context).value?.findings
   const [text, setText] = useState('')
   const [chosen, setChosen] = useState<string | null>(null)
   const all = useMemo(

@@ -4,7 +4,7 @@ import type { WebhookEntry } from '../../../shared/admission/index.ts'
 import { errorMessage } from '../../../shared/errors/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { engine } from '../../bridge/index.ts'
-import { askServersForFindings, useContextEntry, useFindings, useIsViewActive } from '../../live/index.ts'
+import { askServersForFindings, useContextEntry, useFindings } from '../../live/index.ts'
 import { CauseNotice, statusLook, useProblems } from '../../problems/index.ts'
 import { Age, Button, Chip, DefinitionList, Dialog, Section } from '../../ui/index.ts'
 import { ReadSecrets } from '../findings/ReadSecrets.tsx'
@@ -19,7 +19,7 @@ const outcomes = { passed: 'Test passed', failed: 'Test failed', unknown: 'Test 
 
 /** A webhook's status with its evidence and root cause, and the checks that the user can run. */
 export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode {
-  const view = useFindings(context, { depth: 'whole', isInFront: useIsViewActive() }).value
+  const view = useFindings(context).value
   const { origin, isProtected } = useContextEntry(context) ?? {}
   const [test, setTest] = useState<WebhookTest | null>(null)
   const cause = useProblems(context)?.problems.find(({ chain }) =>

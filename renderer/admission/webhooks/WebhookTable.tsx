@@ -145,7 +145,7 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
   const { meaning, label } = statusLook(health)
   const { counts = {}, reason = '', isTotal = false } = health ?? {}
   const [median, p99] = [quantile(counts, 0.5), quantile(counts, 0.99)]
-  const blocks = entry.problems.some(problem => problem.code === 'deadlock')
+  const blocks = entry.problems.some(problem => problem.id === 'webhook-deadlock')
   return (
     <tr
       className={isSelected ? styles.selected : styles.row}

@@ -137,9 +137,7 @@ export function nothingInWords(webhooks: readonly WebhookEntry[], filter: Webhoo
 export function severityOf(entry: WebhookEntry, statuses: WebhookStatuses): 'broken' | 'atRisk' | 'fine' {
   const status = statuses.get(entry.id)?.status
   if (status === 'failing') return 'broken'
-  return status === 'slow' || entry.problems.some(({ severity }) => severity !== 'unknown')
-    ? 'atRisk'
-    : 'fine'
+  return status === 'slow' || entry.problems.some(({ id }) => id !== 'unchecked') ? 'atRisk' : 'fine'
 }
 
 /** What the mutating webhooks shown may cost a request, once one is chosen; else empty. */

@@ -1,5 +1,5 @@
 import { identityOf, type Known, type KubeObject, noteOf } from '../../kube/index.ts'
-import { bySeverity, type Problem } from '../problem.ts'
+import { bySeverity, type EntryFinding, meaningOfFinding } from '../findings/types.ts'
 import { podSecurityLevels } from './podSecurity.ts'
 import type {
   CatalogNamespace,
@@ -37,14 +37,17 @@ export function actionsOf({ bindings }: CatalogPolicy): readonly PolicyAction[] 
 }
 
 /** The problems of the policy and its bindings, worst first. */
-export function problemsOf({ problems, bindings }: CatalogPolicy): readonly Problem[] {
+export function problemsOf({ problems, bindings }: CatalogPolicy): readonly EntryFinding[] {
   return bySeverity([...problems, ...bindings.flatMap(binding => binding.problems)])
 }
 
 export function statusOf(policy: CatalogPolicy): PolicyStatus {
   const [worst] = problemsOf(policy)
   if (worst !== undefined)
-    return { meaning: worst.severity, label: worst.label.charAt(0).toUpperCase() + worst.label.slice(1) }
+    return {
+      meaning: meaningOfFinding(worst),
+      label: worst.label.charAt(0).toUpperCase() + worst.label.slice(1),
+    }
   const isUnknown =
     policy.bindings.length === 0 || policy.bindings.some(({ override }) => override?.state === 'unknown')
   return isUnknown ? { meaning: 'unknown', label: 'Unknown' } : { meaning: 'good', label: 'Active' }

@@ -150,12 +150,12 @@ function parameterOf({ binding: { paramRef }, params }: BindingEntry): CatalogPa
 /** The cases in which the binding's actions do not describe its effect. */
 function overrideOf(entry: BindingEntry, owner: PolicyEntry | null): CatalogBinding['override'] {
   if (owner === null)
-    return entry.problems.some(({ code }) => code === 'bindsNothing')
+    return entry.problems.some(({ id }) => id === 'binding-without-policy')
       ? { state: 'inactive', reason: 'The binding references a policy that does not exist.' }
       : { state: 'unknown', reason: 'The policy could not be read.' }
   const { policy } = owner
   const unmatched = [...owner.problems, ...entry.problems].find(
-    ({ code, matchesNothing }) => code === 'noRules' || matchesNothing,
+    ({ id, matchesNothing }) => id === 'no-rules' || matchesNothing,
   )
   if (unmatched !== undefined) return { state: 'inactive', reason: unmatched.detail }
   if (policy.failurePolicy.value === 'Ignore') {
@@ -175,12 +175,12 @@ function overrideOf(entry: BindingEntry, owner: PolicyEntry | null): CatalogBind
 }
 
 function parameterOverride({ params, problems }: BindingEntry, policy: Policy): CatalogBinding['override'] {
-  const problem = problems.find(({ code }) =>
-    ['parameterMissing', 'parameterInvalid', 'parameterKindNotServed'].includes(code),
+  const problem = problems.find(({ id }) =>
+    ['parameter-missing', 'parameter-invalid', 'parameter-kind-not-served'].includes(id),
   )
   if (problem !== undefined) {
     const namespaces = params.type === 'resolved' ? params.missingIn : null
-    const state = problem.severity === 'bad' ? 'enforced' : 'exempt'
+    const state = problem.severity === 'high' ? 'enforced' : 'exempt'
     return { state, reason: problem.detail, ...(namespaces && { namespaces }) }
   }
   const isChecked =

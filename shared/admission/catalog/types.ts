@@ -1,5 +1,5 @@
 import type { ObjectRef, SourceNote } from '../../kube/index.ts'
-import type { Problem } from '../problem.ts'
+import type { EntryFinding } from '../findings/types.ts'
 import type { Rule } from '../rules.ts'
 import type { LabelSelector, Labels } from '../selectors.ts'
 import type { TypeWarning } from '../type-checking.ts'
@@ -72,7 +72,7 @@ export interface CatalogBinding {
   readonly resourceRules: readonly Rule[]
   readonly excludedRules: readonly Rule[]
   readonly facts: readonly Fact[]
-  readonly problems: readonly Problem[]
+  readonly problems: readonly EntryFinding[]
 }
 
 export interface CatalogCode {
@@ -117,7 +117,7 @@ export interface CatalogPolicy {
   readonly check?: PolicyStatus & { readonly detail: string }
   readonly facts: readonly Fact[]
   /** Without the problems of its bindings. */
-  readonly problems: readonly Problem[]
+  readonly problems: readonly EntryFinding[]
   /** When the policy or a binding last changed, in milliseconds since the epoch. Older audit results do not apply. */
   readonly changedAt?: number
   /** The exceptions, and the native policy that is generated from this one. */

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { readEngines } from '../engines/index.ts'
 import { apiService, boundPolicy, cases, definition, named, outside, pods } from './examples.fixture.ts'
-import { found, writer } from './findings.fixture.ts'
+import { findings } from './find.ts'
+import { found, sourcesOf, writer } from './findings.fixture.ts'
 import { findingIds } from './ids.ts'
 
 const examples = Object.entries(cases).flatMap(([id, value]) =>
@@ -55,4 +57,24 @@ describe('a healthy configuration', () => {
   ])('%s yields no finding', (_what, yaml) => {
     expect(found(yaml).map(({ id, evidence }) => [id, evidence])).toEqual([])
   })
+})
+
+it('gives an APIService no advice about webhooks', () => {
+  const apiService =
+    '{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.acme.io}, spec: {service: {namespace: acme, name: hook}}}'
+  const finding = found(apiService, { endpoints: [false] }).find(({ id }) => id === 'service-not-ready')
+  expect(finding?.fix.words).toContain('APIService')
+  expect(`${finding?.why} ${finding?.fix.words}`).not.toMatch(/webhook|failurePolicy/)
+})
+
+it('states a note once when two API groups have a kind of the same name', () => {
+  const gap = { engine: 'kyverno', kind: 'PolicyException', why: 'Loading.' } as const
+  const sources = sourcesOf('')
+  const engines = {
+    ...readEngines({ served: sources.served, objects: () => ({ state: 'notServed' }) }),
+    gaps: [gap, gap],
+  }
+  expect(findings({ ...sources, engines }).notes).toEqual([
+    'PolicyException objects were not fully checked. Loading.',
+  ])
 })

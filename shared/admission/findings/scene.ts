@@ -62,6 +62,7 @@ export interface Draft {
   readonly evidence: readonly string[]
   readonly severity?: FindingSeverity
   readonly title?: string
+  readonly why?: string
   readonly fix?: string
   /** Changes of the first object, whose content is `of`. */
   readonly change?: { readonly of: KubeObject | null; readonly operations: readonly FixOperation[] }
@@ -115,7 +116,7 @@ export function finished(draft: Draft): Finding {
     title: draft.title ?? texts.title,
     objects: draft.objects,
     evidence: draft.evidence,
-    why: texts.why,
+    why: draft.why ?? texts.why,
     fix: { words: draft.fix ?? texts.fix, ...(diff === null ? {} : { diff }) },
     docs: `docs/findings.md#${draft.id}`,
   }

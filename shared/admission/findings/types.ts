@@ -63,3 +63,29 @@ export interface Finding {
   /** Where it is explained, e.g. `docs/findings.md#service-missing`. */
   readonly docs: string
 }
+
+/** A finding on the webhook, policy or binding that it is about. The findings list adds its objects and its fix. */
+export interface EntryFinding extends Pick<Finding, 'severity' | 'title'> {
+  readonly id: FindingId | 'unchecked'
+  /** A word or two, for a chip. */
+  readonly label: string
+  readonly detail: string
+  /** No rule can match a request. */
+  readonly matchesNothing?: true
+  /** Set if no call can succeed: the reason, as one clause. */
+  readonly failure?: string
+}
+
+/** The worst first. Equal findings keep their order. */
+export function bySeverity<Item extends Pick<Finding, 'severity'>>(
+  findings: readonly Item[],
+): readonly Item[] {
+  return findings.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity))
+}
+
+export function meaningOfFinding({
+  id,
+  severity,
+}: Pick<EntryFinding, 'id' | 'severity'>): 'bad' | 'warning' | 'unknown' {
+  return id === 'unchecked' ? 'unknown' : severity === 'high' ? 'bad' : 'warning'
+}

@@ -3,17 +3,8 @@ import type { Engine } from '../engines/types.ts'
 import type { MeasuresNote, PolicyHealth, WebhookHealth } from '../health/types.ts'
 import type { Finding } from './types.ts'
 
-/**
- * How much is looked at. `configuration`: webhooks, policies and bindings with the namespaces,
- * parameters, Services and endpoints they name, all of which the views of policies and webhooks watch
- * too. `whole`: also custom kinds, aggregated APIs, engines, events and the measures of the API server,
- * and expressions tried on existing objects.
- */
-export type FindingsDepth = 'configuration' | 'whole'
-
 /** What the findings of a context are made of, and what could not be looked at. */
 export interface FindingsView {
-  readonly depth: FindingsDepth
   /** Whether Secrets may be read, for serving certificates: only once somebody asked for it. */
   readonly readsSecrets: boolean
   /** Whether servers of webhooks are asked for their certificates by a TLS handshake: only once somebody agreed. */

@@ -134,7 +134,7 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
   return {
     'Webhooks and Findings': async () => {
       using inventory = open('admission.webhooks', { context })
-      using findings = open('admission.findings', { context, depth: 'whole' })
+      using findings = open('admission.findings', { context })
       const [{ webhooks }, view] = await Promise.all([inventory.loaded(), findings.loaded()])
       const failed = webhooks.filter(({ id }) =>
         view.webhooks.some(each => each.id === id && each.status === 'failing'),

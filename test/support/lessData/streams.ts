@@ -182,7 +182,7 @@ export const streamProbes: readonly Probe[] = [
   ),
   probe(
     'admission.findings',
-    ({ context }) => ({ context, depth: 'whole' as const }),
+    ({ context }) => ({ context }),
     value =>
       value.loading === 0 &&
       value.trials.done === value.trials.wanted && {

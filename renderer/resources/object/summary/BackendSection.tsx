@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { backendOf, commonName } from '../../../../shared/admission/index.ts'
+import { backendOf, commonName, meaningOfFinding } from '../../../../shared/admission/index.ts'
 import { kinds } from '../../../../shared/kinds/index.ts'
 import { type Fields, textAt } from '../../../../shared/kube/index.ts'
 import { useStream } from '../../../live/index.ts'
@@ -49,8 +49,8 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
   ]
   return (
     <Section title={title}>
-      {problems.map(({ code, severity, title, detail }) => (
-        <Banner key={code} meaning={severity}>{`${title}. ${detail}`}</Banner>
+      {problems.map(({ title, detail, ...finding }) => (
+        <Banner key={title} meaning={meaningOfFinding(finding)}>{`${title}. ${detail}`}</Banner>
       ))}
       <div className={styles.facts}>
         <FactList facts={facts} />

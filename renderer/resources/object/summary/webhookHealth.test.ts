@@ -14,7 +14,13 @@ const entry = (resource: string, name: string, problems: readonly string[] = [])
     webhook: { name: `hook.${name}` },
     certificate: { meaning: 'good', label: '20 y' },
     endpoint: { meaning: 'warning', label: 'no Service' },
-    problems: problems.map(title => ({ code: 'noTarget', severity: 'bad', label: title, title, detail: '' })),
+    problems: problems.map(title => ({
+      id: 'no-target',
+      severity: 'high',
+      label: title,
+      title,
+      detail: '',
+    })),
   }) as unknown as WebhookEntry
 
 test('the page of a configuration tells of its own webhooks what their rows tell', () => {

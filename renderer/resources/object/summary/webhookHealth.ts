@@ -1,4 +1,5 @@
 import type { WebhookEntry } from '../../../../shared/admission/index.ts'
+import { meaningOfFinding } from '../../../../shared/admission/index.ts'
 import { kindOf } from '../../../../shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '../../../../shared/kube/index.ts'
 import { statusLook, type WebhookStatuses } from '../../../problems/index.ts'
@@ -24,7 +25,7 @@ export function healthTable(
       [code(webhook.name)],
       [chip(statusLook(statuses.get(id)).label, statusLook(statuses.get(id)).meaning)],
       [text(statuses.get(id)?.reason ?? '')],
-      problems.map(({ title, severity }) => chip(title, severity)),
+      problems.map(each => chip(each.title, meaningOfFinding(each))),
     ]),
   }
 }

@@ -11,9 +11,11 @@ import {
 } from '../../engines/index.ts'
 import { targetsFor } from '../../engines/kyverno/exceptions.ts'
 import { matchesWildcard } from '../../engines/matcher.ts'
+import { entryFinding } from '../../findings/entryFinding.ts'
+import { checkTexts } from '../../findings/texts/index.ts'
+import type { EntryFinding } from '../../findings/types.ts'
 import { failureReason, type WebhookHealth } from '../../health/index.ts'
 import type { PolicySnapshot } from '../../policy-inventory.ts'
-import type { Problem } from '../../problem.ts'
 import type { Rule } from '../../rules.ts'
 import type { Served } from '../../served.ts'
 import type { WebhookEntry, WebhookSnapshot } from '../../webhook-inventory.ts'
@@ -90,14 +92,14 @@ function mayOverlap(rules: readonly Rule[], received: readonly Rule[], served: S
 }
 
 const labels = {
-  'engine-policy-not-ready': ['bad', 'not ready', 'Not ready'],
-  'template-errors': ['bad', 'template errors', 'The template has errors'],
-  'template-without-constraints': ['warning', 'no constraints', 'The template has no constraints'],
-  'engine-policy-not-received': ['bad', 'no webhook', 'No webhook receives the requests'],
-  'engine-fails-open': ['bad', 'fails open', 'The webhook is down and fails open'],
-  'exception-disabled': ['warning', 'exception disabled', 'The exception is disabled'],
-  'exception-expired': ['warning', 'exception expired', 'The exception has expired'],
-  'exception-matches-nothing': ['warning', 'exception unused', 'The exception matches nothing'],
+  'engine-policy-not-ready': 'not ready',
+  'template-errors': 'template errors',
+  'template-without-constraints': 'no constraints',
+  'engine-policy-not-received': 'no webhook',
+  'engine-fails-open': 'fails open',
+  'exception-disabled': 'exception disabled',
+  'exception-expired': 'exception expired',
+  'exception-matches-nothing': 'exception unused',
 } as const
 
 type EngineProblemId = keyof typeof labels
@@ -106,12 +108,11 @@ export interface EngineProblem {
   readonly id: EngineProblemId
   /** The policy, constraint or exception that has the problem. */
   readonly subject: EngineResource
-  readonly problem: Problem
+  readonly problem: EntryFinding
 }
 
 function problemOf(id: EngineProblemId, subject: EngineResource, detail: string): EngineProblem {
-  const [severity, label, title] = labels[id]
-  return { id, subject, problem: { code: 'policyEngine', severity, label, title, detail } }
+  return { id, subject, problem: entryFinding(id, labels[id], detail, { severity: checkTexts[id].severity }) }
 }
 
 export function engineProblems(cluster: EngineCluster): readonly EngineProblem[] {

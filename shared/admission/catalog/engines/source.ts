@@ -8,7 +8,7 @@ import {
   policyEngines,
 } from '../../engines/index.ts'
 import { cachedByObject } from '../../engines/outcomes.ts'
-import type { Problem } from '../../problem.ts'
+import type { EntryFinding } from '../../findings/types.ts'
 import { goJson } from '../../values/index.ts'
 import { engineObjectId, engineRuleId } from '../engineIds.ts'
 import { fact } from '../match.ts'
@@ -23,7 +23,7 @@ export function withEnginePolicies(
   sources: readonly SourceNote[],
 ): CatalogSource {
   const problems = Map.groupBy(engineProblems(cluster), ({ subject }) => subject.object)
-  const problemsOf = (subject: EngineResource): readonly Problem[] =>
+  const problemsOf = (subject: EngineResource): readonly EntryFinding[] =>
     (problems.get(subject.object) ?? []).map(({ problem }) => problem)
   const natives = new Map(native.policies.map(policy => [`${policy.kind}/${policy.name}`, policy]))
   const rows = cluster.state.policies.map((policy): CatalogPolicy => {
@@ -41,7 +41,9 @@ export function withEnginePolicies(
       ],
       problems: [
         ...row.problems,
-        ...generated.problems.filter(({ code }) => code !== 'notBound' || policy.generated?.replacesWebhook),
+        ...generated.problems.filter(
+          ({ id }) => id !== 'policy-not-bound' || policy.generated?.replacesWebhook,
+        ),
       ],
     }
   })
@@ -51,7 +53,7 @@ export function withEnginePolicies(
 function policyRow(
   policy: EnginePolicy,
   cluster: EngineCluster,
-  problemsOf: (subject: EngineResource) => readonly Problem[],
+  problemsOf: (subject: EngineResource) => readonly EntryFinding[],
 ): CatalogPolicy {
   const { kind, ref, checks, exceptions, bindings: constraints } = policy
   const isComplete = constraints === null || hasAllConstraints(policy, cluster)

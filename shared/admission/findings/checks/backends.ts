@@ -17,14 +17,30 @@ import { readClient } from '../../webhooks.ts'
 import { pointer } from '../change.ts'
 import { type Draft, type Scene, serviceObject } from '../scene.ts'
 import type { FindingObject } from '../types.ts'
-import { draftOfProblem } from './mapped.ts'
+import { withObjects } from './entries.ts'
 
 /** Conversions of custom resources by a webhook, and aggregated APIs: called as webhooks are. */
 export function backends(scene: Scene): readonly Draft[] {
   return [
     ...itemsOf(scene.sources.definitions).flatMap(object => conversion(scene, object)),
     ...itemsOf(scene.sources.apiServices).flatMap(object => aggregated(scene, object)),
-  ]
+  ].map(withBackendAdvice)
+}
+
+/** The usual advice is about failurePolicy and webhook configurations, which these objects do not have. */
+function withBackendAdvice(draft: Draft): Draft {
+  if (!/^(service-|webhook-)/.test(draft.id)) return draft
+  return draft.objects[0]?.kind === 'APIService'
+    ? {
+        ...draft,
+        why: 'Requests to this API fail, and namespaces cannot be deleted.',
+        fix: 'Restore the Service and its Pods, or correct `spec.service`. If the component was uninstalled, delete the APIService.',
+      }
+    : {
+        ...draft,
+        why: 'Requests that need another version of an object fail.',
+        fix: 'Restore the Service and its Pods, or correct `spec.conversion.webhook.clientConfig`.',
+      }
 }
 
 function refOf(group: string, resource: string, name: string): ObjectRef {
@@ -71,9 +87,7 @@ function conversion(scene: Scene, object: KubeObject): readonly Draft[] {
   if (versions.length < 2) return []
   const found = [
     ...called(scene, callee, stringOf(client.caBundle), crd, object),
-    ...problemsOfVersions(callee, 'ConversionReview').flatMap(
-      problem => draftOfProblem(problem, [crd]) ?? [],
-    ),
+    ...problemsOfVersions(callee, 'ConversionReview').flatMap(problem => withObjects(problem, [crd]) ?? []),
   ]
   const { sources } = scene
   const id = `conversion/${name}`
@@ -136,7 +150,7 @@ function called(
     ...(caBundle === null ? [] : problemsOfBundle(callee, bundle, sources.now, canBeFilled)),
   ]
   const objects = path.service === null ? [object] : [object, serviceObject(path.service.ref)]
-  return problems.flatMap(problem => draftOfProblem(problem, objects) ?? [])
+  return problems.flatMap(problem => withObjects(problem, objects) ?? [])
 }
 
 function unavailable(object: KubeObject, own: FindingObject): readonly Draft[] {

@@ -1,13 +1,11 @@
 import { portsOfService } from '../../../kinds/index.ts'
 import { identityOf, itemsOf, type KubeObject } from '../../../kube/index.ts'
 import type { BindingEntry, PolicyEntry } from '../../policy-inventory.ts'
-import type { Problem, ProblemCode, Severity } from '../../problem.ts'
 import { complaintsOf } from '../../type-checking.ts'
 import type { WebhookEntry } from '../../webhook-inventory.ts'
 import { serviceOf } from '../../webhooks.ts'
 import { pointer, setting } from '../change.ts'
 import { excludingNamespaces, firstBinding, withoutOperation } from '../fixes.ts'
-import type { FindingId } from '../ids.ts'
 import {
   contentOfWebhook,
   type Draft,
@@ -17,74 +15,17 @@ import {
   type Scene,
   serviceObject,
 } from '../scene.ts'
-import { checkTexts } from '../texts/index.ts'
-import type { FindingObject, FindingSeverity, FixOperation } from '../types.ts'
+import type { EntryFinding, FindingObject, FixOperation } from '../types.ts'
 
-/**
- * The check of each problem that the views of policies and webhooks show. Null: it only says that
- * something cannot be told, which is a note and no finding.
- */
-export const findingOfProblem: Readonly<Record<ProblemCode, FindingId | null>> = {
-  // The engine checks create these findings themselves.
-  policyEngine: null,
-  notBound: 'policy-not-bound',
-  bindingsUnreadable: null,
-  bindsNothing: 'binding-without-policy',
-  policyUnreadable: null,
-  parameterMissing: 'parameter-missing',
-  parameterUnreadable: null,
-  parameterIgnored: 'parameter-ignored',
-  parameterNull: 'parameter-null',
-  parameterInvalid: 'parameter-invalid',
-  parameterActionUnset: 'parameter-action-unset',
-  parameterKindNotServed: 'parameter-kind-not-served',
-  typeWarnings: 'type-warnings',
-  objectNullOnDelete: 'object-null-on-delete',
-  reachesNothing: 'reaches-nothing',
-  noRules: 'no-rules',
-  notServed: 'rules-not-served',
-  noTarget: 'no-target',
-  serviceMissing: 'service-missing',
-  serviceUnreadable: null,
-  portMissing: 'service-port-missing',
-  noEndpointSlice: 'service-no-endpoints',
-  noReadyEndpoint: 'service-not-ready',
-  bundleMissing: 'ca-bundle-missing',
-  bundleUndecodable: 'ca-bundle-unreadable',
-  bundleExpired: 'ca-bundle-expired',
-  bundleNotYetValid: 'ca-bundle-not-yet-valid',
-  bundleNotAuthority: 'ca-bundle-no-authority',
-  bundleExpires: 'ca-bundle-expires',
-  deadlock: 'webhook-deadlock',
-  blocksItself: 'blocks-own-namespace',
-  slowChain: 'slow-chain',
-  blocksDryRun: 'blocks-dry-run',
-  reviewVersions: 'review-versions',
+/** Null for a check that could not run, which is a note. */
+export function withObjects(
+  { id, severity, title, detail }: EntryFinding,
+  objects: readonly FindingObject[],
+): Draft | null {
+  return id === 'unchecked' ? null : { id, severity, title, objects, evidence: [detail] }
 }
 
-const order: readonly FindingSeverity[] = ['high', 'medium', 'low', 'info']
-
-/** What is bad is high; what may become bad is at most medium, and less where the check says so. */
-export function severityOf(id: FindingId, severity: Severity): FindingSeverity {
-  if (severity === 'bad') return 'high'
-  const usual = order.indexOf(checkTexts[id].severity)
-  return order[Math.max(usual, order.indexOf('medium'))] ?? 'medium'
-}
-
-/** A draft of what a view calls a problem; null where that is no finding. */
-export function draftOfProblem(problem: Problem, objects: readonly FindingObject[]): Draft | null {
-  const id = findingOfProblem[problem.code]
-  if (id === null || problem.severity === 'unknown') return null
-  return {
-    id,
-    objects,
-    severity: severityOf(id, problem.severity),
-    title: problem.title,
-    evidence: [problem.detail],
-  }
-}
-
-/** Every problem of the webhook view as a finding. */
+/** Adds the objects and the fix to each webhook's findings. */
 export function webhookProblems(scene: Scene): readonly Draft[] {
   return chainsOnce(draftsOfWebhooks(scene))
 }
@@ -109,69 +50,52 @@ const mostObjects = 20
 function draftsOfWebhooks(scene: Scene): readonly Draft[] {
   return scene.webhooks.webhooks.flatMap(entry =>
     entry.problems.flatMap(problem => {
-      const draft = draftOfProblem(problem, objectsOfWebhook(entry, problem.code))
+      const draft = withObjects(problem, objectsOfWebhook(entry, problem.id))
       if (draft === null) return []
       const of = contentOfWebhook(scene, entry)
-      return [{ ...draft, change: { of, operations: changesOfWebhook(scene, entry, problem.code, of) } }]
+      return [{ ...draft, change: { of, operations: changesOfWebhook(scene, entry, problem.id, of) } }]
     }),
   )
 }
 
-const fieldOfWebhook: Partial<Readonly<Record<ProblemCode, string>>> = {
-  noTarget: 'clientConfig',
-  serviceMissing: 'clientConfig.service',
-  portMissing: 'clientConfig.service.port',
-  noEndpointSlice: 'clientConfig.service',
-  noReadyEndpoint: 'clientConfig.service',
-  bundleMissing: 'clientConfig.caBundle',
-  bundleUndecodable: 'clientConfig.caBundle',
-  bundleExpired: 'clientConfig.caBundle',
-  bundleNotYetValid: 'clientConfig.caBundle',
-  bundleNotAuthority: 'clientConfig.caBundle',
-  bundleExpires: 'clientConfig.caBundle',
-  deadlock: 'namespaceSelector',
-  blocksItself: 'namespaceSelector',
-  slowChain: 'timeoutSeconds',
-  blocksDryRun: 'sideEffects',
-  reviewVersions: 'admissionReviewVersions',
-  noRules: 'rules',
-  notServed: 'rules',
-}
+const webhookFields: readonly (readonly [RegExp, string])[] = [
+  [/^no-target$/, 'clientConfig'],
+  [/^service-port/, 'clientConfig.service.port'],
+  [/^service-/, 'clientConfig.service'],
+  [/^ca-bundle-/, 'clientConfig.caBundle'],
+  [/deadlock|own-namespace/, 'namespaceSelector'],
+  [/^slow-chain$/, 'timeoutSeconds'],
+  [/dry-run/, 'sideEffects'],
+  [/^review-versions$/, 'admissionReviewVersions'],
+  [/rules/, 'rules'],
+]
 
-const aboutService: ReadonlySet<ProblemCode> = new Set<ProblemCode>([
-  'serviceMissing',
-  'portMissing',
-  'noEndpointSlice',
-  'noReadyEndpoint',
-  'deadlock',
-])
-
-function objectsOfWebhook(entry: WebhookEntry, code: ProblemCode): readonly FindingObject[] {
-  const own = objectOfWebhook(entry, fieldOfWebhook[code])
-  const service = entry.path.service
-  return service !== null && aboutService.has(code) ? [own, serviceObject(service.ref)] : [own]
+function objectsOfWebhook(entry: WebhookEntry, id: EntryFinding['id']): readonly FindingObject[] {
+  const own = objectOfWebhook(entry, webhookFields.find(([pattern]) => pattern.test(id))?.[1])
+  const { service } = entry.path
+  return service !== null && /^service-|deadlock/.test(id) ? [own, serviceObject(service.ref)] : [own]
 }
 
 function changesOfWebhook(
   scene: Scene,
   entry: WebhookEntry,
-  code: ProblemCode,
+  id: EntryFinding['id'],
   content: KubeObject | null,
 ): readonly FixOperation[] {
   const at = ['webhooks', entry.webhook.index]
-  switch (code) {
-    case 'deadlock':
-    case 'blocksItself': {
+  switch (id) {
+    case 'webhook-deadlock':
+    case 'blocks-own-namespace': {
       const namespace = serviceOf(entry.webhook)?.namespace ?? ''
       return excludingNamespaces(content, [...at, 'namespaceSelector'], [namespace])
     }
-    case 'slowChain':
+    case 'slow-chain':
       return entry.webhook.timeoutSeconds.value > 5 ? [setting(content, [...at, 'timeoutSeconds'], 5)] : []
-    case 'blocksDryRun':
+    case 'blocks-dry-run':
       return [setting(content, [...at, 'sideEffects'], 'NoneOnDryRun')]
-    case 'reviewVersions':
+    case 'review-versions':
       return [setting(content, [...at, 'admissionReviewVersions'], ['v1'])]
-    case 'portMissing': {
+    case 'service-port-missing': {
       const port = onlyPort(scene, entry)
       return port === null ? [] : [setting(content, [...at, 'clientConfig', 'service', 'port'], port)]
     }
@@ -191,7 +115,7 @@ function onlyPort(scene: Scene, entry: WebhookEntry): number | null {
   return ports.length === 1 ? (ports[0]?.port ?? null) : null
 }
 
-/** Every problem of the policy view as a finding. */
+/** Adds the objects and the fix to the findings of each policy and binding. */
 export function policyProblems(scene: Scene): readonly Draft[] {
   return [
     ...scene.policies.policies.flatMap(entry => problemsOfEntry(scene, entry)),
@@ -203,12 +127,12 @@ function problemsOfEntry(scene: Scene, entry: PolicyEntry): readonly Draft[] {
   const object = objectOfPolicy(entry)
   const of = scene.content(object.kind, entry.policy.name)
   return entry.problems.flatMap(problem => {
-    const draft = draftOfProblem(problem, [object])
+    const draft = withObjects(problem, [object])
     if (draft === null) return []
-    if (problem.code === 'notBound' && of !== null) return [{ ...draft, create: firstBinding(of) }]
-    if (problem.code === 'typeWarnings')
+    if (problem.id === 'policy-not-bound' && of !== null) return [{ ...draft, create: firstBinding(of) }]
+    if (problem.id === 'type-warnings')
       return [{ ...draft, evidence: [...draft.evidence, ...complaints(entry)] }]
-    if (problem.code !== 'objectNullOnDelete') return [draft]
+    if (problem.id !== 'object-null-on-delete') return [draft]
     const rules = ['spec', 'matchConstraints', 'resourceRules']
     return [{ ...draft, change: { of, operations: withoutOperation(of, rules, 'DELETE') } }]
   })
@@ -233,18 +157,16 @@ function problemsOfBinding(scene: Scene, entry: BindingEntry): readonly Draft[] 
   const policy = scene.policyOf(entry)
   const objects = policy === null ? [object] : [object, objectOfPolicy(policy)]
   return entry.problems.flatMap(problem => {
-    const draft = draftOfProblem(problem, objects)
-    return draft === null
-      ? []
-      : [{ ...draft, change: { of, operations: changesOfBinding(problem.code, of) } }]
+    const draft = withObjects(problem, objects)
+    return draft === null ? [] : [{ ...draft, change: { of, operations: changesOfBinding(problem.id, of) } }]
   })
 }
 
-function changesOfBinding(code: ProblemCode, content: KubeObject | null): readonly FixOperation[] {
-  switch (code) {
-    case 'parameterActionUnset':
+function changesOfBinding(id: EntryFinding['id'], content: KubeObject | null): readonly FixOperation[] {
+  switch (id) {
+    case 'parameter-action-unset':
       return [setting(content, ['spec', 'paramRef', 'parameterNotFoundAction'], 'Allow')]
-    case 'parameterIgnored':
+    case 'parameter-ignored':
       return [{ op: 'remove', path: pointer('spec', 'paramRef') }]
     default:
       return []
@@ -256,7 +178,7 @@ export function unknowns(scene: Scene): readonly string[] {
   const entries = [...scene.webhooks.webhooks, ...scene.policies.policies, ...scene.policies.bindings]
   const said = entries.flatMap(entry =>
     entry.problems
-      .filter(({ severity }) => severity === 'unknown')
+      .filter(({ id }) => id === 'unchecked')
       .map(({ title, detail }) => `${entry.ref.name}: ${title}. ${detail}`.trim()),
   )
   return [...new Set(said)]

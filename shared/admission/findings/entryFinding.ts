@@ -1,0 +1,19 @@
+import type { FindingId } from './ids.ts'
+import { checkTexts } from './texts/index.ts'
+import type { EntryFinding } from './types.ts'
+
+/** A finding with the title of its check. Unless `fields` says otherwise, it is a risk of at most medium severity. */
+export function entryFinding(
+  id: FindingId,
+  label: string,
+  detail: string,
+  fields: Partial<EntryFinding> = {},
+): EntryFinding {
+  const { title, severity } = checkTexts[id]
+  return { id, label, title, detail, severity: severity === 'high' ? 'medium' : severity, ...fields }
+}
+
+/** A check that could not run. */
+export function unchecked(label: string, title: string, detail: string): EntryFinding {
+  return { id: 'unchecked', severity: 'info', label, title, detail }
+}
