@@ -141,6 +141,17 @@ test('job 12: shows whether a webhook works, and how slow it is', async ({ page,
   await cluster.apply(manifest.replaceAll('CA_BUNDLE', caBundle))
   await expect(row).toContainText('Not verified')
   await status.getByRole('button', { name: 'Test' }).click()
-  await expect(status).toContainText(/Test passed.*create Ingress default\/gatehouse-test · \d+ ms/)
+  await expect(status).toContainText(/Test passed.*create Ingress default\/gatehouse-test · \d+\sms/)
   await expect(row).toContainText(/Slow.*1–2\.5 s/)
+})
+
+test('asks before testing a webhook in a read-only context', async ({ page, open }) => {
+  await open({ kubeconfig: cluster.kubeconfig })
+  await page.getByRole('row', { name: /127\.0\.0\.1/ }).click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Make read-only' }).press('Enter')
+  await openFindings(page)
+  await openView(page, 'Webhooks')
+  await page.getByRole('button', { name: 'Test', exact: true }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Run dry run' }).click()
+  await expect(page.getByRole('region', { name: 'Status', exact: true })).toContainText('Test failed')
 })
