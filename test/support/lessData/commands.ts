@@ -53,11 +53,16 @@ const list = (field: string, keys: readonly string[], verdict?: string) => (outp
   )
 const verdict = (output: unknown) => ({ verdict: at(output, 'verdict') })
 
-const causes = (output: unknown) =>
-  factsOf(listAt(output, 'causes'), cause => [
-    at(cause, 'object'),
-    listAt(cause, 'problems').map(problem => at(problem, 'id')),
-  ])
+function causes(output: unknown): Answer['facts'] {
+  const isRootUnknown = listAt(output, 'notes').some(note => String(note).includes('incomplete'))
+  const roots = (cause: unknown) => listAt(cause, 'problems').map(problem => at(problem, 'id'))
+  return factsOf(
+    listAt(output, 'causes'),
+    cause => at(cause, 'object'),
+    cause => isRootUnknown || roots(cause).join(),
+  )
+}
+
 const webhookError =
   'Error from server (InternalError): failed calling webhook "signatures.images.lanternfish.example": no endpoints available for service "image-verifier"'
 
