@@ -35,6 +35,8 @@ let platform: Platform
 let session: Session
 let stream: Stream<ClusterProblems>
 let skipMinute: () => void
+/** After a failed repair, the remaining runs fail at once instead of timing out one by one. */
+let isRepaired = true
 
 /** Waits for the API server, then for the open stream. Records the time between the two. */
 async function untilDiagnosed(run: Run, phase: 'detect' | 'clear'): Promise<void> {
@@ -132,9 +134,14 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
     describe.each(runs.map(run => [nameOf(run), run] as const))('%s', (_, run) => {
       const repairs: Repair[] = []
       const repair = async (): Promise<void> => {
+        if (repairs.length === 0) return
+        isRepaired = false
         for (const step of repairs.splice(0)) await step()
+        await untilBlocked(platform.api, [])
+        isRepaired = true
       }
       beforeAll(async () => {
+        if (!isRepaired) throw new Error('An earlier fault could not be repaired.')
         for (const fault of run) await inject(platform, fault, repairs)
       })
       afterAll(repair)

@@ -155,10 +155,10 @@ function nativePolicy(
   return {
     parameter,
     policy: object(admission, kind, name, {
-      spec: { paramKind, matchConstraints: { resourceRules: [matched] }, ...spec },
+      spec: { paramKind, matchConstraints: { resourceRules: [matched], ...inNamespace('tenant') }, ...spec },
     }),
     binding: object(admission, `${kind}Binding`, name, {
-      spec: { policyName: name, paramRef, matchResources: inNamespace('tenant'), ...bindingSpec },
+      spec: { policyName: name, paramRef, ...bindingSpec },
     }),
   }
 }
