@@ -11,7 +11,7 @@ import type { FailureReport } from '../../../shared/ipc/index.ts'
 import type { Failure } from '../../../shared/kinds/index.ts'
 import { itemsOf, textAt } from '../../../shared/kube/index.ts'
 import { blockedTitle, failureOf, isReached, linked, scopeOf, serviceDependency } from './failureParts.ts'
-import { webhookFailures } from './webhookFailures.ts'
+import { doubtfulWebhooks, webhookFailures } from './webhookFailures.ts'
 
 /** With high severity, the API server cannot evaluate the policy. */
 const policyErrors =
@@ -40,6 +40,7 @@ export function admissionFailures(view: FindingsView, scene: Scene): FailureRepo
     risks,
     complete: view.loading === 0 && trials.done === trials.wanted,
     unreadable: [
+      ...doubtfulWebhooks(scene),
       ...sources.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
       ...(view.loading > 0
         ? []

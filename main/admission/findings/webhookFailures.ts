@@ -7,6 +7,7 @@ import {
 } from '../../../shared/admission/findings/index.ts'
 import type { WebhookHealth } from '../../../shared/admission/health/index.ts'
 import type { WebhookEntry } from '../../../shared/admission/index.ts'
+import type { Coverage } from '../../../shared/ipc/index.ts'
 import type { Failure, LinkedObject } from '../../../shared/kinds/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { blockedTitle, failureOf, isReached, linked, scopeOf, serviceDependency } from './failureParts.ts'
@@ -92,4 +93,15 @@ function bypassedPolicies(
         found.set(entry, [...(found.get(entry) ?? []).filter(({ ref }) => ref !== subject.ref), subject])
     }
   return found
+}
+
+/** Failed calls that the metrics can neither date nor attribute. The webhook may or may not be failing now. */
+export function doubtfulWebhooks({ webhooks: { webhooks }, health }: Scene): Coverage['unreadable'] {
+  return webhooks.flatMap(({ webhook: { name } }, index) => {
+    const { status, counts, isTotal, reason } = health[index] ?? {}
+    if (status !== 'notVerified' || !counts?.failed) return []
+    if (!isTotal && webhooks.filter(({ webhook }) => webhook.name === name).length === 1) return []
+    const message = `Not verified: ${reason}. Run Test in Webhooks, or send a dry run.`
+    return [{ kind: `Webhook ${name}`, error: { kind: 'gone', message } }]
+  })
 }
