@@ -59,7 +59,7 @@ function causes(output: unknown): Answer['facts'] {
   return factsOf(
     listAt(output, 'causes'),
     cause => at(cause, 'object'),
-    cause => isRootUnknown || roots(cause).join(),
+    cause => (isRootUnknown ? null : roots(cause).join()),
   )
 }
 

@@ -19,6 +19,8 @@ const resourcePath = /^\/(?:api|apis\/([^/]+))\/[^/?]+(?:(?:\/namespaces\/[^/?]+
 export async function startProxy(socketPath: string, fault?: Fault) {
   const server = createServer((incoming, response) => {
     const { url: path = '', method } = incoming
+    // The sample cluster has no metrics, so its problem list would always be incomplete.
+    if (path === '/metrics') return void response.end('process_start_time_seconds 1\n')
     const [, group, resource] = resourcePath.exec(path) ?? []
     if (fault && fault.target === (fault.type === 'forbid' ? resource : group)) {
       const [code, reason] = fault.type === 'forbid' ? [403, 'Forbidden'] : [503, 'ServiceUnavailable']
