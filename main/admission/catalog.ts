@@ -1,6 +1,6 @@
 import { engineCluster, withEnginePolicies } from '../../shared/admission/catalog/engines/index.ts'
 import { nativePolicies, type PolicyCatalog, policyCatalog } from '../../shared/admission/catalog/index.ts'
-import type { WebhookHealth } from '../../shared/admission/health/index.ts'
+import type { FindingsView } from '../../shared/admission/findings/index.ts'
 import { type CertificateBundle, webhookInventory } from '../../shared/admission/index.ts'
 import type { Sources } from '../live/index.ts'
 import { engineSnapshot } from './engines.ts'
@@ -11,15 +11,27 @@ import { webhookSnapshot } from './webhooks.ts'
 export function readCatalog(
   sources: Sources,
   decode: (caBundle: string) => CertificateBundle,
-  health: () => readonly WebhookHealth[] | undefined,
+  health: () => FindingsView | undefined,
 ): PolicyCatalog {
   const snapshot = policySnapshot(sources)
-  const native = nativePolicies(snapshot)
+  const { policies, ...rest } = nativePolicies(snapshot)
+  const errors = health()?.findings.filter(each => each.id === 'expression-fails' && each.severity === 'high')
+  const withErrors = policies.map(policy => {
+    const own = errors?.find(({ objects: [it] }) => it?.kind === policy.kind && it.ref.name === policy.name)
+    const problem = own && { ...own, label: 'expression fails', detail: own.evidence.join(' ') }
+    return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy
+  })
+  const native = { ...rest, policies: withErrors }
   const { state, notes } = engineSnapshot(sources)
   const isPartial = sources.served.isPartial === true && sources.served.isComplete !== true
   if (state.policies.length === 0)
     return { ...policyCatalog(snapshot.namespaces, [native, { sources: notes, policies: [] }]), isPartial }
   const hooks = webhookSnapshot(sources, decode)
-  const cluster = engineCluster(state, { ...snapshot, ...hooks }, webhookInventory(hooks).webhooks, health())
+  const cluster = engineCluster(
+    state,
+    { ...snapshot, ...hooks },
+    webhookInventory(hooks).webhooks,
+    health()?.webhooks,
+  )
   return { ...policyCatalog(snapshot.namespaces, [withEnginePolicies(native, cluster, notes)]), isPartial }
 }

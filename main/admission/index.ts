@@ -4,7 +4,7 @@
  * not be read or is not served is named and never counts as empty.
  */
 
-import type { WebhookHealth } from '../../shared/admission/health/index.ts'
+import type { FindingsView } from '../../shared/admission/findings/index.ts'
 import type { Clock } from '../../shared/flow/index.ts'
 import type {
   FailureReport,
@@ -104,10 +104,10 @@ export function createAdmission({
       const api = contexts.get(context)
       let changed = (): void => undefined
       let state: ReturnType<typeof findings> | undefined
-      let latest: readonly WebhookHealth[] | undefined
+      let latest: FindingsView | undefined
       const health = (): typeof latest => {
         state ??= findings(api, () => queueMicrotask(changed))
-        latest = state.take()?.view.webhooks ?? latest
+        latest = state.take()?.view ?? latest
         return latest
       }
       return liveView({

@@ -95,9 +95,12 @@ export class RootCauses {
       blocker === undefined
         ? found && { root: isRepaired ? failure : found.cause, chain: [] }
         : this.#follow(blocker)
-    const chain = [failure.responsible, failure.dependency, found?.chain, next?.chain].flatMap(
-      each => each ?? [],
-    )
+    const chain = [
+      failure.responsible,
+      failure.dependency ?? failure.service,
+      found?.chain,
+      next?.chain,
+    ].flatMap(each => each ?? [])
     const path = { failure, root: next?.root ?? failure, chain }
     this.#paths.set(failure, path)
     return path

@@ -39,6 +39,16 @@ describe('bindings of a policy', () => {
     expect(codes(policies[1]?.problems)).toEqual(['policy-not-bound'])
   })
 
+  it('do not narrow a policy whose parameter kind is not served', () => {
+    const { bindings } = inventory({
+      list: [policy('p', { paramKind: { apiVersion: 'gone.example.com/v1', kind: 'Gone' } })],
+      bound: [
+        binding('a', 'p', { paramRef: { name: 'a' }, matchResources: { namespaceSelector: team('shop') } }),
+      ],
+    })
+    expect(bindings[0]?.reach?.everyNamespace).toBe(true)
+  })
+
   it('that may not be read never mean "not bound"', () => {
     const { policies, sources } = inventory({
       list: [policy('p')],

@@ -194,7 +194,8 @@ function bindingEntry(
     ...entry,
     policy: `${policy.flavour}/${policy.name}`,
     params,
-    reach,
+    // The API server resolves paramKind before it matches any binding.
+    reach: params.type === 'kindNotServed' ? reachOf([policy.match], cluster) : reach,
     problems: bySeverity([...paramProblems, ...(unserved === null ? [] : [unserved]), ...empty]),
   }
 }

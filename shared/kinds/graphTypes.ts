@@ -67,6 +67,8 @@ export interface Failure extends Cause {
   readonly effect: Effect
   /** The unavailable Service or missing parameter behind the failure. */
   readonly dependency?: LinkedObject | undefined
+  /** The Service that a failing webhook calls, even if it looks ready. */
+  readonly service?: LinkedObject | null
   /** How API errors name the failing part: `webhook|NAME`, `policy|NAME`, or `KIND|NAME` for a CRD or APIService. */
   readonly errorKey?: string
   /** The namespaces whose requests are affected. Null for all of them. */

@@ -124,7 +124,8 @@ function policyFailure(
   // Optional parameters for each namespace are how namespaces opt in to a policy.
   if (!isBlocking && (!isEnforcing || !isParameter || missing?.lookup.perNamespace)) return null
   const namespaces = missing?.missingIn ?? scopeOf(reach)
-  const rules = binding.match?.rules.length ? binding.match.rules : policy.match.rules
+  const rules =
+    params.type !== 'kindNotServed' && binding.match?.rules.length ? binding.match.rules : policy.match.rules
   return {
     ...base,
     affected: [linked(objectOfPolicy(owner))],

@@ -70,6 +70,7 @@ function webhookFailure(
     evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, at: observedAt })),
     errorKey: `webhook|${webhook.name}`,
     dependency: serviceDependency(findings),
+    service: observedAt ? path.service && linked({ kind: 'Service', ref: path.service.ref }) : null,
     affected: isBlocking ? [] : bypassed,
     namespaces,
   }

@@ -150,6 +150,9 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
       ]
     },
     policies: async () => {
+      // The catalog does not say when the findings that it uses have loaded.
+      using findings = open('admission.findings', { context })
+      await findings.loaded()
       using catalog = open('admission.catalog', { context })
       return (await catalog.loaded()).policies.map(each =>
         failing(`policy ${each.name}`, statusOf(each).meaning === 'bad'),
@@ -157,10 +160,14 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
     },
     backends: async () => {
       using stream = open('admission.backends', { context })
-      return (await stream.loaded()).backends.map(({ type, endpoint, certificate, unavailable }) =>
+      using findings = open('admission.findings', { context })
+      const calls = (await findings.loaded()).findings.filter(({ id }) => id === 'webhook-failing')
+      return (await stream.loaded()).backends.map(({ type, ref, problems, unavailable }) =>
         failing(
           idOf(type === 'APIService' ? apiService : databaseCrd),
-          unavailable !== null || [endpoint, certificate].some(({ meaning }) => meaning === 'bad'),
+          unavailable !== null ||
+            problems.some(({ severity }) => severity === 'high') ||
+            calls.some(({ objects }) => objects[0]?.ref.name === ref.name),
         ),
       )
     },

@@ -217,14 +217,13 @@ export const faults: readonly Fault[] = [
     'unknown-parameter-kind': changed(replicaLimit.policy, {
       'spec/paramKind': { apiVersion: 'example.com/v1', kind: 'Limit' },
     }),
-    'broken-expression': hidden(
-      replicaLimit.policy,
-      set(replicaLimit.policy, { 'spec/validations/0/expression': 'object.spec.replcas < 5' }),
-    ),
-    'missing-parameter-key': hidden(
-      replicaLimit.policy,
-      set(replicaLimit.parameter, { data: { renamed: '10' } }),
-    ),
+    'broken-expression': changed(replicaLimit.policy, {
+      'spec/validations/0/expression': 'object.spec.replcas < 5',
+    }),
+    'missing-parameter-key': {
+      ...changed(replicaLimit.parameter, { data: { renamed: '10' } }),
+      broken: replicaLimit.policy,
+    },
   }),
   ...group('mutation', 'secret', { 'missing-parameter': deleted(costCenter.parameter) }),
   ...group('conversion', 'database', {

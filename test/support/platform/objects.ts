@@ -224,6 +224,8 @@ const namespaces = (names: string): readonly KubeObject[] =>
 export const commonObjects: readonly KubeObject[] = [
   ...namespaces('boutique data mesh mesh-system policies tenant shop batch limited'),
   ...[injector, operator, replicaLimit, costCenter].flatMap(Object.values),
+  // Metrics count an expression error as a denial, so Gatehouse needs an object to evaluate the policy on.
+  deployment('tenant/api'),
   ...constraint,
   injectorWebhook,
   databaseCrd,
