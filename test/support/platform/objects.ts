@@ -170,6 +170,14 @@ export const replicaLimit: NativePolicy = nativePolicy(
   { validations: [{ expression: 'object.spec.replicas <= int(params.data.value)' }] },
   { validationActions: ['Deny'] },
 )
+/** The API server stops watching ConfigMaps for good once no validating policy uses them as parameters. */
+const portLimit = nativePolicy(
+  'ValidatingAdmissionPolicy',
+  'port-limit',
+  rule('', 'services'),
+  { validations: [{ expression: 'size(object.spec.ports) <= int(params.data.value)' }] },
+  { validationActions: ['Deny'] },
+)
 export const costCenter: NativePolicy = nativePolicy(
   'MutatingAdmissionPolicy',
   'cost-center',
@@ -223,7 +231,7 @@ const namespaces = (names: string): readonly KubeObject[] =>
 /** Installed at both sizes. */
 export const commonObjects: readonly KubeObject[] = [
   ...namespaces('boutique data mesh mesh-system policies tenant shop batch limited'),
-  ...[injector, operator, replicaLimit, costCenter].flatMap(Object.values),
+  ...[injector, operator, replicaLimit, portLimit, costCenter].flatMap(Object.values),
   // Metrics count an expression error as a denial, so Gatehouse needs an object to evaluate the policy on.
   deployment('tenant/api'),
   ...constraint,
