@@ -92,11 +92,11 @@ async function untilAgreed(run: Run): Promise<void> {
   }
   const open = ['open stream', async () => problemStatements((await stream.loaded()).problems)] as const
   const order = [open, ...shuffled(sources, random), open]
-  // A new process cannot date the failures in its first metrics reading, so it needs calls that fail now.
+  // A new process cannot date the failures in its first metrics reading, so it needs current calls.
   const traffic = setInterval(() => {
-    for (const fault of run)
-      if (fault.needsMetrics) void send(platform.api, fault.blocks ?? 'limitedPod').catch(() => undefined)
-  }, 200)
+    for (const request of ['ingress', 'namespace', 'meshPod', 'database'] as const)
+      send(platform.api, request).catch(() => undefined)
+  }, 400)
   // Controllers may still be reacting to the fault.
   await retry(() => assertAgreement(order), timeoutMs, 1000).finally(() => clearInterval(traffic))
 }
