@@ -15,10 +15,11 @@ export function readCatalog(
 ): PolicyCatalog {
   const snapshot = policySnapshot(sources)
   const { policies, ...rest } = nativePolicies(snapshot)
-  const errors = health()?.findings.filter(each => each.id === 'expression-fails' && each.severity === 'high')
+  const id = 'expression-fails' as const
+  const errors = health()?.findings.filter(each => each.id === id && each.severity === 'high')
   const withErrors = policies.map(policy => {
     const own = errors?.find(({ objects: [it] }) => it?.kind === policy.kind && it.ref.name === policy.name)
-    const problem = own && { ...own, label: 'expression fails', detail: own.evidence.join(' ') }
+    const problem = own && { ...own, id, label: 'expression fails', detail: own.evidence.join(' ') }
     return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy
   })
   const native = { ...rest, policies: withErrors }
