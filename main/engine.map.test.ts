@@ -474,4 +474,15 @@ describe('problems', () => {
     ])
     expect(await problems(context)).toMatchObject([{ code: 'selector' }])
   })
+
+  it('does not blame a quota that has been deleted', async () => {
+    const conditions = [
+      { type: 'ReplicaFailure', status: 'True', message: 'exceeded quota: old, requested: pods=1' },
+    ]
+    const context = await open(
+      [object('ReplicaSet/a', { spec: { replicas: 1 }, status: { conditions } })],
+      ['ResourceQuota'],
+    )
+    expect(await problems(context)).toMatchObject([{ code: 'retry', responsible: { name: 'a' } }])
+  })
 })

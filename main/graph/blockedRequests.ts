@@ -2,7 +2,7 @@
 import { type Denial, findDenials } from '../../shared/admission/index.ts'
 import { type KindName, kinds, type LinkedObject, webhookKinds } from '../../shared/kinds/index.ts'
 import { listAt, textAt } from '../../shared/kube/index.ts'
-import { type Explanation, explanation, idOfObject, type RuleContext, unlinked } from './causes.ts'
+import { type Explanation, explanation, idOfObject, linkOf, type RuleContext, unlinked } from './causes.ts'
 import { type Fact, kindFor, linkByName, linkedObject } from './facts.ts'
 
 interface FailedRequest {
@@ -33,6 +33,12 @@ export function blockedRequest(request: FailedRequest, context: RuleContext): Ex
   if (blockers[0] === undefined) return null
   const { code, kind, name, title } = blockers[0]
   const responsible = objectNamed(kind, object.namespace, name, context)
+  if (object.ref !== null && context.reader.isMissing(linkOf(context.reader, responsible)))
+    return explanation('retry', object, {
+      title: `${object.kind} ${object.name} is waiting for its controller to retry`,
+      detail: `${kind.kind} ${name} rejected the last request, and has since been deleted.`,
+      since,
+    })
   return {
     ...explanation(code, responsible, {
       title,
@@ -80,7 +86,7 @@ function blockerOf(
       code: 'webhook',
       kind: configuration?.kind ?? { group: admissionGroup, kind: 'Webhook' },
       name: configuration?.name ?? webhook,
-      title: `Webhook ${webhook} ${isFailing ? 'fails and blocks' : 'denies'} ${action}`,
+      title: `Webhook ${webhook} ${isFailing ? 'failed and blocked' : 'denies'} ${action}`,
       ...(isFailing && { errorKey: `webhook|${webhook}` }),
     }
   }

@@ -69,9 +69,10 @@ export function objectMap(
     const own = nodes.find(node => node.isSubject)
     const state = worse(own?.health.state ?? null, own?.below ?? null)
     // Only the admission checks can tell whether these kinds work.
-    const reports = apiExtensions.test(info.group) ? reader.evidence.reports : []
+    const coverage = combineCoverage(apiExtensions.test(info.group) ? reader.evidence.reports : [])
     return {
-      ...combineCoverage(reports),
+      ...coverage,
+      unreadable: coverage.unreadable.filter(({ object = ref.name }) => object === ref.name),
       groups: [
         {
           id: groupId,

@@ -148,7 +148,7 @@ function outageOf({ failure, root, chain }: Path, others: readonly Path[]): Outa
   const { id, responsible } = root
   const failures = [failure, ...others.map(each => each.failure)]
   const callers = failures
-    .filter(each => each.errorKey !== undefined)
+    .filter(each => each.errorKey !== undefined && each.effect === effect)
     .flatMap(each => [...(each.effect === 'blocked' ? (each.affected ?? []) : []), each.responsible])
   const objects = new Map([...callers, ...chain, responsible].map(each => [idOfObject(each), each]))
   // The failure's own text already names a missing dependency, or the policy that denied a release.
@@ -163,6 +163,7 @@ function outageOf({ failure, root, chain }: Path, others: readonly Path[]): Outa
     effect,
     chain: [...objects.values()],
     failures,
-    remedy,
+    // A deeper cause has its own advice, but a deadlock must be broken first.
+    remedy: isOwn || failure.finding?.startsWith('webhook-deadlock') ? remedy : '',
   }
 }

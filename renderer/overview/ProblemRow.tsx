@@ -50,7 +50,10 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
       )}
       <p className={styles.objects}>
         <span>
-          {(isExpanded ? problem.chain : problem.chain.slice(-collapsedChain)).map((object, index) => (
+          {(isExpanded
+            ? problem.chain
+            : problem.chain.toSpliced(1, problem.chain.length - collapsedChain)
+          ).map((object, index) => (
             <span key={objectKey(object)}>
               {index > 0 && ' → '}
               <ObjectName context={context} object={object} />

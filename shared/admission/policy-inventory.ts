@@ -140,7 +140,7 @@ function policyEntry(
     bindings.length > 0 || known.state === 'loading'
       ? null
       : known.state === 'known' && known.partial === undefined
-        ? notBound
+        ? notBound()
         : bindingsUnreadable(gapOf(known))
   const unserved = notServedProblem(policy.match.rules, policy.match.matchPolicy.value, snapshot.served)
   const problems = [unbound, unserved].filter(each => each !== null)
@@ -179,9 +179,11 @@ function bindingEntry(
   const reach = reachOf(binding.match === null ? [policy.match] : [policy.match, binding.match], cluster)
   const query = paramQuery(policy, binding, snapshot.served.resources)
   // Before discovery is read, no kind is served, and a dump may lack it; that is not the cluster's doing.
-  const { resources, isPartial } = snapshot.served
+  const { resources, isPartial, failedGroups } = snapshot.served
   const params: ParamResolution =
-    resources.length === 0 || (isPartial && query.type === 'kindNotServed')
+    resources.length === 0 ||
+    (query.type === 'kindNotServed' &&
+      (isPartial || failedGroups.has(query.kind.apiVersion.split('/')[0] ?? '')))
       ? { type: 'none' }
       : resolveParams(query, snapshot.parameters, reach.namespaces)
   const paramProblems = problemsOfParams(policy, binding, params)
@@ -189,7 +191,7 @@ function bindingEntry(
     binding.match === null
       ? null
       : notServedProblem(binding.match.rules, binding.match.matchPolicy.value, snapshot.served)
-  const empty = reach.namespaces?.length === 0 && !reach.clusterScopedKinds ? [reachesNothing] : []
+  const empty = reach.namespaces?.length === 0 && !reach.clusterScopedKinds ? [reachesNothing()] : []
   return {
     ...entry,
     policy: `${policy.flavour}/${policy.name}`,

@@ -58,11 +58,8 @@ function objectOnDelete(policy: Policy): EntryFinding | null {
   )
 }
 
-export const notBound: EntryFinding = entryFinding(
-  'policy-not-bound',
-  'not bound',
-  'A policy without a binding has no effect.',
-)
+export const notBound = (): EntryFinding =>
+  entryFinding('policy-not-bound', 'not bound', 'A policy without a binding has no effect.')
 
 /** @param gap why the bindings are not all known; null where no more is known of it */
 export function bindingsUnreadable(gap: AppErrorBody | null): EntryFinding {
@@ -98,11 +95,12 @@ export function policyUnreadable(gap: AppErrorBody): EntryFinding {
   )
 }
 
-export const reachesNothing: EntryFinding = entryFinding(
-  'reaches-nothing',
-  'no matching namespace',
-  'No existing namespace has the labels that namespaceSelector requires.',
-)
+export const reachesNothing = (): EntryFinding =>
+  entryFinding(
+    'reaches-nothing',
+    'no matching namespace',
+    'No existing namespace has the labels that namespaceSelector requires.',
+  )
 
 /** What the state of its parameters means for a binding. */
 export function problemsOfParams(

@@ -2,7 +2,6 @@ import type { LinkedObject } from '../kinds/index.ts'
 import { type ContextId, longest, type ObjectRef } from '../kube/index.ts'
 import type { AccessQuery } from './access.ts'
 import { stateStream } from './define.ts'
-import type { ClusterProblem, ClusterProblems } from './map.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
 /** A policy or binding is identified as `validating/<name>` or `mutating/<name>`. */
@@ -55,18 +54,6 @@ export interface ContextCauses {
   readonly context: ContextId
   /** One for each result of `findDenials`, in the same order. */
   readonly causes: readonly DenialCause[]
-}
-
-/** The problems that an object is part of. */
-export function problemsOf(
-  report: ClusterProblems | null,
-  { kind, namespace, name }: Omit<LinkedObject, 'ref'>,
-): readonly ClusterProblem[] {
-  return (report?.problems ?? []).filter(({ chain, affected }) =>
-    [...chain, ...affected].some(
-      each => each.kind === kind && each.namespace === namespace && each.name === name,
-    ),
-  )
 }
 
 export const causes = {

@@ -7,7 +7,6 @@ export type * from './access.ts'
 export { activeWork, type Work } from './activeWork.ts'
 export type * from './admission.ts'
 export type * from './causes.ts'
-export { problemsOf } from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
 export { encode, FrameDecoder, framesOf } from './codec.ts'
 export type { Drift, DriftRow, KindComparison, KindDifference } from './compare.ts'
@@ -86,7 +85,6 @@ export type {
   PodLogLine,
 } from './logs.ts'
 export type * from './map.ts'
-export { affectsNamespace } from './map.ts'
 export type { Meaning } from './meaning.ts'
 export type { Reply, Request } from './message.ts'
 export type * from './network.ts'
@@ -114,6 +112,7 @@ export type {
 } from './overview.ts'
 export type { Discovery, DiscoveryFailure, KindSchema, NamespaceList } from './resources.ts'
 export type * from './search.ts'
+export { affectsNamespace, problemsOf } from './selectProblems.ts'
 export {
   type EditorSettings,
   mostUsedNamespaces,

@@ -75,7 +75,12 @@ export interface Coverage {
   /** False while objects are still loading. Nothing may be shown as healthy until then. */
   readonly complete: boolean
   /** Kinds that could not be read, or could be read only in some namespaces. */
-  readonly unreadable: readonly { readonly kind: string; readonly error: AppErrorBody }[]
+  readonly unreadable: readonly {
+    readonly kind: string
+    readonly error: AppErrorBody
+    /** The name of the only object that this gap concerns. */
+    readonly object?: string
+  }[]
   /** When the connection was lost, in milliseconds since the epoch. Null while connected. */
   readonly staleSince: number | null
 }
@@ -106,10 +111,6 @@ export interface ClusterProblem extends Cause {
   readonly remedy: string
   /** The key of the finding that has the fix, or an empty string. */
   readonly finding: string
-}
-
-export function affectsNamespace({ namespaces }: ClusterProblem, namespace: string): boolean {
-  return namespaces?.includes(namespace) ?? true
 }
 
 /** What one domain contributes to the problem list. */

@@ -251,7 +251,7 @@ function printRequirement({ key, operator, values }: LabelRequirement): string {
 
 function requirementHolds({ key, operator, values }: LabelRequirement, labels: Labels | undefined): boolean {
   // A label without a value is the empty label to the server (kubernetes#129176).
-  const value = labels !== undefined && Object.hasOwn(labels, key) ? String(labels[key] ?? '') : undefined
+  const value = labels && Object.hasOwn(labels, key) ? String(labels[key] ?? '') : undefined
   switch (operator) {
     case 'exists':
       return value !== undefined

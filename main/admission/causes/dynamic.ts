@@ -1,5 +1,5 @@
 /** Causes in admission policies and webhooks. */
-import { type Denial, matchRules, namesInWords } from '../../../shared/admission/index.ts'
+import { type Denial, isMalfunction, matchRules, namesInWords } from '../../../shared/admission/index.ts'
 import type { CauseTarget, DenialCause } from '../../../shared/ipc/index.ts'
 import { at, itemsOf, listAt, textAt } from '../../../shared/kube/index.ts'
 import type { Sources } from '../../live/index.ts'
@@ -69,10 +69,19 @@ function webhookTarget(
   }
 }
 
+const callAdvice: readonly (readonly [RegExp, string])[] = [
+  [/unknown authority/, 'caBundle lacks the CA that signed the webhook’s certificate'],
+  [/x509/, 'The webhook’s certificate is expired or has the wrong DNS name'],
+  [/deadline exceeded|Client\.Timeout/, 'The webhook did not respond within timeoutSeconds'],
+  [/connection refused/, 'Nothing listens on the webhook’s port'],
+]
+
 export function webhookCause(denial: Denial, sources: Sources): DenialCause {
   const { lists, webhooks } = readWebhooks(sources)
   const named = webhooks.filter(({ webhook }) => webhook === denial.who.webhook)
-  const targets = named.map(each => webhookTarget(each, shortMessage(denial)))
+  const [, advice = ''] =
+    callAdvice.find(([pattern]) => isMalfunction(denial) && pattern.test(denial.message)) ?? []
+  const targets = named.map(each => webhookTarget(each, joinDetails(advice, shortMessage(denial))))
   return lookupResult(`Webhook ${denial.who.webhook}`, lists, targets)
 }
 

@@ -98,11 +98,11 @@ function bypassedPolicies(
 
 /** Failed calls that the metrics can neither date nor attribute. The webhook may or may not be failing now. */
 export function doubtfulWebhooks({ webhooks: { webhooks }, health }: Scene): Coverage['unreadable'] {
-  return webhooks.flatMap(({ webhook: { name } }, index) => {
+  return webhooks.flatMap(({ webhook: { name, configuration } }, index) => {
     const { status, counts, isTotal, reason } = health[index] ?? {}
     if (status !== 'notVerified' || !counts?.failed) return []
     if (!isTotal && webhooks.filter(({ webhook }) => webhook.name === name).length === 1) return []
-    const message = `Not verified: ${reason}. Run Test in Webhooks, or send a dry run.`
-    return [{ kind: `Webhook ${name}`, error: { kind: 'gone', message } }]
+    const message = `Not verified: ${reason}. Run Test in Webhooks to see whether ${name} works now.`
+    return [{ kind: `Webhook ${name}`, object: configuration, error: { kind: 'gone', message } }]
   })
 }

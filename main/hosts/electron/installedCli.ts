@@ -6,7 +6,7 @@ import { posix, win32 } from 'node:path'
 /** On Linux `gatehouse` is both the app and the CLI. Any of these arguments selects the CLI. */
 export const cliArguments: readonly string[] = [
   ...['apply', 'audit', 'contexts', 'diff', 'explain', 'findings', 'get', 'health', 'help'],
-  ...['network', 'search', 'serve', 'test', 'trace', 'tree', 'who-can'],
+  ...['network', 'problems', 'search', 'serve', 'test', 'trace', 'tree', 'who-can', 'why'],
   ...['--help', '-h', '--version', '-V'],
 ]
 

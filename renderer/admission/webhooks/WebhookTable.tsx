@@ -174,7 +174,13 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
       >
         {counts.calls?.toLocaleString('en') ?? '–'}
         {isTotal && ' in total'}
-        {median && <span className={styles.second}>{(counts.failed ?? 0).toLocaleString('en')} failed</span>}
+        {median && (
+          <span className={styles.second}>
+            {counts.denied && !counts.failed
+              ? `${counts.denied.toLocaleString('en')} denied`
+              : `${(counts.failed ?? 0).toLocaleString('en')} failed`}
+          </span>
+        )}
       </td>
       <td title="Median and p99">
         {median ? formatLatency(median) : '–'}

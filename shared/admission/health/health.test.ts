@@ -181,7 +181,7 @@ describe('webhook status', () => {
     ['failing: 6 of 7 calls failed since the API server started', [totals(7, 6)]],
     ['notVerified: 6 of 70 calls failed since the API server started', [totals(70, 6)]],
     ['working: 7 calls succeeded since the API server started', [totals(7, 0)]],
-    ['working: 1 recent call succeeded', [totals(7, 6), error(200), interval(90, 1, 0)]],
+    ['working: 1 latest call succeeded', [totals(7, 6), error(200), interval(90, 1, 0)]],
     ['failing: 6 of 7 recent calls failed', [interval(9000, 7, 6)]],
     ['notVerified: no calls observed in the last hour', [interval(9000, 7, 0)]],
     ['failing: certificate signed by unknown authority', [totals(70, 1), error(200)]],

@@ -25,7 +25,8 @@ export function callVerdict(evidence: CallEvidence, timeoutSeconds: number, now:
   if (failed > 0) {
     const lastSuccess = current.findLastIndex(({ counts }) => !counts.failed)
     const error = current.slice(lastSuccess + 1).findLast(each => each.error !== undefined)?.error
-    if (failed < calls * (source === 'totals' ? 0.5 : 0.1)) return notVerified(describeCalls(newest))
+    if (source === 'totals' ? failed <= calls / 2 : failed < calls / 10)
+      return notVerified(describeCalls(newest))
     return { status: 'failing', reason: error ? callError(error) : describeCalls(newest), observedAt }
   }
   if (now - observedAt > successExpiryMs) return notVerified('no calls observed in the last hour')
@@ -51,7 +52,10 @@ function sinceChange({ observations, changedAt, isChangeObserved }: CallEvidence
 
 export function describeCalls({ source, counts: { calls = 0, failed = 0 } }: Observation): string {
   if (source === 'test') return 'a test call succeeded'
-  const total = counted(Math.max(calls, failed), source === 'totals' ? 'call' : 'recent call')
+  const total = counted(
+    Math.max(calls, failed),
+    source === 'totals' ? 'call' : failed > 0 ? 'recent call' : 'latest call',
+  )
   const outcome = failed > 0 ? `${failed.toLocaleString('en')} of ${total} failed` : `${total} succeeded`
   return source === 'totals' ? `${outcome} since the API server started` : outcome
 }

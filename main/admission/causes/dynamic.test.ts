@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest'
+import { findDenials } from '../../../shared/admission/index.ts'
+import type { Sources } from '../../live/index.ts'
+import { webhookCause } from './dynamic.ts'
+
+const items = [{ metadata: { name: 'acme' }, webhooks: [{ name: 'a.acme.io' }] }]
+const sources = { readKind: () => ({ state: 'known', items, staleSince: null }) } as unknown as Sources
+
+it.each([
+  ['x509: certificate signed by unknown authority', 'caBundle'],
+  ['context deadline exceeded', 'timeoutSeconds'],
+])('names the field behind "%s"', (error, field) => {
+  const [denial] = findDenials(`failed calling webhook "a.acme.io": Post "https://a": ${error}`)
+  expect(webhookCause(denial!, sources).targets[0]?.detail).toContain(field)
+})

@@ -1,0 +1,19 @@
+/** Separate from the schemas, which the renderer must not load. */
+import type { LinkedObject } from '../kinds/index.ts'
+import type { ClusterProblem, ClusterProblems } from './map.ts'
+
+export function affectsNamespace({ namespaces }: ClusterProblem, namespace: string): boolean {
+  return namespaces?.includes(namespace) ?? true
+}
+
+/** The problems that an object is part of. */
+export function problemsOf(
+  report: ClusterProblems | null,
+  { kind, namespace, name }: Omit<LinkedObject, 'ref'>,
+): readonly ClusterProblem[] {
+  return (report?.problems ?? []).filter(({ chain, affected }) =>
+    [...chain, ...affected].some(
+      each => each.kind === kind && each.namespace === namespace && each.name === name,
+    ),
+  )
+}
