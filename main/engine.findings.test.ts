@@ -174,6 +174,22 @@ describe('the findings of a dump', () => {
     expect(view.trials).toEqual({ done: 1, wanted: 1 })
   })
 
+  it('find a failing expression in a namespace beyond the first objects of the cluster', async () => {
+    const others = Array.from({ length: 60 }, (_, at) => object('v1', 'ConfigMap', `c${at}`, {}, 'a'))
+    const narrowed = cluster('')
+      .replace('  policyName: p', '$&\n  matchResources: {namespaceSelector: {matchLabels: {team: acme}}}')
+      .replace('  uid: Namespace-acme', '$&\n  labels: {team: acme}')
+    const view = await settled(
+      await dump(
+        'narrow',
+        [narrowed, ...[object('v1', 'Namespace', 'a', {}), ...others].map(each => stringify(each))].join(
+          '---\n',
+        ),
+      ),
+    )
+    expect(view.findings.find(({ id }) => id === 'expression-fails')?.objects[1]?.ref.name).toBe('bare')
+  })
+
   it('say which kinds it does not hold, and find nothing missing for want of them', async () => {
     const lone = stringify(
       object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'b', {

@@ -16,7 +16,9 @@ export function readCatalog(
   const snapshot = policySnapshot(sources)
   const { policies, ...rest } = nativePolicies(snapshot)
   const id = 'expression-fails' as const
-  const errors = health()?.findings.filter(each => each.id === id && each.severity === 'high')
+  const errors = health()?.findings.filter(
+    each => /^(expression|mutation)-/.test(each.id) && each.severity === 'high',
+  )
   const withErrors = policies.map(policy => {
     const own = errors?.find(({ objects: [it] }) => it?.kind === policy.kind && it.ref.name === policy.name)
     const problem = own && { ...own, id, label: 'expression fails', detail: own.evidence.join(' ') }
@@ -34,5 +36,7 @@ export function readCatalog(
     webhookInventory(hooks).webhooks,
     health()?.webhooks,
   )
-  return { ...policyCatalog(snapshot.namespaces, [withEnginePolicies(native, cluster, notes)]), isPartial }
+  const hasCalls = (health()?.measures.state ?? 'notRead') !== 'notRead'
+  const all = hasCalls ? notes : [...notes, { kind: 'Webhook', state: 'loading' } as const]
+  return { ...policyCatalog(snapshot.namespaces, [withEnginePolicies(native, cluster, all)]), isPartial }
 }

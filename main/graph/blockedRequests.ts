@@ -1,5 +1,5 @@
 /** Finds what rejected a controller's request, from the error that the controller reported. */
-import { type Denial, findDenials } from '../../shared/admission/index.ts'
+import { type Denial, findDenials, isMalfunction } from '../../shared/admission/index.ts'
 import { type KindName, kinds, type LinkedObject, webhookKinds } from '../../shared/kinds/index.ts'
 import { listAt, textAt } from '../../shared/kube/index.ts'
 import { type Explanation, explanation, idOfObject, linkOf, type RuleContext, unlinked } from './causes.ts'
@@ -70,18 +70,14 @@ export function objectNamed(
   return fact === undefined ? unlinked(link) : linkedObject(fact)
 }
 
-function blockerOf(
-  { who }: Denial,
-  { object, action, message }: FailedRequest,
-  context: RuleContext,
-): Blocker | null {
-  const { webhook, failure, kind, name } = who
+function blockerOf(denial: Denial, { object, action }: FailedRequest, context: RuleContext): Blocker | null {
+  const { webhook, failure, kind, name } = denial.who
+  const isFailing = isMalfunction(denial)
   const { namespace } = object
   if (webhook !== undefined) {
     const configuration = objectsOf(webhookKinds, '', context).find(fact =>
       listAt(fact.object, 'webhooks').some(each => textAt(each, 'name') === webhook),
     )
-    const isFailing = message.includes('failed calling webhook')
     return {
       code: 'webhook',
       kind: configuration?.kind ?? { group: admissionGroup, kind: 'Webhook' },
@@ -121,9 +117,7 @@ function blockerOf(
     return {
       ...{ code: 'policy', kind: { group: admissionGroup, kind }, name },
       title: `Policy ${name} denies ${action}`,
-      ...(/failed to configure|resulted in error|compilation|error applying/.test(message) && {
-        errorKey: `policy|${name}`,
-      }),
+      ...(isFailing && { errorKey: `policy|${name}` }),
     }
   if (kind === 'ResourceQuota')
     return { code: 'quota', kind: { group: '', kind }, name, title: `${kind} ${name} blocks ${action}` }

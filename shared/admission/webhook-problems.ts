@@ -74,11 +74,13 @@ function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string
     return [failing(webhook, 'service-no-endpoints', 'no endpoints', what)]
   }
   if (service.slicesState !== 'exists' || service.ready > 0) return []
+  if (service.total === 0 && service.pods.length > 0) {
+    const failure = `targetPort ${service.servicePort?.target} of Service ${name} is not a port of its Pods`
+    return [{ ...failing(webhook, 'service-not-ready', 'unknown targetPort', `${failure}.`), failure }]
+  }
   const what =
     service.total === 0
-      ? service.pods.length > 0
-        ? `No Pod of Service ${name} has a port named ${service.servicePort?.target}.`
-        : `Service ${name} has no endpoints.`
+      ? `Service ${name} has no endpoints.`
       : `None of the ${service.total} endpoints of Service ${name} is ready.`
   return [failing(webhook, 'service-not-ready', 'no ready endpoints', what)]
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findDenials } from '../../../shared/admission/index.ts'
+import { findDenials, isMalfunction } from '../../../shared/admission/index.ts'
 import type { Sources } from '../../live/index.ts'
 import { webhookCause } from './dynamic.ts'
 
@@ -12,4 +12,16 @@ it.each([
 ])('names the field behind "%s"', (error, field) => {
   const [denial] = findDenials(`failed calling webhook "a.acme.io": Post "https://a": ${error}`)
   expect(webhookCause(denial!, sources).targets[0]?.detail).toContain(field)
+})
+
+it.each([
+  ['failed to configure binding: no params found', true],
+  ["expression 'a' resulted in error: no such key: b", true],
+  ['failed expression: false', false],
+])('looks for a root cause only if a policy could not be evaluated: %s', (message, expected) => {
+  expect(
+    findDenials(`ValidatingAdmissionPolicy 'p' with binding 'b' denied request: ${message}`).map(
+      isMalfunction,
+    ),
+  ).toEqual([expected])
 })

@@ -26,15 +26,21 @@ export type FindingJob =
       readonly matchers: TrialSubject['matchers']
       readonly params: unknown
       /** Kinds whose objects the world was told; namespaces are told with them. */
-      readonly infos: readonly ResourceInfo[]
+      readonly samples: readonly Sample[]
     }
+
+/** A kind in one namespace, or in all if `namespace` is empty. */
+export interface Sample {
+  readonly info: ResourceInfo
+  readonly namespace: string
+}
 
 /** Objects of one kind that expressions are tried on. */
 export const objectsOfKind = 50
 
 /** All objects of a kind, as a world is told them for trials. */
-export function allOfKind({ group, version, kind }: ResourceInfo): WantedObjects {
-  return { group, version, kind, namespace: '', name: '' }
+export function allOfKind({ group, version, kind }: ResourceInfo, namespace = ''): WantedObjects {
+  return { group, version, kind, namespace, name: '' }
 }
 
 export interface Tried {

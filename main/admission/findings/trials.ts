@@ -13,25 +13,19 @@ import {
 import { type BindingEntry, type PolicyEntry, resourceMatches } from '../../../shared/admission/index.ts'
 import { isAppError, isCancelled } from '../../../shared/errors/index.ts'
 import { type Clock, mapAtOnce, type Timer } from '../../../shared/flow/index.ts'
-import {
-  itemsOf,
-  type KubeObject,
-  type ObjectRef,
-  type ResourceInfo,
-  resourceKey,
-} from '../../../shared/kube/index.ts'
+import { itemsOf, type KubeObject, type ObjectRef, type ResourceInfo } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import { type ApiClient, budgetOf } from '../../api/index.ts'
 import { type AdmissionWorker, newStateKey, type StateUpdate, wantedKey } from '../trace/index.ts'
 import { batched, batchSize, type RunBatched } from './batches.ts'
-import { allOfKind, objectsOfKind, type Tried } from './messages.ts'
+import { allOfKind, objectsOfKind, type Sample, type Tried } from './messages.ts'
 
 /** Namespaces that are read; what is in others is not tried where expressions read its namespace. */
 const mostNamespaces = 1000
 /** Kinds of one policy or webhook whose objects are listed. */
 const kindsOfSubject = 4
-/** Kinds that are listed at all. */
-const mostKinds = 40
+const maxSampledNamespaces = 3
+const maxLists = 100
 /** Bindings of one policy that are tried, each with one parameter. */
 const bindingsOfPolicy = 3
 /** Milliseconds after which the thread is ended in the middle of an expression; it gives up far earlier itself. */
@@ -54,7 +48,7 @@ interface Work {
   readonly matchers: TrialSubject['matchers']
   readonly param: ObjectRef | null
   readonly paramKey: string
-  readonly infos: readonly ResourceInfo[]
+  readonly samples: readonly Sample[]
 }
 
 /**
@@ -142,9 +136,9 @@ export class Trials {
     return budgetOf(this.#api.session, this.#clock).after(refreshMs, 1, () => {
       const [oldest = ''] = this.#lists.keys()
       this.#lists.delete(oldest)
-      for (const { key, infos } of this.#wanted) {
+      for (const { key, samples } of this.#wanted) {
         const result = this.#results.get(key)
-        if (result !== undefined && infos.some(info => resourceKey(info) === oldest)) result.isCurrent = false
+        if (result !== undefined && samples.some(sample => keyOf(sample) === oldest)) result.isCurrent = false
       }
       this.#timer = this.#refreshLater()
       if (!this.#isRunning) void this.#run()
@@ -170,9 +164,9 @@ export class Trials {
     const namespaces = this.#api.findKind('', 'Namespace')
     const lists = new Map<string, readonly KubeObject[]>()
     if (namespaces !== null) lists.set(wantedKey(allOfKind(namespaces)), await this.#namespaces())
-    for (const info of work.infos) lists.set(wantedKey(allOfKind(info)), await this.#list(info))
-    const { texts, minor, owner, matchers, infos } = work
-    const job = { type: 'try', texts, minor, owner, matchers, params, infos } as const
+    for (const sample of work.samples) lists.set(keyOf(sample), await this.#list(sample))
+    const { texts, minor, owner, matchers, samples } = work
+    const job = { type: 'try', texts, minor, owner, matchers, params, samples } as const
     try {
       return await this.#send({ job, world: this.#world, facts: generation => this.#news(lists, generation) })
     } catch (error) {
@@ -198,23 +192,23 @@ export class Trials {
 
   #namespaces(): Promise<readonly KubeObject[]> {
     const info = this.#api.findKind('', 'Namespace')
-    return info === null ? Promise.resolve([]) : this.#list(info, mostNamespaces)
+    return info === null ? Promise.resolve([]) : this.#list({ info, namespace: '' }, mostNamespaces)
   }
 
   /** Objects of a kind; none where they may not be listed. */
-  #list(info: ResourceInfo, limit = objectsOfKind): Promise<readonly KubeObject[]> {
-    const key = resourceKey(info)
+  #list(sample: Sample, limit = objectsOfKind): Promise<readonly KubeObject[]> {
+    const key = keyOf(sample)
     const known = this.#lists.get(key)
     if (known !== undefined) return known
-    if (this.#lists.size >= mostKinds) return Promise.resolve([])
-    const asked = this.#ask(info, limit)
+    if (this.#lists.size >= maxLists) return Promise.resolve([])
+    const asked = this.#ask(sample, limit)
     this.#lists.set(key, asked)
     return asked
   }
 
-  async #ask(info: ResourceInfo, limit: number): Promise<readonly KubeObject[]> {
+  async #ask({ info, namespace }: Sample, limit: number): Promise<readonly KubeObject[]> {
     try {
-      return (await this.#api.list(info, { limit, signal: this.#ended.signal })).items
+      return (await this.#api.list(info, { namespace, limit, signal: this.#ended.signal })).items
     } catch (error) {
       if (!isAppError(error)) throw error
       return []
@@ -242,6 +236,19 @@ export class Trials {
   }
 }
 
+function keyOf({ info, namespace }: Sample): string {
+  return wantedKey(allOfKind(info, namespace))
+}
+
+/** The first objects of a cluster-wide list may all be outside the namespaces that a policy selects. */
+function samplesOf(infos: readonly ResourceInfo[], reach: BindingEntry['reach']): readonly Sample[] {
+  const selected = reach?.everyNamespace === false ? reach.namespaces : null
+  const isNarrow = selected !== null && selected.length <= maxSampledNamespaces
+  return infos.flatMap(info =>
+    (info.namespaced && isNarrow ? selected : ['']).map(namespace => ({ info, namespace })),
+  )
+}
+
 function nameOf({ metadata }: KubeObject): string {
   return `${metadata.namespace ?? ''}/${metadata.name}`
 }
@@ -264,10 +271,18 @@ function workOf(scene: Scene): readonly Work[] {
         const found =
           binding.params.type === 'resolved' ? itemsOf(scene.sources.parameters(binding.params.lookup)) : []
         const paramKey = JSON.stringify([param, found.map(({ metadata }) => metadata.resourceVersion)])
-        const key = JSON.stringify(['policy', entry.id, binding.id, entry.policy, binding.binding, paramKey])
+        const key = JSON.stringify([
+          'policy',
+          entry.id,
+          binding.id,
+          entry.policy,
+          binding.binding,
+          paramKey,
+          binding.reach?.namespaces?.slice(0, maxSampledNamespaces),
+        ])
         const owner = objectOfPolicy(entry)
-        const infos = kindsOf(entry.policy.match.rules, served.resources)
-        return [{ key, texts, minor, owner, matchers, param, paramKey, infos }]
+        const samples = samplesOf(kindsOf(entry.policy.match.rules, served.resources), binding.reach)
+        return [{ key, texts, minor, owner, matchers, param, paramKey, samples }]
       })
   })
   const webhooks = scene.webhooks.webhooks.flatMap(entry => {
@@ -279,8 +294,8 @@ function workOf(scene: Scene): readonly Work[] {
     const matchers = [{ namespaceSelector, objectSelector, rules }]
     const texts = textsOfWebhook(webhook)
     const key = JSON.stringify(['webhook', entry.id, webhook.matchConditions, webhook.rules])
-    const infos = kindsOf(rules, served.resources)
-    return [{ key, texts, minor, owner, matchers, param: null, paramKey: '', infos }]
+    const samples = samplesOf(kindsOf(rules, served.resources), entry.reach)
+    return [{ key, texts, minor, owner, matchers, param: null, paramKey: '', samples }]
   })
   return [...policies, ...webhooks]
 }

@@ -34,14 +34,14 @@ export function answerFinding(
 }
 
 function tried(job: Extract<FindingJob, { type: 'try' }>, world: ClusterStateStore): Tried {
-  const { owner, matchers, params, infos } = job
+  const { owner, matchers, params, samples } = job
   const compiled = expressions.ofTexts(job.texts, job.minor)
   const at = (field: string) => ({ ...owner, field: `${owner.field ?? ''}${field}` })
   const trial = new ExpressionTrial({ at, compiled, matchers, params })
   const spaces = new Map(itemsOf(world.objects(namespaces)).map(each => [each.metadata.name, each]))
   const until = performance.now() + longestInAll
-  for (const info of infos) {
-    for (const object of itemsOf(world.objects(allOfKind(info))).slice(0, objectsOfKind)) {
+  for (const { info, namespace } of samples) {
+    for (const object of itemsOf(world.objects(allOfKind(info, namespace))).slice(0, objectsOfKind)) {
       const started = performance.now()
       if (started > until) return { trials: trial.results, leftAside: trial.leftAside }
       const tryUntil = started + longest

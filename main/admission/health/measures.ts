@@ -12,7 +12,7 @@ import type { ClusterSession } from '../../session/index.ts'
 import { Poll } from './poll.ts'
 
 /** Leaves time for the request budget and for one follow-up reading within 70 s. */
-const intervalMs = 45_000
+const intervalMs = 35_000
 /** The delay of the second reading, if the totals contain failures. CLI commands wait for it. */
 const confirmMs = 1000
 const maxBaselinesPerInterval = 4

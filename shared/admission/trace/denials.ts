@@ -61,10 +61,12 @@ export function findDenials(original: string): readonly Denial[] {
 }
 
 /** Whether something is broken, as opposed to a rule that denies as intended. */
-export function isMalfunction({ who: { failure }, phrase }: Denial): boolean {
+export function isMalfunction({ who: { failure, kind }, phrase, message }: Denial): boolean {
   return failure
     ? !['storedVersions', 'helmRemovedApi'].includes(failure.type)
-    : phrase.startsWith('failedcalling')
+    : phrase.startsWith('failedcalling') ||
+        (kind.endsWith('AdmissionPolicy') &&
+          /failed to configure|resulted in error|compilation|error applying/.test(message))
 }
 
 function parse(original: string): readonly Denial[] {

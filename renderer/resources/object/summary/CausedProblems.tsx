@@ -18,7 +18,10 @@ export function CausedProblems({ shownId }: { readonly shownId: string | undefin
       ? affectsNamespace(problem, ref.name)
       : problem.chain.some(each => objectKey(each) === ownKey) &&
         problem.affected.some(each => objectKey(each) !== ownKey))
-  const problems = useProblems(context)?.problems.filter(isRelevant) ?? []
+  // Problems of the whole cluster follow the object's own.
+  const problems = (useProblems(context)?.problems ?? [])
+    .filter(isRelevant)
+    .sort((a, b) => Number(!a.namespaces) - Number(!b.namespaces))
   return (
     <>
       {problems.slice(0, maxProblems).map(problem => (
