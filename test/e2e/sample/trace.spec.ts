@@ -63,7 +63,7 @@ test('traces of a kind and of a stored object', async ({ page, open }) => {
     await page.keyboard.press('Escape')
     await expect(detail(page)).toHaveCount(0)
     await matching.getByRole('button', { name: /^defaults\.sidecar/ }).press('Space')
-    await expect(detail(page)).toContainText(/Ignore.*10 s.*Certificate/)
+    await expect(detail(page)).toContainText(/Ignore.*10 s.*Not verified/)
     await steps(page)
       .getByRole('button', { name: /did not match/ })
       .press('Enter')
