@@ -24,7 +24,7 @@ import { bundleDecoder } from './bundle.ts'
 import { readCatalog } from './catalog.ts'
 import { causeReader, combineContexts, type RevisionReader } from './causes/index.ts'
 import { openFindings } from './findings/index.ts'
-import type { OpenPort } from './health/index.ts'
+import { ObservedCalls, type OpenPort } from './health/index.ts'
 import { readPolicies } from './policies.ts'
 import { type SnapshotChecks, snapshotChecks } from './snapshotChecks.ts'
 import { traceStalledRequest } from './stalledRequests.ts'
@@ -45,7 +45,7 @@ export {
   type Traces,
 } from './trace/index.ts'
 export { inScope, mergeResults, Reports, type ReportsState } from './violations/index.ts'
-export { bundleDecoder, snapshotChecks }
+export { bundleDecoder, ObservedCalls, snapshotChecks }
 
 export interface AdmissionSetup extends SnapshotChecks {
   readonly contexts: OpenContexts
@@ -137,6 +137,7 @@ export function createAdmission({
       const clients = ids.map(context => ({ context, api: contexts.get(context) }))
       return combineContexts(
         clients.map(({ context, api }) => {
+          ObservedCalls.recheck(api, text)
           const releases = releaseReader(context)
           const compute = (sources: Sources) => ({
             context,

@@ -1,9 +1,11 @@
 import { type Command, Option } from 'commander'
 import { namesInWords } from '../../shared/admission/index.ts'
+import { systemClock } from '../../shared/flow/index.ts'
 import { affectsNamespace, type ClusterProblem, type ClusterProblems } from '../../shared/ipc/index.ts'
 import type { LinkedObject } from '../../shared/kinds/index.ts'
 import { counted } from '../../shared/words/index.ts'
-import { EndWith } from './ending.ts'
+import { ObservedCalls } from '../admission/index.ts'
+import { EndWith, WrongCommand } from './ending.ts'
 import { objectReference } from './objectReference.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { settledValue } from './settled.ts'
@@ -11,6 +13,7 @@ import { indented, oneLine } from './terminal.ts'
 
 interface ProblemsOptions extends SourceOptions {
   readonly namespace?: string
+  readonly testWebhooks?: true
   readonly output: 'text' | 'json'
 }
 
@@ -21,6 +24,7 @@ export function addProblems(
 ): void {
   withSourceOptions(program.command('problems').description('list what is broken, what it blocks, and why'))
     .option('-n, --namespace <namespace>', 'only problems that affect this namespace (default: all)')
+    .option('--test-webhooks', 'send a dry run to each admission webhook, to see whether it works now')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['text', 'json']).default('text'))
     .action(async (options: ProblemsOptions) => {
       const code = await withSource(options, version, source => printProblems(source, options))
@@ -37,12 +41,34 @@ export function readProblems({ engine, entry, ended }: OpenedSource): Promise<Cl
   )
 }
 
+async function testAndRead(source: OpenedSource): Promise<ClusterProblems> {
+  const { engine, entry, ended } = source
+  const context = entry.id
+  if (entry.origin === 'snapshot') throw new WrongCommand('--test-webhooks needs a cluster, not a snapshot.')
+  const { webhooks } = await settledValue(
+    notify => engine.handlers['admission.webhooks']({ context }, notify),
+    ({ sources }) => sources.every(({ state }) => state !== 'loading'),
+    ended,
+  )
+  const { release } = ObservedCalls.acquire(source.api, systemClock, () => undefined)
+  try {
+    for (const { ref, webhook } of webhooks) {
+      const params = { context, ref, name: webhook.name, consented: true }
+      const { outcome, message } = await engine.handlers['admission.testWebhook'](params, ended)
+      if (outcome === 'unknown') console.error(oneLine(`warning: Could not test ${webhook.name}. ${message}`))
+    }
+    return await readProblems(source)
+  } finally {
+    release()
+  }
+}
+
 /** Returns the exit code. */
 async function printProblems(
   source: OpenedSource,
-  { namespace, output }: ProblemsOptions,
+  { namespace, output, testWebhooks }: ProblemsOptions,
 ): Promise<0 | 1 | 3> {
-  const result = await readProblems(source)
+  const result = await (testWebhooks ? testAndRead(source) : readProblems(source))
   const problems = result.problems.filter(problem => !namespace || affectsNamespace(problem, namespace))
   const incomplete = [
     ...result.unreadable.map(({ kind, error }) => `${kind}: ${error.message}`),

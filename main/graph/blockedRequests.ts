@@ -27,6 +27,7 @@ export const admissionGroup = 'admissionregistration.k8s.io'
 /** Null if the error names nothing that rejects requests. */
 export function blockedRequest(request: FailedRequest, context: RuleContext): Explanation | null {
   const { object, message, since } = request
+  if (message === '') return null
   const blockers = findDenials(message).flatMap(denial =>
     denial.isWarning ? [] : (blockerOf(denial, request, context) ?? []),
   )

@@ -20,13 +20,21 @@ const maxTraces = 20
 /** The latest reports and traces. A computation calls `trace`, and `settle` then ends the unused traces. */
 export class LiveEvidence {
   readonly #open: (request: StalledRequest) => OpenState<never, StalledTrace>
-  readonly #reports: readonly Subscription<FailureReport>[]
+  readonly #unopened: (() => OpenState<never, FailureReport>)[]
+  readonly #reports: Subscription<FailureReport>[] = []
   readonly #traces = new Map<string, Subscription<StalledTrace>>()
   readonly #used = new Set<string>()
 
   constructor(sources: EvidenceSources, api: ApiClient, changed: () => void) {
     this.#open = request => sources.trace(api, request, changed)
-    this.#reports = sources.reports.map(open => ({ state: open(api, changed) }))
+    this.#unopened = sources.reports.map(open => () => open(api, changed))
+  }
+
+  /** Opens one report, because opening all takes too long for one task. False if all are open. */
+  openNext(): boolean {
+    const state = this.#unopened.shift()?.()
+    if (state !== undefined) this.#reports.push({ state })
+    return state !== undefined
   }
 
   /** Call before a computation, so that the values do not change during it. */

@@ -20,6 +20,7 @@ import {
 import {
   apiVersionOf,
   at,
+  isEqual,
   type KubeObject,
   listAt,
   type ObjectRef,
@@ -131,7 +132,7 @@ export function isUnhealthy({ health, symptom }: Fact): boolean {
   return symptom !== null || isProblem(health.state)
 }
 
-/** @param previous replicas arrive one after another, and share their equal links to save memory */
+/** @param previous replicas arrive one after another, and share their equal fields to save memory */
 export function factOf(
   api: ApiClient,
   info: ResourceInfo,
@@ -143,10 +144,10 @@ export function factOf(
   const object = { ...item.object, apiVersion: apiVersionOf(info), kind: info.kind }
   const { namespace, name, uid, created } = item
   const kind = kindFor(info)
-  const health = healthOf(object)
+  const health = reuse(healthOf(object), previous?.health)
   const symptom = symptomOf(kind, object, health)
   if (kind === eventKind && symptom === null) return null
-  const labels = textsAt(object, 'metadata', 'labels') ?? noLabels
+  const labels = reuse(textsAt(object, 'metadata', 'labels') ?? noLabels, previous?.labels)
   const podLabels = kind === podKind ? labels : templateLabels(kind, object)
   return {
     id: idOf(kind, namespace, name),
@@ -162,11 +163,13 @@ export function factOf(
       podLabels === null || kind === podKind || !isBuiltInGroup(kind.group)
         ? ''
         : printLabelSelector(selectorAt(object, 'spec', 'selector') ?? []),
-    owners: ownerLinks(api, kind, object),
+    owners: reuse(ownerLinks(api, kind, object), previous?.owners),
     links: referenceLinks(api, object, previous?.links ?? none),
-    application:
+    application: reuse(
       applicationOf(object) ??
-      (podLabels && applicationOf({ ...object, metadata: { name, namespace, labels: podLabels } })),
+        (podLabels && applicationOf({ ...object, metadata: { name, namespace, labels: podLabels } })),
+      previous?.application,
+    ),
     health,
     symptom,
     isFinished:
@@ -208,18 +211,14 @@ function ownerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Li
 function referenceLinks(api: ApiClient, object: KubeObject, reusable: readonly Link[]): readonly Link[] {
   const links = new Map<string, Link>()
   for (const reference of referencesOf(object)) {
-    const same = reusable[links.size]
-    const link = same !== undefined && isSameReference(same, reference) ? same : linkTo(api, reference)
+    const link = reuse(linkTo(api, reference), reusable[links.size])
     if (links.get(link.id)?.isOptional !== false) links.set(link.id, link)
   }
   return links.size === 0 ? none : [...links.values()]
 }
 
-function isSameReference(a: Reference, b: Reference): boolean {
-  const fields = ['name', 'namespace', 'relation', 'selector', 'isOptional'] as const
-  return (
-    a.kind.kind === b.kind.kind && a.kind.group === b.kind.group && fields.every(key => a[key] === b[key])
-  )
+function reuse<Value>(value: Value, existing: Value | undefined): Value {
+  return existing !== undefined && isEqual(value, existing) ? existing : value
 }
 
 function detailOf(kind: Kind, object: KubeObject): string {

@@ -1,7 +1,7 @@
 import type { Clock, Timer, Unsubscribe } from '../../shared/flow/index.ts'
 import type { Coverage } from '../../shared/ipc/index.ts'
 import type { ApiClient } from '../api/index.ts'
-import { Slicer, type Watches } from '../watch/index.ts'
+import { type Slicer, diagnosisSlicer as slicer, type Watches } from '../watch/index.ts'
 import type { EvidenceSources } from './evidence.ts'
 import { ClusterReader } from './reader.ts'
 
@@ -18,7 +18,6 @@ export interface LiveGraphSetup {
 /** Computes a value from the graph. It must pause whenever the slicer's time is spent. */
 export type Compute<Value> = (reader: ClusterReader, now: number, slicer: Slicer) => Promise<Value>
 
-const slicer = new Slicer(4)
 const loadingIntervalMs = 20
 /** Grace periods end without a watch event. */
 const refreshMs = 10_000
@@ -105,6 +104,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   /** Returns how long to wait before the next computation. Slow computations run less often. */
   async #recompute(): Promise<number> {
     const { clock, now } = this.#setup
+    while (this.#reader.evidence.openNext()) await slicer.pause()
     await this.#reader.loader.update(slicer)
     this.#isChanged = false
     this.#reader.evidence.update()

@@ -10,7 +10,7 @@ export { Decoder, isTable } from './decode.ts'
 export { followKinds } from './followKinds.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
-export { Slicer } from './slicer.ts'
+export { diagnosisSlicer, Slicer } from './slicer.ts'
 export { acceptOf, collectionPath, listRequest, nameSelector } from './target.ts'
 export type {
   Changes,

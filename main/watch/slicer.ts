@@ -52,3 +52,6 @@ export class Slicer {
     next?.()
   }
 }
+
+/** Shared by the graph and the admission checks, so that their time does not add up in one turn. */
+export const diagnosisSlicer = new Slicer(3)

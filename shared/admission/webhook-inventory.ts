@@ -88,7 +88,9 @@ export function* webhookSteps(snapshot: WebhookSnapshot): Steps<WebhookInventory
   const ordered = inCallingOrder(configurations.flatMap(readWebhooks))
   const cluster = surroundingsOf(snapshot.namespaces, snapshot.served)
   const labels = new Map<string, Labels>(cluster.namespaces?.map(each => [each.name, each.labels]))
+  yield
   const chains = slowChains(ordered, [...labels.values()])
+  yield
   const firstValidating = ordered.filter(each => each.phase === 'mutating').length
   // Webhooks of one chain share what is said of it.
   const slow = new Map([...new Set(chains.values())].map(chain => [chain, slowChainProblem(chain)]))

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { rootCertificates } from 'node:tls'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import type { WebhookTest } from '../../shared/admission/health/index.ts'
+import { warmCli } from '../support/warmCli.ts'
 import { type Running, startProduct } from './running.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
@@ -104,6 +105,13 @@ function runTest(user: string, name: string, configuration = 'tested'): Promise<
   return client.call('admission.testWebhook', { context, ref, name: `${name}.example.com`, consented: false })
 }
 
+const runCli = warmCli()
+
+async function testedProblems(): Promise<string> {
+  const { kubeconfig, dir } = sharedCluster()
+  return (await runCli(['problems', '--test-webhooks', '--kubeconfig', kubeconfig], { home: dir })).stdout
+}
+
 it('follows a wrong CA through its repair, with and without metrics', async () => {
   const statusFor = (user: string): ((expected: RegExp) => Promise<unknown>) => {
     const { client, context } = sessionOf(user)
@@ -122,9 +130,11 @@ it('follows a wrong CA through its repair, with and without metrics', async () =
   await viewer(/^notVerified/)
   expect(await runTest('viewer', 'wrong-ca', 'wrong-ca')).toMatchObject({ outcome: 'failed' })
   await viewer(/^failing certificate signed by unknown authority$/)
+  expect(await testedProblems()).toMatch(/Ingress changes are blocked.*\n.*signed by unknown authority/)
   await sharedCluster().apply(wrongCaCase(btoa(sharedCluster().webhook.caPem)))
   await Promise.all([admin(/^notVerified/), viewer(/^notVerified/)])
   await expect.poll(createIngress).toBe('')
+  expect(await testedProblems()).not.toContain('Ingress changes are blocked')
   for (const user of products.keys()) await runTest(user, 'wrong-ca', 'wrong-ca')
   await Promise.all([admin(/^working/), viewer(/^working/)])
 })
@@ -152,6 +162,6 @@ it('copies an existing custom resource, and sends only dry runs', async () => {
   expect(await runTest('viewer', 'custom')).toMatchObject({ outcome: 'passed' })
   for (const name of ['custom', 'update', 'delete']) {
     const calls = await sharedCluster().webhook.requests(`/allow/${name}`)
-    expect(calls.map(({ review }) => review.request.dryRun)).toEqual([true])
+    expect([...new Set(calls.map(({ review }) => review.request.dryRun))]).toEqual([true])
   }
 })

@@ -9,7 +9,7 @@ import type { FailureReport, FindingsView, OpenState } from '../../../shared/ipc
 import { minorOf } from '../../../shared/kube/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import { briefView, type Sources } from '../../live/index.ts'
-import { Slicer, type Watches } from '../../watch/index.ts'
+import { diagnosisSlicer as slicer, type Watches } from '../../watch/index.ts'
 import type { OpenPort } from '../health/index.ts'
 import type { AdmissionWorker } from '../trace/index.ts'
 import { admissionFailures } from './failures.ts'
@@ -43,7 +43,6 @@ export interface FindingsWanted {
 
 /** Many checks look at everything: milliseconds that changes are gathered before they do so again. */
 const gatherFor = 300
-const slicer = new Slicer(4)
 
 export function openFindings(
   stream: FindingsStream,
@@ -73,6 +72,7 @@ export function openFindings(
       }
     },
     async compute(sources) {
+      await slicer.pause()
       const minor = minorOf(api.session.state.get().serverVersion)
       const before = {
         loading: around.loading,

@@ -62,8 +62,10 @@ export function* findingSteps(told: Sources, setup: FindingsSetup, around?: Surr
     serving: entry => around?.serving(entry) ?? { state: 'notAsked' },
     calls: around?.calls,
   }
+  yield
   const found = yield* checkSteps(input)
   const { scene } = found
+  yield
   yield around?.look(scene)
   const backends = isWhole
     ? [noteOf('CustomResourceDefinition', definitions), noteOf('APIService', apiServices)]

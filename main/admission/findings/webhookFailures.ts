@@ -102,7 +102,7 @@ export function doubtfulWebhooks({ webhooks: { webhooks }, health }: Scene): Cov
     const { status, counts, isTotal, reason } = health[index] ?? {}
     if (status !== 'notVerified' || !counts?.failed) return []
     if (!isTotal && webhooks.filter(({ webhook }) => webhook.name === name).length === 1) return []
-    const message = `Not verified: ${reason}. Run Test in Webhooks to see whether ${name} works now.`
+    const message = `Not verified: ${reason}. Test ${name} in Webhooks, or run gatehouse problems --test-webhooks.`
     return [{ kind: `Webhook ${name}`, object: configuration, error: { kind: 'gone', message } }]
   })
 }

@@ -53,6 +53,11 @@ export class ObservedCalls {
     return { calls, release }
   }
 
+  /** Reads the metrics early if an error names a failed webhook. The error's own age is unknown. */
+  static recheck(api: ApiClient, error: string): void {
+    if (failedWebhook(error) !== undefined) open.get(api)?.measures.baseline()
+  }
+
   private constructor(api: ApiClient, clock: Clock) {
     this.#api = api
     this.#clock = clock
