@@ -1,4 +1,3 @@
-import { engineCluster } from '../../../shared/admission/catalog/engines/index.ts'
 import {
   type Finding,
   type FindingsView,
@@ -24,19 +23,19 @@ export function webhookFailures(
   const failing = new Map(
     view.webhooks.filter(({ status }) => status === 'failing').map(each => [each.id, each]),
   )
-  const covered = new Set(view.findings.filter(({ id }) => id === 'engine-fails-open'))
+  const covered = new Set<Finding>()
   const errors = view.findings.filter(({ id }) => callErrors.test(id))
-  const bypassed = bypassedPolicies(scene, failing)
+  const bypasses = view.findings.filter(({ id }) => id === 'engine-fails-open')
   const failures = scene.webhooks.webhooks.flatMap(entry => {
     const health = failing.get(entry.id)
     if (health === undefined || entry.webhook.rules.length === 0 || !isReached(entry.reach)) return []
     const { kind, ref, field = '' } = objectOfWebhook(entry)
-    const own = errors.filter(
-      ({ objects: [each] }) =>
-        each?.kind === kind && each.ref.name === ref.name && each.field?.startsWith(field),
-    )
-    for (const finding of own) covered.add(finding)
-    return [webhookFailure(entry, health, own, bypassed.get(entry) ?? [], scene)]
+    const isOwn = ({ objects }: Finding): boolean =>
+      objects.some(each => each.kind === kind && each.ref.name === ref.name && each.field?.startsWith(field))
+    const [own, bypassed] = [errors.filter(isOwn), bypasses.filter(isOwn)]
+    for (const finding of [...own, ...bypassed]) covered.add(finding)
+    const policies = bypassed.flatMap(({ objects }) => objects.slice(0, 1).map(linked))
+    return [webhookFailure(entry, health, own, policies, scene)]
   })
   return { failures, covered }
 }
@@ -71,29 +70,9 @@ function webhookFailure(
     errorKey: `webhook|${webhook.name}`,
     dependency: serviceDependency(findings),
     service: observedAt ? path.service && linked({ kind: 'Service', ref: path.service.ref }) : null,
-    affected: isBlocking ? [] : bypassed,
+    affected: bypassed,
     namespaces,
   }
-}
-
-/** The enforcing Kyverno policies and Gatekeeper constraints that only failing webhooks run. */
-function bypassedPolicies(
-  { sources, webhooks }: Scene,
-  failing: ReadonlyMap<string, WebhookHealth>,
-): ReadonlyMap<WebhookEntry, readonly LinkedObject[]> {
-  const found = new Map<WebhookEntry, LinkedObject[]>()
-  if (sources.engines === undefined || failing.size === 0) return found
-  const cluster = engineCluster(sources.engines, sources, webhooks.webhooks)
-  for (const policy of sources.engines.policies)
-    for (const check of policy.checks) {
-      if (!check.actions.includes('Deny') || (check.rule.language === 'cel' && cluster.isGenerated(policy)))
-        continue
-      const entries = cluster.webhooksOf(policy, check) ?? []
-      const subject = linked(check.binding ?? policy)
-      for (const entry of entries.every(({ id }) => failing.has(id)) ? entries : [])
-        found.set(entry, [...(found.get(entry) ?? []).filter(({ ref }) => ref !== subject.ref), subject])
-    }
-  return found
 }
 
 /** Failed calls that the metrics can neither date nor attribute. The webhook may or may not be failing now. */

@@ -109,6 +109,7 @@ export interface EngineProblem {
   /** The policy, constraint or exception that has the problem. */
   readonly subject: EngineResource
   readonly problem: EntryFinding
+  readonly webhooks?: readonly WebhookEntry[]
 }
 
 function problemOf(id: EngineProblemId, subject: EngineResource, detail: string): EngineProblem {
@@ -190,11 +191,8 @@ export function deliveryProblem(
   const outageOf = (entry: WebhookEntry): string | undefined =>
     entry.webhook.failurePolicy.value === 'Ignore' ? cluster.failureOf(entry) : undefined
   if (!check.actions.includes('Deny') || !webhooks.every(outageOf)) return null
-  return problemOf(
-    'engine-fails-open',
-    subject,
-    `Webhook ${first.webhook.name} is down (${outageOf(first)}) and has failurePolicy Ignore, so ${name} denies nothing.`,
-  )
+  const detail = `Webhook ${first.webhook.name} is down (${outageOf(first)}) and has failurePolicy Ignore, so ${name} denies nothing.`
+  return { ...problemOf('engine-fails-open', subject, detail), webhooks }
 }
 
 function deliveryProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {

@@ -1,5 +1,5 @@
 import { engineCluster, engineProblems } from '../../catalog/engines/index.ts'
-import type { Draft, Scene } from '../scene.ts'
+import { type Draft, objectOfWebhook, type Scene } from '../scene.ts'
 
 export function engines({ sources, webhooks, health }: Scene): readonly Draft[] {
   if (sources.engines === undefined) return []
@@ -7,9 +7,9 @@ export function engines({ sources, webhooks, health }: Scene): readonly Draft[] 
   const problems = engineProblems(engineCluster(sources.engines, sources, webhooks.webhooks, health))
   const deprecated = [...policies, ...exceptions].filter(({ ref }) => ref.resource.group === 'kyverno.io')
   return [
-    ...problems.map(({ id, subject: { kind, ref }, problem }) => ({
+    ...problems.map(({ id, subject: { kind, ref }, problem, webhooks = [] }) => ({
       id,
-      objects: [{ kind, ref }],
+      objects: [{ kind, ref }, ...webhooks.map(entry => objectOfWebhook(entry))],
       evidence: [problem.detail],
     })),
     ...[...Map.groupBy(deprecated, ({ kind }) => kind)].map(
