@@ -163,7 +163,7 @@ function outageOf({ failure, root, chain }: Path, others: readonly Path[]): Outa
     effect,
     chain: [...objects.values()],
     failures,
-    // A deeper cause has its own advice, but a deadlock must be broken first.
-    remedy: isOwn || failure.finding?.startsWith('webhook-deadlock') ? remedy : '',
+    // The failure's advice is about unready Pods, which these causes do not have.
+    remedy: /^(selector|scaledToZero|endpoints)$/.test(root.code) ? '' : remedy,
   }
 }

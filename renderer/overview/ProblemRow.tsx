@@ -86,7 +86,7 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
           ))}
           {problem.remedy !== '' && (
             <p>
-              <strong>Fix:</strong> {problem.remedy}
+              <strong>Fix:</strong> {problem.remedy.replaceAll('`', '')}
             </p>
           )}
         </div>

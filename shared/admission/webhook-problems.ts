@@ -81,7 +81,7 @@ function problemsOfEndpoints(webhook: Callee, service: ServicePath, name: string
   const what =
     service.total === 0
       ? `Service ${name} has no endpoints.`
-      : `None of the ${service.total} endpoints of Service ${name} is ready.`
+      : `Service ${name} has 0 of ${service.total} endpoints ready.`
   return [failing(webhook, 'service-not-ready', 'no ready endpoints', what)]
 }
 

@@ -196,6 +196,12 @@ export function commands(run: (args: string[]) => Promise<string>, subjects: rea
     ...Object.assign({}, ...subjects.map(ofSubject)),
     'gatehouse health': async () =>
       (await json('health -A')).items.flatMap((item: Item) => health(item.object, item.health)),
+    'gatehouse why': async () => {
+      const { causes } = JSON.parse(
+        await run(['why', 'failed calling webhook "inject.example.com": EOF', '-o=json']),
+      )
+      return [failing(idOf(injectorWebhook), causes[0].problems.length > 0)]
+    },
     'gatehouse findings': async () => [severeFindings((await json('findings')).findings)],
     'gatehouse problems': async () =>
       problemStatements(

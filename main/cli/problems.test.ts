@@ -1,0 +1,37 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { warmCli } from '../../test/support/warmCli.ts'
+
+const runCli = warmCli()
+const home = mkdtempSync(join(tmpdir(), 'gatehouse-problems-'))
+afterAll(() => rmSync(home, { recursive: true, force: true }))
+
+const problems = (file: string, ...flags: string[]) =>
+  runCli(['problems', '--snapshot', join(import.meta.dirname, '../../test/cases/window', file), ...flags], {
+    home,
+  })
+
+it('lists a bad image and everything that it blocks as one problem', async () => {
+  const { code, stdout } = await problems('adapter-outage.yaml', '--assume-complete', '-o=json')
+  const kinds = (...names: string[]) => names.map(kind => ({ kind }))
+  expect(code).toBe(1)
+  expect(JSON.parse(stdout).problems).toMatchObject([
+    {
+      code: 'image',
+      title: 'API metrics.k8s.io/v1beta1 is unavailable',
+      blocksRequests: true,
+      chain: kinds('APIService', 'Service', 'Pod'),
+      affects: kinds('Namespace', 'Pod', 'APIService', 'PodDisruptionBudget'),
+    },
+  ])
+})
+
+it.each([
+  [0, ['--assume-complete']],
+  [3, []],
+  [2, ['--test-webhooks']],
+])('exits with %d for a snapshot without problems and the flags %j', async (code, flags) => {
+  expect(await problems('policy-parameter.yaml', ...flags)).toMatchObject({ code })
+})
