@@ -57,20 +57,27 @@ export class ServerHealth {
     this.#ended.abort()
   }
 
+  /** The endpoints share most checks, so they take turns while both pass. */
+  get #due(): readonly HealthReport[] {
+    const oldestFirst = this.#reports.toSorted((a, b) => a.checkedAt - b.checkedAt)
+    return oldestFirst.every(({ state }) => state === 'good') ? oldestFirst.slice(0, 1) : oldestFirst
+  }
+
   async #ask(readsVersion = false): Promise<void> {
     if (this.#isAsking) return
     this.#isAsking = true
     this.#timer?.cancel()
+    const due = readsVersion ? this.#reports : this.#due
     const [server, ...reports] = await Promise.all([
       readsVersion || this.#server.error?.kind === 'unreachable' ? this.#version() : this.#server,
-      ...paths.map(path => this.#report(path)),
+      ...this.#reports.map(report => (due.includes(report) ? this.#report(report.path) : report)),
     ])
     this.#isAsking = false
     if (this.#ended.signal.aborted) return
     this.#server = server
     this.#reports = reports
     this.#changed()
-    this.#timer = budgetOf(this.#api.session, this.#clock).after(askEvery, paths.length, () => {
+    this.#timer = budgetOf(this.#api.session, this.#clock).after(askEvery, this.#due.length, () => {
       if (this.#api.session.state.get().phase === 'ready') void this.#ask()
     })
   }

@@ -13,7 +13,7 @@ export class Poll {
   readonly #clock: Clock
   readonly #every: number
   readonly #ask: (signal: AbortSignal) => Promise<Next>
-  #timer: Timer | null = null
+  #timers: readonly Timer[] = []
 
   /** @param every milliseconds from one answer to the next question. `ask` never rejects but for bugs. */
   constructor(
@@ -31,17 +31,20 @@ export class Poll {
 
   close(): void {
     this.#ended.abort()
-    this.#timer?.cancel()
+    for (const timer of this.#timers) timer.cancel()
   }
 
   async #run(): Promise<void> {
+    for (const timer of this.#timers) timer.cancel()
     const next = await this.#ask(this.#ended.signal)
     if (this.#ended.signal.aborted) return
-    const run = (): void => void this.#run()
-    this.#timer = budgetOf(this.#session, this.#clock).after(
-      next === 'soon' ? soonMillis : this.#every,
-      1,
-      run,
-    )
+    const budget = budgetOf(this.#session, this.#clock)
+    const delayMs = next === 'soon' ? soonMillis : this.#every
+    // A busy budget must not hide an outage for long. Other requests make up for the skipped turn.
+    const overdue = this.#clock.after(delayMs * 1.6, () => {
+      void this.#run()
+      budget.spend(1)
+    })
+    this.#timers = [overdue, budget.after(delayMs, 1, () => void this.#run())]
   }
 }
