@@ -27,7 +27,8 @@ export function benchProblems(): Promise<void> {
 
       const timings = client.open('diagnostics.timings', { context })
       const requests = (): number => timings.value?.detail?.total ?? Number.NaN
-      await pause(5000)
+      // The simulated server has no APIServices, and the first two retries of that watch are outside the limit.
+      await pause(65_000)
       await app.watchLoop()
       const counts = [requests()]
       for (let step = 0; step < idleMinutes * 6; step++) counts.push(await pause(10_000).then(requests))

@@ -12,7 +12,11 @@ export function object(apiVersion: string, kind: string, id: string, fields = {}
 }
 
 export function deployment(id: string, fields = {}, labels: object = { app: id.split('/')[1] }): KubeObject {
-  const template = { metadata: { labels }, spec: { containers: [{ ...container, ...fields }] } }
+  // No mock node confirms the deletion of a Pod that it never started.
+  const template = {
+    metadata: { labels },
+    spec: { terminationGracePeriodSeconds: 0, containers: [{ ...container, ...fields }] },
+  }
   return object(
     'apps/v1',
     'Deployment',
