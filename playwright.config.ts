@@ -29,8 +29,9 @@ export default defineConfig({
   projects: [
     { name: 'journeys', testMatch: journeys },
     { name: 'sample', testMatch: '{components,sample,electron}/**/*.spec.ts', testIgnore: journeys },
-    // One worker, so that the realistic fixture is installed once.
+    // One worker, so that each fixture is installed once.
     { name: 'realistic', testMatch: realistic, workers: 1 },
+    { name: 'platform', testMatch: 'platform/*.spec.ts', workers: 1 },
     { name: 'cluster', testMatch: 'cluster/**/*.spec.ts', testIgnore: realistic },
   ],
   use: {

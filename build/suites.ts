@@ -68,7 +68,7 @@ async function runVitest(
 
 /** Runs Playwright projects. Without a browser that is a failure with the reason, not a skip. */
 export async function playwright(
-  projects: readonly ('journeys' | 'sample' | 'realistic' | 'cluster')[],
+  projects: readonly ('journeys' | 'sample' | 'realistic' | 'platform' | 'cluster')[],
   filters: readonly string[],
 ): Promise<Totals> {
   const missing = await ensureBrowser()

@@ -19,7 +19,7 @@ async function runTests(filters: readonly string[]): Promise<Totals> {
   // Six control planes run at once. With one thread each, they use about 15% less CPU time.
   if (process.env.GATEHOUSE_SOAK !== '1') process.env.GOMAXPROCS ??= '1'
   // The first live tests mostly wait for timeouts, which leaves the CPU to the browser tests.
-  const totals = await Promise.all([vitest('live', []), playwright(['realistic', 'cluster'], [])])
+  const totals = await Promise.all([vitest('live', []), playwright(['realistic', 'platform', 'cluster'], [])])
   return totals.reduce(add, goTotals)
 }
 
