@@ -2,12 +2,13 @@ import { memo, Suspense, type SyntheticEvent, useMemo, useRef } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { ConnectionBanner, ConnectionView } from '../contexts/index.ts'
 import { useContextEntry, useContextList, useSession, ViewActiveContext } from '../live/index.ts'
+import { PodAdmissionSlot } from '../resources/index.ts'
 import { type Address, addressOf, identityOf, navigate } from '../routing/index.ts'
 import { Button, EmptyState } from '../ui/index.ts'
 import { closeContext } from './actions.ts'
 import { Fault } from './Fault.tsx'
 import { useKeptViews } from './keptViews.ts'
-import { Loading } from './lazyView.tsx'
+import { Loading, lazyView } from './lazyView.tsx'
 import { closeAllTabs, keepTabOpen, useOpenIdentities } from './tabStore.ts'
 import { useFocusAsLeft } from './useFocusAsLeft.ts'
 import styles from './ViewHost.module.css'
@@ -65,9 +66,11 @@ const KeptPlace = memo(function KeptPlace({ address, isActive }: KeptPlaceProps)
   )
 })
 
+const PodAdmission = lazyView(async () => (await import('../admission/index.ts')).PodAdmission)
+
 function View({ address }: { readonly address: Address }) {
   const Component = viewOf(address)?.component
-  return Component === undefined ? null : <Component {...address} />
+  return <PodAdmissionSlot value={PodAdmission}>{Component && <Component {...address} />}</PodAdmissionSlot>
 }
 
 type ContextAddress = Extract<Address, { readonly context: ContextId }>

@@ -32,6 +32,7 @@ export type { Setting } from './setting.ts'
 
 // From their file: who checks a name needs no schemas.
 
+export { podTemplatePath } from './podTemplates.ts'
 export type { Reach } from './reach.ts'
 export type { Rule } from './rules.ts'
 export {

@@ -212,7 +212,7 @@ export const admission = {
   ),
   /** What admission does with a request, live: computed again as the cluster changes. */
   'admission.trace': stateStream<TraceView>()(
-    z.strictObject({ context: contextId, question: traceQuestion }),
+    z.strictObject({ context: contextId, question: traceQuestion, isPodOnly: z.boolean().optional() }),
     z.strictObject({ question: traceQuestion }),
   ),
   /** Asks the server by a dry run, which stores nothing. */

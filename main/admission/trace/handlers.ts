@@ -69,8 +69,8 @@ export function createTraces(setup: TraceSetup): Traces {
     batch: (api, options) => new TraceBatch(setup, api, { ...options, thread }),
     series: (api, signal, traceAll) => traceSeries(setup, api, { signal, thread }, traceAll),
     handlers: {
-      'admission.trace': ({ context, question }, notify) =>
-        openStream(setup, setup.contexts.get(context), question, { thread, notify }),
+      'admission.trace': ({ context, question, isPodOnly = false }, notify) =>
+        openStream(setup, setup.contexts.get(context), question, { thread, notify, isPodOnly }),
       'admission.check': async ({ context, question, consented = false }, signal) => {
         const api = setup.contexts.get(context)
         if (api.session.isProtected && !consented) throw consentNeeded(context)

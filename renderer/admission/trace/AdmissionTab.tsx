@@ -7,7 +7,7 @@ import { DryRunButton } from './DryRunButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
 import { useRequest } from './useRequest.ts'
 
-interface AdmissionTabProps {
+export interface AdmissionTabProps {
   readonly context: ContextId
   readonly objectRef: ObjectRef
 }

@@ -34,7 +34,7 @@ export const StepRow = memo(function StepRow({
   const { index, step, differs } = compared
   const meaning = stateMeanings[stepState(step)]
   return (
-    <li className={styles.item}>
+    <li>
       <div className={styles.row}>
         <button
           type="button"

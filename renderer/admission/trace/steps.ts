@@ -35,6 +35,10 @@ export function stepState({ outcome, certainty, phase, isNotReached }: TraceStep
   }
 }
 
+/** Higher is worse. Negative for a step that neither denies nor warns. */
+export const severityOf = (step: TraceStep): number =>
+  ['warned', 'mayDeny', 'denied'].indexOf(stepState(step))
+
 /** Null for steps that have no effect on the request. */
 export const stateMeanings: Readonly<Record<StepState, Meaning | null>> = {
   denied: 'bad',

@@ -78,6 +78,22 @@ it('never calls a kind allowed, and counts a policy with several bindings once',
   expect(kindVerdict(trace({ verdict: 'incomplete', gaps }), 'Pod').headline).toMatch(/^Incomplete/)
 })
 
+it('counts engine rules, and a rule with a generated policy once', () => {
+  const rule = (name: string, outcome: 'unknown' | 'notMatched' = 'unknown') =>
+    webhook('w', {
+      outcome,
+      origin: { engine: 'kyverno', kind: 'ClusterPolicy', namespace: '', name: 'p', rule: name, field: '' },
+    })
+  const engine = webhook('w', { children: [rule('a'), rule('b'), rule('c', 'notMatched')] })
+  const generated = step({ ...rule('a'), phase: 'validatingPolicy', name: 'cpol-p' })
+  expect(kindVerdict(trace({ steps: [engine] }), 'Pod').headline).toBe(
+    '2 policy engine rules and 1 webhook can match this Pod request',
+  )
+  expect(kindVerdict(trace({ steps: [step(), generated, engine] }), 'Pod').headline).toBe(
+    '1 policy, 2 policy engine rules and 1 webhook can match this Pod request',
+  )
+})
+
 it.each<[boolean, string[], Trace['verdict'], string]>([
   [true, [], 'allowed', 'Dry run: allowed, as predicted.'],
   [true, [], 'unknown', 'Dry run: allowed.'],

@@ -5,11 +5,12 @@ import {
   type TraceStep,
   templateStepKind,
   unmodeledKind,
+  withChildren,
 } from '../../../shared/admission/index.ts'
 import type { CheckAnswer } from '../../../shared/ipc/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import type { Meaning } from '../../ui/index.ts'
-import { denyingStep, isPolicyOrWebhook, statusText, stepState, stepTitle } from './steps.ts'
+import { denyingStep, isPolicyOrWebhook, severityOf, statusText, stepState, stepTitle } from './steps.ts'
 
 export interface Verdict {
   readonly meaning: Meaning
@@ -92,14 +93,27 @@ export function kindVerdict(trace: Trace, kind: string): Verdict {
   if (trace.verdict === 'denied') return { ...own, headline: `This request is denied for any ${kind}` }
   if (trace.gaps.length > 0)
     return { ...own, meaning: 'unknown', headline: incompleteHeadline(trace), dependencies: [] }
-  const matching = distinct(
-    trace.steps.filter(step => isPolicyOrWebhook(step) && stepState(step) !== 'notMatched'),
-  )
-  const webhooks = matching.filter(step => step.webhook !== undefined).length
-  const policies = counted(matching.length - webhooks, 'policy', 'policies')
-  const headline = `${policies} and ${counted(webhooks, 'webhook')} can match this ${kind} request`
+  const { policies, rules, webhooks } = matchingSteps(trace.steps)
+  const counts = [
+    ...(policies.length > 0 || rules.length === 0 ? [counted(policies.length, 'policy', 'policies')] : []),
+    ...(rules.length > 0 ? [counted(rules.length, 'policy engine rule')] : []),
+  ]
+  const headline = `${counts.join(', ')} and ${counted(webhooks.length, 'webhook')} can match this ${kind} request`
   const cause = denyingStep(trace.steps)
   return { meaning: 'unknown', headline, source: trace, cause, dependencies: cause ? own.dependencies : [] }
+}
+
+/** The worst step of each native policy, engine rule and webhook that matches or may match. */
+export function matchingSteps(
+  steps: readonly TraceStep[],
+): Record<'policies' | 'rules' | 'webhooks', readonly TraceStep[]> {
+  const matching = withChildren(steps)
+    .filter(step => isPolicyOrWebhook(step) && stepState(step) !== 'notMatched')
+    .sort((a, b) => severityOf(b) - severityOf(a))
+  const groups = Object.groupBy(distinct(matching), ({ origin, webhook }) =>
+    origin ? 'rules' : webhook === undefined ? 'policies' : 'webhooks',
+  )
+  return { policies: [], rules: [], webhooks: [], ...groups }
 }
 
 function deniedHeadline(denial: TraceStep | undefined, subject: string): string {
@@ -115,9 +129,14 @@ function isMutating({ phase, kind }: TraceStep): boolean {
   return phase.startsWith('mutating') || kind === templateStepKind
 }
 
+/** An engine's rule and the native policy that is generated from it have the same identity. */
+export function stepIdentity(step: TraceStep): string {
+  return JSON.stringify([step.origin?.kind ?? step.phase, (step.origin ?? step).name, stepTitle(step)])
+}
+
 /** One step for each policy, webhook or plugin. */
 function distinct(steps: readonly TraceStep[]): readonly TraceStep[] {
-  const groups = Map.groupBy(steps, step => JSON.stringify([step.phase, step.name, stepTitle(step)]))
+  const groups = Map.groupBy(steps, stepIdentity)
   return [...groups.values()].flatMap(group => group.slice(0, 1))
 }
 

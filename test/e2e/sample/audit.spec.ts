@@ -43,7 +43,7 @@ test('reported and audited violations share one table, which is grouped, filtere
     .getByRole('region', { name: 'Selected result' })
     .getByRole('link', { name: 'labs/notebook' })
     .click()
-  await expect(page.getByRole('region', { name: 'Policy results' })).toContainText('require-owner')
+  await expect(page.getByRole('region', { name: 'Admission' })).toContainText('require-owner')
   await sidebar(page).getByRole('link', { name: 'Overview' }).click()
   await page.getByRole('link', { name: /^\d+ violations of \d+ policies$/ }).click()
   await page.getByRole('button', { name: /^Leave group/ }).click()

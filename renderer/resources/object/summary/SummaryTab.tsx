@@ -2,6 +2,7 @@ import { healthOf } from '../../../../shared/kinds/index.ts'
 import { CauseNotice } from '../../../problems/index.ts'
 import { addressOf } from '../../../routing/index.ts'
 import { Section } from '../../../ui/index.ts'
+import { ObjectAdmission } from '../../ObjectAdmission.tsx'
 import { EventList } from '../EventList.tsx'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
@@ -14,7 +15,6 @@ import { dataOf } from './data.ts'
 import { FactList, FactTableView } from './FactView.tsx'
 import { KindSections } from './KindSections.tsx'
 import { LabelList } from './LabelList.tsx'
-import { ObjectViolations } from './ObjectViolations.tsx'
 import { RelatedList } from './RelatedList.tsx'
 import { factsOf } from './summaries.ts'
 import { TroubleList } from './TroubleList.tsx'
@@ -52,7 +52,7 @@ export function SummaryTab() {
             </Section>
           )}
           {isFailing && <ConditionList conditions={conditions} />}
-          <ObjectViolations context={context} object={object} />
+          <ObjectAdmission context={context} objectRef={ref} />
           <KindSections />
           {measured !== null && <UsageSection subject={measured} />}
           {measured?.type === 'node' && <NodeSections />}
