@@ -112,7 +112,7 @@ export function ContextChoice({ label = 'Context', value, onChange }: ContextCho
       options={options}
       value={value}
       onChange={onChange}
-      noneText="select"
+      noneText="not selected"
       note="Only open contexts are listed. To compare with another context, open it first."
     />
   )
@@ -136,7 +136,7 @@ export function KindChoice({ context, value, onChange }: KindChoiceProps) {
         words: [info.resource, ...info.shortNames],
       }))}
       value={value === null ? '' : resourceId(value)}
-      noneText="select"
+      noneText="not selected"
       onChange={id => {
         const found = kinds.find(info => resourceId(info) === id)
         if (found !== undefined)
@@ -184,7 +184,7 @@ function NameChoice({ context, resource, value, onChange }: NameChoiceProps) {
         words: [text],
       }))}
       value={value}
-      noneText={resource === null ? 'select a kind first' : 'select'}
+      noneText={resource === null ? 'select a kind first' : 'not selected'}
       onText={setText}
       onChange={id => {
         const [namespace = '', ...name] = id.split('|')

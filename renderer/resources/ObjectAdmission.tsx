@@ -6,7 +6,7 @@ import { useDiscovery, useStream } from '../live/index.ts'
 import { ViolationLine } from '../problems/index.ts'
 import { addressOf } from '../routing/index.ts'
 import { Section } from '../ui/index.ts'
-import { type AdmissionProps, PodAdmissionSlot } from './admissionSlot.ts'
+import { type AdmissionProps, AdmissionSlot } from './admissionSlot.ts'
 import styles from './object/Object.module.css'
 
 const query = { start: 0, count: 200 }
@@ -24,7 +24,7 @@ function notesOf({ rows, gaps, total }: ViolationsView): readonly string[] {
 
 /** An object's violations, and what acts on a workload's Pods. Never says "no violations", because the object may be unchecked. */
 export function ObjectAdmission({ context, objectRef }: AdmissionProps): ReactNode {
-  const PodAdmission = use(PodAdmissionSlot)
+  const { PodAdmission } = use(AdmissionSlot)
   const { namespace, name } = objectRef
   const { group, resource } = objectRef.resource
   const kind = useDiscovery(context)?.resources.find(

@@ -3,7 +3,7 @@
  * open list tells the frame (counts, rate of change, liveness). The object page has its own
  * folder beside, which the frame loads when it is opened.
  */
-export { PodAdmissionSlot } from './admissionSlot.ts'
+export { AdmissionSlot } from './admissionSlot.ts'
 export { type ListFacts, listKey, useListFacts } from './facts.ts'
 export { groupKinds, type KindGroup, kindKey, kindMatches, preferredKinds } from './kinds.ts'
 export { listActions } from './list/listActions.ts'

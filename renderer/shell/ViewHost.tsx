@@ -2,7 +2,7 @@ import { memo, Suspense, type SyntheticEvent, useMemo, useRef } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
 import { ConnectionBanner, ConnectionView } from '../contexts/index.ts'
 import { useContextEntry, useContextList, useSession, ViewActiveContext } from '../live/index.ts'
-import { PodAdmissionSlot } from '../resources/index.ts'
+import { AdmissionSlot } from '../resources/index.ts'
 import { type Address, addressOf, identityOf, navigate } from '../routing/index.ts'
 import { Button, EmptyState } from '../ui/index.ts'
 import { closeContext } from './actions.ts'
@@ -66,11 +66,14 @@ const KeptPlace = memo(function KeptPlace({ address, isActive }: KeptPlaceProps)
   )
 })
 
-const PodAdmission = lazyView(async () => (await import('../admission/index.ts')).PodAdmission)
+const admissionParts = {
+  PodAdmission: lazyView(async () => (await import('../admission/index.ts')).PodAdmission),
+  Coverage: lazyView(async () => (await import('../admission/index.ts')).NamespaceCoverage),
+}
 
 function View({ address }: { readonly address: Address }) {
   const Component = viewOf(address)?.component
-  return <PodAdmissionSlot value={PodAdmission}>{Component && <Component {...address} />}</PodAdmissionSlot>
+  return <AdmissionSlot value={admissionParts}>{Component && <Component {...address} />}</AdmissionSlot>
 }
 
 type ContextAddress = Extract<Address, { readonly context: ContextId }>

@@ -58,6 +58,7 @@ export function actionItems(context: ContextId | null, showKeys: () => void): re
     ...policyTemplates.map(template =>
       action(`Create policy: ${template.title}`, [], () => createPolicy(context, template)),
     ),
+    action('Test a draft policy', ['draft'], () => navigate(addressOf.audit(context, { draft: '' }))),
     action('Explain a kind', ['schema', 'fields', 'explain'], () =>
       navigate(addressOf.explorer(context, { tab: 'schema' })),
     ),

@@ -6,7 +6,6 @@ import { lazyView } from './lazyView.tsx'
 
 const LogsPanel = lazyView(async () => (await import('../logs/index.ts')).LogsPanel)
 const AdmissionTab = lazyView(async () => (await import('../admission/index.ts')).AdmissionTab)
-const NamespaceCoverage = lazyView(async () => (await import('../admission/index.ts')).NamespaceCoverage)
 const ObjectView = lazyView(async () => (await import('../resources/object/index.ts')).ObjectView)
 
 export function ObjectPage({ context, ref, tab, violation }: Extract<Address, { readonly view: 'object' }>) {
@@ -17,7 +16,6 @@ export function ObjectPage({ context, ref, tab, violation }: Extract<Address, { 
       tab={tab}
       violation={violation}
       admission={AdmissionTab}
-      coverage={NamespaceCoverage}
       logs={LogsTab}
     />
   )

@@ -12,12 +12,17 @@ export interface SplitPaneProps {
   readonly second: ReactNode | null
   /** Share of the second in percent, at the start. */
   readonly share?: number
+  /** For a list and its details: adds buttons that give either one all the space. */
+  readonly isExpandable?: boolean
 }
 
 /** Two parts with a line between that moves by pointer and by arrow keys. */
-export function SplitPane({ direction, label, first, second, share = 35 }: SplitPaneProps) {
+export function SplitPane({ direction, label, first, second, share = 35, isExpandable }: SplitPaneProps) {
   const place = useRef<HTMLDivElement>(null)
   const [percent, setPercent] = useState(share)
+  const [chosen, setChosen] = useState<'list' | 'details' | null>(null)
+  const hasBoth = first !== null && second !== null
+  const expanded = hasBoth ? chosen : null
   const set = (value: number) => setPercent(Math.min(80, Math.max(15, value)))
   const onPointerMove = (event: PointerEvent) => {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return
@@ -38,8 +43,12 @@ export function SplitPane({ direction, label, first, second, share = 35 }: Split
   }
   return (
     <div ref={place} className={`${styles.pane} ${styles[direction]}`}>
-      {first !== null && <div className={styles.part}>{first}</div>}
-      {first !== null && second !== null && (
+      {first !== null && (
+        <div className={styles.part} inert={expanded === 'details'}>
+          {first}
+        </div>
+      )}
+      {hasBoth && expanded === null && (
         // biome-ignore lint/a11y/useSemanticElements: a separator that moves is not a rule
         <div
           className={styles.line}
@@ -55,8 +64,21 @@ export function SplitPane({ direction, label, first, second, share = 35 }: Split
           onKeyDown={onKeyDown}
         />
       )}
+      {hasBoth && isExpandable && (
+        <div className={styles.bar}>
+          {(['list', 'details'] as const).map(part => (
+            <button key={part} type="button" onClick={() => setChosen(expanded === part ? null : part)}>
+              {expanded === part ? 'Show both' : `Expand ${part}`}
+            </button>
+          ))}
+        </div>
+      )}
       {second !== null && (
-        <div className={styles.part} style={first === null ? undefined : { flex: `0 0 ${percent}%` }}>
+        <div
+          className={styles.part}
+          inert={expanded === 'list'}
+          style={hasBoth && expanded === null ? { flex: `0 0 ${percent}%` } : undefined}
+        >
           {second}
         </div>
       )}

@@ -19,6 +19,7 @@ export type { MatchCondition } from './conditions.ts'
 export type { RegoAnswer, RegoProgram, RegoQuery } from './engines/index.ts'
 export { type EntryFinding, meaningOfFinding } from './findings/types.ts'
 export type { ParamLookup, ParamResolution } from './params.ts'
+export { podTemplatePath } from './podTemplates.ts'
 export type { Policy } from './policies.ts'
 export {
   type BindingEntry,
@@ -27,22 +28,20 @@ export {
   type PolicySnapshot,
   policyInventory,
 } from './policy-inventory.ts'
-export { operations, patternInWords, resourceMatches } from './rules.ts'
-export type { Setting } from './setting.ts'
-
-// From their file: who checks a name needs no schemas.
-
-export { podTemplatePath } from './podTemplates.ts'
 export type { Reach } from './reach.ts'
 export type { Rule } from './rules.ts'
+export { operations, patternInWords, readRules, resourceMatches } from './rules.ts'
 export {
+  describeRequirement,
   isEmptySelector,
   namespacesInWords,
   objectsInWords,
+  readSelector,
   selectorMatches,
   selectorQuery,
 } from './selectors.ts'
 export type { Served } from './served.ts'
+export type { Setting } from './setting.ts'
 export { createsOnUpdate, scaleOf, subresourceKind } from './subresources.ts'
 export {
   type Attribution,

@@ -107,11 +107,11 @@ describe('reach', () => {
     expect(bindings[0]?.reach).toMatchObject({
       namespaces: ['pay'],
       everyNamespace: false,
-      where: 'namespaces team in (shop, pay), limited to namespaces team in (pay, x)',
+      where: 'namespaces with team in (shop, pay), limited to namespaces with team in (pay, x)',
       today: '1 namespace',
     })
     expect(bindings[1]?.reach?.namespaces).toEqual(['pay', 'shop'])
-    expect(bindings[0]?.where).toBe('namespaces team in (pay, x)')
+    expect(bindings[0]?.where).toBe('namespaces with team in (pay, x)')
     expect(bindings[1]?.where).toBe('everything the policy matches')
   })
 

@@ -2,7 +2,7 @@ import { isNotInDump } from '../errors/index.ts'
 import type { ResourceInfo } from '../kube/index.ts'
 import { gapOf, identityOf, itemsOf, type Known, type ObjectIdentity } from '../kube/index.ts'
 import { counted } from '../words/index.ts'
-import { type Rule, resourceMatches } from './rules.ts'
+import { namesNamespaces, type Rule, resourceMatches } from './rules.ts'
 import {
   isEmptySelector,
   isValidSelector,
@@ -16,7 +16,7 @@ import { resourcesInWords } from './words.ts'
 
 /** What a policy with a binding, or a webhook, gets to see. */
 export interface Reach {
-  /** Namespaces and objects in words, e.g. `namespaces team in (shop, payments); objects app = web`. */
+  /** Namespaces and objects in words, e.g. `namespaces with team=shop; objects with app=web`. */
   readonly where: string
   /** Resources in words. */
   readonly what: string
@@ -153,13 +153,11 @@ function kindScopes(rules: readonly Rule[], served: readonly ResourceInfo[]): Ki
 
 function scopesOfRule(rule: Rule, served: readonly ResourceInfo[]): KindScopes {
   if (rule.scope === 'Namespaced') return { namespaced: true, cluster: false }
-  // A Namespace request carries its own name as namespace, so selectors do apply to it.
-  const namesNamespaces = rule.apiGroups.includes('') && rule.resources.includes('namespaces')
-  if (rule.scope === 'Cluster') return { namespaced: namesNamespaces, cluster: true }
+  if (rule.scope === 'Cluster') return { namespaced: namesNamespaces(rule), cluster: true }
   const kinds = rule.resources.flatMap(pattern => servedFor(rule, pattern, served))
   if (kinds.length === 0) return { namespaced: true, cluster: true }
   return {
-    namespaced: namesNamespaces || kinds.some(kind => kind.namespaced),
+    namespaced: namesNamespaces(rule) || kinds.some(kind => kind.namespaced),
     cluster: kinds.some(kind => !kind.namespaced),
   }
 }

@@ -107,3 +107,12 @@ export function expandRule(rule: Rule, served: readonly ResourceInfo[]): readonl
   }
   return [...found].sort()
 }
+
+/** A Namespace request carries its own name as namespace, so namespace selectors apply to it. */
+export function namesNamespaces({ apiGroups, resources, scope }: Rule): boolean {
+  return (
+    scope !== 'Namespaced' &&
+    resources.includes('namespaces') &&
+    apiGroups.some(each => each === '' || each === '*')
+  )
+}

@@ -21,26 +21,38 @@ describe('selectors in words', () => {
     [{}, 'all namespaces'],
     [{ matchLabels: {} }, 'all namespaces'],
     ['nonsense', 'all namespaces'],
-    [expression('team', 'In', 'shop', 'payments'), 'namespaces team in (shop, payments)'],
+    [expression('team', 'In', 'shop', 'payments'), 'namespaces with team in (shop, payments)'],
     [expression(name, 'NotIn', 'kube-system'), 'all namespaces except kube-system'],
     [expression(name, 'In', 'a'), 'namespace a'],
     [expression(name, 'In', 'a', 'b'), 'namespaces a, b'],
     [{ matchLabels: { [name]: 'a' } }, 'namespace a'],
     [expression('tier', 'Exists'), 'namespaces with label tier'],
     [expression('skip', 'DoesNotExist'), 'namespaces without label skip'],
-    [expression('team', 'NotIn', 'a', 'b'), 'namespaces team notin (a, b)'],
+    [expression('team', 'NotIn', 'a', 'b'), 'namespaces without team in (a, b)'],
+    [
+      {
+        matchExpressions: ['kube-system', 'kyverno'].flatMap(
+          each => expression(name, 'NotIn', each).matchExpressions,
+        ),
+      },
+      'all namespaces except kube-system, kyverno',
+    ],
+    [
+      { matchLabels: { team: 'web' }, ...expression(name, 'NotIn', 'a') },
+      'namespaces with team=web, except a',
+    ],
     [
       { matchLabels: { team: 'web' }, ...expression('skip', 'DoesNotExist') },
-      'namespaces team = web and without label skip',
+      'namespaces with team=web and without label skip',
     ],
-    [expression('team', 'Near', 'a'), 'namespaces team Near a'],
+    [expression('team', 'Near', 'a'), 'namespaces with team Near a'],
   ])('%j reads %s', (selector, words) => {
     expect(namespacesInWords(readSelector(selector))).toBe(words)
   })
 
   it('names objects the same way', () => {
     expect(objectsInWords(readSelector({}))).toBe('all objects')
-    expect(objectsInWords(readSelector({ matchLabels: { app: 'web' } }))).toBe('objects app = web')
+    expect(objectsInWords(readSelector({ matchLabels: { app: 'web' } }))).toBe('objects with app=web')
   })
 })
 

@@ -104,39 +104,41 @@ export function selectorQuery(selector: LabelSelector): string | null {
 /** The label that every namespace carries with its own name. */
 const nameLabel = 'kubernetes.io/metadata.name'
 
-/** e.g. `all namespaces`, `namespaces team in (shop, payments)`. */
-export function namespacesInWords(selector: LabelSelector): string {
-  if (isEmptySelector(selector)) return 'all namespaces'
-  const [only] = selector.requirements
-  if (selector.requirements.length === 1 && only !== undefined && only.key === nameLabel) {
-    if (only.operator === 'NotIn') return `all namespaces except ${only.values.join(', ')}`
-    if (only.operator === 'In' || only.operator === '=') {
-      return `${only.values.length === 1 ? 'namespace' : 'namespaces'} ${only.values.join(', ')}`
-    }
-  }
-  return `namespaces ${selector.requirements.map(requirementInWords).join(' and ')}`
+/** For example `all namespaces except kube-system`, or `namespaces with team in (shop, payments)`. */
+export function namespacesInWords({ requirements }: LabelSelector): string {
+  const exclusions = requirements.filter(
+    ({ key, operator, values }) => key === nameLabel && operator === 'NotIn' && values.length > 0,
+  )
+  const others = requirements.filter(each => !exclusions.includes(each))
+  const names = [...new Set(exclusions.flatMap(({ values }) => values))].join(', ')
+  const [only] = others
+  if (only === undefined) return names === '' ? 'all namespaces' : `all namespaces except ${names}`
+  const selected =
+    others.length === 1 && only.key === nameLabel && ['In', '='].includes(only.operator)
+      ? `${only.values.length === 1 ? 'namespace' : 'namespaces'} ${only.values.join(', ')}`
+      : `namespaces ${others.map(requirementInWords).join(' and ')}`
+  return names === '' ? selected : `${selected}, except ${names}`
 }
 
-/** e.g. `all objects`, `objects app = web and without label skip`. */
+/** For example `all objects`, or `objects with app=web and without label skip`. */
 export function objectsInWords(selector: LabelSelector): string {
   if (isEmptySelector(selector)) return 'all objects'
   return `objects ${selector.requirements.map(requirementInWords).join(' and ')}`
 }
 
 function requirementInWords({ key, operator, values }: LabelRequirement): string {
-  const name = key === nameLabel ? 'name' : key
+  const label = values.length === 1 ? `${key}=${values[0] || '""'}` : `${key} in (${values.join(', ')})`
   switch (operator) {
     case '=':
-      return `${name} = ${values[0] === '' ? '""' : values[0]}`
     case 'In':
-      return values.length === 1 ? `${name} = ${values[0]}` : `${name} in (${values.join(', ')})`
+      return `with ${label}`
     case 'NotIn':
-      return values.length === 1 ? `${name} ≠ ${values[0]}` : `${name} notin (${values.join(', ')})`
+      return `without ${label}`
     case 'Exists':
       return `with label ${key}`
     case 'DoesNotExist':
       return `without label ${key}`
     default:
-      return `${name} ${operator || '(no operator)'} ${values.join(', ')}`.trimEnd()
+      return `with ${key} ${operator || '(no operator)'} ${values.join(', ')}`.trimEnd()
   }
 }

@@ -47,7 +47,7 @@ it('a healthy webhook has no problem and says where its calls go', () => {
     certificate: { meaning: 'good', label: '300 d' },
     endpoint: { meaning: 'good', label: '2/2 hook' },
     actsOn: 'create pods',
-    where: 'namespaces team = shop',
+    where: 'namespaces with team=shop',
     path: { address: 'https://hook.acme.svc:443', serverName: 'hook.acme.svc' },
   })
   expect(entry?.path.service).toMatchObject({

@@ -3,8 +3,16 @@ import { policyTemplates } from '../../../shared/admission/authoring/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { createPolicy } from '../../panels/index.ts'
 import { Button, Menu } from '../../ui/index.ts'
+import { useCanWrite } from '../parts/useCanWrite.ts'
+
+const resource = {
+  group: 'admissionregistration.k8s.io',
+  version: 'v1',
+  resource: 'validatingadmissionpolicies',
+}
 
 export function CreatePolicyButton({ context }: { readonly context: ContextId }): ReactNode {
+  if (!useCanWrite(context, { resource, namespace: '', name: '' }, ['create'])) return null
   return (
     <Menu
       label="Policy templates"

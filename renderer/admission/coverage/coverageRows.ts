@@ -3,6 +3,7 @@ import {
   type CatalogPolicy,
   type Coverage,
   coverageOf,
+  listingsOf,
   type PolicyCatalog,
   podSecurityIn,
   webhookAsPolicy,
@@ -49,14 +50,15 @@ export function coverageRows(
     },
     ...catalog.policies
       .filter(({ engine }) => engine !== podSecurity.engine)
+      .flatMap(listingsOf)
       .sort((a, b) => (a.name < b.name ? -1 : 1))
-      .map(policy =>
+      .map(({ key, name, policy, constraint }) =>
         row(
-          policy,
+          { ...policy, id: key, name },
           formatAddress({
             view: 'policies',
             context,
-            selection: { policy: policy.id, binding: '', rules: [] },
+            selection: { policy: policy.id, binding: constraint?.id ?? '', rules: [] },
           }),
         ),
       ),

@@ -22,8 +22,7 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
   const complaints = warnings.flatMap(complaintsOf)
   return (
     <div className={complaints.length > 0 ? styles.warned : undefined}>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus */}
-      <section className={styles.block} aria-label={label} tabIndex={0}>
+      <section className={styles.block} aria-label={label}>
         <pre className={styles.code}>
           {markedTokens(expression, complaints).map(({ token, isMarked }, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: tokens have no identity but their place

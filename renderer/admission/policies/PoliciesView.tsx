@@ -6,7 +6,7 @@ import { useStream } from '../../live/index.ts'
 import { Pending, SourceBanners, viewStyles as styles, WholeState } from '../../parts/index.ts'
 import { addressOf, formatAddress, navigate } from '../../routing/index.ts'
 import { LocalTable, type LocalTableProps } from '../../table/index.ts'
-import { Button, EmptyState, SplitPane, useLater } from '../../ui/index.ts'
+import { Button, EmptyState, SplitPane, useIsWider, useLater } from '../../ui/index.ts'
 import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
 import { isStale } from '../parts/isStale.ts'
 import { NotFoundBanner } from '../parts/NotFoundBanner.tsx'
@@ -15,8 +15,7 @@ import { useLinkedSelection } from '../parts/useLinkedSelection.ts'
 import { PolicyDetail } from './PolicyDetail.tsx'
 import { PolicyToolbar } from './PolicyToolbar.tsx'
 import { usePolicyResults } from './PolicyViolations.tsx'
-import { filterRows, noFilter, policyRows, tableOf } from './policyRows.ts'
-import { useIsNarrow } from './useIsNarrow.ts'
+import { filterRows, noFilter, type PolicyRow, policyRows, tableOf } from './policyRows.ts'
 
 interface PoliciesViewProps {
   readonly context: ContextId
@@ -68,6 +67,11 @@ function isLinked({ id, bindings, aliases }: CatalogPolicy, { policy, binding }:
   return policy === '' ? bindings.some(each => each.id === binding) : id === policy
 }
 
+function linkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
+  const linked = rows.filter(({ policy }) => isLinked(policy, selection))
+  return (linked.find(({ key }) => key === selection.binding) ?? linked[0])?.key ?? null
+}
+
 function subjectOf({ policy, binding }: PolicySelection): string {
   const name = (policy || binding).replace(/^[\w-]+\//, '')
   return policy === '' ? `Binding ${name}` : `Policy ${name}`
@@ -79,12 +83,12 @@ interface PolicyBodyProps extends PoliciesViewProps {
 }
 
 function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): ReactNode {
-  const linked = selection && (catalog.policies.find(policy => isLinked(policy, selection))?.id ?? null)
-  const [{ filter, chosen }, change] = useLinkedSelection(linked, noFilter, addressOf.policies(context))
   const run = usePolicyResults(context)
   const all = useMemo(() => policyRows(catalog, run, isOld), [catalog, run, isOld])
+  const linked = selection && linkedKey(all, selection)
+  const [{ filter, chosen }, change] = useLinkedSelection(linked, noFilter, addressOf.policies(context))
   const rows = useMemo(() => filterRows(all, filter, catalog.namespaces), [all, filter, catalog])
-  const isNarrow = useIsNarrow()
+  const isNarrow = !useIsWider(1200)
   const table = useMemo(() => tableOf(rows, isNarrow), [rows, isNarrow])
   const selected = rows.find(({ key }) => key === chosen) ?? rows[0]
   const key = selected?.key ?? ''
@@ -108,7 +112,7 @@ function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): Re
       )}
       <PolicyToolbar
         {...{ context, catalog, filter }}
-        shown={rows.length}
+        count={`${rows.length} of ${all.length}`}
         onChange={next => change({ filter: next })}
       />
       {filter.namespace !== '' && (
@@ -125,9 +129,10 @@ function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): Re
         />
       ) : (
         <SplitPane
+          isExpandable
           direction="rows"
           label="Resize details pane"
-          share={58}
+          share={50}
           first={
             <LocalTable
               {...{ context, ...table, firstSort, reveal, renderCell }}
@@ -141,7 +146,8 @@ function PolicyBody({ context, catalog, selection, isOld }: PolicyBodyProps): Re
           second={
             <PolicyDetail
               {...{ context, run }}
-              policy={selected.policy}
+              policy={catalog.policies.find(({ id }) => id === selected.policy.id) ?? selected.policy}
+              constraint={key === selected.policy.id ? undefined : key}
               namespaces={catalog.namespaces}
               marked={linked ? selection : undefined}
             />
@@ -173,6 +179,7 @@ function HiddenPolicies({ context, namespace, count }: HiddenPoliciesProps): Rea
 }
 
 function openPolicy(context: ContextId, policy: CatalogPolicy | undefined): void {
-  const ref = policy?.ref ?? policy?.bindings[0]?.ref
+  const binding = policy?.bindings[0]
+  const ref = binding?.role === 'Constraint' ? binding.ref : (policy?.ref ?? binding?.ref)
   if (ref) navigate(addressOf.object(context, ref))
 }

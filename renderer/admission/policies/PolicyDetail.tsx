@@ -3,12 +3,13 @@ import type { CatalogPolicy, PolicyCatalog } from '../../../shared/admission/cat
 import { meaningOfFinding } from '../../../shared/admission/index.ts'
 import type { PolicySelection } from '../../../shared/ipc/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
-import { useContextEntry, useDiscovery } from '../../live/index.ts'
+import { useDiscovery } from '../../live/index.ts'
 import { editObject } from '../../panels/index.ts'
 import { ObjectLink } from '../../parts/index.ts'
 import { type AdmissionQuestion, addressOf, navigate } from '../../routing/index.ts'
 import { Banner, Button, DefinitionList, Section } from '../../ui/index.ts'
 import detail from '../parts/Detail.module.css'
+import { useCanWrite } from '../parts/useCanWrite.ts'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
 import { ruleRequests } from '../trace/ruleRequests.ts'
 import { BindingGraph } from './BindingGraph.tsx'
@@ -26,13 +27,22 @@ interface PolicyDetailProps {
   readonly run: PolicyResults | null
   /** The binding and rules that the address selects. */
   readonly marked: PolicySelection | undefined
+  readonly constraint: string | undefined
 }
 
-export function PolicyDetail({ context, policy, namespaces, run, marked }: PolicyDetailProps): ReactNode {
+export function PolicyDetail({
+  context,
+  policy,
+  namespaces,
+  run,
+  marked,
+  constraint,
+}: PolicyDetailProps): ReactNode {
   const scroller = useRef<HTMLElement>(null)
-  const view = `${policy.id} ${JSON.stringify(marked)}`
+  const view = `${constraint ?? policy.id} ${JSON.stringify(marked)}`
   const [chosen, setChosen] = useState<{ readonly view: string; readonly node: string | null } | null>(null)
-  const node = chosen?.view === view ? chosen.node : marked?.binding ? `binding ${marked.binding}` : null
+  const binding = constraint ?? marked?.binding
+  const node = chosen?.view === view ? chosen.node : binding ? `binding ${binding}` : null
   // biome-ignore lint/correctness/useExhaustiveDependencies: each selection starts at the top or at its marked rule
   useLayoutEffect(() => {
     scroller.current?.scrollTo(0, 0)
@@ -116,7 +126,7 @@ function Related({ context, policy }: Pick<PolicyDetailProps, 'context' | 'polic
 
 function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
   const { id, name, kind, ref, tools, resourceRules } = policy
-  const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
+  const canEdit = useCanWrite(context, ref, ['patch', 'update'])
   const [request] = ruleRequests(resourceRules, useDiscovery(context), 1)
   const question: Partial<AdmissionQuestion> = {
     object: { type: 'stored' },
@@ -135,7 +145,7 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
       </h2>
       <span className={styles.kind}>{visibleText(kind)}</span>
       {tools.includes('playground') && <Button onPress={playground}>Open in Playground</Button>}
-      {ref !== null && !isSnapshot && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
+      {ref !== null && canEdit && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
     </div>
   )
 }

@@ -9,11 +9,11 @@ interface PolicyToolbarProps {
   readonly context: ContextId
   readonly catalog: PolicyCatalog
   readonly filter: PolicyFilter
-  readonly shown: number
+  readonly count: string
   readonly onChange: (filter: PolicyFilter) => void
 }
 
-export function PolicyToolbar({ context, catalog, filter, shown, onChange }: PolicyToolbarProps): ReactNode {
+export function PolicyToolbar({ context, catalog, filter, count, onChange }: PolicyToolbarProps): ReactNode {
   const { policies, namespaces } = catalog
   const field = (name: keyof PolicyFilter) => ({
     value: filter[name],
@@ -36,7 +36,7 @@ export function PolicyToolbar({ context, catalog, filter, shown, onChange }: Pol
         {...field('resource')}
       />
       <span className={styles.gap} />
-      <span className={styles.hint}>{`${shown} of ${policies.length}`}</span>
+      <span className={styles.hint}>{count}</span>
       <CreatePolicyButton context={context} />
     </div>
   )

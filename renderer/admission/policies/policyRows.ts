@@ -3,6 +3,7 @@ import {
   actionsOf,
   type CatalogPolicy,
   coverageOf,
+  listingsOf,
   mayApply,
   namespaceSelection,
   type PolicyCatalog,
@@ -35,7 +36,7 @@ export interface PolicyFilter {
 export const noFilter: PolicyFilter = { text: '', engine: '', namespace: '', resource: '' }
 
 const columns: readonly Column[] = Object.entries({
-  Name: 'Name of the policy',
+  Name: 'Name of the policy, or of a Gatekeeper constraint and its template',
   Status: 'The worst problem of the policy and its bindings',
   Engine: 'The component that evaluates the policy',
   Action: 'The actions of all bindings',
@@ -68,23 +69,23 @@ export function policyRows(
   isStale: boolean,
 ): readonly PolicyRow[] {
   const select = namespaceSelection(catalog.namespaces)
-  const rows = catalog.policies.map((policy): PolicyRow => {
+  const rows = catalog.policies.flatMap(listingsOf).map(({ key, name, policy, constraint }): PolicyRow => {
     const current = statusOf(policy)
     const status: PolicyStatus =
       isStale && current.meaning === 'good' ? { meaning: 'unknown', label: 'Unknown' } : current
     const cells = [
-      policy.name,
+      name,
       statusCell(status),
       policy.engine,
       actionsOf(policy).join(', ') || '–',
       resourcesInWords(policy.resourceRules) || '–',
       namespacesText(policy, select, catalog.namespaces?.length ?? 0),
-      violationsText(violationsOf(policy, run)),
+      violationsText(violationsOf(policy, run, constraint?.name)),
     ]
     const text = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...searchTerms(policy)]
       .join('\n')
       .toLowerCase()
-    return { key: policy.id, namespace: '', name: policy.name, cells, figures: {}, policy, status, text }
+    return { key, namespace: '', name, cells, figures: {}, policy, status, text }
   })
   return rows.sort(
     (a, b) =>

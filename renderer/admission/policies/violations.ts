@@ -39,12 +39,19 @@ function isAudited(policy: CatalogPolicy, { run, summary }: PolicyResults): bool
 }
 
 /** Null if the policy was not audited and no violations are reported. */
-export function violationsOf(policy: CatalogPolicy, results: PolicyResults | null): Violations | null {
+export function violationsOf(
+  policy: CatalogPolicy,
+  results: PolicyResults | null,
+  constraint?: string,
+): Violations | null {
   if (results?.summary == null) return null
   const { run, summary } = results
   const own = summary.counts.filter(
-    ({ kind, policy: name, namespace }) =>
-      kind === policy.kind && name === policy.name && ['', policy.ref?.namespace].includes(namespace),
+    ({ kind, policy: name, namespace, binding = constraint }) =>
+      (constraint ?? binding) === binding &&
+      kind === policy.kind &&
+      name === policy.name &&
+      ['', policy.ref?.namespace].includes(namespace),
   )
   const audit = isAudited(policy, results) ? run?.view : null
   const groups = own.map(({ binding, count, reported }) => ({ binding, count: audit ? count : reported }))

@@ -94,6 +94,7 @@ export function Backends({ context }: { readonly context: ContextId }): ReactNod
         <span className={styles.hint}>{`${rows.length} of ${all.length}`}</span>
       </div>
       <SplitPane
+        isExpandable
         direction="rows"
         label="Resize details pane"
         first={

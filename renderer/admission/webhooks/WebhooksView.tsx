@@ -117,6 +117,7 @@ function WebhookBody({
         />
       ) : (
         <SplitPane
+          isExpandable
           direction="rows"
           label="Resize details pane"
           share={46}

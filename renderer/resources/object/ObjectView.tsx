@@ -16,7 +16,6 @@ import styles from './Object.module.css'
 import { ObjectHeader } from './ObjectHeader.tsx'
 import { NoObject, ObjectNotices } from './ObjectNotices.tsx'
 import { SubjectProvider, useSubject } from './subject.ts'
-import { type CoverageProps, CoverageSlot } from './summary/coverageSlot.ts'
 import { SummaryTab } from './summary/SummaryTab.tsx'
 import { type ObjectTab, tabOf, tabOfKey, tabsOf } from './tabs.ts'
 import { ObjectMapContext, useObjectMapStream } from './tree/useObjectMap.ts'
@@ -31,7 +30,6 @@ export interface ObjectViewProps {
   /** What admission does with the object; another part of the product shows it. */
   readonly admission: ComponentType<AdmissionTabProps>
   /** The policies that apply to a Namespace. The admission folder provides it. */
-  readonly coverage: ComponentType<CoverageProps>
   /** What the pods behind the object wrote; another part of the product too. */
   readonly logs: ComponentType<LogsTabProps>
 }
@@ -61,7 +59,6 @@ export function ObjectView({
   tab: tabName,
   violation,
   admission,
-  coverage,
   logs,
 }: ObjectViewProps) {
   const tab = tabOf(tabName, objectRef.resource)
@@ -99,9 +96,7 @@ export function ObjectView({
           onSelect={select}
         >
           <Suspense fallback={<Opening />}>
-            <CoverageSlot value={coverage}>
-              <TabContent tab={tab} state={value} Admission={admission} Logs={logs} />
-            </CoverageSlot>
+            <TabContent tab={tab} state={value} Admission={admission} Logs={logs} />
           </Suspense>
         </Tabs>
       </div>

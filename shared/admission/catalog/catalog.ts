@@ -2,6 +2,7 @@ import { identityOf, type Known, type KubeObject, noteOf } from '../../kube/inde
 import { bySeverity, type EntryFinding, meaningOfFinding } from '../findings/types.ts'
 import { podSecurityLevels } from './podSecurity.ts'
 import type {
+  CatalogBinding,
   CatalogNamespace,
   CatalogPolicy,
   CatalogSource,
@@ -28,6 +29,29 @@ export function policyCatalog(known: Known, engines: readonly CatalogSource[]): 
 export function catalogNamespace(object: KubeObject): CatalogNamespace {
   const { name, labels } = identityOf(object)
   return { name, labels: { ...labels, 'kubernetes.io/metadata.name': name } }
+}
+
+interface PolicyListing {
+  readonly key: string
+  readonly name: string
+  /** For a constraint: its template, narrowed to that constraint. */
+  readonly policy: CatalogPolicy
+  readonly constraint?: CatalogBinding
+}
+
+/** Lists a Gatekeeper template once for each constraint, because errors and violations name the constraint. */
+export function listingsOf(policy: CatalogPolicy): readonly PolicyListing[] {
+  if (policy.bindings[0]?.role !== 'Constraint') return [{ key: policy.id, name: policy.name, policy }]
+  return policy.bindings.map(constraint => {
+    const { resourceRules } = constraint.resourceRules.length > 0 ? constraint : policy
+    const name = `${constraint.name} (${policy.name})`
+    return {
+      key: constraint.id,
+      name,
+      constraint,
+      policy: { ...policy, resourceRules, bindings: [constraint] },
+    }
+  })
 }
 
 const actionOrder: readonly PolicyAction[] = ['Deny', 'Warn', 'Audit', 'Mutate', 'Generate', 'Delete', 'Call']

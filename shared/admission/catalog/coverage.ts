@@ -119,13 +119,14 @@ function testAll(conditions: readonly NamespaceCondition[], namespace: CatalogNa
   const results = conditions.map((condition): TestResult => {
     const { holds, reason } = test(condition, namespace)
     if (!condition.excludes || holds === null) return { holds, reason }
-    return { holds: !holds, reason }
+    // An exclusion that does not match explains nothing.
+    return { holds: !holds, reason: holds ? reason : '' }
   })
   return (
     results.find(({ holds }) => holds === false) ??
     results.find(({ holds }) => holds === null) ?? {
       holds: true,
-      reason: results.map(({ reason }) => reason).join(' '),
+      reason: results.flatMap(({ reason }) => reason || []).join(' ') || 'The namespace is not excluded.',
     }
   )
 }
@@ -136,8 +137,11 @@ function test(condition: NamespaceCondition, namespace: CatalogNamespace): TestR
   if (condition.type === 'names') {
     const match = condition.names.find(pattern => wildcardMatches(pattern, namespace.name))
     return match === undefined
-      ? { holds: false, reason: `${field} does not list ${namespace.name}.` }
-      : { holds: true, reason: `${field} lists ${match}.` }
+      ? { holds: false, reason: `Namespace ${namespace.name} is not in ${field}.` }
+      : {
+          holds: true,
+          reason: condition.excludes ? `Excluded by ${match} in ${field}.` : `${field} lists ${match}.`,
+        }
   }
   const results = condition.alternatives.map(all => testAll(all, namespace))
   return (

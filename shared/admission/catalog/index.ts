@@ -2,7 +2,7 @@
  * The policies of every engine in one model, which the Policies and Coverage views display. To add an
  * engine, write a function that returns a `CatalogSource` and list it in `main/admission/catalog.ts`.
  */
-export { actionsOf, catalogNamespace, policyCatalog, problemsOf, statusOf } from './catalog.ts'
+export { actionsOf, catalogNamespace, listingsOf, policyCatalog, problemsOf, statusOf } from './catalog.ts'
 export {
   type Coverage,
   coverageOf,

@@ -3,9 +3,9 @@ import type { ObjectRef, Resource } from '../../../../shared/kube/index.ts'
 import { useStream } from '../../../live/index.ts'
 import { addressOf } from '../../../routing/index.ts'
 import { Section } from '../../../ui/index.ts'
+import { AdmissionSlot } from '../../admissionSlot.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
-import { CoverageSlot } from './coverageSlot.ts'
 import { FactGrid, FactList } from './FactView.tsx'
 import type { Facts } from './fact.ts'
 import { limitRangeFacts, quotaFacts } from './namespace.ts'
@@ -46,7 +46,7 @@ const sections: readonly KindSectionProps[] = [
 /** What limits the workloads in a namespace. */
 export function NamespaceSections(): ReactNode {
   const { context, object } = useSubject()
-  const Coverage = use(CoverageSlot)
+  const { Coverage } = use(AdmissionSlot)
   return (
     <>
       <Suspense>

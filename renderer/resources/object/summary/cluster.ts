@@ -1,4 +1,10 @@
 import {
+  describeRequirement,
+  readRules,
+  readSelector,
+  rulesInWords,
+} from '../../../../shared/admission/index.ts'
+import {
   at,
   isMapping,
   type KubeObject,
@@ -207,6 +213,22 @@ export function webhookFacts(configuration: KubeObject): Facts {
   return { facts: [], tables: [{ title: 'Webhooks', columns, rows }] }
 }
 
+const selectorParts = (selector: unknown): readonly FactPart[] =>
+  readSelector(selector).requirements.map(each => chip(describeRequirement(each)))
+
+function matchFacts(match: unknown): readonly Fact[] {
+  const selector = (term: string, field: string): readonly Fact[] => {
+    const parts = selectorParts(at(match, field))
+    return fact(term, ...parts, parts.length === 0 ? text('Not set') : null)
+  }
+  return [
+    ...selector('Namespace selector', 'namespaceSelector'),
+    ...selector('Object selector', 'objectSelector'),
+    ...fact('Resources', scalar(rulesInWords(readRules(at(match, 'resourceRules'))))),
+    ...fact('Excluded resources', scalar(rulesInWords(readRules(at(match, 'excludeResourceRules'))))),
+  ]
+}
+
 export function policyFacts(policy: KubeObject): Facts {
   const table = (title: string, list: string, columns: readonly [string, string][]): readonly FactTable[] => {
     const items = listAt(policy, 'spec', list)
@@ -217,6 +239,7 @@ export function policyFacts(policy: KubeObject): Facts {
   return {
     facts: [
       ...fact('failurePolicy', chip(textAt(policy, 'spec', 'failurePolicy') || 'Fail')),
+      ...matchFacts(at(policy, 'spec', 'matchConstraints')),
       ...fact(
         'Parameters',
         scalar(at(policy, 'spec', 'paramKind', 'kind')),
@@ -250,9 +273,11 @@ export function policyBindingFacts(binding: KubeObject): Facts {
         link({ group: 'admissionregistration.k8s.io', kind }, '', textAt(binding, 'spec', 'policyName')),
       ),
       ...fact('Actions', ...listAt(binding, 'spec', 'validationActions').map(action => chip(String(action)))),
+      ...matchFacts(at(binding, 'spec', 'matchResources')),
       ...fact(
         'Parameters',
         parameter === '' ? null : code(parameter),
+        ...selectorParts(at(binding, 'spec', 'paramRef', 'selector')),
         scalar(at(binding, 'spec', 'paramRef', 'namespace')),
       ),
       ...fact('parameterNotFoundAction', scalar(at(binding, 'spec', 'paramRef', 'parameterNotFoundAction'))),

@@ -7,6 +7,7 @@ import {
   policyEngines,
 } from '../../engines/index.ts'
 import { namesCondition } from '../../engines/outcomes.ts'
+import { namesNamespaces } from '../../rules.ts'
 import { readSelector } from '../../selectors.ts'
 import { goJson } from '../../values/index.ts'
 import { namesInWords } from '../../words.ts'
@@ -33,7 +34,8 @@ export function bindingsOf(
       : namespaceConditions(cluster.state, policy, check)
   const override = overrideOf(policy, check, cluster, isComplete)
   const parameters = at(constraint?.object, 'spec', 'parameters')
-  const isClusterScoped = resources.length > 0 && resources.every(each => !mayBeNamespaced(each, cluster))
+  const isClusterScoped =
+    resources.length > 0 && resources.every(each => !namesNamespaces(each) && !mayBeNamespaced(each, cluster))
   const binding: CatalogBinding = {
     id:
       constraint === null

@@ -15,7 +15,14 @@ import {
 } from '../../findings/engineExamples.fixture.ts'
 import { objectsOf, sourcesOf } from '../../findings/findings.fixture.ts'
 import { webhookInventory } from '../../webhook-inventory.ts'
-import { type CatalogPolicy, coverageOf, enginePolicyAddress, nativePolicies, statusOf } from '../index.ts'
+import {
+  type CatalogPolicy,
+  coverageOf,
+  enginePolicyAddress,
+  listingsOf,
+  nativePolicies,
+  statusOf,
+} from '../index.ts'
 import { engineCluster, withEnginePolicies } from './index.ts'
 
 function rowsOf(
@@ -63,10 +70,12 @@ it('shows a template as the policy and its constraints as bindings', () => {
 })
 
 it('gives the reason for each exemption', () => {
-  expect(coverage(rowsOf([...gatekeeper, config]), 'shop')).toMatch(/^enforced/)
-  expect(coverage(rowsOf([...gatekeeper, config]), 'lab')).toBe('exempt: Gatekeeper’s Config lists lab.')
+  expect(coverage(rowsOf([...gatekeeper, config]), 'shop')).toBe('enforced: The namespace is not excluded.')
+  expect(coverage(rowsOf([...gatekeeper, config]), 'lab')).toBe(
+    'exempt: Excluded by lab in Gatekeeper’s Config.',
+  )
   expect(coverage(rowsOf([validatingPolicy(), kyvernoWebhook(), filters]), 'lab')).toBe(
-    'exempt: Kyverno’s resourceFilters lists lab.',
+    'exempt: Excluded by lab in Kyverno’s resourceFilters.',
   )
   const selective = gatekeeperWebhook('namespaceSelector: {matchLabels: {checked: always}}')
   expect(coverage(rowsOf([template(), constraint(), selective]), 'shop')).toMatch(
@@ -83,6 +92,49 @@ it.each([
   const rows = rowsOf(objects, { [kind]: forbidden })
   expect(coverage(rows, 'shop')).toMatch(/^unknown/)
   expect(rows.map(row => statusOf(row).label)).toEqual(['Unknown'])
+})
+
+const onNamespaces = (match: string): readonly string[] => [
+  template(),
+  constraint('warn').replace('[ConfigMap]}]', `[Namespace]}], ${match}`),
+  gatekeeperWebhook(),
+]
+const kyvernoOnNamespaces = (resources: string, exclude = '{}'): readonly string[] => [
+  clusterPolicy('failureAction: Enforce').replace(
+    '[ConfigMap]}}]}',
+    `[Namespace], ${resources}}}]}, exclude: ${exclude}`,
+  ),
+  kyvernoWebhook('/validate/fail'),
+]
+
+it.each([
+  ['warned warned', onNamespaces('')],
+  ['warned warned', onNamespaces('scope: Cluster')],
+  ['inactive inactive', onNamespaces('scope: Namespaced')],
+  ['warned exempt', onNamespaces('excludedNamespaces: [lab]')],
+  ['warned exempt', onNamespaces('name: sh*')],
+  ['warned exempt', onNamespaces('labelSelector: {matchLabels: {team: shop}}')],
+  ['enforced enforced', kyvernoOnNamespaces('')],
+  ['enforced exempt', kyvernoOnNamespaces('selector: {matchLabels: {team: shop}}')],
+  ['enforced exempt', kyvernoOnNamespaces('', '{any: [{resources: {names: [lab]}}]}')],
+  ['exempt exempt', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
+])('covers Namespace objects, case %#: %s', (expected, objects) => {
+  const rows = rowsOf(objects.map(each => each.replaceAll('configmaps', 'namespaces')))
+  expect(['shop', 'lab'].map(team => coverage(rows, team, { team }).split(':')[0]).join(' ')).toBe(expected)
+})
+
+it('lists each constraint with its own action and resources', () => {
+  const other = constraint('warn').replace('owner', 'team').replace('ConfigMap', 'Pod')
+  expect(rowsOf([...gatekeeper, other]).flatMap(listingsOf)).toMatchObject([
+    {
+      name: 'owner (labels)',
+      policy: { bindings: [{ actions: ['Deny'] }], resourceRules: [{ resources: ['configmaps'] }] },
+    },
+    {
+      name: 'team (labels)',
+      policy: { bindings: [{ actions: ['Warn'] }], resourceRules: [{ resources: ['pods'] }] },
+    },
+  ])
 })
 
 it('applies failureActionOverrides', () => {

@@ -120,4 +120,11 @@ export const namespacesOf = (match: Fields): readonly NamespaceCondition[] => [
   ...namesCondition('spec.match.namespaces', stringsOf(match.namespaces)),
   ...namesCondition('spec.match.excludedNamespaces', stringsOf(match.excludedNamespaces), true),
   ...selectorCondition('spec.match.namespaceSelector', readSelector(match.namespaceSelector)),
+  // The name and labels of a Namespace object are those of the namespace.
+  ...(resourcesOf(match.kinds, match).every(({ resources }) => resources.join() === 'namespaces')
+    ? [
+        ...namesCondition('spec.match.name', stringsOf([match.name || null])),
+        ...selectorCondition('spec.match.labelSelector', readSelector(match.labelSelector)),
+      ]
+    : []),
 ]

@@ -234,40 +234,58 @@ function userCriteria(filter: Fields, path: string, matchesWithoutUser: boolean)
     })
 }
 
-function conditionsOf(filter: Fields, field: string): readonly NamespaceCondition[] {
-  const names = stringsOf(at(filter, 'resources', 'namespaces'))
-  const requirements = readSelector(at(filter, 'resources', 'namespaceSelector')).requirements.map(each =>
+const namespaceFields = (isNamespace: boolean): readonly [selector: string, ...lists: string[]] =>
+  isNamespace ? ['selector', 'namespaces', 'names', 'name'] : ['namespaceSelector', 'namespaces']
+
+/** @param isNamespace the rule matches only Namespace objects, so their names and labels select namespaces */
+function conditionsOf(
+  { resources }: Fields,
+  field: string,
+  isNamespace: boolean,
+): readonly NamespaceCondition[] {
+  // Kyverno's namespaceSelector never matches a Namespace.
+  if (isNamespace && isMapping(at(resources, 'namespaceSelector')))
+    return [{ type: 'any', field: `${field}.resources.namespaceSelector`, alternatives: [] }]
+  const [selector, ...lists] = namespaceFields(isNamespace)
+  const requirements = readSelector(at(resources, selector)).requirements.map(each =>
     each.operator === '=' && each.values[0] === '*'
       ? { key: each.key, operator: 'Exists', values: [] }
       : each,
   )
   return [
-    ...namesCondition(`${field}.resources.namespaces`, names),
-    ...selectorCondition(`${field}.resources.namespaceSelector`, { requirements }),
+    ...lists.flatMap(key =>
+      namesCondition(`${field}.resources.${key}`, stringsOf([at(resources, key) || null].flat())),
+    ),
+    ...selectorCondition(`${field}.resources.${selector}`, { requirements }),
   ]
 }
 
 /** Whether a filter selects every request of the rule in its namespaces. */
-function isNamespaceWide({ resources, ...user }: Fields, matchedKinds: readonly string[]): boolean {
-  const { namespaces, namespaceSelector, kinds, ...others } = fieldsOf(resources)
+function isNamespaceWide(
+  { resources, ...user }: Fields,
+  matchedKinds: readonly string[],
+  isNamespace: boolean,
+): boolean {
+  const { kinds, ...others } = fieldsOf(resources)
   const listed = stringsOf(kinds)
   const coversKinds =
     listed.length === 0 || listed.includes('*') || matchedKinds.every(kind => listed.includes(kind))
   return (
     coversKinds &&
-    Boolean(namespaces ?? namespaceSelector) &&
-    Object.keys({ ...user, ...others }).length === 0
+    Object.keys({ ...user, ...others }).every(key => namespaceFields(isNamespace).includes(key))
   )
 }
 
 export function namespaceScope({ match, exclude }: Fields, field: string): readonly NamespaceCondition[] {
-  const included = combine(match, `${field}.match`, conditionsOf)
+  const kinds = kindsOf(match)
+  const isNamespace = kinds.length > 0 && kinds.every(each => parseKind(each).kind === 'Namespace')
+  const included = combine(match, `${field}.match`, (filter, path) => conditionsOf(filter, path, isNamespace))
   const isAny = listAt(match, 'any').length > 1
   const conditions: NamespaceCondition[] = isAny ? [] : included.flat()
   if (isAny && included.every(each => each.length > 0))
     conditions.push({ type: 'any', field: `${field}.match.any`, alternatives: included })
   const excluded = combine(exclude, `${field}.exclude`, (filter, path) =>
-    isNamespaceWide(filter, kindsOf(match)) ? conditionsOf(filter, path) : [],
+    isNamespaceWide(filter, kinds, isNamespace) ? conditionsOf(filter, path, isNamespace) : [],
   )
   const isAll = listAt(exclude, 'any').length === 0
   if (isAll && excluded.some(each => each.length === 0)) return conditions
