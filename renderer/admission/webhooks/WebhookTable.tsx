@@ -6,6 +6,7 @@ import { commandOf } from '../../keys/index.ts'
 import { statusLook, type WebhookStatuses } from '../../problems/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
 import { Chip } from '../../ui/index.ts'
+import { BreakableName } from '../parts/BreakableName.tsx'
 import { ProblemChips } from '../parts/ProblemList.tsx'
 import styles from './WebhookTable.module.css'
 
@@ -160,7 +161,7 @@ function WebhookRow({ entry, health, isSelected, onSelect, onOpen }: WebhookRowP
       <td className={styles.configuration} title={webhook.configuration}>
         {visibleText(webhook.configuration)}
         <span className={styles.second} title={webhook.name}>
-          {visibleText(webhook.name)}
+          <BreakableName name={webhook.name} />
         </span>
       </td>
       <td title={reason}>

@@ -29,7 +29,6 @@ export interface ObjectViewProps {
   readonly violation: PodSecurityViolation | undefined
   /** What admission does with the object; another part of the product shows it. */
   readonly admission: ComponentType<AdmissionTabProps>
-  /** The policies that apply to a Namespace. The admission folder provides it. */
   /** What the pods behind the object wrote; another part of the product too. */
   readonly logs: ComponentType<LogsTabProps>
 }

@@ -206,3 +206,17 @@ it('does not repeat the cause in the list of failing containers', () => {
     other,
   ])
 })
+
+it('shows the selectors and rules of a policy binding', () => {
+  const matchResources = {
+    namespaceSelector: { matchLabels: { tier: 'prod' } },
+    excludeResourceRules: [{ apiGroups: [''], operations: ['CREATE'], resources: ['pods'] }],
+  }
+  const spec = { policyName: 'p', matchResources, paramRef: { selector: { matchLabels: { app: 'web' } } } }
+  expect(lines('admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding', { spec }).slice(1)).toEqual([
+    'Namespace selector: tier=prod',
+    'Object selector: Not set',
+    'Excluded resources: create pods',
+    'Parameters: app=web',
+  ])
+})

@@ -1,0 +1,130 @@
+import type { Locator, Page } from '@playwright/test'
+import { stringify } from 'yaml'
+import { admission, object, rule } from '../../support/platform/objects.ts'
+import { expectAccessible } from '../fixtures.ts'
+import { goTo, openInSidebar } from '../navigation.ts'
+import { expect, test } from '../platform.ts'
+
+/** Runs a job from Overview. An action is a click, a shortcut, or one typed or pasted text with Enter. */
+async function job(page: Page, ...actions: readonly (() => Promise<void>)[]): Promise<void> {
+  expect(actions.length).toBeLessThanOrEqual(3)
+  await expect(page).toHaveURL(/\/overview$/)
+  for (const action of actions) await action()
+}
+
+async function enter(page: Page, text: string, match: RegExp): Promise<void> {
+  await expect(page.getByRole('combobox')).toBeFocused()
+  await page.keyboard.insertText(text)
+  await expect(page.getByRole('option', { selected: true })).toContainText(match)
+  await page.keyboard.press('Enter')
+}
+
+const clipped = (elements: Locator): Promise<unknown[]> =>
+  elements.evaluateAll(all =>
+    all.filter(each => each.scrollWidth > each.clientWidth + 1).map(each => each.textContent),
+  )
+
+const draft = object(admission, 'ValidatingAdmissionPolicy', 'no-frontend', {
+  spec: {
+    matchConstraints: { resourceRules: [rule('apps', 'deployments')] },
+    validations: [{ expression: "object.metadata.name != 'frontend'" }],
+  },
+})
+
+test('policy jobs and views', async ({ page, openOverview }) => {
+  await openOverview()
+  const button = (name: string): Locator => page.getByRole('button', { name, exact: true })
+  const grid = page.getByRole('grid', { name: 'Policies' })
+  const details = page.getByRole('region', { name: 'Policy details' })
+
+  await test.step('shows every policy of a namespace within three actions', async () => {
+    await job(
+      page,
+      () => page.keyboard.press('ControlOrMeta+k'),
+      () => enter(page, 'tenant', /Namespace/i),
+    )
+    const list = page.getByRole('list', { name: 'Policies in tenant' })
+    for (const name of ['Pod Security', 'replica-limit', 'port-limit', 'cost-center', 'pods (nohostipc)'])
+      await expect(list.getByRole('link', { name, exact: true })).toBeVisible()
+  })
+
+  await test.step('shows what a draft would deny within three actions', async () => {
+    await goTo(page, 'overview')
+    await job(
+      page,
+      () => page.keyboard.press('ControlOrMeta+k'),
+      () => enter(page, 'draft', /Test a draft policy/),
+      async () => {
+        await expect(page.getByRole('textbox', { name: 'Draft YAML' })).toBeFocused()
+        await page.keyboard.insertText(stringify(draft))
+      },
+    )
+    await expect(page.getByRole('row', { name: /denied.*no-frontend/ })).toContainText('boutique')
+  })
+
+  await test.step('a Deployment links only to what matches its Pods', async () => {
+    await goTo(page, 'o/apps/v1/deployments/tenant/api/summary')
+    const section = page.getByRole('region', { name: 'Admission' })
+    await expect(section.getByRole('link', { name: 'validation.gatekeeper.sh' })).toBeVisible()
+    await expect(section).not.toContainText(/inject\.example\.com|replica-limit/)
+    await section.getByRole('link', { name: 'pods', exact: true }).click()
+    await expect(grid.getByRole('row', { name: /^pods \(nohostipc\)/ })).toBeVisible()
+    await expect(details).toContainText('hostIPC is not allowed.')
+  })
+
+  await test.step('either pane can take the full height, and CEL and webhook names are not clipped', async () => {
+    await page.setViewportSize({ width: 1024, height: 700 })
+    await grid.getByRole('row', { name: /cost-center/ }).click()
+    for (const [name, shown, hidden] of [
+      ['Expand list', grid, details],
+      ['Expand details', details, grid],
+    ] as const) {
+      await button(name).click()
+      await expect(hidden).toBeHidden()
+      expect((await shown.boundingBox())?.height).toBeGreaterThan(400)
+    }
+    await expect(details).toContainText('Object.metadata')
+    expect(await clipped(details.locator('section:has(> pre)'))).toEqual([])
+    await button('Show both').click()
+    await expect(grid.getByRole('row', { name: /cost-center/ })).toBeVisible()
+    await openInSidebar(page, 'Webhooks')
+    const webhooks = page.getByRole('grid', { name: 'Webhooks in call order' })
+    await expect(webhooks).toContainText('check-ignore-label.gatekeeper.sh')
+    expect(await clipped(webhooks.locator('td, td > span'))).toEqual([])
+  })
+
+  await test.step('a read-only context offers no changes', async () => {
+    await openInSidebar(page, 'Policies')
+    const changes = button('Edit').or(button('Create policy'))
+    await expect(changes).toHaveCount(2)
+    await page
+      .getByRole('banner')
+      .getByRole('button', { name: /platform-prod-us-east-1/ })
+      .click()
+    await page.getByRole('menuitem', { name: 'Make read-only' }).click()
+    await expect(details).toBeVisible()
+    await expect(changes).toHaveCount(0)
+  })
+})
+
+test('a user who can only read policies is offered no changes', async ({
+  page,
+  open,
+  platform: { cluster },
+}) => {
+  const kubectl = (command: string): Promise<unknown> => cluster.kubectl(command.split(' '))
+  await kubectl(
+    'create clusterrole policy-reader --verb=get,list,watch --resource=validatingadmissionpolicies',
+  )
+  await kubectl('create clusterrolebinding policy-reader --clusterrole=policy-reader --user=viewer')
+  try {
+    await open({ kubeconfig: cluster.userKubeconfig('viewer') })
+    await page.getByRole('row', { name: /127\.0\.0\.1/ }).dblclick()
+    await goTo(page, 'policies')
+    await expect(page.getByRole('button', { name: 'Open in Playground' })).toBeVisible()
+    await expectAccessible(page)
+    await expect(page.getByRole('button', { name: /^(Edit|Create policy)$/ })).toHaveCount(0)
+  } finally {
+    await kubectl('delete clusterrole,clusterrolebinding policy-reader')
+  }
+})
