@@ -306,6 +306,7 @@ function viewHandlers(
       watches,
       clock,
       contextName: context => kubeconfig.find(context)?.name ?? context,
+      contextLabel: context => kubeconfig.find(context)?.label ?? context,
       shareable: (ref, object) => (isSecret(ref) ? maskSecret(object) : object),
       onBug: error => log.error('tables', { error: String(error) }),
       numbers: usage.follow,
@@ -392,6 +393,7 @@ function changesOf(
   const contextName = (context: ContextId): string => kubeconfig.nameOf(context)
   const writes: Writes = createWrites({
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, assertDryRunSupported, contextName },
+    contextLabel: context => kubeconfig.find(context)?.label ?? contextName(context),
     namespaceOf: context => ownNamespace(kubeconfig, context),
     follow: objects.follow,
     watched: objects.watched,

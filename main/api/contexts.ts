@@ -210,7 +210,9 @@ class OpenedContexts implements Contexts {
       if (present.body.kind !== 'gone') return steady(change, { type: 'broken', reason: present.body, since })
       if (change?.type === 'gone') return change
       const renamedTo = this.#renamedTo(opened)
-      return { type: 'gone', entry: opened.entry, since, ...(renamedTo === null ? {} : { renamedTo }) }
+      // A listed context may now have the same short name.
+      const entry = { ...opened.entry, label: `${opened.entry.label} · removed`, subtitle: 'removed' }
+      return { type: 'gone', entry, since, ...(renamedTo === null ? {} : { renamedTo }) }
     }
     opened.target = withRefreshedTokens(opened.target, present)
     if (opened.session.state.get().phase === 'loginNeeded') opened.session.wake()

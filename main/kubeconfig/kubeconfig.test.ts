@@ -393,6 +393,7 @@ test('settings are folded in, also for entries that come from elsewhere', async 
   const sample: ContextEntry = {
     id: 'sample',
     name: 'Sample',
+    label: 'Sample',
     source: 'sample',
     origin: 'sample',
     cluster: '',

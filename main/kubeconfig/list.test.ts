@@ -5,6 +5,7 @@ import { foldSettings } from './list.ts'
 const entry = (id: string, name: string): ContextEntry => ({
   id,
   name,
+  label: name,
   source: id,
   origin: 'kubeconfig',
   cluster: '',

@@ -1,4 +1,3 @@
-import { hash } from 'node:crypto'
 import {
   type ContextEntry,
   idsOfContext,
@@ -6,49 +5,24 @@ import {
   type Settings,
 } from '../../shared/ipc/index.ts'
 import { matchesContextName, ownValue } from '../../shared/kube/index.ts'
+import { withDisplayNames } from './displayNames.ts'
 import type { Island, JoinedContext } from './islands.ts'
+import { withTiles } from './tiles.ts'
 import type { Steps } from './turns.ts'
 import { signInOf } from './user.ts'
 
-/** Number of colours in the palette of contexts. */
-const colours = 12
-
-const knownColours = new Map<string, number>()
-
-/** The same name has the same colour on every machine. Asked for every context at every change. */
-function colourOf(name: string): number {
-  const known = knownColours.get(name)
-  if (known !== undefined) return known
-  const colour = hash('sha256', name, 'buffer').readUInt32BE(0) % colours
-  knownColours.set(name, colour)
-  return colour
-}
-
-/** Colours of contexts of one name lie so far apart. Prime to the number of colours: all of them are used. */
-const twinStep = 5
-
 /** What the settings say of the contexts, whatever they came from. */
 export function foldSettings(entries: readonly ContextEntry[], settings: Settings): readonly ContextEntry[] {
-  const twins = new Map<string, number>()
-  for (const group of Map.groupBy(entries, ({ name }) => name).values()) {
-    // By their ids, so that a file that moves in KUBECONFIG changes no colour.
-    for (const [at, id] of group
-      .map(entry => entry.id)
-      .sort()
-      .entries())
-      twins.set(id, at)
-  }
-  return entries.map(entry => foldInto(entry, settings, twins.get(entry.id) ?? 0))
+  const named = withDisplayNames(entries, settings.contextAliases)
+  return withTiles(named, settings.colours).map(entry => foldInto(entry, settings))
 }
 
-/** @param twin its place among the contexts of its name */
-function foldInto(entry: ContextEntry, settings: Settings, twin: number): ContextEntry {
+function foldInto(entry: ContextEntry, settings: Settings): ContextEntry {
   const { lastOpened: _previous, ...rest } = entry
   const lastOpened = ownValue(settings.lastOpened, entry.id)
   return {
     ...rest,
     isProtected: isProtectedBy(settings, entry),
-    colour: ownValue(settings.colours, entry.id) ?? (colourOf(entry.name) + twin * twinStep) % colours,
     needsConsent: entry.needsConsent && !settings.consents.includes(entry.id),
     ...(lastOpened === undefined ? {} : { lastOpened }),
   }
@@ -83,6 +57,7 @@ function entryOf(context: JoinedContext, isCurrent: boolean): ContextEntry {
   return {
     id: context.id,
     name: context.name,
+    label: context.name,
     source: context.island.path,
     origin: 'kubeconfig',
     cluster: context.clusterName,
@@ -92,7 +67,7 @@ function entryOf(context: JoinedContext, isCurrent: boolean): ContextEntry {
     namespace: context.namespace,
     isCurrent,
     isProtected: false,
-    colour: colourOf(context.name),
+    colour: 0,
     borrowed: context.borrowed,
     needsConsent: question !== '' && context.problem === undefined,
     ...(question === '' ? {} : { consentQuestion: question }),

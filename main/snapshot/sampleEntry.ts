@@ -4,6 +4,7 @@ import type { ContextEntry } from '../../shared/ipc/index.ts'
 export const sampleEntry: ContextEntry = {
   id: 'sample',
   name: 'Sample cluster',
+  label: 'Sample cluster',
   source: 'sample',
   origin: 'sample',
   cluster: 'sample',

@@ -15,27 +15,32 @@ const everyRow: RowFilter = () => true
  * for as it stands, so that `app=web` finds a label that is shown. `is:ready` and `is:unready` pass
  * rows by their ready cell: `2/3`, or a number beside the number that is desired.
  * `is:degraded` and the other health states match by health; `is:none` matches rows without a state.
- * @param contextName the name under which a context is shown
+ * A context matches by its full name and by its label.
  */
-export function parseFilter(text: string, contextName: (context: string) => string): RowFilter {
+export function parseFilter(
+  text: string,
+  contextName: (context: string) => string,
+  contextLabel = contextName,
+): RowFilter {
   const words = [...text.toLowerCase().matchAll(/(?:[^\s"]|"[^"]*"?)+/g)].map(([word]) =>
     word.replaceAll('"', ''),
   )
-  const tests = words.filter(word => word !== '').map(word => wordTest(word, contextName))
+  const tests = words.filter(word => word !== '').map(word => wordTest(word))
   if (tests.length === 0) return everyRow
+  const contextNames = (context: string): string[] => [contextName(context), contextLabel(context)]
   return row => {
-    const reading = new RowReading(row, contextName)
+    const reading = new RowReading(row, contextNames)
     return tests.every(test => test(reading))
   }
 }
 
 type WordTest = (row: RowReading) => boolean
 
-function wordTest(word: string, contextName: (context: string) => string): WordTest {
+function wordTest(word: string): WordTest {
   const [, readiness] = /^is:(ready|unready)$/.exec(word) ?? []
   if (readiness !== undefined) {
     return row => {
-      const cell = (name: string) => row.cell(name, contextName) ?? ''
+      const cell = (name: string) => row.cell(name) ?? ''
       return isAllReady(cell('ready'), cell('desired')) === (readiness === 'ready')
     }
   }
@@ -48,8 +53,10 @@ function wordTest(word: string, contextName: (context: string) => string): WordT
   const [, column = '', operator, wanted = ''] = comparison
   const name = columnKey(column)
   const values = wanted.split('|')
+  if (name === 'context')
+    return row => row.contextNames.some(each => values.includes(each.toLowerCase())) === (operator === '=')
   return row => {
-    const cell = row.cell(name, contextName)
+    const cell = row.cell(name)
     if (cell === null) return occurs(row)
     return values.includes(cell) === (operator === '=')
   }
@@ -58,12 +65,16 @@ function wordTest(word: string, contextName: (context: string) => string): WordT
 /** Texts of one row in lower case, made when asked for. */
 class RowReading {
   readonly #row: StoredRow
-  readonly #contextName: (context: string) => string
+  readonly #contextNames: (context: string) => string[]
   #text: string | null = null
 
-  constructor(row: StoredRow, contextName: (context: string) => string) {
+  constructor(row: StoredRow, contextNames: (context: string) => string[]) {
     this.#row = row
-    this.#contextName = contextName
+    this.#contextNames = contextNames
+  }
+
+  get contextNames(): string[] {
+    return this.#contextNames(this.#row.store.context)
   }
 
   get text(): string {
@@ -76,11 +87,10 @@ class RowReading {
   }
 
   /** Text of a cell, or null where the kind has no such column. */
-  cell(name: string, contextName: (context: string) => string): string | null {
+  cell(name: string): string | null {
     const { store, cells } = this.#row
     if (name === 'name') return this.#row.name.toLowerCase()
     if (name === 'namespace') return this.#row.namespace.toLowerCase()
-    if (name === 'context') return contextName(store.context).toLowerCase()
     if (name === 'health' && store.needsHealthColumn) return healthText(this.#row.health).toLowerCase()
     const index = store.columns.findIndex(column => columnKey(column.name) === name)
     return index < 0 ? null : textOfCell(cells[index] ?? null).toLowerCase()
@@ -88,7 +98,7 @@ class RowReading {
 
   #allText(): string {
     const { store, namespace, name, cells } = this.#row
-    let text = `${this.#contextName(store.context)}\n${namespace}\n${name}`
+    let text = `${this.contextNames.join('\n')}\n${namespace}\n${name}`
     for (let index = 0; index < cells.length; index++) {
       // What ticks has no lasting text.
       if (store.columns[index]?.type !== 'date') text += `\n${textOfCell(cells[index] ?? null)}`

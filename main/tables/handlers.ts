@@ -18,6 +18,7 @@ export function createTables(options: {
   readonly clock: Clock
   /** The name under which a context is shown in a Context column. Default: its id. */
   readonly contextName?: (context: ContextId) => string
+  readonly contextLabel?: (context: ContextId) => string
   /** An object as it may leave main: without the values of a Secret. */
   readonly shareable: (ref: ObjectRef, object: KubeObject) => KubeObject
   readonly onBug: (error: unknown) => void
@@ -35,6 +36,7 @@ export function createTables(options: {
     environment,
     slicer: new Slicer(),
     contextName: options.contextName ?? (context => context),
+    contextLabel: options.contextLabel,
     numbers: options.numbers,
   }
   return {

@@ -28,6 +28,7 @@ export interface ViewOptions {
   readonly slicer: Slicer
   /** The name under which a context is shown. */
   readonly contextName: (context: ContextId) => string
+  readonly contextLabel?: ((context: ContextId) => string) | undefined
   /** Columns of numbers that the server does not send with the rows. */
   readonly numbers?: FollowNumbers | undefined
   /** Called when something may have changed; as often as it does. */
@@ -197,7 +198,7 @@ export class View implements SourceListener {
 
   #emptyOrdering(): Ordering {
     return new Ordering(
-      parseFilter(this.#filter, this.#options.contextName),
+      parseFilter(this.#filter, this.#options.contextName, this.#options.contextLabel),
       rowOrder(this.#sort, this.#numbers.ofRows()),
     )
   }

@@ -163,6 +163,7 @@ export interface WritesSources {
   /** Folder of drafts and journal; it need not exist. */
   readonly folder: string
   readonly contextName: (context: ContextId) => string
+  readonly contextLabel: (context: ContextId) => string
   /** Where the context puts what names no namespace. */
   readonly namespaceOf: (context: ContextId) => string
   readonly isSecret: (ref: ObjectRef) => boolean

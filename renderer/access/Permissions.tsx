@@ -28,7 +28,7 @@ export function Permissions(props: TabProps<PermissionsAnswer> & { readonly quer
     'access.view',
     isComparing ? { context: otherContext, query: { ...query, subject } } : null,
   )
-  const clusterName = useContextEntry(otherContext)?.name ?? otherContext
+  const clusterName = useContextEntry(otherContext)?.label ?? otherContext
   if (!isComparing)
     return (
       <PermissionMatrix

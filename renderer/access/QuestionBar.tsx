@@ -131,7 +131,7 @@ function CompareFields({
   )
   const clusters = (useContextList()?.contexts ?? [])
     .filter(({ id }) => open.some(session => session.context === id))
-    .map(({ id, name }) => ({ id, label: name }))
+    .map(({ id, label, name }) => ({ id, label, words: [name.toLowerCase()] }))
   return (
     <>
       <SearchSelect

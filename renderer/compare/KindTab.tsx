@@ -120,7 +120,7 @@ interface DifferencesProps extends ResultProps {
 
 function Differences({ comparison, before, after, resource }: DifferencesProps) {
   const [filter, setFilter] = useState('')
-  const names = [useContextEntry(before)?.name ?? before, useContextEntry(after)?.name ?? after] as const
+  const names = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
   const rows = useMemo(
     () => comparison.rows.map(row => rowOf(row, names[0], names[1])),
     [comparison, names[0], names[1]],

@@ -170,7 +170,7 @@ interface DocumentProps {
 
 function Document({ context, id, row }: DocumentProps) {
   const { value, error } = useCall('compare.driftRow', { id, index: row.index })
-  const name = useContextEntry(context)?.name ?? context
+  const name = useContextEntry(context)?.label ?? context
   const isPatient = useLater(300)
   if (error !== null)
     return <EmptyState meaning="bad" title="Could not load the comparison" detail={error.message} />

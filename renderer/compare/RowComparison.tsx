@@ -16,7 +16,7 @@ export interface RowComparisonProps {
 
 /** One object in two contexts, live. */
 export function RowComparison({ before, after, objectRef, state }: RowComparisonProps) {
-  const names = [useContextEntry(before)?.name ?? before, useContextEntry(after)?.name ?? after] as const
+  const names = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
   const left = useStream('objects.watch', state === 'onlyAfter' ? null : { context: before, ref: objectRef })
   const right = useStream('objects.watch', state === 'onlyBefore' ? null : { context: after, ref: objectRef })
   if (state !== 'different') {

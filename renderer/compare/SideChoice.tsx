@@ -3,7 +3,7 @@ import type { ContextId, Resource, ResourceInfo } from '../../shared/kube/index.
 import { decodeText } from '../../shared/manifest/index.ts'
 import { useContextList, useDiscovery, useSessions, useStream } from '../live/index.ts'
 import type { ComparedObject } from '../routing/index.ts'
-import { Button, SearchSelect, Select } from '../ui/index.ts'
+import { Button, ContextName, SearchSelect, Select } from '../ui/index.ts'
 import { YamlEditor } from '../yaml/index.ts'
 import styles from './Compare.module.css'
 import type { Side } from './useSide.ts'
@@ -105,7 +105,14 @@ export function ContextChoice({ label = 'Context', value, onChange }: ContextCho
   const open = new Set(
     (useSessions() ?? []).filter(({ phase }) => phase !== 'closed').map(({ context }) => context),
   )
-  const options = entries.filter(({ id }) => open.has(id)).map(({ id, name }) => ({ id, label: name }))
+  const options = entries
+    .filter(({ id }) => open.has(id))
+    .map(entry => ({
+      id: entry.id,
+      label: entry.label,
+      content: <ContextName entry={entry} />,
+      words: [entry.name.toLowerCase()],
+    }))
   return (
     <SearchSelect
       label={label}

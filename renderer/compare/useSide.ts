@@ -51,7 +51,7 @@ export function useSide(view: ContextId, compared: ComparedObject, name: 'before
   const called =
     ref === null
       ? ''
-      : `${ref.namespace === '' ? '' : `${ref.namespace}/`}${ref.name} in ${entry?.name ?? context}`
+      : `${ref.namespace === '' ? '' : `${ref.namespace}/`}${ref.name} in ${entry?.label ?? context}`
   return {
     ...{ context, ref, text, setText, chosen, choose },
     ...(text !== null

@@ -14,7 +14,7 @@ export function ApplyFiles({ isDisabled, onApply }: ApplyFilesProps) {
   if (others.length === 0)
     return (
       <Button isDisabled={isDisabled} onPress={() => onApply(first.id)}>
-        {`Apply to ${first.name}…`}
+        {`Apply to ${first.label}…`}
       </Button>
     )
   return (
@@ -25,7 +25,7 @@ export function ApplyFiles({ isDisabled, onApply }: ApplyFilesProps) {
           Apply to… <Icon name="chevronDown" />
         </Button>
       }
-      entries={contexts.map(({ id, name }) => ({ id, label: name, run: () => onApply(id) }))}
+      entries={contexts.map(({ id, label }) => ({ id, label, run: () => onApply(id) }))}
     />
   )
 }

@@ -38,7 +38,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
       return (
         <>
           <EmptyState
-            title={`${entry.name} is not open`}
+            title={`${entry.label} is not open`}
             detail={`${entry.origin === 'kubeconfig' ? `Gatehouse is not connected to ${entry.server || 'the API server'}. ` : ''}Open the context to connect.`}
             actions={
               <>
@@ -58,7 +58,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
       return (
         <EmptyState
           meaning="warning"
-          title={`Sign in to ${entry.name}`}
+          title={`Sign in to ${entry.label}`}
           detail={session.reason?.message}
           causes={session.reason?.causes}
           actions={retry}
@@ -68,7 +68,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
       return (
         <EmptyState
           meaning="bad"
-          title={`Cannot connect to ${entry.name}`}
+          title={`Cannot connect to ${entry.label}`}
           detail={session.reason?.message}
           causes={session.reason?.causes}
           actions={retry}
@@ -85,7 +85,7 @@ function Connecting({ entry, session }: { readonly entry: ContextEntry; readonly
   if (!isPatient) return null
   return (
     <EmptyState
-      title={`Connecting to ${entry.name}`}
+      title={`Connecting to ${entry.label}`}
       detail={
         <>
           Waiting <Age since={session.since} /> for {entry.server}.{' '}
@@ -118,10 +118,10 @@ function PhaseBanner({ entry, session }: ConnectionViewProps) {
   }
   if (session === null || session.phase === 'ready') return null
   const text: Record<Exclude<SessionState['phase'], 'ready'>, string> = {
-    closed: `Disconnected from ${entry.name}.`,
-    connecting: `Reconnecting to ${entry.name}.`,
-    loginNeeded: `Sign in to ${entry.name} again.`,
-    unreachable: `Cannot connect to ${entry.name}.`,
+    closed: `Disconnected from ${entry.label}.`,
+    connecting: `Reconnecting to ${entry.label}.`,
+    loginNeeded: `Sign in to ${entry.label} again.`,
+    unreachable: `Cannot connect to ${entry.label}.`,
   }
   return (
     <Banner
@@ -158,8 +158,8 @@ function TroubleBanner({
       <strong>
         {' '}
         {isThrottled
-          ? `The API server of ${entry.name} is throttling requests.`
-          : `The API server of ${entry.name} is returning errors.`}{' '}
+          ? `The API server of ${entry.label} is throttling requests.`
+          : `The API server of ${entry.label} is returning errors.`}{' '}
       </strong>{' '}
       {ended(trouble.reason.message)} Started <Age since={trouble.since} /> ago. Retrying automatically.
       {name && ` The requests match FlowSchema ${name}.`}

@@ -33,7 +33,7 @@ function NameCell({ entry }: { readonly entry: ContextEntry }) {
     <>
       <span className={styles.dot} data-context-colour={entry.colour} />
       <span className={styles.name} title={entry.name}>
-        {visibleText(entry.name)}
+        {entry.label}
       </span>
     </>
   )

@@ -42,7 +42,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
   return (
     <aside className={styles.details} aria-label="Context details" data-context-colour={entry.colour}>
       <div className={styles.head}>
-        <h2 className={styles.title}>{visibleText(entry.name)}</h2>
+        <h2 className={styles.title}>{entry.label}</h2>
         <div className={styles.chips}>
           {origin !== null && <Chip>{origin}</Chip>}
           {entry.isProtected && (
@@ -60,7 +60,7 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
         </Button>
         {isOpen && <Button onPress={() => requestClose(entry.id)}>Close</Button>}
         <Menu
-          label={`Actions for ${entry.name}`}
+          label={`Actions for ${entry.label}`}
           trigger={
             <Button>
               More
@@ -92,6 +92,9 @@ export function ContextDetails({ entry, session, onOpen, onConfigure }: ContextD
 function factsOf(entry: ContextEntry): readonly Definition[] {
   const isKubeconfig = entry.origin === 'kubeconfig'
   const facts: readonly (Definition | null)[] = [
+    entry.name === entry.label
+      ? null
+      : { term: 'Full name', description: <Copied text={entry.name} what="context name" /> },
     entry.server === ''
       ? null
       : { term: 'API server', description: <Copied text={entry.server} what="API server URL" /> },

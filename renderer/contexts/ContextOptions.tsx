@@ -1,11 +1,11 @@
-import { useId } from 'react'
+import { type ReactNode, useId, useState } from 'react'
 import { type ContextEntry, idsOfContext } from '../../shared/ipc/index.ts'
 import { matchesContextName, ownValue, visibleText } from '../../shared/kube/index.ts'
 import { useSession, useSettings, useStream } from '../live/index.ts'
 import { addressOf, defaultNamespacesOf } from '../routing/index.ts'
-import { Button, Checkbox, Dialog, Icon, MultiSelect } from '../ui/index.ts'
+import { Button, Checkbox, Dialog, Icon, MultiSelect, TextField } from '../ui/index.ts'
 import styles from './ContextOptions.module.css'
-import { chooseColour, chooseNamespaces, forgetConsent, protect } from './contextActions.ts'
+import { chooseAlias, chooseColour, chooseNamespaces, forgetConsent, protect } from './contextActions.ts'
 
 const colours = Array.from({ length: 12 }, (_, index) => index)
 
@@ -16,6 +16,7 @@ export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
   const pattern = settings.protectedContexts.find(one => matchesContextName(one, entry.name))
   return (
     <div className={styles.options}>
+      <AliasField key={entry.id} entry={entry} alias={ownValue(settings.contextAliases, entry.id) ?? ''} />
       <ColourChoice entry={entry} chosen={ownValue(settings.colours, entry.id) ?? null} />
       {entry.origin === 'kubeconfig' && <Protection entry={entry} pattern={pattern} />}
       <DefaultNamespaces entry={entry} />
@@ -31,6 +32,24 @@ export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
         </div>
       )}
     </div>
+  )
+}
+
+function AliasField({ entry, alias }: { readonly entry: ContextEntry; readonly alias: string }): ReactNode {
+  const [draft, setDraft] = useState<string | null>(null)
+  const save = (): void => {
+    if (draft !== null) chooseAlias(entry.id, draft.trim())
+    setDraft(null)
+  }
+  return (
+    <TextField
+      label="Alias"
+      description="Shown instead of the context name. The kubeconfig is not changed."
+      value={draft ?? alias}
+      onChange={text => setDraft(text.slice(0, 100))}
+      onSubmit={save}
+      onBlur={save}
+    />
   )
 }
 
@@ -139,7 +158,7 @@ interface ContextOptionsDialogProps {
 
 export function ContextOptionsDialog({ entry, onClose }: ContextOptionsDialogProps) {
   return (
-    <Dialog title={visibleText(entry.name)} onClose={onClose} primary={{ text: 'Done', onPress: onClose }}>
+    <Dialog title={entry.label} onClose={onClose} primary={{ text: 'Done', onPress: onClose }}>
       <ContextOptions entry={entry} />
     </Dialog>
   )

@@ -140,7 +140,7 @@ function RowMenu({ at, onClose, ...sources }: RowMenuProps) {
     onClose()
     focusRows()
   }
-  const label = `Actions for ${sources.entry.name}`
+  const label = `Actions for ${sources.entry.label}`
   return <PointMenu label={label} at={at} entries={contextActions(sources)} onClose={close} />
 }
 

@@ -90,7 +90,7 @@ function OpenRenamed({ context }: { readonly context: string }) {
           opening.open(entry)
         }}
       >
-        {`Open ${entry.name}`}
+        {`Open ${entry.label}`}
       </Button>
       <OpenDialog opening={opening} />
     </>

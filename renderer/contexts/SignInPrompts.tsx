@@ -35,7 +35,7 @@ function Prompt({
 }: {
   readonly signIn: RunningSignIn
 }) {
-  const title = `Sign in to ${useContextEntry(context)?.name ?? context}`
+  const title = `Sign in to ${useContextEntry(context)?.label ?? context}`
   const [line, setLine] = useState('')
   const [error, setError] = useState<string>()
   const panel = usePromptFocus(output.length > 0)

@@ -23,7 +23,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
       return (
         <EmptyState
           meaning="bad"
-          title={`Could not load ${entry.name}`}
+          title={`Could not load ${entry.label}`}
           detail={status.error.message}
           causes={status.error.causes ?? snapshot.paths}
           actions={
@@ -49,7 +49,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
     case 'ready':
       return (
         <EmptyState
-          title={`${entry.name} is not open`}
+          title={`${entry.label} is not open`}
           detail="Open the snapshot to load its files. Gatehouse does not change or upload the files."
           causes={snapshot.paths}
           actions={
@@ -78,12 +78,12 @@ function Reading({ entry, status }: ReadingProps) {
   const size = bytesTotal === null ? megabytes(bytes) : `${megabytes(bytes)} of ${megabytes(bytesTotal)}`
   return (
     <EmptyState
-      title={`Loading ${entry.name}`}
+      title={`Loading ${entry.label}`}
       detail={
         <div className={styles.progress}>
           <progress
             className={styles.meter}
-            aria-label={`Loading ${entry.name}`}
+            aria-label={`Loading ${entry.label}`}
             max={1}
             {...(bytesTotal === null || bytesTotal === 0 ? {} : { value: Math.min(1, bytes / bytesTotal) })}
           />

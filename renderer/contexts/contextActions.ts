@@ -78,7 +78,7 @@ export function closeContext(context: ContextId): void {
 export function removeDump(entry: ContextEntry): void {
   engine
     .call('snapshots.remove', { context: entry.id })
-    .then(() => announce(`Removed ${entry.name} from the list. Its files were not deleted.`), announceError)
+    .then(() => announce(`Removed ${entry.label} from the list. Its files were not deleted.`), announceError)
 }
 
 /** Changing the assumption closes the snapshot, so an open snapshot is opened again. */
@@ -91,12 +91,17 @@ export function assumeComplete(context: ContextId, isComplete: boolean, isOpen: 
 
 export function protect(entry: ContextEntry, isProtected: boolean): void {
   save({ protectedIds: withProtection(currentSettings()?.protectedIds ?? [], entry, isProtected) })
-  announce(isProtected ? `${entry.name} is read-only` : `Writes to ${entry.name} are allowed`)
+  announce(isProtected ? `${entry.label} is read-only` : `Writes to ${entry.label} are allowed`)
 }
 
 export function forgetConsent(context: ContextId): void {
   save({ consents: (currentSettings()?.consents ?? []).filter(id => id !== context) })
   announce('Confirmation revoked. Gatehouse will ask for confirmation the next time you open this context.')
+}
+
+export function chooseAlias(context: ContextId, alias: string): void {
+  const { [context]: _before, ...others } = currentSettings()?.contextAliases ?? {}
+  save({ contextAliases: alias === '' ? others : { ...others, [context]: alias } })
 }
 
 /** @param colour null: derived from the name */

@@ -3,6 +3,7 @@
  * connected, and the lines above its views that say what holds for the whole of it.
  */
 export { ConnectionBanner, ConnectionView } from './ConnectionView.tsx'
+export { ContextOptionsDialog } from './ContextOptions.tsx'
 export { ContextsView } from './ContextsView.tsx'
 export { Doors } from './Doors.tsx'
 export { openDump } from './DumpDialog.tsx'

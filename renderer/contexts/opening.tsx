@@ -101,7 +101,7 @@ interface ProblemProps {
 function ProblemDialog({ entry, problem, onClose }: ProblemProps) {
   return (
     <Dialog
-      title={`Cannot open ${entry.name}`}
+      title={`Cannot open ${entry.label}`}
       onClose={onClose}
       primary={{ text: 'Close', onPress: onClose }}
     >

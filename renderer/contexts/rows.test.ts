@@ -5,6 +5,7 @@ import { contextRows, shortPath, signInText, statusOf, withOpenOnes } from './ro
 const entry = (name: string, more: Partial<ContextEntry> = {}): ContextEntry => ({
   id: `/home/me/config#${name}`,
   name,
+  label: name,
   source: '/home/me/config',
   origin: 'kubeconfig',
   cluster: name,

@@ -16,7 +16,13 @@ const cells: readonly (readonly [name: string, widest: number])[] = [
 const names = cells.map(([name]) => name)
 
 export const contextColumns: readonly ShownColumn[] = [
-  { type: 'name', name: 'Name', description: 'Context name in the kubeconfig', widest: 34, isMarked: true },
+  {
+    type: 'name',
+    name: 'Name',
+    description: 'Alias or short name of the context',
+    widest: 74,
+    isMarked: true,
+  },
   ...cells.map(
     ([name, widest], index) =>
       ({ type: 'cell', name, description: '', index, isNumber: false, widest }) as const,
@@ -152,7 +158,7 @@ export function contextRows(
 /** What the filter looks at: what stands in the row, and the name of the cluster. */
 function searchedText(entry: ContextEntry, row: Row): string {
   const cells = row.cells.filter(cell => typeof cell === 'string')
-  return [row.name, entry.cluster, ...cells].join(' ').toLowerCase()
+  return [row.name, entry.name, entry.cluster, ...cells].join(' ').toLowerCase()
 }
 
 /** The chips in the Status column. */
@@ -188,7 +194,7 @@ function rowOf(entry: ContextEntry, session: SessionState | undefined): Row {
     key: entry.id,
     context: entry.id,
     namespace: '',
-    name: entry.name,
+    name: entry.label,
     uid: '',
     cells: [
       entry.isProtected ? 'read-only' : '',

@@ -1,7 +1,7 @@
 import { memo, useDeferredValue, useEffect, useRef, useState } from 'react'
 import type { LogLevel, LogLine } from '../../shared/ipc/index.ts'
 import { visibleText } from '../../shared/kube/index.ts'
-import { useCall, useContextList } from '../live/index.ts'
+import { useCall, useContextLabels } from '../live/index.ts'
 import {
   Banner,
   Button,
@@ -70,7 +70,7 @@ const levelOptions = [
 ]
 
 function LogToolbar({ lines, filter, onFilter, waiting, onHold, onCopy }: LogToolbarProps) {
-  const nameOf = useContextNames()
+  const nameOf = useContextLabels()
   const contexts = [...new Set(lines.flatMap(({ context }) => (context === '' ? [] : [context])))]
   return (
     <div className={styles.toolbar}>
@@ -102,11 +102,6 @@ function LogToolbar({ lines, filter, onFilter, waiting, onHold, onCopy }: LogToo
   )
 }
 
-export function useContextNames(): (context: string) => string {
-  const list = useContextList()
-  return context => visibleText(list?.contexts.find(({ id }) => id === context)?.name ?? context)
-}
-
 interface LogListProps {
   readonly lines: readonly LogLine[]
   readonly isFollowing: boolean
@@ -117,7 +112,7 @@ interface LogListProps {
 function LogList({ lines, isFollowing, omitted }: LogListProps) {
   const place = useRef<HTMLElement>(null)
   const isAtEnd = useRef(true)
-  const nameOf = useContextNames()
+  const nameOf = useContextLabels()
   const last = lines.at(-1)?.id
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new last line is what it waits for
   useEffect(() => {

@@ -1,11 +1,10 @@
 import { useState } from 'react'
 import type { ContextTimings, ProcessFigures, Timings } from '../../shared/ipc/index.ts'
 import { bytesText } from '../../shared/words/index.ts'
-import { useStream } from '../live/index.ts'
+import { useContextLabels, useStream } from '../live/index.ts'
 import { Banner, EmptyState, formatDuration, Section, Select } from '../ui/index.ts'
 import styles from './Diagnostics.module.css'
 import { countText, millisText } from './figures.ts'
-import { useContextNames } from './LogTab.tsx'
 import { Operations, Requests, Streams } from './RequestTables.tsx'
 
 /** The process, and what a context's requests cost. */
@@ -71,7 +70,7 @@ interface DetailProps {
 }
 
 function Detail({ timings, context, onChoose }: DetailProps) {
-  const nameOf = useContextNames()
+  const nameOf = useContextLabels()
   const { detail } = timings
   const options = timings.contexts.map(each => ({
     id: each.context,

@@ -2,6 +2,7 @@
 
 export { errorBody } from '../../shared/errors/index.ts'
 export { useCall } from './call.ts'
+export { useContextLabels } from './contextLabels.ts'
 export { useNamespaces } from './namespaces.ts'
 export { usePathCompletions } from './pathCompletions.ts'
 export { containersOf, type PodContainer } from './podContainers.ts'
@@ -31,4 +32,3 @@ export {
   whenListed,
 } from './stores.ts'
 export { useIsViewActive, useStable, useStream, ViewActiveContext } from './stream.ts'
-export { fullName, useTwins } from './twins.ts'

@@ -26,7 +26,7 @@ export function OverviewView({ context }: { readonly context: ContextId }): Reac
     'usage.cluster',
     overview !== null && hasCapacity(overview) ? { context } : null,
   ).value
-  const name = useContextEntry(context)?.name ?? context
+  const name = useContextEntry(context)?.label ?? context
   const namespaces = [...new Set(overview?.workloads.flatMap(({ source }) => source.namespaces))]
   return (
     <div className={styles.view}>

@@ -9,6 +9,6 @@ export function streamRefusal(
   if (entry.origin === 'snapshot') return 'Snapshots have no running containers.'
   if (entry.writeBlock !== undefined) return entry.writeBlock
   return entry.isProtected
-    ? `${entry.name} is read-only, so shells, file transfers and port forwards are disabled. To use them, turn off read-only mode in the context settings.`
+    ? `${entry.label} is read-only, so shells, file transfers and port forwards are disabled. To use them, turn off read-only mode in the context settings.`
     : null
 }

@@ -100,7 +100,7 @@ export function writeRefusal(entry: ContextEntry | null): string | null {
   if (entry.origin === 'snapshot') return 'Snapshots are read-only.'
   if (entry.writeBlock !== undefined) return entry.writeBlock
   return entry.isProtected
-    ? `${entry.name} is read-only. To make changes, turn off read-only mode in the context settings.`
+    ? `${entry.label} is read-only. To make changes, turn off read-only mode in the context settings.`
     : null
 }
 

@@ -3,7 +3,7 @@ import type { ContextEntry } from '../../shared/ipc/index.ts'
 import type { ObjectRef } from '../../shared/kube/index.ts'
 import { hasLogs, offeredActions, streamActions } from './streamActions.ts'
 
-const entry = { name: 'prod', origin: 'kubeconfig', isProtected: false } as ContextEntry
+const entry = { label: 'prod', origin: 'kubeconfig', isProtected: false } as ContextEntry
 const ref = (group: string, resource: string): ObjectRef => ({
   resource: { group, version: 'v1', resource },
   namespace: 'shop',

@@ -48,17 +48,18 @@ function SingleContexts({ settings, contexts }: SingleContextsProps) {
   const listedIds = new Map(contexts.flatMap(({ id, aliases = [] }) => aliases.map(alias => [alias, id])))
   const ids = new Set([
     ...settings.protectedIds.map(id => (entries.has(id) ? id : (listedIds.get(id) ?? id))),
+    ...Object.keys(settings.contextAliases),
     ...Object.keys(settings.colours),
     ...Object.keys(settings.defaultNamespaces),
     ...settings.consents,
   ])
-  const nameOf = (id: ContextId) => entries.get(id)?.name ?? id
+  const nameOf = (id: ContextId) => entries.get(id)?.label ?? id
   const order = new Intl.Collator(undefined, { numeric: true })
   const sorted = [...ids].sort((a, b) => order.compare(nameOf(a), nameOf(b)))
   return (
     <Section title="Per-context settings" aside={String(ids.size)}>
       <Note>
-        Set a context's color, read-only mode and default namespaces in its details on the{' '}
+        Set a context's alias, color, read-only mode and default namespaces in its details on the{' '}
         <a href={addressOf.contexts()}>Contexts page</a>.
       </Note>
       <Lines label="Per-context settings">
@@ -80,9 +81,10 @@ function ContextLine({ id, entry, settings }: ContextLineProps) {
   const { colours, defaultNamespaces, protectedIds, consents } = settings
   const colour = ownValue(colours, id)
   const namespaces = ownValue(defaultNamespaces, id)?.join(', ')
-  const name = entry?.name ?? id
+  const name = entry?.label ?? id
   const reset = () =>
     save({
+      contextAliases: without(settings.contextAliases, id),
       colours: without(colours, id),
       defaultNamespaces: without(defaultNamespaces, id),
       protectedIds: withProtection(protectedIds, entry ?? { id }, false),
@@ -111,6 +113,7 @@ function ContextLine({ id, entry, settings }: ContextLineProps) {
         {visibleText(name)}
       </span>
       {entry === undefined && <span className={styles.note}>context not found</span>}
+      {Object.hasOwn(settings.contextAliases, id) && <Chip title={entry?.name ?? id}>alias</Chip>}
       {colour !== undefined && <Chip>{`color ${colour + 1}`}</Chip>}
       {idsOfContext(entry ?? { id }).some(one => protectedIds.includes(one)) && <Chip>read-only</Chip>}
       {namespaces !== undefined && <Chip title={namespaces}>{`Namespaces: ${namespaces || 'all'}`}</Chip>}

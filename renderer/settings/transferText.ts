@@ -16,6 +16,7 @@ export const natures: Readonly<Record<keyof Settings, Nature>> = {
   confirmTyping: 'preference',
   compare: 'preference',
   protectedIds: 'preference',
+  contextAliases: 'preference',
   colours: 'preference',
   consents: 'agreement',
   lastOpened: 'local',

@@ -14,7 +14,7 @@ export function CloseContext() {
 }
 
 function Question({ context }: { readonly context: ContextId }) {
-  const name = useContextEntry(context)?.name ?? context
+  const name = useContextEntry(context)?.label ?? context
   const running = useRunning(context)
   const isQuiet = running?.length === 0
   const close = () => {

@@ -1,6 +1,5 @@
 import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { fullName, useTwins } from '../live/index.ts'
 import { requestClose } from '../panels/index.ts'
 import { useProblemBadge } from '../problems/index.ts'
 import { type Address, addressOf, navigate } from '../routing/index.ts'
@@ -16,7 +15,6 @@ import {
 } from '../ui/index.ts'
 import { ask } from './actions.ts'
 import styles from './ContextRail.module.css'
-import { initialsAmong } from './initials.ts'
 import { moveOnRail, type RailPlace, useRail } from './rail.ts'
 import { tileWords } from './railWords.ts'
 import { addressOfContext } from './tabStore.ts'
@@ -26,8 +24,6 @@ import { joinParts } from './tabTitles.ts'
 export const ContextRail = memo(function ContextRail({ current }: { readonly current: Address }) {
   const places = useRail()
   const tiles = useRef<HTMLUListElement>(null)
-  const twins = useTwins()
-  const initials = initialsAmong(places.map(({ context: id, entry }) => ({ id, name: entry?.name ?? id })))
   const context = 'context' in current ? current.context : null
   // biome-ignore lint/correctness/useExhaustiveDependencies: the context in front comes into sight when it changes
   useEffect(() => {
@@ -45,14 +41,7 @@ export const ContextRail = memo(function ContextRail({ current }: { readonly cur
       <ul className={styles.tiles} ref={tiles}>
         {places.map((place, index) => (
           <li key={place.context}>
-            <Tile
-              place={place}
-              index={index}
-              places={places}
-              initials={initials[index] ?? '?'}
-              name={fullName(place.entry?.name ?? place.context, twins.get(place.context))}
-              isCurrent={context === place.context}
-            />
+            <Tile place={place} index={index} places={places} isCurrent={context === place.context} />
           </li>
         ))}
       </ul>
@@ -93,16 +82,16 @@ interface TileProps {
   readonly place: RailPlace
   readonly index: number
   readonly places: readonly RailPlace[]
-  readonly initials: string
-  readonly name: string
   readonly isCurrent: boolean
 }
 
 /** Names the context that is dragged. Only tiles of this page are taken. */
 const dragType = 'application/x-gatehouse-context'
 
-function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
+function Tile({ place, index, places, isCurrent }: TileProps) {
   const { context, session, entry } = place
+  const name = entry?.label ?? context
+  const fullName = entry === null || entry.name === entry.shortName ? '' : entry.name
   const [menuAt, setMenuAt] = useState<{ readonly x: number; readonly y: number } | null>(null)
   const [isTarget, setIsTarget] = useState(false)
   const { state, badge } = tileWords(session, entry)
@@ -132,7 +121,14 @@ function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
   return (
     <>
       <Tooltip
-        text={joinParts(name, state, problems?.text ?? '', entry?.isProtected ? 'read-only' : '', hint)}
+        text={joinParts(
+          name,
+          fullName,
+          state,
+          problems?.text ?? '',
+          entry?.isProtected ? 'read-only' : '',
+          hint,
+        )}
       >
         <button
           type="button"
@@ -158,7 +154,7 @@ function Tile({ place, index, places, initials, name, isCurrent }: TileProps) {
           onDragLeave={() => setIsTarget(false)}
           onDrop={onDrop}
         >
-          {initials}
+          {entry?.initials ?? '?'}
           <TileBadge connection={badge} problems={problems} />
           {entry?.isProtected && (
             <span className={styles.lock}>

@@ -33,7 +33,7 @@ export function LinkDialog({ outcome, open, onClose }: LinkDialogProps) {
       title="Open context from link?"
       onClose={onClose}
       focusCancel
-      primary={{ text: `Open ${visibleText(entry.name)}`, onPress: accept }}
+      primary={{ text: `Open ${entry.label}`, onPress: accept }}
     >
       <div className={styles.body}>
         <p>

@@ -91,6 +91,7 @@ function Search({ onClose, ...source }: PaletteProps) {
             key={item.id}
             id={`${id}${index}`}
             role="option"
+            title={item.tooltip}
             aria-selected={index === current}
             tabIndex={-1}
             className={`${styles.item} ${index === current ? styles.current : ''} ${item.group === 'Causes' ? styles.cause : ''}`}

@@ -58,7 +58,7 @@ export function Shell() {
       <div className={styles.frame}>
         <ContextRail current={address} />
         <div className={styles.main}>
-          <TopBar context={context} onSearch={showPalette} />
+          <TopBar context={context} onOpen={opening.open} onSearch={showPalette} />
           {connection.status === 'lost' && <EngineLost since={connection.since} />}
           <SettingsProblem />
           <div className={styles.middle}>
@@ -109,7 +109,7 @@ export function Shell() {
 
 /** The window and the browser's tab name the context in front. */
 function useDocumentTitle(context: string | null): void {
-  const name = useContextEntry(context ?? '')?.name
+  const name = useContextEntry(context ?? '')?.label
   useEffect(() => {
     document.title = name === undefined ? 'Gatehouse' : `${visibleText(name)} — Gatehouse`
   }, [name])

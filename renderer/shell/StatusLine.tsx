@@ -94,7 +94,7 @@ function OneContext({ context, address }: { readonly context: ContextId; readonl
   return (
     <>
       <span className={styles.context} data-context-colour={entry?.colour ?? 0}>
-        <span className={styles.contextName}>{entry?.name ?? context}</span>
+        <span title={entry?.name}>{entry?.label ?? context}</span>
       </span>
       {merged > 0 && <span>{`and ${merged} more ${merged === 1 ? 'context' : 'contexts'}`}</span>}
       {session?.userName !== undefined && <span className={styles.user}>{session.userName}</span>}

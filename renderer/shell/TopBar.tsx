@@ -1,20 +1,23 @@
-import { memo } from 'react'
-import type { SessionState } from '../../shared/ipc/index.ts'
-import { type ContextId, visibleText } from '../../shared/kube/index.ts'
-import { useContextEntry, useEngineConnection, useSession, useTwins } from '../live/index.ts'
+import { memo, useState } from 'react'
+import type { ContextEntry, SessionState } from '../../shared/ipc/index.ts'
+import type { ContextId } from '../../shared/kube/index.ts'
+import { ContextOptionsDialog } from '../contexts/index.ts'
+import { useContextEntry, useEngineConnection, useSession } from '../live/index.ts'
 import { requestClose } from '../panels/index.ts'
 import { addressOf, goBack, navigate } from '../routing/index.ts'
 import { Button, Chip, Icon, KeyHint, keyLabel, type Meaning, Menu } from '../ui/index.ts'
 import { ask, copyAddress } from './actions.ts'
+import { ContextSwitcher, type ContextSwitcherProps } from './ContextSwitcher.tsx'
 import styles from './TopBar.module.css'
 
 export interface TopBarProps {
   readonly context: ContextId | null
+  readonly onOpen: (entry: ContextEntry) => void
   readonly onSearch: () => void
 }
 
 /** The context in front, the door to the palette, and how the connection stands. */
-export const TopBar = memo(function TopBar({ context, onSearch }: TopBarProps) {
+export const TopBar = memo(function TopBar({ context, onOpen, onSearch }: TopBarProps) {
   return (
     <header className={styles.bar}>
       <div className={styles.start}>
@@ -27,7 +30,7 @@ export const TopBar = memo(function TopBar({ context, onSearch }: TopBarProps) {
         {context === null ? (
           <strong className={styles.product}>Gatehouse</strong>
         ) : (
-          <ContextTitle context={context} />
+          <ContextTitle context={context} onOpen={onOpen} />
         )}
       </div>
       <button
@@ -46,35 +49,34 @@ export const TopBar = memo(function TopBar({ context, onSearch }: TopBarProps) {
   )
 })
 
-function ContextTitle({ context }: { readonly context: ContextId }) {
+function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
   const entry = useContextEntry(context)
-  const name = entry?.name ?? context
-  const apart = useTwins().get(context)
+  const name = entry?.label ?? context
+  const [isConfiguring, setIsConfiguring] = useState(false)
   return (
     <>
       <h1 className="visually-hidden">{name}</h1>
       <span className={styles.dot} data-context-colour={entry?.colour ?? 0} />
+      <ContextSwitcher context={context} onOpen={onOpen} />
       <Menu
         label={`Actions for context ${name}`}
         trigger={
-          <Button look="quiet">
-            <strong className={styles.name}>{name}</strong>
-            {apart !== undefined && (
-              <span className={styles.apart} title={apart}>
-                {visibleText(apart)}
-              </span>
-            )}
-            <Icon name="chevronDown" />
+          <Button look="quiet" label="Context menu">
+            <Icon name="more" />
           </Button>
         }
         entries={[
           { id: 'retry', label: 'Reconnect', run: () => ask('contexts.retry', context) },
           { id: 'kinds', label: 'Refresh API resources', run: () => ask('resources.refresh', context) },
           { id: 'address', label: 'Copy link', run: copyAddress },
+          { id: 'settings', label: 'Context settings…', run: () => setIsConfiguring(true) },
           { id: 'all', label: 'All contexts', run: () => navigate(addressOf.contexts()) },
           { id: 'close', label: 'Close context', run: () => requestClose(context) },
         ]}
       />
+      {isConfiguring && entry && (
+        <ContextOptionsDialog entry={entry} onClose={() => setIsConfiguring(false)} />
+      )}
       {entry?.isProtected && (
         <span className={styles.lock}>
           <Icon name="lock" /> read-only

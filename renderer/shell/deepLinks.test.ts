@@ -7,6 +7,7 @@ import { followLink } from './deepLinks.ts'
 const entry = (id: string, name: string): ContextEntry => ({
   id,
   name,
+  label: name,
   source: id,
   origin: 'kubeconfig',
   cluster: name,

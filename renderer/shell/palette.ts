@@ -14,6 +14,8 @@ export interface PaletteItem {
   readonly isFoundByDetail?: boolean
   /** Set for objects, which the search has already matched and ranked. */
   readonly object?: { readonly match: SearchHit['match']; readonly contextName: string }
+  /** The full name of the context, shown on hover. */
+  readonly tooltip?: string | undefined
   readonly run: () => void
 }
 

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { SearchHit, SearchResults } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { fullName, useContextList, useStream, useTwins } from '../live/index.ts'
+import { currentContexts, useContextLabels, useStream } from '../live/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
 import type { PaletteItem } from './palette.ts'
 import { joinParts } from './tabTitles.ts'
@@ -29,16 +29,13 @@ export function useObjectSearch(context: ContextId | null, typed: string, delayM
   }, [text, delayMs])
   const params = { text, limit, context, namespaces: [], kind: null }
   const { value, error } = useStream('search.objects', isStarted ? params : null, { updateWith: 'text' })
-  const list = useContextList()
-  const twins = useTwins()
+  const contextName = useContextLabels()
   return useMemo(() => {
-    const contextName = (id: ContextId): string =>
-      fullName(list?.contexts.find(entry => entry.id === id)?.name ?? id, twins.get(id))
     const hits = text === '' ? [] : (value?.hits ?? [])
     const results = value?.text === text ? value : null
     const items = hits.map(hit => objectItem(hit, hits, contextName(hit.context)))
     return { items, results, error: error?.message ?? results?.error ?? '', contextName }
-  }, [value, error, text, list, twins])
+  }, [value, error, text, contextName])
 }
 
 function objectItem(hit: SearchHit, all: readonly SearchHit[], contextName: string): PaletteItem {
@@ -52,6 +49,7 @@ function objectItem(hit: SearchHit, all: readonly SearchHit[], contextName: stri
     detail: joinParts(kind, isAmbiguous ? group : '', namespace),
     aliases: [],
     object: { match, contextName },
+    tooltip: currentContexts().find(({ id }) => id === context)?.name,
     run: () =>
       navigate(
         resource === null

@@ -57,9 +57,10 @@ function contextItem(entry: ContextEntry, run: () => void): PaletteItem {
   return {
     id: `context ${entry.id}`,
     group: 'Contexts',
-    title: entry.name,
+    title: entry.label,
+    tooltip: entry.name,
     detail: joinParts(entry.user, entry.server, entry.source),
-    aliases: [],
+    aliases: [entry.name.toLowerCase()],
     isFoundByDetail: true,
     run,
   }

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { findDenials, isMalfunction, looksLikeError, maxErrorLength } from '../../shared/admission/index.ts'
 import { type ContextCauses, problemsOf } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { fullName, useContextList, useSessions, useStream, useTwins } from '../live/index.ts'
+import { useContextLabels, useSessions, useStream } from '../live/index.ts'
 import { useProblems } from '../problems/index.ts'
 import { addressOf, navigate } from '../routing/index.ts'
 import type { PaletteItem } from './palette.ts'
@@ -21,9 +21,8 @@ const isPending = (value: readonly ContextCauses[] | null): boolean =>
 /** The causes of an error in the palette. Null if the text is not an error. */
 export function usePastedError(context: ContextId | null, text: string): PastedError | null {
   const denials = useMemo(() => findDenials(text), [text])
-  const list = useContextList()
   const problems = useProblems(context ?? '')
-  const twins = useTwins()
+  const labelOf = useContextLabels()
   const ready = (useSessions() ?? []).filter(({ phase }) => phase === 'ready').map(each => each.context)
   const paramsFor = (contexts: ContextId[]) =>
     denials.length > 0 && contexts.length > 0 ? { contexts, text, namespace: '' } : null
@@ -46,10 +45,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
       .map(target => ({
         id: addressOf.cause(id, target),
         group: 'Causes',
-        title:
-          id === context
-            ? target.title
-            : `${target.title} in context ${fullName(list?.contexts.find(each => each.id === id)?.name ?? id, twins.get(id))}`,
+        title: id === context ? target.title : `${target.title} in context ${labelOf(id)}`,
         detail: target.detail,
         aliases: [],
         run: () => navigate(addressOf.cause(id, target)),

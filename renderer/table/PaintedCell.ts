@@ -1,4 +1,5 @@
 import { assertNever } from '../../shared/errors/index.ts'
+import { currentContexts } from '../live/index.ts'
 import { formatDuration, momentText } from '../ui/index.ts'
 import type { ShownColumn } from './columns.ts'
 import type { Drawing } from './drawing.ts'
@@ -14,6 +15,7 @@ type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'f
  */
 export class PaintedCell {
   readonly element = document.createElement('div')
+  #context = ''
   readonly #text = document.createTextNode('')
   readonly #base: string
   /** The nodes that stand in the cell now. */
@@ -59,6 +61,7 @@ export class PaintedCell {
         return
       case 'context':
         this.#stand('context')
+        this.#context = drawing.id
         this.#inner?.setAttribute('data-context-colour', String(drawing.colour))
         this.#write(this.#text, drawing.text)
         return
@@ -100,6 +103,7 @@ export class PaintedCell {
 
   #fullText(isCut: boolean): string {
     if (this.#age !== null) return momentText(this.#age.since)
+    if (this.#shape === 'context') return currentContexts().find(({ id }) => id === this.#context)?.name ?? ''
     return isCut ? this.#text.data : ''
   }
 

@@ -166,7 +166,8 @@ export function fitWidths(
 }
 
 function leastOf(column: ShownColumn, characters: number): number {
-  const limit = ('widest' in column ? column.widest : undefined) ?? widest
+  const limit =
+    ('widest' in column ? column.widest : undefined) ?? (column.type === 'context' ? widestText : widest)
   const content = contentWidth(column, Math.min(characters, limit))
   return Math.ceil(Math.max(content, column.name.length * sans + arrow) + padding)
 }

@@ -11,7 +11,7 @@ export type Drawing =
   | { readonly type: 'text'; readonly text: string; readonly isFaint: boolean }
   | { readonly type: 'chip'; readonly text: string; readonly meaning: Meaning }
   | { readonly type: 'name'; readonly text: string; readonly isDeleting: boolean }
-  | { readonly type: 'context'; readonly text: string; readonly colour: number }
+  | { readonly type: 'context'; readonly id: string; readonly text: string; readonly colour: number }
   /** `head`, then in a fainter colour from `tail` on: `3` and `(5m ago)`. */
   | {
       readonly type: 'age'
@@ -57,7 +57,12 @@ export function drawingOf(row: Row | undefined, column: ShownColumn, looks: RowL
     case 'namespace':
       return { type: 'text', text: drawn(row.namespace), isFaint: false }
     case 'context':
-      return { type: 'context', text: drawn(looks.contextName(row)), colour: looks.contextColour(row) }
+      return {
+        type: 'context',
+        id: row.context,
+        text: drawn(looks.contextName(row)),
+        colour: looks.contextColour(row),
+      }
     case 'figure':
       return { type: 'figure', figure: looks.figures?.of(row, column.name) }
     case 'cell': {

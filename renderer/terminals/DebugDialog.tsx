@@ -68,7 +68,7 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
       await openPlanned(made)
       onClose()
     })
-  const name = entry?.name ?? context
+  const name = entry?.label ?? context
   const canWrite = plan !== null && plan.problem === undefined
   return (
     <ConfirmDialog

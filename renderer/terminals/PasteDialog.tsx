@@ -32,7 +32,7 @@ export function PasteDialog({ question, terminal, onPaste, onClose }: PasteDialo
       <div className={styles.body}>
         <p>
           {visibleText(
-            `The text will be sent to ${terminal.pod}/${terminal.container} in ${entry?.name ?? terminal.context}.`,
+            `The text will be sent to ${terminal.pod}/${terminal.container} in ${entry?.label ?? terminal.context}.`,
           )}
           {hasBreak && ' The shell may run each line immediately.'}
           {hidden > 0 &&

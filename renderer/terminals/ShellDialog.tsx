@@ -102,7 +102,7 @@ function InPod({
     >
       <div className={styles.body}>
         <p className={styles.where} data-context-colour={entry?.colour ?? 0}>
-          {visibleText(`In ${entry?.name ?? context}, namespace ${namespace}.`)}
+          {visibleText(`In ${entry?.label ?? context}, namespace ${namespace}.`)}
         </p>
         {pods.length > 1 && (
           <Select

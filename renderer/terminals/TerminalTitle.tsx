@@ -23,8 +23,8 @@ export function TerminalTitle({ terminal, size, hasOutput, onFind, onReopen, onC
   const endInput = () => engine.call('terminals.endInput', { id: terminal.id }).catch(announceError)
   return (
     <header className={styles.title} data-context-colour={entry?.colour ?? 0}>
-      <span className={styles.context}>
-        {visibleText(entry?.name ?? terminal.context)}
+      <span className={styles.context} title={entry?.name}>
+        {visibleText(entry?.label ?? terminal.context)}
         {entry?.isProtected === true && (
           <span className={styles.lock}>
             <Icon name="lock" /> read-only

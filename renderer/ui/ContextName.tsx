@@ -3,15 +3,15 @@ import styles from './ContextName.module.css'
 
 export interface ContextNameProps {
   /** Null: no kubeconfig names it any more. */
-  readonly entry: { readonly name: string; readonly colour: number } | null
+  readonly entry: { readonly name: string; readonly label: string; readonly colour: number } | null
 }
 
-/** The name of a context with its colour, where several contexts meet. */
+/** The label and color of a context, with its full name on hover. */
 export function ContextName({ entry }: ContextNameProps) {
   return (
-    <span className={styles.context}>
+    <span className={styles.context} title={visibleText(entry?.name ?? '')}>
       <span className={styles.dot} data-context-colour={entry?.colour ?? 11} />
-      {visibleText(entry?.name ?? 'Unknown context')}
+      {entry?.label ?? 'Unknown context'}
     </span>
   )
 }

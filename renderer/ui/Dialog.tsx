@@ -11,7 +11,7 @@ export interface DialogProps {
   readonly children: ReactNode
   /** Footer content before the primary button. */
   readonly actions?: ReactNode
-  readonly primary?: Omit<ButtonProps, 'children' | 'look'> & { readonly text: string }
+  readonly primary?: Omit<ButtonProps, 'children' | 'look'> & { readonly text: ReactNode }
   readonly isWide?: boolean
 }
 

@@ -24,6 +24,8 @@ export interface SearchSelectProps {
   readonly note?: ReactNode
   /** Takes what was typed although it is not among the options. */
   readonly allowsOthers?: boolean
+  /** A `Button` to show instead of the default one. */
+  readonly trigger?: ReactNode
 }
 
 /** Options drawn at once; typing narrows them. */
@@ -35,15 +37,17 @@ export function SearchSelect(props: SearchSelectProps) {
   const [isOpen, setIsOpen] = useState(false)
   const described = value === '' ? undefined : describeValue?.(value)
   const title = described?.detail === undefined ? label : `${label} ${described.detail}`
-  const shown =
-    value === '' ? noneText : (described?.label ?? options.find(({ id }) => id === value)?.label ?? value)
+  const chosen = options.find(({ id }) => id === value)
+  const shown = value === '' ? noneText : (described?.label ?? chosen?.label ?? value)
   return (
     <DialogTrigger isOpen={isOpen} onOpenChange={setIsOpen}>
-      <Button label={`${title} ${shown}`}>
-        {title}
-        <span className={styles.value}>{shown}</span>
-        <Icon name="chevronDown" />
-      </Button>
+      {props.trigger ?? (
+        <Button label={`${title} ${shown}`}>
+          {title}
+          {chosen?.content ?? <span className={styles.value}>{shown}</span>}
+          <Icon name="chevronDown" />
+        </Button>
+      )}
       <Popover {...overlayPlace()} className={styles.popover ?? ''} offset={4} placement="bottom start">
         <Dialog aria-label={label}>
           <Choices {...props} onDone={() => setIsOpen(false)} />
@@ -104,7 +108,7 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
       >
         {option => (
           <ListBoxItem id={option.id} textValue={option.label} className={styles.item ?? ''}>
-            <span className={styles.itemText}>{option.label}</span>
+            <span className={styles.itemText}>{option.content ?? option.label}</span>
             {option.detail !== undefined && <span className={styles.itemDetail}>{option.detail}</span>}
           </ListBoxItem>
         )}

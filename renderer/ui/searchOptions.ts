@@ -1,8 +1,11 @@
+import type { ReactNode } from 'react'
 import { matchScore } from './match.ts'
 
 export interface SearchOption {
   readonly id: string
   readonly label: string
+  /** Shown instead of the label. */
+  readonly content?: ReactNode
   /** Shown after the label in a fainter color, such as a group or a namespace. */
   readonly detail?: string
   /** Other names of the option, such as short names. */

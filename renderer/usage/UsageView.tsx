@@ -51,7 +51,7 @@ interface PageProps {
 
 function Page({ context, usage }: PageProps) {
   const [tab, setTab] = useState<Tab>('nodes')
-  const name = useContextEntry(context)?.name ?? context
+  const name = useContextEntry(context)?.label ?? context
   const { nodes, namespaces, incomplete, omitted } = usage
   const items = [
     { id: 'nodes', title: 'Nodes', count: nodes.length + omitted.nodes },

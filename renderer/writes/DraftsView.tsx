@@ -8,7 +8,7 @@ import styles from './Writes.module.css'
 /** Texts of a context that are not written to it yet. */
 export function DraftsView({ context }: { readonly context: ContextId }) {
   const { value, error } = useStream('writes.drafts', {})
-  const name = useContextEntry(context)?.name ?? context
+  const name = useContextEntry(context)?.label ?? context
   if (value === null)
     return error === null ? null : (
       <EmptyState meaning="bad" title="Could not load drafts" detail={error.message} />

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { JournalEntry } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
-import { useCall, useStream } from '../live/index.ts'
+import { useCall, useContextEntry, useStream } from '../live/index.ts'
 import { addressOf } from '../routing/index.ts'
 import { Age, Button, Checkbox, Chip, DockTable, EmptyState, FilterField } from '../ui/index.ts'
 import { undo } from './RunResult.tsx'
@@ -88,6 +88,7 @@ function Pages({
 
 function Entry({ entry }: { readonly entry: JournalEntry }) {
   const { fields, ref } = entry
+  const label = useContextEntry(entry.context)?.label ?? entry.contextName
   return (
     <tbody>
       <tr>
@@ -97,7 +98,7 @@ function Entry({ entry }: { readonly entry: JournalEntry }) {
         <td>
           {ref === null ? entry.title : <a href={addressOf.object(entry.context, ref)}>{entry.title}</a>}
         </td>
-        <td>{entry.contextName}</td>
+        <td title={entry.contextName}>{label}</td>
         <td>
           <Chip meaning={outcomes[entry.outcome]}>{entry.outcome}</Chip>
         </td>

@@ -26,7 +26,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
     onSent?.(run)
     onClose()
   })
-  const name = entry?.name ?? plan.context
+  const name = entry?.label ?? plan.context
   const isDeletion = plan.steps.every(({ method }) => method === 'DELETE')
   const isTyped = plan.typed === null || typed === plan.typed.text
   // The context can become read-only while the review is open.
@@ -63,7 +63,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
         </>
       }
       primary={{
-        text: isDeletion ? `Delete from ${name}` : `Apply to ${name}`,
+        text: <span title={entry?.name}>{isDeletion ? `Delete from ${name}` : `Apply to ${name}`}</span>,
         keys: 'Mod ↵',
         isDisabled: !isReady,
         onPress: () => void send(),

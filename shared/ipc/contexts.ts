@@ -16,7 +16,15 @@ export type SignIn =
 /** One context of one kubeconfig file, as listed on the start page. Holds no credential. */
 export interface ContextEntry {
   readonly id: ContextId
+  /** The name in the kubeconfig. Commands, links and exports use it. */
   readonly name: string
+  /** The name to show: `shortName`, followed by `subtitle` if another context has the same short name. */
+  readonly label: string
+  /** The alias, or the cluster part of a generated name. */
+  readonly shortName?: string
+  /** What differs from contexts with the same short name, or else the provider, region and account. */
+  readonly subtitle?: string
+  readonly initials?: string
   /** Path of the kubeconfig file, the paths of a dump, or `sample`. */
   readonly source: string
   readonly origin: 'kubeconfig' | 'sample' | 'snapshot'

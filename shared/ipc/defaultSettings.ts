@@ -12,6 +12,7 @@ export const defaultSettings: Settings = {
   protectedContexts: [],
   protectedIds: [],
   confirmTyping: [],
+  contextAliases: {},
   colours: {},
   consents: [],
   lastOpened: {},

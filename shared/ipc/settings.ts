@@ -56,6 +56,8 @@ export const settingsSchema = z.strictObject({
   protectedIds: z.array(protectedId),
   /** Patterns (`*` and `?`) of names of contexts whose name has to be typed before anything is written to them. */
   confirmTyping: z.array(z.string()),
+  /** Names to show instead of those in the kubeconfig, by context ID. */
+  contextAliases: z.record(z.string(), z.string().max(100)),
   /** Colour index 0–11 by context id. */
   colours: z.record(z.string(), z.int().min(0).max(11)),
   /** Contexts for which the use of another file's credentials was agreed to. */

@@ -112,7 +112,7 @@ function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows
   const { log, settings, handlers } = engine
   const wake = paced(() => engine.wake(), wakePace, systemClock)
   const updates = new Updates(folder, log)
-  const contextName = (context: ContextId): string => engine.kubeconfig.find(context)?.name ?? context
+  const contextName = (context: ContextId): string => engine.kubeconfig.find(context)?.label ?? context
   const guard = guardQuit(
     () => describeActiveWork(currentWork(handlers), contextName),
     () => windows.reveal(),

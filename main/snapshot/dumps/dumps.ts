@@ -262,6 +262,7 @@ function entryOf({ context, name, paths }: Snapshot): ContextEntry {
   return {
     id: context,
     name,
+    label: name,
     source: paths.join(', '),
     origin: 'snapshot',
     cluster: 'dump',

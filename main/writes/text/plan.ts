@@ -72,7 +72,7 @@ export async function planPatch(
   const precondition = { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion }
   const values = Array.isArray(operations) ? [[precondition, ...operations]] : []
   const request = patchRequest({ ref, kind }, 'json', values, 'Strict')
-  const title = `Patch ${request.subject} in ${sources.contextName(context)}`
+  const title = `Patch ${request.subject} in ${sources.contextLabel(context)}`
   return plans.make(context, { title, requests: [request], consequencesOf }, signal)
 }
 
@@ -91,7 +91,7 @@ async function wantedOf(
   const api = sources.contexts.get(context)
   const read = await work.run({ type: 'read', text, isPatch: method.type === 'patch' }, signal)
   refuseUnreadable(read)
-  const name = sources.contextName(context)
+  const name = sources.contextLabel(context)
   if (method.type === 'patch') {
     const patch = patchRequest(head, method.form, read.values, asked.fieldValidation)
     const isStatusIgnored =

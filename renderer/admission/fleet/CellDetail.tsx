@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
-import { compare, diffLines, unknownShape, withoutServerFields } from '../../../shared/diff/index.ts'
+import { compare, diffLines, withoutServerFields } from '../../../shared/diff/index.ts'
 import type { ObjectState } from '../../../shared/ipc/index.ts'
-import { type ContextId, type KubeObject, visibleText } from '../../../shared/kube/index.ts'
+import { type ContextId, type ObjectRef, visibleText } from '../../../shared/kube/index.ts'
 import { DiffView } from '../../diff/index.ts'
-import { useStream } from '../../live/index.ts'
 import { addressOf } from '../../routing/index.ts'
 import { Button, EmptyState, Icon } from '../../ui/index.ts'
 import { BreakableName } from '../parts/BreakableName.tsx'
 import styles from './Fleet.module.css'
 import type { FleetCell, FleetRow } from './matrix.ts'
+import { useObjects } from './useObjects.ts'
 
 export interface CellDetailProps {
   readonly row: FleetRow
@@ -69,17 +69,26 @@ function SideLink({
 }
 
 function Sides({ reference, other, nameOf }: SidesProps) {
-  const before = useObject(reference)
-  const after = useObject(other)
-  const [one, two] = [before?.object ?? null, after?.object ?? null]
-  const rows = useMemo(() => (one === null || two === null ? null : rowsOf(one, two)), [one, two])
+  const hasRelated = reference?.related !== undefined && other?.related !== undefined
+  const refsOf = (cell: FleetCell | undefined): readonly ObjectRef[] =>
+    cell?.ref ? [cell.ref, ...(hasRelated ? (cell.related ?? []) : [])] : []
+  const before = useObjects(reference?.context ?? '', refsOf(reference))
+  const after = useObjects(other?.context ?? '', refsOf(other))
+  const rows = useMemo(() => {
+    const [one, two] = [documentOf(before), documentOf(after)]
+    return one && two && diffLines(compare(one, two))
+  }, [before, after])
   if (rows !== null && reference !== undefined && other !== undefined)
     return (
       <DiffView
         rows={rows}
         beforeLabel={nameOf(reference.context)}
         afterLabel={nameOf(other.context)}
-        sameDetail="The objects are identical except for server-set fields. Binding differences are shown in the table."
+        sameDetail={
+          hasRelated
+            ? 'The objects are identical except for server-set fields.'
+            : 'Only the policy was compared. Its bindings or exceptions could not be listed.'
+        }
       />
     )
   if (other === undefined)
@@ -90,7 +99,7 @@ function Sides({ reference, other, nameOf }: SidesProps) {
       />
     )
   if (other.ref === null) return <EmptyState {...missing(other, nameOf(other.context))} />
-  const failed = [before, after].find(state => state?.status.phase === 'failed')
+  const failed = [...before, ...after].find(state => state?.status.phase === 'failed')
   if (failed?.status.phase === 'failed')
     return <EmptyState meaning="bad" title="Could not load the object" detail={failed.status.error.message} />
   return <EmptyState title="Loading both objects…" />
@@ -115,12 +124,14 @@ function missing({ state }: FleetCell, name: string): { readonly title: string; 
       }
 }
 
-function useObject(cell: FleetCell | undefined): ObjectState | null {
-  const ref = cell?.ref ?? null
-  const params = cell === undefined || ref === null ? null : { context: cell.context, ref }
-  return useStream('objects.watch', params).value
-}
-
-function rowsOf(before: KubeObject, after: KubeObject) {
-  return diffLines(compare(withoutServerFields(before), withoutServerFields(after), { shape: unknownShape }))
+/** The objects of one side by kind and name, so that the diff pairs them. Null until all are loaded. */
+function documentOf(states: readonly (ObjectState | undefined)[]): object | null {
+  const objects = states.flatMap(state => state?.object ?? [])
+  if (objects.length === 0 || objects.length < states.length) return null
+  return Object.fromEntries(
+    objects.map(object => [
+      [object.kind, object.metadata.namespace, object.metadata.name].filter(Boolean).join('/'),
+      withoutServerFields(object),
+    ]),
+  )
 }

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
-import { fullName, useContextList, useTwins } from '../../live/index.ts'
+import { useContextLabels, useContextList, useSessions } from '../../live/index.ts'
 import { FilterText, viewStyles } from '../../parts/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import { Banner, Button, EmptyState, SplitPane } from '../../ui/index.ts'
@@ -9,21 +9,21 @@ import { CellDetail } from './CellDetail.tsx'
 import { FleetGrid } from './FleetGrid.tsx'
 import { FleetNotes, NoRows } from './FleetNotes.tsx'
 import { type ChosenCell, fleetMatrix, shownRows } from './matrix.ts'
+import { skippedContexts } from './sources.ts'
 import { useFleet } from './useFleet.ts'
 
 /** Policies and webhooks of all open contexts beside each other, compared with how this one has them. */
 export function FleetView({ context }: { readonly context: ContextId }) {
   const { members, failures } = useFleet(context)
   const entries = useContextList()?.contexts ?? []
-  const twins = useTwins()
-  const nameOf = (id: ContextId) =>
-    fullName(entries.find(entry => entry.id === id)?.name ?? id, twins.get(id))
+  const sessions = useSessions() ?? []
+  const nameOf = useContextLabels()
   const [filter, setFilter] = useState({ text: '', onlyUneven: false })
   const [chosen, setChosen] = useState<ChosenCell | null>(null)
   const rows = useMemo(() => fleetMatrix(members), [members])
   const shown = shownRows(rows, filter)
   const row = shown.find(({ id }) => id === chosen?.row) ?? null
-  const closed = entries.length - members.length
+  const skipped = skippedContexts(entries, sessions)
   const uneven = rows.filter(({ isUneven }) => isUneven).length
   const notes = { members, failures, nameOf }
   if (rows.length === 0) return <NoRows {...notes} />
@@ -45,16 +45,16 @@ export function FleetView({ context }: { readonly context: ContextId }) {
         )}
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>
-          {closed > 0
-            ? `Not compared: ${counted(closed, 'closed context')}`
+          {skipped.length > 0
+            ? `Not compared: ${skipped.join(', ')}`
             : `${counted(members.length, 'context')}`}
         </span>
-        {closed > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
+        {skipped.length > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
       </div>
       <FleetNotes {...notes} />
       {members.length === 1 && (
         <Banner meaning="unknown">
-          {`Only ${visibleText(nameOf(context))} is open. Open another context to compare policies and webhooks.`}
+          {`Only ${visibleText(nameOf(context))} is connected. Open another context to compare policies and webhooks.`}
         </Banner>
       )}
       {shown.length === 0 ? (

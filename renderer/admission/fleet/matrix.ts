@@ -33,6 +33,7 @@ export const rowKinds: readonly RowKind[] = [
 /** What a policy or webhook is in one context, reduced to what can be compared. */
 interface Standing {
   readonly ref: ObjectRef
+  readonly related?: FleetCell['related']
   /** Values that are told in words of their own. */
   readonly facts: Readonly<Record<string, string>>
   /** Everything else by what it is called, as text that is only compared. */
@@ -46,6 +47,8 @@ export interface FleetCell {
   readonly state: CellState
   /** Null where it is not there, or not known to be. */
   readonly ref: ObjectRef | null
+  /** The policy's bindings, constraints and exceptions. Undefined if they could not all be listed. */
+  readonly related?: readonly ObjectRef[] | undefined
   /** What it is here, e.g. `Fail`, `Deny`. */
   readonly facts: readonly string[]
   /** How it differs from the reference, e.g. `Ignore here, Fail there`. */
@@ -103,7 +106,12 @@ export function fleetMatrix(members: readonly FleetMember[]): readonly FleetRow[
       const { ref, digests } = policy
       if (ref === null || digests === undefined) continue
       const action = digests.constraints === '' ? 'unknown' : catalogActions(policy).join(', ')
-      put(context, placeOfEnginePolicy(policy), { ref, facts: { action }, parts: digests })
+      put(context, placeOfEnginePolicy(policy), {
+        ref,
+        related: relatedOf(policy),
+        facts: { action },
+        parts: digests,
+      })
     }
     for (const entry of webhooks?.webhooks ?? [])
       put(context, placeOfWebhook(entry), standingOfWebhook(entry))
@@ -136,7 +144,7 @@ function rowOf(
     const differences = context === reference || origin === undefined ? [] : differencesOf(own, origin)
     const state = context === reference ? 'reference' : differences.length === 0 ? 'same' : 'different'
     const facts = Object.values(own.facts).filter(fact => fact !== '')
-    return { context, state, ref: own.ref, facts, differences }
+    return { context, state, ref: own.ref, related: own.related, facts, differences }
   })
   const isUneven = cells.some(({ state }) => state === 'absent' || state === 'different')
   return { id, kind, name, configuration, cells, isUneven }
@@ -183,6 +191,11 @@ function placeOfEnginePolicy({ id, engine, kind }: CatalogPolicy): Omit<Place, '
   }
 }
 
+function relatedOf({ bindings, related = [], digests }: CatalogPolicy): FleetCell['related'] {
+  if (digests?.constraints === '' || digests?.exceptions === '') return undefined
+  return [...bindings, ...related.filter(({ role }) => role === 'Exception')].flatMap(({ ref }) => ref ?? [])
+}
+
 function placeOfWebhook({ webhook }: WebhookEntry): Omit<Place, 'standings'> {
   const kind = webhook.phase === 'mutating' ? 'mutatingWebhook' : 'validatingWebhook'
   return { kind, name: webhook.name, configuration: webhook.configuration }
@@ -197,6 +210,7 @@ function standingOfPolicy(
   const isUnreadable = sourceOf(inventory?.sources ?? [], bindingKind)?.state === 'unreadable'
   return {
     ref,
+    related: isUnreadable ? undefined : own.map(binding => binding.ref),
     facts: {
       failure: policy.failurePolicy.value,
       bound: isUnreadable ? 'bindings unknown' : own.length === 0 ? 'not bound' : '',
@@ -229,6 +243,7 @@ function boundAs({ binding: { match, paramRef } }: BindingEntry): string {
 function standingOfWebhook({ webhook, ref }: WebhookEntry): Standing {
   return {
     ref,
+    related: [],
     facts: {
       failure: webhook.failurePolicy.value,
       timeout: `${webhook.timeoutSeconds.value} s`,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { SourceNote } from '../../../shared/kube/index.ts'
 import type { FleetMember } from './matrix.ts'
-import { isReading, lackInWords, staleSince } from './sources.ts'
+import { isReading, lackInWords, skippedContexts, staleSince } from './sources.ts'
 
 const kinds = [
   'ValidatingAdmissionPolicy',
@@ -36,4 +36,13 @@ describe('the column of a context', () => {
     expect(staleSince(member([{ state: 'stale', since: 7 }, { state: 'stale', since: 5 }, {}]))).toBe(5)
     expect(staleSince(member([{}]))).toBeNull()
   })
+})
+
+it('does not count an unreachable context as closed', () => {
+  const entries = ['a', 'b', 'c', 'd'].map(id => ({ id }))
+  const sessions = [
+    { context: 'a', phase: 'ready' },
+    { context: 'b', phase: 'unreachable' },
+  ] as const
+  expect(skippedContexts(entries, sessions)).toEqual(['1 unreachable context', '2 closed contexts'])
 })

@@ -1,6 +1,8 @@
 import { namesInWords } from '../../../shared/admission/index.ts'
 import { isNotInDump } from '../../../shared/errors/index.ts'
+import type { ContextEntry, SessionState } from '../../../shared/ipc/index.ts'
 import type { SourceNote } from '../../../shared/kube/index.ts'
+import { counted } from '../../../shared/words/index.ts'
 import type { FleetMember } from './matrix.ts'
 
 /** What rows are made of in one context; kinds that only say more about them are left out. */
@@ -39,4 +41,19 @@ export function staleSince(member: FleetMember): number | null {
     state === 'stale' && since !== null ? [since] : [],
   )
   return since.length === 0 ? null : Math.min(...since)
+}
+
+/** Counts the contexts that cannot be compared, by connection state. */
+export function skippedContexts(
+  entries: readonly Pick<ContextEntry, 'id'>[],
+  sessions: readonly Pick<SessionState, 'context' | 'phase'>[],
+): readonly string[] {
+  const phases = Map.groupBy(
+    entries,
+    ({ id }) => sessions.find(each => each.context === id)?.phase ?? 'closed',
+  )
+  phases.delete('ready')
+  return [...phases].map(([phase, { length }]) =>
+    counted(length, phase === 'loginNeeded' ? 'signed-out context' : `${phase} context`),
+  )
 }

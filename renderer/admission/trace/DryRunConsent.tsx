@@ -26,7 +26,9 @@ export function DryRunConsent({ context, question, kind, hasPods, onAgree, onClo
     >
       <p className={styles.context}>
         <span className={styles.dot} data-context-colour={entry?.colour ?? 0} />
-        <span className={styles.name}>{visibleText(entry?.name ?? '')}</span>
+        <span className={styles.name} title={entry?.name}>
+          {visibleText(entry?.label ?? '')}
+        </span>
         <Icon name="lock" />
         <span className="hint-text">read-only</span>
       </p>

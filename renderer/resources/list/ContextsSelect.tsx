@@ -1,10 +1,10 @@
 import { type Ref, useRef, useState } from 'react'
 import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria-components'
 import type { ContextEntry } from '../../../shared/ipc/index.ts'
-import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
-import { fullName, useContextList, useSessions, useTwins } from '../../live/index.ts'
+import type { ContextId } from '../../../shared/kube/index.ts'
+import { useContextLabels, useContextList, useSessions } from '../../live/index.ts'
 import { useContextOpener } from '../../routing/index.ts'
-import { Button, focusFirstOption, Icon, overlayPlace, TextField, Tick } from '../../ui/index.ts'
+import { Button, ContextName, focusFirstOption, Icon, overlayPlace, TextField, Tick } from '../../ui/index.ts'
 import styles from './ContextsSelect.module.css'
 
 export interface ContextsSelectProps {
@@ -21,9 +21,7 @@ const mostClosed = 8
 export function ContextsSelect(props: ContextsSelectProps) {
   const { home, merged } = props
   const list = useContextList()
-  const twins = useTwins()
-  const nameOf = (id: ContextId) =>
-    fullName(list?.contexts.find(entry => entry.id === id)?.name ?? id, twins.get(id))
+  const nameOf = useContextLabels()
   if ((list?.contexts.length ?? 0) < 2 && merged.length === 0) return null
   const text = String(merged.length + 1)
   return (
@@ -47,14 +45,13 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
   const field = useRef<HTMLInputElement>(null)
   const options = useRef<HTMLDivElement>(null)
   const firstClosed = useRef<HTMLButtonElement>(null)
-  const twins = useTwins()
   const entries = useContextList()?.contexts ?? []
   const sessions = useSessions() ?? []
   const isOpen = (id: ContextId) =>
     sessions.some(({ context, phase }) => context === id && phase !== 'closed')
   const stands = (id: ContextId) => id === home || merged.includes(id)
   const wanted = text.trim().toLowerCase()
-  const shown = entries.filter(({ id, name }) => fullName(name, twins.get(id)).toLowerCase().includes(wanted))
+  const shown = entries.filter(({ label, name }) => `${label} ${name}`.toLowerCase().includes(wanted))
   const ready = shown.filter(({ id }) => isOpen(id) || stands(id))
   const closed = shown.filter(({ id, problem }) => !isOpen(id) && !stands(id) && problem === undefined)
   const open = entries.filter(({ id }) => isOpen(id) && id !== home).map(({ id }) => id)
@@ -105,14 +102,7 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
         }}
         renderEmptyState={() => <div className={styles.none}>No open context matches “{text}”.</div>}
       >
-        {entry => (
-          <OpenItem
-            entry={entry}
-            apart={twins.get(entry.id)}
-            isHome={entry.id === home}
-            isOpen={isOpen(entry.id)}
-          />
-        )}
+        {entry => <OpenItem entry={entry} isHome={entry.id === home} isOpen={isOpen(entry.id)} />}
       </ListBox>
       <ClosedContexts
         entries={closed}
@@ -134,30 +124,21 @@ function Choices({ home, merged, onChange }: ContextsSelectProps) {
 
 interface OpenItemProps {
   readonly entry: ContextEntry
-  /** What tells it from others of its name. */
-  readonly apart: string | undefined
   readonly isHome: boolean
   readonly isOpen: boolean
 }
 
-function OpenItem({ entry, apart, isHome, isOpen }: OpenItemProps) {
+function OpenItem({ entry, isHome, isOpen }: OpenItemProps) {
   return (
-    <ListBoxItem id={entry.id} textValue={fullName(entry.name, apart)} className={styles.item ?? ''}>
+    <ListBoxItem id={entry.id} textValue={entry.label} className={styles.item ?? ''}>
       <Tick />
-      <span className={styles.dot} data-context-colour={entry.colour} />
-      <Name entry={entry} apart={apart} />
+
+      <span className={styles.name}>
+        <ContextName entry={entry} />
+      </span>
       {isHome && <span className={styles.note}>current context</span>}
       {!isOpen && <span className={styles.note}>not open</span>}
     </ListBoxItem>
-  )
-}
-
-function Name({ entry, apart }: Pick<OpenItemProps, 'entry' | 'apart'>) {
-  return (
-    <span className={styles.name} title={fullName(entry.name, apart)}>
-      {visibleText(entry.name)}
-      {apart !== undefined && <span className={styles.note}>{` ${visibleText(apart)}`}</span>}
-    </span>
   )
 }
 
@@ -172,7 +153,6 @@ interface ClosedProps {
 /** Nothing is contacted by choosing: a context that is not open has a button that says what it does. */
 function ClosedContexts({ entries, isSearch, first, onTake }: ClosedProps) {
   const open = useContextOpener()
-  const twins = useTwins()
   if (entries.length === 0) return null
   const shown = isSearch || entries.length <= mostClosed ? entries.slice(0, mostClosed) : []
   const rest = entries.length - shown.length
@@ -181,11 +161,12 @@ function ClosedContexts({ entries, isSearch, first, onTake }: ClosedProps) {
       <h3 className={styles.heading}>Not open</h3>
       {shown.map((entry, index) => (
         <div key={entry.id} className={styles.closedItem}>
-          <span className={styles.dot} data-context-colour={entry.colour} />
-          <Name entry={entry} apart={twins.get(entry.id)} />
+          <span className={styles.name}>
+            <ContextName entry={entry} />
+          </span>
           <Button
             {...(index === 0 ? { ref: first } : {})}
-            label={`Open ${fullName(entry.name, twins.get(entry.id))} and add it to this list`}
+            label={`Open ${entry.label} and add it to this list`}
             onPress={() => {
               open(entry)
               onTake(entry)

@@ -1,5 +1,5 @@
 import { type ContextId, ownValue } from '../../../shared/kube/index.ts'
-import { changeSettings, currentSettings, useContextList, useNamespaces } from '../../live/index.ts'
+import { changeSettings, currentSettings, useContextLabels, useNamespaces } from '../../live/index.ts'
 import { MultiSelect } from '../../ui/index.ts'
 
 export interface NamespaceSelectProps {
@@ -12,14 +12,13 @@ export interface NamespaceSelectProps {
 /** Namespaces as a multi-select; where they may not be listed, any can be named. */
 export function NamespaceSelect({ contexts, selected, onChange }: NamespaceSelectProps) {
   const { names, incomplete } = useNamespaces(contexts)
-  const list = useContextList()
   const [home = ''] = contexts
   const choose = (namespaces: readonly string[]) => {
     const others = namespaces.filter(namespace => !names.includes(namespace))
     if (others.length > 0) remember(home, others)
     onChange(namespaces)
   }
-  const nameOf = (id: ContextId) => list?.contexts.find(entry => entry.id === id)?.name ?? id
+  const nameOf = useContextLabels()
   return (
     <MultiSelect
       label="Namespaces"

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { ContextEntry, SessionState, SourcePhase } from '../../../shared/ipc/index.ts'
 import { contextWords, summaryText } from './sourceWords.ts'
 
-const entry = { id: 'eu', name: 'eu', server: 'https://eu.example', colour: 3 } as ContextEntry
+const entry = { id: 'eu', label: 'eu', server: 'https://eu.example', colour: 3 } as ContextEntry
 const error = { kind: 'denied', message: 'No permission to list pods in all namespaces.' } as const
 const session = (phase: SessionState['phase'], message?: string): SessionState => ({
   context: 'eu',

@@ -36,7 +36,7 @@ type Words = Omit<ContextWords, 'context' | 'name' | 'colour'>
 /** The words for one context: of its entry, else of its connection, else of what it gives to the list. */
 export function contextWords(facts: ContextFacts): ContextWords {
   const { context, entry } = facts
-  return { context, name: entry?.name ?? context, colour: entry?.colour ?? 0, ...wordsOf(facts) }
+  return { context, name: entry?.label ?? context, colour: entry?.colour ?? 0, ...wordsOf(facts) }
 }
 
 const plain: Words = {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { Row, SourceStatus } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
-import { fullName, useContextList, useTwins } from '../../live/index.ts'
+import { useContextLabels, useContextList } from '../../live/index.ts'
 
 export interface ContextLooks {
   readonly name: (context: ContextId) => string
@@ -11,23 +11,22 @@ export interface ContextLooks {
   readonly cellOf: (row: Row) => string
 }
 
-/** Names and colours of the contexts that rows come from; equal names with what tells them apart. */
+/** The labels and colors of the contexts that rows come from. */
 export function useContextLooks(sources: readonly SourceStatus[]): ContextLooks {
   const list = useContextList()
-  const twins = useTwins()
+  const name = useContextLabels()
   // Joined, so that the looks stay the same while nobody's state changes.
   const oldOnes = oldContexts(sources).join('\n')
   return useMemo(() => {
     const old = new Set(oldOnes.split('\n'))
     const entries = new Map(list?.contexts.map(entry => [entry.id, entry]))
-    const name = (context: ContextId) => fullName(entries.get(context)?.name ?? context, twins.get(context))
     return {
       name,
       nameOf: row => name(row.context),
       cellOf: row => (old.has(row.context) ? `${name(row.context)} · stale` : name(row.context)),
       colourOf: row => entries.get(row.context)?.colour ?? 0,
     }
-  }, [list, twins, oldOnes])
+  }, [list, name, oldOnes])
 }
 
 /** Contexts whose rows were read before something went wrong. */

@@ -13,7 +13,7 @@ export interface CloseTerminalProps {
 
 /** Closes a terminal: after asking where its process runs, or where a pod stays that was made for it. */
 export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
-  const name = useContextEntry(terminal.context)?.name ?? terminal.context
+  const name = useContextEntry(terminal.context)?.label ?? terminal.context
   const { id, leftBehind } = terminal
   const runs = terminal.phase === 'open' || terminal.phase === 'connecting'
   const isOver = !runs && leftBehind === undefined

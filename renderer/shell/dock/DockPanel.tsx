@@ -117,12 +117,12 @@ function WhenConnected({
       />
     )
   if (session !== null && session.phase !== 'closed')
-    return <EmptyState title={`${entry.name} is not connected`} detail={session.reason?.message} />
+    return <EmptyState title={`${entry.label} is not connected`} detail={session.reason?.message} />
   return (
     <EmptyState
-      title={`${entry.name} is not open`}
+      title={`${entry.label} is not open`}
       detail="Open the context to load these logs."
-      actions={<Button onPress={() => open(entry)}>{`Open ${entry.name}`}</Button>}
+      actions={<Button onPress={() => open(entry)}>{`Open ${entry.label}`}</Button>}
     />
   )
 }

@@ -62,7 +62,7 @@ interface TabProps extends Pick<DockTabsProps, 'onSelect' | 'onClose'> {
 
 function Tab({ tab, isFront, onSelect, onClose }: TabProps) {
   const entry = useContextEntry(tab.context ?? '')
-  const name = tab.context === null ? '' : (entry?.name ?? tab.context)
+  const name = tab.context === null ? '' : (entry?.label ?? tab.context)
   const words = [tab.title, tab.detail, name, tab.mark?.words ?? '', tab.hasNews ? 'new activity' : '']
     .filter(word => word !== '')
     .join(', ')
@@ -91,7 +91,11 @@ function Tab({ tab, isFront, onSelect, onClose }: TabProps) {
         <Icon name={tab.icon} />
         <span className={styles.tabTitle}>{visibleText(tab.title)}</span>
         {tab.detail !== '' && <span className={styles.tabDetail}>{visibleText(tab.detail)}</span>}
-        {name !== '' && <span className={styles.tabContext}>{visibleText(name)}</span>}
+        {name !== '' && (
+          <span className={styles.tabContext} title={entry?.name}>
+            {name}
+          </span>
+        )}
         {tab.mark !== undefined && <MeaningMark meaning={tab.mark.meaning} />}
         {tab.hasNews && <span className={styles.news} />}
       </button>

@@ -53,7 +53,7 @@ interface PageProps {
 }
 
 function Page({ context, events, filter, onFilter }: PageProps) {
-  const name = useContextEntry(context)?.name ?? context
+  const name = useContextEntry(context)?.label ?? context
   const [active, setActive] = useState<string | null>(null)
   const isRoomy = useIsWider(roomy)
   const group = events.groups.find(({ id }) => id === active) ?? null

@@ -48,6 +48,9 @@ test('open contexts stand beside each other, and a cell shows both objects', asy
   await row.getByRole('gridcell').nth(1).click()
   const comparison = page.getByRole('region', { name: 'Comparison' })
   await expect(comparison.getByRole('table', { name: 'Differences' })).toContainText('failurePolicy: Ignore')
+  await comparison.getByRole('table', { name: 'Differences' }).hover()
+  await page.mouse.wheel(0, 5000)
+  await expect(comparison).toContainText('- Warn')
   await expect(comparison.getByRole('link', { name: /Open in/ })).toHaveCount(2)
   await expectAccessible(page)
   // By keyboard alone: to the cell above, and its comparison.

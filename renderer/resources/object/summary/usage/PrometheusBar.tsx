@@ -98,7 +98,7 @@ interface OfferProps {
 
 function Offer({ services, onAgree }: OfferProps) {
   const { context } = useSubject()
-  const name = useContextEntry(context)?.name ?? context
+  const name = useContextEntry(context)?.label ?? context
   const [chosen, setChosen] = useState(services[0]?.id ?? '')
   const service = services.find(({ id }) => id === chosen) ?? services[0]
   if (service === undefined) return null

@@ -1,0 +1,98 @@
+import { readFile } from 'node:fs/promises'
+import type { Locator } from '@playwright/test'
+import { cloudContexts } from '../../support/platform/contexts.ts'
+import { goTo, runCommand } from '../navigation.ts'
+import { expect, test } from '../platform.ts'
+
+const labels = ['platform-prod-us-east-1', 'platform-prod-us-east-2', 'platform · acme-staging', 'platform · acme-testing'] as const
+
+/** Fails if the text reaches beyond an element that clips it. */
+async function expectUnclipped(text: Locator): Promise<void> {
+  await expect(text).toBeVisible()
+  const clipping = await text.evaluate(element => {
+    const range = document.createRange()
+    range.selectNodeContents(element)
+    const { left, right } = range.getBoundingClientRect()
+    for (let box: Element | null = element; box !== null; box = box.parentElement) {
+      const edges = box.getBoundingClientRect()
+      const isOutside = left < edges.left - 1 || right > edges.right + 1
+      if (isOutside && getComputedStyle(box).overflowX !== 'visible') return box.className
+    }
+    return null
+  })
+  expect(clipping).toBeNull()
+}
+
+test('cloud-style contexts cannot be confused', async ({ page, platform, openOverview }) => {
+  const path = `${platform.cluster.kubeconfig}.cloud`
+  const kubeconfig = await readFile(path, 'utf8')
+  const topBar = page.getByRole('banner')
+  const dialog = page.getByRole('dialog')
+  const view = page.locator('[data-view-active]')
+  const tiles = page.getByRole('navigation', { name: 'Contexts' }).locator('[data-context-colour]')
+
+  await test.step('shows distinct names and tiles that stay as others open', async () => {
+    for (const label of labels) await expectUnclipped(page.getByRole('grid').getByText(label, { exact: true }))
+    let colors: readonly unknown[] = []
+    for (const [index, name] of cloudContexts.entries()) {
+      await openOverview(name)
+      const label = labels[index] ?? ''
+      await expect(page).toHaveTitle(`${label} — Gatehouse`)
+      for (const line of label.split(' · ')) await expectUnclipped(topBar.getByTitle(name).getByText(line))
+      await expectUnclipped(page.getByRole('contentinfo').getByText(label, { exact: true }))
+      await expect(tiles).toContainText(['P1', 'P2', 'PS', 'PT'].slice(0, index + 1))
+      const next = await tiles.evaluateAll(all => all.map(tile => tile.dataset.contextColour))
+      expect(next.slice(0, -1)).toEqual(colors)
+      colors = next
+    }
+    expect(new Set(colors).size).toBe(4)
+  })
+
+  await test.step('finds an object without its kind or cluster in three actions', async () => {
+    await page.keyboard.press('ControlOrMeta+k')
+    await dialog.getByRole('combobox').fill('frontend-external')
+    const hit = (label: string): Locator =>
+      dialog.getByRole('option', { name: /^frontend-external Service/ }).getByText(label)
+    for (const label of labels) await expectUnclipped(hit(label))
+    await hit(labels[1]).click()
+    await expect(view.getByRole('heading', { name: 'frontend-external' })).toBeVisible()
+    await expect(page).toHaveTitle(`${labels[1]} — Gatehouse`)
+  })
+
+  await test.step('names the context in the review of a write', async () => {
+    for (const [index, name] of cloudContexts.entries()) {
+      await page.keyboard.press(`ControlOrMeta+${index + 1}`)
+      await expect(topBar.getByTitle(name)).toBeVisible()
+      await runCommand(page, 'apply yaml')
+      await view.getByRole('textbox', { name: 'Manifest' }).fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}')
+      await page.keyboard.press('ControlOrMeta+s')
+      await expect(dialog.getByTitle(name)).toHaveText([`${labels[index]}`, `Apply to ${labels[index]}`])
+      for (const each of await dialog.getByTitle(name).all()) await expectUnclipped(each)
+      await expect(dialog).not.toContainText(name)
+      await dialog.getByRole('button', { name: 'Cancel' }).click()
+    }
+  })
+
+  await test.step('finds a context by alias, short name and full name', async () => {
+    await topBar.getByRole('button', { name: 'Context menu' }).click()
+    await page.getByRole('menuitem', { name: 'Context settings…' }).click()
+    await dialog.getByRole('textbox', { name: 'Alias' }).fill('Sandbox')
+    await dialog.getByRole('button', { name: 'Done' }).click()
+    await expect(page).toHaveTitle('Sandbox — Gatehouse')
+    await page.keyboard.press('ControlOrMeta+k')
+    for (const text of ['sandbox', 'platform', cloudContexts[3]]) {
+      await dialog.getByRole('combobox').fill(text)
+      await expect(dialog.getByRole('option', { name: /^Sandbox .* context$/i })).toBeVisible()
+    }
+    await page.keyboard.press('Escape')
+    await goTo(page, `l/core/v1/namespaces?with=${encodeURIComponent(`${path}#${cloudContexts[0]}`)}`)
+    for (const [text, label] of [['sandbox', 'Sandbox'], [cloudContexts[0], labels[0]]] as const) {
+      await view.locator('[data-filter]').fill(`kube-public context=${text}`)
+      await expect(view.getByRole('row', { name: /kube-public/ })).toHaveText([new RegExp(label)])
+    }
+    const cell = view.getByRole('gridcell', { name: labels[0] })
+    await cell.hover()
+    await expect(cell).toHaveAttribute('title', cloudContexts[0])
+    expect(await readFile(path, 'utf8')).toBe(kubeconfig)
+  })
+})
