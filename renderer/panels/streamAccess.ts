@@ -2,7 +2,7 @@ import type { ContextEntry } from '../../shared/ipc/index.ts'
 
 /** Why no process of a container can be reached in a context; null where that is possible. */
 export function streamRefusal(
-  entry: Pick<ContextEntry, 'name' | 'origin' | 'isProtected' | 'writeBlock'> | null,
+  entry: Pick<ContextEntry, 'label' | 'origin' | 'isProtected' | 'writeBlock'> | null,
 ): string | null {
   if (entry === null) return 'The context no longer exists.'
   if (entry.origin === 'sample') return 'The sample cluster has no running containers.'

@@ -101,8 +101,8 @@ function Choices(props: SearchSelectProps & { readonly onDone: () => void }) {
         escapeKeyBehavior="none"
         items={found.slice(0, mostDrawn)}
         selectedKeys={value === '' ? [] : [value]}
-        onAction={key => choose(String(key))}
-        // Once an option is selected, a click changes the selection instead of running the action.
+        // With both a selection and an action, React Aria ignores Enter.
+        {...(value === '' && { onAction: key => choose(String(key)) })}
         onSelectionChange={([key = value]) => choose(String(key))}
         renderEmptyState={() => <div className={styles.none}>{noneOf(text, canTake)}</div>}
       >

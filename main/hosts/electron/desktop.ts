@@ -34,7 +34,7 @@ export interface DesktopEngine {
     readonly running: ReadonlyObservable<readonly RunningSignIn[]>
     hasLink(url: string): boolean
   }
-  readonly kubeconfig: { find(context: ContextId): { readonly name: string } | null }
+  readonly kubeconfig: { find(context: ContextId): { readonly label: string } | null }
   wake(): void
   close(): Promise<void>
 }

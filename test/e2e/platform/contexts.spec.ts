@@ -4,7 +4,12 @@ import { cloudContexts } from '../../support/platform/contexts.ts'
 import { goTo, runCommand } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
-const labels = ['platform-prod-us-east-1', 'platform-prod-us-east-2', 'platform · acme-staging', 'platform · acme-testing'] as const
+const labels = [
+  'platform-prod-us-east-1',
+  'platform-prod-us-east-2',
+  'platform · acme-staging',
+  'platform · acme-testing',
+] as const
 
 /** Fails if the text reaches beyond an element that clips it. */
 async function expectUnclipped(text: Locator): Promise<void> {
@@ -32,7 +37,8 @@ test('cloud-style contexts cannot be confused', async ({ page, platform, openOve
   const tiles = page.getByRole('navigation', { name: 'Contexts' }).locator('[data-context-colour]')
 
   await test.step('shows distinct names and tiles that stay as others open', async () => {
-    for (const label of labels) await expectUnclipped(page.getByRole('grid').getByText(label, { exact: true }))
+    for (const label of labels)
+      await expectUnclipped(page.getByRole('grid').getByText(label, { exact: true }))
     let colors: readonly unknown[] = []
     for (const [index, name] of cloudContexts.entries()) {
       await openOverview(name)
@@ -64,7 +70,9 @@ test('cloud-style contexts cannot be confused', async ({ page, platform, openOve
       await page.keyboard.press(`ControlOrMeta+${index + 1}`)
       await expect(topBar.getByTitle(name)).toBeVisible()
       await runCommand(page, 'apply yaml')
-      await view.getByRole('textbox', { name: 'Manifest' }).fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}')
+      await view
+        .getByRole('textbox', { name: 'Manifest' })
+        .fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}')
       await page.keyboard.press('ControlOrMeta+s')
       await expect(dialog.getByTitle(name)).toHaveText([`${labels[index]}`, `Apply to ${labels[index]}`])
       for (const each of await dialog.getByTitle(name).all()) await expectUnclipped(each)
@@ -86,7 +94,10 @@ test('cloud-style contexts cannot be confused', async ({ page, platform, openOve
     }
     await page.keyboard.press('Escape')
     await goTo(page, `l/core/v1/namespaces?with=${encodeURIComponent(`${path}#${cloudContexts[0]}`)}`)
-    for (const [text, label] of [['sandbox', 'Sandbox'], [cloudContexts[0], labels[0]]] as const) {
+    for (const [text, label] of [
+      ['sandbox', 'Sandbox'],
+      [cloudContexts[0], labels[0]],
+    ] as const) {
       await view.locator('[data-filter]').fill(`kube-public context=${text}`)
       await expect(view.getByRole('row', { name: /kube-public/ })).toHaveText([new RegExp(label)])
     }
