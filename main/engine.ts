@@ -90,6 +90,8 @@ export interface EngineOptions {
   readonly impersonate?: ImpersonationOverride | undefined
   /** Exec plugins use this process's terminal instead of the window. */
   readonly usesTerminal?: boolean
+  /** A window opens the sample cluster if it is the only context, so the cluster starts while the page loads. */
+  readonly opensWindow?: boolean
   /** Login shell variables that override `env`, but never move the settings folder. Null if the shell failed. */
   readonly shellEnv?: Readonly<Record<string, string | undefined>> | null
   readonly env?: Readonly<Record<string, string | undefined>>
@@ -148,6 +150,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   })
   const watches = watchesOf(log)
   const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
+  if (options.opensWindow && kubeconfig.list.get().contexts.length === 1) sample.preload()
   const signIns = new SignIns(options.usesTerminal)
   const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
   const parts = { settings, env, folder, kubeconfig, diagnostics, dumps, watches, sample, signIns, opa }

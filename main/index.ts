@@ -12,7 +12,7 @@ runDesktop({
   engine: async version => {
     const env = await shellEnv
     trustExtraCas(env?.NODE_EXTRA_CA_CERTS)
-    return createEngine({ host: 'electron', version, shellEnv: env })
+    return createEngine({ host: 'electron', version, shellEnv: env, opensWindow: true })
   },
 })
 

@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8'
 import { type Command, Option } from 'commander'
 import { AppError, isAppError } from '../../shared/errors/index.ts'
 import { mapAtOnce } from '../../shared/flow/index.ts'
@@ -7,7 +8,7 @@ import { EndWith, endedFromOutside, rejectWhenEnded, WrongCommand } from './endi
 import { startEngine } from './engine.ts'
 import { collect, repeated } from './flags.ts'
 import { findKinds } from './kinds.ts'
-import { outputFormats, parseOutput, parsePath } from './output.ts'
+import { formOf, outputFormats, parseOutput, parsePath } from './output.ts'
 import { RowPrinter } from './printed.ts'
 import { chooseContexts } from './ready.ts'
 import { readRows, sortRows } from './rows.ts'
@@ -130,6 +131,8 @@ async function printOnce(
   options: GetOptions,
   ended: AbortSignal,
 ): Promise<void> {
+  // Each page is garbage at once, but V8 would grow its young generation by more than 100 MiB for it.
+  if (formOf(options.output) === 'table') setFlagsFromString('--semi-space-growth-factor=1')
   const damage = targets[0]?.api.session.state.get().damage
   const results = await mapAtOnce(targets, maxParallelReads, target =>
     readRows(target, options, ended).catch((error: unknown) => {

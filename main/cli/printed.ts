@@ -70,21 +70,22 @@ export class RowPrinter {
 
   /** One table for each resource type. Contexts share a table when their columns are the same. */
   #serverTables(rows: readonly Row[]): string {
-    const lines = rows.map(row => {
+    const tables = new Map<string, { readonly header: readonly string[]; readonly lines: string[][] }>()
+    let previous: Row | undefined
+    let lines: string[][] = []
+    for (const row of rows) {
       const cells = this.#cellsOf(row)
-      const header = cells.map(([name]) => name.toUpperCase())
-      const texts = [...cells.map(([, text]) => text), ...(row.isDeleted ? ['(deleted)'] : [])]
-      return { key: `${typeName(row.target)} ${header}`, header, texts }
-    })
-    return [...Map.groupBy(lines, ({ key }) => key)]
-      .map(([key, group]) =>
-        this.#table(
-          key,
-          group[0]?.header ?? [],
-          group.map(({ texts }) => texts),
-        ),
-      )
-      .join('')
+      if (row.columns !== previous?.columns || row.target !== previous.target) {
+        const header = cells.map(([name]) => name.toUpperCase())
+        const key = `${typeName(row.target)} ${header}`
+        lines = tables.get(key)?.lines ?? []
+        tables.set(key, { header, lines })
+      }
+      previous = row
+      const texts = cells.map(([, text]) => text)
+      lines.push(row.isDeleted ? [...texts, '(deleted)'] : texts)
+    }
+    return [...tables].map(([key, table]) => this.#table(key, table.header, table.lines)).join('')
   }
 
   #table(key: string, header: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -128,10 +129,15 @@ function labelsText(labels: Readonly<Record<string, string>>): string {
   )
 }
 
-function serverCell({ cells, columns, object, created }: Row, index: number): string {
+function serverCell({ cells, columns, created }: Row, index: number): string {
   const value = cells[index] ?? ''
   // Without a Table from the server, the Age column holds the timestamp.
-  if (columns[index]?.name === 'Age' && value === object?.metadata.creationTimestamp)
+  if (
+    columns[index]?.name === 'Age' &&
+    typeof value === 'string' &&
+    value.includes('T') &&
+    Date.parse(value) === created
+  )
     return formatAge(Date.now() - created)
   return plain(value).replace(/[\f\n\r].*/s, '...')
 }

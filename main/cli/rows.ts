@@ -3,8 +3,10 @@ import { isMapping, quantityNumber } from '../../shared/kube/index.ts'
 import { findAll, type JsonPath, JsonPathError } from '../../shared/printing/index.ts'
 import { counted } from '../../shared/words/index.ts'
 import { resourcePath } from '../api/index.ts'
+import { parseJson } from '../session/index.ts'
 import { Decoder, isTable, listRequest, type Received, type ReceivedColumn } from '../watch/index.ts'
 import { formOf } from './output.ts'
+import { PageReader } from './pages.ts'
 import type { GetOptions, GetTarget } from './target.ts'
 import { hanging } from './terminal.ts'
 
@@ -28,9 +30,20 @@ export async function readRows(
     needsObjects: options.sortBy !== undefined,
     showsWarnings: true,
   }
+  const keepsObjects = reading.form === 'objects' || reading.needsObjects
+  const keepsLabels = options.showLabels === true || options.labelColumns !== undefined
   const rows: Row[] = []
-  for await (const page of readPages(target, reading, signal)) for (const row of page) rows.push(row)
+  for await (const page of readPages(target, reading, signal))
+    for (const row of page) rows.push(keepsObjects ? row : printedPart(row, keepsLabels))
   return rows
+}
+
+/** Annotations and managed fields are most of a row's size, and a table prints neither. */
+function printedPart(row: Row, keepsLabels: boolean): Row {
+  const { target, columns, namespace, name, created, deleting, cells } = row
+  const labels = keepsLabels ? row.object?.metadata.labels : undefined
+  const object = row.object && labels ? { ...row.object, metadata: { name, labels } } : null
+  return { target, columns, namespace, name, created, deleting, cells, object, uid: '', version: '' }
 }
 
 interface ReadOptions {
@@ -55,9 +68,9 @@ export async function* readPages(
   const fullObjects = form === 'table' && needsObjects ? { includeObject: 'Object' } : {}
   let columns: readonly ReceivedColumn[] = []
   let token = ''
-  do {
-    const list = listRequest({ target, form, isNamespaced: resource.namespaced, signal }, pageSize, token)
-    const response = await api.session.request({
+  const reader = new PageReader(next => {
+    const list = listRequest({ target, form, isNamespaced: resource.namespaced, signal }, pageSize, next)
+    return api.session.request({
       ...list,
       whenThrottled: 'wait',
       ...(name === undefined
@@ -68,21 +81,28 @@ export async function* readPages(
             purpose: `get ${resource.resource} ${name}`,
           }),
     })
-    if (token === '' && showsWarnings)
-      for (const warning of response.warnings) console.error(`Warning: ${hanging(warning)}`)
-    const body = await response.json(decoder.parseJson)
-    const isList = name === undefined || (isMapping(body) && isTable(body))
-    const page = decoder.page(isList ? body : { items: [body] })
-    if (page === null || page.unnamed > 0)
-      throw new AppError({
-        kind: 'serverFault',
-        message: `The API server sent an invalid response for ${resource.resource}.`,
-        causes: page === null ? [] : [`No name was found for ${counted(page.unnamed, 'item')}.`],
-      })
-    columns = page.columns ?? columns
-    yield page.items.map(item => ({ ...item, target, columns }))
-    token = page.continue
-  } while (token !== '')
+  })
+  try {
+    do {
+      const response = await reader.read(token, name === undefined)
+      if (token === '' && showsWarnings)
+        for (const warning of response.warnings) console.error(`Warning: ${hanging(warning)}`)
+      const body = parseJson(response.text, decoder.parseJson)
+      const isList = name === undefined || (isMapping(body) && isTable(body))
+      const page = decoder.page(isList ? body : { items: [body] })
+      if (page === null || page.unnamed > 0)
+        throw new AppError({
+          kind: 'serverFault',
+          message: `The API server sent an invalid response for ${resource.resource}.`,
+          causes: page === null ? [] : [`No name was found for ${counted(page.unnamed, 'item')}.`],
+        })
+      columns = page.columns ?? columns
+      yield page.items.map(item => ({ ...item, target, columns }))
+      token = page.continue
+    } while (token !== '')
+  } finally {
+    reader.close()
+  }
 }
 
 /** Sorts like kubectl: missing values first, quantities by amount, other strings by code. @throws JsonPathError */

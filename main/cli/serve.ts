@@ -28,6 +28,7 @@ export interface ServeCommandOptions extends GlobalOptions {
 export async function serveCommand(options: ServeCommandOptions, version: string): Promise<void> {
   const engine = await startEngine({
     version,
+    opensWindow: options.snapshot === undefined,
     kubeconfig: options.kubeconfig,
     impersonate: options.impersonate,
   })

@@ -17,6 +17,7 @@ const firstPauseMs = 60
 /** A stream whose value is recomputed after changes and sent only when it differs. */
 export class ComputedState<Value> implements OpenState<unknown, Value> {
   readonly #options: Options<Value>
+  readonly #openedAt: number
   #timer: Timer | null = null
   #isDue = false
   #isRunning = false
@@ -28,13 +29,16 @@ export class ComputedState<Value> implements OpenState<unknown, Value> {
 
   constructor(options: Options<Value>) {
     this.#options = options
+    this.#openedAt = options.clock.now()
   }
 
   /** Schedules a recomputation. */
   changed(): void {
     if (this.#isClosed) return
-    const { clock, pause } = this.#options
-    this.#timer ??= clock.after(this.#isFirst ? firstPauseMs : pause, () => this.flush())
+    const { clock, pause, isEager } = this.#options
+    // The first objects arrive just after a view opens, so the debounce starts short and grows.
+    const limit = isEager ? pause : Math.max(firstPauseMs, (clock.now() - this.#openedAt) / 4)
+    this.#timer ??= clock.after(this.#isFirst ? firstPauseMs : Math.min(pause, limit), () => this.flush())
   }
 
   /** Skips the debounce. */

@@ -9,6 +9,11 @@ export class SampleCluster {
     this.#log = log
   }
 
+  /** Starts the cluster ahead of its use. Opening its context reports a failure. */
+  preload(): void {
+    this.socketPath().catch(() => undefined)
+  }
+
   async socketPath(): Promise<string> {
     const starting = this.#starting ?? startSample({ log: this.#log })
     this.#starting = starting

@@ -1,13 +1,16 @@
+import { dirname } from 'node:path'
 import type { Browser } from '@playwright/test'
 import { connectClient } from '../client/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { isLive, startProduct, viewOf } from '../live/running.ts'
 import { kindLink, lastInput, launchBrowser, openContext, openPage, paintedRows } from './browser.ts'
+import { costOfCommand } from './cost.ts'
 import { percentile, report } from './figures.ts'
 import { startMeasured } from './product.ts'
 import { readWire } from './wire.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
+const runs = 5
 const namespaces = ['shop', 'till', 'bank']
 
 interface Complete {
@@ -21,9 +24,9 @@ export async function benchPods(): Promise<void> {
   const browser = await launchBrowser()
   try {
     await cluster.seed({ count: 10_000, namespaces })
-    const small = await measure(cluster, browser, 10_000, { runs: 3, share: 0.5 })
+    const small = await measure(cluster, browser, 10_000, 0.5)
     await cluster.seed({ count: 40_000, namespaces, start: 10_000 })
-    const large = await measure(cluster, browser, 50_000, { runs: 1, share: 0.25 })
+    const large = await measure(cluster, browser, 50_000, 0.2)
     // Five times the pods; 5 is linear.
     report('pods.growth.complete', large.all / small.all, 'times')
     report('pods.growth.first', large.first / small.first, 'times')
@@ -37,42 +40,59 @@ async function measure(
   cluster: Cluster,
   browser: Browser,
   count: number,
-  { runs, share }: { readonly runs: number; readonly share: number },
+  maxRatio: number,
 ): Promise<Complete> {
   const id = `pods.${count}`
-  const wire = await medianOf(runs, () => readWire(cluster.tokenKubeconfig))
-  report(`${id}.wire.first`, wire.first, 'ms')
-  report(`${id}.wire.complete`, wire.all, 'ms')
-  const began = performance.now()
-  const { code, stdout } = await cluster.kubectl(['get', 'pods', '-A', '--no-headers'])
-  const kubectl = performance.now() - began
-  const printed = stdout.trim().split('\n').length
-  if (code !== 0 || printed !== count) throw new Error(`kubectl printed ${printed} pods of ${count}`)
-  report(`${id}.kubectl.complete`, kubectl, 'ms')
-  const own = await medianOf(runs, () => overProtocol(cluster.kubeconfig, count))
-  report(`${id}.protocol.first`, own.first, 'ms', '300')
-  report(`${id}.protocol.complete`, own.all, 'ms')
-  report(`${id}.protocol.bytes`, own.bytes, 'bytes')
-  report(`${id}.protocol.largest-message`, own.largest, 'bytes', String(256 * 1024))
-  const painted = await medianOf(runs, () => inBrowser(browser, cluster.kubeconfig, count))
-  report(`${id}.browser.first`, painted.first, 'ms', '300')
-  report(`${id}.browser.complete`, painted.all, 'ms')
-  report(`${id}.complete-of-kubectl`, painted.all / kubectl, 'times', String(share))
-  report(`${id}.complete-of-wire`, own.all / wire.all, 'times')
-  return painted
+  const round = async () => ({
+    wire: await readWire(cluster.tokenKubeconfig),
+    kubectl: await timeCommand(count, async args => ({ output: (await cluster.kubectl(args)).stdout })),
+    cli: await timeCommand(count, args =>
+      costOfCommand([...args, '--kubeconfig', cluster.kubeconfig], dirname(cluster.kubeconfig)),
+    ),
+    protocol: await overProtocol(cluster.kubeconfig, count),
+    painted: await inBrowser(browser, cluster.kubeconfig, count),
+  })
+  // The clients take turns, so that a slow minute affects all of them.
+  const rounds: Awaited<ReturnType<typeof round>>[] = []
+  while (rounds.length < runs) rounds.push(await round())
+  const median = (
+    name: string,
+    unit: string,
+    must: number | null,
+    read: (each: (typeof rounds)[number]) => number,
+  ): number => {
+    const value = percentile(rounds.map(read), 0.5)
+    report(`${id}.${name}`, value, unit, String(must ?? 'report'))
+    return value
+  }
+  median('wire.first', 'ms', null, ({ wire }) => wire.first)
+  median('wire.complete', 'ms', null, ({ wire }) => wire.all)
+  median('kubectl.complete', 'ms', null, ({ kubectl }) => kubectl.all)
+  median('cli.complete', 'ms', null, ({ cli }) => cli.all)
+  median('cli.complete-of-kubectl', 'times', maxRatio, ({ cli, kubectl }) => cli.all / kubectl.all)
+  median('cli.memory', 'MiB', 300, ({ cli }) => (cli.peakMb * 1e6) / 2 ** 20)
+  median('protocol.first', 'ms', 300, ({ protocol }) => protocol.first)
+  median('protocol.complete', 'ms', null, ({ protocol }) => protocol.all)
+  median('protocol.bytes', 'bytes', null, ({ protocol }) => protocol.bytes)
+  median('protocol.largest-message', 'bytes', 256 * 1024, ({ protocol }) => protocol.largest)
+  median('complete-of-kubectl', 'times', maxRatio, ({ painted, kubectl }) => painted.all / kubectl.all)
+  median('complete-of-wire', 'times', null, ({ protocol, wire }) => protocol.all / wire.all)
+  return {
+    first: median('browser.first', 'ms', 300, ({ painted }) => painted.first),
+    all: median('browser.complete', 'ms', null, ({ painted }) => painted.all),
+  }
 }
 
-/** The run with the median time to completion. */
-async function medianOf<T extends Complete>(runs: number, run: () => Promise<T>): Promise<T> {
-  const all: T[] = []
-  for (let index = 0; index < runs; index++) all.push(await run())
-  const middle = percentile(
-    all.map(one => one.all),
-    0.5,
-  )
-  const found = all.find(one => one.all === middle)
-  if (found === undefined) throw new Error('no run')
-  return found
+async function timeCommand<Result extends { readonly output: string }>(
+  count: number,
+  run: (args: readonly string[]) => Promise<Result>,
+): Promise<Omit<Result, 'output'> & { readonly all: number }> {
+  const began = performance.now()
+  const { output, ...result } = await run(['get', 'pods', '-A', '--no-headers'])
+  const all = performance.now() - began
+  const printed = output.trim().split('\n').length
+  if (printed !== count) throw new Error(`the command printed ${printed} of ${count} Pods`)
+  return { ...result, all }
 }
 
 async function overProtocol(

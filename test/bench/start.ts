@@ -33,7 +33,7 @@ async function startBoth(folder: Folder): Promise<void> {
     reportSpread(
       `${id}.usable`,
       all.map(({ usable }) => usable),
-      '2000',
+      '1200',
     )
   }
 }
