@@ -1,5 +1,6 @@
-import type { MapEdge, MapNode } from '../../shared/ipc/index.ts'
+import type { MapEdge, MapNode, MapOptions } from '../../shared/ipc/index.ts'
 import { edgeTypes, type HealthState, type Relation } from '../../shared/kinds/index.ts'
+import { foldIntoCards, type Picture } from './cards.ts'
 import { worse } from './causes.ts'
 import { isProblem } from './facts.ts'
 
@@ -14,6 +15,8 @@ export class Canvas {
   readonly #edges = new Map<string, MapEdge>()
   /** Nodes whose failure is history, and does not count toward the nodes above. */
   readonly superseded = new Set<string>()
+  /** Nodes that become cards. */
+  readonly workloads = new Set<string>()
   omitted = 0
 
   constructor(maxNodes: number) {
@@ -59,8 +62,12 @@ export class Canvas {
   }
 
   /** Computes the worst health below each node. With `problemsOnly`, keeps only the paths to problems. */
-  finish(problemsOnly: boolean): { readonly nodes: readonly MapNode[]; readonly edges: readonly MapEdge[] } {
-    const incoming = Map.groupBy(this.#edges.values(), edge => edge.to)
+  finish({ problemsOnly, expanded }: MapOptions, maxShown = this.#maxNodes): Picture {
+    const edges = [...this.#edges.values()]
+    const incoming = Map.groupBy(
+      edges.filter(edge => this.#isDependency(edge)),
+      edge => edge.to,
+    )
     const below = new Map<string, HealthState | null>()
     const raise = (id: string, state: HealthState | null, origin: string): void => {
       for (const { from } of incoming.get(id) ?? []) {
@@ -72,15 +79,27 @@ export class Canvas {
     }
     for (const { id, health } of this.#nodes.values())
       if (!this.superseded.has(id)) raise(id, health.state, id)
-    const nodes = [...this.#nodes.values()]
-      .map(node => ({ ...node, below: below.get(node.id) ?? null }))
-      .filter(
-        node => !problemsOnly || node.isSubject || isProblem(node.health.state) || isProblem(node.below),
-      )
-    const kept = new Set(nodes.map(({ id }) => id))
+    const nodes = [...this.#nodes.values()].map(node => ({ ...node, below: below.get(node.id) ?? null }))
+    const { workloads, superseded } = this
+    const picture = foldIntoCards({ nodes, edges }, { workloads, superseded, expanded: new Set(expanded) })
+    const leadsToProblem = (node: MapNode): boolean =>
+      node.isSubject || isProblem(node.health.state) || isProblem(node.below) || node.cause !== null
+    const wanted = [
+      ...picture.nodes.filter(leadsToProblem),
+      ...(problemsOnly ? [] : picture.nodes.filter(node => !leadsToProblem(node))),
+    ]
+    for (const { count } of wanted.splice(maxShown)) this.omitted += count
+    const kept = new Set(wanted.map(({ id }) => id))
     return {
-      nodes,
-      edges: [...this.#edges.values()].filter(({ from, to }) => kept.has(from) && kept.has(to)),
+      nodes: picture.nodes.filter(({ id }) => kept.has(id)),
+      edges: picture.edges.filter(({ from, to }) => kept.has(from) && kept.has(to)),
     }
+  }
+
+  /** A NetworkPolicy, autoscaler or RoleBinding applies to its target, and still works when the target fails. */
+  #isDependency({ from, to, type, label }: MapEdge): boolean {
+    if (this.#nodes.get(to)?.type === 'missing') return true
+    if (type === 'selects') return this.#nodes.get(from)?.kind === 'Service'
+    return type !== 'scales' && label !== 'grants to' && label !== 'exempts from'
   }
 }

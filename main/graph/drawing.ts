@@ -9,7 +9,7 @@ import type { Diagnosis } from './diagnosis.ts'
 import { claimKind, type Fact, isUnhealthy, type Link, linkedObject, podKind, sliceKind } from './facts.ts'
 import type { Availability } from './loader.ts'
 import { workloadOf } from './podCauses.ts'
-import { byName, stackFields, stacksOf } from './stacks.ts'
+import { byName, formsCards, stackFields, stacksOf } from './stacks.ts'
 
 export interface DrawingSetup {
   readonly id: string
@@ -147,8 +147,9 @@ export class Drawing {
     })
     const position = parent === undefined ? 'root' : parent === subject?.id ? 'beside subject' : 'below'
     const isProminent = (fact: Fact): boolean => prominent.has(fact)
-    for (const { key, members, isStack } of stacksOf(fresh, position, diagnosis.reader.graph, isProminent)) {
+    for (const { key, members, isLarge } of stacksOf(fresh, position, diagnosis.reader.graph, isProminent)) {
       const id = `${parent ?? this.#setup.id}${direction === 'to parent' ? '<' : '>'}${key}`
+      const isStack = isLarge && (subject !== null || !formsCards(members))
       if (isStack && !isFlat && !this.#expanded.has(id))
         targets.add(this.#addNode(id, members, null, inherited))
       else {
@@ -186,6 +187,10 @@ export class Drawing {
     })
     if (isUnhealthy(first) && facts.every(fact => diagnosis.isSuperseded(fact)))
       this.canvas.superseded.add(id)
+    const isWorkload =
+      first.podLabels !== null && first.kind !== podKind && !diagnosis.reader.graph.ownerOf(first)?.podLabels
+    if (isDrawn && subject === null && id === first.id && isWorkload && isInside(first))
+      this.canvas.workloads.add(id)
     const isFollowed =
       facts.length <= maxFollowedStack || first.kind === podKind || isUnhealthy(first) || prominent.has(first)
     if (isDrawn && isFollowed && inherited !== null && isInside(first))

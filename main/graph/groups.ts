@@ -1,17 +1,8 @@
-import { type Application, applicationGroupId } from '../../shared/kinds/index.ts'
-import { matchesLabels } from '../../shared/kube/index.ts'
+import { isEqual, matchesLabels } from '../../shared/kube/index.ts'
 import { claimKind, type Fact, type Link, podKind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
-
-export interface Group {
-  readonly id: string
-  readonly title: string
-  readonly application: Application | null
-  readonly namespace: string
-  readonly members: Map<string, Fact>
-}
-
-type GroupName = Omit<Group, 'members'>
+import { type Group, type GroupName, nameOfGroup } from './groupNames.ts'
+import { mergeGroups } from './mergedGroups.ts'
 
 /** Assigns objects to groups as they change. */
 export class Grouping {
@@ -42,36 +33,9 @@ export class Grouping {
     return this.#assigned.get(fact.id)
   }
 
-  /**
-   * The groups by title, each with the groups that it consists of. Hooks and PVCs carry only the labels
-   * of their release, so a label group joins the release of the same name.
-   */
   get sorted(): ReadonlyMap<Group, readonly Group[]> {
-    if (this.#sorted !== null) return this.#sorted
-    const groups = [...this.#groups.values()].sort(byTitle)
-    const sorted = new Map(groups.map(group => [group, [group]]))
-    for (const group of groups) {
-      const release = this.#releaseOf(group)
-      if (release !== undefined && sorted.delete(group)) sorted.get(release)?.push(group)
-    }
-    this.#sorted = sorted
-    return sorted
-  }
-
-  #releaseOf({ application }: Group): Group | undefined {
-    if (application?.source !== 'Labels' && application?.source !== 'Helm hook') return undefined
-    const { source, namespace } = application
-    // Helm does not record the release on a hook, but charts start a hook's name with the release name.
-    const parts = source === 'Helm hook' ? application.name.split('-') : [application.name]
-    for (; parts.length > 0; parts.pop()) {
-      const name = parts.join('-')
-      const release =
-        this.#groups.get(applicationGroupId({ source: 'Flux HelmRelease', name, namespace })) ??
-        this.#groups.get(applicationGroupId({ source: 'Argo CD', name, namespace: '' })) ??
-        this.#groups.get(applicationGroupId({ source: 'Helm release', name, namespace }))
-      if (release !== undefined) return release
-    }
-    return undefined
+    this.#sorted ??= mergeGroups(this.#groups)
+    return this.#sorted
   }
 
   /** Call after the object with this ID was added, changed or removed. */
@@ -112,6 +76,14 @@ export class Grouping {
   #assign(id: string, fact: Fact | undefined): boolean {
     const before = this.#assigned.get(id)
     const name = fact !== undefined && this.#isMember(fact) ? this.#nameOf(fact, this.#graph) : undefined
+    // The labels of top-level objects decide which groups are merged.
+    const previous = before?.members.get(id)
+    if (
+      (fact ?? previous)?.owners.length === 0 &&
+      (before?.id !== name?.id || !hasSameLabels(previous, fact)) &&
+      (before ?? name)
+    )
+      this.#sorted = null
     if (before !== undefined && before.id !== name?.id) {
       this.#assigned.delete(id)
       before.members.delete(id)
@@ -129,20 +101,12 @@ export class Grouping {
   }
 }
 
-function byTitle(a: Group, b: Group): number {
-  return (
-    Number(a.application === null) - Number(b.application === null) ||
-    (a.title === b.title ? (a.id < b.id ? -1 : 1) : a.title < b.title ? -1 : 1)
-  )
+function hasSameLabels(a: Fact | undefined, b: Fact | undefined): boolean {
+  return isEqual(a?.labels, b?.labels) && isEqual(a?.podLabels, b?.podLabels)
 }
 
 export function byNamespace({ namespace }: Fact): GroupName {
-  return {
-    id: `namespace|${namespace}`,
-    title: namespace || 'Cluster resources',
-    application: null,
-    namespace,
-  }
+  return { ...nameOfGroup(null, namespace), id: `namespace|${namespace}` }
 }
 
 /** The link by which a Service, route, autoscaler or similar object without labels joins an application. */
@@ -174,19 +138,7 @@ export function byApplication(fact: Fact, graph: ResourceGraph): GroupName {
   const first = leaderOf(fact, graph) ?? fact
   const leader = leaderOf(first, graph) ?? first
   const { application, namespace } = graph.rootOf(leader, isGitOpsObject) ?? fact
-  if (application === null)
-    return {
-      id: `ungrouped|${namespace}`,
-      title: namespace === '' ? 'Cluster resources' : 'Ungrouped',
-      application,
-      namespace,
-    }
-  return {
-    id: applicationGroupId(application),
-    title: application.name,
-    application,
-    namespace: application.namespace,
-  }
+  return nameOfGroup(application, namespace)
 }
 
 /** These start their own group, even when an ApplicationSet or another object owns them. */

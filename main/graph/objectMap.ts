@@ -60,7 +60,7 @@ export function objectMap(
       addOwners(drawing, reader, subject)
       addUsers(drawing, reader, subject)
     }
-    const { nodes, edges } = drawing.canvas.finish(options.problemsOnly)
+    const { nodes, edges } = drawing.canvas.finish(options)
     const { omitted } = drawing.canvas
     const count = nodes.reduce(
       (sum, node) => sum + (node.type === 'object' || node.type === 'stack' ? node.count : 0),

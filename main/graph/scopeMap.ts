@@ -1,4 +1,4 @@
-/** The map of a namespace or cluster: a card for each group, and a drawing of the expanded ones. */
+/** The map of a namespace or cluster: a summary of each group, and a drawing of the expanded ones. */
 import type { Coverage, MapGroup, MapOptions, ResourceMap } from '../../shared/ipc/index.ts'
 import type { Failure, HealthState } from '../../shared/kinds/index.ts'
 import type { Slicer } from '../watch/index.ts'
@@ -7,14 +7,15 @@ import { Diagnosis } from './diagnosis.ts'
 import { Drawing } from './drawing.ts'
 import { claimKind, type Fact, isProblem, isUnhealthy, secretKind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
-import { byApplication, byNamespace, type Group, Grouping } from './groups.ts'
+import type { Group } from './groupNames.ts'
+import { byApplication, byNamespace, Grouping } from './groups.ts'
 import type { ClusterReader } from './reader.ts'
 import { isOnMap, mapKinds, requireScope } from './scope.ts'
 
 export type MapContent = Omit<ResourceMap, keyof Coverage> & Partial<Coverage>
 
 /** A group with the groups that were merged into it. */
-interface Card {
+interface GroupEntry {
   readonly group: Group
   readonly parts: readonly Group[]
   readonly release: Failure | undefined
@@ -23,6 +24,8 @@ interface Card {
 }
 
 export const maxNodes = 300
+/** Most drawn nodes are folded into cards, so a drawing can be this much larger than what is shown. */
+const foldRatio = 4
 const maxGroups = 200
 const maxAutoExpanded = 3
 
@@ -52,53 +55,55 @@ export class ScopeMap {
     const diagnosis = new Diagnosis(reader, now)
     const prominent = new Set<Fact>()
     const problems = await findProblems(grouping, diagnosis, prominent, slicer)
-    const cards: Card[] = []
-    for (const [group, parts] of grouping.sorted) {
+    const entries: GroupEntry[] = []
+    for (const [group, parts] of linkedGroups(grouping, options.group)) {
       if (options.find !== '' && slicer.isSpent()) await slicer.pause()
       const isRelease = group.application?.source === 'Helm release'
       const release = isRelease
-        ? diagnosis.roots.failureOf(`/HelmRelease|${group.namespace}/${group.title}`)
+        ? diagnosis.roots.failureOf(`/HelmRelease|${group.namespace}/${group.application?.name}`)
         : undefined
       // Helm keeps the status of a release in Secrets.
       const isUnknown = isRelease && reader.loader.require(secretKind, group.namespace) === 'unreadable'
       let problem: HealthState | null = release?.state ?? (isUnknown ? 'unknown' : null)
       for (const part of parts) problem = worse(problem, problems.get(part) ?? null)
-      const card = { group, parts, release, problem }
-      if (isSelected(card, options, reader.graph, prominent)) cards.push(card)
+      const entry = { group, parts, release, problem }
+      if (isSelected(entry, options, reader.graph, prominent)) entries.push(entry)
     }
-    const shown = this.#arrange(cards, options, reader.isComplete)
+    const shown = this.#arrange(entries, options, reader.isComplete)
     const groups: MapGroup[] = []
     const notices: string[] = []
     let room = maxNodes
-    for (const card of shown) {
+    for (const entry of shown) {
       if (slicer.isSpent()) await slicer.pause()
-      const { id } = card.group
+      const { id } = entry.group
       const isExpanded =
         options.group !== '' ||
         options.expanded.includes(id) ||
         (this.#layout.expanded.has(id) && !options.collapsed.includes(id))
+      const parts = new Set<Group | undefined>(isExpanded ? entry.parts : [])
+      const isMember = (fact: Fact): boolean => parts.has(grouping.groupOf(fact))
       const isInside = (fact: Fact): boolean =>
         !isOnMap(fact, this.#namespace) ||
         fact.links.length === 0 ||
         fact.kind === claimKind ||
-        card.parts.some(({ members }) => members.has(fact.id))
+        isMember(fact)
       const drawing = isExpanded
         ? new Drawing({
             id,
             diagnosis,
             options,
-            maxNodes: Math.max(room, 30),
+            maxNodes: Math.max(room, 30) * foldRatio,
             subject: null,
             isInside,
             prominent,
           })
         : null
-      if (card.release !== undefined) drawing?.addRelease(card.release)
-      if (drawing !== null) notices.push(...drawMembers(drawing, card, reader.graph))
-      groups.push(groupOf(card, drawing, options))
+      if (entry.release !== undefined) drawing?.addRelease(entry.release)
+      if (drawing !== null) notices.push(...drawMembers(drawing, entry, reader.graph, isMember))
+      groups.push(groupOf(entry, drawing, options, Math.max(room, 30)))
       room -= groups.at(-1)?.nodes.length ?? 0
     }
-    return { groups, omittedGroups: cards.length - shown.length, objects: grouping.size, notices }
+    return { groups, omittedGroups: entries.length - shown.length, objects: grouping.size, notices }
   }
 
   #follow(graph: ResourceGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
@@ -112,25 +117,30 @@ export class ScopeMap {
     return { application, namespace }
   }
 
-  /** Picks the cards to show and their order. */
+  /** Picks the groups to show and their order. */
   #arrange(
-    cards: readonly Card[],
+    entries: readonly GroupEntry[],
     { groupBy, find, problemsOnly }: MapOptions,
     isComplete: boolean,
-  ): readonly Card[] {
+  ): readonly GroupEntry[] {
     const text = find.trim().toLowerCase()
-    const score = ({ group, problem }: Card): number =>
+    const score = ({ group, problem }: GroupEntry): number =>
       (group.title.toLowerCase() === text ? 10 : 0) + severityOf(problem)
-    const ranked = cards.map(card => ({ card, score: text === '' ? severityOf(card.problem) : score(card) }))
+    const ranked = entries.map(entry => ({
+      entry,
+      score: text === '' ? severityOf(entry.problem) : score(entry),
+    }))
     const shown = ranked
       .sort((a, b) => b.score - a.score)
       .slice(0, maxGroups)
-      .map(({ card }) => card)
+      .map(({ entry }) => entry)
     const query = JSON.stringify([groupBy, text, problemsOnly])
     if (this.#layout.query !== query) {
       const wanted = shown.filter(
         ({ problem }) =>
-          shown.length === 1 || text !== '' || (problem === 'degraded' && groupBy === 'application'),
+          shown.length <= (this.#namespace === '' ? 1 : maxAutoExpanded) ||
+          text !== '' ||
+          (problem === 'degraded' && groupBy === 'application'),
       )
       const expanded = new Set(
         isComplete ? wanted.slice(0, maxAutoExpanded).map(({ group }) => group.id) : [],
@@ -141,6 +151,17 @@ export class ScopeMap {
     for (const { group } of shown) if (!ranks.has(group.id)) ranks.set(group.id, ranks.size)
     return shown.sort((a, b) => (ranks.get(a.group.id) ?? 0) - (ranks.get(b.group.id) ?? 0))
   }
+}
+
+/** All groups, or the one that a link names. A component is shown without the rest of its namespace. */
+function linkedGroups({ sorted }: Grouping, id: string): Iterable<readonly [Group, readonly Group[]]> {
+  if (id === '') return sorted
+  for (const [group, parts] of sorted) if (group.id === id) return [[group, parts]]
+  for (const [group, parts] of sorted) {
+    const part = parts.find(each => each.id === id)
+    if (part !== undefined) return [group.application === null ? [part, [part]] : [group, parts]]
+  }
+  return []
 }
 
 /** The worst problem of each group. Also adds the objects above a problem to `prominent`. */
@@ -171,12 +192,11 @@ function markWithOwners(fact: Fact, graph: ResourceGraph, marked: Set<Fact>): vo
 
 /** Applies the filters. Also adds the objects that match the search to `prominent`. */
 function isSelected(
-  { group, parts, problem }: Card,
+  { group, parts, problem }: GroupEntry,
   options: MapOptions,
   graph: ResourceGraph,
   prominent: Set<Fact>,
 ): boolean {
-  if (options.group !== '' && !parts.some(({ id }) => id === options.group)) return false
   if (options.group === '' && options.problemsOnly && !isProblem(problem)) return false
   const text = options.find.trim().toLowerCase()
   if (text === '' || group.title.toLowerCase().includes(text)) return true
@@ -191,12 +211,17 @@ function isSelected(
 }
 
 /** Draws a group from the top down. Returns a notice if its owner references form a cycle. */
-function drawMembers(drawing: Drawing, { parts }: Card, graph: ResourceGraph): readonly string[] {
+function drawMembers(
+  drawing: Drawing,
+  { parts }: GroupEntry,
+  graph: ResourceGraph,
+  isMember: (fact: Fact) => boolean,
+): readonly string[] {
   const [roots, referenced, owned]: [Fact[], Fact[], Fact[]] = [[], [], []]
   for (const { members } of parts)
     for (const fact of members.values()) {
-      const ownerId = fact.owners[0]?.id ?? ''
-      if (parts.some(part => part.members.has(ownerId)) && graph.ownerOf(fact) !== undefined) owned.push(fact)
+      const owner = graph.ownerOf(fact)
+      if (owner !== undefined && isMember(owner)) owned.push(fact)
       else if (fact.podLabels === null && fact.kind.key !== '/Service' && graph.referrersOf(fact).size > 0)
         referenced.push(fact)
       else roots.push(fact)
@@ -210,9 +235,10 @@ function drawMembers(drawing: Drawing, { parts }: Card, graph: ResourceGraph): r
 }
 
 function groupOf(
-  { group, parts, problem }: Card,
+  { group, parts, problem }: GroupEntry,
   drawing: Drawing | null,
-  { problemsOnly }: MapOptions,
+  options: MapOptions,
+  maxShown: number,
 ): MapGroup {
   const { id, title, application, namespace } = group
   return {
@@ -220,7 +246,7 @@ function groupOf(
     count: parts.reduce((sum, { members }) => sum + members.size, 0),
     state: problem ?? quietState(parts),
     isExpanded: drawing !== null,
-    ...(drawing?.canvas.finish(problemsOnly) ?? { nodes: [], edges: [] }),
+    ...(drawing?.canvas.finish(options, maxShown) ?? { nodes: [], edges: [] }),
     omitted: drawing?.canvas.omitted ?? 0,
   }
 }

@@ -11,13 +11,15 @@ interface Bucket {
   /** Stable across updates. */
   readonly key: string
   readonly members: Fact[]
-  readonly isStack: boolean
+  /** Has enough members for a stack. */
+  readonly isLarge: boolean
 }
 
 const configurationKinds: ReadonlySet<string> = new Set(['/ConfigMap', '/Secret', '/ServiceAccount'])
 const collator = new Intl.Collator('en', { numeric: true })
 /** Above this count, sorting takes too long for one update. */
 const maxSorted = 1000
+const maxCards = 100
 
 /** Sorts objects into buckets of the same kind and health. */
 export function stacksOf(
@@ -43,7 +45,18 @@ export function stacksOf(
   }
   return [...buckets]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, members]) => ({ key, members, isStack: members.length >= minStack(members[0], position) }))
+    .map(([key, members]) => ({ key, members, isLarge: members.length >= minStack(members[0], position) }))
+}
+
+/** Workloads, and the objects that fold into their cards, are stacked only in very large groups. */
+export function formsCards(members: readonly Fact[]): boolean {
+  const [first] = members
+  if (first === undefined || members.length > maxCards || /^(Pod|ReplicaSet|Job)$/.test(first.kind.kind))
+    return false
+  return members.some(
+    ({ podLabels, links }) =>
+      podLabels !== null || links.some(({ relation }) => relation === 'selects' || relation === 'scales'),
+  )
 }
 
 function isAlike(a: Fact, b: Fact): boolean {

@@ -25,10 +25,10 @@ import type { Size } from './layout/geometry.ts'
 import { type Scene, useLayout } from './layout/useLayout.ts'
 import type { GraphProps } from './model.ts'
 import { actOnSelection, moveTarget, selectableBoxes } from './navigation.ts'
-import { minZoom, useViewport } from './useViewport.ts'
+import { useViewport } from './useViewport.ts'
 
 export interface GraphHandle {
-  /** Lays out the graph again and zooms to show all of it. */
+  /** Lays out the graph again and shows as much of it as stays legible. */
   readonly fit: () => void
   readonly scene: Scene | null
 }
@@ -48,7 +48,7 @@ const maxRenderedNodes = 120
 /** A read-only canvas. Keys are handled here, because React Flow listens for them on the whole page. */
 const flowOptions = {
   nodeTypes,
-  minZoom,
+  minZoom: 0.25,
   maxZoom: 1.75,
   panOnScroll: true,
   panOnScrollSpeed: 1,
@@ -76,7 +76,8 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
   const container = useRef<HTMLDivElement>(null)
   const size = useSize(container)
   const [fitted, setFitted] = useState({ resetKey: '', count: 0 })
-  const { scene, isCurrent, error } = useLayout(groups, size.width, `${fitted.count} ${resetKey}`)
+  const fitHeight = fitted.resetKey === resetKey ? size.height : undefined
+  const { scene, isCurrent, error } = useLayout(groups, size.width, `${fitted.count} ${resetKey}`, fitHeight)
   const nodes = useFlowNodes(scene, selected, elementId)
   const layout = scene?.layout
   const boxes = useMemo(() => (layout === undefined ? new Map() : selectableBoxes(layout)), [layout])
@@ -85,8 +86,11 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
   const selectionKey = `${resetKey} ${selected}`
   const release = useCallback(() => setReleased(selectionKey), [selectionKey])
   const onMove = useCallback((event: unknown) => event && release(), [release])
-  const follow = selected === null || released === selectionKey ? undefined : boxes.get(selected)
-  useViewport(scene, size, follow, fitted.count > 0 && fitted.resetKey === resetKey)
+  const follow =
+    selected === null || released === selectionKey
+      ? undefined
+      : (layout?.groups.get(selected)?.box ?? boxes.get(selected))
+  useViewport(scene, size, follow)
   const fitAll = () => {
     release()
     setFitted({ resetKey, count: fitted.count + 1 })

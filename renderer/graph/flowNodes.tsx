@@ -14,6 +14,7 @@ import {
 } from './layout/geometry.ts'
 import type { Scene } from './layout/useLayout.ts'
 import {
+  expansionOf,
   type GraphEdge,
   type GraphGroup,
   type GraphHeader,
@@ -64,7 +65,13 @@ export function flowNodesOf(
       const point = place.content?.nodes.get(node.id)
       const data = { node, activeId: activeId(node.id) }
       if (point !== undefined)
-        nodes.push({ id: node.id, type: 'item', ...placed(nodeBox(place, point)), data })
+        nodes.push({
+          id: node.id,
+          type: 'item',
+          className: (header && styles.framed) ?? '',
+          ...placed(nodeBox(place, point)),
+          data,
+        })
     }
   }
   const known = new Map(previous.map(node => [node.id, node]))
@@ -113,6 +120,7 @@ export function edgeLabels(edges: readonly DrawnEdge[]): ReturnType<typeof label
 
 function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
   const label = nodeLabel(node)
+  const isExpanded = expansionOf(node)
   return (
     <button
       type="button"
@@ -122,7 +130,7 @@ function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
       title={label}
       aria-label={label}
       aria-current={activeId !== undefined}
-      aria-expanded={node.shape === 'stacked' ? false : undefined}
+      aria-expanded={isExpanded}
       data-item={node.id}
       data-shape={node.shape}
       data-meaning={node.status.meaning}
@@ -131,6 +139,11 @@ function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
       <span className={styles.caption}>
         <node.icon aria-hidden="true" />
         <span className={styles.text}>{node.caption}</span>
+        {isExpanded !== undefined && (
+          <span className={styles.expand} data-toggle>
+            {isExpanded ? 'Collapse' : 'Expand'}
+          </span>
+        )}
       </span>
       <span className={styles.title}>{node.title}</span>
       <span className={styles.line}>
@@ -138,15 +151,11 @@ function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
         {node.below?.meaning && (
           <span className={styles.below}>
             <MeaningMark meaning={node.below.meaning} />
-            downstream
-          </span>
-        )}
-        {node.shape === 'stacked' && (
-          <span className={styles.expand} data-toggle>
-            Expand
+            {node.below.label}
           </span>
         )}
       </span>
+      {node.summary && <span className={styles.source}>{node.summary}</span>}
     </button>
   )
 }

@@ -20,10 +20,14 @@ export interface GraphNode {
   readonly caption: string
   readonly title: string
   readonly status: GraphStatus
-  /** A second mark for the state of the node's descendants. */
-  readonly below?: GraphStatus | undefined
+  /** A second mark for a state other than the node's own. The graph shows the short `label`. */
+  readonly below?: (GraphStatus & { readonly label: string }) | undefined
   /** `dashed` is for things that are missing. `stacked` stands for several things and can be expanded. */
   readonly shape?: 'dashed' | 'stacked' | undefined
+  /** The fourth line of a node in a frame. */
+  readonly summary?: string | undefined
+  /** For a node that stays in the graph when it is expanded. */
+  readonly isExpanded?: boolean | undefined
   /** A search match or the subject of the graph. */
   readonly isHighlighted?: boolean
 }
@@ -73,9 +77,14 @@ export interface GraphProps {
 
 const sentence = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(', ')
 
+/** Undefined if the node cannot be expanded. */
+export function expansionOf({ shape, isExpanded }: GraphNode): boolean | undefined {
+  return shape === 'stacked' ? false : isExpanded
+}
+
 /** The accessible name of a node. */
-export function nodeLabel({ caption, title, status, below }: GraphNode): string {
-  return sentence(`${caption} ${title}`, status.text, below?.text)
+export function nodeLabel({ caption, title, status, below, summary }: GraphNode): string {
+  return sentence(`${caption} ${title}`, status.text, below?.text, summary)
 }
 
 /** The accessible name of a group. */

@@ -1,7 +1,7 @@
 /** Keyboard commands, and where the arrow keys go in the graph. */
 import type { KeyboardEvent } from 'react'
 import { commandOf } from '../keys/index.ts'
-import { type Box, headerHeight, type Layout, nodeBox, nodeSize } from './layout/geometry.ts'
+import { type Box, headerHeight, type Layout, nodeBox } from './layout/geometry.ts'
 import type { GraphProps } from './model.ts'
 
 /** Everything that can be selected, in reading order. The box of a frame is the start of its header. */
@@ -10,7 +10,7 @@ export function selectableBoxes({ groups }: Layout): ReadonlyMap<string, Box> {
   for (const [id, group] of groups) {
     if (group.content === null) boxes.set(id, group.box)
     else if (group.inset.y === headerHeight)
-      boxes.set(id, { ...group.box, width: nodeSize.width, height: headerHeight })
+      boxes.set(id, { ...group.box, width: group.content.nodeSize.width, height: headerHeight })
     const nodes = [...(group.content?.nodes ?? [])].sort(([, a], [, b]) => a.y - b.y || a.x - b.x)
     for (const [node, point] of nodes) boxes.set(node, nodeBox(group, point))
   }

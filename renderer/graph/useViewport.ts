@@ -3,27 +3,22 @@ import { useLayoutEffect, useRef } from 'react'
 import { type Box, type Layout, padding, type Size } from './layout/geometry.ts'
 import type { Scene } from './layout/useLayout.ts'
 
-export const minZoom = 0.25
-
 /**
  * Starts each new layout at its top left corner, and keeps the visible part still during updates.
  * @param follow the box to keep in view, if any
- * @param fits whether a new layout is zoomed out to show everything
  */
-export function useViewport(scene: Scene | null, size: Size, follow: Box | undefined, fits: boolean): void {
+export function useViewport(scene: Scene | null, size: Size, follow: Box | undefined): void {
   const flow = useReactFlow()
   const last = useRef<Pick<Scene, 'layout' | 'epoch'> | null>(null)
   const { layout, epoch = '' } = scene ?? {}
   const isReady = flow.viewportInitialized
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `fits` only describes the next layout
   useLayoutEffect(() => {
     if (layout === undefined || !isReady || size.height === 0) return
     const before = last.current
     last.current = { layout, epoch }
     let { x, y, zoom } = flow.getViewport()
     if (before?.epoch !== epoch) {
-      const whole = Math.max(minZoom, Math.min(1, size.width / layout.width, size.height / layout.height))
-      zoom = fits ? whole : layout.zoom
+      zoom = layout.zoom
       x = Math.max(0, Math.round((size.width - layout.width * zoom) / 2))
       y = 0
     } else if (before.layout !== layout) y -= shiftAt(before.layout, layout, -y / zoom) * zoom
@@ -32,7 +27,7 @@ export function useViewport(scene: Scene | null, size: Size, follow: Box | undef
       y = reveal(y, follow.y * zoom, follow.height * zoom, size.height)
     }
     void flow.setViewport({ x, y, zoom })
-  }, [layout, epoch, isReady, size, follow])
+  }, [layout, epoch, isReady, size, follow, flow])
 }
 
 /** How far the first visible group moved down, for example because a frame above it grew. */
@@ -44,8 +39,10 @@ function shiftAt(before: Layout, after: Layout, top: number): number {
   return 0
 }
 
-/** The smallest change to an offset that shows a range. */
+/** The smallest change to an offset that shows a range, or its start if it is too long. */
 function reveal(offset: number, start: number, length: number, available: number): number {
   if (start + offset < 0) return Math.min(0, 2 * padding - start)
-  return start + length + offset > available ? available - start - length - 2 * padding : offset
+  return start + length + offset > available
+    ? Math.max(available - start - length - 2 * padding, Math.min(offset, padding - start))
+    : offset
 }

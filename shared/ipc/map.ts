@@ -13,6 +13,16 @@ import { longest, type ObjectRef } from '../kube/index.ts'
 import { stateStream } from './define.ts'
 import { contextId, nothing, objectRef, z } from './schemas.ts'
 
+/** What a workload's card stands for on the map of a namespace or cluster. */
+export interface WorkloadCard {
+  readonly isExpanded: boolean
+  readonly pods: number
+  /** The Services that select the Pods. */
+  readonly services: readonly LinkedObject[]
+  /** The number of objects that expanding the card adds. */
+  readonly folded: number
+}
+
 export interface MapNode {
   /** Unique within its group, and stable across updates. */
   readonly id: string
@@ -42,6 +52,7 @@ export interface MapNode {
   readonly isSubject: boolean
   /** Matches the `find` option. */
   readonly isMatch: boolean
+  readonly card?: WorkloadCard
 }
 
 /** Points from the owner or user to the owned or used object. Edges can form cycles. */
@@ -161,7 +172,7 @@ export type MapScope = z.infer<typeof mapScope>
 const ids = z.array(z.string().max(2048)).max(500)
 const mapOptions = z.strictObject({
   groupBy: z.enum(['application', 'namespace']),
-  /** IDs of groups and stacks that the user opened or closed. Others follow the defaults. */
+  /** IDs of groups, cards and stacks that the user opened or closed. Others follow the defaults. */
   expanded: ids,
   collapsed: ids,
   /** Keeps the groups whose name or members match, expands the first few, and marks the matching nodes. */

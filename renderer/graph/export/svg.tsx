@@ -5,7 +5,7 @@ import { createRoot } from 'react-dom/client'
 import { visibleText } from '../../../shared/kube/index.ts'
 import type { Meaning } from '../../ui/index.ts'
 import { drawnEdges, edgeLabels } from '../flowNodes.tsx'
-import { type GroupLayout, nodeBox, nodeSize } from '../layout/geometry.ts'
+import { type GroupLayout, nodeBox, type Size } from '../layout/geometry.ts'
 import type { Scene } from '../layout/useLayout.ts'
 import type { GraphGroup, GraphHeader, GraphNode, GraphStatus, Point } from '../model.ts'
 
@@ -82,11 +82,14 @@ function Group({ group, place }: { readonly group: GraphGroup; readonly place: G
         })}
         {edgeLabels(edges).map(({ text, x, y }) => {
           const left = x - measure(text, `10px ${fontFamily}`)
-          return <Line key={`${x} ${y}`} x={left} y={y} width={nodeSize.width} spans={[small(text, 10)]} />
+          return <Line key={`${x} ${y}`} x={left} y={y} width={width} spans={[small(text, 10)]} />
         })}
         {group.nodes.map(node => {
           const point = place.content?.nodes.get(node.id)
-          return point && <Node key={node.id} node={node} at={point} />
+          return (
+            point &&
+            place.content && <Node key={node.id} node={node} at={point} nodeSize={place.content.nodeSize} />
+          )
         })}
       </g>
     </>
@@ -109,10 +112,18 @@ function Header(props: {
   )
 }
 
-function Node({ node, at }: { readonly node: GraphNode; readonly at: Point }): ReactNode {
+function Node({
+  node,
+  at,
+  nodeSize,
+}: {
+  readonly node: GraphNode
+  readonly at: Point
+  readonly nodeSize: Size
+}): ReactNode {
   const { meaning } = node.status
   const width = nodeSize.width - 20
-  const below = node.below === undefined ? [] : [statusSpan({ ...node.below, text: 'downstream' }, 11)]
+  const below = node.below === undefined ? [] : [statusSpan({ ...node.below, text: node.below.label }, 11)]
   return (
     <g transform={translate(at)}>
       <rect
@@ -126,6 +137,7 @@ function Node({ node, at }: { readonly node: GraphNode; readonly at: Point }): R
       <Line x={28} y={18} width={width - 18} spans={[small(node.caption, 11)]} />
       <Line x={10} y={36} width={width} spans={[bold(node.title)]} />
       <Line x={10} y={52} width={width} spans={[statusSpan(node.status, 11), ...below]} />
+      {node.summary && <Line x={10} y={69} width={width} spans={[small(node.summary, 11)]} />}
     </g>
   )
 }

@@ -1,12 +1,19 @@
 /** Positions the nodes of one group. */
 import { Graph, layout } from '@dagrejs/dagre'
 import type { Point } from '../model.ts'
-import { type Arrangement, edgeKey, type GroupShape, nodeSize, pitch, type Size } from './geometry.ts'
+import { type Arrangement, edgeKey, type GroupShape, gap, type Size } from './geometry.ts'
+import { wrapLeaves } from './wrapLeaves.ts'
 
 type Shape = Pick<GroupShape, 'nodes' | 'edges'>
 
-/** Lays out each connected component from left to right. Returns the important ones first, then the largest. */
-export function arrangeComponents({ nodes, edges, important }: GroupShape): readonly Arrangement[] {
+/** The distance from one node to the next. */
+const pitchOf = ({ width, height }: Size): Point => ({ x: width + gap.x, y: height + gap.y })
+
+/** Lays out each connected component from left to right. Returns the important ones first. */
+export function arrangeComponents(
+  { nodes, edges, important, hasHeader }: GroupShape,
+  nodeSize: Size,
+): readonly Arrangement[] {
   const neighbors = Map.groupBy(
     edges.flatMap(([from, to]) => [[from, to] as const, [to, from] as const]),
     ([from]) => from,
@@ -21,30 +28,36 @@ export function arrangeComponents({ nodes, edges, important }: GroupShape): read
     }
     components.push(
       members.size === 1
-        ? measured(new Map([[first, { x: 0, y: 0 }]]), new Map())
-        : runDagre({
-            nodes: nodes.filter(id => members.has(id)),
-            edges: edges.filter(([from, to]) => from !== to && members.has(from) && members.has(to)),
-          }),
+        ? measured(new Map([[first, { x: 0, y: 0 }]]), new Map(), nodeSize)
+        : runDagre(
+            {
+              nodes: nodes.filter(id => members.has(id)),
+              edges: edges.filter(([from, to]) => from !== to && members.has(from) && members.has(to)),
+            },
+            nodeSize,
+          ),
     )
   }
   const rank = (component: Arrangement) => Number(important.some(id => component.nodes.has(id)))
-  return components.sort((a, b) => rank(b) - rank(a) || b.nodes.size - a.nodes.size)
+  // In a frame, expanding a node must not move it to the top.
+  return components.sort((a, b) => rank(b) - rank(a) || (hasHeader ? 0 : b.nodes.size - a.nodes.size))
 }
 
-function runDagre({ nodes, edges }: Shape): Arrangement {
+function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
+  const pitch = pitchOf(nodeSize)
+  const wrapped = wrapLeaves(edges)
   // Dagre keys plain objects by node ID, so it gets indexes instead of untrusted names.
   const names = new Map(nodes.map((id, index) => [id, `n${index}`]))
   const name = (id: string) => names.get(id) ?? ''
   const graph = new Graph()
   graph.setGraph({
     rankdir: 'LR',
-    ranksep: pitch.x - nodeSize.width,
-    nodesep: pitch.y - nodeSize.height,
+    ranksep: gap.x,
+    nodesep: gap.y,
     edgesep: 8,
   })
   for (const id of nodes) graph.setNode(name(id), { ...nodeSize })
-  for (const [from, to] of edges) graph.setEdge(name(from), name(to), {})
+  for (const [from, to] of edges) graph.setEdge(name(wrapped.get(to)?.at(-1) ?? from), name(to), {})
   layout(graph)
   const columnOf = (center: number) => Math.round((center - nodeSize.width / 2) / pitch.x) * pitch.x
   const positions = new Map<string, Point>()
@@ -54,6 +67,14 @@ function runDagre({ nodes, edges }: Shape): Arrangement {
   }
   const lanes = new Map<string, readonly Point[]>()
   for (const [from, to] of edges) {
+    const passed = wrapped.get(to)?.flatMap(id => positions.get(id) ?? [])
+    if (passed !== undefined) {
+      lanes.set(
+        edgeKey(from, to),
+        passed.map(({ x, y }) => ({ x, y: y + nodeSize.height + gap.y / 2 })),
+      )
+      continue
+    }
     const { points } = graph.edge(name(from), name(to)) as { readonly points: readonly Point[] }
     // Dagre's points alternate between gaps and columns, after the start point and before the end point.
     const crossings = points.slice(1, -1).filter((_, index) => index % 2 === 1)
@@ -63,11 +84,12 @@ function runDagre({ nodes, edges }: Shape): Arrangement {
         crossings.map(({ x, y }) => ({ x: columnOf(x), y: Math.round(y) })),
       )
   }
-  return measured(positions, lanes)
+  return measured(positions, lanes, nodeSize)
 }
 
 /** Packs components in order, each into the highest free run of columns. */
-export function pack(components: readonly Arrangement[], width: number): Arrangement {
+export function pack(components: readonly Arrangement[], width: number, nodeSize: Size): Arrangement {
+  const pitch = pitchOf(nodeSize)
   const spanOf = (extent: number) => Math.max(1, Math.floor((extent - nodeSize.width) / pitch.x) + 1)
   const columns = Math.max(spanOf(width), ...components.map(each => spanOf(each.width)))
   const bottoms = new Array<number>(columns).fill(0)
@@ -80,12 +102,12 @@ export function pack(components: readonly Arrangement[], width: number): Arrange
       .map((_, at) => Math.max(...bottoms.slice(at, at + span)))
     const top = Math.min(...tops)
     const column = tops.indexOf(top)
-    bottoms.fill(top + component.height + pitch.y - nodeSize.height, column, column + span)
+    bottoms.fill(top + component.height + gap.y, column, column + span)
     const moved = ({ x, y }: Point) => ({ x: x + column * pitch.x, y: y + top })
     for (const [id, point] of component.nodes) nodes.set(id, moved(point))
     for (const [key, points] of component.lanes) lanes.set(key, points.map(moved))
   }
-  return measured(nodes, lanes)
+  return measured(nodes, lanes, nodeSize)
 }
 
 /**
@@ -93,12 +115,13 @@ export function pack(components: readonly Arrangement[], width: number): Arrange
  * @param width the width that the group can fill without growing
  */
 export function extend(previous: Arrangement, { nodes, edges }: Shape, width: number): Arrangement {
+  const pitch = pitchOf(previous.nodeSize)
   const ids = new Set(nodes)
   const placed = new Map([...previous.nodes].filter(([id]) => ids.has(id)))
   const pending = new Set(nodes.filter(id => !placed.has(id)))
   const targets = new Set(edges.filter(([from, to]) => from !== to).map(([, to]) => to))
   const place = (id: string, near: Point) => {
-    placed.set(id, freeSpot([...placed.values()], near))
+    placed.set(id, freeSpot([...placed.values()], near, pitch))
     pending.delete(id)
   }
   while (pending.size > 0) {
@@ -111,11 +134,15 @@ export function extend(previous: Arrangement, { nodes, edges }: Shape, width: nu
     else {
       const root = [...pending].find(id => !targets.has(id)) ?? [...pending][0] ?? ''
       const isConnected = edges.some(([from]) => from === root)
-      place(root, isConnected ? newRow(placed) : findGap(placed, { width, height: previous.height }))
+      place(root, isConnected ? newRow(placed, pitch) : findGap(placed, { ...previous, width }))
     }
   }
   const keys = new Set(edges.map(([from, to]) => edgeKey(from, to)))
-  const next = measured(placed, new Map([...previous.lanes].filter(([key]) => keys.has(key))))
+  const next = measured(
+    placed,
+    new Map([...previous.lanes].filter(([key]) => keys.has(key))),
+    previous.nodeSize,
+  )
   // A frame that shrinks would move the groups below it.
   return {
     ...next,
@@ -124,20 +151,21 @@ export function extend(previous: Arrangement, { nodes, edges }: Shape, width: nu
   }
 }
 
-function newRow(placed: ReadonlyMap<string, Point>): Point {
+function newRow(placed: ReadonlyMap<string, Point>, pitch: Point): Point {
   return { x: 0, y: Math.max(0, ...[...placed.values()].map(({ y }) => y + pitch.y)) }
 }
 
 /** The rightmost free spot within the bounds, which is the least likely to be on an edge. Else a new row. */
-function findGap(placed: ReadonlyMap<string, Point>, { width, height }: Size): Point {
+function findGap(placed: ReadonlyMap<string, Point>, { width, height, nodeSize }: Arrangement): Point {
+  const pitch = pitchOf(nodeSize)
   const taken = [...placed.values()]
   const spots: Point[] = []
-  for (let x = 0; x + nodeSize.width <= width; x += pitch.x) spots.push(freeSpot(taken, { x, y: 0 }))
-  return spots.findLast(({ y }) => y + nodeSize.height <= height) ?? newRow(placed)
+  for (let x = 0; x + nodeSize.width <= width; x += pitch.x) spots.push(freeSpot(taken, { x, y: 0 }, pitch))
+  return spots.findLast(({ y }) => y + nodeSize.height <= height) ?? newRow(placed, pitch)
 }
 
 /** The free spot in the column of `near` that is closest to it. */
-function freeSpot(taken: readonly Point[], near: Point): Point {
+function freeSpot(taken: readonly Point[], near: Point, pitch: Point): Point {
   const column = taken.filter(({ x }) => x === near.x).map(({ y }) => y)
   const [y = near.y] = [near.y, ...column.flatMap(other => [other + pitch.y, other - pitch.y])]
     .filter(top => top >= 0 && column.every(other => Math.abs(other - top) >= pitch.y))
@@ -145,7 +173,7 @@ function freeSpot(taken: readonly Point[], near: Point): Point {
   return { x: near.x, y }
 }
 
-function measured(nodes: Arrangement['nodes'], lanes: Arrangement['lanes']): Arrangement {
+function measured(nodes: Arrangement['nodes'], lanes: Arrangement['lanes'], nodeSize: Size): Arrangement {
   let width = 0
   let height = 0
   for (const { x, y } of nodes.values()) {
@@ -153,5 +181,5 @@ function measured(nodes: Arrangement['nodes'], lanes: Arrangement['lanes']): Arr
     height = Math.max(height, y + nodeSize.height)
   }
   for (const points of lanes.values()) for (const { y } of points) height = Math.max(height, y)
-  return { nodes, lanes, width, height }
+  return { nodes, lanes, nodeSize, width, height }
 }

@@ -6,9 +6,8 @@ export interface Size {
 }
 export type Box = Point & Size
 
-export const nodeSize: Size = { width: 184, height: 62 }
-/** The distance from one node to the next. Every node is in a column. */
-export const pitch: Point = { x: nodeSize.width + 54, y: nodeSize.height + 16 }
+/** The space between nodes. Every node is in a column. */
+export const gap: Point = { x: 54, y: 16 }
 export const minCardWidth = 240
 export const cardHeight = 58
 export const headerHeight = 40
@@ -28,6 +27,7 @@ export interface GroupShape {
 
 /** The inside of a group. The top left node position is 0, 0. */
 export interface Arrangement extends Size {
+  readonly nodeSize: Size
   readonly nodes: ReadonlyMap<string, Point>
   /** By `edgeKey`: where a long edge enters each column that it crosses. */
   readonly lanes: ReadonlyMap<string, readonly Point[]>
@@ -49,11 +49,20 @@ export interface Layout extends Size {
   readonly zoom: number
 }
 
+/** Nodes in a frame have a fourth line, and are as wide as fills the viewport with whole columns. */
+export function nodeSizeOf({ hasHeader }: GroupShape, viewportWidth: number): Size {
+  const compact = { width: 184, height: 62 }
+  if (!hasHeader) return compact
+  const room = viewportWidth - 4 * padding + gap.x
+  const columns = Math.max(2, Math.floor(room / (compact.width + gap.x)))
+  return { width: Math.max(compact.width, Math.floor(room / columns) - gap.x), height: 80 }
+}
+
 export const edgeKey = (from: string, to: string): string => `${from}\n${to}`
 
 /** The position of a node in the whole graph. */
-export function nodeBox({ box, inset }: GroupLayout, { x, y }: Point): Box {
-  return { x: box.x + inset.x + x, y: box.y + inset.y + y, ...nodeSize }
+export function nodeBox({ box, inset, content }: GroupLayout, { x, y }: Point): Box {
+  return { x: box.x + inset.x + x, y: box.y + inset.y + y, width: 0, height: 0, ...content?.nodeSize }
 }
 
 export interface EdgeRoute {
@@ -65,7 +74,11 @@ export interface EdgeRoute {
 }
 
 /** The route of an edge in its group's content. Null for a loop or an unknown node. */
-export function routeEdge({ nodes, lanes }: Arrangement, from: string, to: string): EdgeRoute | null {
+export function routeEdge(
+  { nodes, lanes, nodeSize }: Arrangement,
+  from: string,
+  to: string,
+): EdgeRoute | null {
   const source = nodes.get(from)
   const target = nodes.get(to)
   if (source === undefined || target === undefined || from === to) return null
@@ -77,7 +90,7 @@ export function routeEdge({ nodes, lanes }: Arrangement, from: string, to: strin
   const end = { x: target.x + (isForward ? 0 : width), y: target.y + offset }
   const tail = end.x + (isForward ? -5 : 5)
   const arrow = `M${end.x} ${end.y}L${tail} ${end.y - 3}V${end.y + 3}Z`
-  const label = { x: isForward ? end.x - 4 : end.x + pitch.x - width - 4, y: end.y + (isForward ? -6 : 14) }
+  const label = { x: isForward ? end.x - 4 : end.x + gap.x - 4, y: end.y + (isForward ? -6 : 14) }
   let line = `M${start.x} ${start.y}`
   let last = start
   for (const lane of (isForward && lanes.get(edgeKey(from, to))) || []) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { moveTarget, selectableBoxes } from '../navigation.ts'
-import { type Box, type GroupShape, type Layout, nodeSize, routeEdge } from './geometry.ts'
+import { type Box, type GroupShape, type Layout, routeEdge } from './geometry.ts'
 import { layoutGraph } from './layoutGraph.ts'
 
 /** A frame from text such as `a>b b>c lone`. */
@@ -64,6 +64,19 @@ describe('a new layout', () => {
     expect(layout.width * layout.zoom).toBeGreaterThan(600)
   })
 
+  it('keeps text of 12 px at 11 px or more when it fits a tall graph', () => {
+    const groups = [frame('g', Array.from({ length: 200 }, (_, index) => `n${index}`).join(' '))]
+    const { zoom } = layoutGraph({ groups, width: 1200, fitHeight: 600, previous: null })
+    expect(zoom).toBeLessThan(1)
+    expect(12 * zoom).toBeGreaterThanOrEqual(11)
+  })
+
+  it('wraps the twelve backends of one route onto one screen', () => {
+    const layout = lay([frame('g', Array.from({ length: 12 }, (_, index) => `route>n${index}`).join(' '))])
+    expect([layout.zoom, layout.width, overlaps(layout)]).toEqual([1, 1200, []])
+    expect(layout.height).toBeLessThan(500)
+  })
+
   it('accepts cycles, loops and the names of object properties', () => {
     const layout = lay([frame('g', '__proto__>constructor constructor>__proto__ x>x toString>x')])
     expect(selectableBoxes(layout).size).toBe(5)
@@ -73,6 +86,7 @@ describe('a new layout', () => {
   it('routes a long edge around the nodes that it passes', () => {
     const content = lay([frame('g', 'a>b b>c a>c')]).groups.get('g')?.content
     const passed = content?.nodes.get('b') ?? { x: 0, y: 0 }
+    const { nodeSize } = content!
     const [lane] = content?.lanes.get('a\nc') ?? []
     expect(lane?.x).toBe(passed.x)
     expect(Math.abs((lane?.y ?? 0) - passed.y - nodeSize.height / 2)).toBeGreaterThan(nodeSize.height / 2)

@@ -8,34 +8,50 @@ import {
   headerHeight,
   type Layout,
   minCardWidth,
+  nodeSizeOf,
   padding,
 } from './geometry.ts'
 
-/** Below this zoom, the smallest text is hard to read. Wider graphs are panned instead. */
-const minReadableZoom = 0.82
+/** Keeps titles, and all text in frames, at 11 px or more. Larger graphs are panned instead. */
+const minReadableZoom = { framed: 0.92, frameless: 0.85 }
 
 export interface LayoutRequest {
   readonly groups: readonly GroupShape[]
   /** Of the viewport, in screen pixels. */
   readonly width: number
+  /** Zooms out, as far as text stays legible, if the graph is taller than this. */
+  readonly fitHeight?: number | undefined
   /** The layout whose positions, order and zoom are kept. */
   readonly previous: Layout | null
 }
 
-export function layoutGraph({ groups, width, previous }: LayoutRequest): Layout {
+export function layoutGraph({
+  groups,
+  width,
+  fitHeight = Number.POSITIVE_INFINITY,
+  previous,
+}: LayoutRequest): Layout {
   const kept = new Map<string, Arrangement>()
   const components = new Map<string, readonly Arrangement[]>()
   for (const group of groups.filter(({ isExpanded }) => isExpanded)) {
     const before = previous?.groups.get(group.id)
     if (before?.content && before.layoutKey === group.layoutKey)
       kept.set(group.id, extend(before.content, group, before.box.width - 2 * padding))
-    else components.set(group.id, arrangeComponents(group))
+    else components.set(group.id, arrangeComponents(group, nodeSizeOf(group, width)))
   }
   const widest = Math.max(0, ...[...components.values()].flat().map(each => each.width))
-  const zoom = previous?.zoom ?? Math.max(minReadableZoom, Math.min(1, width / (widest + 4 * padding)))
-  const rowWidth = Math.max(minCardWidth, Math.floor(width / zoom) - 2 * padding)
-  const contentOf = (id: string) => kept.get(id) ?? pack(components.get(id) ?? [], rowWidth - 2 * padding)
-  return { ...flow(inStableOrder(groups, previous), rowWidth, contentOf), zoom }
+  const ordered = inStableOrder(groups, previous)
+  const layoutAt = (zoom: number): Layout => {
+    const rowWidth = Math.max(minCardWidth, Math.floor(width / zoom) - 2 * padding)
+    const contentOf = (group: GroupShape): Arrangement =>
+      kept.get(group.id) ??
+      pack(components.get(group.id) ?? [], rowWidth - 2 * padding, nodeSizeOf(group, width))
+    return { ...flow(ordered, rowWidth, contentOf), zoom }
+  }
+  if (previous !== null) return layoutAt(previous.zoom)
+  const minZoom = minReadableZoom[groups.some(({ hasHeader }) => hasHeader) ? 'framed' : 'frameless']
+  const layout = layoutAt(Math.max(minZoom, Math.min(1, width / (widest + 4 * padding))))
+  return layout.height * layout.zoom > fitHeight ? layoutAt(minZoom) : layout
 }
 
 /** Existing groups keep their order, and new groups go last. */
@@ -47,7 +63,7 @@ function inStableOrder(groups: readonly GroupShape[], previous: Layout | null): 
 function flow(
   groups: readonly GroupShape[],
   rowWidth: number,
-  contentOf: (id: string) => Arrangement,
+  contentOf: (group: GroupShape) => Arrangement,
 ): Omit<Layout, 'zoom'> {
   const columns = Math.floor((rowWidth + padding) / (minCardWidth + padding))
   const step = (rowWidth + padding) / columns
@@ -56,8 +72,9 @@ function flow(
   let top = padding
   let bottom = 0
   let right = rowWidth + padding
-  for (const { id, layoutKey, hasHeader, isExpanded } of groups) {
-    const content = isExpanded ? contentOf(id) : null
+  for (const group of groups) {
+    const { id, layoutKey, hasHeader, isExpanded } = group
+    const content = isExpanded ? contentOf(group) : null
     const inset = { x: padding, y: hasHeader ? headerHeight : padding }
     if (content !== null) column = 0
     if (column === 0) top = bottom + padding

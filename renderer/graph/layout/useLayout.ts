@@ -28,7 +28,12 @@ interface LayoutState {
  * Lays out groups in a worker, only when their structure changes.
  * @param resetKey a new value discards the existing positions, as does a new width
  */
-export function useLayout(groups: readonly GraphGroup[], width: number, resetKey: string): LayoutState {
+export function useLayout(
+  groups: readonly GraphGroup[],
+  width: number,
+  resetKey: string,
+  fitHeight?: number,
+): LayoutState {
   const [result, setResult] = useState<Result | null>(null)
   const [error, setError] = useState<string | null>(null)
   const rpc = useRef<BirpcReturn<LayoutApi> | null>(null)
@@ -56,7 +61,7 @@ export function useLayout(groups: readonly GraphGroup[], width: number, resetKey
     isBusy.current = true
     const previous = result?.epoch === epoch ? result.layout : null
     rpc.current
-      ?.layoutGraph({ groups: groups.map(shapeOf), width, previous })
+      ?.layoutGraph({ groups: groups.map(shapeOf), width, fitHeight, previous })
       .finally(() => {
         isBusy.current = false
       })
@@ -67,7 +72,7 @@ export function useLayout(groups: readonly GraphGroup[], width: number, resetKey
         },
         failure => setError(errorMessage(failure)),
       )
-  }, [isCurrent, groups, width, epoch, structure, result])
+  }, [isCurrent, groups, width, fitHeight, epoch, structure, result])
   const shown = useRef<{ readonly result: Result | null; readonly scene: Scene | null }>(null)
   const scene = useMemo(() => {
     if (isCurrent) return { ...result, groups }
@@ -84,7 +89,9 @@ function shapeOf({ id, layoutKey = '', header, isExpanded, nodes, edges }: Graph
     hasHeader: header !== null,
     isExpanded,
     nodes: nodes.map(node => node.id),
-    important: nodes.filter(node => node.isHighlighted || node.status.meaning === 'bad').map(node => node.id),
+    important: nodes
+      .filter(node => node.isHighlighted || [node.status.meaning, node.below?.meaning].includes('bad'))
+      .map(node => node.id),
     edges: edges.map(({ from, to }) => [from, to]),
   }
 }

@@ -119,6 +119,7 @@ function Row({ row, top, height, activeId, actions }: RowProps): ReactNode {
           <span className={content.isHighlighted ? styles.highlighted : styles.title}>{content.title}</span>
           <Status status={content.status} />
           {content.below !== undefined && <Status status={content.below} />}
+          <span className="secondary-text">{content.summary}</span>
         </>
       ) : (
         <>

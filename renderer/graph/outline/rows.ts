@@ -1,4 +1,4 @@
-import type { GraphEdge, GraphGroup, GraphHeader, GraphNode } from '../model.ts'
+import { expansionOf, type GraphEdge, type GraphGroup, type GraphHeader, type GraphNode } from '../model.ts'
 
 export interface OutlineRow {
   readonly id: string
@@ -35,8 +35,8 @@ export function outlineRows(
     const addChildren = (parent: string | null, level: number) => {
       const nodes = children.get(parent) ?? []
       for (const [position, node] of nodes.entries()) {
-        const isStack = node.shape === 'stacked'
-        const isFoldable = !isStack && children.has(node.id)
+        const expansion = expansionOf(node)
+        const isFoldable = expansion === undefined && children.has(node.id)
         rows.push({
           id: node.id,
           content: node,
@@ -45,7 +45,7 @@ export function outlineRows(
           level,
           position: position + 1,
           siblings: nodes.length,
-          isExpanded: isFoldable ? !folded.has(node.id) : isStack ? false : undefined,
+          isExpanded: isFoldable ? !folded.has(node.id) : expansion,
           isFoldable,
         })
         if (!folded.has(node.id)) addChildren(node.id, level + 1)

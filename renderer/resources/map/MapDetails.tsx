@@ -1,5 +1,5 @@
 import { type ReactNode, useRef } from 'react'
-import type { Coverage, MapGroup, MapNode } from '../../../shared/ipc/index.ts'
+import type { Coverage, MapGroup, MapNode, WorkloadCard } from '../../../shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import type { GraphStatus, Point } from '../../graph/index.ts'
@@ -71,6 +71,7 @@ export function MapDetails({
               {node.below !== null && (
                 <StatusFact label="Worst downstream" status={stateStatus(node.below, coverage)} />
               )}
+              {node.card && !node.card.isExpanded && <FoldedFacts context={context} card={node.card} />}
               <Relations group={group} node={node} onSelect={onSelect} />
             </>
           )}
@@ -96,9 +97,46 @@ function StatusFact({ label, status }: { readonly label: string; readonly status
 
 const maxRelations = 6
 
+function FoldedFacts({
+  context,
+  card,
+}: {
+  readonly context: ContextId
+  readonly card: WorkloadCard
+}): ReactNode {
+  return (
+    <>
+      {card.services.length > 0 && (
+        <div>
+          <dt>{card.services.length === 1 ? 'Service' : 'Services'}</dt>
+          <dd>
+            {card.services.map(
+              ({ name, ref }) =>
+                ref && (
+                  <a key={name} href={addressOf.object(context, ref)}>
+                    {name}
+                  </a>
+                ),
+            )}
+          </dd>
+        </div>
+      )}
+      {card.folded > 0 && (
+        <div>
+          <dt>Folded</dt>
+          <dd>{counted(card.folded, 'object')}</dd>
+        </div>
+      )}
+    </>
+  )
+}
+
 /** All edges of a node, including those that the outline's spanning tree leaves out. */
 function Relations(
-  props: { readonly group: MapGroup; readonly node: MapNode } & Pick<MapDetailsProps, 'onSelect'>,
+  props: { readonly group: MapGroup; readonly node: MapNode; WorkloadCard } & Pick<
+    MapDetailsProps,
+    'onSelect'
+  >,
 ) {
   const { group, node, onSelect } = props
   return relationsOf(group, node).map(([label, others]) => (

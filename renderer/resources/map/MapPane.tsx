@@ -75,7 +75,7 @@ export function MapPane({
     if (ref) navigate(addressOf.object(context, ref))
     else
       itemActions(item, sources)
-        .find(({ id }) => id !== 'helm')
+        .find(({ id }) => id === 'open' || id === 'toggle')
         ?.run()
   }
   const toggle = (item: MapItem) =>

@@ -5,7 +5,7 @@ import { editObject } from '../../panels/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import type { MenuEntry } from '../../ui/index.ts'
 import { streamActions } from '../streamActions.ts'
-import type { MapItem } from './toGraph.ts'
+import { isExpandable, type MapItem } from './toGraph.ts'
 
 export interface ActionSources {
   readonly context: ContextId
@@ -14,7 +14,7 @@ export interface ActionSources {
   readonly setExpanded: (item: MapItem, id: string, isExpanded: boolean) => void
 }
 
-/** The actions of groups and stacks. Objects also have `ObjectMenu`. */
+/** The actions of groups, cards and stacks. Objects also have `ObjectMenu`. */
 export function itemActions(item: MapItem, sources: ActionSources): readonly MenuEntry[] {
   const { group, node } = item
   const toggle = (id: string, expands: boolean, label = expands ? 'Expand' : 'Collapse') => [
@@ -23,6 +23,7 @@ export function itemActions(item: MapItem, sources: ActionSources): readonly Men
   const link = (id: string, label: string, address: string | null) =>
     address === null ? [] : [{ id, label, run: () => navigate(address) }]
   if (node?.type === 'stack') return toggle(node.id, true)
+  if (node?.card && isExpandable(node.card)) return toggle(node.id, !node.card.isExpanded)
   if (node !== null) return node.stack === null ? [] : toggle(node.stack, false, 'Collapse stack')
   const { application } = group
   const release = application?.source === 'Helm release' ? application : null
@@ -33,8 +34,20 @@ export function itemActions(item: MapItem, sources: ActionSources): readonly Men
       'Open release',
       release && addressOf.helm(sources.context, release.namespace, release.name),
     ),
+    ...cardActions(item, sources),
     ...toggle(group.id, !group.isExpanded),
   ]
+}
+
+function cardActions(item: MapItem, { setExpanded }: ActionSources): readonly MenuEntry[] {
+  const cards = item.group.nodes.filter(({ card }) => card && isExpandable(card))
+  const expands = cards.some(({ card }) => !card?.isExpanded)
+  const run = (): void => {
+    for (const { id } of cards) setExpanded(item, id, expands)
+  }
+  return cards.length === 0
+    ? []
+    : [{ id: 'cards', label: expands ? 'Expand workloads' : 'Collapse workloads', run }]
 }
 
 const tabCommands = new Set(['summary', 'yaml', 'tree', 'admission', 'history', 'fields', 'events'])

@@ -1,5 +1,5 @@
 /** Converts a resource map to the graph component's model. */
-import type { MapGroup, MapNode, MapOptions, ResourceMap } from '../../../shared/ipc/index.ts'
+import type { MapGroup, MapNode, MapOptions, ResourceMap, WorkloadCard } from '../../../shared/ipc/index.ts'
 import { counted } from '../../../shared/words/index.ts'
 import type { GraphGroup, GraphHeader, GraphNode } from '../../graph/index.ts'
 import { iconOf } from './icons.ts'
@@ -40,8 +40,8 @@ export function toGraph(
       const failing = new Set(
         group.nodes.filter(({ health }) => health.state === 'degraded').map(({ id }) => id),
       )
-      const stacks = group.nodes.flatMap(({ id, type, stack }) =>
-        type === 'stack' && toggled.has(id)
+      const stacks = group.nodes.flatMap(({ id, type, stack, card }) =>
+        (type === 'stack' || card?.isExpanded) && toggled.has(id)
           ? [`-${id}`]
           : stack !== null && toggled.has(stack)
             ? [stack]
@@ -51,7 +51,7 @@ export function toGraph(
         id: itemId(group),
         header: hasFrames ? headerOf(group, map, group.namespace !== namespace) : null,
         isExpanded: group.isExpanded,
-        // The group is laid out again when the user expands or collapses one of its stacks.
+        // The group is laid out again when the user expands or collapses one of its cards or stacks.
         layoutKey: [...new Set(stacks)].sort().join(),
         nodes: group.nodes.map(node => nodeOf(group, node, map)),
         edges: group.edges.map(({ from, to, type, label }) => ({
@@ -75,7 +75,10 @@ function headerOf(group: MapGroup, map: ResourceMap, showsNamespace: boolean): G
   const objects = counted(count, 'object')
   return {
     title,
-    caption: joined(showsNamespace && namespace !== title ? namespace : '', groupSource(group)),
+    caption: joined(
+      showsNamespace && !title.split(/[ (),]/).includes(namespace) ? namespace : '',
+      groupSource(group),
+    ),
     status: stateStatus(group.state, map),
     summary: omitted > 0 ? `${objects}, ${omitted.toLocaleString('en')} not shown` : objects,
   }
@@ -83,19 +86,39 @@ function headerOf(group: MapGroup, map: ResourceMap, showsNamespace: boolean): G
 
 function nodeOf(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
   const status = nodeStatus(node, map)
-  const below = stateStatus(node.below, map)
-  // The mark would add nothing if it repeated the node's own state.
-  const showsBelow = node.below !== null && node.below !== 'healthy' && node.below !== node.health.state
   return {
     id: itemId(group, node.id),
     icon: iconOf(node.kind),
     caption: joined(node.kind, status.text === '' ? '' : node.detail),
     title: node.title,
     status: status.text === '' ? { text: node.detail, meaning: null } : status,
-    below: showsBelow ? { ...below, text: `${below.text} downstream` } : undefined,
+    below: secondMark(node, map),
     shape: node.type === 'stack' ? 'stacked' : node.type === 'object' ? undefined : 'dashed',
     isHighlighted: node.isMatch || node.isSubject,
+    summary: node.card && cardSummary(node.card),
+    isExpanded: node.card && isExpandable(node.card) ? node.card.isExpanded : undefined,
   }
+}
+
+/** The mark would add nothing if it repeated the node's own state. */
+function secondMark({ below, cause, health }: MapNode, map: ResourceMap): GraphNode['below'] {
+  if (below !== null && below !== 'healthy' && below !== health.state) {
+    const { text, meaning } = stateStatus(below, map)
+    return { text: `${text} downstream`, meaning, label: 'downstream' }
+  }
+  if (cause === null || cause.state === health.state || health.state === 'degraded') return undefined
+  return { ...stateStatus(cause.state, map), text: cause.title, label: 'problem' }
+}
+
+export function isExpandable({ isExpanded, folded }: WorkloadCard): boolean {
+  return isExpanded || folded > 0
+}
+
+/** Omits a count of zero, because Pods or Services may be unreadable. */
+function cardSummary({ pods, services }: WorkloadCard): string {
+  const [first, second] = services
+  const service = second === undefined ? `Service ${first?.name}` : counted(services.length, 'Service')
+  return joined(pods === 0 ? '' : counted(pods, 'Pod'), first === undefined ? '' : service)
 }
 
 const joined = (...parts: readonly string[]): string => parts.filter(Boolean).join(' · ')
