@@ -1,186 +1,25 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { healthLabel } from '../shared/kinds/index.ts'
-import { createEngine } from './engine.ts'
+import { describe, expect, it } from 'vitest'
+import {
+  apiVersions,
+  clusterScoped,
+  crashing,
+  deployment,
+  edges,
+  engine,
+  hoursAgo,
+  namespaceMap,
+  node,
+  object,
+  objectMap,
+  open,
+  podSpec,
+  problems,
+  reads,
+  running,
+  setUpEngine,
+} from '../test/support/snapshotMaps.ts'
 
-let home: string
-let engine: Awaited<ReturnType<typeof createEngine>>
-let files = 0
-
-beforeAll(async () => {
-  home = await mkdtemp(join(tmpdir(), 'engine-map-'))
-  engine = await createEngine({ host: 'serve', version: '0', env: { HOME: home } })
-})
-afterAll(async () => {
-  await engine.close()
-  await rm(home, { recursive: true, force: true })
-})
-
-const admission = 'admissionregistration.k8s.io/v1'
-const apiVersions: Record<string, string> = {
-  ...{
-    Deployment: 'apps/v1',
-    ReplicaSet: 'apps/v1',
-    StatefulSet: 'apps/v1',
-    Job: 'batch/v1',
-    CronJob: 'batch/v1',
-  },
-  ...{
-    Ingress: 'networking.k8s.io/v1',
-    StorageClass: 'storage.k8s.io/v1',
-    EndpointSlice: 'discovery.k8s.io/v1',
-  },
-  ...{
-    Shop: 'example.com/v1',
-    Application: 'argoproj.io/v1alpha1',
-    HorizontalPodAutoscaler: 'autoscaling/v2',
-  },
-  ...{
-    ValidatingWebhookConfiguration: admission,
-    ValidatingAdmissionPolicy: admission,
-    ValidatingAdmissionPolicyBinding: admission,
-  },
-}
-const clusterScoped = /^(PersistentVolume|StorageClass|Node|Validating.*)$/
-const hoursAgo = (hours: number) => new Date(Date.UTC(2026, 0, 2) - hours * 3_600_000).toISOString()
-
-type Fields = { owner?: string; metadata?: object; [field: string]: unknown }
-
-function object(id: string, { owner, labels, annotations, metadata, ...fields }: Fields = {}) {
-  const [kind = '', name] = id.split('/')
-  const [ownerKind = '', ownerName] = owner?.split('/') ?? []
-  const reference = {
-    apiVersion: apiVersions[ownerKind] ?? 'v1',
-    kind: ownerKind,
-    name: ownerName,
-    uid: owner,
-    controller: true,
-  }
-  return {
-    apiVersion: apiVersions[kind] ?? 'v1',
-    kind,
-    metadata: {
-      ...{ name, uid: id, labels, annotations, creationTimestamp: hoursAgo(5) },
-      namespace: clusterScoped.test(kind) ? undefined : 'shop',
-      ownerReferences: owner && [reference],
-      ...metadata,
-    },
-    ...fields,
-  }
-}
-
-const running = {
-  phase: 'Running',
-  containerStatuses: [{ name: 'app', ready: true, state: { running: {} } }],
-}
-const crashing = {
-  phase: 'Running',
-  containerStatuses: [{ name: 'app', state: { waiting: { reason: 'CrashLoopBackOff' } } }],
-}
-const podSpec = (fields = {}) => ({ containers: [{ name: 'app' }], ...fields })
-
-/** A Deployment with one ReplicaSet and a Pod for each status. */
-function deployment(name: string, statuses: readonly object[], { spec = podSpec(), ...extra }: Fields = {}) {
-  const labels = { app: name }
-  const replicas = statuses.length
-  const fields = {
-    spec: { replicas, selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
-    status: {
-      replicas,
-      updatedReplicas: replicas,
-      readyReplicas: statuses.filter(each => each === running).length,
-    },
-  }
-  return [
-    object(`Deployment/${name}`, { ...fields, ...extra }),
-    object(`ReplicaSet/${name}-1`, { owner: `Deployment/${name}`, labels, ...fields }),
-    ...statuses.map((status, index) =>
-      object(`Pod/${name}-1-${index}`, { owner: `ReplicaSet/${name}-1`, labels, spec, status }),
-    ),
-  ]
-}
-
-/** Opens the objects as a snapshot, in which the given kinds are complete. */
-async function open(items: readonly object[], completeKinds: readonly string[] = []): Promise<string> {
-  const others = completeKinds.map(kind =>
-    object(`${kind}/other`, { metadata: clusterScoped.test(kind) ? {} : { namespace: 'shop' } }),
-  )
-  const now = object('Event/now', {
-    lastTimestamp: hoursAgo(0),
-    metadata: { creationTimestamp: hoursAgo(0) },
-  })
-  const file = join(home, `${files++}.json`)
-  await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...items, ...others, now] }))
-  const { context } = await engine.handlers['snapshots.add']({ paths: [file] }, new AbortController().signal)
-  const api = await engine.contexts.open(context)
-  await vi.waitFor(() => expect(api.discovery.get().readAt).toBeGreaterThan(0), { timeout: 30_000 })
-  return context
-}
-
-async function completed<Value extends { complete: boolean }>(state: {
-  take(): Value | undefined
-  close(): void
-}) {
-  const value = await vi.waitUntil(() => [state.take()].find(each => each?.complete), {
-    timeout: 30_000,
-    interval: 10,
-  })
-  state.close()
-  return value
-}
-
-const defaults = {
-  groupBy: 'application' as const,
-  expanded: [],
-  collapsed: [],
-  find: '',
-  problemsOnly: false,
-  group: '',
-}
-const ignore = () => undefined
-
-function namespaceMap(context: string, options = {}) {
-  const scope = { type: 'namespace', namespace: 'shop' } as const
-  return completed(
-    engine.handlers['graph.map']({ context, scope, options: { ...defaults, ...options } }, ignore),
-  )
-}
-
-function objectMap(context: string, id: string) {
-  const [kind = '', name = ''] = id.split('/')
-  const info = engine.contexts
-    .get(context)
-    .discovery.get()
-    .resources.find(each => each.kind === kind)!
-  const ref = { resource: info, namespace: info.namespaced ? 'shop' : '', name }
-  return completed(
-    engine.handlers['graph.map']({ context, scope: { type: 'object', ref }, options: defaults }, ignore),
-  )
-}
-
-const problems = async (context: string) =>
-  (await completed(engine.handlers['graph.problems']({ context, isBackground: false }, ignore))).problems
-
-type Drawn = Awaited<ReturnType<typeof namespaceMap>>
-
-function edges({ groups }: Drawn): readonly string[] {
-  return groups.flatMap(({ nodes, edges }) => {
-    const text = (id: string) => {
-      const { type, kind, title, health } = nodes.find(node => node.id === id)!
-      return type === 'stack'
-        ? title
-        : `${kind}/${title}${type === 'object' ? '' : ` (${healthLabel(health)})`}`
-    }
-    return edges.map(({ from, to, label }) => `${text(from)} ${label} ${text(to)}`).sort()
-  })
-}
-
-const node = ({ groups }: Drawn, kind: string, title: string) =>
-  groups.flatMap(({ nodes }) => nodes).find(each => each.kind === kind && each.title === title)
-const reads = (...names: string[]) =>
-  podSpec({ containers: [{ name: 'app', envFrom: names.map(name => ({ configMapRef: { name } })) }] })
+setUpEngine()
 
 describe('the map of an object', () => {
   const web = [
@@ -306,19 +145,19 @@ describe('the map of a namespace', () => {
     ...['a', 'b'].map(name => object(`ConfigMap/${name}`, { annotations: helm })),
     object('ConfigMap/hook', { labels: { 'app.kubernetes.io/instance': 'checkout' } }),
     object('ConfigMap/checkout-migrate', { annotations: { 'helm.sh/hook': 'pre-upgrade' } }),
-    object('ConfigMap/shared'),
+    object('ConfigMap/shared', { labels: { 'app.kubernetes.io/instance': 'common' } }),
   ]
 
   it('groups by release, GitOps object or label, and expands only what fails', async () => {
-    const map = await namespaceMap(await open(items))
+    const map = await namespaceMap(await open(items), { expanded: ['apps/Deployment|shop/api'] })
     expect(
       map.groups.map(each => [each.title, each.application?.source, each.state, each.count, each.isExpanded]),
     ).toEqual([
       ['checkout', 'Helm release', 'degraded', 9, true],
       ['blog', 'Flux Kustomization', 'healthy', 3, false],
-      ['copy', 'Labels', 'healthy', 3, false],
+      ['common', 'Labels', null, 1, false],
       ['search', 'Argo CD', 'healthy', 3, false],
-      ['Ungrouped', undefined, null, 1, false],
+      ['shop (other objects)', undefined, 'healthy', 3, false],
     ])
     expect(edges(map)).toEqual([
       'Deployment/api owns ReplicaSet/api-1',
@@ -349,7 +188,7 @@ describe('the map of a namespace', () => {
     expect(found.groups.map(({ title }) => title)).toEqual(['blog'])
     expect(found.groups[0]?.nodes.filter(each => each.isMatch).map(each => each.title)).toEqual(['blog-1-0'])
     const failing = await namespaceMap(context, { problemsOnly: true })
-    expect(edges(failing)).toEqual(['Deployment/api owns ReplicaSet/api-1', 'ReplicaSet/api-1 owns 2 Pods'])
+    expect(edges(failing)).toEqual(['Deployment/api owns 2 Pods'])
     expect((await namespaceMap(context, { groupBy: 'namespace' })).groups).toMatchObject([
       { title: 'shop', count: 19 },
     ])

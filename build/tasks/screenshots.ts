@@ -17,6 +17,7 @@ interface Screenshot {
 
 const screenshots: readonly Screenshot[] = [
   { name: 'overview', path: 'overview' },
+  { name: 'map', path: 'map?namespace=shop' },
   {
     name: 'list',
     path: 'l/core/v1/pods',
@@ -25,7 +26,7 @@ const screenshots: readonly Screenshot[] = [
   {
     name: 'policies',
     path: 'policies?policy=validating/replica-limits',
-    prepare: page => page.locator('[data-map-complete="true"]').waitFor(),
+    prepare: page => page.locator('[data-view-active] [data-map-complete="true"]').waitFor(),
   },
   { name: 'coverage', path: 'coverage' },
   {

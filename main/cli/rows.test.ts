@@ -54,3 +54,35 @@ it.each([
   server.script = (_, response) => response.end(body) !== undefined
   await expect(print(server, format)).rejects.toThrow('invalid response')
 })
+
+const page = (name: string, token: string, before = {}): string =>
+  JSON.stringify({ ...before, metadata: { continue: token }, items: [{ metadata: { name } }] })
+
+it.each([
+  ['requests each page once', {}, ['', 'b', 'c']],
+  [
+    'ignores a token outside the list metadata',
+    { other: { continue: 'wrong' } },
+    expect.arrayContaining(['b']),
+  ],
+])('%s', async (_, before, expected) => {
+  const server = new ScriptedServer()
+  const tokens: string[] = []
+  const pages: Record<string, string> = { '': page('a', 'b', before), b: page('b', 'c'), c: page('c', '') }
+  server.script = (_request, response) => {
+    const token = new URL(response.req.url ?? '', 'http://test').searchParams.get('continue') ?? ''
+    tokens.push(token)
+    return response.end(pages[token] ?? page('wrong', '')) !== undefined
+  }
+  expect(await print(server, 'name')).toBe('pod/a\npod/b\npod/c\n')
+  expect(tokens).toEqual(expected)
+})
+
+it('fails if a page that was requested early fails', async () => {
+  const server = new ScriptedServer()
+  server.script = (_, response) => {
+    if (response.req.url?.includes('continue=')) response.statusCode = 410
+    return response.end(page('a', 'b')) !== undefined
+  }
+  await expect(print(server, 'name')).rejects.toMatchObject({ body: { status: 410 } })
+})

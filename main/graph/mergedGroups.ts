@@ -2,6 +2,9 @@
 import { applicationGroupId } from '../../shared/kinds/index.ts'
 import { type Group, nameOfGroup } from './groupNames.ts'
 
+/** In a namespace with more components than this, each keeps its own group. */
+const maxComponents = 60
+
 /** The groups that the map shows, by title, each with the groups that it consists of. */
 export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Group, readonly Group[]> {
   const merged = new Map<string, { readonly group: Group; readonly parts: Group[] }>()
@@ -10,6 +13,12 @@ export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Gro
     const entry = merged.get(group.id) ?? { group, parts: [] }
     entry.parts.push(part)
     merged.set(group.id, entry)
+  }
+  for (const [id, { group, parts }] of [...merged]) {
+    if (group.application !== null || parts.length <= maxComponents) continue
+    merged.delete(id)
+    for (const part of parts)
+      merged.set(part.id, { group: part, parts: [...(merged.get(part.id)?.parts ?? []), part] })
   }
   const titled = withUniqueTitles([...merged.values()].map(({ group }) => group))
   return new Map(titled.toSorted(byTitle).map(group => [group, merged.get(group.id)?.parts ?? []]))

@@ -28,6 +28,8 @@ export const maxNodes = 300
 const foldRatio = 4
 const maxGroups = 200
 const maxAutoExpanded = 3
+/** A namespace with this few groups shows all of them expanded. */
+const maxFewGroups = 4
 
 export function cycleNotice({ kind, name }: Fact): string {
   return `The owner references of ${kind.kind} ${name} form a cycle, so the garbage collector cannot delete these objects. Remove one of the references.`
@@ -136,15 +138,13 @@ export class ScopeMap {
       .map(({ entry }) => entry)
     const query = JSON.stringify([groupBy, text, problemsOnly])
     if (this.#layout.query !== query) {
-      const wanted = shown.filter(
-        ({ problem }) =>
-          shown.length <= (this.#namespace === '' ? 1 : maxAutoExpanded) ||
-          text !== '' ||
-          (problem === 'degraded' && groupBy === 'application'),
-      )
-      const expanded = new Set(
-        isComplete ? wanted.slice(0, maxAutoExpanded).map(({ group }) => group.id) : [],
-      )
+      const wanted =
+        shown.length <= (this.#namespace === '' ? 1 : maxFewGroups)
+          ? shown
+          : shown
+              .filter(({ problem }) => text !== '' || (problem === 'degraded' && groupBy === 'application'))
+              .slice(0, maxAutoExpanded)
+      const expanded = new Set(isComplete ? wanted.map(({ group }) => group.id) : [])
       this.#layout = { query: isComplete ? query : '', ranks: new Map(), expanded }
     }
     const { ranks } = this.#layout

@@ -33,7 +33,9 @@ export function stacksOf(
   let last: { readonly fact: Fact; readonly prominent: boolean; readonly members: Fact[] } | undefined
   for (const fact of facts) {
     const prominent = isProminent(fact)
-    const isConfiguration = position === 'below' && configurationKinds.has(fact.kind.key)
+    const isConfiguration =
+      configurationKinds.has(fact.kind.key) &&
+      (position === 'below' || (position === 'root' && graph.referrersOf(fact).size === 0))
     if (isConfiguration || last === undefined || last.prominent !== prominent || !isAlike(last.fact, fact)) {
       const { state, reason } = fact.health
       const kind = !isConfiguration ? fact.kind.key : isShared(fact, graph) ? fact.id : 'configuration'

@@ -222,10 +222,10 @@ test('counts Deployments by health, with those scaled to zero apart', () => {
   ])
 })
 
-test('values go out twice a second at most, however many changes there are', () => {
+test('sends at most two values a second after the first two seconds', () => {
   const { clock, watches, view, notified } = setup()
   watches.rows('pods', podColumns, [['a', '1/1', 'Running']])
-  clock.advance(600)
+  clock.advance(2000)
   const before = notified()
   for (let step = 0; step < 100; step++) {
     watches.of('pods').store.put(received({ name: `p${step}`, cells: [`p${step}`, '1/1', 'Running'] }))
@@ -357,4 +357,15 @@ test('objects of any shape are read without a fault', () => {
   const overview = look()
   expect(overview.nodes.total).toBe(odd.length)
   expect(overview.workloads[0]?.total).toBe(3)
+})
+
+test('sends objects that arrive just after the first value without the full debounce', () => {
+  const { clock, watches, notified } = setup()
+  clock.advance(100)
+  const before = notified()
+  watches.rows('pods', podColumns, [['a', '1/1', 'Running']])
+  clock.advance(60)
+  watches.of('pods').store.put(received({ name: 'b', cells: ['b', '1/1', 'Running'] }))
+  clock.advance(60)
+  expect(notified() - before).toBe(2)
 })

@@ -7,6 +7,7 @@ import { useContextEntry } from '../../live/index.ts'
 import { CauseNotice } from '../../problems/index.ts'
 import { addressOf, navigate } from '../../routing/index.ts'
 import { Button, Chip, Icon, type MenuEntry } from '../../ui/index.ts'
+import { ObjectAdmission } from '../ObjectAdmission.tsx'
 import { usePermissions } from '../permissions.ts'
 import { streamActions } from '../streamActions.ts'
 import styles from './Map.module.css'
@@ -36,6 +37,8 @@ export function MapDetails({
   const { group, node } = item
   const ref = node?.object?.ref ?? null
   const namespace = node === null ? group.namespace : (node.object?.namespace ?? '')
+  const hasAdmission =
+    node?.card !== undefined || /^(Deployment|StatefulSet|DaemonSet|CronJob)$/.test(node?.kind ?? '')
   const caption = [node?.kind ?? groupSource(group), namespace, node?.detail].filter(Boolean).join(' · ')
   return (
     <section className={styles.details} aria-label="Details">
@@ -79,6 +82,11 @@ export function MapDetails({
         <div className={styles.cause}>
           {node?.cause ? <CauseNotice context={context} cause={node.cause} /> : node?.health.message}
         </div>
+        {hasAdmission && ref !== null && (
+          <div className={styles.admission}>
+            <ObjectAdmission key={item.id} context={context} objectRef={ref} />
+          </div>
+        )}
       </div>
     </section>
   )

@@ -54,7 +54,7 @@ export function toGraph(
         // The group is laid out again when the user expands or collapses one of its cards or stacks.
         layoutKey: [...new Set(stacks)].sort().join(),
         nodes: group.nodes.map(node => nodeOf(group, node, map)),
-        edges: group.edges.map(({ from, to, type, label }) => ({
+        edges: drawnEdges(group).map(({ from, to, type, label }) => ({
           from: itemId(group, from),
           to: itemId(group, to),
           label,
@@ -63,6 +63,14 @@ export function toGraph(
         })),
       }
     })
+}
+
+/** Expanding one card must not pull in every card that shares its configuration. The details list all edges. */
+function drawnEdges({ nodes, edges }: MapGroup): MapGroup['edges'] {
+  const byId = new Map(nodes.map(node => [node.id, node]))
+  const isExpanded = (id: string): boolean | undefined => byId.get(id)?.card?.isExpanded
+  const opened = new Set(edges.filter(({ from }) => isExpanded(from)).map(({ to }) => to))
+  return edges.filter(({ from, to }) => isExpanded(from) !== false || !opened.has(to) || byId.get(to)?.cause)
 }
 
 /** Where a group comes from, such as `Helm release`. */

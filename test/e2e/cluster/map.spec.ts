@@ -2,7 +2,7 @@ import { details, expectMapPainted, graph, item, screenBoxes } from '../map.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
 import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 
-test('all resources of an application are three actions from Overview', async ({ page, openOverview }) => {
+test('finds a release, shows its resources and links to it', async ({ page, openOverview }) => {
   const { name, namespace } = realistic.releases.checkout
   await openOverview()
   await openInSidebar(page, 'Map')
@@ -11,6 +11,11 @@ test('all resources of an application are three actions from Overview', async ({
   await page.keyboard.type(name)
   await page.keyboard.press('Enter')
   await expect(item(page, /^checkout, .*Helm release/)).toHaveAttribute('aria-expanded', 'true')
+  await expect(graph(page).locator('[data-highlighted]').first()).toBeVisible()
+  await item(page, /^Deployment.* checkout/)
+    .first()
+    .getByText('Expand')
+    .click()
   for (const kind of [/^Deployment/, /^Service\b/, /^Ingress/, /^ReplicaSet/, /ConfigMap/, /Secret/])
     await expect(item(page, kind).first()).toBeInViewport()
   await expectAccessible(page)
@@ -32,7 +37,7 @@ test('a user with rights in one namespace gets its map', async ({ page, openOver
 const service = (name: string, app: string) => `
 apiVersion: v1
 kind: Service
-metadata: {name: ${name}, namespace: default, labels: {app: ${app}}}
+metadata: {name: ${name}, namespace: default, labels: {app.kubernetes.io/instance: ${app}}}
 spec: {ports: [{port: 80}]}
 `
 
@@ -74,6 +79,6 @@ test('updates keep the viewport and the positions of nodes', async ({ page, open
     await expect(item(page, /^Service\b.* back/)).toHaveCount(0)
     expect(after).toMatchObject(await screenBoxes(page))
   } finally {
-    await kubectl('delete', 'service', '-l', 'app in (steady,aaa,zzz)')
+    await kubectl('delete', 'service', '-l', 'app.kubernetes.io/instance in (steady,aaa,zzz)')
   }
 })

@@ -143,7 +143,7 @@ const owned = (name: string, owner: string) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: {
-    ...{ name, uid: name, namespace: 'demo', labels: { app: markup } },
+    ...{ name, uid: name, namespace: 'demo', labels: { 'app.kubernetes.io/instance': markup } },
     ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: owner, uid: owner }],
   },
 })
@@ -154,7 +154,7 @@ const snapshot = [
   {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name: 'api', namespace: 'demo', labels: { app: markup } },
+    metadata: { name: 'api', namespace: 'demo', labels: { 'app.kubernetes.io/instance': markup } },
     spec: {
       containers: [{ name: 'api', image: 'api:1', envFrom: [{ secretRef: { name: 'db-password' } }] }],
     },

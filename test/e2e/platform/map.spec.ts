@@ -1,0 +1,77 @@
+import { existsSync } from 'node:fs'
+import type { Locator } from '@playwright/test'
+import { archive } from '../../support/platform/upstream.ts'
+import { expectAccessible } from '../fixtures.ts'
+import { details, expectMapPainted, graph, item } from '../map.ts'
+import { openInSidebar } from '../navigation.ts'
+import { expect, test } from '../platform.ts'
+
+test.skip(!existsSync(archive), 'the shared folder has no platform.tar.gz')
+
+/** Text in these nodes that is smaller than 11 px on the screen, and names that are cut off. */
+function illegibleText(nodes: Locator): Promise<readonly string[]> {
+  return nodes.locator('span').evaluateAll(spans =>
+    spans
+      .filter(span => {
+        const button = span.closest('button') as HTMLElement
+        const zoom = button.getBoundingClientRect().width / button.offsetWidth
+        const { fontSize, fontWeight } = getComputedStyle(span)
+        const isCut = fontWeight === '600' && span.scrollWidth > span.clientWidth
+        return span.textContent !== '' && (isCut || Number.parseFloat(fontSize) * zoom < 11)
+      })
+      .map(span => span.textContent),
+  )
+}
+
+test('job 3: all resources of Online Boutique are three actions from Overview', async ({
+  page,
+  openOverview,
+}) => {
+  const cards = item(page, /^Deployment /)
+  const expectOnOneScreen = async () => {
+    await expect(cards).toHaveCount(12)
+    await expectMapPainted(page)
+    for (const card of await cards.all()) await expect(card).toBeInViewport({ ratio: 0.99 })
+    expect(await illegibleText(cards)).toEqual([])
+  }
+  await openOverview()
+
+  await test.step('action 1: Map shows groups with distinct names', async () => {
+    await openInSidebar(page, 'Map')
+    await expectMapPainted(page)
+    const groups = item(page, /\d+ objects?$/)
+    const titles = (await groups.allInnerTexts()).map(text => text.split('\n')[0])
+    expect(titles).toEqual([...new Set(titles)])
+    expect(titles).toEqual(expect.arrayContaining(['boutique', 'argocd', 'kube-prometheus (monitoring)']))
+    expect(titles.join()).not.toMatch(/\b(k8s|main)\b/)
+    expect(await illegibleText(groups)).toEqual([])
+  })
+
+  await test.step('action 2: the group shows its twelve services', async () => {
+    await item(page, /^boutique,/).click()
+    await expectOnOneScreen()
+    await expect(item(page, /^Deployment cartservice, 1\/1, 1 Pod · Service cartservice$/)).toBeVisible()
+    await expectAccessible(page)
+  })
+
+  await test.step('action 3: the cards show everything that they contain', async () => {
+    await details(page).getByRole('button', { name: 'Expand workloads' }).click()
+    for (const kind of ['Service', 'ServiceAccount', 'NetworkPolicy', 'ReplicaSet', 'Pod'])
+      await expect(item(page, new RegExp(`^${kind}\\b.* adservice`))).toBeInViewport()
+  })
+
+  await test.step('Fit keeps the text legible', async () => {
+    await page.getByRole('button', { name: 'Fit', exact: true }).click()
+    await expect(graph(page).locator('.react-flow__viewport')).not.toHaveAttribute('style', /scale\(1\)/)
+    expect(await illegibleText(cards)).toEqual([])
+    await details(page).getByRole('button', { name: 'Open map' }).click()
+    await expect(item(page, /^ReplicaSet/)).toHaveCount(0)
+    await page.getByRole('button', { name: 'Fit', exact: true }).click()
+    await expectOnOneScreen()
+  })
+
+  await test.step('a card shows the webhooks that act on its Pods', async () => {
+    await item(page, /^Deployment frontend,/).click()
+    await expect(details(page).getByRole('link', { name: 'validation.gatekeeper.sh' })).toBeInViewport()
+  })
+})
