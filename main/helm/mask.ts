@@ -7,7 +7,9 @@ const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Ignores case, because a manifest with a misspelled field still contains the credentials. */
 const dataField = /^(string)?data$/i
 
-function mapFields(fields: Fields, map: (value: unknown, key: string) => unknown): Fields {
+export type Mask = (value: unknown, previous?: unknown) => unknown
+
+export function mapFields(fields: Fields, map: (value: unknown, key: string) => unknown): Fields {
   return Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, map(value, key)]))
 }
 
@@ -36,4 +38,20 @@ export function maskSecrets(value: unknown, previous?: unknown): unknown {
 export function containsSecret(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false
   return /^Secret(List)?$/.test(textAt(value, 'kind')) || Object.values(value).some(containsSecret)
+}
+
+/** The data of every Secret in a value, both plain and in base64. */
+export function secretTexts(value: unknown, isInSecret = false, field = ''): readonly string[] {
+  if (typeof value === 'object' && value !== null) {
+    const isSecret = isInSecret || /^Secret(List)?$/.test(textAt(value, 'kind'))
+    return Object.entries(value).flatMap(([key, item]) =>
+      secretTexts(item, isSecret, field || (isSecret && dataField.test(key) ? key : '')),
+    )
+  }
+  if (field === '' || value === null) return []
+  const text = String(value)
+  return [
+    text,
+    /^data$/i.test(field) ? Buffer.from(text, 'base64').toString() : Buffer.from(text).toString('base64'),
+  ]
 }

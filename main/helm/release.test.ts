@@ -89,3 +89,55 @@ it('compares hooks that have a generated name', () => {
   const diff = diffReleases({}, releaseOf('', { hooks: [{ path: 'job.yaml', manifest }] }), false)
   expect(changedLines(diff)).toEqual([['added Job migrate- (hook)']])
 })
+
+const valuesOf = (config: object, manifest = ''): string =>
+  contentOf(releaseOf(manifest, { config }), false).values
+
+it('shows booleans and numbers, and hides text', () => {
+  const config = { create: true, replicas: 1, tag: 'v1', keycloak: { ports: [{ name: 'http', port: 80 }] } }
+  const values = valuesOf(config, document(secret('"retries=1 tls=true"')))
+  for (const line of ['create: true', 'replicas: 1', 'tag: (hidden)', 'name: (hidden)', 'port: 80'])
+    expect(values).toContain(line)
+})
+
+it.each<[object, string?]>([
+  ...['password', 'dbPass', 'DBPass', 'API_KEY', 'apikey', 'pin', 'tokens'].map((key): [object] => [
+    { [key]: 7654321 },
+  ]),
+  [{ credentials: { users: [{ id: 7654321 }] } }],
+  [{ env: [{ name: 'DB_PASSWORD', value: 7654321 }] }],
+  [{ args: ['--pin', 7654321] }],
+  [{ extraObjects: [{ kind: 'Secret', stringData: { a: 7654321 } }] }],
+  [{ id: 7654321 }, secret('7654321')],
+  [{ id: 7654321 }, secret('"db://app:7654321@db"')],
+  [{ id: 7654321 }, secret('"7.654321e+06"')],
+  [{ id: 7654321 }, `{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {a: ${btoa('7654321')}}}`],
+  [{ id: 7654321 }, `{apiVersion: x/v1, kind: Template, metadata: {name: a}, spec: ${secret('7654321')}}`],
+  [{ id: 7654321 }, 'kind: Secret\ndata: {a: 7654321'],
+])('hides the secret number in %j (manifest: %s)', (config, manifest = '') => {
+  const plain = releaseOf('', { config: { ...config, other: 1 } })
+  for (const release of [releaseOf(manifest, { config }), releaseOf('', { config, hooks: [{ manifest }] })]) {
+    const shown = [
+      contentOf(release, false),
+      diffReleases(plain, release, false),
+      diffReleases(release, plain, false),
+    ]
+    expect(JSON.stringify(shown)).not.toContain('7654321')
+  }
+})
+
+it('shows changed numbers in a diff, and marks changed text in lists', () => {
+  const withValues = (replicas: number, value: string) =>
+    releaseOf('', {
+      config: {
+        replicas,
+        env: [
+          { name: 'A', value: 'a' },
+          { name: 'B', value },
+        ],
+      },
+    })
+  expect(changedLines(diffReleases(withValues(1, 'b'), withValues(2, 'c'), false))[0]).toEqual(
+    expect.arrayContaining(['replicas: 2', 'value: (hidden, changed)']),
+  )
+})

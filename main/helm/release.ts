@@ -10,12 +10,12 @@ import {
   type KubeObject,
   listAt,
   parseApiVersion,
-  stringsOf,
   textAt,
   timeAt,
 } from '../../shared/kube/index.ts'
-import { manifestObjects, maskManifest } from './manifest.ts'
-import { hidden, maskSecrets, maskValues } from './mask.ts'
+import { type ManifestObjects, manifestObjects, maskManifest } from './manifest.ts'
+import { hidden, type Mask, maskSecrets, maskValues, secretTexts } from './mask.ts'
+import { valueMask } from './values.ts'
 
 const maxDescriptionLength = 4000
 const maxNameLength = 300
@@ -44,14 +44,7 @@ function apiOf(document: string): readonly string[] {
 function descriptionOf(release: Fields): string {
   const description = textAt(release, 'info', 'description')
   if (!/fail/i.test(description)) return description
-  const valuesAt = (secret: KubeObject, field: string): readonly string[] =>
-    stringsOf(Object.values(fieldsOf(at(secret, field))))
-  return manifestObjects(textAt(release, 'manifest') + hooksOf(release))
-    .objects.filter(({ kind }) => kind === 'Secret')
-    .flatMap(secret => [
-      ...valuesAt(secret, 'data').flatMap(value => [value, Buffer.from(value, 'base64').toString()]),
-      ...valuesAt(secret, 'stringData').flatMap(value => [value, Buffer.from(value).toString('base64')]),
-    ])
+  return secretTexts(parse(release))
     .filter(value => value.length >= minSecretLength)
     .sort((a, b) => b.length - a.length)
     .reduce((text, value) => text.replaceAll(value, hidden), description)
@@ -79,9 +72,18 @@ function hooksOf(release: Fields): string {
     .join('')
 }
 
+const parse = (release: Fields): readonly [manifest: ManifestObjects, hooks: ManifestObjects] => [
+  manifestObjects(textAt(release, 'manifest')),
+  manifestObjects(hooksOf(release)),
+]
+
+/** An invalid document could be a Secret that contains any of the values. */
+const maskFor = (parts: readonly ManifestObjects[]): Mask =>
+  parts.some(({ invalidDocuments }) => invalidDocuments > 0) ? maskValues : valueMask(secretTexts(parts))
+
 export function contentOf(release: Fields, reveal: boolean): HelmContent {
-  const values = (fields: Fields): string =>
-    Object.keys(fields).length === 0 ? '' : printYaml(reveal ? fields : maskValues(fields))
+  const mask: Mask = reveal ? value => value : maskFor(parse(release))
+  const values = (fields: Fields): string => (Object.keys(fields).length === 0 ? '' : printYaml(mask(fields)))
   const manifest = (text: string): string => (reveal ? text : maskManifest(text))
   const notes = textAt(release, 'info', 'notes')
   return {
@@ -92,8 +94,6 @@ export function contentOf(release: Fields, reveal: boolean): HelmContent {
     notes: reveal || notes === '' ? notes : null,
   }
 }
-
-type Mask = (value: unknown, previous?: unknown) => unknown
 
 /** A side is undefined if it does not exist. */
 function changeOf(title: string, before: unknown, after: unknown, mask: Mask): readonly HelmChange[] {
@@ -110,11 +110,10 @@ function changeOf(title: string, before: unknown, after: unknown, mask: Mask): r
 /** Objects and hooks by group, kind, namespace and name, so that a new API version is a change of one object. */
 function indexObjects(release: Fields): {
   readonly byKey: ReadonlyMap<string, { readonly title: string; readonly object: KubeObject }>
-  readonly invalidDocuments: number
+  readonly parts: readonly ManifestObjects[]
 } {
   const home = textAt(release, 'namespace')
-  const manifest = manifestObjects(textAt(release, 'manifest'))
-  const hooks = manifestObjects(hooksOf(release))
+  const [manifest, hooks] = parse(release)
   const entry = (object: KubeObject, suffix: string) => {
     const namespace = textAt(object, 'metadata', 'namespace') || home
     const title = `${object.kind} ${namespace === home ? '' : `${namespace}/`}${object.metadata.name}${suffix}`
@@ -125,7 +124,7 @@ function indexObjects(release: Fields): {
       ...manifest.objects.map(object => entry(object, '')),
       ...hooks.objects.map(object => entry(object, ' (hook)')),
     ]),
-    invalidDocuments: manifest.invalidDocuments + hooks.invalidDocuments,
+    parts: [manifest, hooks],
   }
 }
 
@@ -136,9 +135,10 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
     const [old, next] = [before, after]
       .map(read)
       .map(each => (Object.keys(each).length > 0 ? each : undefined))
-    return changeOf(title, old, next, maskUnlessRevealed(maskValues))
+    return changeOf(title, old, next, maskUnlessRevealed(maskFor(parts)))
   }
   const [old, next] = [indexObjects(before), indexObjects(after)]
+  const parts = [...old.parts, ...next.parts]
   const all = new Map([...next.byKey, ...old.byKey])
   const objects = [...all].flatMap(([key, { title }]) =>
     changeOf(title, old.byKey.get(key)?.object, next.byKey.get(key)?.object, maskUnlessRevealed(maskSecrets)),
@@ -150,6 +150,6 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
       ...values('Chart default values', defaultValues),
     ],
     unchangedObjects: all.size - objects.length,
-    invalidDocuments: old.invalidDocuments + next.invalidDocuments,
+    invalidDocuments: parts.reduce((sum, part) => sum + part.invalidDocuments, 0),
   }
 }

@@ -40,7 +40,9 @@ export function ContentTab({ context, revision, reveal, tab, onReveal }: Content
           </Checkbox>
         )}
         <span className={styles.description}>
-          {!reveal && tab !== 'notes' && (tab === 'values' ? 'Values are hidden.' : 'Secret data is hidden.')}
+          {!reveal &&
+            tab !== 'notes' &&
+            (tab === 'values' ? 'Text and values that look secret are hidden.' : 'Secret data is hidden.')}
         </span>
         <Button isDisabled={text === ''} onPress={() => void copyText(text, `the ${tab}`)}>
           Copy

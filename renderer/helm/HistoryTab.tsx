@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { HelmRevision } from '../../shared/ipc/index.ts'
 import type { ContextId } from '../../shared/kube/index.ts'
+import { LinkedMessage } from '../problems/index.ts'
 import { addressOf } from '../routing/index.ts'
 import { Age, Button, MeaningMark } from '../ui/index.ts'
 import styles from './Helm.module.css'
@@ -35,7 +36,10 @@ export function HistoryTab({ context, revisions, onChanges }: HistoryTabProps): 
             <td>{chart}</td>
             <td>{appVersion}</td>
             <td className={styles.message}>
-              {error !== null && <MeaningMark meaning="bad" />} {error?.message ?? description}
+              {error !== null && <MeaningMark meaning="bad" />}{' '}
+              {error?.message ?? (
+                <LinkedMessage context={context} namespace={storage.namespace} text={description} />
+              )}
             </td>
             <td>
               <a href={addressOf.object(context, storage)}>

@@ -131,6 +131,7 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
   const { namespace, name, status, chart, appVersion, updated, description } = latest
   const group = applicationGroupId({ source: 'Helm release', name, namespace })
   const namespaces = { group: '', version: 'v1', resource: 'namespaces' }
+  const message = <LinkedMessage context={context} namespace={namespace} text={description} />
   return (
     <header className={styles.header} data-context-colour={useContextEntry(context)?.colour ?? 0}>
       <p className={styles.facts}>
@@ -149,12 +150,16 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
       <div className={styles.line}>
         <h1 className={styles.title}>{name}</h1>
         <StatusChip status={status} isFailing={latest.failure !== null} />
-        <span className={styles.description}>
-          <LinkedMessage context={context} namespace={namespace} text={description} />
-        </span>
+        <span className={styles.description}>{status !== 'failed' && message}</span>
         <a href={addressOf.map(context, namespace, group)}>Show in map</a>
         {children}
       </div>
+      {status === 'failed' && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a long error scrolls
+        <p className={styles.error} tabIndex={0}>
+          {message}
+        </p>
+      )}
     </header>
   )
 }
