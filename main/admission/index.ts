@@ -34,6 +34,7 @@ import { readBackend, readWebhooks } from './webhooks.ts'
 
 export { Auditing, notThere } from './audit/index.ts'
 export { admissionImpact } from './impact/index.ts'
+export { OwnerIndex } from './owners.ts'
 export {
   assertDryRunSupported,
   changedByAdmission,

@@ -1,11 +1,11 @@
 import { type Command, Option } from 'commander'
-import { engineGaps, levelOf, sumTotals } from '../../shared/admission/audit/index.ts'
+import { engineGaps, foldByOwner, levelOf, sumTotals } from '../../shared/admission/audit/index.ts'
 import { AppError } from '../../shared/errors/index.ts'
 import { systemClock } from '../../shared/flow/index.ts'
 import type { AuditGroup, AuditTotals, AuditView } from '../../shared/ipc/index.ts'
 import { isMapping } from '../../shared/kube/index.ts'
 import { counted, omittedWords } from '../../shared/words/index.ts'
-import { Auditing, notThere, resourceOfObject, snapshotChecks } from '../admission/index.ts'
+import { Auditing, notThere, OwnerIndex, resourceOfObject, snapshotChecks } from '../admission/index.ts'
 import { type EngineResults, engineResults } from './auditEngines.ts'
 import { EndWith, WrongCommand } from './ending.ts'
 import {
@@ -132,6 +132,12 @@ async function run(
   // What computes must not outlive a command that was interrupted.
   ended.addEventListener('abort', () => auditing.close(), { once: true })
   const telling = setInterval(() => tell(auditing.view()), tellEvery)
+  const owners = new OwnerIndex({
+    api,
+    watches: engine.watches,
+    clock: systemClock,
+    changed: () => undefined,
+  })
   try {
     await auditing.ended
     const view = auditing.view()
@@ -141,12 +147,21 @@ async function run(
       namespaces: [...options.namespace],
     })
     const countsEngines = options.failOnEngines === true
-    if (options.output === 'text') return { view, engines, text: auditText(view, engines, countsEngines) }
+    if (options.output === 'text') {
+      const all = [...new Set([...(await auditing.findings()), ...(engines?.report.findings ?? [])])]
+      await owners.load(all.map(({ object }) => object))
+      return {
+        view,
+        engines,
+        text: auditText(view, engines, countsEngines, foldByOwner(all, owners.ownerOf).length),
+      }
+    }
     const added = engines === null ? {} : { engines: engines.report, countsEngines }
     return { view, engines, text: (await auditing.file(options.output, ended, added)).text }
   } finally {
     clearInterval(telling)
     auditing.close()
+    owners.close()
   }
 }
 
@@ -191,15 +206,21 @@ const effects: Readonly<Record<AuditGroup['effect'], string>> = {
 
 const changes = { new: 'new: ', gone: 'resolved: ', same: '' } as const
 
-function auditText(view: AuditView, engines: EngineResults | null, countsEngines: boolean): string {
+function auditText(
+  view: AuditView,
+  engines: EngineResults | null,
+  countsEngines: boolean,
+  rows: number,
+): string {
   const { groups, took, gaps, assumptions } = view
   const objects = engines === null ? view.totals.objects : view.done
   const policies = view.policies + (engines?.report.policies ?? 0)
   const findings = view.totals.findings + (engines?.report.totals.findings ?? 0)
   const isIncomplete = gaps.length + engineGaps(engines?.report).length > 0
+  const byOwner = rows < findings ? ` (${rows.toLocaleString('en-US')} by top-level owner)` : ''
   const seconds = (took / 1000).toFixed(1)
   return [
-    `${counted(objects, 'object')}, ${counted(policies, 'policy', 'policies')}, ${counted(findings, 'finding')} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,
+    `${counted(objects, 'object')}, ${counted(policies, 'policy', 'policies')}, ${counted(findings, 'finding')}${byOwner} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,
     ...groups.flatMap(groupLines),
     ...leftOut(view),
     ...(engines === null ? [] : engineLines(engines, countsEngines)),

@@ -2,9 +2,11 @@ import { type Command, Option } from 'commander'
 import {
   type Finding,
   type FindingObject,
+  type FindingRow,
   type FindingSeverity,
   findingsJson,
   findingsSarif,
+  foldFindings,
   gapsOfFindings,
   isEngineFinding,
   severities,
@@ -117,7 +119,7 @@ function findingsText(view: FindingsView): string {
   return [
     findings.length === 0 ? empty : `${total}${where}: ${counts.join(', ')}`,
     ...(engines.length === 0 ? [] : [`Engines: ${engines.map(({ name }) => name).join(', ')}`]),
-    ...findings.flatMap(linesOf),
+    ...foldFindings(findings).flatMap(linesOf),
     ...(omitted > 0 ? ['', `… and ${omitted} more ${omitted === 1 ? 'finding' : 'findings'}.`] : []),
     ...(notes.length === 0 ? [] : ['', ...notes.map(note => `note: ${note}`)]),
   ]
@@ -125,16 +127,17 @@ function findingsText(view: FindingsView): string {
     .join('\n')
 }
 
-function linesOf(finding: Finding): readonly string[] {
-  const { id, severity, title, objects, evidence, why, fix } = finding
+function linesOf({ id, severity, title, members }: FindingRow): readonly string[] {
   return [
     '',
-    `${severity.toUpperCase()}  ${title}  [${id}]`,
-    ...objects.slice(0, 5).map(object => `  ${named(object)}`),
-    // Some of it is said in the same words below.
-    ...evidence.filter(each => !why.includes(each.replace(/\.$/, ''))).flatMap(each => indented(each)),
-    ...indented(`Why: ${why}`),
-    ...indented(`Fix: ${fix.words}`),
+    `${severity.toUpperCase()}  ${title}  [${id}]${members.length > 1 ? `  (${members.length} findings)` : ''}`,
+    ...members.flatMap(({ objects, evidence, why, fix }, index) => [
+      ...objects.slice(0, 5).map(object => `  ${named(object)}`),
+      // Skips evidence that the explanation repeats.
+      ...evidence.filter(each => !why.includes(each.replace(/\.$/, ''))).flatMap(each => indented(each)),
+      ...(why === members[index + 1]?.why ? [] : indented(`Why: ${why}`)),
+      ...(fix.words === members[index + 1]?.fix.words ? [] : indented(`Fix: ${fix.words}`)),
+    ]),
   ]
 }
 

@@ -20,7 +20,7 @@ export function ViolationsRow({ context }: { readonly context: ContextId }): Rea
   return (
     <p className={styles.footer}>
       <AppLink to={addressOf.audit(context)}>
-        {summary.isLoading || summary.gaps.length > 0 ? `At least ${text}` : text}
+        {summary.isLoading || summary.gaps.length + summary.caps.length > 0 ? `At least ${text}` : text}
       </AppLink>
     </p>
   )

@@ -71,7 +71,7 @@ interface ViolationLineProps {
 
 /** One result with its whole message, and links to its policy and object. */
 export function ViolationLine({ context, violation, omit }: ViolationLineProps): ReactNode {
-  const { effect, object, objects, message, time, change } = violation
+  const { effect, object, objects, message, time, change, members, count = 0 } = violation
   const ref = violationRef(useDiscovery(context), object)
   const address = change === undefined ? policyAddress(context, violation) : null
   const label = visibleText(ruleLabel(violation))
@@ -102,6 +102,20 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
         </span>
       </div>
       {visibleText(message)}
+      {members !== undefined && (
+        <details className={styles.members} open={omit === undefined}>
+          <summary>{count > 1 ? counted(count, 'result') : `1 ${members[0]?.object.kind}`}</summary>
+          {members.map(member => (
+            <ViolationLine
+              key={JSON.stringify(member)}
+              context={context}
+              omit="policy"
+              violation={member.message === message ? { ...member, message: '' } : member}
+            />
+          ))}
+          {count > members.length && 'To list all results, select “Group by nothing” in Violations.'}
+        </details>
+      )}
     </div>
   )
 }

@@ -1,8 +1,10 @@
-import type { AuditChange, AuditEffect, AuditFinding } from '../admission/audit/index.ts'
+import type { AuditChange, AuditEffect, OwnerRow } from '../admission/audit/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, nothing, z } from './schemas.ts'
 
-export interface Violation extends AuditFinding {
+export interface Violation extends OwnerRow {
+  /** The number of folded results. `members` has only the first of them. */
+  readonly count?: number
   /** Set if the row stands for this many objects that a rule was not evaluated for. `object` is then blank. */
   readonly objects?: number
 }
@@ -50,6 +52,7 @@ export interface ViolationsView extends ViolationSources {
   /** Results in the scope, before the filter. */
   readonly total: number
   readonly byEffect: Readonly<Partial<Record<AuditEffect, number>>>
+  readonly newByEffect: ViolationsView['byEffect']
   readonly byChange: Readonly<Partial<Record<AuditChange, number>>>
 }
 
@@ -60,11 +63,13 @@ export interface ViolationCount {
   /** Empty for a cluster-scoped policy. */
   readonly namespace: string
   readonly binding?: string
-  /** Includes violations that a constraint counts but does not list. */
+  /** Counted by top-level owner. */
   readonly count: number
   /** The count without the audit. */
   readonly reported: number
-  /** Some results are errors or unknown. */
+  /** The constraint has unlisted violations, so `reported` is a minimum. */
+  readonly isCapped?: boolean
+  /** Some results are errors, unknown or unlisted. */
   readonly isPartial: boolean
 }
 
@@ -92,6 +97,8 @@ const query = z.strictObject({
   text: z.string().max(1000).optional(),
   effect: name.optional(),
   change: name.optional(),
+  /** Lists every result instead of one row for each top-level owner. */
+  isUnfolded: z.boolean().optional(),
   groupBy: z.enum(['policy', 'namespace']).optional(),
   /** Lists the members of this group instead of the groups. */
   group: z.string().max(4096).optional(),

@@ -195,7 +195,7 @@ it('watches nothing without the CRDs, and picks up reports when they are install
   expect([rows.length, caps]).toEqual([10, [{ policy: 'owner', binding: 'owners', listed: 20, total: 25 }]])
   const csv = await app.engine.handlers['violations.export']({ id }, never)
   expect(csv).toContain(`"'=same"`)
-  expect(csv).toMatch(/incomplete,.*Only 20 of the 25/)
+  expect(csv).toMatch(/incomplete,.*found 25 violations of owners, but lists only 20/)
   view.close()
 })
 
@@ -298,5 +298,81 @@ it('shows a user with one namespace its reports, and names what is forbidden', a
     expect(gaps).toContain('Listing Owner objects is forbidden.')
   } finally {
     await team.stop()
+  }
+})
+
+it('counts a CronJob with its Job and Pods once in the table, the summary, a preview and the CLI', async () => {
+  const {
+    context,
+    engine: { handlers },
+  } = app
+  const spec = { restartPolicy: 'Never', containers: [{ name: 'app', image: 'app:1' }] }
+  const job = { spec: { suspend: true, managedBy: 'example.com/none', template: { spec } } }
+  const ownedBy = async (kind: string, name: string) => {
+    const { stdout: uid } = await cluster.kubectl(['get', kind, name, '-o=jsonpath={.metadata.uid}'])
+    return { ownerReferences: [{ apiVersion: 'batch/v1', kind, name, uid, controller: true }] }
+  }
+  await cluster.apply(
+    documents([
+      object('batch/v1', 'CronJob', 'backup', {
+        spec: { schedule: '@daily', suspend: true, jobTemplate: job },
+      }),
+    ]),
+  )
+  await cluster.apply(documents([object('batch/v1', 'Job', 'run', job, await ownedBy('CronJob', 'backup'))]))
+  const owned = await ownedBy('Job', 'run')
+  const pods = ['a', 'b'].map(name => object('v1', 'Pod', name, { spec }, owned))
+  const resources = pods.map(({ metadata: { name } }) => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    namespace: 'default',
+    name,
+  }))
+  const results = [{ source: 'kyverno', policy: 'pods', result: 'fail', message: 'no', resources }]
+  await cluster.apply(documents([...pods, object(reports, 'PolicyReport', 'pods', { results })]))
+
+  const query = { start: 0, count: 10 }
+  const cronJob = { kind: 'CronJob', namespace: 'default', name: 'backup' }
+  const view = handlers['violations.view'](
+    { context, object: { ...cronJob, group: 'batch' }, query },
+    () => undefined,
+  )
+  const { id, rows } = await until(view, ({ rows }) => rows[0]?.count === 2)
+  expect(rows).toMatchObject([{ object: cronJob, members: resources.map(object => ({ object })) }])
+  expect((await handlers['violations.export']({ id }, never)).match(/,Pod,default,/g)).toHaveLength(2)
+  view.update({ ...query, isUnfolded: true })
+  expect(view.take()?.total).toBe(2)
+  view.close()
+  const summary = handlers['violations.summary']({ context }, () => undefined)
+  await until(summary, ({ counts }) => counts.some(({ policy, count }) => policy === 'pods' && count === 1))
+  summary.close()
+
+  const cli = await runCli(['audit', '--kubeconfig', cluster.kubeconfig, '-n', 'default'], {
+    home: cluster.dir,
+  })
+  expect(cli.stdout).toContain('2 findings (1 by top-level owner)')
+
+  for (const [matched, headline] of [
+    [['pods'], 'Would deny Pods of 1 existing CronJob'],
+    [['pods', 'jobs', 'cronjobs'], 'Would deny 1 existing CronJob'],
+  ]) {
+    const resourceRules = [
+      { apiGroups: ['', 'batch'], apiVersions: ['v1'], operations: ['CREATE'], resources: matched },
+    ]
+    const draft = object(kyverno, 'ValidatingPolicy', 'never', {
+      spec: {
+        matchConstraints: { resourceRules },
+        autogen: { podControllers: { controllers: ['statefulsets'] } },
+        validations: [{ expression: 'false' }],
+      },
+    })
+    const plan = await app.plan(documents([draft]), { method: apply(true) })
+    const stream = handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
+    const { effects } = await until<Impact>(stream, ({ state }) => state === 'done')
+    stream.close()
+    expect(effects[0]).toMatchObject({
+      headline,
+      causes: [{ count: 1, examples: [{ ref: { name: 'backup', resource: { resource: 'cronjobs' } } }] }],
+    })
   }
 })

@@ -15,6 +15,7 @@ import { type KubeObject, minorOf, type ResourceInfo, textAt } from '../../../sh
 import type { ApiClient } from '../../api/index.ts'
 import type { Opa } from '../../opa/index.ts'
 import type { Watches } from '../../watch/index.ts'
+import type { OwnerIndex } from '../owners.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import {
   AdmissionWorker,
@@ -30,7 +31,7 @@ import { missingNamespaces, refusalOf, refuseNamespaces } from './asked.ts'
 import { draftOf, missingBindings } from './draft.ts'
 import type { AuditProgress, ObjectId, Review } from './messages.ts'
 import { withRego } from './rego.ts'
-import { aborted, discovered, gapIn, partialText, readLimit, tolerate } from './waiting.ts'
+import { aborted, discovered, gapIn, nothingLeft, partialText, readLimit, tolerate } from './waiting.ts'
 
 export interface AuditingSetup {
   readonly api: ApiClient
@@ -41,6 +42,7 @@ export interface AuditingSetup {
   readonly sourcesFor: SnapshotChecks['sourcesFor']
   readonly onChange: () => void
   readonly review?: Review
+  readonly owners?: OwnerIndex
 }
 
 /** Objects of one page, which is also what a thread is given at once. */
@@ -450,10 +452,13 @@ export class Auditing {
     const { clock, onChange, opa } = this.#setup
     for (let at = 0; at < objects.length; ) {
       const batch = objects.slice(at, at + this.#batchSize)
+      const owners = (await this.#setup.owners?.ownersOf(batch)) ?? []
       let took = 0
       await withRego(opa, this.#closing.signal, async rego => {
         const began = clock.elapsed()
-        await this.#settled(isFinal => this.#compute({ type: 'audit', objects: batch, isFinal, rego }))
+        await this.#settled(isFinal =>
+          this.#compute({ type: 'audit', objects: batch, isFinal, rego, owners }),
+        )
         took = clock.elapsed() - began
         return this.#progress?.queries ?? []
       })
@@ -491,9 +496,3 @@ export class Auditing {
     if (!this.#gaps.some(({ message }) => message === error.message)) this.#gaps.push(error)
   }
 }
-
-const nothingLeft = (): AppError =>
-  new AppError({
-    kind: 'gone',
-    message: 'The audit was interrupted and has no results to export. Run it again.',
-  })

@@ -1,5 +1,6 @@
 import {
   type AuditedAnswer,
+  type AuditedObject,
   type AuditFinding,
   Auditor,
   type AuditRemarks,
@@ -19,6 +20,8 @@ import {
   isEngineObject,
   levelChangeOf,
   type NotEvaluated,
+  named,
+  ownerDepth,
   podSecurityImpact,
   podSecurityResources,
   resourcesOf,
@@ -102,7 +105,7 @@ export class AuditRun {
     for (const info of added) byName.set(resourceName(info), info)
     // Listing Secrets raises alerts in many clusters, so a review never does it unasked.
     if (review !== undefined) this.#skipsSecrets = byName.delete('/secrets')
-    this.#resources = [...byName.values()]
+    this.#resources = [...byName.values()].sort((a, b) => (review ? ownerDepth(a) - ownerDepth(b) : 0))
     this.#engineResources = added.map(resourceName)
     this.#byKind.clear()
     for (const info of this.#resources) this.#byKind.set(`${apiVersionOf(info)} ${info.kind}`, info)
@@ -113,7 +116,12 @@ export class AuditRun {
    * Evaluates a batch. If cluster state or Rego answers are missing, nothing is counted and the batch must be sent
    * again, unless they will never arrive.
    */
-  take(objects: readonly KubeObject[], isFinal: boolean, rego: RegoAnswers = noAnswers): AuditProgress {
+  take(
+    objects: readonly KubeObject[],
+    isFinal: boolean,
+    rego: RegoAnswers = noAnswers,
+    owners: readonly AuditedObject[] = [],
+  ): AuditProgress {
     const { world, asked } = this.#world()
     const queries = new Map<string, RegoBatch>()
     const sides = this.#sides(world, ({ key, input, ...shared }) => {
@@ -140,7 +148,14 @@ export class AuditRun {
         const items = [native, engines].flatMap(([before, after]) =>
           before && after ? compareResults(before, after) : [],
         )
-        this.#impact.add(object, info, [...items, ...podSecurityImpact(object, levels, world.minor)])
+        const owner = owners[objects.indexOf(object)] ?? named(object)
+        const ownerInfo = world.served.resources.find(
+          each => each.kind === owner.kind && apiVersionOf(each) === owner.apiVersion,
+        )
+        this.#impact.add(object.kind, owner, ownerInfo ?? info, [
+          ...items,
+          ...podSecurityImpact(object, levels, world.minor),
+        ])
       }
     }
     return this.#progress(asked())

@@ -47,3 +47,9 @@ export function aborted(signal: AbortSignal): Promise<void> {
     else signal.addEventListener('abort', () => resolve(), { once: true })
   })
 }
+
+export const nothingLeft = (): AppError =>
+  new AppError({
+    kind: 'gone',
+    message: 'The audit was interrupted and has no results to export. Run it again.',
+  })

@@ -2,10 +2,11 @@ import { isDeepStrictEqual } from 'node:util'
 import {
   type ImpactGroup,
   type ImpactType,
+  isWorkloadKind,
   levelChangeOf,
   type ObjectChange,
 } from '../../../shared/admission/audit/index.ts'
-import type { Finding } from '../../../shared/admission/findings/index.ts'
+import { type Finding, foldFindings } from '../../../shared/admission/findings/index.ts'
 import type { ImpactCause, ImpactEffect } from '../../../shared/ipc/index.ts'
 import { at, type KubeObject, listOf, pluralOf, stringsOf, textAt } from '../../../shared/kube/index.ts'
 import { counted } from '../../../shared/words/index.ts'
@@ -26,7 +27,7 @@ const headlines: Readonly<Record<ImpactType, readonly [Severity, (objects: strin
   unknown: ['unknown', objects => `Result unknown for ${objects}`],
   audited: ['info', objects => `Would record audit violations for ${objects}`],
   allowed: ['info', objects => `Would stop denying ${objects}`],
-  covered: ['info', objects => `Would newly cover ${objects} without violations`],
+  covered: ['info', objects => `Would start checking ${objects} (no violations)`],
 }
 
 const maxCauses = 20
@@ -35,13 +36,15 @@ export function objectEffects(groups: readonly ImpactGroup[]): readonly ImpactEf
   return Object.entries(headlines).flatMap(([id, [severity, headline]]) =>
     groups
       .filter(({ type }) => type === id)
-      .map(({ kinds, causes, omittedCauses }) => {
+      .map(({ kinds, memberKinds, isIndirect, causes, omittedCauses }) => {
         const count = kinds.reduce((sum, each) => sum + each.count, 0)
         const [only] = kinds.length === 1 ? kinds : []
-        const objects =
+        const owners =
           only === undefined
-            ? `${counted(count, 'existing object')} of ${kinds.length} kinds`
+            ? counted(count, memberKinds.every(isWorkloadKind) ? 'existing workload' : 'existing object')
             : counted(count, `existing ${only.kind}`, `existing ${pluralOf(only)}`)
+        const members = memberKinds.length === 1 ? `${memberKinds[0]}s` : 'parts'
+        const objects = isIndirect ? `${members} of ${owners}` : owners
         return { id, severity, headline: headline(objects), count, causes, omittedCauses }
       }),
   )
@@ -52,8 +55,8 @@ function effectOf(
   severity: Severity,
   headline: string,
   causes: readonly ImpactCause[],
+  count: number = causes.length,
 ): readonly ImpactEffect[] {
-  const count = causes.length
   if (count === 0) return []
   return [
     {
@@ -62,7 +65,7 @@ function effectOf(
       headline,
       count,
       causes: causes.slice(0, maxCauses),
-      omittedCauses: Math.max(0, count - maxCauses),
+      omittedCauses: Math.max(0, causes.length - maxCauses),
     },
   ]
 }
@@ -71,21 +74,29 @@ export function findingEffects(
   added: readonly Finding[],
   resolved: readonly Finding[],
 ): readonly ImpactEffect[] {
-  const causeOf = ({ title, severity, evidence, objects: [object] }: Finding): ImpactCause => ({
-    source: `${title} (${severity}) in ${object?.ref.name}`,
-    message: evidence.join(' '),
-    count: 0,
-    examples: [],
-  })
+  const causesOf = (findings: readonly Finding[]): readonly ImpactCause[] =>
+    foldFindings(findings).map(({ title, severity, members }) => ({
+      source: `${title} (${severity}) in ${[...new Set(members.map(({ objects }) => objects[0]?.ref.name))].join(', ')}`,
+      message: [...new Set(members.flatMap(({ evidence }) => evidence))].slice(0, maxCauses).join(' '),
+      count: 0,
+      examples: [],
+    }))
   const has = (severity: Finding['severity']): boolean => added.some(each => each.severity === severity)
   const severity = has('high') ? 'danger' : has('medium') ? 'warning' : 'info'
   return [
-    ...effectOf('findings', severity, `Would add ${counted(added.length, 'finding')}`, added.map(causeOf)),
+    ...effectOf(
+      'findings',
+      severity,
+      `Would add ${counted(added.length, 'finding')}`,
+      causesOf(added),
+      added.length,
+    ),
     ...effectOf(
       'resolved',
       'info',
       `Would resolve ${counted(resolved.length, 'finding')}`,
-      resolved.map(causeOf),
+      causesOf(resolved),
+      resolved.length,
     ),
   ]
 }

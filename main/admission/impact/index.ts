@@ -14,6 +14,7 @@ import type { Watches } from '../../watch/index.ts'
 import { Auditing, asDraft } from '../audit/index.ts'
 import { bundleDecoder } from '../bundle.ts'
 import { findingSteps, ThreadExpressions } from '../findings/index.ts'
+import { OwnerIndex } from '../owners.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AdmissionWorker } from '../trace/index.ts'
 import { configurationEffects, findingEffects, objectEffects } from './effects.ts'
@@ -22,7 +23,7 @@ import { engineKindsOf, isAdmissionKind, type Scope, scopeOf } from './scope.ts'
 
 interface ImpactSetup extends SnapshotChecks {
   readonly contexts: OpenContexts
-  readonly watches: Pick<Watches, 'objects'>
+  readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
   readonly opa: Pick<Opa, 'evaluate'>
 }
@@ -58,6 +59,7 @@ function openImpact(
   let recompute: () => void = () => undefined
   const onChange = (): void => recompute()
   const expressions = new ThreadExpressions(thread, onChange)
+  const owners = new OwnerIndex({ api, watches, clock, changed: () => undefined })
   const decode = bundleDecoder()
   const minor = minorOf(api.session.state.get().serverVersion)
   let scope: Scope | null = null
@@ -70,6 +72,7 @@ function openImpact(
       return () => {
         expressions.close()
         audit?.close()
+        owners.close()
       }
     },
     compute: live => {
@@ -87,6 +90,7 @@ function openImpact(
           isDump,
           sourcesFor: setup.sourcesFor,
           onChange,
+          owners,
           review: { changes: scope.changes, webhooks: scope.webhooks },
         },
         {

@@ -1,4 +1,9 @@
-import type { AuditFinding, AuditRemarks, NotEvaluated } from '../../../shared/admission/audit/index.ts'
+import type {
+  AuditedObject,
+  AuditFinding,
+  AuditRemarks,
+  NotEvaluated,
+} from '../../../shared/admission/audit/index.ts'
 import type { RegoAnswer, RegoQuery, Trace, TraceRequest } from '../../../shared/admission/index.ts'
 import type { AssumeWebhooks, Dependency, SchemaKnown } from '../../../shared/admission/trace/index.ts'
 import type { AuthorizationAnswer, AuthorizationQuestion } from '../../../shared/cel/kubernetes/index.ts'
@@ -84,6 +89,8 @@ export type Job =
   | {
       readonly type: 'audit'
       readonly rego: RegoAnswers
+      /** In a review, the top-level owner of each object. */
+      readonly owners: readonly AuditedObject[]
       readonly objects: readonly KubeObject[]
       /** No more state will arrive. */
       readonly isFinal: boolean

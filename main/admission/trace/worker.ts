@@ -64,7 +64,7 @@ function answerTo(job: Job, name: string, isCancelled: () => boolean): Answers[J
       audit = new AuditRun(job.setup, worldOf(name), isCancelled)
       return audit.begin()
     case 'audit':
-      return begun(audit).take(job.objects, job.isFinal, job.rego)
+      return begun(audit).take(job.objects, job.isFinal, job.rego, job.owners)
     case 'auditFindings':
       return begun(audit).findings(job.start)
     case 'auditNotEvaluated':

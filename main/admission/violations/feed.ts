@@ -1,11 +1,12 @@
-import type { AuditFinding, NotEvaluated } from '../../../shared/admission/audit/index.ts'
+import type { AuditFinding, NotEvaluated, OwnerOf } from '../../../shared/admission/audit/index.ts'
 import { errorBody } from '../../../shared/errors/index.ts'
 import { type Clock, once, type Timer, type Unsubscribe } from '../../../shared/flow/index.ts'
 import type { ViolationScope, ViolationSources } from '../../../shared/ipc/index.ts'
 import type { ApiClient } from '../../api/index.ts'
 import type { Watches } from '../../watch/index.ts'
 import type { Auditing, OpenAudits } from '../audit/index.ts'
-import { Reports } from './reports.ts'
+import { OwnerIndex } from '../owners.ts'
+import { Reports, type ReportsState } from './reports.ts'
 import { mergeResults, type Results } from './results.ts'
 
 export interface FeedSetup {
@@ -17,6 +18,7 @@ export interface FeedSetup {
 /** The results at one moment. The functions compute on first use. */
 export interface Snapshot extends Omit<ViolationSources, 'caps'> {
   readonly audit: Auditing | undefined
+  readonly ownerOf: OwnerOf
   all(): Results
   reportedOnly(): Results
 }
@@ -39,6 +41,7 @@ export class ViolationFeed {
   readonly #scope: ViolationScope
   readonly #publish: (snapshot: Snapshot) => void
   readonly #reports: Reports
+  readonly #owners: OwnerIndex
   readonly #unsubscribe: Unsubscribe
   #timer: Timer | null = null
   #state: 'idle' | 'refreshing' | 'outdated' | 'closed' = 'idle'
@@ -55,6 +58,7 @@ export class ViolationFeed {
     this.#publish = publish
     const changed = (): void => this.#schedule(minDebounceMs + this.#size / resultsPerMs)
     this.#reports = new Reports({ api, watches: setup.watches, changed }, scope.object?.namespace)
+    this.#owners = new OwnerIndex({ ...setup, api, changed, namespace: scope.object?.namespace })
     this.#unsubscribe = setup.audits.revision.subscribe(changed)
     this.#schedule(0)
   }
@@ -64,6 +68,7 @@ export class ViolationFeed {
     this.#timer?.cancel()
     this.#unsubscribe()
     this.#reports.close()
+    this.#owners.close()
   }
 
   #schedule(delayMs: number): void {
@@ -77,17 +82,25 @@ export class ViolationFeed {
     const { audits } = this.#setup
     const { context, run, object } = this.#scope
     const audit = run === undefined ? audits.latest(context) : audits.get(run)
-    this.#finish(audit, audit === undefined ? noAudit : await readAudit(audit, object))
-  }
-
-  #finish(audit: Auditing | undefined, { findings, notEvaluated, gaps, run }: Audited): void {
-    if (this.#state === 'closed') return
-    const isOutdated = this.#state === 'outdated'
-    this.#state = 'idle'
+    const audited = audit === undefined ? noAudit : await readAudit(audit, object)
     // Reports describe the current policies, so they do not belong in the results of a draft.
     const state = audit?.hasDraft
       ? { isLoading: false, hasReports: false, gaps: [], reported: [] }
       : this.#reports.state()
+    await this.#owners.load(
+      [audited, ...state.reported].flatMap(each => each.findings.map(({ object }) => object)),
+    )
+    this.#finish(audit, audited, state)
+  }
+
+  #finish(
+    audit: Auditing | undefined,
+    { findings, notEvaluated, gaps, run }: Audited,
+    state: ReportsState,
+  ): void {
+    if (this.#state === 'closed') return
+    const isOutdated = this.#state === 'outdated'
+    this.#state = 'idle'
     const { reported } = state
     this.#size = reported.reduce((sum, each) => sum + each.findings.length, findings.length)
     const all = once(() => mergeResults(findings, notEvaluated, reported))
@@ -95,7 +108,7 @@ export class ViolationFeed {
       isLoading: state.isLoading,
       hasReports: state.hasReports,
       gaps: [...state.gaps, ...gaps],
-      ...{ run, audit, all },
+      ...{ run, audit, all, ownerOf: this.#owners.ownerOf },
       reportedOnly: audit === undefined ? all : once(() => mergeResults([], [], reported)),
     })
     if (isOutdated) this.#schedule(minDebounceMs + this.#size / resultsPerMs)

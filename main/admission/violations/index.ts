@@ -2,12 +2,19 @@
  * Violations from audits, PolicyReports and Gatekeeper's constraint status in one list. The main process keeps one
  * small fact per result, and sends only the requested window or the counts.
  */
-import { AuditTally, auditCsv, capText, engineGaps } from '../../../shared/admission/audit/index.ts'
+import {
+  AuditTally,
+  auditCsv,
+  capText,
+  engineGaps,
+  foldByOwner,
+} from '../../../shared/admission/audit/index.ts'
 import { AppError } from '../../../shared/errors/index.ts'
 import { once } from '../../../shared/flow/index.ts'
 import type {
   HandlersOf,
   OpenState,
+  Violation,
   ViolationQuery,
   ViolationScope,
   ViolationSummary,
@@ -63,9 +70,9 @@ export function violationHandlers(
       })
       const take = (): ViolationSummary | undefined => {
         if (pending === null) return undefined
-        const { all, reportedOnly, audit: _audit, ...sources } = pending
+        const { all, reportedOnly, ownerOf, audit: _audit, ...sources } = pending
         pending = null
-        return { ...sources, caps: all().caps, counts: countResults(all(), reportedOnly()) }
+        return { ...sources, caps: all().caps, counts: countResults(all(), reportedOnly(), ownerOf) }
       }
       return { take, update: () => undefined, close: () => feed.close() }
     },
@@ -117,7 +124,7 @@ function openView(
       const { rows, groups, ...rest } = table()
       const { start, count } = query
       const window = {
-        rows: groups ? [] : rows.slice(start, start + count),
+        rows: groups ? [] : rows.slice(start, start + count).map(limitMembers),
         groups: groups?.slice(start, start + count) ?? [],
       }
       return { ...rest, ...window, id, start, matching: (groups ?? rows).length }
@@ -138,7 +145,7 @@ function openView(
       ]
       return auditCsv(
         {
-          findings: rows.filter(({ objects }) => objects === undefined),
+          findings: rows.filter(({ objects }) => objects === undefined).flatMap(row => row.members ?? row),
           totals,
           gaps: all,
           assumptions: [],
@@ -149,17 +156,26 @@ function openView(
   }
 }
 
+const maxMembers = 20
+
+const limitMembers = (row: Violation): Violation =>
+  row.members ? { ...row, members: row.members.slice(0, maxMembers), count: row.members.length } : row
+
 type Table = Omit<ViolationsView, 'id' | 'start' | 'matching' | 'groups'> & {
   readonly groups: ViolationsView['groups'] | null
 }
 
 function tableOf(
-  { all, isLoading, hasReports, gaps, run }: Snapshot,
+  { all, ownerOf, isLoading, hasReports, gaps, run }: Snapshot,
   scope: ViolationScope,
   query: ViolationQuery,
 ): Table {
-  const { rows: scoped, caps } = inScope(all(), scope)
-  const rows = scope.object === undefined ? scoped : withoutAnswered(scoped)
+  const { rows: scoped, caps } = inScope(all(), scope, ownerOf)
+  const items = scope.object === undefined ? scoped : withoutAnswered(scoped)
+  // On the page of a Pod, its results stay with the Pod.
+  const rows = query.isUnfolded
+    ? items
+    : foldByOwner(items, each => (each.kind === scope.object?.kind ? each : ownerOf(each)))
   const matching = filterRows(rows, query)
   const { groupBy, group, sort } = query
   const isGrouped = groupBy !== undefined && group === undefined
@@ -168,6 +184,7 @@ function tableOf(
     total: rows.length,
     byEffect: countBy(rows, ({ effect }) => effect),
     byChange: countBy(rows, ({ change }) => change),
+    newByEffect: countBy(rows, ({ change, effect }) => (change === 'new' ? effect : undefined)),
     rows: isGrouped ? matching : sortRows(matching, sort),
     groups: isGrouped ? groupRows(matching, groupBy, sort) : null,
   }

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import {
   type AuditFinding,
+  foldByOwner,
+  type OwnerOf,
   type Reported,
   readConstraint,
   readReport,
@@ -73,8 +75,8 @@ it('says that a constraint is capped until the audit lists all its violations', 
     reported,
   )
   expect([all.rows.map(({ message }) => message), all.caps]).toEqual([['whole', 'whole', 'whole'], []])
-  expect(countResults(all, alone)).toMatchObject([
-    { policy: 'owner', count: 3, reported: 3, isPartial: false },
+  expect(countResults(all, alone, each => each)).toMatchObject([
+    { policy: 'owner', count: 3, reported: 1, isCapped: true, isPartial: false },
   ])
 })
 
@@ -120,4 +122,31 @@ it('scopes, filters, sorts and groups', () => {
     'web',
   ])
   expect(groupRows(results.rows, 'policy')).toMatchObject([{ violations: 2 }, { violations: 1, others: 4 }])
+})
+
+it('folds the results of a workload into one row for each rule and result', () => {
+  const web = { ...pod('web'), apiVersion: 'apps/v1', kind: 'Deployment' }
+  const ownerOf: OwnerOf = each => (each.name.startsWith('web-') ? web : each)
+  const results = mergeResults(
+    [],
+    [],
+    [
+      ...report([failure(), failure({ rule: 'cost' })], pod('web-1')),
+      ...report([failure(), failure({ rule: 'cost', result: 'error' })], pod('web-2')),
+      ...report([failure({ rule: 'autogen-team', message: 'template' })], web),
+      ...report([failure()], pod('web')),
+    ],
+  )
+  const rows = foldByOwner(results.rows, ownerOf)
+  expect(
+    rows.map(({ object, effect, message, members }) => [object.kind, effect, message, members?.length]),
+  ).toEqual([
+    ['Deployment', 'reported', 'template', 3],
+    ['Deployment', 'reported', 'no', 1],
+    ['Deployment', 'error', 'no', 1],
+    ['Pod', 'reported', 'no', undefined],
+  ])
+  expect(countResults(results, results, ownerOf)).toMatchObject([{ count: 3, reported: 3 }])
+  expect(groupRows(rows, 'policy')).toMatchObject([{ violations: 3 }])
+  expect(filterRows(rows, { ...window, text: 'web-1' })).toHaveLength(2)
 })

@@ -2,8 +2,10 @@
 
 import {
   type AuditFinding,
+  foldByOwner,
   isViolation,
   type NotEvaluated,
+  type OwnerOf,
   onlyReported,
   type Reported,
   ruleLabel,
@@ -68,8 +70,8 @@ function increment<Key>(counts: Map<Key, number>, key: Key): void {
 
 /** For the results of one object: drops a rule's unknown result if the engine reports a result for that rule. */
 export function withoutAnswered(rows: readonly Violation[]): readonly Violation[] {
-  const keyOf = ({ kind, policy, binding, rule }: Violation): string =>
-    [kind, policy, binding, rule].join('/')
+  const keyOf = ({ kind, policy, binding, rule, object }: Violation): string =>
+    [kind, policy, binding, rule, object.kind].join('/')
   const answered = new Set(rows.filter(({ source }) => source !== undefined).map(keyOf))
   return rows.filter(row => row.effect !== 'unknown' || !answered.has(keyOf(row)))
 }
@@ -89,6 +91,7 @@ export function countBy<Key extends string>(
 export function inScope(
   { rows, caps }: Results,
   { policies = [], policyKind, namespaces = [], object }: Omit<ViolationScope, 'context'>,
+  ownerOf: OwnerOf = each => each,
 ): Results {
   const isNamed = (...names: readonly (string | undefined)[]): boolean =>
     policies.length === 0 || policies.some(name => names.includes(name))
@@ -103,7 +106,7 @@ export function inScope(
     rows: rows.filter(row => {
       const { kind, policy, binding } = sourceRule(row)
       return (
-        isObject(row.object) &&
+        (isObject(row.object) || isObject(ownerOf(row.object))) &&
         isKind(kind) &&
         isNamed(row.policy, policy, kind === 'ConstraintTemplate' ? binding : undefined) &&
         (namespaces.length === 0 || row.objects !== undefined || namespaces.includes(row.object.namespace))
@@ -135,7 +138,7 @@ export function filterRows(
   { text = '', effect, change, groupBy, group }: ViolationQuery,
 ): readonly Violation[] {
   const words = filterWords(text)
-  return rows.filter(row => {
+  const matches = (row: Violation): boolean => {
     if ((effect ?? row.effect) !== row.effect || (change ?? row.change) !== row.change) return false
     if (groupBy !== undefined && group !== undefined && groupOf(row, groupBy).key !== group) return false
     if (words.length === 0) return true
@@ -152,8 +155,9 @@ export function filterRows(
     ]
       .join('\n')
       .toLowerCase()
-    return words.every(word => all.includes(word))
-  })
+    return words.every(word => all.includes(word)) || (row.members?.some(matches) ?? false)
+  }
+  return rows.filter(matches)
 }
 
 const effectOrder = ['denied', 'reported', 'error', 'warned', 'audited', 'mutated', 'called', 'unknown']
@@ -231,8 +235,12 @@ export function groupRows(
   )
 }
 
-/** Counts by policy and binding, with and without the audit. */
-export function countResults(all: Results, reportedOnly: Results): readonly ViolationCount[] {
+/** Counts the rows of the Violations table by policy and binding, with and without the audit. */
+export function countResults(
+  all: Results,
+  reportedOnly: Results,
+  ownerOf: OwnerOf,
+): readonly ViolationCount[] {
   const counts = new Map<string, { -readonly [Key in keyof ViolationCount]: ViolationCount[Key] }>()
   const entry = (kind: string, policy: string, namespace: string, binding: string | undefined) => {
     const key = `${kind}/${namespace}/${policy}/${binding}`
@@ -252,14 +260,18 @@ export function countResults(all: Results, reportedOnly: Results): readonly Viol
     ['count', all],
     ['reported', reportedOnly],
   ] as const) {
-    for (const row of rows) {
+    for (const row of foldByOwner(rows, ownerOf)) {
       const { kind, policy, binding } = sourceRule(row)
       const own = entry(kind, policy, policyNamespace(row), binding)
       if (isViolation(row)) own[field]++
       else if (row.effect === 'unknown' || row.effect === 'error') own.isPartial = true
     }
-    for (const { policy, binding, listed, total } of caps)
-      entry('ConstraintTemplate', policy, '', binding)[field] += total - listed
+    // The owners of unlisted violations are unknown, so the count is a minimum.
+    for (const { policy, binding } of caps) {
+      const own = entry('ConstraintTemplate', policy, '', binding)
+      own[field] ||= 1
+      own[field === 'count' ? 'isPartial' : 'isCapped'] = true
+    }
   }
   return [...counts.values()]
 }

@@ -6,7 +6,7 @@ import { omittedWords } from '../../../shared/words/index.ts'
 import { Banner, EmptyState } from '../../ui/index.ts'
 import { gapLines } from '../parts/gaps.ts'
 import styles from './Audit.module.css'
-import { allTotals, outcomeText, partialText, progressText } from './groups.ts'
+import { allTotals, draftText, partialText, progressText } from './groups.ts'
 import type { AuditRun } from './runs.ts'
 import { Violations } from './Violations.tsx'
 
@@ -119,8 +119,8 @@ function Progress({ view, isDraft, isEnded, endedAt }: ProgressProps) {
           {endedAt !== null && ` · finished at ${clock.format(endedAt)}`}
         </span>
       )}
-      {view.state === 'done' && isDraft && (totals.byChange.new || totals.byChange.gone || isComplete) && (
-        <span>{outcomeText(totals, true)}</span>
+      {view.state === 'done' && isDraft && isComplete && !totals.byChange.new && !totals.byChange.gone && (
+        <span>{draftText(totals)}</span>
       )}
     </div>
   )

@@ -78,6 +78,7 @@ export function AuditView({ context, place }: AuditViewProps) {
               <Suspense fallback={null}>
                 <YamlEditor
                   label="Draft YAML"
+                  autoFocus
                   text={draft}
                   onChange={text => change({ draft: text })}
                   placeholder={placeholder}

@@ -7,7 +7,7 @@ import { addressOf, navigate } from '../../routing/index.ts'
 import { VirtualTable } from '../../table/index.ts'
 import { useIsNarrow } from '../policies/useIsNarrow.ts'
 import styles from './Audit.module.css'
-import { draftColumns, groupColumns, narrowColumns, snapshotOf, violationColumns } from './violationRows.ts'
+import { draftColumns, groupColumns, narrowed, snapshotOf, violationColumns } from './violationRows.ts'
 
 interface ViolationTableProps {
   readonly context: ContextId
@@ -33,7 +33,9 @@ export function ViolationTable({ context, view, query, isDraft, onChange }: Viol
   const discovery = useDiscovery(context)
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const snapshot = useMemo(() => snapshotOf(context, view), [context, view])
-  const columns = useIsNarrow() ? narrowColumns : violationColumns
+  const isNarrow = useIsNarrow() || isDraft
+  const all = isDraft ? draftColumns : violationColumns
+  const columns = useMemo(() => (isNarrow ? narrowed(all) : all), [isNarrow, all])
   const [active, setActive] = useState<Violation | undefined>()
   const groupBy = query.group === undefined ? query.groupBy : undefined
   const violationOf = (row: Row | undefined): Violation | undefined =>
@@ -49,7 +51,7 @@ export function ViolationTable({ context, view, query, isDraft, onChange }: Viol
       <VirtualTable
         {...{ snapshot, rowHeight }}
         label="Violations"
-        columns={groupBy !== undefined ? groupColumns[groupBy] : isDraft ? draftColumns : columns}
+        columns={groupBy !== undefined ? groupColumns[groupBy] : columns}
         sort={query.sort ?? (groupBy === undefined ? firstSort(isDraft) : byCount)}
         setWindow={onChange}
         onSort={sort => onChange({ sort })}

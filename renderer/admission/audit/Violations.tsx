@@ -7,7 +7,8 @@ import { FilterText, viewStyles } from '../../parts/index.ts'
 import { effectLooks } from '../../problems/index.ts'
 import { Banner, Button, EmptyState, Icon, Select } from '../../ui/index.ts'
 import { ToggleChip } from '../parts/ToggleChip.tsx'
-import { allTotals, changes, changeWords, effects, outcomeText } from './groups.ts'
+import styles from './Audit.module.css'
+import { allTotals, changes, changeWords, draftText, effects } from './groups.ts'
 import { SaveMenu } from './SaveMenu.tsx'
 import { firstSort, ViolationTable } from './ViolationTable.tsx'
 
@@ -19,9 +20,10 @@ interface ViolationsProps {
 
 const firstQuery: ViolationQuery = { start: 0, count: 120 }
 const groupings = [
-  { id: 'none', label: 'nothing' },
+  { id: 'owner', label: 'owner' },
   { id: 'policy', label: 'policy' },
   { id: 'namespace', label: 'namespace' },
+  { id: 'none', label: 'nothing' },
 ]
 
 /** The results of the audit, PolicyReports and constraint status in one table. */
@@ -44,6 +46,9 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
   return (
     <>
       <SourceNotices view={view} />
+      {audit?.state === 'done' && Boolean(view.byChange.new || view.byChange.gone) && (
+        <p className={styles.progress}>{draftText(view)}</p>
+      )}
       {view.total === 0 ? (
         <NoResults view={view} audit={audit} isDraft={isDraft} />
       ) : (
@@ -86,7 +91,7 @@ function SourceNotices({ view: { gaps, caps, run } }: { readonly view: Violation
   const [first, ...others] = caps
   const cap = [
     first && capText(first),
-    others.length > 0 && `The lists of ${counted(others.length, 'more constraint')} are also capped.`,
+    others.length > 0 && `Results are also incomplete for ${counted(others.length, 'more constraint')}.`,
     run === null && 'Run an audit to list all of them.',
   ]
   const more = gaps.length > 3 ? [`${counted(gaps.length - 3, 'more kind')} could not be fully loaded.`] : []
@@ -125,10 +130,11 @@ function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps
       <Select
         label="Group by"
         options={groupings}
-        value={query.groupBy ?? 'none'}
+        value={query.groupBy ?? (query.isUnfolded ? 'none' : 'owner')}
         onChange={id =>
           onChange({
             groupBy: id === 'policy' || id === 'namespace' ? id : undefined,
+            isUnfolded: id === 'none',
             group: undefined,
             sort: undefined,
           })
@@ -202,7 +208,11 @@ function NoResults({
     <EmptyState
       meaning={isComplete ? 'good' : 'unknown'}
       title={
-        isComplete ? outcomeText(totals, isDraft) : 'No violations found in the data that could be loaded.'
+        isComplete
+          ? isDraft
+            ? draftText(totals)
+            : 'No violations found.'
+          : 'No violations found in the data that could be loaded.'
       }
       detail={`Evaluated ${counted(policies, 'policy', 'policies')} against ${counted(audit.done, 'object')} (${counted(totals.evaluations, 'evaluation')}).`}
     />

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { AuditTotals, AuditView } from '../../../shared/ipc/index.ts'
-import { isUnderWay, outcomeText, progressText } from './groups.ts'
+import { draftText, isUnderWay, progressText } from './groups.ts'
 
 const totals = (part: Partial<AuditTotals>): AuditTotals => ({
   objects: 1,
@@ -15,27 +15,14 @@ const totals = (part: Partial<AuditTotals>): AuditTotals => ({
 })
 
 it.each([
-  [{}, false, 'No violations found.'],
-  [{ findings: 3, byEffect: { warned: 3 } }, false, 'No objects would be denied.'],
-  [{ findings: 3, byEffect: { denied: 1, warned: 2 } }, false, '1 request would be denied or fail.'],
-  [
-    { findings: 1200, byEffect: { denied: 1100, error: 100 } },
-    false,
-    '1,200 requests would be denied or fail.',
-  ],
-  [{ findings: 3, byChange: { same: 3 } }, true, 'The draft has no effect on existing objects.'],
-  [
-    { findings: 3, byChange: { new: 2, gone: 1 } },
-    true,
-    'With the draft: 2 new violations, 1 violation resolved.',
-  ],
+  [{ findings: 3, byChange: { same: 3 } }, 'The draft has no effect on existing objects.'],
+  [{ findings: 3, byChange: { new: 2, gone: 1 } }, 'With the draft: 2 new violations, 1 violation resolved.'],
   [
     { findings: 3, byChange: { new: 2 }, newByEffect: { denied: 1 } },
-    true,
     'With the draft: 2 new violations (1 denied or failed).',
   ],
-] as const)('of %j (trial: %s) is told “%s”', (part, isTrial, text) => {
-  expect(outcomeText(totals(part), isTrial)).toBe(text)
+] as const)('summarizes the draft totals %j', (part, text) => {
+  expect(draftText(totals(part))).toBe(text)
 })
 
 it.each([

@@ -45,26 +45,17 @@ export function partialText({ done, wanted }: Pick<AuditView, 'done' | 'wanted'>
   return `after ${numbers.format(done)} of ${numbers.format(wanted)} objects`
 }
 
-/** What came of it, in a sentence. */
-export function outcomeText(totals: AuditTotals, isTrial: boolean): string {
-  const { byEffect, byChange } = totals
-  if (isTrial) {
-    const [added = 0, gone = 0] = [byChange.new, byChange.gone]
-    if (added + gone === 0) return 'The draft has no effect on existing objects.'
-    const parts = [
-      added > 0 ? `${counted(added, 'new violation')}${refusedText(totals)}` : '',
-      gone > 0 ? `${counted(gone, 'violation')} resolved` : '',
-    ]
-    return `With the draft: ${parts.filter(part => part !== '').join(', ')}.`
-  }
-  const refused = (byEffect.denied ?? 0) + (byEffect.error ?? 0)
-  if (totals.findings === 0) return 'No violations found.'
-  return refused === 0
-    ? 'No objects would be denied.'
-    : `${numbers.format(refused)} ${refused === 1 ? 'request' : 'requests'} would be denied or fail.`
+export function draftText({ byChange, newByEffect }: Pick<AuditTotals, 'byChange' | 'newByEffect'>): string {
+  const [added = 0, gone = 0] = [byChange.new, byChange.gone]
+  if (added + gone === 0) return 'The draft has no effect on existing objects.'
+  const parts = [
+    added > 0 ? `${counted(added, 'new violation')}${refusedText(newByEffect)}` : '',
+    gone > 0 ? `${counted(gone, 'violation')} resolved` : '',
+  ]
+  return `With the draft: ${parts.filter(part => part !== '').join(', ')}.`
 }
 
-function refusedText({ newByEffect }: AuditTotals): string {
+function refusedText(newByEffect: AuditTotals['newByEffect']): string {
   const refused = (newByEffect.denied ?? 0) + (newByEffect.error ?? 0)
   return refused === 0 ? '' : ` (${numbers.format(refused)} denied or failed)`
 }

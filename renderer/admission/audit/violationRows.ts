@@ -12,11 +12,16 @@ function cell(index: number, name: string, description: string, rest: object = {
 }
 
 const age = { isNumber: true, isDate: true }
-const result = cell(0, 'Result', 'What the policy does with the object', { showsHealth: true })
+const result = cell(
+  0,
+  'Result',
+  'What the policy does with the object, and the number of results in the row',
+  { showsHealth: true },
+)
 const subject: readonly ShownColumn[] = [
   cell(1, 'Policy', 'The policy and its rule, or the constraint', { widest: 21 }),
   cell(2, 'Kind', 'The kind of the object', { widest: 14 }),
-  { type: 'namespace', name: 'Namespace', description: 'The namespace of the object' },
+  cell(7, 'Namespace', 'The namespace of the object', { widest: 14 }),
   { type: 'name', name: 'Name', description: 'The name of the object', widest: 20 },
 ]
 const message = cell(5, 'Message', 'The message of the policy', { widest: 90 })
@@ -29,8 +34,9 @@ export const violationColumns: readonly ShownColumn[] = [
   message,
 ]
 
-/** The selected result still shows the message. */
-export const narrowColumns: readonly ShownColumn[] = violationColumns.filter(column => column !== message)
+/** Leaves room for the message. The selected result shows what these columns omit. */
+export const narrowed = (columns: readonly ShownColumn[]): readonly ShownColumn[] =>
+  columns.filter(({ name }) => !['Kind', 'Source', 'Age'].includes(name))
 
 export const draftColumns: readonly ShownColumn[] = [
   result,
@@ -60,19 +66,20 @@ const states = { bad: 'degraded', warning: 'progressing', unknown: 'unknown', go
 const blank = { uid: '', created: 0, deleting: false, changed: 0 }
 
 function violationRow(context: ContextId, violation: Violation): Row {
-  const { effect, object, objects, message: text, time, change } = violation
+  const { effect, object, objects, message: text, time, change, count = 1 } = violation
   const cells: readonly Cell[] = [
-    objects === undefined ? effectLooks[effect].word : 'not evaluated',
+    objects === undefined ? `${effectLooks[effect].word}${count > 1 ? ` ×${count}` : ''}` : 'not evaluated',
     ruleLabel(violation),
     object.kind,
     sourceLabel(violation),
     time || null,
     text.slice(0, 300),
     change === undefined ? '' : changeWords[change],
+    object.namespace,
   ]
   const name = objects === undefined ? object.name : counted(objects, 'object')
   const state = states[effectLooks[effect].meaning ?? 'good']
-  const key = JSON.stringify({ ...violation, time: 0 })
+  const key = JSON.stringify({ ...violation, time: 0, members: null, count: 0 })
   return {
     ...blank,
     key,

@@ -1,21 +1,24 @@
-import type { Finding, FindingObject } from '../../../shared/admission/findings/index.ts'
+import type { FindingObject, FindingRow } from '../../../shared/admission/findings/index.ts'
 import { checkTexts } from '../../../shared/admission/findings/texts/index.ts'
 import { type ContextId, visibleText } from '../../../shared/kube/index.ts'
 import { ObjectLink } from '../../parts/index.ts'
-import { addressOf } from '../../routing/index.ts'
-import { Button, Chip, copyText, Section } from '../../ui/index.ts'
+import { addressOf, navigate } from '../../routing/index.ts'
+import { Button, Chip, copyText, Section, Select } from '../../ui/index.ts'
 import { CodeText } from '../parts/CodeText.tsx'
 import styles from './Findings.module.css'
 import { FixLines } from './FixLines.tsx'
-import { meaningOf, severityWords } from './shown.ts'
+import { meaningOf, severityWords, subjectOf } from './shown.ts'
 
 export interface FindingDetailProps {
   readonly context: ContextId
-  readonly finding: Finding
+  readonly row: FindingRow
+  /** The key of the member to show. */
+  readonly chosen: string
 }
 
 /** Everything of one finding: what was seen, of which objects, why it matters and what to do. */
-export function FindingDetail({ context, finding }: FindingDetailProps) {
+export function FindingDetail({ context, row, chosen }: FindingDetailProps) {
+  const finding = row.members.find(({ key }) => key === chosen) ?? row
   const { id, severity, title, evidence, objects, why, fix } = finding
   const text = Object.hasOwn(checkTexts, id) ? checkTexts[id] : null
   return (
@@ -25,6 +28,18 @@ export function FindingDetail({ context, finding }: FindingDetailProps) {
         <Chip meaning={meaningOf(severity)}>{severityWords[severity].toLowerCase()}</Chip>
         <h2 className={styles.title}>{visibleText(title)}</h2>
       </header>
+      {row.members.length > 1 && (
+        <Select
+          label={`Finding ${row.members.findIndex(({ key }) => key === finding.key) + 1} of ${row.members.length}:`}
+          options={row.members.map(each => ({
+            id: each.key,
+            label: visibleText(subjectOf(each)),
+            detail: each.objects[0]?.field ?? '',
+          }))}
+          value={finding.key}
+          onChange={key => navigate(addressOf.findings(context, key), { replace: true })}
+        />
+      )}
       <Section title="Evidence">
         <ul className={styles.sentences}>
           {evidence.map(sentence => (
@@ -54,7 +69,7 @@ export function FindingDetail({ context, finding }: FindingDetailProps) {
         <p className={styles.sentence}>
           <CodeText>{fix.words}</CodeText>
         </p>
-        {fix.diff !== undefined && <FixLines context={context} diff={fix.diff} />}
+        {fix.diff !== undefined && <FixLines key={finding.key} context={context} diff={fix.diff} />}
       </Section>
       <Section
         title="About this check"

@@ -1,16 +1,16 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
-import type { Finding } from '../../../shared/admission/findings/index.ts'
+import type { Finding, FindingRow } from '../../../shared/admission/findings/index.ts'
 import { visibleText } from '../../../shared/kube/index.ts'
 import { commandOf } from '../../keys/index.ts'
 import { stepTo } from '../../parts/index.ts'
 import { takesRowKeys } from '../../table/index.ts'
-import { MeaningMark } from '../../ui/index.ts'
+import { Chip, MeaningMark } from '../../ui/index.ts'
 import { BreakableName } from '../parts/BreakableName.tsx'
 import styles from './Findings.module.css'
-import { groupedFindings, meaningOf, severityMeanings, severityWords } from './shown.ts'
+import { groupedFindings, meaningOf, severityMeanings, severityWords, subjectOf } from './shown.ts'
 
 export interface FindingListProps {
-  readonly findings: readonly Finding[]
+  readonly findings: readonly FindingRow[]
   readonly selected: string
   readonly onSelect: (key: string) => void
   /** What was not looked at, below. */
@@ -59,7 +59,7 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
             <div className={styles.groupHead} role="presentation">
               <SeverityMark severity={severity} />
               <span className={styles.groupTitle}>{severityWords[severity]}</span>
-              <span className={styles.groupCount}>{own.length}</span>
+              <span className={styles.groupCount}>{own.flatMap(({ members }) => members).length}</span>
               <span className={styles.groupMeaning}>{severityMeanings[severity]}</span>
             </div>
             {own.map(finding => (
@@ -91,19 +91,16 @@ function SeverityMark({ severity }: { readonly severity: Finding['severity'] }) 
 }
 
 interface RowProps {
-  readonly finding: Finding
+  readonly finding: FindingRow
   readonly isSelected: boolean
   readonly onSelect: (key: string) => void
 }
 
-function Row({ finding: { key, title, objects }, isSelected, onSelect }: RowProps) {
+function Row({ finding, isSelected, onSelect }: RowProps) {
+  const { key, title, objects, members } = finding
   const [first, ...others] = objects
-  const name =
-    first === undefined
-      ? ''
-      : first.ref.namespace === ''
-        ? first.ref.name
-        : `${first.ref.namespace}/${first.ref.name}`
+  const names = [...new Set(members.map(subjectOf))]
+  const name = names.length > 2 ? `${names[0]} and ${names.length - 1} more` : names.join(', ')
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the list takes the keys
     <div
@@ -115,14 +112,18 @@ function Row({ finding: { key, title, objects }, isSelected, onSelect }: RowProp
       className={`${styles.row} ${isSelected ? styles.selected : ''}`}
       onClick={() => onSelect(key)}
     >
-      <span className={styles.rowTitle}>{visibleText(title)}</span>
+      <span className={styles.rowTitle}>
+        {visibleText(title)} {members.length > 1 && <Chip>{`${members.length} findings`}</Chip>}
+      </span>
       <span className={styles.rowObject}>
         <BreakableName name={name} />
       </span>
-      <span className={styles.rowKind}>
-        <span className={styles.rowKindName}>{visibleText(first?.kind ?? '')}</span>
-        {others.length > 0 && <span>{` +${others.length}`}</span>}
-      </span>
+      {members.length === 1 && (
+        <span className={styles.rowKind}>
+          <span className={styles.rowKindName}>{visibleText(first?.kind ?? '')}</span>
+          {others.length > 0 && <span>{` +${others.length}`}</span>}
+        </span>
+      )}
     </div>
   )
 }

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { foldFindings } from '../../../shared/admission/findings/index.ts'
 import type { FindingsView as Found } from '../../../shared/ipc/index.ts'
 import type { ContextId } from '../../../shared/kube/index.ts'
 import { useFindings } from '../../live/index.ts'
@@ -85,8 +86,8 @@ interface PartProps {
 
 function FindingsPart({ context, view, chosen }: PartProps) {
   const [filter, setFilter] = useState(noFilter)
-  const shown = useMemo(() => shownFindings(view, filter), [view, filter])
-  const selected = shown.find(({ key }) => key === chosen) ?? shown[0] ?? null
+  const rows = useMemo(() => foldFindings(shownFindings(view, filter)), [view, filter])
+  const selected = rows.find(({ members }) => members.some(({ key }) => key === chosen)) ?? rows[0] ?? null
   const select = (key: string) => navigate(addressOf.findings(context, key), { replace: true })
   if (view.findings.length === 0) return <NoFindings context={context} view={view} />
   return (
@@ -104,14 +105,14 @@ function FindingsPart({ context, view, chosen }: PartProps) {
           share={58}
           first={
             <FindingList
-              findings={shown}
+              findings={rows}
               selected={selected.key}
               onSelect={select}
               notes={notLookedAt(view)}
               action={<ReadSecrets context={context} view={view} />}
             />
           }
-          second={<FindingDetail key={selected.key} context={context} finding={selected} />}
+          second={<FindingDetail key={selected.key} context={context} row={selected} chosen={chosen} />}
         />
       )}
     </>

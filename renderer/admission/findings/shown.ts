@@ -1,4 +1,4 @@
-import type { Finding, FindingSeverity } from '../../../shared/admission/findings/index.ts'
+import type { Finding, FindingRow, FindingSeverity } from '../../../shared/admission/findings/index.ts'
 import type { FindingsView } from '../../../shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '../../../shared/kube/index.ts'
 import type { Meaning } from '../../ui/index.ts'
@@ -72,10 +72,10 @@ function ownObjects({ engines }: FindingsView, id: string): ReadonlySet<string> 
 
 export interface FindingGroup {
   readonly severity: FindingSeverity
-  readonly findings: readonly Finding[]
+  readonly findings: readonly FindingRow[]
 }
 
-export function groupedFindings(findings: readonly Finding[]): readonly FindingGroup[] {
+export function groupedFindings(findings: readonly FindingRow[]): readonly FindingGroup[] {
   const groups = Map.groupBy(findings, finding => finding.severity)
   return severities.flatMap(severity => {
     const own = groups.get(severity)
@@ -125,3 +125,6 @@ export function unreadInWords({ sources }: FindingsView): readonly string[] {
     .map(({ kind, error }) => `${kind}: ${error?.message ?? 'could not be loaded.'}`)
   return [...(denied.length > 0 ? [`No permission to list ${denied.join(', ')}.`] : []), ...new Set(others)]
 }
+
+export const subjectOf = ({ objects: [first] }: Finding): string =>
+  [first?.ref.namespace, first?.ref.name].filter(Boolean).join('/')

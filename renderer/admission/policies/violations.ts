@@ -59,14 +59,19 @@ export function violationsOf(
   if (!audit)
     return count === 0
       ? null
-      : { groups, count, isAudited: false, isPartial: summary.isLoading || summary.gaps.length > 0 }
+      : {
+          groups,
+          count,
+          isAudited: false,
+          isPartial: summary.isLoading || summary.gaps.length > 0 || own.some(({ isCapped }) => isCapped),
+        }
   const { totals, gaps } = policy.kind.endsWith('AdmissionPolicy') ? audit : (audit.engines ?? audit)
   const missing = audit.gaps.length + gaps.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
   return { groups, count, isAudited: true, isPartial: missing > 0 || own.some(({ isPartial }) => isPartial) }
 }
 
 export function violationsText(violations: Violations | null): string {
-  if (violations === null) return '–'
+  if (violations === null) return 'Not audited'
   const { count, isPartial } = violations
   return isPartial ? (count === 0 ? 'Unknown' : `${count}+`) : String(count)
 }

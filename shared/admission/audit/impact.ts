@@ -1,6 +1,7 @@
-import type { KubeObject, ObjectRef, ResourceInfo } from '../../kube/index.ts'
+import type { ObjectRef, ResourceInfo } from '../../kube/index.ts'
 import type { AuditedAnswer } from './auditor.ts'
-import type { AuditEffect, AuditFinding, Coverage } from './types.ts'
+import { objectKey } from './owners.ts'
+import type { AuditEffect, AuditedObject, AuditFinding, Coverage } from './types.ts'
 
 export type ImpactType =
   | Exclude<AuditEffect, 'reported'>
@@ -30,8 +31,12 @@ interface Cause extends Omit<ImpactItem, 'type'> {
 /** All objects with one type of difference. */
 export interface ImpactGroup {
   readonly type: ImpactType
-  /** Each object counts once, however many causes it has. */
+  /** Each top-level owner counts once, however many causes it has. */
   readonly kinds: readonly { readonly kind: string; readonly resource: string; readonly count: number }[]
+  /** The kinds of the affected objects themselves. */
+  readonly memberKinds: readonly string[]
+  /** Some owners are affected only through the objects that they own. */
+  readonly isIndirect: boolean
   readonly causes: readonly Readonly<Cause>[]
   readonly omittedCauses: number
 }
@@ -116,26 +121,41 @@ const maxCauses = 20_000
 interface Tally {
   readonly kinds: Map<string, ImpactGroup['kinds'][number]>
   readonly causes: Map<string, Cause>
+  /** The sources that each owner is already counted for. */
+  readonly owners: Map<string, readonly string[]>
+  readonly memberKinds: Set<string>
+  isIndirect: boolean
 }
 
-/** Counts the differences of many objects. */
+/** Counts the differences by top-level owner. Add owners first: the first object of each supplies the messages. */
 export class ImpactTally {
   readonly #byType = new Map<ImpactType, Tally>()
 
   add(
-    { kind, metadata }: KubeObject,
+    memberKind: string,
+    owner: AuditedObject,
     { group, version, resource }: ResourceInfo,
     items: readonly ImpactItem[],
   ): void {
-    const ref = {
-      resource: { group, version, resource },
-      namespace: metadata.namespace ?? '',
-      name: metadata.name,
-    }
-    for (const [type, own] of Map.groupBy(items, item => item.type)) {
-      const tally: Tally = this.#byType.get(type) ?? { kinds: new Map(), causes: new Map() }
+    const { kind, namespace, name } = owner
+    const ref = { resource: { group, version, resource }, namespace, name }
+    for (const [type, all] of Map.groupBy(items, item => item.type)) {
+      const tally: Tally = this.#byType.get(type) ?? {
+        kinds: new Map(),
+        causes: new Map(),
+        owners: new Map(),
+        memberKinds: new Set(),
+        isIndirect: false,
+      }
       this.#byType.set(type, tally)
-      tally.kinds.set(kind, { kind, resource, count: (tally.kinds.get(kind)?.count ?? 0) + 1 })
+      const sources = tally.owners.get(objectKey(owner)) ?? []
+      const own = all.filter(({ source }) => !sources.includes(source))
+      tally.owners.set(objectKey(owner), [...sources, ...own.map(({ source }) => source)])
+      tally.memberKinds.add(memberKind)
+      if (sources.length === 0) {
+        tally.kinds.set(kind, { kind, resource, count: (tally.kinds.get(kind)?.count ?? 0) + 1 })
+        tally.isIndirect ||= memberKind !== kind
+      }
       for (const [key, { source, message }] of new Map(own.map(item => [JSON.stringify(item), item]))) {
         const cause = tally.causes.get(key) ?? { source, message, count: 0, examples: [] }
         if (tally.causes.size < maxCauses) tally.causes.set(key, cause)
@@ -147,8 +167,10 @@ export class ImpactTally {
 
   groups(): readonly ImpactGroup[] {
     const byCount = (one: { count: number }, other: { count: number }): number => other.count - one.count
-    return [...this.#byType].map(([type, { kinds, causes }]) => ({
+    return [...this.#byType].map(([type, { kinds, causes, memberKinds, isIndirect }]) => ({
       type,
+      isIndirect,
+      memberKinds: [...memberKinds],
       kinds: [...kinds.values()].sort(byCount),
       causes: [...causes.values()].sort(byCount).slice(0, maxShownCauses),
       omittedCauses: Math.max(0, causes.size - maxShownCauses),

@@ -3,7 +3,7 @@
  * the findings, their groups, and the files they are handed out as.
  */
 export { CompiledPolicies } from '../trace/compiled.ts'
-export { type AuditedAnswer, Auditor, allOf } from './auditor.ts'
+export { type AuditedAnswer, Auditor, allOf, named } from './auditor.ts'
 export { compareFindings } from './compare.ts'
 export {
   affectedNames,
@@ -16,6 +16,7 @@ export { type AuditReport, auditCsv, auditJson, auditSarif, engineGaps, levelOf 
 export { compareResults, type ImpactGroup, ImpactTally, type ImpactType } from './impact.ts'
 export { capText, isViolation, ruleLabel, sourceRule } from './labels.ts'
 export { applyChanges, withChanges, withDraft, withPolicies } from './overlay.ts'
+export { foldByOwner, isWorkloadKind, type OwnerOf, type OwnerRow, ownerDepth } from './owners.ts'
 export { type LevelChange, levelChangeOf, podSecurityImpact, podSecurityResources } from './podSecurity.ts'
 export { compact, onlyReported, type Reported, readConstraint, readReport } from './reported.ts'
 export { engineRuleResources, resourcesOf } from './scope.ts'

@@ -1,4 +1,5 @@
 /** How findings are named and counted in the app and the CLI. */
+import { counted } from '../../words/index.ts'
 import type { AuditFinding, EngineRuleId } from './types.ts'
 
 const violationEffects: readonly string[] = ['denied', 'warned', 'audited', 'reported']
@@ -26,5 +27,5 @@ export function capText({
   readonly listed: number
   readonly total: number
 }): string {
-  return `Only ${listed.toLocaleString('en-US')} of the ${total.toLocaleString('en-US')} violations that constraint ${binding} counts are listed.`
+  return `Gatekeeper found ${counted(total, 'violation')} of ${binding}, but lists only ${listed.toLocaleString('en-US')}.`
 }

@@ -22,5 +22,13 @@ export { type FindingSources, objectOfPolicy, objectOfWebhook, type Scene } from
 export { isEngineFinding } from './texts/engines.ts'
 export { optionalTexts } from './texts/optional.ts'
 export { ExpressionTrial, type Trial, type TrialSubject } from './trials.ts'
-export { type Finding, type FindingObject, type FindingSeverity, type FixDiff, severities } from './types.ts'
+export {
+  type Finding,
+  type FindingObject,
+  type FindingRow,
+  type FindingSeverity,
+  type FixDiff,
+  foldFindings,
+  severities,
+} from './types.ts'
 export type { FindingsView } from './view.ts'

@@ -83,6 +83,16 @@ export function bySeverity<Item extends Pick<Finding, 'severity'>>(
   return findings.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity))
 }
 
+/** The first of the findings that have the same check, severity and title. */
+export interface FindingRow extends Finding {
+  readonly members: readonly Finding[]
+}
+
+export function foldFindings(findings: readonly Finding[]): readonly FindingRow[] {
+  const groups = Map.groupBy(findings, ({ id, severity, title }) => `${id} ${severity} ${title}`)
+  return [...groups.values()].flatMap(members => members.slice(0, 1).map(first => ({ ...first, members })))
+}
+
 export function meaningOfFinding({
   id,
   severity,
